@@ -1,5 +1,5 @@
-// The modules of netbox.netbox, as playbooks use them: each makes its object, finds nothing to do the second time, only says what it
-// would do with --check, and deletes.
+// Runs Ansible's netbox.netbox modules against the NetBox-compatible API. Each must create its object, change nothing
+// on a second run, only report what it would do with --check, and delete the object.
 import { execFile } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,16 +7,16 @@ import { join } from 'node:path'
 import t from 'tap'
 import { type NetBox, startNetBox } from '../http/netbox.js'
 
-/** Debian's package `ansible` has it. */
+/** Installed by Debian's package `ansible`. */
 const COLLECTION = '/usr/lib/python3/dist-packages/ansible_collections/netbox/netbox'
-const withoutAnsible = !existsSync(COLLECTION) && 'ansible is missing'
+const skipReason = !existsSync(COLLECTION) && 'ansible is missing'
 
-type Task = readonly [module: string, data: object, more?: object]
+type Task = readonly [module: string, data: object, extraOptions?: object]
 
 const tags = ['Blue']
 const tenant = 'Acme'
 
-/** Each may name those before it. */
+/** In dependency order: an object may refer to those before it. */
 const objects: readonly Task[] = [
   ['tag', { name: 'Blue', color: '2196f3', description: 'Ours' }],
   ['tenant', { name: tenant, description: 'Anvils', tags }],
@@ -56,34 +56,34 @@ const objects: readonly Task[] = [
   ],
 ]
 
-/** Chosen by the ledger: they are made anew each time. */
-const chosen: readonly Task[] = [
+/** Tasks that take the next free address or prefix, so every run creates a new one. */
+const nextAvailable: readonly Task[] = [
   ['ip_address', { prefix: '10.20.0.0/24', vrf: 'Mgmt', dns_name: 'new-1' }, { state: 'new' }],
   ['prefix', { parent: '10.0.0.0/8', prefix_length: 24 }, { first_available: true }],
 ]
-const wereChosen: readonly Task[] = [
+const createdByNextAvailable: readonly Task[] = [
   ['ip_address', { address: '10.20.0.1/24', vrf: 'Mgmt' }],
   ['prefix', { prefix: '10.0.0.0/24' }],
 ]
 
-/** Of one task; `failed` says why. */
-type Said = { readonly changed: boolean; readonly failed?: boolean; readonly msg: string }
+/** Ansible's result for one task. If it failed, `msg` says why. */
+type TaskResult = { readonly changed: boolean; readonly failed?: boolean; readonly msg: string }
 
 type Step = { readonly task: Task; readonly state: 'present' | 'absent'; readonly check?: boolean }
 
-/** @returns what the tasks say that changed something, or would @throws Error with what the task says that failed */
+/** Runs a playbook. @returns the messages of the tasks that report a change @throws Error if a task fails */
 async function play({ url, token }: NetBox, steps: readonly Step[]): Promise<readonly string[]> {
-  const tasks = steps.map(({ task: [module, data, more], state, check = false }) => ({
+  const tasks = steps.map(({ task: [module, data, extraOptions], state, check = false }) => ({
     name: module,
     check_mode: check,
     [`netbox.netbox.netbox_${module}`]: {
-      ...{ netbox_url: url, netbox_token: token, state, data, ...more },
+      ...{ netbox_url: url, netbox_token: token, state, data, ...extraOptions },
     },
   }))
-  const place = { hosts: 'localhost', connection: 'local', gather_facts: false }
+  const playOptions = { hosts: 'localhost', connection: 'local', gather_facts: false }
   const directory = mkdtempSync(join(tmpdir(), 'playbook-'))
   const file = join(directory, 'playbook.json')
-  writeFileSync(file, JSON.stringify([{ ...place, tasks }]))
+  writeFileSync(file, JSON.stringify([{ ...playOptions, tasks }]))
   try {
     return changesIn(await run(file, directory))
   } finally {
@@ -95,38 +95,38 @@ function run(playbook: string, home: string): Promise<string> {
   const env = { ...process.env, HOME: home, ANSIBLE_STDOUT_CALLBACK: 'json' }
   return new Promise(resolve => {
     const options = ['-i', 'localhost,', playbook]
-    // A failed task ends it with a code; what was said tells more.
+    // Ignore the exit code: the output says which task failed and why.
     execFile('ansible-playbook', options, { env }, (_, stdout, stderr) => resolve(stdout || stderr))
   })
 }
 
-function changesIn(said: string): readonly string[] {
-  const { plays } = JSON.parse(said.slice(said.indexOf('{')))
-  const tasks: readonly { hosts: { localhost: Said } }[] = plays[0].tasks
+function changesIn(output: string): readonly string[] {
+  const { plays } = JSON.parse(output.slice(output.indexOf('{')))
+  const tasks: readonly { hosts: { localhost: TaskResult } }[] = plays[0].tasks
   const all = tasks.map(({ hosts }) => hosts.localhost)
-  const failed = all.find(one => one.failed)
+  const failed = all.find(result => result.failed)
   if (failed !== undefined) throw new Error(JSON.stringify(failed.msg))
   return all.filter(({ changed }) => changed).map(({ msg }) => msg)
 }
 
-t.test('a playbook makes, keeps, checks and deletes', { skip: withoutAnsible }, async t => {
+t.test('a playbook creates, reruns, dry-runs and deletes', { skip: skipReason }, async t => {
   const netbox = await startNetBox(t)
   const present = (task: Task): Step => ({ task, state: 'present' })
   const absent = (task: Task): Step => ({ task, state: 'absent' })
   const backwards = [...objects].reverse()
 
-  const made = await play(netbox, [...objects, ...chosen].map(present))
-  t.equal(made.length, objects.length + chosen.length, made.join(', '))
-  t.strictSame(made.slice(-2), ['ip_address 10.20.0.1/24 created', 'prefix 10.0.0.0/24 created'])
+  const created = await play(netbox, [...objects, ...nextAvailable].map(present))
+  t.equal(created.length, objects.length + nextAvailable.length, created.join(', '))
+  t.strictSame(created.slice(-2), ['ip_address 10.20.0.1/24 created', 'prefix 10.0.0.0/24 created'])
 
-  const checked = backwards.map(task => ({ ...absent(task), check: true }))
-  const wouldGo = made.slice(0, objects.length).reverse()
+  const dryRunDeletes = backwards.map(task => ({ ...absent(task), check: true }))
+  const removable = created.slice(0, objects.length).reverse()
   t.strictSame(
-    await play(netbox, [...checked, ...objects.map(present)]),
-    wouldGo.map(said => said.replace('created', 'deleted')),
-    'of what is there already nothing changes, and --check only says what would',
+    await play(netbox, [...dryRunDeletes, ...objects.map(present)]),
+    removable.map(message => message.replace('created', 'deleted')),
+    'existing objects are unchanged, and --check only reports what it would delete',
   )
 
-  const gone = await play(netbox, [...wereChosen, ...backwards].map(absent))
-  t.equal(gone.length, objects.length + wereChosen.length, gone.join(', '))
+  const deleted = await play(netbox, [...createdByNextAvailable, ...backwards].map(absent))
+  t.equal(deleted.length, objects.length + createdByNextAvailable.length, deleted.join(', '))
 })

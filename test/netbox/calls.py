@@ -1,4 +1,4 @@
-"""Reserves, lists, renames and releases, as scripts against NetBox do. Arguments: URL, token."""
+"""Allocates, lists, renames and releases addresses with pynetbox, like a typical script. Arguments: URL, token."""
 
 import sys
 
@@ -26,7 +26,7 @@ assert prefix.vrf.name == "Mgmt"
 assert nb.ipam.prefixes.get(prefix="10.20.0.0/24").id == prefix.id
 assert [choice["value"] for choice in nb.ipam.prefixes.choices()["status"]][:2] == ["container", "active"]
 
-# What is free.
+# Free addresses and prefixes.
 assert str(prefix.available_ips.list()[0]) == "10.20.0.1/24"
 one = prefix.available_ips.create()
 two = prefix.available_ips.create([{}, {}])
@@ -56,19 +56,19 @@ assert ips.get(999) is None
 assert ips.count(vrf_id="null") == 2
 raises(pynetbox.RequestError, lambda: ips.count(dns_nam="typo"))
 
-# Changes.
+# Updates.
 named.dns_name = "web-2.example.com"
 named.status = "reserved"
 assert named.save()
-again = ips.get(named.id)
-assert not again.save()
-assert (again.dns_name, str(again.status)) == ("web-2.example.com", "Reserved")
-# A field that the short form of a link lacks is fetched from the link's address.
-assert again.vrf.enforce_unique is True
+reloaded = ips.get(named.id)
+assert not reloaded.save()
+assert (reloaded.dns_name, str(reloaded.status)) == ("web-2.example.com", "Reserved")
+# The nested VRF lacks this field, so pynetbox fetches it from the VRF's URL.
+assert reloaded.vrf.enforce_unique is True
 assert ips.update([{"id": ip.id, "description": "both"} for ip in two])
 assert ips.count(description="both") == 2
 
-# Duplicates, and what is still in use.
+# Duplicates are refused, and so is deleting a prefix that is in use.
 error = raises(pynetbox.RequestError, lambda: ips.create(address="10.20.0.1/24", vrf=vrf.id))
 assert "Duplicate IP address found in VRF Mgmt: 10.20.0.1/24" in str(error), error
 error = raises(pynetbox.RequestError, lambda: prefix.delete())

@@ -1,4 +1,4 @@
-"""Signs in by name, and uses tags, tenants and VLANs as scripts against NetBox do. Arguments: URL, name, password."""
+"""Signs in with a password, then uses tags, tenants and VLANs with pynetbox. Arguments: URL, user name, password."""
 
 import sys
 
@@ -17,7 +17,7 @@ assert [str(tag) for tag in acme.tags] == ["Blue"]
 assert nb.tenancy.tenants.get(slug="acme").id == acme.id
 
 prefix = nb.ipam.prefixes.create(prefix="10.20.0.0/24", tenant=acme.id, tags=[{"slug": "blue"}])
-# A field that the short form lacks is fetched from its address.
+# The nested tenant has no tags, so pynetbox fetches them from the tenant's URL.
 assert [tag.slug for tag in prefix.tenant.tags] == ["blue"]
 assert nb.ipam.prefixes.count(tenant="acme", tag="blue") == 1
 assert nb.extras.tags.get(blue.id).tagged_items == 2
@@ -40,6 +40,6 @@ assert campus.available_vlans.list()[0].vid == 102
 prefix.vlan = web.id
 assert prefix.save()
 assert nb.ipam.prefixes.get(prefix.id).vlan.vid == 100
-for gone in [prefix, web, guests, campus, acme, blue]:
-    assert gone.delete(), gone
+for record in [prefix, web, guests, campus, acme, blue]:
+    assert record.delete(), record
 print("done")

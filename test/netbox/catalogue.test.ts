@@ -1,11 +1,11 @@
-// What scripts use besides addresses, with the real pynetbox.
+// Tests sign-in, tags, tenants and VLANs with the real pynetbox client. The assertions are in catalogue.py.
 import t from 'tap'
 import { startNetBox } from '../http/netbox.js'
 import { PASSWORD } from '../http/office.js'
 import { runPython, withoutPynetbox } from './python.js'
 
 t.test(
-  'pynetbox signs in, and keeps tags, tenants and VLANs',
+  'pynetbox signs in and manages tags, tenants and VLANs',
   { skip: withoutPynetbox },
   async t => {
     const { url } = await startNetBox(t)

@@ -1,4 +1,4 @@
-// Many clients want the next free address at once, on three nodes, and lose their leader meanwhile.
+// Many pynetbox clients allocate the next free address concurrently on three nodes, while the leader is killed.
 import t from 'tap'
 import { leaderAmong, startCluster } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
@@ -6,32 +6,35 @@ import { until } from '../system/until.js'
 import { runPython, withoutPynetbox } from './python.js'
 
 const THREADS = 64
-const EACH = 2
+const ADDRESSES_PER_THREAD = 2
 
 t.test(
-  'no two threads of pynetbox get the same address, though the leader is killed',
+  'no two pynetbox threads get the same address, even if the leader is killed',
   { skip: withoutPynetbox },
   async t => {
     const { daemons, urls } = await startCluster(t)
     const [url = ''] = urls
-    const asked = { method: 'POST', body: { prefix: '10.20.0.0/16' } }
-    const { body } = await call(url, '/api/ipam/prefixes/', asked)
+    const request = { method: 'POST', body: { prefix: '10.20.0.0/16' } }
+    const { body } = await call(url, '/api/ipam/prefixes/', request)
     const { id } = body as { readonly id: number }
-    const count = async () => {
-      const found = await call(url, '/api/ipam/ip-addresses/?limit=1')
-      return (found.body as { readonly count: number }).count
+    const allocatedCount = async () => {
+      const response = await call(url, '/api/ipam/ip-addresses/?limit=1')
+      return (response.body as { readonly count: number }).count
     }
 
-    const taking = runPython('race.py', [id, THREADS, EACH, ...urls].map(String))
+    const scriptOutput = runPython(
+      'race.py',
+      [id, THREADS, ADDRESSES_PER_THREAD, ...urls].map(String),
+    )
     const leader = await leaderAmong(daemons)
-    await until('some have their address', async () => (await count()) > THREADS / 2)
+    await until('some addresses are allocated', async () => (await allocatedCount()) > THREADS / 2)
     await leader.end('SIGKILL')
     leader.start()
-    const taken = (await taking).trim().split('\n')
+    const addresses = (await scriptOutput).trim().split('\n')
 
-    t.equal(taken.length, THREADS * EACH)
-    t.equal(new Set(taken).size, taken.length, 'all are different')
+    t.equal(addresses.length, THREADS * ADDRESSES_PER_THREAD)
+    t.equal(new Set(addresses).size, addresses.length, 'all addresses are distinct')
     await leader.ready()
-    t.equal(await count(), taken.length, 'and none was taken twice by a retry')
+    t.equal(await allocatedCount(), addresses.length, 'no retry allocated a second address')
   },
 )

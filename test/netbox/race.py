@@ -1,6 +1,6 @@
-"""Takes addresses from many threads at once. Arguments: prefix id, threads, addresses for each, URLs.
+"""Allocates addresses from many threads at once. Arguments: prefix id, threads, addresses per thread, node URLs.
 
-Prints the addresses. A request without an answer is sent again, elsewhere, with the same Idempotency-Key.
+Prints the addresses. After a connection error, timeout or 503, retries on the next node with the same Idempotency-Key.
 """
 
 import sys
@@ -11,20 +11,20 @@ import uuid
 import pynetbox
 import requests
 
-prefix_id, threads, each = map(int, sys.argv[1:4])
+prefix_id, threads, per_thread = map(int, sys.argv[1:4])
 urls = sys.argv[4:]
-taken = []
+allocated = []
 
 
-def take(number):
-    for n in range(each):
+def allocate(thread_index):
+    for n in range(per_thread):
         key = str(uuid.uuid4())
         for attempt in range(1000):
-            nb = pynetbox.api(urls[(number + n + attempt) % len(urls)])
+            nb = pynetbox.api(urls[(thread_index + n + attempt) % len(urls)])
             nb.http_session.headers["Idempotency-Key"] = key
             try:
                 prefix = nb.ipam.prefixes.get(prefix_id)
-                taken.append(prefix.available_ips.create({"dns_name": f"t{number}-{n}"}))
+                allocated.append(prefix.available_ips.create({"dns_name": f"t{thread_index}-{n}"}))
                 break
             except (requests.ConnectionError, requests.Timeout):
                 pass
@@ -36,9 +36,9 @@ def take(number):
             raise AssertionError("no node answered")
 
 
-running = [threading.Thread(target=take, args=[number]) for number in range(threads)]
+running = [threading.Thread(target=allocate, args=[index]) for index in range(threads)]
 for thread in running:
     thread.start()
 for thread in running:
     thread.join()
-print(*taken, sep="\n")
+print(*allocated, sep="\n")

@@ -1,4 +1,5 @@
-// Addresses in the web console: promised, given out many at once, taken back, and found, in a real browser before a real node.
+// Tests the web console's address pages in a real browser against a real node: reserving, bulk actions, undo, search,
+// keyboard use and accessibility.
 import type { Page } from 'playwright-core'
 import t from 'tap'
 import { until } from '../system/until.js'
@@ -6,8 +7,8 @@ import { findingsOf } from './axe.js'
 import { noBrowser, World } from './world.js'
 
 const TAB_STOPS_MAX = 60
-/** What has the focus, and whether it looks otherwise than without. */
-const FOCUS = `(() => {
+/** A browser script that returns the focused element's name, and whether focus changes its appearance. */
+const DESCRIBE_FOCUS = `(() => {
   const element = document.activeElement
   const look = () => {
     const { outline, borderColor, boxShadow, backgroundColor } = getComputedStyle(element)
@@ -21,39 +22,42 @@ const FOCUS = `(() => {
   return { name, isSeen }
 })()`
 
-t.test('the addresses of a network', { skip: noBrowser }, async t => {
+t.test('the address pages of the web console', { skip: noBrowser }, async t => {
   const world = await World.start(t)
 
-  await t.test('an empty system is filled with sample data, and emptied again', async t => {
+  await t.test('sample data can be added to an empty system and removed again', async t => {
     const page = await world.openAs(t, 'admin')
     await page.getByRole('button', { name: 'Fill it with sample data' }).click()
-    const away = page.getByRole('button', { name: 'Take the sample data away' })
-    await away.and(page.locator(':enabled')).click()
+    const removeButton = page.getByRole('button', { name: 'Take the sample data away' })
+    await removeButton.and(page.locator(':enabled')).click()
     await page.getByRole('heading', { name: 'No networks yet.' }).waitFor()
     t.strictSame(await world.get('api/v1/networks/tree'), [])
     t.match(await world.get('api/v1/vrfs'), [{ name: 'default' }])
   })
 
   const { id } = await world.post('api/v1/networks', { cidr: '10.87.0.0/24', description: 'Web' })
-  const next = await world.post('api/v1/networks', { cidr: '10.87.1.0/24', hold_hours: 24 })
+  const neighbour = await world.post('api/v1/networks', { cidr: '10.87.1.0/24', hold_hours: 24 })
 
-  await t.test('a gateway that does not fit leaves no network behind', async t => {
-    const page = await world.openAs(t, 'admin')
-    await page.getByRole('button', { name: 'New network' }).click()
-    await page.getByLabel('Network', { exact: true }).fill('10.87.2.0/24')
-    await page.getByLabel('Gateway').fill('10.9.9.9')
-    await page.getByLabel('VLAN').fill('20')
-    await page.keyboard.press('Enter')
-    await page.getByText(/10\.9\.9\.9/).waitFor()
-    t.strictSame(await world.get('api/v1/networks?cidr=10.87.2.0/24'), [])
-    await page.getByLabel('Gateway').fill('10.87.2.1')
-    await page.keyboard.press('Enter')
-    await page.getByRole('link', { name: '10.87.2.0/24' }).waitFor()
-    const made = await world.get('api/v1/networks?cidr=10.87.2.0/24')
-    t.match(made, [{ gateway: '10.87.2.1', vlan_id: 20 }])
-  })
+  await t.test(
+    'a gateway outside the new network is refused, and no network is created',
+    async t => {
+      const page = await world.openAs(t, 'admin')
+      await page.getByRole('button', { name: 'New network' }).click()
+      await page.getByLabel('Network', { exact: true }).fill('10.87.2.0/24')
+      await page.getByLabel('Gateway').fill('10.9.9.9')
+      await page.getByLabel('VLAN').fill('20')
+      await page.keyboard.press('Enter')
+      await page.getByText(/10\.9\.9\.9/).waitFor()
+      t.strictSame(await world.get('api/v1/networks?cidr=10.87.2.0/24'), [])
+      await page.getByLabel('Gateway').fill('10.87.2.1')
+      await page.keyboard.press('Enter')
+      await page.getByRole('link', { name: '10.87.2.0/24' }).waitFor()
+      const created = await world.get('api/v1/networks?cidr=10.87.2.0/24')
+      t.match(created, [{ gateway: '10.87.2.1', vlan_id: 20 }])
+    },
+  )
 
-  await t.test('the filter of a network stands in the address of its page', async t => {
+  await t.test('the address filter is kept in the URL', async t => {
     const page = await world.openAs(t, 'admin', `networks/${id}?q=printer`)
     await page.locator('input[value=printer]').fill('camera')
     await page.getByRole('button', { name: '10.87.0.9 free' }).click()
@@ -62,7 +66,7 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     t.equal(await page.locator('input[value=camera]').inputValue(), 'camera')
   })
 
-  await t.test('an address is reserved, kept longer, and given up', async t => {
+  await t.test('a reservation is created, extended and released', async t => {
     const page = await world.openAs(t, 'admin', `networks/${id}?a=10.87.0.30`)
     await page.getByLabel('Host name').fill('New load balancer')
     await page.getByRole('button', { name: 'More' }).click()
@@ -76,8 +80,8 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     await page.getByRole('button', { name: '10.87.0.30 free' }).waitFor()
   })
 
-  await t.test('several are allocated, released and taken back at once, by keyboard', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${next.id}`)
+  await t.test('a range selected by keyboard is allocated, released and restored', async t => {
+    const page = await world.openAs(t, 'admin', `networks/${neighbour.id}`)
     await page.getByRole('button', { name: '10.87.1.9 free' }).focus()
     for (let n = 0; n < 3; n++) await page.keyboard.press('Shift+ArrowRight')
     await page.getByPlaceholder('batch-{n}').fill('batch-{n}')
@@ -91,8 +95,8 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     await last.waitFor()
   })
 
-  await t.test('Enter leads from the grid to who has the address, Escape back', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${next.id}`)
+  await t.test('Enter on a cell focuses the address panel, and Escape returns', async t => {
+    const page = await world.openAs(t, 'admin', `networks/${neighbour.id}`)
     const cell = page.getByRole('button', { name: '10.87.1.9 used, batch-1' })
     await page.getByRole('button', { name: '10.87.1.8 free' }).focus()
     await page.keyboard.press('ArrowRight')
@@ -102,13 +106,13 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     await cell.and(page.locator(':focus')).waitFor()
   })
 
-  await t.test('a form changes only what was typed in it, also in fields of one’s own', async t => {
+  await t.test('the edit form saves only changed fields, including custom fields', async t => {
     const field = { entity_type: 'ip', field_name: 'rack', field_type: 'text' }
     await world.post('api/custom-fields', field)
-    const place = { network_id: next.id, ip: '10.87.1.50', hostname: 'typed' }
-    const { id: allocation } = await world.post('api/v1/allocations', place)
+    const request = { network_id: neighbour.id, ip: '10.87.1.50', hostname: 'typed' }
+    const { id: allocation } = await world.post('api/v1/allocations', request)
     const path = `api/v1/allocations/${allocation}`
-    const page = await world.openAs(t, 'admin', `networks/${next.id}?a=10.87.1.50`)
+    const page = await world.openAs(t, 'admin', `networks/${neighbour.id}?a=10.87.1.50`)
     const panel = page.getByRole('complementary', { name: '10.87.1.50' })
     await panel.getByRole('button', { name: 'Edit' }).click()
     await panel.getByLabel('rack').fill('A4')
@@ -123,41 +127,50 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     t.match(await world.get(path), { hostname: 'by-somebody-else' })
   })
 
-  await t.test('several leases are renewed at once, and end as before when taken back', async t => {
+  await t.test('several leases are renewed at once, and undo restores their expiry', async t => {
     const hours = [30, 40, 50]
     const steps = hours.map((ttl_hours, n) => ({
-      allocate: { network_id: next.id, ip: `10.87.1.${60 + n}`, hostname: `lease-${n}`, ttl_hours },
+      allocate: {
+        network_id: neighbour.id,
+        ip: `10.87.1.${60 + n}`,
+        hostname: `lease-${n}`,
+        ttl_hours,
+      },
     }))
     await world.post('api/v1/allocations/bulk', { steps })
-    const ends = async () => {
-      const found = (await world.get(`api/v1/allocations?network_id=${next.id}`)) as Lease[]
-      return found.filter(one => one.hostname?.startsWith('lease-')).map(one => one.expires_at)
+    const expiries = async () => {
+      const leases = (await world.get(`api/v1/allocations?network_id=${neighbour.id}`)) as Lease[]
+      return leases
+        .filter(lease => lease.hostname?.startsWith('lease-'))
+        .map(lease => lease.expires_at)
     }
     type Lease = { hostname: string | null; expires_at: string | null }
-    const page = await world.openAs(t, 'admin', `networks/${next.id}`)
+    const page = await world.openAs(t, 'admin', `networks/${neighbour.id}`)
     await page.getByRole('button', { name: '10.87.1.60 used, lease-0' }).focus()
     for (let n = 0; n < 3; n++) await page.keyboard.press('Shift+ArrowRight')
     await page.getByRole('button', { name: 'Renew 3' }).click()
     await page.getByRole('menuitem', { name: 'No end' }).click()
     await page.getByText('3 addresses are renewed and never end.').waitFor()
-    t.strictSame(await ends(), [null, null, null])
+    t.strictSame(await expiries(), [null, null, null])
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click()
-    await until('they end again', async () => (await ends()).every(end => end !== null))
+    await until('the leases have an expiry again', async () =>
+      (await expiries()).every(end => end !== null),
+    )
   })
 
-  await t.test('a release is taken back from the history, though the address is held', async t => {
-    const place = { network_id: next.id, ip: '10.87.1.40', hostname: 'gone' }
-    const { id: allocation } = await world.post('api/v1/allocations', place)
+  await t.test('a release is undone from the history, even during the hold period', async t => {
+    const request = { network_id: neighbour.id, ip: '10.87.1.40', hostname: 'gone' }
+    const { id: allocation } = await world.post('api/v1/allocations', request)
     const steps = [{ release: { id: allocation } }]
     await world.post('api/v1/allocations/bulk', { steps })
-    const page = await world.openAs(t, 'admin', `networks/${next.id}?a=10.87.1.40`)
+    const page = await world.openAs(t, 'admin', `networks/${neighbour.id}?a=10.87.1.40`)
     const history = page.getByRole('region', { name: 'History' })
     await history.getByRole('button', { name: 'Undo' }).click()
     await page.getByRole('button', { name: '10.87.1.40 used, gone' }).waitFor()
     t.match(await world.get(`api/v1/allocations/${allocation}`), { status: 'allocated' })
   })
 
-  await t.test('keys lead to the next free address, the networks beside it, and back', async t => {
+  await t.test('shortcuts go to adjacent networks, the next free address, and back', async t => {
     const page = await world.openAs(t, 'admin', `networks/${id}`)
     await page.getByRole('button', { name: /Next free/ }).waitFor()
     await page.keyboard.press(']')
@@ -173,12 +186,12 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     t.match(page.url(), /\/ui\/$/)
   })
 
-  await t.test('the filter looks through all of a large network, in any VRF', async t => {
+  await t.test('the filter searches all of a large network, in any VRF', async t => {
     await world.post('api/v1/vrfs', { name: 'lab' })
     for (const vrf of ['default', 'lab']) {
       const large = await world.post('api/v1/networks', { cidr: '172.16.0.0/16', vrf })
-      const place = { network_id: large.id, ip: '172.16.200.7', hostname: 'needle' }
-      await world.post('api/v1/allocations', place)
+      const request = { network_id: large.id, ip: '172.16.200.7', hostname: 'needle' }
+      await world.post('api/v1/allocations', request)
       const page = await world.openAs(t, 'admin', `networks/${large.id}`)
       await page.getByLabel('Filter').fill('needle')
       await page.getByRole('link', { name: '172.16.200.7' }).click()
@@ -200,14 +213,14 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     await panel.getByRole('region', { name: 'History' }).getByText('allocated it').waitFor()
   })
 
-  await t.test('axe finds nothing serious while something is open over a page', async t => {
-    const opened: { [path: string]: (page: Page) => Promise<unknown> } = {
+  await t.test('axe finds no serious violations with a menu, form or dialog open', async t => {
+    const openersByPath: { [path: string]: (page: Page) => Promise<unknown> } = {
       '': page => page.getByRole('button', { name: 'New network' }).click(),
       '?columns': page => page.getByRole('button', { name: 'Columns' }).click(),
       '?account': page => page.getByRole('button', { name: 'admin' }).click(),
-      [`networks/${next.id}?a=10.87.1.9`]: page =>
+      [`networks/${neighbour.id}?a=10.87.1.9`]: page =>
         page.getByRole('button', { name: 'Renew' }).click(),
-      [`networks/${next.id}?a=10.87.1.10`]: async page => {
+      [`networks/${neighbour.id}?a=10.87.1.10`]: async page => {
         await page.getByRole('complementary').getByRole('button', { name: 'Edit' }).click()
       },
       [`networks/${id}`]: async page => {
@@ -222,7 +235,7 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     }
     for (const colorScheme of ['light', 'dark']) {
       const page = await world.openAs(t, 'admin', '', { colorScheme })
-      for (const [path, open] of Object.entries(opened)) {
+      for (const [path, open] of Object.entries(openersByPath)) {
         await page.goto(`${world.daemon.url}/ui/${path}`)
         await page.locator('.loading, .waiting').first().waitFor({ state: 'detached' })
         await open(page)
@@ -231,20 +244,23 @@ t.test('the addresses of a network', { skip: noBrowser }, async t => {
     }
   })
 
-  await t.test('wherever Tab goes, one sees that it is there', async t => {
+  await t.test('every tab stop has a visible focus indicator', async t => {
     const page = await world.openAs(t, 'admin', '', { bypassCSP: true })
-    for (const path of ['', `networks/${next.id}?a=10.87.1.9`, 'overview']) {
+    for (const path of ['', `networks/${neighbour.id}?a=10.87.1.9`, 'overview']) {
       await page.goto(`${world.daemon.url}/ui/${path}`)
       await page.locator('.loading, .waiting').first().waitFor({ state: 'detached' })
       await page.addStyleTag({ content: '* { transition: none !important }' })
       const stops = new Set<string>()
       for (let n = 0; n < TAB_STOPS_MAX; n++) {
         await page.keyboard.press('Tab')
-        const { name, isSeen } = (await page.evaluate(FOCUS)) as { name: string; isSeen: boolean }
-        // Behind the last of them comes the browser itself.
+        const { name, isSeen: isFocusVisible } = (await page.evaluate(DESCRIBE_FOCUS)) as {
+          name: string
+          isSeen: boolean
+        }
+        // After the last tab stop, focus leaves the page.
         if (stops.has(name) || name.startsWith('BODY')) break
         stops.add(name)
-        t.ok(isSeen, `${path}: ${name}`)
+        t.ok(isFocusVisible, `${path}: ${name}`)
       }
       t.ok(stops.size > 8, `${path} has ${stops.size} stops`)
     }

@@ -1,9 +1,12 @@
-// What axe-core finds against WCAG 2.2 A and AA, as one line each.
+// Checks a page for accessibility violations (WCAG 2.2 A and AA) with axe-core.
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import type { Page } from 'playwright-core'
 
-const source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+const axeSource = readFileSync(
+  createRequire(import.meta.url).resolve('axe-core/axe.min.js'),
+  'utf8',
+)
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
 
 type Finding = {
@@ -12,10 +15,11 @@ type Finding = {
   readonly nodes: readonly { readonly html: string; readonly failureSummary: string }[]
 }
 
+/** @returns one line for each serious or critical violation */
 export async function findingsOf(page: Page): Promise<string[]> {
-  await page.evaluate(source)
-  const found = `axe.run({ runOnly: ${JSON.stringify(TAGS)} }).then(({ violations }) => violations)`
-  const violations = (await page.evaluate(found)) as Finding[]
+  await page.evaluate(axeSource)
+  const runAxe = `axe.run({ runOnly: ${JSON.stringify(TAGS)} }).then(({ violations }) => violations)`
+  const violations = (await page.evaluate(runAxe)) as Finding[]
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
     .flatMap(({ id, nodes }) =>

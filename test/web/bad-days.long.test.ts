@@ -1,4 +1,4 @@
-// What people see in the web console when something goes wrong, in a real browser before real nodes.
+// Tests how the web console handles failures and unusual data, in a real browser against real nodes.
 import t from 'tap'
 import { hasHaproxy, startHaproxy } from '../support/haproxy.js'
 import { Daemon, makeCluster } from '../support/processes.js'
@@ -7,19 +7,19 @@ import { noBrowser, PASSWORD, World } from './world.js'
 
 const DAY_MS = 86_400_000
 
-t.test('one node and its people', { skip: noBrowser }, async t => {
+t.test('failures and edge cases on a single node', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const { url } = world.daemon
   const { id } = await world.post('api/v1/networks', { cidr: '10.89.0.0/24', description: 'Web' })
-  const take = (ip: string, said: object) =>
-    world.post('api/v1/allocations', { network_id: id, ip, ...said })
+  const allocate = (ip: string, fields: object) =>
+    world.post('api/v1/allocations', { network_id: id, ip, ...fields })
 
-  await t.test('a search waits while the index of names is being made', async t => {
+  await t.test('a search waits while the search index is being built', async t => {
     const page = await world.openAs(t, 'admin')
     await page.getByRole('link', { name: '10.89.0.0/24' }).waitFor()
-    let isMaking = true
+    let isIndexing = true
     await page.route('**/api/v1/search*', route =>
-      isMaking
+      isIndexing
         ? route.fulfill({ status: 503, json: { error: 'Not yet.', reason: 'search-not-ready' } })
         : route.continue(),
     )
@@ -27,18 +27,18 @@ t.test('one node and its people', { skip: noBrowser }, async t => {
     await page.keyboard.type('10.89.0.9')
     await page.getByText('The name index is being built.').waitFor()
     t.equal(await page.getByText('This node is not responding.').count(), 0)
-    isMaking = false
+    isIndexing = false
     await page.getByRole('option', { name: '10.89.0.9' }).waitFor()
   })
 
-  await t.test('a form outlives a session that was ended elsewhere', async t => {
+  await t.test('a form keeps its input when the session is ended elsewhere', async t => {
     const mara = { username: 'mara', email: 'mara@example.com', role: 'manager' }
     await world.post('api/users', { ...mara, password: PASSWORD })
     const page = await world.openAs(t, 'mara', `networks/${id}?a=10.89.0.30`)
     await page.getByLabel('Host name').fill('typed-before')
     await page.context().request.delete(`${url}/api/v1/session`)
-    // The feed of changes ends with the next one.
-    await take('10.89.0.31', { hostname: 'somebody-else' })
+    // The next change makes the node close the signed-out WebSocket, so the page asks for a sign-in.
+    await allocate('10.89.0.31', { hostname: 'somebody-else' })
     await page.getByLabel('Password').fill(PASSWORD)
     await page.keyboard.press('Enter')
     await page.getByLabel('Password').waitFor({ state: 'detached' })
@@ -46,7 +46,7 @@ t.test('one node and its people', { skip: noBrowser }, async t => {
     await page.getByRole('button', { name: '10.89.0.30 used, typed-before' }).waitFor()
   })
 
-  await t.test('a page whose code did not come is loaded again by itself', async t => {
+  await t.test('a page reloads automatically if its script failed to load', async t => {
     const page = await world.openAs(t, 'admin')
     await page.getByRole('link', { name: '10.89.0.0/24' }).waitFor()
     await page.route('**/assets/OverviewPage*', route => route.abort(), { times: 1 })
@@ -54,27 +54,27 @@ t.test('one node and its people', { skip: noBrowser }, async t => {
     await page.getByRole('heading', { name: 'Today' }).waitFor()
   })
 
-  await t.test('names are shown as they are, however odd, and nothing is pushed out', async t => {
+  await t.test('unusual names are shown literally and do not overflow the page', async t => {
     const names = {
       '10.89.0.10': '<script>document.title="taken over"</script>',
       '10.89.0.11': 'שרת-הדפסה خادم الطباعة',
       '10.89.0.12': 'x'.repeat(255),
     }
-    for (const [ip, description] of Object.entries(names)) await take(ip, { description })
+    for (const [ip, description] of Object.entries(names)) await allocate(ip, { description })
     for (const width of [1440, 390]) {
       const page = await world.openAs(t, 'admin', '', { viewport: { width, height: 844 } })
       for (const [ip, name] of Object.entries(names)) {
         await page.goto(`${url}/ui/networks/${id}?a=${ip}`)
         await page.getByRole('complementary', { name: ip }).getByText(name).first().waitFor()
-        const isWider = 'document.documentElement.scrollWidth > innerWidth'
-        t.equal(await page.evaluate(isWider), false, `${ip} at ${width}`)
+        const overflowsHorizontally = 'document.documentElement.scrollWidth > innerWidth'
+        t.equal(await page.evaluate(overflowsHorizontally), false, `${ip} at ${width}`)
       }
       t.match(await page.title(), /^10\.89\.0\.0\/24 Web/)
     }
   })
 
-  await t.test('a lease ends by the clock of the node, not by that of the browser', async t => {
-    await take('10.89.0.20', { hostname: 'for-a-week', ttl_hours: 7 * 24 })
+  await t.test('expiry is shown by the clock of the node, not that of the browser', async t => {
+    await allocate('10.89.0.20', { hostname: 'for-a-week', ttl_hours: 7 * 24 })
     const page = await world.open(t)
     await page.clock.install({ time: Date.now() + 300 * DAY_MS })
     await world.signIn(page.context(), 'admin')
@@ -84,11 +84,11 @@ t.test('one node and its people', { skip: noBrowser }, async t => {
     t.equal(await page.getByRole('button', { name: /for-a-week, ends soon/ }).count(), 0)
   })
 
-  await t.test('the next free address of a network of 2^64 is given out', async t => {
-    const six = await world.post('api/v1/networks', { cidr: '2001:db8::/64' })
-    const place = { network_id: six.id, ip: '2001:db8::ffff:1' }
-    await world.post('api/v1/allocations', { ...place, hostname: 'far-away' })
-    const page = await world.openAs(t, 'admin', `networks/${six.id}`)
+  await t.test('the next free address of an IPv6 /64 can be allocated', async t => {
+    const ipv6Network = await world.post('api/v1/networks', { cidr: '2001:db8::/64' })
+    const request = { network_id: ipv6Network.id, ip: '2001:db8::ffff:1' }
+    await world.post('api/v1/allocations', { ...request, hostname: 'far-away' })
+    const page = await world.openAs(t, 'admin', `networks/${ipv6Network.id}`)
     await page.getByRole('button', { name: /Next free/ }).click()
     await page.keyboard.type('first-of-many')
     await page.keyboard.press('Enter')
@@ -102,7 +102,7 @@ t.test('one node and its people', { skip: noBrowser }, async t => {
 const noBalancer = !hasHaproxy() && 'no HAProxy is installed (Debian: apt install haproxy)'
 
 t.test(
-  'behind a balancer the page goes on when the leader dies in the middle of a form',
+  'behind a load balancer, a form still submits after the leader is killed',
   { skip: noBrowser || noBalancer },
   async t => {
     const directory = temporaryDirectory(t)
@@ -129,7 +129,11 @@ t.test(
 
     await world.post('api/v1/allocations', { network_id: id, ip: '10.89.0.8', hostname: 'other' })
     await page.getByRole('button', { name: '10.89.0.8 used, other' }).waitFor()
-    const held = await world.get('api/v1/allocations')
-    t.match(held, [{ hostname: 'patient' }, { hostname: 'other' }], 'each of them once')
+    const allocations = await world.get('api/v1/allocations')
+    t.match(
+      allocations,
+      [{ hostname: 'patient' }, { hostname: 'other' }],
+      'each was allocated once',
+    )
   },
 )

@@ -1,20 +1,20 @@
-// The browser of this machine.
+// Finds the Chromium that is installed on this machine.
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import type { LaunchOptions } from 'playwright-core'
 
 const names = ['chromium', 'chromium-browser', 'google-chrome']
-const found = (process.env.PATH ?? '')
+const browserPath = (process.env.PATH ?? '')
   .split(delimiter)
   .flatMap(directory => names.map(name => join(directory, name)))
   .find(path => existsSync(path))
 
-/** Said where a test is skipped; false = there is a browser. */
+/** The reason to skip browser tests, or false if a browser is installed. */
 export const noBrowser =
-  found === undefined && 'no Chromium is installed (Debian: apt install chromium)'
+  browserPath === undefined && 'no Chromium is installed (Debian: apt install chromium)'
 
 export function chromiumOptions(): LaunchOptions {
-  // Root has no sandbox: Chromium would not start.
+  // Chromium refuses to start as root unless its sandbox is off.
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : []
-  return { executablePath: found as string, args }
+  return { executablePath: browserPath as string, args }
 }

@@ -1,4 +1,4 @@
-// The web console in a real browser, before a real node.
+// Tests the web console's basic flows in a real browser against a real node: sign-in, allocating, undo and permissions.
 import t from 'tap'
 import { findingsOf } from './axe.js'
 import { noBrowser, PASSWORD, World } from './world.js'
@@ -7,7 +7,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
   const world = await World.start(t)
   const { url } = world.daemon
 
-  await t.test('whoever signs in to an empty system makes the first network', async t => {
+  await t.test('a user signs in to an empty system and creates the first network', async t => {
     const page = await world.open(t)
     await page.goto(`${url}/ui/`)
     await page.getByLabel('User name').fill('admin')
@@ -23,13 +23,13 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     t.match(await world.get('api/v1/networks'), [{ cidr: '10.88.0.0/16' }])
   })
 
-  await t.test('a free block is taken in the tree, and its network opened', async t => {
+  await t.test('a network is created from a free block in the tree, then opened', async t => {
     const page = await world.openAs(t, 'admin')
     await world.post('api/v1/networks', { cidr: '10.88.1.0/24' })
     await page.getByRole('button', { name: 'Take /24 10.88.0.0/24' }).click()
     await page.keyboard.type('Web')
     await page.keyboard.press('Enter')
-    // Where the free block was one goes on by keyboard.
+    // Focus moves to the new network, which replaces the free block's row.
     await page.getByRole('link', { name: '10.88.0.0/24' }).and(page.locator(':focus')).waitFor()
     await page.keyboard.press('Enter')
     await page.getByRole('heading', { name: '10.88.0.0/24 Web' }).waitFor()
@@ -37,12 +37,12 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
   })
 
   const networks = (await world.get('api/v1/networks?cidr=10.88.0.0/24')) as { id: string }[]
-  const web = networks[0]?.id ?? ''
+  const webId = networks[0]?.id ?? ''
   const [outer] = (await world.get('api/v1/networks?cidr=10.88.0.0/16')) as { id: string }[]
-  const around = outer?.id ?? ''
+  const outerId = outer?.id ?? ''
 
-  await t.test('a free address that is clicked and named belongs to that name', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${web}`)
+  await t.test('clicking a free address and typing a name allocates and copies it', async t => {
+    const page = await world.openAs(t, 'admin', `networks/${webId}`)
     await page.getByRole('button', { name: '10.88.0.77 free' }).click()
     t.equal(await page.locator(':focus').getAttribute('name'), 'hostname')
     await page.keyboard.type('web-1')
@@ -52,8 +52,8 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     t.match(await world.get('api/v1/allocations?ip=10.88.0.77'), [{ hostname: 'web-1' }])
   })
 
-  await t.test('what was released is taken back, or given to somebody else at once', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${web}?a=10.88.0.77`)
+  await t.test('a released address can be restored or allocated again at once', async t => {
+    const page = await world.openAs(t, 'admin', `networks/${webId}?a=10.88.0.77`)
     await page.getByRole('button', { name: 'Release' }).click()
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click()
     await page.getByRole('button', { name: '10.88.0.77 used, web-1' }).waitFor()
@@ -64,11 +64,11 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByRole('button', { name: '10.88.0.77 used, web-1' }).waitFor()
   })
 
-  await t.test('whoever was slower gets the next free address with Enter', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${web}?a=10.88.0.80`)
+  await t.test('if the address is taken first, Enter allocates the next free one', async t => {
+    const page = await world.openAs(t, 'admin', `networks/${webId}?a=10.88.0.80`)
     await page.getByLabel('Host name').fill('mine')
     await world.post('api/v1/allocations', {
-      network_id: web,
+      network_id: webId,
       ip: '10.88.0.80',
       hostname: 'theirs',
     })
@@ -79,7 +79,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByRole('button', { name: '10.88.0.81 used, mine' }).waitFor()
   })
 
-  await t.test('from the question to the address by keyboard alone', async t => {
+  await t.test('an address is found and allocated by keyboard alone', async t => {
     const page = await world.openAs(t, 'admin')
     await page.getByRole('link', { name: '10.88.0.0/24' }).waitFor()
     await page.keyboard.press('/')
@@ -94,8 +94,8 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByRole('option', { name: '10.88.0.85 by-keys' }).waitFor()
   })
 
-  await t.test('a session that ends in the middle of a form loses nothing', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${web}?a=10.88.0.90`)
+  await t.test('a form keeps its input when the session expires', async t => {
+    const page = await world.openAs(t, 'admin', `networks/${webId}?a=10.88.0.90`)
     await page.getByLabel('Host name').fill('typed-before')
     await page.context().clearCookies()
     await page.keyboard.press('Enter')
@@ -104,25 +104,22 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByRole('button', { name: '10.88.0.90 used, typed-before' }).waitFor()
   })
 
-  await t.test(
-    'a node that dies and comes back is waited for, and a write happens once',
-    async t => {
-      const page = await world.openAs(t, 'admin', `networks/${web}?a=10.88.0.100`)
-      await page.getByLabel('Host name').fill('patient')
-      await world.daemon.end('SIGKILL')
-      await page.keyboard.press('Enter')
-      await page.getByText('This node is not responding.').waitFor()
-      world.daemon.start()
-      await page.getByRole('button', { name: '10.88.0.100 used, patient' }).waitFor()
-      await page.getByText('This node is not responding.').waitFor({ state: 'detached' })
-      t.match(await world.get('api/v1/allocations?ip=10.88.0.100'), [{ hostname: 'patient' }])
-    },
-  )
+  await t.test('a write waits for a killed node to restart, and is applied once', async t => {
+    const page = await world.openAs(t, 'admin', `networks/${webId}?a=10.88.0.100`)
+    await page.getByLabel('Host name').fill('patient')
+    await world.daemon.end('SIGKILL')
+    await page.keyboard.press('Enter')
+    await page.getByText('This node is not responding.').waitFor()
+    world.daemon.start()
+    await page.getByRole('button', { name: '10.88.0.100 used, patient' }).waitFor()
+    await page.getByText('This node is not responding.').waitFor({ state: 'detached' })
+    t.match(await world.get('api/v1/allocations?ip=10.88.0.100'), [{ hostname: 'patient' }])
+  })
 
-  await t.test('who may only read sees no button that would be refused', async t => {
+  await t.test('a read-only user sees no buttons that change anything', async t => {
     const reader = { username: 'rita', email: 'rita@example.com', role: 'user', password: PASSWORD }
     await world.post('api/users', reader)
-    const page = await world.openAs(t, 'rita', `networks/${web}?a=10.88.0.77`)
+    const page = await world.openAs(t, 'rita', `networks/${webId}?a=10.88.0.77`)
     await page.getByRole('complementary', { name: '10.88.0.77' }).waitFor()
     for (const name of ['Release', 'Edit', 'Renew', 'Next free'])
       t.equal(await page.getByRole('button', { name }).count(), 0, name)
@@ -135,12 +132,12 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     t.equal(await page.getByText('10.88.0.0/24').count(), 0)
   })
 
-  await t.test('axe finds nothing serious on any page, light or dark', async t => {
+  await t.test('axe finds no serious violations on the main pages, light or dark', async t => {
     const paths = [
       '',
-      `networks/${web}?a=10.88.0.77`,
-      `networks/${web}?a=next`,
-      `networks/${around}`,
+      `networks/${webId}?a=10.88.0.77`,
+      `networks/${webId}?a=next`,
+      `networks/${outerId}`,
       'overview',
     ]
     for (const colorScheme of ['light', 'dark']) {

@@ -1,4 +1,4 @@
-// A day's work in the web console, in a real browser before three real nodes.
+// Tests typical administration tasks in the web console, in a real browser against a cluster of three real nodes.
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import t from 'tap'
@@ -10,7 +10,7 @@ import { noBrowser, PASSWORD, World } from './world.js'
 
 const run = promisify(execFile)
 
-t.test("a day's work before three nodes", { skip: noBrowser }, async t => {
+t.test('administration tasks on a three-node cluster', { skip: noBrowser }, async t => {
   const directory = temporaryDirectory(t)
   const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
   const daemons = await makeCluster({ directory, nodes: 3, environment })
@@ -30,7 +30,7 @@ t.test("a day's work before three nodes", { skip: noBrowser }, async t => {
   joiner.start()
   const page = await world.openAs(t, 'admin', 'cluster')
 
-  await t.test('a node is added, and votes when it has copied everything', async () => {
+  await t.test('a node is added, and becomes a voter once it has caught up', async () => {
     await page.getByRole('heading', { name: 'All nodes answer; one may fail.' }).waitFor()
     await page.getByRole('button', { name: 'Add a node' }).click()
     await page.getByLabel('Address for the other nodes').fill(peerAddress)
@@ -38,18 +38,18 @@ t.test("a day's work before three nodes", { skip: noBrowser }, async t => {
     await page.getByRole('row', { name: /Node 4.* Votes/ }).waitFor()
   })
 
-  await t.test('another is removed, after what that means was said', async t => {
+  await t.test('a node is removed, after the page shows the remaining voters', async t => {
     const status = (await world.get('api/v1/cluster/status')) as { leader_id: number }
-    const goes = status.leader_id === 3 ? 2 : 3
-    await page.getByRole('link', { name: `Node ${goes}` }).click()
+    const removedId = status.leader_id === 3 ? 2 : 3
+    await page.getByRole('link', { name: `Node ${removedId}` }).click()
     await page.getByText('3 voters remain, and 1 of them may fail.').waitFor()
     await page.getByRole('button', { name: 'Remove it for good' }).click()
-    await page.getByRole('row', { name: `Node ${goes}` }).waitFor({ state: 'detached' })
+    await page.getByRole('row', { name: `Node ${removedId}` }).waitFor({ state: 'detached' })
     const { members } = (await world.get('api/v1/cluster/status')) as { members: unknown[] }
     t.equal(members.length, 3)
   })
 
-  await t.test('a token is made, and used by what the page shows', async t => {
+  await t.test('a token is created, and its curl example works', async t => {
     await page.getByRole('link', { name: 'Settings' }).click()
     await page.getByRole('link', { name: 'Tokens' }).click()
     await page.getByRole('button', { name: 'New token' }).click()
@@ -62,12 +62,12 @@ t.test("a day's work before three nodes", { skip: noBrowser }, async t => {
     t.match((await run('sh', ['-c', snippet])).stdout, /"cidr":"10\.91\.0\.0\/24"/)
   })
 
-  await t.test('a webhook is tested', async t => {
+  await t.test('a test event reaches a webhook', async t => {
     const receiver = await new WebhookReceiver().open()
     t.teardown(() => receiver.close())
     const body = { webhook_url: `${receiver.url}/day`, events: ['host.allocated'] }
-    const made = await world.post('ipam/webhooks', body)
-    receiver.secrets.set('/day', String(made.secret_key))
+    const webhook = await world.post('ipam/webhooks', body)
+    receiver.secrets.set('/day', String(webhook.secret_key))
     await page.getByRole('link', { name: 'Webhooks' }).click()
     await page.getByRole('link', { name: `${receiver.url}/day` }).click()
     await page.getByRole('button', { name: 'Send a test' }).click()
@@ -75,7 +75,7 @@ t.test("a day's work before three nodes", { skip: noBrowser }, async t => {
     t.equal(receiver.received[0]?.signatureIsGood, true)
   })
 
-  await t.test('forty addresses are changed at once, and taken back', async t => {
+  await t.test('forty addresses are edited at once, and the edit is undone', async t => {
     const locations = async () => {
       const path = `api/v1/allocations?network_id=${network.id}`
       const found = (await world.get(path)) as { location: string }[]
@@ -90,6 +90,6 @@ t.test("a day's work before three nodes", { skip: noBrowser }, async t => {
     await page.getByText('40 are changed.').waitFor()
     t.same(await locations(), ['new'])
     await page.getByRole('button', { name: 'Undo' }).click()
-    await until('all are as before', async () => (await locations()).join() === 'old')
+    await until('all locations are restored', async () => (await locations()).join() === 'old')
   })
 })

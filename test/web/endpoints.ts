@@ -1,34 +1,35 @@
-// Which endpoints the console has asked, as /openapi.json names them: nobody needs a second door.
+// Records the endpoints that the console calls, to check that it uses only the public API in /openapi.json.
 import type { BrowserContext } from 'playwright-core'
 
 type Paths = { readonly [path: string]: { readonly [method: string]: unknown } }
 
-/** Pages themselves, which no API describes. */
-const PAGES = /^\/ui\//
+/** The console's own files, which are not part of the API. */
+const CONSOLE_FILES = /^\/ui\//
 
 export class AskedEndpoints {
-  readonly #asked = new Set<string>()
+  readonly #requested = new Set<string>()
 
   follow(context: BrowserContext): void {
     context.on('request', request => {
       const { pathname, protocol } = new URL(request.url())
-      if (protocol.startsWith('http') && !PAGES.test(pathname))
-        this.#asked.add(`${request.method()} ${pathname}`)
+      if (protocol.startsWith('http') && !CONSOLE_FILES.test(pathname))
+        this.#requested.add(`${request.method()} ${pathname}`)
     })
   }
 
   get count(): number {
-    return this.#asked.size
+    return this.#requested.size
   }
 
-  /** @returns what the document does not have */
+  /** @returns the requested endpoints that the OpenAPI document does not list */
   missingIn({ paths }: { readonly paths: Paths }): string[] {
     const known = Object.entries(paths).map(([path, methods]) => ({
+      // Each {parameter} matches one path segment.
       pattern: new RegExp(`^${path.replace(/\{[^}]+\}/g, '[^/]+')}$`),
       methods: Object.keys(methods).map(method => method.toUpperCase()),
     }))
-    return [...this.#asked].filter(asked => {
-      const [method, path] = asked.split(' ') as [string, string]
+    return [...this.#requested].filter(endpoint => {
+      const [method, path] = endpoint.split(' ') as [string, string]
       return !known.some(({ pattern, methods }) => pattern.test(path) && methods.includes(method))
     })
   }

@@ -1,4 +1,4 @@
-// History, filters and pools in the web console, in a real browser before a real node.
+// Tests the web console's history, filters and pools, in a real browser against a real node.
 import t, { type Test } from 'tap'
 import { noBrowser, World } from './world.js'
 
@@ -6,10 +6,10 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const open = (t: Test, path: string) => world.openAs(t, 'admin', path)
   const network = await world.post('api/v1/networks', { cidr: '10.90.0.0/24', description: 'Lab' })
-  const place = { network_id: network.id, ip: '10.90.0.7' }
-  const allocation = await world.post('api/v1/allocations', { ...place, hostname: 'first-name' })
+  const target = { network_id: network.id, ip: '10.90.0.7' }
+  const allocation = await world.post('api/v1/allocations', { ...target, hostname: 'first-name' })
 
-  await t.test('the history says who changed what, as it happens, and takes it back', async t => {
+  await t.test('the history shows a change live, and can undo it', async t => {
     const page = await open(t, 'history?kind=ip')
     await page.getByRole('link', { name: 'allocated address 10.90.0.7' }).waitFor()
     await world.patch(`api/v1/allocations/${allocation.id}`, { hostname: 'second-name' })
@@ -22,7 +22,7 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     t.match(await world.get(`api/v1/allocations/${allocation.id}`), { hostname: 'first-name' })
   })
 
-  await t.test('what somebody has changed since is not taken back', async t => {
+  await t.test('undo is refused if the address has changed since', async t => {
     const path = `api/v1/allocations/${allocation.id}`
     await world.patch(path, { hostname: 'third-name' })
     const page = await open(t, 'history?kind=ip')
@@ -35,7 +35,7 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     t.match(await world.get(path), { hostname: 'fourth-name' })
   })
 
-  await t.test('with keys alone a change is opened, and Escape goes back to its row', async t => {
+  await t.test('Enter opens a history entry, and Escape returns to its row', async t => {
     const page = await open(t, 'history?kind=ip')
     const row = page.getByRole('link', { name: 'allocated address 10.90.0.7' })
     await row.focus()
@@ -46,7 +46,7 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     t.match(await page.locator(':focus').textContent(), /allocated address/)
   })
 
-  await t.test('a filter is part of the address: Back has it again', async t => {
+  await t.test('the filter is kept in the URL, so Back restores it', async t => {
     const page = await open(t, '')
     await page.getByLabel('Filter').fill('lab')
     await page.getByRole('link', { name: '10.90.0.0/24' }).click()
@@ -57,14 +57,14 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     t.match(page.url(), /\?q=lab$/)
   })
 
-  await t.test('the next VLAN id is taken with a name and Enter, and released', async t => {
+  await t.test('the next VLAN id is allocated with Enter, released and restored', async t => {
     const page = await open(t, 'pools/new')
     await page.getByLabel('Gives out').selectOption('vlan')
     await page.getByLabel('Name', { exact: true }).fill('vlan-lab')
     await page.getByLabel('First').fill('100')
     await page.keyboard.press('Enter')
-    const take = page.getByRole('button', { name: 'Take 100' }).first()
-    await take.waitFor()
+    const allocateButton = page.getByRole('button', { name: 'Take 100' }).first()
+    await allocateButton.waitFor()
     await page.getByLabel('For whom').fill('Cameras')
     await page.keyboard.press('Enter')
     await page.getByRole('cell', { name: '100', exact: true }).waitFor()
@@ -73,13 +73,13 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
       { value: '100', allocated_to: 'Cameras' },
     ])
     await page.getByRole('button', { name: 'Release 100' }).click()
-    await take.waitFor()
+    await allocateButton.waitFor()
     await page.getByRole('button', { name: 'Undo' }).click()
     await page.getByRole('cell', { name: '100', exact: true }).waitFor()
   })
 
   await t.test(
-    'a number of one’s choice is taken, and what is free around it is offered',
+    'a specific number is allocated, and the free ranges around it are offered',
     async t => {
       const page = await open(t, 'pools/number/vlan-lab')
       await page.getByLabel('Number').fill('150')
@@ -96,14 +96,14 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     },
   )
 
-  await t.test('a page that the node refuses says so in its words', async t => {
+  await t.test('a page that fails to load shows the error from the node', async t => {
     const page = await open(t, 'pools/number/none')
     await page.getByRole('alert').getByText('none').waitFor()
     await page.getByRole('navigation', { name: 'Pages' }).getByText('Pools').click()
     await page.getByRole('link', { name: 'vlan-lab' }).waitFor()
   })
 
-  await t.test('a block is leased, and a pool says which free block goes first', async t => {
+  await t.test('a block is leased according to the strategy of its pool', async t => {
     await world.post('api/v1/ip-pools', { name: 'links', pool_type: 'ipv4', cidr: '10.99.0.0/24' })
     const page = await open(t, 'pools/ip/links')
     await page.getByRole('button', { name: 'Edit' }).click()
@@ -118,14 +118,14 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     t.match(block, { allocated_cidr: '10.99.0.252/30', expires_at: String })
   })
 
-  await t.test('a small IPv6 pool proposes a link', async t => {
+  await t.test('a small IPv6 pool suggests a /127', async t => {
     await world.post('api/v1/ip-pools', { name: 'six', pool_type: 'ipv6', cidr: '2001:db8:6::/64' })
     const page = await open(t, 'pools/ip/six')
     await page.getByRole('button', { name: 'Take 2001:db8:6::/127' }).waitFor()
     t.equal(await page.getByLabel('Size').locator('option').count(), 64)
   })
 
-  await t.test('the history of a network is that of its own VRF', async t => {
+  await t.test('the history of a network includes only its own VRF', async t => {
     await world.post('api/v1/vrfs', { name: 'bench' })
     const other = { cidr: '10.90.0.0/24', vrf: 'bench' }
     const { id } = await world.post('api/v1/networks', other)

@@ -1,8 +1,9 @@
-// A file is dropped, looked at, put right, imported and taken back, in a real browser before a real node.
+// Tests the web console's import (upload, preview, correct, apply, undo), in a real browser against a real node.
 import t from 'tap'
 import { noBrowser, World } from './world.js'
 
-const plan = [
+/** German headers: host name, owner, room number. One address is invalid, and the last exists under another name. */
+const csv = [
   'IP;Rechner;Wer;Raum Nr',
   '10.91.0.5;web-1;Ann;R1',
   '10.91.0.300;web-2;Ben;R2',
@@ -15,22 +16,22 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
   const { id } = await world.post('api/v1/networks', { cidr: '10.91.0.0/24', description: 'Lab' })
   await world.post('api/v1/allocations', { network_id: id, ip: '10.91.0.9', hostname: 'alt' })
   const page = await world.openAs(t, 'admin', 'import')
-  const hosts = async () => {
+  const hostnames = async () => {
     const all = (await world.get(`api/v1/allocations?network_id=${id}`)) as { hostname: string }[]
     return all.map(({ hostname }) => hostname).sort()
   }
   const row = (ip: string) => page.getByRole('row').filter({ hasText: ip })
 
-  await t.test('it shows what would happen, and nothing has happened', async t => {
+  await t.test('the preview shows the changes without applying them', async t => {
     await page.getByLabel('File', { exact: true }).setInputFiles({
-      ...{ name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(plan) },
+      ...{ name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) },
     })
     await page.getByRole('heading', { name: /^2 of 4 rows will change something/ }).waitFor()
-    t.same(await hosts(), ['alt'])
+    t.same(await hostnames(), ['alt'])
     await row('10.91.0.9').getByText('hostname is alt here and neu in the file').waitFor()
   })
 
-  await t.test('what is refused is put right where it stands', async () => {
+  await t.test('a refused row is corrected in place', async () => {
     const field = page.getByLabel('Put IP right')
     await page.getByText('octet 300 is above 255').waitFor()
     await field.fill('10.91.0.30')
@@ -38,29 +39,29 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await page.getByRole('heading', { name: /^3 of 4 rows/ }).waitFor()
   })
 
-  await t.test('a column means what somebody says', async () => {
+  await t.test('the user can map a column and choose to overwrite', async () => {
     await page.getByLabel('What Raum Nr means').selectOption('Location')
     await page.getByLabel('What is here already').selectOption('Take what the file says')
     await page.getByRole('heading', { name: /^4 of 4 rows/ }).waitFor()
     await row('10.91.0.9').locator('del', { hasText: 'alt' }).waitFor()
   })
 
-  await t.test('it is imported, and taken back', async t => {
+  await t.test('the import is applied and undone', async t => {
     await page.getByRole('button', { name: 'Import 4 rows' }).click()
     await page.getByRole('heading', { name: '4 changes were made.' }).waitFor()
-    t.same(await hosts(), ['neu', 'web-1', 'web-2', 'web-3'])
+    t.same(await hostnames(), ['neu', 'web-1', 'web-2', 'web-3'])
     await page.getByRole('button', { name: 'Take it back' }).click()
     await page.getByRole('heading', { name: 'Everything is as it was before.' }).waitFor()
-    t.same(await hosts(), ['alt'])
+    t.same(await hostnames(), ['alt'])
     await page.getByRole('link', { name: 'Another file' }).click()
     await page.getByRole('link', { name: 'plan.csv' }).first().waitFor()
   })
 
-  await t.test('a phone can say what a column means, too', async t => {
+  await t.test('columns can be mapped on a phone too', async t => {
     const viewport = { width: 390, height: 844 }
     const phone = await world.openAs(t, 'admin', 'import', { viewport, hasTouch: true })
     await phone.getByLabel('File', { exact: true }).setInputFiles({
-      ...{ name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(plan) },
+      ...{ name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) },
     })
     await phone.getByText('Columns', { exact: true }).tap()
     await phone.getByLabel('What Raum Nr means').selectOption('Location')
@@ -69,7 +70,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     t.equal(await phone.evaluate('document.documentElement.scrollWidth > innerWidth'), false)
   })
 
-  await t.test('a file that is none is refused in words', async () => {
+  await t.test('an unsupported file is refused with an explanation', async () => {
     await page.getByLabel('File', { exact: true }).setInputFiles({
       ...{ name: 'plan.xlsx', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7') },
     })

@@ -1,47 +1,50 @@
-// What cannot be reached with the Tab key, or does not show that it has the focus.
+// Finds controls that cannot be reached with the Tab key, or that have no visible focus indicator.
 import type { Page } from 'playwright-core'
 
-/** Seen, and something one can do. Grid and tree are one stop each: their cells are reached with arrows. */
-const STOPS = `[...document.querySelectorAll('a[href], button, input, select, [tabindex="0"]')].filter(
+/** A browser expression for all visible, enabled tab stops. Grid and tree are one stop each; arrows move inside. */
+const TAB_STOPS = `[...document.querySelectorAll('a[href], button, input, select, [tabindex="0"]')].filter(
   element => !element.disabled && element.tabIndex >= 0 && element.checkVisibility({ visibilityProperty: true }))`
 
-/** Where the colour of an edge changes slowly, its end counts. */
+/**
+ * A browser function: whether the element has an outline or a changed border colour. It first reads the style to start
+ * any CSS transition, then finishes the transition, so that it compares the final colour.
+ */
 const SHOWS_FOCUS = `element => {
   getComputedStyle(element).borderColor
   for (const change of element.getAnimations()) change.finish()
   const { outlineStyle, borderColor } = getComputedStyle(element)
-  return outlineStyle !== 'none' || (element.matches('input, select') && borderColor !== element.calmBorder)
+  return outlineStyle !== 'none' || (element.matches('input, select') && borderColor !== element.unfocusedBorder)
 }`
 
-/** Lists grow while one goes over them. */
+/** Tabbing through a list can load more rows, so one pass may not be enough. */
 const ROUNDS = 3
 
-/** @returns a line for each of them */
+/** @returns one line for each control that was not reached or showed no focus */
 export async function unreachedIn(page: Page): Promise<string[]> {
   await page.evaluate(`(() => {
-    for (const stop of ${STOPS}) if (stop !== document.activeElement) stop.calmBorder = getComputedStyle(stop).borderColor
+    for (const stop of ${TAB_STOPS}) if (stop !== document.activeElement) stop.unfocusedBorder = getComputedStyle(stop).borderColor
     window.reached = new Set([document.activeElement])
-    window.unseen = new Set()
+    window.withoutIndicator = new Set()
     const showsFocus = ${SHOWS_FOCUS}
     document.addEventListener('focusin', ({ target }) => {
       window.reached.add(target)
-      if (target.calmBorder && !showsFocus(target)) window.unseen.add(target)
+      if (target.unfocusedBorder && !showsFocus(target)) window.withoutIndicator.add(target)
     })
   })()`)
   for (let round = 0; round < ROUNDS; round++) {
     const missing = (await page.evaluate(
-      `${STOPS}.filter(stop => !window.reached.has(stop)).length`,
+      `${TAB_STOPS}.filter(stop => !window.reached.has(stop)).length`,
     )) as number
     if (missing === 0) break
-    // Once around, and over the end of the page.
-    const count = (await page.evaluate(`${STOPS}.length`)) as number
+    // One full cycle, plus two presses for when focus leaves the page and comes back.
+    const count = (await page.evaluate(`${TAB_STOPS}.length`)) as number
     for (let n = 0; n < count + 2; n++) await page.keyboard.press('Tab')
   }
   return page.evaluate(`(() => {
-    const called = element => element.outerHTML.slice(0, 160)
+    const describe = element => element.outerHTML.slice(0, 160)
     return [
-      ...${STOPS}.filter(stop => !window.reached.has(stop)).map(stop => 'not reached: ' + called(stop)),
-      ...[...window.unseen].map(stop => 'no focus seen: ' + called(stop)),
+      ...${TAB_STOPS}.filter(stop => !window.reached.has(stop)).map(stop => 'not reached: ' + describe(stop)),
+      ...[...window.withoutIndicator].map(stop => 'no focus seen: ' + describe(stop)),
     ]
   })()`)
 }

@@ -1,11 +1,11 @@
-// Members of a cluster in the web console: leadership handed over, a node replaced, one removed by force; in a real browser
-// before three real nodes.
+// Tests leadership transfer, node replacement and forced removal in the web console, in a real browser against three
+// real nodes.
 import t from 'tap'
 import { makeCluster } from '../support/processes.js'
 import { endWithTest, newcomer, temporaryDirectory } from '../system/cluster-of-three.js'
 import { noBrowser, PASSWORD, World } from './world.js'
 
-t.test('members of a cluster', { skip: noBrowser }, async t => {
+t.test('cluster membership in the web console', { skip: noBrowser }, async t => {
   const directory = temporaryDirectory(t)
   const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
   const daemons = await makeCluster({ directory, nodes: 3, environment })
@@ -19,21 +19,21 @@ t.test('members of a cluster', { skip: noBrowser }, async t => {
   endWithTest(t, [joiner])
   joiner.start()
   const page = await world.openAs(t, 'admin', 'cluster')
-  const row = (node: number, more = '') =>
-    page.getByRole('row', { name: new RegExp(`Node ${node}\\b.*${more}`) })
-  const idsOf = async () => {
+  const row = (node: number, text = '') =>
+    page.getByRole('row', { name: new RegExp(`Node ${node}\\b.*${text}`) })
+  const memberIds = async () => {
     const status = await world.get('api/v1/cluster/status')
     return (status as { members: { node_id: number }[] }).members.map(({ node_id: id }) => id)
   }
 
-  await t.test('leadership is handed over, and taken back with one button', async t => {
+  await t.test('leadership is transferred, and Undo transfers it back', async t => {
     const { leader_id } = (await world.get('api/v1/cluster/status')) as { leader_id: number }
-    const next = leader_id === 1 ? 2 : 1
-    await page.getByRole('link', { name: `Node ${next}` }).click()
+    const newLeader = leader_id === 1 ? 2 : 1
+    await page.getByRole('link', { name: `Node ${newLeader}` }).click()
     await page.getByRole('button', { name: 'Let it lead' }).click()
-    await row(next, 'Leads').waitFor()
-    // The page is that of node 1, which leads from here on.
-    if (next !== 1) await page.getByRole('button', { name: 'Undo' }).click()
+    await row(newLeader, 'Leads').waitFor()
+    // The page is served by node 1, which must be the leader for the following tests.
+    if (newLeader !== 1) await page.getByRole('button', { name: 'Undo' }).click()
     await row(1, 'Leads').waitFor()
     t.match(await world.get('api/v1/cluster/status'), { leader_id: 1 })
   })
@@ -45,16 +45,16 @@ t.test('members of a cluster', { skip: noBrowser }, async t => {
     await page.keyboard.press('Enter')
     await row(4, 'Votes').waitFor()
     await row(3).waitFor({ state: 'detached' })
-    t.same(await idsOf(), [1, 2, 4])
+    t.same(await memberIds(), [1, 2, 4])
   })
 
-  await t.test('who is needed is removed by force only, with the name typed', async t => {
+  await t.test('removing a node needed for quorum takes force and typing its name', async t => {
     await joiner.end('SIGKILL')
     await row(4, 'does not answer').waitFor()
     await page.getByRole('link', { name: 'Node 2' }).click()
     await page.getByRole('button', { name: 'Remove it for good' }).click()
     await page.getByRole('alert').getByText('no majority').waitFor()
-    t.same(await idsOf(), [1, 2, 4])
+    t.same(await memberIds(), [1, 2, 4])
     await page.getByRole('button', { name: 'Remove it by force' }).click()
     const field = page.getByLabel('Type Node 2')
     await field.fill('Node 4')
@@ -62,9 +62,9 @@ t.test('members of a cluster', { skip: noBrowser }, async t => {
     await page.getByText('This is not Node 2.').waitFor()
     await field.fill('Node 2')
     await field.press('Enter')
-    // Two are left, and one of them is off: they decide again when it is back.
+    // Two voters remain and one of them is down, so there is no quorum until it restarts.
     joiner.start()
     await row(2).waitFor({ state: 'detached' })
-    t.same(await idsOf(), [1, 4])
+    t.same(await memberIds(), [1, 4])
   })
 })

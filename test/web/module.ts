@@ -1,9 +1,9 @@
-// A module of the console in this process: what needs no browser is tested without one.
+// Bundles a console module and imports it into this process, so logic that needs no browser is tested without one.
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { projectRoot } from '../support/processes.js'
 
-/** @param file below src/web @returns all that it exports */
+/** @param file relative to src/web @returns the module's exports */
 export async function webModule<Exports>(file: string): Promise<Exports> {
   const entry = join(projectRoot(), 'src', 'web', file)
   const options = { bundle: true, write: false, format: 'esm' } as const

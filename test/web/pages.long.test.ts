@@ -1,4 +1,5 @@
-// Every page beside the networks: what axe finds on it, whether keys are enough, and what it asks the node.
+// Checks the console's pages other than the network pages for accessibility (axe), keyboard access, and use of only
+// documented endpoints.
 import type { Page } from 'playwright-core'
 import t from 'tap'
 import { findingsOf } from './axe.js'
@@ -20,8 +21,8 @@ const paths = [
   ...['settings/links', 'settings/mail', 'settings/you'],
 ]
 
-/** As a link does, without loading all anew. */
-async function go(page: Page, path: string): Promise<void> {
+/** Navigates like a click on a link, without reloading the page. */
+async function navigate(page: Page, path: string): Promise<void> {
   await page.evaluate(
     `history.pushState(null, '', '/ui/${path}'); dispatchEvent(new Event('popstate'))`,
   )
@@ -29,7 +30,7 @@ async function go(page: Page, path: string): Promise<void> {
   await page.locator('.loading').waitFor({ state: 'detached' })
 }
 
-t.test('all pages beside the networks', { skip: noBrowser }, async t => {
+t.test('all pages other than the network pages', { skip: noBrowser }, async t => {
   const world = await World.start(t)
   const pool = { name: 'vlan-lab', kind: 'vlan', range_start: 100, range_end: 200 }
   await world.post('api/v1/number-pools', pool)
@@ -42,29 +43,29 @@ t.test('all pages beside the networks', { skip: noBrowser }, async t => {
   await world.post(`ipam/regions/${region_id}/comments`, { text: 'Rack A4 moves on Friday.' })
   const share = { resource_type: 'region', resource_id: region_id, description: 'Frankfurt' }
   const { share_token } = await world.post('ipam/shares', share)
-  const all = [...paths, `places/DE/${region_id}`, `shared/${share_token}`]
-  const asked = new AskedEndpoints()
+  const allPaths = [...paths, `places/DE/${region_id}`, `shared/${share_token}`]
+  const endpoints = new AskedEndpoints()
   for (const colorScheme of ['light', 'dark']) {
-    await t.test(`axe finds nothing serious on any of them, ${colorScheme}`, async t => {
+    await t.test(`axe finds no serious violations, ${colorScheme}`, async t => {
       const page = await world.openAs(t, 'admin', 'pools', { colorScheme })
-      asked.follow(page.context())
-      for (const path of all) {
-        await go(page, path)
+      endpoints.follow(page.context())
+      for (const path of allPaths) {
+        await navigate(page, path)
         t.strictSame(await findingsOf(page), [], path)
       }
     })
   }
 
-  await t.test('everything on them is reached with the Tab key, and shows it', async t => {
+  await t.test('every control is reachable with Tab and shows its focus', async t => {
     const page = await world.openAs(t, 'admin', 'pools')
-    for (const path of all) {
-      await go(page, path)
+    for (const path of allPaths) {
+      await navigate(page, path)
       t.strictSame(await unreachedIn(page), [], path)
     }
   })
 
-  await t.test('they ask nothing that /openapi.json does not have', async t => {
-    t.ok(asked.count > 15, `${asked.count} endpoints were asked`)
-    t.strictSame(asked.missingIn((await world.get('openapi.json')) as never), [])
+  await t.test('the pages call only endpoints listed in /openapi.json', async t => {
+    t.ok(endpoints.count > 15, `${endpoints.count} endpoints were called`)
+    t.strictSame(endpoints.missingIn((await world.get('openapi.json')) as never), [])
   })
 })

@@ -1,4 +1,4 @@
-// Countries, regions and public links in the web console, in a real browser before a real node.
+// Tests countries, regions (a country's /24 networks) and public links in the console, in a real browser and node.
 import t, { type Test } from 'tap'
 import { until } from '../system/until.js'
 import { noBrowser, World } from './world.js'
@@ -22,7 +22,7 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
   const region = { country_code: 'DE', region_name: 'Frankfurt' }
   const { region_id: id, cidr } = await world.post('ipam/regions', region)
 
-  await t.test('a region is reserved, and made later', async t => {
+  await t.test('a region is reserved, and created later', async t => {
     const page = await open(t, 'places/DE')
     await page.getByLabel('Name of the next region').fill('Hamburg')
     await page.getByRole('button', { name: 'Reserve it' }).click()
@@ -33,7 +33,7 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
     t.match(found, { results: [{ region_name: 'Hamburg' }] })
   })
 
-  await t.test('a comment is written, and seen by others', async t => {
+  await t.test('a comment is added and saved', async t => {
     const page = await open(t, `places/DE/${id}`)
     await page.getByLabel('New comment').fill('Rack A4 moves on Friday.')
     await page.keyboard.press('Enter')
@@ -44,7 +44,7 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
     })
   })
 
-  await t.test('whoever wants to be told when a region fills up is told', async t => {
+  await t.test('a subscribed user is notified when a region fills up', async t => {
     const page = await open(t, `places/DE/${id}`)
     await page.getByRole('button', { name: 'Tell me' }).click()
     await page.getByLabel('From how many per cent').fill('1')
@@ -52,15 +52,15 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
     await page.getByText('You are told when 1 % are used.').waitFor()
     for (let n = 1; n <= 4; n++)
       await world.post('ipam/hosts', { region_id: id, hostname: `web-${n}` })
-    const unread = 'ipam/notifications/unread'
-    await until('the rule was looked at', async () => {
-      return ((await world.get(unread)) as { unread_count: number }).unread_count > 0
+    const unreadPath = 'ipam/notifications/unread'
+    await until('the notification arrives', async () => {
+      return ((await world.get(unreadPath)) as { unread_count: number }).unread_count > 0
     })
     await page.goto(`${world.daemon.url}/ui/overview`)
-    const told = page.getByRole('region', { name: 'For you' })
-    await told.getByText(String(cidr)).waitFor()
-    await told.getByRole('button', { name: 'Seen' }).click()
-    await told.waitFor({ state: 'detached' })
+    const notifications = page.getByRole('region', { name: 'For you' })
+    await notifications.getByText(String(cidr)).waitFor()
+    await notifications.getByRole('button', { name: 'Seen' }).click()
+    await notifications.waitFor({ state: 'detached' })
   })
 
   await t.test('a public link shows a region without a sign-in, until it is revoked', async t => {
@@ -81,7 +81,7 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
     await guest.getByText('This link has expired or was revoked.').waitFor()
   })
 
-  await t.test('a region gets another name, and is retired only with that name typed', async t => {
+  await t.test('a region is renamed, and retiring it requires typing its name', async t => {
     const page = await open(t, `places/DE/${id}`)
     const panel = page.getByRole('complementary')
     await panel.getByRole('button', { name: 'Edit' }).click()

@@ -1,4 +1,4 @@
-// Settings of the web console, in a real browser before a real node.
+// Tests the web console's settings pages, in a real browser against a real node.
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import t, { type Test } from 'tap'
@@ -12,7 +12,7 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
   const open = (t: Test, path: string) => world.openAs(t, 'admin', path)
   await world.post('api/v1/networks', { cidr: '10.90.0.0/24', description: 'Lab' })
 
-  await t.test('somebody who is invited can sign in with what was handed over', async t => {
+  await t.test('an invited user can sign in and change the generated password', async t => {
     const page = await open(t, 'settings/users/new')
     await page.getByLabel('User name').fill('olga')
     await page.getByLabel('E-mail').fill('olga@example.com')
@@ -28,22 +28,22 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     t.equal(
       await guest.getByRole('link', { name: 'History' }).count(),
       0,
-      'only for who may change',
+      'a read-only user has no History link',
     )
 
     await guest.goto(`${world.daemon.url}/ui/settings/you`)
-    const mine = 'a password of my own choice'
+    const newPassword = 'a password of my own choice'
     await guest.getByLabel('Old password').fill(password)
-    await guest.getByLabel('New password').fill(mine)
-    await guest.getByLabel('Once more').fill(mine)
+    await guest.getByLabel('New password').fill(newPassword)
+    await guest.getByLabel('Once more').fill(newPassword)
     await guest.keyboard.press('Enter')
     await guest.getByText('Your password is changed.').waitFor()
     await guest.getByRole('link', { name: 'Networks' }).click()
     await guest.getByRole('link', { name: '10.90.0.0/24' }).waitFor()
-    t.equal(await guest.getByLabel('Password').count(), 0, 'nobody has to sign in again')
+    t.equal(await guest.getByLabel('Password').count(), 0, 'the user stays signed in')
   })
 
-  await t.test('a refusal stands below its field, in the words of the node', async t => {
+  await t.test('a validation error from the node is shown at its field', async t => {
     const page = await open(t, 'settings/users/new')
     await page.getByLabel('User name').fill('not a name')
     await page.getByLabel('E-mail').fill('olga@example.com')
@@ -51,10 +51,10 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     const field = page.getByLabel('User name')
     await page.locator('[aria-invalid]').first().waitFor()
     t.equal(await field.getAttribute('aria-invalid'), 'true')
-    t.equal(await field.inputValue(), 'not a name', 'what was typed stays')
+    t.equal(await field.inputValue(), 'not a name', 'the input is kept')
   })
 
-  await t.test('the snippets of a new token work as they are copied', async t => {
+  await t.test('the snippets of a new token run as copied', async t => {
     const page = await open(t, 'settings/tokens/new')
     await page.getByLabel('For what').fill('Ansible')
     await page.keyboard.press('Enter')
@@ -69,7 +69,7 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     t.match(stdout, /net-\d+ 10\.90\.0\.0\/24 Lab/)
   })
 
-  await t.test('a tag is deleted and comes back with one button', async t => {
+  await t.test('a deleted tag is restored by Undo', async t => {
     const page = await open(t, 'settings/tags/new')
     await page.getByLabel('Name', { exact: true }).fill('production')
     await page.keyboard.press('Enter')
@@ -81,7 +81,7 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     await page.getByRole('link', { name: 'production' }).waitFor()
   })
 
-  await t.test('a webhook is made and tried', async t => {
+  await t.test('a webhook is created and receives a test event', async t => {
     const receiver = await new WebhookReceiver().open()
     t.teardown(() => receiver.close())
     const page = await open(t, 'settings/webhooks/new')
@@ -97,14 +97,16 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     t.match(receiver.received, [{ event: 'test', signatureIsGood: true }])
   })
 
-  await t.test('a list that the node gives in pages is shown whole', async t => {
+  await t.test('all pages of a paginated list are shown', async t => {
     const page = await open(t, 'settings/webhooks')
     const [hook] = ((await world.get('ipam/webhooks')) as { webhooks: object[] }).webhooks
-    // A user may create only 20 webhooks an hour, so the pages are made here.
+    // A user may create only 20 webhooks an hour, so mock the pages instead.
     await page.route('**/ipam/webhooks?all=true*', route => {
-      const number = Number(new URL(route.request().url()).searchParams.get('page'))
-      const webhooks = [{ ...hook, webhook_id: `${number}`, webhook_url: `http://page-${number}/` }]
-      return route.fulfill({ json: { webhooks, pagination: { has_next: number < 3 } } })
+      const pageNumber = Number(new URL(route.request().url()).searchParams.get('page'))
+      const webhooks = [
+        { ...hook, webhook_id: `${pageNumber}`, webhook_url: `http://page-${pageNumber}/` },
+      ]
+      return route.fulfill({ json: { webhooks, pagination: { has_next: pageNumber < 3 } } })
     })
     await page.reload()
     await page.getByText('page-3').waitFor()

@@ -1,4 +1,4 @@
-// Every language of the console says everything that the English one says.
+// Checks that each translation of the console has the same keys as English, known placeholders and valid plural forms.
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import t from 'tap'
@@ -10,13 +10,13 @@ type Texts = { readonly [key: string]: Text }
 const directory = join(projectRoot(), 'src', 'web', 'texts')
 
 function textsOf(file: string): Texts {
-  // A note for translators stands under this name.
+  // The key '//' holds a note for translators.
   const { '//': _, ...texts } = JSON.parse(readFileSync(join(directory, file), 'utf8'))
   return texts
 }
 
 const formsOf = (text: Text): string[] => (typeof text === 'string' ? [text] : Object.values(text))
-const namesIn = (text: Text): string[] => [
+const placeholdersIn = (text: Text): string[] => [
   ...new Set(formsOf(text).flatMap(form => form.match(/\{\w+\}/g) ?? [])),
 ]
 
@@ -29,18 +29,23 @@ t.test('no text is missing in any language', async t => {
   t.ok(keys.length > 100)
   t.ok(languages.size > 1)
   for (const [language, texts] of languages) {
-    t.strictSame(Object.keys(texts).sort(), keys, `${language} has the same texts`)
-    const [forms] = [new Intl.PluralRules(language).resolvedOptions().pluralCategories]
+    t.strictSame(Object.keys(texts).sort(), keys, `${language} has the same keys`)
+    const [pluralForms] = [new Intl.PluralRules(language).resolvedOptions().pluralCategories]
     for (const [key, text] of Object.entries(texts)) {
       t.ok(
         formsOf(text).every(form => form.trim() !== ''),
-        `${language} ${key} says something`,
+        `${language} ${key} is not empty`,
       )
-      // A form for one thing need not say the number.
-      const more = namesIn(text).filter(name => !namesIn(english[key] ?? '').includes(name))
-      t.strictSame(more, [], `${language} ${key} names only what is filled in`)
+      // A translation may omit a placeholder, such as {n} in the singular, but not add one.
+      const unknownPlaceholders = placeholdersIn(text).filter(
+        name => !placeholdersIn(english[key] ?? '').includes(name),
+      )
+      t.strictSame(unknownPlaceholders, [], `${language} ${key} uses only known placeholders`)
       if (typeof text !== 'string')
-        t.ok('other' in text && Object.keys(text).every(form => forms.includes(form as never)), key)
+        t.ok(
+          'other' in text && Object.keys(text).every(form => pluralForms.includes(form as never)),
+          key,
+        )
     }
   }
 })

@@ -1,4 +1,4 @@
-// A node that asks for a sign-in, and a real browser before it.
+// The fixture for browser tests: a node that requires sign-in, and a real browser to open its console.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -16,18 +16,18 @@ import { chromiumOptions } from './browser.js'
 export { noBrowser } from './browser.js'
 
 export const PASSWORD = 'correct horse battery staple'
-/** Browsers refuse some of the usual ones, such as 10080. */
+/** A narrower range than other tests use, because browsers block some ports, such as 10080. */
 const PORTS = { first: 22_000, last: 22_999 }
-const SLOW_MS = 120_000
+const TIMEOUT_MS = 120_000
 
 type Body = { readonly [name: string]: unknown }
 
 export class World {
   readonly daemon: Daemon
   readonly #browser: Browser
-  /** A sign-in is slow by design, so each of them is one. */
+  /** Cookies by user name. Password hashing is slow by design, so each user signs in only once. */
   readonly #sessions = new Map<string, Cookie[]>()
-  #other: BrowserContext | null = null
+  #adminContext: BrowserContext | null = null
 
   private constructor(daemon: Daemon, browser: Browser) {
     this.daemon = daemon
@@ -49,7 +49,7 @@ export class World {
     return World.before(t, daemon)
   }
 
-  /** A browser before a node that was started already. */
+  /** Launches a browser for a node that has already been started. */
   static async before(t: Test, daemon: Daemon): Promise<World> {
     const browser = await chromium.launch(chromiumOptions())
     t.teardown(() => browser.close())
@@ -57,18 +57,18 @@ export class World {
     return new World(daemon, browser)
   }
 
-  /** As a browser that nobody has signed in with. */
+  /** Opens a blank page in a new browser context, which is not signed in. */
   async open(t: Test, options: Parameters<Browser['newContext']>[0] = {}): Promise<Page> {
     const permissions = ['clipboard-read', 'clipboard-write']
     const context = await this.#browser.newContext({ locale: 'en-GB', permissions, ...options })
-    context.setDefaultTimeout(SLOW_MS)
+    context.setDefaultTimeout(TIMEOUT_MS)
     t.teardown(() => context.close())
     const page = await context.newPage()
     page.on('pageerror', error => t.fail(`the page threw: ${error.stack}`))
     return page
   }
 
-  /** The console, with somebody signed in. @param path below /ui/ */
+  /** Opens the console, signed in as this user. @param path relative to /ui/ */
   async openAs(t: Test, username: string, path = '', options = {}): Promise<Page> {
     const page = await this.open(t, options)
     await this.signIn(page.context(), username)
@@ -77,38 +77,38 @@ export class World {
   }
 
   async signIn(context: BrowserContext, username: string): Promise<void> {
-    const known = this.#sessions.get(username)
-    if (known) return context.addCookies(known)
-    await this.#send(context, 'api/v1/session', { username, password: PASSWORD })
+    const cookies = this.#sessions.get(username)
+    if (cookies) return context.addCookies(cookies)
+    await this.#postFrom(context, 'api/v1/session', { username, password: PASSWORD })
     this.#sessions.set(username, await context.cookies())
   }
 
-  /** What somebody else does at the same time. */
+  /** Calls the API as admin from outside the page under test, like a concurrent user. So do `patch` and `get`. */
   async post(path: string, body: Body): Promise<Body> {
-    return this.#send(await this.#elsewhere(), path, body)
+    return this.#postFrom(await this.#signedInAdmin(), path, body)
   }
 
   async patch(path: string, body: Body): Promise<void> {
-    const { request } = await this.#elsewhere()
-    const answer = await request.patch(`${this.daemon.url}/${path}`, { data: body })
-    if (!answer.ok()) throw new Error(`${path}: ${answer.status()} ${await answer.text()}`)
+    const { request } = await this.#signedInAdmin()
+    const response = await request.patch(`${this.daemon.url}/${path}`, { data: body })
+    if (!response.ok()) throw new Error(`${path}: ${response.status()} ${await response.text()}`)
   }
 
   async get(path: string): Promise<unknown> {
-    const { request } = await this.#elsewhere()
+    const { request } = await this.#signedInAdmin()
     return (await request.get(`${this.daemon.url}/${path}`)).json()
   }
 
-  /** The browser of another administrator. */
-  async #elsewhere(): Promise<BrowserContext> {
-    this.#other ??= await this.#browser.newContext()
-    await this.signIn(this.#other, 'admin')
-    return this.#other
+  /** A separate browser context, signed in as admin. */
+  async #signedInAdmin(): Promise<BrowserContext> {
+    this.#adminContext ??= await this.#browser.newContext()
+    await this.signIn(this.#adminContext, 'admin')
+    return this.#adminContext
   }
 
-  async #send({ request }: BrowserContext, path: string, data: Body): Promise<Body> {
-    const answer = await request.post(`${this.daemon.url}/${path}`, { data })
-    if (!answer.ok()) throw new Error(`${path}: ${answer.status()} ${await answer.text()}`)
-    return (await answer.json()) as Body
+  async #postFrom({ request }: BrowserContext, path: string, data: Body): Promise<Body> {
+    const response = await request.post(`${this.daemon.url}/${path}`, { data })
+    if (!response.ok()) throw new Error(`${path}: ${response.status()} ${await response.text()}`)
+    return (await response.json()) as Body
   }
 }

@@ -17,7 +17,7 @@ export function AddressFacts({ record, allocation }: Props): ReactNode {
   const {
     device_type: deviceType,
     location,
-    allocated_at: since,
+    allocated_at: allocatedAt,
     custom_fields: customFields,
   } = allocation ?? {}
   return (
@@ -25,7 +25,7 @@ export function AddressFacts({ record, allocation }: Props): ReactNode {
       <Fact name={t('range')} isMono>
         {record?.end_ip && rangeOf(record)}
       </Fact>
-      <Fact name={t('since')}>{since && <Time time={since} />}</Fact>
+      <Fact name={t('since')}>{allocatedAt && <Time time={allocatedAt} />}</Fact>
       <Fact name={t('untilHead')}>
         {endsAt ? (
           <Time time={endsAt} />
@@ -56,6 +56,7 @@ export function AddressFacts({ record, allocation }: Props): ReactNode {
 type FactProps = {
   readonly name: string
   readonly children: ReactNode
+  /** Uses the monospace font. */
   readonly isMono?: boolean
   readonly isError?: boolean
 }
@@ -71,6 +72,7 @@ function Fact({ name, children, isMono, isError }: FactProps): ReactNode {
   )
 }
 
+/** A relative time, highlighted if it is in the near future. The tooltip has the exact time. */
 export function Time({ time }: { readonly time: string }): ReactNode {
   const isSoon = Date.parse(time) > now() && endsSoon(time)
   return (

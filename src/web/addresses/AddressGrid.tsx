@@ -1,4 +1,5 @@
 // Shows each address of a network as a cell. Rows are virtualized, so a /16 costs only as much as its visible rows.
+// A large network is split into pages of 256 addresses, and a run of empty pages collapses into one "gap" line.
 import { useVirtualizer } from '@tanstack/react-virtual'
 import {
   type ReactNode,
@@ -19,8 +20,8 @@ import type { Holder } from './taken'
 import { useGridKeys } from './useGridKeys'
 import { useGridPointer } from './useGridPointer'
 
-const WIDE_COLUMNS = 16
-const HEIGHT = { page: 36, gap: 44 }
+const DESKTOP_COLUMNS = 16
+const LINE_HEIGHTS = { page: 36, gap: 44 }
 
 export type GridHandle = {
   /** Scrolls to the address, expanding its page if it is collapsed. */
@@ -32,6 +33,7 @@ export type VisibleRange = {
   readonly middle: bigint
   readonly last: bigint
 }
+/** `isDone` is false while the user is still dragging or extending the selection. */
 export type SelectHandler = (range: Range | undefined, isDone: boolean) => void
 
 type Props = {
@@ -40,7 +42,7 @@ type Props = {
   /** Start addresses of the expanded pages. */
   readonly pages: readonly bigint[]
   readonly onOpen: (page: bigint) => void
-  readonly onVisibleRange: (seen: VisibleRange) => void
+  readonly onVisibleRange: (range: VisibleRange) => void
   readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
   readonly selected: Range | undefined
   readonly onSelect: SelectHandler
@@ -62,14 +64,15 @@ export function AddressGrid(props: Props): ReactNode {
   const virtualizer = useVirtualizer({
     count: lines.length,
     getScrollElement: () => scroller.current,
-    getItemKey: at => `${lines[at]?.kind} ${lines[at]?.at}`,
-    estimateSize: at => heightOf(lines[at] as Line, rowHeight),
+    getItemKey: index => `${lines[index]?.kind} ${lines[index]?.at}`,
+    estimateSize: index => heightOf(lines[index] as Line, rowHeight),
     overscan: 6,
   })
   // biome-ignore lint/correctness/useExhaustiveDependencies: remeasure when the row heights change
   useEffect(() => virtualizer.measure(), [rowHeight, lines])
 
   const { startIndex = 0, endIndex = 0 } = virtualizer.range ?? {}
+  // A line's `at` is its first address.
   const [first, last] = [lines[startIndex]?.at, lines[endIndex]?.at]
   const middle = lines[(startIndex + endIndex) >> 1]?.at
   useEffect(() => {
@@ -86,7 +89,7 @@ export function AddressGrid(props: Props): ReactNode {
     if (scrollTarget === undefined) return
     const heading = lines.findIndex(({ kind, at }) => kind === 'page' && at === scrollTarget)
     // On a phone, scroll to the top, because the bottom sheet for the selection covers the rest.
-    const alignsToTop = heading >= 0 || columns < WIDE_COLUMNS
+    const alignsToTop = heading >= 0 || columns < DESKTOP_COLUMNS
     const align = alignsToTop ? 'start' : isPaged(network) ? 'center' : 'auto'
     virtualizer.scrollToIndex(heading >= 0 ? heading : lineWith(lines, scrollTarget), { align })
     setScrollTarget(undefined)
@@ -152,5 +155,5 @@ export function AddressGrid(props: Props): ReactNode {
 }
 
 function heightOf(line: Line, rowHeight: number): number {
-  return line.kind === 'cells' ? rowHeight : HEIGHT[line.kind]
+  return line.kind === 'cells' ? rowHeight : LINE_HEIGHTS[line.kind]
 }

@@ -59,6 +59,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
       <ol>
         {changes.map((change, index) => (
           <li key={`${change.revision} ${change.n}`}>
+            {/* The only actions without a label are changes of the gateway. */}
             <b>{change.user}</b> {t(actionLabels[change.action] ?? 'didGateway')}
             {index === 0 && <UndoButton change={change} />}
             <time className="quiet small" dateTime={change.time} title={exactTime(change.time)}>
@@ -107,9 +108,12 @@ function Differences({ change }: { readonly change: Change }): ReactNode {
 }
 
 /** Flattens custom fields into the top level, under prefixed names. */
-function withCustomFields(image: Image | null): Image {
-  const custom = Object.entries((image?.custom_fields as CustomValues | undefined) ?? {})
-  return { ...image, ...Object.fromEntries(custom.map(([name, value]) => [PREFIX + name, value])) }
+function withCustomFields(snapshot: Image | null): Image {
+  const custom = Object.entries((snapshot?.custom_fields as CustomValues | undefined) ?? {})
+  return {
+    ...snapshot,
+    ...Object.fromEntries(custom.map(([name, value]) => [PREFIX + name, value])),
+  }
 }
 
 function formatValue(value: unknown): string {

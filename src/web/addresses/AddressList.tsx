@@ -14,6 +14,7 @@ import type { Found } from './useFound'
 
 const ROW_HEIGHT = { wide: 28, phone: 44 }
 
+/** One list row: a range and what occupies it (`holder`), which is undefined if the range is free. */
 type Item = { readonly first: bigint; readonly last: bigint; readonly holder: Holder | undefined }
 type Props = {
   readonly network: Network
@@ -35,7 +36,7 @@ export function AddressList(props: Props): ReactNode {
     const all = itemsOf(taken, first, last)
     return matchesFilter ? all.filter(({ holder }) => matchesFilter(holder)) : all
   }, [taken, first, last, matchesFilter, found])
-  const order = useMemo(
+  const allocationIds = useMemo(
     () => items.flatMap(({ holder }) => holder?.record?.allocation ?? []),
     [items],
   )
@@ -59,7 +60,7 @@ export function AddressList(props: Props): ReactNode {
         {(['address', 'name', 'mac', 'untilHead'] as const).map(name => (
           <span key={name}>
             {name === 'address' && (
-              <SelectAllBox kind="address" ids={order} name={t('addresses')} />
+              <SelectAllBox kind="address" ids={allocationIds} name={t('addresses')} />
             )}
             {t(name)}
           </span>
@@ -74,7 +75,7 @@ export function AddressList(props: Props): ReactNode {
                 key={String(item.first)}
                 network={network}
                 item={item}
-                order={order}
+                order={allocationIds}
                 top={start}
                 height={height}
                 isSelected={
@@ -94,7 +95,7 @@ export function AddressList(props: Props): ReactNode {
   )
 }
 
-/** The holders and the free ranges between them. */
+/** The occupied and free ranges in order, without the network and broadcast addresses (`edge`). */
 function itemsOf(taken: Taken, first: bigint, last: bigint): Item[] {
   const items: Item[] = []
   let next = first
@@ -110,13 +111,21 @@ function itemsOf(taken: Taken, first: bigint, last: bigint): Item[] {
 type RowProps = {
   readonly network: Network
   readonly item: Item
+  /** All allocation ids in list order, for selecting a range with Shift-click. */
   readonly order: readonly string[]
   readonly top: number
   readonly height: number
   readonly isSelected: boolean
 }
 
-function ListRow({ network, item, order, top, height, isSelected }: RowProps): ReactNode {
+function ListRow({
+  network,
+  item,
+  order: allocationIds,
+  top,
+  height,
+  isSelected,
+}: RowProps): ReactNode {
   const { first, last, holder } = item
   const isHovered = useIsHovered(first, last)
   const state = holder?.state ?? 'free'
@@ -137,7 +146,7 @@ function ListRow({ network, item, order, top, height, isSelected }: RowProps): R
             kind="address"
             id={id}
             name={formatAddress(network.version, first)}
-            order={order}
+            order={allocationIds}
           />
         )}
         <Swatch state={state} />{' '}

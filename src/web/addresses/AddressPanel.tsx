@@ -1,4 +1,4 @@
-// The side panel for one address: its holder, allocation and expiry times, and available actions.
+// The side panel for one address: who has it, its allocation and expiry times, and the available actions.
 import { ActionIcon, Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
@@ -25,7 +25,7 @@ import { usePanelFocus } from './usePanelFocus'
 type Props = {
   readonly network: Network
   readonly address: bigint
-  /** undefined if the address is free. */
+  /** What occupies the address; undefined if it is free. */
   readonly holder: Holder | undefined
   /** undefined if the address cannot be allocated. */
   readonly onAllocate: (() => void) | undefined
@@ -121,13 +121,13 @@ function ReservationActions({ network, record }: ReservationProps): ReactNode {
   const mayReserve = useMay('allocate')
   // A range is a single reservation, which is created and cancelled elsewhere.
   if (!mayReserve || record.end_ip !== null) return null
-  const { ip, description: reason, ends_at: until } = record
-  const reservation = { ip, reason, until }
+  const { ip, description: reason, ends_at: expiresAt } = record
+  const reservation = { ip, reason, until: expiresAt }
   return (
     <div className="buttons">
       <RenewMenu
         name={t('extend')}
-        isPrimary={until !== null}
+        isPrimary={expiresAt !== null}
         onChoose={hours => extend(network.id, [reservation], timeIn(hours))}
       />
       <ReleaseButton onRelease={() => unreserve(network.id, [reservation])} />

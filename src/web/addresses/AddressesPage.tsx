@@ -1,4 +1,5 @@
-// A network's addresses as a grid and a list, with a side panel for the selected one.
+// A network's addresses as a grid and a list, with a side panel for the selected address, which is `?a=` in the URL.
+// A large network is shown in pages of 256 addresses.
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useMay } from '../api/session'
@@ -28,7 +29,7 @@ import { usePages } from './usePages'
 import { useViewParams, withViewParams } from './useShown'
 import { ViewSwitch } from './ViewSwitch'
 
-const ROWS = 16
+const GRID_ROWS = 16
 /** Total height of the content above and below the grid, in px. */
 const RESERVED_HEIGHT = 250
 const ROW_HEIGHT = { min: 33, max: 43 }
@@ -39,30 +40,31 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const mayAllocate = useMay('allocate')
   const isPhone = useScreen('phone')
   const windowHeight = useWindowHeight()
-  const place = usePlace()
+  const route = usePlace()
   const urlAddress = useMemo(() => {
-    const parsed = parseAddress(place.query.get('a') ?? '')
+    const parsed = parseAddress(route.query.get('a') ?? '')
     return parsed?.version === version && start <= parsed.value && parsed.value < end
       ? parsed.value
       : undefined
-  }, [place, version, start, end])
+  }, [route, version, start, end])
 
   const [visibleRange, setVisibleRange] = useState<VisibleRange>({
     first: start,
     middle: start,
     last: start,
   })
-  const { pages, open, free } = usePages(branch)
-  const firstWithFree = start + PAGE * BigInt(Math.max(0, free?.findIndex(count => count > 0) ?? 0))
+  const { pages, open: expandPage, free: freePerPage } = usePages(branch)
+  const firstPageWithFree =
+    start + PAGE * BigInt(Math.max(0, freePerPage?.findIndex(count => count > 0) ?? 0))
   const chunks = useMemo(() => {
     const neededAddresses = [
-      firstWithFree,
+      firstPageWithFree,
       visibleRange.first,
       visibleRange.last,
       ...(urlAddress === undefined ? [] : [urlAddress]),
     ]
     return [...new Set(neededAddresses.map(address => chunkOf(network, address)))]
-  }, [network, firstWithFree, visibleRange, urlAddress])
+  }, [network, firstPageWithFree, visibleRange, urlAddress])
   const loaded = useTaken(branch, chunks)
   const { taken, isLoaded } = loaded
 
@@ -72,6 +74,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const matchesFilter = useMemo(() => filterPredicate(state, filter), [state, filter])
   const grid = useRef<GridHandle>(null)
 
+  // Without `?addresses`, a network that has children would show those instead.
   const baseQuery = branch.children.length > 0 ? '?addresses' : ''
   const selectAddress = useCallback(
     (address: bigint | undefined): void => {
@@ -81,6 +84,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
     [id, version, baseQuery],
   )
   const isAddressLoaded = urlAddress !== undefined && isLoaded(urlAddress)
+  // When an address is selected, go to the child network that owns it, or open the allocation form if it is free.
   // biome-ignore lint/correctness/useExhaustiveDependencies: changes by other users must not close an open form
   useEffect(() => {
     const childNetwork = isAddressLoaded ? taken.at(urlAddress)?.network : undefined
@@ -114,14 +118,14 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   )
   const anchor = useCallback(() => cellAt(allocatingAddress), [allocatingAddress])
   const showsPanel = isAddressLoaded && allocatingAddress === undefined
-  const nextFree = isLoaded(firstWithFree) ? taken.nextFree(firstWithFree, end) : undefined
+  const nextFree = isLoaded(firstPageWithFree) ? taken.nextFree(firstPageWithFree, end) : undefined
   const closeForm = (): void => {
     selectAddress(undefined)
     // Return focus to the cell, so keyboard users keep their place.
     cellAt(allocatingAddress)?.focus()
   }
   const selectNextFree = (): boolean => {
-    // When a cell has focus, useGridKeys handles this key instead and searches from that cell.
+    // When a cell has focus, the grid handles the `n` key itself and searches from that cell.
     if (nextFree === undefined || !mayAllocate) return false
     selectAddress(nextFree)
     return true
@@ -131,12 +135,13 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
     else onSelect(undefined, true)
   }
   useKeys({ n: selectNextFree, Escape: goBack })
-  const wantsNext = place.query.get('a') === 'next'
+  // The search dialog links to `?a=next` to select the next free address.
+  const wantsNext = route.query.get('a') === 'next'
   useEffect(() => {
     if (wantsNext && nextFree !== undefined) selectAddress(nextFree)
   }, [wantsNext, nextFree, selectAddress])
   const isFullyLoaded = end - start <= CHUNK_SIZE
-  const found = useFound(network, filter, !isFullyLoaded)
+  const searchResults = useFound(network, filter, !isFullyLoaded)
   const first = isPaged(network) ? pageOf(network, visibleRange.middle) : start
   const last = isPaged(network) ? first + PAGE - 1n : end - 1n
   return (
@@ -163,12 +168,12 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
         <ViewSwitch view={view} onView={setView} />
       </div>
       <div
-        className={`halves shows-${view}${showsPanel ? ' with-panel' : ''}${free ? ' with-map' : ''}`}
+        className={`halves shows-${view}${showsPanel ? ' with-panel' : ''}${freePerPage ? ' with-map' : ''}`}
       >
-        {free && free.length > 1 && (
+        {freePerPage && freePerPage.length > 1 && (
           <PageMap
             network={network}
-            free={free}
+            free={freePerPage}
             page={first}
             onShow={page => grid.current?.show(page)}
           />
@@ -184,7 +189,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
             network={network}
             loaded={loaded}
             pages={pages}
-            onOpen={open}
+            onOpen={expandPage}
             onVisibleRange={setVisibleRange}
             matchesFilter={matchesFilter}
             selected={selected}
@@ -192,7 +197,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
             columns={isPhone ? 8 : 16}
             rowHeight={Math.min(
               ROW_HEIGHT.max,
-              Math.max(ROW_HEIGHT.min, (windowHeight - RESERVED_HEIGHT) / ROWS),
+              Math.max(ROW_HEIGHT.min, (windowHeight - RESERVED_HEIGHT) / GRID_ROWS),
             )}
             handle={grid}
           />
@@ -216,7 +221,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
           first={first}
           last={last}
           matchesFilter={matchesFilter}
-          found={found}
+          found={searchResults}
           selected={isAddressLoaded ? urlAddress : undefined}
           isCompact={showsPanel}
         />

@@ -7,7 +7,7 @@ import { changedValues } from '../parts/customValues'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { change } from './actions'
 
-const fields = [
+const textFields = [
   { name: 'hostname', label: 'hostName' },
   { name: 'mac_address', label: 'mac' },
   { name: 'assigned_to', label: 'whose' },
@@ -18,19 +18,19 @@ const fields = [
 
 type Props = { readonly allocation: Allocation; readonly onClose: () => void }
 
-/** Sends only the changed fields, so concurrent edits to other fields are kept. */
+/** Edits an allocation. Sends only the changed fields, so concurrent edits to other fields are kept. */
 export function EditForm({ allocation, onClose }: Props): ReactNode {
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(allocation)
   const tags = before.tags.join(', ')
-  const save = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
-    const changedEntries = fields
-      .filter(({ name }) => typed(name) !== (before[name] ?? ''))
-      .map(({ name }) => [name, typed(name) || null])
+  const save = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
+    const changedEntries = textFields
+      .filter(({ name }) => readField(name) !== (before[name] ?? ''))
+      .map(({ name }) => [name, readField(name) || null])
     const customChanges = changedValues(form)
     const changed = {
       ...Object.fromEntries(changedEntries),
-      ...(typed('tags') !== tags && { tags: splitList(typed('tags')) }),
+      ...(readField('tags') !== tags && { tags: splitList(readField('tags')) }),
       ...(Object.keys(customChanges).length > 0 && { custom_fields: customChanges }),
     }
     if (Object.keys(changed).length > 0) await change(allocation, changed)
@@ -38,7 +38,7 @@ export function EditForm({ allocation, onClose }: Props): ReactNode {
   }
   return (
     <Form button={t('save')} onCancel={onClose} send={save}>
-      {fields.map(({ name, label }, index) => (
+      {textFields.map(({ name, label }, index) => (
         <Field
           key={name}
           name={name}

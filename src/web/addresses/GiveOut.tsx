@@ -31,7 +31,12 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
   const [name, setName] = useState('')
   const [hours, setHours] = useState<number | null>(null)
   const [isExpanded, setExpanded] = useState(false)
-  const { refusal, isBusy, submit, run } = useSubmit(async data => {
+  const {
+    refusal: error,
+    isBusy,
+    submit,
+    run,
+  } = useSubmit(async data => {
     const entries = extraFields.map(({ name: field }) => [field, textOf(data, field)] as const)
     await allocate(target, {
       ...(name.trim() && { hostname: name.trim() }),
@@ -40,13 +45,14 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
     })
     onClose()
   })
-  const fallbackAddress = refusal?.status === 409 ? taken.nextFree(address + 1n, end) : undefined
+  // 409 means that the address was taken in the meantime.
+  const fallbackAddress = error?.status === 409 ? taken.nextFree(address + 1n, end) : undefined
   const target = { network_id: id, ip: formatAddress(version, fallbackAddress ?? address) }
   const reserveAddress = async (): Promise<void> => {
     await reserve(id, [{ ip: target.ip, reason: name.trim() || null, until: timeIn(hours) }])
     onClose()
   }
-  const isExtraFieldError = extraFields.some(({ name: field }) => field === refusal?.field)
+  const isExtraFieldError = extraFields.some(({ name: field }) => field === error?.field)
   return (
     <form className="give-out" onSubmit={submit}>
       <header>
@@ -60,7 +66,7 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
         name="hostname"
         value={name}
         onChange={event => setName(event.currentTarget.value)}
-        error={!isExtraFieldError && refusal?.message}
+        error={!isExtraFieldError && error?.message}
         autoFocus
         autoComplete="off"
         autoCapitalize="none"
@@ -73,7 +79,7 @@ export function GiveOut({ network, address, taken, onClose }: Props): ReactNode 
               key={field}
               name={field}
               label={t(label)}
-              error={refusal?.field === field && refusal.message}
+              error={error?.field === field && error.message}
               autoComplete="off"
               spellCheck={false}
             />

@@ -1,3 +1,4 @@
+// The address grid's lines that have no cells: page headings and collapsed ranges.
 import type { CSSProperties, ReactNode } from 'react'
 import { count, t } from '../look/words'
 import { formatAddress, widthOf } from '../networks/cidr'
@@ -8,6 +9,7 @@ import type { LoadedAddresses } from './queries'
 type PageProps = {
   readonly network: Network
   readonly loaded: LoadedAddresses
+  /** The page's first address. */
   readonly at: bigint
   readonly style: CSSProperties
 }
@@ -15,23 +17,24 @@ type PageProps = {
 /** The heading above each page of 256 addresses. */
 export function PageLine({ network, loaded, at, style }: PageProps): ReactNode {
   const last = at + PAGE - 1n
-  const taken = loaded.taken
+  // The network and broadcast addresses (`edge`) do not count as taken.
+  const takenCount = loaded.taken
     .between(at, last)
     .filter(({ state }) => state !== 'edge')
-    .reduce((sum, { first, last: end }) => sum + overlap(first, end, at, last), 0n)
+    .reduce((sum, { first, last: end }) => sum + overlapSize(first, end, at, last), 0n)
   return (
     <div className="grid-page" style={style}>
       <b className="mono">
         {formatAddress(network.version, at)}/{widthOf(network.version) - 8}
       </b>
       <span>
-        {loaded.isLoaded(at) && (taken === 0n ? t('allFree') : t('nTaken', { n: taken }))}
+        {loaded.isLoaded(at) && (takenCount === 0n ? t('allFree') : t('nTaken', { n: takenCount }))}
       </span>
     </div>
   )
 }
 
-function overlap(first: bigint, last: bigint, from: bigint, to: bigint): bigint {
+function overlapSize(first: bigint, last: bigint, from: bigint, to: bigint): bigint {
   return (last < to ? last : to) - (first > from ? first : from) + 1n
 }
 
@@ -47,10 +50,10 @@ type GapProps = {
 export function GapLine({ network, loaded, line, style, onOpen }: GapProps): ReactNode {
   // A collapsed range can contain only child networks.
   const last = line.end - 1n
-  const inside = loaded.taken
+  const inChildNetworks = loaded.taken
     .between(line.at, last)
-    .reduce((sum, holder) => sum + overlap(holder.first, holder.last, line.at, last), 0n)
-  const free = line.end - line.at - inside
+    .reduce((sum, holder) => sum + overlapSize(holder.first, holder.last, line.at, last), 0n)
+  const free = line.end - line.at - inChildNetworks
   return (
     <div className="grid-gap" style={style}>
       <button type="button" onClick={() => onOpen(line.at)}>

@@ -9,8 +9,10 @@ export type Range = { readonly first: bigint; readonly last: bigint }
 
 type Props = {
   readonly network: Network
+  /** The row's first address. */
   readonly at: bigint
   readonly count: number
+  /** Looks up what occupies an address (its "holder"). */
   readonly taken: Taken
   readonly isLoading: boolean
   readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
@@ -21,10 +23,20 @@ type Props = {
   readonly style: CSSProperties
 }
 
-/** Re-rendered only when something in it has changed. */
+/** One row of cells in the address grid. Re-rendered only when its content changes. */
 export const GridRow = memo(function GridRow(props: Props): ReactNode {
-  const { network, at, count, taken, isLoading, matchesFilter, selected, focus, style } = props
-  const cells = Array.from({ length: count }, (_, column) => at + BigInt(column))
+  const {
+    network,
+    at: firstAddress,
+    count,
+    taken,
+    isLoading,
+    matchesFilter,
+    selected,
+    focus,
+    style,
+  } = props
+  const cells = Array.from({ length: count }, (_, column) => firstAddress + BigInt(column))
   if (isLoading)
     return (
       <div className="grid-row" style={style}>
@@ -63,9 +75,9 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
       })}
     </div>
   )
-}, isSame)
+}, arePropsEqual)
 
-function isSame(before: Props, after: Props): boolean {
+function arePropsEqual(before: Props, after: Props): boolean {
   const names = ['network', 'taken', 'at', 'count', 'isLoading', 'matchesFilter', 'focus'] as const
   return (
     names.every(name => before[name] === after[name]) &&

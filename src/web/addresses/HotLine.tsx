@@ -21,7 +21,7 @@ export function HotLine({ network, taken, mayAllocate }: Props): ReactNode {
     return <p className="hot quiet">{mayAllocate && t(isPhone ? 'howToTap' : 'howToGive')}</p>
   const holder = taken.at(address)
   const state = holder?.state ?? 'free'
-  const { hostname, description, mac_address: mac, ends_at: ends } = holder?.record ?? {}
+  const { hostname, description, mac_address: mac, ends_at: endsAt } = holder?.record ?? {}
   return (
     <p className="hot">
       <Swatch state={state} />
@@ -29,9 +29,9 @@ export function HotLine({ network, taken, mayAllocate }: Props): ReactNode {
       <span>{t(stateNames[state])}</span>
       <b className="cut">{hostname ?? description}</b>
       {mac && <span className="mono quiet">{mac}</span>}
-      {ends && (
-        <span className={state === 'soon' ? 'soon-word' : 'quiet'} title={exactTime(ends)}>
-          {t('until', { when: when(ends) })}
+      {endsAt && (
+        <span className={state === 'soon' ? 'soon-word' : 'quiet'} title={exactTime(endsAt)}>
+          {t('until', { when: when(endsAt) })}
         </span>
       )}
     </p>

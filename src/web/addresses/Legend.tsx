@@ -4,11 +4,20 @@ import type { Network } from '../networks/tree'
 import { Swatch, stateNames } from './States'
 import type { Holder, State, Taken } from './taken'
 
-const order: readonly State[] = ['free', 'used', 'soon', 'conflict', 'reserved', 'block', 'held']
+/** `soon`: expires soon. `block`: part of a range or child network. `held`: released, but not yet reusable. */
+const displayOrder: readonly State[] = [
+  'free',
+  'used',
+  'soon',
+  'conflict',
+  'reserved',
+  'block',
+  'held',
+]
 
 type Props = {
   readonly network: Network
-  /** undefined if only part of the network is loaded. */
+  /** The occupied ranges; undefined if only part of the network is loaded. */
   readonly taken: Taken | undefined
   readonly chosen: State | undefined
   readonly onChoose: (state: State | undefined) => void
@@ -16,10 +25,10 @@ type Props = {
 
 /** The cell states and their counts. Clicking a state highlights its cells. */
 export function Legend({ network, taken, chosen, onChoose }: Props): ReactNode {
-  const counts = taken ? countsOf(network, taken.holders) : roughCounts(network)
+  const counts = taken ? countsOf(network, taken.holders) : countsFromTotals(network)
   return (
     <div className="legend">
-      {order.map(state => {
+      {displayOrder.map(state => {
         const n = counts.get(state) ?? 0n
         if (n === 0n && state !== 'free') return null
         return (
@@ -57,7 +66,8 @@ function countsOf({ start, end }: Network, holders: readonly Holder[]): Map<Stat
   return counts
 }
 
-function roughCounts({ free, used, reserved }: Network): Map<State, bigint> {
+/** The fallback for a partly loaded network, which has fewer states. */
+function countsFromTotals({ free, used, reserved }: Network): Map<State, bigint> {
   return new Map([
     ['free', BigInt(free)],
     ['used', BigInt(used)],

@@ -18,14 +18,14 @@ export function Neighbours({ branch }: Props): ReactNode {
   const { parent, network } = branch
   const siblings = parent?.children ?? forest?.roots.get(network.vrf) ?? []
   const first = Math.max(0, siblings.indexOf(branch) - SHOWN_MAX / 2)
-  const step = (offset: number): boolean => {
-    // Not limited to siblings: the next network of the same kind may have a different parent.
+  const goToNeighbour = (offset: number): boolean => {
+    // Not limited to siblings: go from leaf to leaf, or from parent to parent, across the whole tree.
     const sameKind = [...(forest?.byId.values() ?? [])].filter(isSameKindAs(branch))
     const next = sameKind[sameKind.indexOf(branch) + offset]
     if (next) go(`networks/${next.network.id}`)
     return next !== undefined
   }
-  useKeys({ '[': () => step(-1), ']': () => step(1) })
+  useKeys({ '[': () => goToNeighbour(-1), ']': () => goToNeighbour(1) })
   if (siblings.length < 2) return null
   return (
     <Menu position="bottom-start" shadow="var(--shade)" transitionProps={{ duration: 0 }}>

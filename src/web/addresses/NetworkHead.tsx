@@ -24,7 +24,7 @@ type Props = {
 
 /** The network's breadcrumbs, name and details. */
 export function NetworkHead({ branch, exportFilter = {}, children }: Props): ReactNode {
-  const { cidr, name, vrf, vlan, gateway, place, tags } = branch.network
+  const { cidr, name, vrf, vlan, gateway, place: networkLocation, tags } = branch.network
   const maySeeHistory = useMay('update')
   const customValues = useCustomValues(branch.network.id) ?? {}
   return (
@@ -44,7 +44,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         </h1>
         <Fact name={t('vlan')}>{vlan}</Fact>
         <Fact name={t('gateway')}>{gateway && <span className="mono">{gateway}</span>}</Fact>
-        <Fact name={t('place')}>{place}</Fact>
+        <Fact name={t('place')}>{networkLocation}</Fact>
         <Fact name={t('tags')}>{tags.join(', ')}</Fact>
         {children}
         <EditNetwork network={branch.network} />

@@ -23,7 +23,7 @@ export function NetworkPage({ rest: id }: PageProps): ReactNode {
       </p>
     )
   const { cidr, name } = branch.network
-  // Addresses outside the child networks have a separate view.
+  // A network with children shows them, unless the URL selects an address (`?a=`) or asks for `?addresses`.
   const showsNetworks = branch.children.length > 0 && !query.has('a') && !query.has('addresses')
   return (
     <>

@@ -10,8 +10,9 @@ const INTENSITY_MIN = 0.3
 
 type Props = {
   readonly network: Network
+  /** The number of free addresses in each page of 256. */
   readonly free: readonly number[]
-  /** The page in view. */
+  /** The first address of the page in view. */
   readonly page: bigint
   readonly onShow: (page: bigint) => void
 }
@@ -37,6 +38,7 @@ export function PageMap({ network, free, page, onShow }: Props): ReactNode {
               aria-label={name}
               aria-current={first === page ? 'true' : undefined}
               title={name}
+              // The style sheet uses `--much` as the colour's intensity.
               style={{ '--much': `${Math.round(intensity * 100)}%` } as object}
               onClick={() => onShow(first)}
             />

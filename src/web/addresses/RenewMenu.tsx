@@ -5,6 +5,7 @@ import { t } from '../look/words'
 import { durations } from './durations'
 
 type Props = {
+  /** The button's text, such as "Renew" or "Extend". */
   readonly name: string
   /** Whether to style it as the primary button. */
   readonly isPrimary: boolean
@@ -24,9 +25,9 @@ export function RenewMenu({ name, isPrimary, onChoose }: Props): ReactNode {
       </Menu.Target>
       <Menu.Dropdown>
         <Menu.Label>{t('fromNow')}</Menu.Label>
-        {durations.map(({ hours, name: label }) => (
-          <Menu.Item key={label} onClick={() => choose(hours)}>
-            {t(label)}
+        {durations.map(({ hours, name: durationKey }) => (
+          <Menu.Item key={durationKey} onClick={() => choose(hours)}>
+            {t(durationKey)}
           </Menu.Item>
         ))}
       </Menu.Dropdown>

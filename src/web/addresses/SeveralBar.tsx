@@ -26,19 +26,26 @@ type Props = {
 export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode {
   const { id, version } = network
   const [mayAllocate, mayRelease] = [useMay('allocate'), useMay('release')]
-  const [name, setName] = useState('')
+  const [hostnameTemplate, setName] = useState('')
   const isTooMany = range.last - range.first >= STEPS_MAX
-  const ips = isTooMany ? [] : freeIn(taken, range).map(address => formatAddress(version, address))
+  const freeIps = isTooMany
+    ? []
+    : freeIn(taken, range).map(address => formatAddress(version, address))
   const holders = taken.between(range.first, range.last)
-  const used = isTooMany ? [] : holders.flatMap(({ record }) => record?.allocation ?? [])
+  const allocationIds = isTooMany ? [] : holders.flatMap(({ record }) => record?.allocation ?? [])
   const leases = isTooMany ? [] : holders.flatMap(leaseOf)
-  const reserved = isTooMany ? [] : holders.flatMap(reservationOf)
+  const reservations = isTooMany ? [] : holders.flatMap(reservationOf)
 
-  const { refusal, isBusy, submit, run } = useSubmit(async () => {
-    await allocateSeveral(id, ips, name.trim())
+  const {
+    refusal: error,
+    isBusy,
+    submit,
+    run,
+  } = useSubmit(async () => {
+    await allocateSeveral(id, freeIps, hostnameTemplate.trim())
     onDone()
   })
-  const button = (text: string, action: () => Promise<void>): ReactNode => (
+  const actionButton = (text: string, action: () => Promise<void>): ReactNode => (
     <Button
       variant="default"
       disabled={isBusy}
@@ -48,10 +55,10 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
     </Button>
   )
   const reserveFree = (): Promise<void> => {
-    const reason = name.trim() || null
+    const reason = hostnameTemplate.trim() || null
     return reserve(
       id,
-      ips.map(ip => ({ ip, reason, until: null })),
+      freeIps.map(ip => ({ ip, reason, until: null })),
     )
   }
   return (
@@ -61,23 +68,25 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
         {formatAddress(version, range.last).split(/[.:]/).at(-1)}
       </b>
       {isTooMany && <span className="quiet">{t('tooMany', { n: STEPS_MAX })}</span>}
-      {mayAllocate && ips.length > 0 && (
+      {mayAllocate && freeIps.length > 0 && (
         <>
           <TextInput
             aria-label={t('hostName')}
             placeholder="batch-{n}"
-            value={name}
+            value={hostnameTemplate}
             onChange={event => setName(event.currentTarget.value)}
             spellCheck={false}
           />
-          <FormButtons action={t('allocateN', { n: ips.length })} isBusy={isBusy}>
-            {button(t('reserveN', { n: ips.length }), reserveFree)}
+          <FormButtons action={t('allocateN', { n: freeIps.length })} isBusy={isBusy}>
+            {actionButton(t('reserveN', { n: freeIps.length }), reserveFree)}
           </FormButtons>
         </>
       )}
       {mayRelease &&
-        used.length > 0 &&
-        button(t('releaseN', { n: used.length }), () => releaseSeveral(id, used))}
+        allocationIds.length > 0 &&
+        actionButton(t('releaseN', { n: allocationIds.length }), () =>
+          releaseSeveral(id, allocationIds),
+        )}
       {mayAllocate && leases.length > 0 && (
         <RenewMenu
           name={t('renewN', { n: leases.length })}
@@ -86,18 +95,20 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
         />
       )}
       {mayAllocate &&
-        reserved.length > 0 &&
-        button(t('unreserveN', { n: reserved.length }), () => unreserve(id, reserved))}
-      {mayAllocate && reserved.length > 0 && (
+        reservations.length > 0 &&
+        actionButton(t('unreserveN', { n: reservations.length }), () =>
+          unreserve(id, reservations),
+        )}
+      {mayAllocate && reservations.length > 0 && (
         <RenewMenu
-          name={t('extendN', { n: reserved.length })}
+          name={t('extendN', { n: reservations.length })}
           isPrimary={false}
-          onChoose={hours => extend(id, reserved, timeIn(hours)).then(onDone)}
+          onChoose={hours => extend(id, reservations, timeIn(hours)).then(onDone)}
         />
       )}
-      {refusal && (
+      {error && (
         <span className="wrong-word" role="alert">
-          {refusal.message}
+          {error.message}
         </span>
       )}
     </form>

@@ -2,6 +2,10 @@ import type { ReactNode } from 'react'
 import type { TextKey } from '../look/words'
 import type { State } from './taken'
 
+/**
+ * The translation key for each state of an address. `soon`: expires soon. `held`: released, but not yet reusable.
+ * `edge`: the network or broadcast address.
+ */
 export const stateNames: { readonly [state in State]: TextKey } = {
   free: 'free',
   used: 'used',

@@ -86,7 +86,8 @@ export async function applyBulk(
   return allocations
 }
 
-const numbered = (name: string, index: number): string => name.replaceAll('{n}', String(index + 1))
+const hostnameFor = (name: string, index: number): string =>
+  name.replaceAll('{n}', String(index + 1))
 
 /** @param name hostname template; `{n}` is replaced by 1, 2, 3 and so on */
 export async function allocateSeveral(
@@ -95,7 +96,7 @@ export async function allocateSeveral(
   name: string,
 ): Promise<void> {
   const steps = ips.map((ip, index) => {
-    const hostname = numbered(name, index)
+    const hostname = hostnameFor(name, index)
     return { allocate: { network_id: networkId, ip, ...(hostname && { hostname }) } }
   })
   const allocations = await applyBulk(networkId, steps)
@@ -127,16 +128,16 @@ export async function renewSeveral(
 ): Promise<void> {
   const steps = leases.map(({ id }) => ({ renew: { id, ttl_hours: hours } }))
   const renewed = await applyBulk(networkId, steps)
-  const ends = renewed[0]?.expires_at
+  const expiresAt = renewed[0]?.expires_at
   const n = renewed.length
   showNotice(
-    ends ? t('severalKept', { n, when: when(ends) }) : t('severalKeptForGood', { n }),
+    expiresAt ? t('severalKept', { n, when: when(expiresAt) }) : t('severalKeptForGood', { n }),
     async () => {
-      const before = leases.map(({ id, ends: end }) => {
-        const ttl_hours = end === null ? null : Math.max(1, hoursUntil(end))
+      const undoSteps = leases.map(({ id, ends: previousExpiry }) => {
+        const ttl_hours = previousExpiry === null ? null : Math.max(1, hoursUntil(previousExpiry))
         return { renew: { id, ttl_hours } }
       })
-      await applyBulk(networkId, before)
+      await applyBulk(networkId, undoSteps)
     },
   )
 }
@@ -149,11 +150,11 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
     await refresh(network_id)
     return renewed
   }
-  const { expires_at: ends } = await setLifetime(hours)
+  const { expires_at: expiresAt } = await setLifetime(hours)
   const ip = rangeOf(allocation)
   const canUndo = before === null || hoursUntil(before) > 0
   showNotice(
-    ends ? t('keptUntil', { ip, when: when(ends) }) : t('keptForGood', { ip }),
+    expiresAt ? t('keptUntil', { ip, when: when(expiresAt) }) : t('keptForGood', { ip }),
     canUndo
       ? async () => void (await setLifetime(before === null ? null : hoursUntil(before)))
       : undefined,
@@ -162,7 +163,7 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
 
 type Changes = { readonly custom_fields?: CustomChanges }
 
-/** @param changed only the fields that changed */
+/** Updates an allocation. @param changed only the fields that changed */
 export async function change(allocation: Allocation, changed: Changes): Promise<void> {
   const { id, network_id } = allocation
   const path = `api/v1/allocations/${id}`
@@ -181,6 +182,6 @@ export async function change(allocation: Allocation, changed: Changes): Promise<
   await refresh(network_id)
 }
 
-/** "10.0.0.5", or "10.0.0.5–10.0.0.9" */
+/** Formats an allocation's address or range: "10.0.0.5" or "10.0.0.5–10.0.0.9". */
 export const rangeOf = ({ ip, end_ip }: Pick<Allocation, 'ip' | 'end_ip'>): string =>
   end_ip ? `${ip}–${end_ip}` : ip

@@ -1,4 +1,4 @@
-// The hovered or focused address. Kept outside React state, so moving over the grid re-renders only one line.
+// The hovered or focused address. Kept outside React state, so moving over the grid does not re-render the grid.
 import { useSyncExternalStore } from 'react'
 import { makeStore } from '../api/store'
 

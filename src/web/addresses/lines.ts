@@ -1,14 +1,17 @@
 // The lines of a grid: rows of cells, and in a large network a heading for every 256 addresses.
 import type { Network } from '../networks/tree'
 
+/** Addresses per page. */
 export const PAGE = 256n
 
+/** A row of cells, a page heading, or a run of collapsed pages (`gap`). `at` is the line's first address. */
 export type Line =
   | { readonly kind: 'cells'; readonly at: bigint; readonly count: number }
   | { readonly kind: 'page'; readonly at: bigint }
   | { readonly kind: 'gap'; readonly at: bigint; readonly end: bigint }
 
 export const isPaged = ({ start, end }: Network): boolean => end - start > PAGE
+/** The first address of the page that contains `address`. */
 export const pageOf = (network: Network, address: bigint): bigint =>
   address - ((address - network.start) % PAGE)
 
@@ -20,8 +23,8 @@ export function linesOf(network: Network, pages: readonly bigint[], columns: num
   const lines: Line[] = []
   const addCells = (first: bigint, end: bigint): void => {
     for (let at = first; at < end; at += BigInt(columns)) {
-      const left = Number(end - at)
-      lines.push({ kind: 'cells', at, count: Math.min(columns, left) })
+      const remaining = Number(end - at)
+      lines.push({ kind: 'cells', at, count: Math.min(columns, remaining) })
     }
   }
   if (!isPaged(network)) {

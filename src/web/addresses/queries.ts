@@ -7,15 +7,17 @@ import { formatAddress } from '../networks/cidr'
 import type { Branch, Network } from '../networks/tree'
 import { type Holder, readHolder, Taken } from './taken'
 
-/** Addresses per request: 16 pages. */
+/** Addresses per request. */
 export const CHUNK_SIZE = 4096n
 
 export type LoadedAddresses = {
+  /** The occupied ranges ("holders") in the loaded chunks. */
   readonly taken: Taken
   /** Whether this address's chunk has been loaded. */
   readonly isLoaded: (address: bigint) => boolean
 }
 
+/** The first address of the chunk that contains `address`. */
 export const chunkOf = (network: Network, address: bigint): bigint =>
   address - ((address - network.start) % CHUNK_SIZE)
 
@@ -26,6 +28,7 @@ export function useTaken(branch: Branch, chunks: readonly bigint[]): LoadedAddre
     queries: chunks.map(first => ({
       queryKey: ['addresses', network.id, String(first)],
       queryFn: ({ signal }: { signal: AbortSignal }) => readChunk(network, first, signal),
+      // The data contains bigints, so it is not plain JSON.
       structuralSharing: false,
     })),
     combine: results => results.map(({ data }) => data),

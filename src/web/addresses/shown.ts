@@ -1,3 +1,4 @@
+// Filters a network's addresses by state and text. A "holder" is whatever occupies an address.
 import { now } from '../api/clock'
 import { fold } from '../look/fold'
 import { type Holder, SOON_MS, type State } from './taken'
@@ -10,6 +11,7 @@ export function filterPredicate(state: State | undefined, filter: string) {
   if (state === undefined && words.length === 0) return undefined
   return (holder: Holder | undefined): boolean => {
     const actual = holder?.state ?? 'free'
+    // Addresses that expire soon or are in conflict also count as used.
     const isUsed = state === 'used' && (actual === 'soon' || actual === 'conflict')
     if (state !== undefined && state !== actual && !isUsed) return false
     if (words.length === 0) return true
@@ -28,7 +30,7 @@ export function filterPredicate(state: State | undefined, filter: string) {
   }
 }
 
-/** The same filter for an export; null for free and held addresses, which no export has. */
+/** The same filter as export parameters; null for free and held (recently released) addresses, which exports omit. */
 export function exportFilterOf(state: State | undefined, filter: string) {
   if (state === 'free' || state === 'held') return null
   const params = { q: filter.trim(), entries: 'address,range,block,reservation' }

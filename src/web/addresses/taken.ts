@@ -4,9 +4,10 @@ import type { TakenAddress, TakenState } from '../api/types'
 import { formatAddress, parseAddress, widthOf } from '../networks/cidr'
 import type { Branch, Network } from '../networks/tree'
 
-/** Each state has a label, a colour and a shape. `edge` is the network or broadcast address. */
+/** `soon` is a used address that expires soon; `edge` is the network or broadcast address. */
 export type State = TakenState | 'free' | 'soon' | 'edge'
 
+/** Whatever occupies an address or range: an allocation, a reservation, the gateway or a child network. */
 export type Holder = {
   readonly first: bigint
   readonly last: bigint
@@ -33,8 +34,9 @@ export function readHolder(record: TakenAddress): Holder {
 export class Taken {
   readonly holders: readonly Holder[]
 
-  constructor({ network, children }: Branch, found: readonly Holder[]) {
-    const all = [...edgesOf(network), ...found, ...children.map(holderOf)]
+  constructor({ network, children }: Branch, fetched: readonly Holder[]) {
+    const all = [...edgesOf(network), ...fetched, ...children.map(holderOf)]
+    // Deduplicate, because a range that spans two fetched chunks is in both.
     const byFirst = new Map(all.map(holder => [holder.first, holder]))
     this.holders = [...byFirst.values()].sort((a, b) => (a.first < b.first ? -1 : 1))
   }
@@ -50,13 +52,13 @@ export class Taken {
 
   /** Holders that overlap [first, last]. */
   between(first: bigint, last: bigint): readonly Holder[] {
-    const found: Holder[] = []
+    const fetched: Holder[] = []
     for (let index = Math.max(0, this.#indexBefore(first)); index < this.holders.length; index++) {
       const holder = this.holders[index] as Holder
       if (holder.first > last) break
-      if (holder.last >= first) found.push(holder)
+      if (holder.last >= first) fetched.push(holder)
     }
-    return found
+    return fetched
   }
 
   /** The first free address in [from, end). */
@@ -92,6 +94,7 @@ function holderOf({ network }: Branch): Holder {
 
 /** The network address and the IPv4 broadcast address, which cannot be allocated. */
 function edgesOf({ version, length, start, end }: Network): Holder[] {
+  // In a /31, /32, /127 or /128, every address is usable.
   if (widthOf(version) - length < 2) return []
   const edges = version === 4 ? [start, end - 1n] : [start]
   return edges.map(address => ({ first: address, last: address, state: 'edge', record: undefined }))

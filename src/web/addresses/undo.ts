@@ -5,11 +5,12 @@ import { type CustomChanges, previousValues } from '../parts/customValues'
 import { refresh, restore, undoAllocation } from './actions'
 import { hoursUntil } from './durations'
 
+/** `needs` is the permission required to run it. */
 type Undo = { readonly needs: Permission; readonly run: () => Promise<void> }
 
 /** Maps history field names to PATCH field names, where they differ. */
 const patchNames: { readonly [field: string]: string } = { allocated_to: 'assigned_to' }
-const editable = new Set([
+const editableFields = new Set([
   'hostname',
   'description',
   'tags',
@@ -31,7 +32,8 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
     case 'ip_updated': {
       const changed = Object.keys(after ?? {}).filter(
         name =>
-          editable.has(name) && JSON.stringify(before?.[name]) !== JSON.stringify(after?.[name]),
+          editableFields.has(name) &&
+          JSON.stringify(before?.[name]) !== JSON.stringify(after?.[name]),
       )
       const previous = changed.map(name => [patchNames[name] ?? name, before?.[name] ?? null])
       const custom = formerCustomFields(before, after)
@@ -44,10 +46,10 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
       return { needs: 'update', run }
     }
     case 'ip_renewed': {
-      const ends = before?.expires_at
-      if (typeof ends === 'string' && hoursUntil(ends) <= 0) return undefined
+      const previousExpiry = before?.expires_at
+      if (typeof previousExpiry === 'string' && hoursUntil(previousExpiry) <= 0) return undefined
       const run = async (): Promise<void> => {
-        const ttl_hours = typeof ends === 'string' ? hoursUntil(ends) : null
+        const ttl_hours = typeof previousExpiry === 'string' ? hoursUntil(previousExpiry) : null
         await call('POST', `${path}/renew`, { ttl_hours })
         await refresh(network_id)
       }
@@ -61,7 +63,7 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
 /** Previous values of the changed custom fields; undefined if none changed. */
 function formerCustomFields(before: Image | null, after: Image | null): CustomChanges | undefined {
   const [previous, current] = [before, after].map(
-    image => (image?.custom_fields ?? {}) as CustomValues,
+    snapshot => (snapshot?.custom_fields ?? {}) as CustomValues,
   )
   const changed = Object.entries({ ...previous, ...current }).filter(
     ([name]) => previous?.[name] !== current?.[name],

@@ -6,12 +6,13 @@ import { setHovered } from './hot'
 import { PAGE } from './lines'
 import type { Taken } from './taken'
 
-type Grid = {
+type Options = {
   readonly network: Network
   readonly taken: Taken
   readonly columns: number
   readonly selected: Range | undefined
   readonly onSelect: SelectHandler
+  /** Scrolls to the address and focuses its cell. */
   readonly goTo: (address: bigint) => void
 }
 
@@ -19,7 +20,7 @@ type Grid = {
  * Arrow keys move, and extend the selection with Shift. Enter allocates or opens an address, Escape deselects, and `n`
  * jumps to the next free address.
  */
-export function useGridKeys(grid: Grid) {
+export function useGridKeys(grid: Options) {
   const { network, taken, columns, selected, onSelect, goTo } = grid
   // A ref rather than state, because the next key may arrive before React renders.
   const focus = useRef(network.start)
@@ -51,17 +52,17 @@ export function useGridKeys(grid: Grid) {
       return
     }
     anchor.current ??= from
-    const fixed = anchor.current
+    const anchorAddress = anchor.current
     onSelect(
-      fixed < destination
-        ? { first: fixed, last: destination }
-        : { first: destination, last: fixed },
+      anchorAddress < destination
+        ? { first: anchorAddress, last: destination }
+        : { first: destination, last: anchorAddress },
       false,
     )
   }
   const onKeyDown = (event: KeyboardEvent): void => {
-    const { at } = (event.target as HTMLElement).dataset
-    if (at === undefined || event.ctrlKey || event.metaKey) return
+    const { at: cellAddress } = (event.target as HTMLElement).dataset
+    if (cellAddress === undefined || event.ctrlKey || event.metaKey) return
     const step = steps[event.key]
     const focused = focus.current
     if (step !== undefined) moveBy(step, event.shiftKey)
@@ -77,8 +78,8 @@ export function useGridKeys(grid: Grid) {
   }
   /** Tracks the focused cell, however it received focus. */
   const onFocus = ({ target }: { readonly target: EventTarget }): void => {
-    const { at } = (target as HTMLElement).dataset
-    if (at !== undefined) focus.current = BigInt(at)
+    const { at: cellAddress } = (target as HTMLElement).dataset
+    if (cellAddress !== undefined) focus.current = BigInt(cellAddress)
   }
   const onPointerDownCapture = (): void => {
     anchor.current = undefined

@@ -3,7 +3,7 @@ import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
 import { setHovered } from './hot'
 
-type Grid = {
+type Options = {
   readonly selected: Range | undefined
   readonly onSelect: SelectHandler
   readonly onFocus: (address: bigint) => void
@@ -11,20 +11,20 @@ type Grid = {
 type Drag = { readonly from: bigint; readonly to: bigint }
 
 /** A click or tap selects one address. Dragging selects a contiguous range, like selecting text. */
-export function useGridPointer({ selected, onSelect, onFocus }: Grid) {
+export function useGridPointer({ selected, onSelect, onFocus }: Options) {
   // A ref rather than state, because the button may be released before React renders.
   const drag = useRef<Drag>(undefined)
   const select = (next: Drag, isDone: boolean): void => {
     const { from, to } = next
     onSelect(from < to ? { first: from, last: to } : { first: to, last: from }, isDone)
   }
-  const latest = useRef(select)
-  latest.current = select
+  const latestSelect = useRef(select)
+  latestSelect.current = select
   useEffect(() => {
     const endDrag = (): void => {
       const finishedDrag = drag.current
       drag.current = undefined
-      if (finishedDrag) latest.current(finishedDrag, true)
+      if (finishedDrag) latestSelect.current(finishedDrag, true)
     }
     window.addEventListener('pointerup', endDrag)
     return () => window.removeEventListener('pointerup', endDrag)

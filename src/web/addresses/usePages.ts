@@ -15,6 +15,7 @@ type Pages = {
   /** Free address count of every page, in order; null if there are too many pages. */
   readonly free: readonly number[] | null
 }
+/** `filled` has the start address of each page with at least one taken address. */
 type PageScan = { readonly filled: readonly bigint[]; readonly free: readonly number[] | null }
 
 const emptyScan: PageScan = { filled: [], free: null }
@@ -32,9 +33,10 @@ export function usePages(branch: Branch): Pages {
   })
   const pages = useMemo(() => {
     if (!isPaged(network)) return []
-    const isInside = (page: bigint): boolean =>
+    const isInsideChild = (page: bigint): boolean =>
       children.some(({ network: { start, end } }) => start <= page && page + PAGE <= end)
-    const filled = scan.filled.filter(page => !isInside(page))
+    const filled = scan.filled.filter(page => !isInsideChild(page))
+    // Always show the first page that no child network covers.
     const [firstGap] = children.length > 0 ? gapsOf(branch) : [network]
     const first = firstGap ? [pageOf(network, firstGap.start)] : []
     const all = new Set([...first, ...filled, ...opened])
@@ -56,7 +58,7 @@ async function findPages(network: Network, signal: AbortSignal): Promise<PageSca
     const count = remaining < CHUNK_SIZE ? remaining : CHUNK_SIZE
     const path: string = `api/v1/networks/${id}/addresses?from=${formatAddress(version, from)}&count=${count}`
     const chunk: NetworkAddresses = await call<NetworkAddresses>('GET', path, undefined, { signal })
-    if (chunk.pages) return { filled: filledOf(network, chunk.pages), free: chunk.pages }
+    if (chunk.pages) return { filled: nonEmptyPages(network, chunk.pages), free: chunk.pages }
     for (const { ip } of chunk.taken) filled.add(pageOf(network, parseAddress(ip)?.value ?? from))
     const next: bigint | undefined =
       chunk.next === null ? undefined : parseAddress(chunk.next)?.value
@@ -65,7 +67,7 @@ async function findPages(network: Network, signal: AbortSignal): Promise<PageSca
   return { filled: [...filled], free: null }
 }
 
-function filledOf({ start }: Network, free: readonly number[]): bigint[] {
+function nonEmptyPages({ start }: Network, free: readonly number[]): bigint[] {
   return free.flatMap((count, page) =>
     count < usableCount(free, page) ? [start + BigInt(page) * PAGE] : [],
   )

@@ -1,4 +1,4 @@
-// How a network's addresses are filtered and shown. It is kept in the URL, so a reload or a link shows the same.
+// The filter and view (grid or list) of a network's addresses. They are in the URL, so reloads and links keep them.
 import { useQueryParam } from '../look/route'
 import { stateNames } from './States'
 import type { State } from './taken'

@@ -4,8 +4,8 @@ import { syncClock } from './clock'
 import { makeStore } from './store'
 
 /** Relative, because the console may be served under any path prefix. */
-const api = new URL('../', document.baseURI)
-export const apiUrl = (path: string): URL => new URL(path, api)
+const apiBase = new URL('../', document.baseURI)
+export const apiUrl = (path: string): URL => new URL(path, apiBase)
 
 /** The download URL of an export. @param query filters; empty values are ignored */
 export function exportUrl(query: { readonly [name: string]: string }): string {
@@ -13,7 +13,7 @@ export function exportUrl(query: { readonly [name: string]: string }): string {
   return apiUrl(`api/v1/export?${new URLSearchParams(conditions)}`).href
 }
 
-/** Why requests are stalled, for the banner: the node is unreachable (`silent`) or the cluster is unavailable. */
+/** Why requests are stalled: the node is unreachable (`silent`), or it responds but cannot serve them (`undecided`). */
 export const trouble = makeStore<'silent' | 'undecided' | null>(null)
 /** Whether the node is building its search index. Only searches wait for it. */
 export const indexing = makeStore(false)
@@ -66,7 +66,7 @@ const RETRY_MS = [300, 700, 1500, 3000]
 /** Statuses that a node or a proxy returns when temporarily unavailable. */
 const retryableStatuses = new Set([502, 503, 504])
 
-/** Writes are retried with the same idempotency key, so they are applied only once. */
+/** Sends a request and returns its JSON body. Retries share an idempotency key, so a write is applied only once. */
 export async function call<T>(
   method: Method,
   path: string,
@@ -135,7 +135,7 @@ async function reportUnavailable(response: Response | null): Promise<boolean> {
   return isIndexing
 }
 
-/** Covers the error formats of all API surfaces. */
+/** Covers the error formats of all the node's APIs: /api/v1, /api and /ipam. */
 type ErrorBody = {
   readonly error?: string | { readonly message?: string; readonly details?: { field?: string } }
   readonly message?: string
@@ -151,9 +151,9 @@ async function readBody<T>(response: Response): Promise<T> {
   const body = text === '' ? undefined : parse(text)
   if (response.ok) return body as T
   const { error, message, field, outcome, details = {} } = (body ?? {}) as ErrorBody
-  const inner = typeof error === 'object' ? error : {}
-  const errorMessage = message ?? inner.message ?? (error as string | undefined)
-  const errorField = field ?? inner.details?.field ?? Object.keys(details)[0]
+  const nestedError = typeof error === 'object' ? error : {}
+  const errorMessage = message ?? nestedError.message ?? (error as string | undefined)
+  const errorField = field ?? nestedError.details?.field ?? Object.keys(details)[0]
   throw new Refusal(
     response.status,
     errorMessage ?? `${response.status} ${response.statusText}`,

@@ -2,6 +2,7 @@
 
 /** Allows for network latency and the Date header's one-second resolution. */
 const TOLERATED_MS = 5_000
+/** How far the node's clock is ahead of the browser's. */
 let aheadMs = 0
 
 export const now = (): number => Date.now() + aheadMs

@@ -2,7 +2,7 @@
 export class CoalescedTask {
   readonly #work: () => Promise<void>
   #timer = 0
-  #due = Number.POSITIVE_INFINITY
+  #dueMs = Number.POSITIVE_INFINITY
   #isRunning = false
 
   constructor(work: () => Promise<void>) {
@@ -11,9 +11,9 @@ export class CoalescedTask {
 
   /** Schedules a run within `ms`. The earliest deadline wins. */
   schedule(ms: number): void {
-    const due = performance.now() + ms
-    if (due >= this.#due) return
-    this.#due = due
+    const dueMs = performance.now() + ms
+    if (dueMs >= this.#dueMs) return
+    this.#dueMs = dueMs
     if (!this.#isRunning) this.#startTimer()
   }
 
@@ -23,17 +23,17 @@ export class CoalescedTask {
 
   #startTimer(): void {
     clearTimeout(this.#timer)
-    this.#timer = window.setTimeout(() => void this.#run(), this.#due - performance.now())
+    this.#timer = window.setTimeout(() => void this.#run(), this.#dueMs - performance.now())
   }
 
   async #run(): Promise<void> {
-    this.#due = Number.POSITIVE_INFINITY
+    this.#dueMs = Number.POSITIVE_INFINITY
     this.#isRunning = true
     try {
       await this.#work()
     } finally {
       this.#isRunning = false
-      if (this.#due < Number.POSITIVE_INFINITY) this.#startTimer()
+      if (this.#dueMs < Number.POSITIVE_INFINITY) this.#startTimer()
     }
   }
 }

@@ -6,8 +6,8 @@ import { CoalescedTask } from './coalesced-task'
 import type { Change } from './types'
 
 const BATCH_MS = 300
-/** The tree is one large response, so its counts may lag this long when only addresses change. */
-const TREE_MS = 5_000
+/** The network tree is one large response, so its counts may lag this long when only addresses change. */
+const TREE_DELAY_MS = 5_000
 const RECONNECT_MS = { first: 1_000, max: 30_000 }
 const HIGHLIGHTED_MAX = 50
 
@@ -18,29 +18,29 @@ export function listen(): () => void {
   const networks = new Set<string>()
   const addresses = new Set<string>()
   let socket: WebSocket | undefined
-  const from = feedStartRevision()
-  if (from !== undefined) url.searchParams.set('from', String(from))
-  let [timer, reconnectMs, needsRefetch] = [0, RECONNECT_MS.first, from === undefined]
+  const startRevision = feedStartRevision()
+  if (startRevision !== undefined) url.searchParams.set('from', String(startRevision))
+  let [timer, reconnectMs, needsRefetch] = [0, RECONNECT_MS.first, startRevision === undefined]
 
   const refresh = new CoalescedTask(async () => {
-    const [stale, changed] = [[...networks], [...addresses]]
+    const [staleNetworks, changedAddresses] = [[...networks], [...addresses]]
     networks.clear()
     addresses.clear()
     await Promise.all([
       client.invalidateQueries({ queryKey: ['history'] }),
-      ...stale.map(id => client.invalidateQueries({ queryKey: ['addresses', id] })),
+      ...staleNetworks.map(id => client.invalidateQueries({ queryKey: ['addresses', id] })),
     ])
-    changed.slice(0, HIGHLIGHTED_MAX).forEach(highlight)
+    changedAddresses.slice(0, HIGHLIGHTED_MAX).forEach(highlight)
   })
   const refreshTree = new CoalescedTask(() => client.invalidateQueries({ queryKey: ['networks'] }))
 
   const onChange = ({ action, before, after }: Change): void => {
-    for (const image of [before, after]) {
-      if (typeof image?.network_id === 'string') networks.add(image.network_id)
-      if (typeof image?.ip === 'string') addresses.add(image.ip)
+    for (const snapshot of [before, after]) {
+      if (typeof snapshot?.network_id === 'string') networks.add(snapshot.network_id)
+      if (typeof snapshot?.ip === 'string') addresses.add(snapshot.ip)
     }
     refresh.schedule(BATCH_MS)
-    refreshTree.schedule(/^(network|vrf)_/.test(action) ? BATCH_MS : TREE_MS)
+    refreshTree.schedule(/^(network|vrf)_/.test(action) ? BATCH_MS : TREE_DELAY_MS)
   }
   const connect = (): void => {
     socket = new WebSocket(url)

@@ -4,11 +4,11 @@ import { askForSignIn, call, pendingSignIn } from './call'
 import { client } from './client'
 import type { Permission, Session } from './types'
 
-const key = ['session']
+const sessionKey = ['session']
 
 export function useSession(): Session | undefined {
   return useQuery({
-    queryKey: key,
+    queryKey: sessionKey,
     queryFn: ({ signal }) => readSession(signal),
     staleTime: Number.POSITIVE_INFINITY,
   }).data
@@ -16,21 +16,22 @@ export function useSession(): Session | undefined {
 
 /** If the session has expired, opens the sign-in dialog over the page, so unsaved input is kept. */
 async function readSession(signal: AbortSignal): Promise<Session> {
-  const previous = client.getQueryData<Session>(key)
+  const previous = client.getQueryData<Session>(sessionKey)
   const current = await call<Session>('GET', 'api/v1/session', undefined, {
     signal,
     isSessionRequest: true,
   })
+  // `open` means that the node allows access without sign-in, so the user need not sign in again.
   const hasEnded = previous?.user && !current.user && !current.open
   if (!hasEnded || !(await askForSignIn())) return current
-  return client.getQueryData<Session>(key) ?? current
+  return client.getQueryData<Session>(sessionKey) ?? current
 }
 
 /** @throws Refusal with the node's error message */
 export async function signIn(username: string, password: string): Promise<void> {
   const body = { username, password }
   client.setQueryData(
-    key,
+    sessionKey,
     await call<Session>('POST', 'api/v1/session', body, { isSessionRequest: true }),
   )
   pendingSignIn.get()?.(true)
@@ -42,9 +43,11 @@ export async function signOut(): Promise<void> {
   location.assign(document.baseURI)
 }
 
+/** Whether the current user has this permission. */
 export const useMay = (permission: Permission): boolean => may(useSession(), permission)
 
 export function may(session: Session | undefined, permission: Permission): boolean {
   if (!session) return false
+  // Without a user, everything depends on whether the node allows anonymous access (`open`).
   return session.user ? session.user.permissions.includes(permission) : session.open
 }

@@ -4,6 +4,7 @@ import { useSyncExternalStore } from 'react'
 export type Store<T> = {
   readonly get: () => T
   readonly set: (next: T) => void
+  /** A React hook that returns the value and subscribes the component to it. */
   readonly use: () => T
   readonly subscribe: (listener: () => void) => () => void
 }

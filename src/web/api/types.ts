@@ -6,7 +6,7 @@ export type Session = {
     readonly role: string
     readonly permissions: readonly Permission[]
   } | null
-  /** This browser may read and change networks and addresses without a sign-in. */
+  /** Anonymous access is allowed: this browser may read and change networks and addresses without signing in. */
   readonly open: boolean
   /** The node is reachable only from its own machine. */
   readonly local_only: boolean
@@ -28,9 +28,11 @@ export type NetworkInTree = {
   readonly used: number
   readonly reserved: number
   readonly free: number
+  /** Data for the usage bar: one hex digit per segment of the range, from 0 (empty) to f (full). */
   readonly strip: string
 }
 
+/** `held`: released, but not yet reusable. `conflict`: seen with more than one MAC address. */
 export type TakenState = 'used' | 'block' | 'conflict' | 'reserved' | 'held' | 'gateway'
 export type TakenAddress = {
   readonly ip: string
@@ -38,6 +40,7 @@ export type TakenAddress = {
   readonly state: TakenState
   readonly hostname: string | null
   readonly description: string | null
+  /** The allocation's id. */
   readonly allocation?: string
   readonly mac_address?: string | null
   readonly owner?: string | null
@@ -88,6 +91,7 @@ export type ClusterStatus = {
 /** An entry in the change feed or in history. */
 export type Change = {
   readonly revision: number
+  /** Distinguishes the changes that share a revision. */
   readonly n: number
   readonly time: string
   readonly action: string
@@ -97,6 +101,7 @@ export type Change = {
   readonly user: string
   readonly details: string
 }
+/** A snapshot of an object's fields before or after a change. */
 export type Image = Readonly<Record<string, unknown>>
 
 export type AuditEntry = {
@@ -109,5 +114,6 @@ export type AuditEntry = {
   readonly network_id: string | null
   readonly user: string
   readonly revision: number
+  /** Distinguishes the entries that share a revision. */
   readonly n: number
 }

@@ -25,14 +25,14 @@ export function AddNode({ status, replaces, onClose }: Props): ReactNode {
 }
 
 function NodeForm({ status, replaces, onClose }: Props): ReactNode {
-  const highest = Math.max(...status.members.map(({ node_id }) => node_id))
-  const [nodeId, setNodeId] = useState(String(highest + 1))
-  const voters = votersOf(status).length
-  const send = async (typed: FieldReader): Promise<void> => {
+  const highestId = Math.max(...status.members.map(({ node_id }) => node_id))
+  const [nodeId, setNodeId] = useState(String(highestId + 1))
+  const voterCount = votersOf(status).length
+  const send = async (readField: FieldReader): Promise<void> => {
     const node: NewNode = {
-      node_id: Number(typed('node_id')),
-      addr: typed('addr'),
-      ...(typed('api_addr') && { api_addr: typed('api_addr') }),
+      node_id: Number(readField('node_id')),
+      addr: readField('addr'),
+      ...(readField('api_addr') && { api_addr: readField('api_addr') }),
     }
     await (replaces ? replace(replaces.node_id, node) : add(node))
     go('cluster')
@@ -45,10 +45,12 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
         {replaces
           ? t('placeTaken', { node: replaces.node_id })
           : t(
-              toleratedFailures(voters + 1) > toleratedFailures(voters) ? 'bearsMore' : 'bearsSame',
+              toleratedFailures(voterCount + 1) > toleratedFailures(voterCount)
+                ? 'bearsMore'
+                : 'bearsSame',
               {
-                voters: voters + 1,
-                n: toleratedFailures(voters + 1),
+                voters: voterCount + 1,
+                n: toleratedFailures(voterCount + 1),
               },
             )}
       </p>

@@ -5,7 +5,7 @@ import { t } from '../look/words'
 import { Field, Form } from '../parts/Form'
 import { changeSettings, useSystemSettings } from '../settings/system'
 
-/** How long nightly backups are kept. The backup program reads this setting from the cluster. */
+/** Shows and edits how many days nightly backups are kept. The `ipam-backup` program reads this setting. */
 export function BackupDays(): ReactNode {
   const isSignedIn = useSession()?.user != null
   const isAdmin = useMay('admin') && isSignedIn
@@ -28,8 +28,8 @@ export function BackupDays(): ReactNode {
       className="bar"
       button={t('save')}
       onCancel={() => setEditing(false)}
-      send={async typed => {
-        const newDays = numberOrText(typed('backup_retention_days'))
+      send={async readField => {
+        const newDays = numberOrText(readField('backup_retention_days'))
         if (newDays !== days) await changeSettings(settings, { backup_retention_days: newDays })
         setEditing(false)
       }}

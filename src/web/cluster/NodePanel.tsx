@@ -16,21 +16,21 @@ import { type Member, type Status, toleratedFailures, votersOf } from './status'
 type Props = { readonly member: Member; readonly status: Status; readonly onClose: () => void }
 
 export function NodePanel({ member, status, onClose }: Props): ReactNode {
-  const { node_id: id, addr, api_addr: api, history_conflict: conflict, role } = member
+  const { node_id: id, addr, api_addr: apiAddress, history_conflict: conflict, role } = member
   const isAdmin = useMay('admin')
   const isStandalone = useSession()?.mode === 'standalone'
   const [isReplacing, setReplacing] = useState(false)
   if (isReplacing)
     return <AddNode status={status} replaces={member} onClose={() => setReplacing(false)} />
   const transferLeadership = async (to: number): Promise<void> => {
-    const before = status.leader_id
+    const previousLeader = status.leader_id
     await transferLeader(to)
     showNotice(
       t('leadsNow', { node: to }),
-      before === null
+      previousLeader === null
         ? undefined
         : async () => {
-            await transferLeader(before)
+            await transferLeader(previousLeader)
           },
     )
   }
@@ -44,9 +44,9 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
           </>
         )}
         <dt>HTTP</dt>
-        <dd className="mono">{api}</dd>
+        <dd className="mono">{apiAddress}</dd>
       </dl>
-      {conflict && <p className="wrong-word">{t(conflicts[conflict])}</p>}
+      {conflict && <p className="wrong-word">{t(conflictTexts[conflict])}</p>}
       {isAdmin && !isStandalone && !member.leaving && (
         <>
           <div className="buttons">
@@ -64,11 +64,12 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
   )
 }
 
-const conflicts = { forgot: 'diskPutBack', 'another-history': 'anotherHistory' } as const
+/** Translation keys. `forgot`: the node's disk lost writes. `another-history`: its log has diverged. */
+const conflictTexts = { forgot: 'diskPutBack', 'another-history': 'anotherHistory' } as const
 
 /** Removal is refused if too few reachable voters would remain. To force it, the user must type the node's name. */
 function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): ReactNode {
-  const [risk, setRisk] = useState('')
+  const [refusalMessage, setRisk] = useState('')
   const remainingVoters = votersOf(status).filter(({ node_id }) => node_id !== id).length
   const send = async (isForced: boolean): Promise<void> => {
     try {
@@ -88,10 +89,10 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
           ? t('restBears', { voters: remainingVoters, n: toleratedFailures(remainingVoters) })
           : t('restBearsNone', { n: remainingVoters })}
       </p>
-      {risk ? (
+      {refusalMessage ? (
         <>
           <p className="wrong-word" role="alert">
-            {risk}
+            {refusalMessage}
           </p>
           <ConfirmByName
             name={t('nodeN', { node: id })}

@@ -26,11 +26,18 @@ export function MembershipProgress({ status }: { readonly status: Status }): Rea
 }
 
 function Joining({ member, status }: Props): ReactNode {
-  const { node_id: node, active, match_index: match, lag, held, replaces } = member
+  const {
+    node_id: node,
+    active: isActive,
+    match_index: matchIndex,
+    lag,
+    held: waitReason,
+    replaces,
+  } = member
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
-  const isReachable = active === true
+  const isReachable = isActive === true
   const isAdmin = useMay('admin')
-  const copyProgress = match === 0 ? t('waitsForCopy') : t('nToGo', { n: lag ?? 0 })
+  const copyProgress = matchIndex === 0 ? t('waitsForCopy') : t('nToGo', { n: lag ?? 0 })
   return (
     <>
       <ol className="steps">
@@ -46,7 +53,7 @@ function Joining({ member, status }: Props): ReactNode {
             : t('votersBear', { voters, n: toleratedFailures(voters) })}
         </Step>
       </ol>
-      {held && isReachable && <p className="soon-word">{t('isHeld', { why: held })}</p>}
+      {waitReason && isReachable && <p className="soon-word">{t('isHeld', { why: waitReason })}</p>}
       {isAdmin && (
         <ActionButton work={() => remove(node)}>{t('stopAdding', { node })}</ActionButton>
       )}
@@ -54,13 +61,17 @@ function Joining({ member, status }: Props): ReactNode {
   )
 }
 
-function Leaving({ member: { node_id: node, held } }: { readonly member: Member }): ReactNode {
+function Leaving({
+  member: { node_id: node, held: waitReason },
+}: {
+  readonly member: Member
+}): ReactNode {
   const isAdmin = useMay('admin')
   return (
     <>
       <ol className="steps">
         <Step state="now" name={t('nodeLeaves', { node })}>
-          {held && <span className="soon-word">{t('isHeld', { why: held })}</span>}
+          {waitReason && <span className="soon-word">{t('isHeld', { why: waitReason })}</span>}
         </Step>
       </ol>
       {isAdmin && <ActionButton work={() => keep(node)}>{t('keepNode', { node })}</ActionButton>}
@@ -68,6 +79,7 @@ function Leaving({ member: { node_id: node, held } }: { readonly member: Member 
   )
 }
 
+/** `state` says whether the step is finished, in progress or still to come. */
 type StepProps = {
   readonly state: 'done' | 'now' | 'later'
   readonly name: string

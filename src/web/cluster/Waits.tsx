@@ -8,26 +8,27 @@ import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { useData } from '../parts/useData'
 
-const EFFECTS = 'api/v1/effects'
-const CLOCK = 'api/v1/cluster/clock'
+/** "Effects" are the leader's background tasks, such as lease expiry and webhooks. They are off after a restore. */
+const EFFECTS_PATH = 'api/v1/effects'
+const CLOCK_PATH = 'api/v1/cluster/clock'
 const effectsKey = ['effects']
 const clockKey = ['clock']
 
 export function PausedExpiry(): ReactNode {
   const isAdmin = useMay('admin')
-  const effects = useData<{ enabled: boolean }>(effectsKey, EFFECTS, isAdmin)
-  const waiting = useData<{ waiting: number }>(clockKey, CLOCK, isAdmin)?.waiting ?? 0
-  const switchEffects = async (enabled: boolean): Promise<void> => {
-    await call('POST', EFFECTS, { enabled })
+  const effects = useData<{ enabled: boolean }>(effectsKey, EFFECTS_PATH, isAdmin)
+  const overdueCount = useData<{ waiting: number }>(clockKey, CLOCK_PATH, isAdmin)?.waiting ?? 0
+  const setEffectsEnabled = async (enabled: boolean): Promise<void> => {
+    await call('POST', EFFECTS_PATH, { enabled })
     await client.invalidateQueries({ queryKey: effectsKey })
   }
-  const start = async (): Promise<void> => {
-    await switchEffects(true)
-    showNotice(t('leasesEndAgain'), () => switchEffects(false))
+  const resumeExpiry = async (): Promise<void> => {
+    await setEffectsEnabled(true)
+    showNotice(t('leasesEndAgain'), () => setEffectsEnabled(false))
   }
   /** `keep` extends leases by the length of the outage; `count` counts the outage against them. */
-  const decide = async (standstill: 'count' | 'keep'): Promise<void> => {
-    await call('POST', CLOCK, { standstill })
+  const resolveOutage = async (standstill: 'count' | 'keep'): Promise<void> => {
+    await call('POST', CLOCK_PATH, { standstill })
     await client.invalidateQueries({ queryKey: clockKey })
     showNotice(t(standstill === 'keep' ? 'timeGivenBack' : 'endedNow'))
   }
@@ -36,14 +37,14 @@ export function PausedExpiry(): ReactNode {
       {effects?.enabled === false && (
         <section className="waits">
           <p>{t('noLeaseEnds')}</p>
-          <ActionButton work={start}>{t('letLeasesEnd')}</ActionButton>
+          <ActionButton work={resumeExpiry}>{t('letLeasesEnd')}</ActionButton>
         </section>
       )}
-      {isAdmin && waiting > 0 && (
+      {isAdmin && overdueCount > 0 && (
         <section className="waits">
-          <p>{t('endedMeanwhile', { n: waiting })}</p>
-          <ActionButton work={() => decide('keep')}>{t('giveTimeBack')}</ActionButton>
-          <ActionButton work={() => decide('count')}>{t('endThemNow')}</ActionButton>
+          <p>{t('endedMeanwhile', { n: overdueCount })}</p>
+          <ActionButton work={() => resolveOutage('keep')}>{t('giveTimeBack')}</ActionButton>
+          <ActionButton work={() => resolveOutage('count')}>{t('endThemNow')}</ActionButton>
         </section>
       )}
     </>

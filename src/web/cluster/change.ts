@@ -5,7 +5,7 @@ import { statusKey } from './status'
 
 const NODES = 'api/v1/cluster/nodes'
 /** A slow change returns 503 but continues in the background. */
-const UNDER_WAY = 503
+const STATUS_STILL_RUNNING = 503
 
 async function requestChange(
   method: 'POST' | 'DELETE',
@@ -16,7 +16,12 @@ async function requestChange(
     await call(method, path, body, { skipsRetry: true })
     return 'done'
   } catch (error) {
-    if (error instanceof Refusal && error.status === UNDER_WAY && error.outcome !== 'known')
+    // The outcome `known` means that the change was certainly not applied.
+    if (
+      error instanceof Refusal &&
+      error.status === STATUS_STILL_RUNNING &&
+      error.outcome !== 'known'
+    )
       return 'under way'
     throw error
   } finally {
@@ -33,6 +38,7 @@ export type NewNode = {
 export const add = (node: NewNode) => requestChange('POST', NODES, node)
 export const replace = (oldId: number, node: NewNode) =>
   requestChange('POST', 'api/v1/cluster/replace', { ...node, old_node_id: oldId })
+/** Cancels a pending removal. */
 export const keep = (id: number) => requestChange('POST', 'api/v1/cluster/keep', { node_id: id })
 export const transferLeader = (to: number) =>
   requestChange('POST', 'api/v1/cluster/transfer', { node_id: to })

@@ -1,22 +1,26 @@
+// The columns of the cluster page's node table.
 import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
 import { count, t, tenths } from '../look/words'
 import type { Column } from '../parts/List'
 import { isClockOff, isDiskFull, isOutdated, type Member, type Status } from './status'
 
-/** Only the cell with the problem, and its suggested fix, is highlighted in amber. */
+/** The CSS class that highlights a cell in amber. */
 const warningClass = (isError: boolean): string => (isError ? 'soon-word' : '')
 
 export function columnsFor(status: Status): Column<Member>[] {
   const { members } = status
   const hasValues = (field: keyof Member): boolean => members.some(member => member[field] !== null)
   const columns: (Column<Member> | false)[] = [
-    { title: t('node'), cell: member => <Name member={member} /> },
+    { title: t('node'), cell: member => <NodeName member={member} /> },
     {
       title: t('role'),
-      cell: ({ role }) => (role === 'leader' ? <b>{t(roles[role])}</b> : t(roles[role])),
+      cell: ({ role }) => (role === 'leader' ? <b>{t(roleLabels[role])}</b> : t(roleLabels[role])),
     },
-    { title: t('behind'), cell: member => <Behind member={member} last={status.last_index} /> },
+    {
+      title: t('behind'),
+      cell: member => <ReplicationLag member={member} last={status.last_index} />,
+    },
     hasValues('heard_ms') && {
       title: t('lastHeard'),
       cell: ({ heard_ms: ms }) => (ms === null ? '–' : t('msAgo', { n: ms })),
@@ -37,7 +41,7 @@ export function columnsFor(status: Status): Column<Member>[] {
       title: t('clockHead'),
       cell: member => (
         <span className={warningClass(isClockOff(member))}>
-          {member.clock_offset_ms === null ? '–' : `${signed(member.clock_offset_ms)} ms`}
+          {member.clock_offset_ms === null ? '–' : `${withSign(member.clock_offset_ms)} ms`}
         </span>
       ),
     },
@@ -54,10 +58,11 @@ export function columnsFor(status: Status): Column<Member>[] {
   return columns.filter(column => column !== false)
 }
 
-const roles = { leader: 'leads', follower: 'votes', learner: 'joins' } as const
+const roleLabels = { leader: 'leads', follower: 'votes', learner: 'joins' } as const
 
-function Name({ member }: { readonly member: Member }): ReactNode {
+function NodeName({ member }: { readonly member: Member }): ReactNode {
   const { node_id: id, addr, active, role, name } = member
+  // CSS classes for the status dot: unreachable, joining or healthy.
   const health = active === false ? 'ill' : role === 'learner' ? 'new' : 'well'
   return (
     <>
@@ -74,22 +79,28 @@ function Name({ member }: { readonly member: Member }): ReactNode {
   )
 }
 
-function Behind({ member, last }: { readonly member: Member; readonly last: number }): ReactNode {
-  const { lag, match_index: match, role } = member
+function ReplicationLag({
+  member,
+  last: lastIndex,
+}: {
+  readonly member: Member
+  readonly last: number
+}): ReactNode {
+  const { lag, match_index: matchIndex, role } = member
   if (lag === null) return <span className="quiet">–</span>
-  if (match === 0 && role === 'learner') return t('waitsForCopy')
+  if (matchIndex === 0 && role === 'learner') return t('waitsForCopy')
   if (lag === 0) return <span className="quiet">{t('nothing')}</span>
   return (
     <>
       {t('nEntries', { n: lag })}
       {role === 'learner' && (
-        <progress aria-label={t('behind')} value={match ?? 0} max={Math.max(last, 1)} />
+        <progress aria-label={t('behind')} value={matchIndex ?? 0} max={Math.max(lastIndex, 1)} />
       )}
     </>
   )
 }
 
-const signed = (value: number): string =>
+const withSign = (value: number): string =>
   `${value > 0 ? '+' : value < 0 ? '−' : ''}${count(Math.abs(Math.round(value)))}`
 /** One decimal place below 100 GB. */
 const gigabytes = (bytes: number): string =>

@@ -10,14 +10,19 @@ export type Member = {
   readonly role: 'leader' | 'follower' | 'learner'
   readonly match_index: number | null
   readonly lag: number | null
+  /** Whether the node is responding; null if unknown. */
   readonly active: boolean | null
   readonly leaving: boolean
   readonly replaces: number | null
+  /** The node's software version. */
   readonly program: string | null
+  /** Why the node cannot take part: its disk lost writes (`forgot`), or its log has diverged. */
   readonly history_conflict: 'forgot' | 'another-history' | null
+  /** Why the node's promotion or removal has to wait; null if it does not. */
   readonly held: string | null
   /** The machine's name. This and the fields below are null if the node did not respond. */
   readonly name: string | null
+  /** Time since the node was last heard from. */
   readonly heard_ms: number | null
   readonly clock_offset_ms: number | null
   readonly disk_used_bytes: number | null
@@ -31,8 +36,11 @@ export type Status = {
   /** The responding node is no longer a member. */
   readonly removed: boolean
   readonly clock: {
+    /** How far the nodes' clocks are ahead of cluster time. */
     readonly clocks_ahead_seconds: number | null
+    /** How long the whole cluster was down, if leases that expired meanwhile await release; otherwise 0. */
     readonly standstill_seconds: number
+    /** The number of leases, holds and reservations that await release. */
     readonly waiting: number
   } | null
 }
@@ -77,14 +85,14 @@ export function sentenceOf(status: Status): string {
   return t('both', { first: reachability, second: tolerance })
 }
 
-const CLOCK_OFF_MS = 500
-const CLOCKS_OFF_SECONDS = 60
-const DISK_FULL = 0.85
+const NODE_CLOCK_OFFSET_MAX_MS = 500
+const CLUSTER_CLOCK_OFFSET_MAX_SECONDS = 60
+const DISK_FULL_RATIO = 0.85
 
-export const isClockOff = ({ clock_offset_ms: off }: Member): boolean =>
-  Math.abs(off ?? 0) > CLOCK_OFF_MS
+export const isClockOff = ({ clock_offset_ms: offsetMs }: Member): boolean =>
+  Math.abs(offsetMs ?? 0) > NODE_CLOCK_OFFSET_MAX_MS
 export const isDiskFull = ({ disk_used_bytes: used, disk_total_bytes: total }: Member): boolean =>
-  used != null && total != null && used / total > DISK_FULL
+  used != null && total != null && used / total > DISK_FULL_RATIO
 
 /** Whether the node runs an older version than another member and needs an upgrade. */
 export function isOutdated({ program }: Member, { members }: Status): boolean {
@@ -100,11 +108,12 @@ export function worstProblemOf(status: Status): string | undefined {
   const conflict = members.find(({ history_conflict }) => history_conflict !== null)
   if (conflict) return t('nodeConflict', { node: conflict.node_id })
   if (clock && clock.standstill_seconds > 0) return t('clockWaits', { n: clock.waiting })
-  if (clock && Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCKS_OFF_SECONDS) return t('clocksOff')
+  if (clock && Math.abs(clock.clocks_ahead_seconds ?? 0) > CLUSTER_CLOCK_OFFSET_MAX_SECONDS)
+    return t('clocksOff')
   const full = members.find(isDiskFull)
   if (full) return t('diskFull', { node: full.node_id })
-  const off = members.find(isClockOff)
-  if (off) return t('clockOff', { node: off.node_id })
-  const old = members.find(member => isOutdated(member, status))
-  return old && t('nodeOld', { node: old.node_id })
+  const skewed = members.find(isClockOff)
+  if (skewed) return t('clockOff', { node: skewed.node_id })
+  const outdated = members.find(member => isOutdated(member, status))
+  return outdated && t('nodeOld', { node: outdated.node_id })
 }

@@ -17,11 +17,13 @@ const SharedPage = lazy(async () => ({
 
 export function App(): ReactNode {
   const language = useLanguage()
-  const [first, token = ''] = usePlace().path.split('/')
+  const [firstSegment, token = ''] = usePlace().path.split('/')
   const session = useSession()
+  // `open` means that the node allows anonymous access.
   const hasAccess = session !== undefined && (session.user !== null || session.open)
+  // Subscribe to live updates.
   useEffect(() => (hasAccess ? listen() : undefined), [hasAccess])
-  if (first === 'shared')
+  if (firstSegment === 'shared')
     return (
       <Suspense>
         <SharedPage key={language} token={token} />
@@ -51,12 +53,12 @@ export function App(): ReactNode {
 
 function Page(): ReactNode {
   const { path } = usePlace()
-  const [first = '', ...others] = path.split('/')
-  const rest = others.join('/')
-  const isNetwork = first === 'networks' && rest !== ''
+  const [firstSegment = '', ...otherSegments] = path.split('/')
+  const rest = otherSegments.join('/')
+  const isNetwork = firstSegment === 'networks' && rest !== ''
   const { Page } = isNetwork ? { Page: NetworkPage } : routeOf(path)
   return (
-    <Failure key={first} path={path}>
+    <Failure key={firstSegment} path={path}>
       <Suspense fallback={<div className="loading" />}>
         <Page key={isNetwork ? rest : undefined} rest={rest} />
       </Suspense>

@@ -21,14 +21,14 @@ export function ClusterState(): ReactNode {
   })
   const data = mode === 'standalone' ? standaloneStatus : status.data
   if (!data) return null
-  const missing = data.members.filter(({ active }) => active === false).length
-  const isHealthy = isReachable && missing === 0 && data.leader_id !== null
+  const unreachableCount = data.members.filter(({ active }) => active === false).length
+  const isHealthy = isReachable && unreachableCount === 0 && data.leader_id !== null
   return (
     <span className="cluster" role="status">
       <i className={isHealthy ? 'well' : 'ill'} />
       <span>
-        {missing > 0
-          ? t('nodesMissing', { n: missing, all: data.members.length })
+        {unreachableCount > 0
+          ? t('nodesMissing', { n: unreachableCount, all: data.members.length })
           : t('nodes', { n: data.members.length })}
       </span>
     </span>

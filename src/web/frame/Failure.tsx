@@ -26,12 +26,15 @@ export class Failure extends Component<Props, State> {
   }
 
   override componentDidCatch(error: Error): void {
-    const last = Number(sessionStorage.getItem(STORAGE_KEY))
-    if (/import|module/i.test(error.message) && Date.now() - last > RELOAD_GAP_MS) void reload()
+    const lastReloadMs = Number(sessionStorage.getItem(STORAGE_KEY))
+    // Browsers mention one of these words when a dynamic import fails.
+    if (/import|module/i.test(error.message) && Date.now() - lastReloadMs > RELOAD_GAP_MS)
+      void reload()
   }
 
-  override componentDidUpdate(before: Props): void {
-    if (before.path !== this.props.path && this.state.error !== null) this.setState({ error: null })
+  override componentDidUpdate(previousProps: Props): void {
+    if (previousProps.path !== this.props.path && this.state.error !== null)
+      this.setState({ error: null })
   }
 
   override render(): ReactNode {
@@ -48,6 +51,7 @@ export class Failure extends Component<Props, State> {
 }
 
 async function reload(): Promise<void> {
+  // `call` retries until the node responds.
   await call('GET', 'api/v1/session', undefined, { isSessionRequest: true })
   sessionStorage.setItem(STORAGE_KEY, String(Date.now()))
   location.reload()

@@ -34,11 +34,11 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
 
 function SchemeSwitch(): ReactNode {
   const { setColorScheme } = useMantineColorScheme()
-  const other = useComputedColorScheme('light') === 'dark' ? 'light' : 'dark'
-  const name = t(other === 'dark' ? 'goDark' : 'goLight')
+  const otherScheme = useComputedColorScheme('light') === 'dark' ? 'light' : 'dark'
+  const label = t(otherScheme === 'dark' ? 'goDark' : 'goLight')
   return (
-    <ActionIcon aria-label={name} title={name} onClick={() => setColorScheme(other)}>
-      <Icon name={other === 'dark' ? 'moon' : 'sun'} size={18} />
+    <ActionIcon aria-label={label} title={label} onClick={() => setColorScheme(otherScheme)}>
+      <Icon name={otherScheme === 'dark' ? 'moon' : 'sun'} size={18} />
     </ActionIcon>
   )
 }

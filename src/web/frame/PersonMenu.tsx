@@ -6,6 +6,7 @@ import { signOut, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { chooseLanguage, type Language, languages, t, useLanguage } from '../look/words'
 
+/** The user menu: sign in or out, language, API documentation and version. */
 export function PersonMenu(): ReactNode {
   const session = useSession()
   const language = useLanguage()
@@ -22,6 +23,7 @@ export function PersonMenu(): ReactNode {
       </Menu.Target>
       <Menu.Dropdown miw={190} maw={260}>
         <Menu.Label>{user ? user.username : t('notSignedIn')}</Menu.Label>
+        {/* The node allows anonymous access (`open`), but only from its own machine. */}
         {!user && session?.open && session.local_only && (
           <Menu.Label>{t('onlyThisMachine')}</Menu.Label>
         )}

@@ -14,27 +14,29 @@ export function Places(): ReactNode {
   const isPhone = useScreen('phone')
   const current = routeOf(path)
   const session = useSession()
-  const permitted = routes.filter(({ needs }) => !needs || may(session, needs))
-  const shown = isPhone ? permitted.filter(({ icon }) => icon) : permitted
-  const others = permitted.filter(route => !shown.includes(route))
+  const permitted = routes.filter(
+    ({ needs: permission }) => !permission || may(session, permission),
+  )
+  const inBar = isPhone ? permitted.filter(({ icon }) => icon) : permitted
+  const inMoreMenu = permitted.filter(route => !inBar.includes(route))
   return (
     <nav className="places" aria-label={t('pages')}>
-      {shown.map(route => (
+      {inBar.map(route => (
         <Link key={route.to} to={route.to} aria-current={route === current ? 'page' : undefined}>
           {isPhone && route.icon && <Icon name={route.icon} size={18} />}
           {t(route.name)}
         </Link>
       ))}
-      {others.length > 0 && (
+      {inMoreMenu.length > 0 && (
         <Menu position="top-end" shadow="var(--shade)" transitionProps={{ duration: 0 }}>
           <Menu.Target>
-            <button type="button" data-here={others.includes(current) || undefined}>
+            <button type="button" data-here={inMoreMenu.includes(current) || undefined}>
               <Icon name="more" size={18} />
               {t('more')}
             </button>
           </Menu.Target>
           <Menu.Dropdown miw={170}>
-            {others.map(({ to, name }) => (
+            {inMoreMenu.map(({ to, name }) => (
               <Menu.Item key={to} onClick={() => go(to)}>
                 {t(name)}
               </Menu.Item>

@@ -42,7 +42,11 @@ type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
 function SignInForm({ onDone, onCancel }: Props): ReactNode {
   const lastUsername = useSession()?.user?.username ?? ''
-  const { refusal, isBusy, submit } = useSubmit(async data => {
+  const {
+    refusal: error,
+    isBusy,
+    submit,
+  } = useSubmit(async data => {
     await signIn(textOf(data, 'username'), String(data.get('password')))
     onDone()
   })
@@ -65,7 +69,7 @@ function SignInForm({ onDone, onCancel }: Props): ReactNode {
         type="password"
         autoComplete="current-password"
         autoFocus={lastUsername !== ''}
-        error={refusal?.message}
+        error={error?.message}
       />
       <FormButtons action={t('signIn')} isBusy={isBusy} onCancel={onCancel} />
     </form>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { trouble } from '../api/call'
 import { t } from '../look/words'
 
-/** A banner that explains stalled requests: the node is unreachable or the cluster is unavailable. */
+/** A banner that explains stalled requests: the node is unreachable (`silent`) or the cluster is unavailable. */
 export function Trouble(): ReactNode {
   const reason = trouble.use()
   if (!reason) return null

@@ -9,6 +9,7 @@ import { NetworksPage } from '../networks/NetworksPage'
 type Route = {
   /** The first path segment after /ui/. */
   readonly to: string
+  /** The translation key of the page's name. */
   readonly name: TextKey
   readonly Page: ComponentType<PageProps>
   /** Pages with an icon appear in the phone's navigation bar, which fits three. The others go under "More". */
@@ -22,9 +23,9 @@ function lazyPage(load: () => Promise<ComponentType<PageProps>>): ComponentType<
   return lazy(async () => ({ default: await load() }))
 }
 
-const networks: Route = { to: '', name: 'networks', icon: 'networks', Page: NetworksPage }
+const networksRoute: Route = { to: '', name: 'networks', icon: 'networks', Page: NetworksPage }
 export const routes: readonly Route[] = [
-  networks,
+  networksRoute,
   {
     to: 'overview',
     name: 'overview',
@@ -62,7 +63,7 @@ export const routes: readonly Route[] = [
 ]
 
 /** Pages left out of the navigation bar. Other pages link to them when the feature is in use. */
-const others: readonly Route[] = [
+const unlistedRoutes: readonly Route[] = [
   {
     to: 'places',
     name: 'place',
@@ -78,5 +79,5 @@ export const NetworkPage = lazyPage(
 /** The page for a URL path. Unknown paths fall back to the networks page. */
 export function routeOf(path: string): Route {
   const [first] = path.split('/')
-  return [...routes, ...others].find(({ to }) => to === first) ?? networks
+  return [...routes, ...unlistedRoutes].find(({ to }) => to === first) ?? networksRoute
 }

@@ -26,16 +26,16 @@ type Props = { readonly group: EntryGroup; readonly onClose: () => void }
 export function ChangePanel({ group, onClose }: Props): ReactNode {
   const { first, entries } = group
   const mayChange = useMay('update')
-  const [refusal, setRefusal] = useState('')
+  const [errorMessage, setErrorMessage] = useState('')
   const [isBusy, setBusy] = useState(false)
   const undo = async (): Promise<void> => {
     setBusy(true)
-    setRefusal('')
+    setErrorMessage('')
     try {
       await undoGroup(group)
       showNotice(t('isTakenBack', { name: nameOf(first) }))
     } catch (error) {
-      setRefusal((error as Error).message)
+      setErrorMessage((error as Error).message)
     } finally {
       setBusy(false)
       await client.invalidateQueries()
@@ -67,9 +67,9 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
           </Button>
         </div>
       )}
-      {refusal && (
+      {errorMessage && (
         <p className="wrong-word" role="alert">
-          {refusal}
+          {errorMessage}
         </p>
       )}
       <ul className="deeds">

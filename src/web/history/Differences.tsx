@@ -3,7 +3,7 @@ import { type TextKey, t, when } from '../look/words'
 import { type Difference, differencesOf, type Entry } from './entry'
 
 /** Labels used elsewhere in the console. Other fields are shown under their API names. */
-const names: { readonly [field: string]: TextKey } = {
+const fieldLabels: { readonly [field: string]: TextKey } = {
   hostname: 'hostName',
   mac_address: 'mac',
   expires_at: 'untilHead',
@@ -22,7 +22,7 @@ const names: { readonly [field: string]: TextKey } = {
   name: 'name',
   username: 'userName',
 }
-const TIME = /^\d{4}-\d\d-\d\dT/
+const ISO_TIME = /^\d{4}-\d\d-\d\dT/
 
 type Props = {
   readonly entry: Entry
@@ -33,18 +33,18 @@ type Props = {
 /** Shows old values struck through, next to the new ones. */
 export function Differences({ entry, fieldsMax }: Props): ReactNode {
   const all = differencesOf(entry)
-  // A row shows no fields for a new entity, since it already shows the name.
+  // In a table row, a newly created object shows no fields, since the row already has its name.
   const shown = fieldsMax === undefined ? all : entry.old_values ? all.slice(0, fieldsMax) : []
   return shown.map(difference => <Line key={difference.field} {...difference} />)
 }
 
 function Line({ field, before, after }: Difference): ReactNode {
-  const name = names[field]
+  const label = fieldLabels[field]
   return (
     <span className="difference">
-      <span className="quiet">{name ? t(name) : field.replaceAll('_', ' ')} </span>
-      {before && <del>{TIME.test(before) ? when(before) : before}</del>}{' '}
-      {after && <ins>{TIME.test(after) ? when(after) : after}</ins>}
+      <span className="quiet">{label ? t(label) : field.replaceAll('_', ' ')} </span>
+      {before && <del>{ISO_TIME.test(before) ? when(before) : before}</del>}{' '}
+      {after && <ins>{ISO_TIME.test(after) ? when(after) : after}</ins>}
     </span>
   )
 }

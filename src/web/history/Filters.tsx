@@ -47,7 +47,9 @@ export function Filters({ query, entries }: Props): ReactNode {
   const vrfs = [...(forest?.roots.keys() ?? [])]
   const listId = useId()
   const [networkText, setNetworkText] = useState('')
-  const matching = networks.filter(({ words }) => words.includes(fold(networkText)))
+  const matching = networks.filter(({ words: searchText }) =>
+    searchText.includes(fold(networkText)),
+  )
   const setParam = (
     name: string,
     value: string,
@@ -134,7 +136,7 @@ function usePeople(entries: readonly Entry[]): (readonly [id: string, name: stri
       call<{ data: { id: number; username: string }[] }>('GET', 'api/users', undefined, { signal }),
     enabled: isAdmin,
   })
-  const found = new Map(data?.data.map(({ id, username }) => [String(id), username]))
-  for (const { user_id: id, user_name: name } of entries) if (id) found.set(String(id), name)
-  return [...found].sort(([, a], [, b]) => a.localeCompare(b))
+  const namesById = new Map(data?.data.map(({ id, username }) => [String(id), username]))
+  for (const { user_id: id, user_name: name } of entries) if (id) namesById.set(String(id), name)
+  return [...namesById].sort(([, a], [, b]) => a.localeCompare(b))
 }

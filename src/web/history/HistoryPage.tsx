@@ -27,18 +27,19 @@ import { useChanges } from './useChanges'
 export function HistoryPage(): ReactNode {
   return (
     <SignedIn title={t('history')}>
-      <Log />
+      <AuditLog />
     </SignedIn>
   )
 }
 
-function Log(): ReactNode {
+function AuditLog(): ReactNode {
   const { query } = usePlace()
-  const top = useRef<HTMLDivElement>(null)
-  const end = useRef<HTMLDivElement>(null)
-  const isAtTop = useIsInView(top)
-  const isAtEnd = useIsInView(end)
+  const topMarker = useRef<HTMLDivElement>(null)
+  const endMarker = useRef<HTMLDivElement>(null)
+  const isAtTop = useIsInView(topMarker)
+  const isAtEnd = useIsInView(endMarker)
   const [isHovered, setHovered] = useState(false)
+  // New entries are withheld while the user hovers or has scrolled down, so the rows do not shift.
   const { groups, withheldCount, showWithheld, loadMore } = useChanges(
     auditQueryOf(query),
     isHovered || !isAtTop,
@@ -55,7 +56,7 @@ function Log(): ReactNode {
     return `history?${next}`
   }
   const latest = groups?.[0]?.first
-  const sentence = latest
+  const headline = latest
     ? t('latestChange', { when: when(latest.created_at), name: latest.user_name })
     : groups
       ? t('noChanges')
@@ -63,17 +64,17 @@ function Log(): ReactNode {
   return (
     <SummaryPage
       title={t('history')}
-      sentence={sentence}
+      sentence={headline}
       panel={selected && <ChangePanel group={selected} onClose={() => go(urlOf())} />}
     >
-      <div ref={top} />
+      <div ref={topMarker} />
       <Filters query={query} entries={groups?.map(({ first }) => first) ?? []} />
       {withheldCount > 0 && (
         <Button
           className="new-ones"
           onClick={() => {
             showWithheld()
-            top.current?.scrollIntoView()
+            topMarker.current?.scrollIntoView()
           }}
         >
           {t('nNew', { n: withheldCount })}
@@ -92,7 +93,7 @@ function Log(): ReactNode {
       ) : (
         <Loading />
       )}
-      <div ref={end} className="list-end" />
+      <div ref={endMarker} className="list-end" />
     </SummaryPage>
   )
 }

@@ -1,4 +1,4 @@
-// An audit log entry and how to describe it.
+// Audit log entries, and how to group and label them. The `did…` and `kind…` strings are translation keys.
 import { type TextKey, t } from '../look/words'
 
 export type Values = Readonly<Record<string, unknown>>
@@ -27,40 +27,43 @@ export type EntryGroup = {
 }
 
 /** The longest gap between similar entries that are still grouped together. */
-const PAUSE_MS = 2_000
+const GROUP_GAP_MAX_MS = 2_000
 
 /** @param entries newest first */
 export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   const groups: EntryGroup[] = []
   // Two changes to the same entity stay in separate groups, so each can be undone on its own.
-  let touched = new Set<string>()
+  let entitiesInGroup = new Set<string>()
   for (const entry of entries) {
     const { revision } = entry
     const entity = `${entry.entity_type} ${entry.entity_id}`
     const last = groups.at(-1)
-    if (last && isOwnSignIn(entry) && isAlike(entry, last.first))
+    if (last && isOwnSignIn(entry) && isSameAction(entry, last.first))
       groups[groups.length - 1] = { ...last, entries: [...last.entries, entry] }
     else if (
       last?.revision === revision ||
-      (last && !touched.has(entity) && isAlike(entry, last.first) && isSoonAfter(entry, last.first))
+      (last &&
+        !entitiesInGroup.has(entity) &&
+        isSameAction(entry, last.first) &&
+        isSoonAfter(entry, last.first))
     )
       groups[groups.length - 1] = { revision, first: entry, entries: [entry, ...last.entries] }
     else {
       groups.push({ revision, first: entry, entries: [entry] })
-      touched = new Set()
+      entitiesInGroup = new Set()
     }
-    touched.add(entity)
+    entitiesInGroup.add(entity)
   }
   return groups
 }
 
-const isAlike = (entry: Entry, other: Entry): boolean =>
+const isSameAction = (entry: Entry, other: Entry): boolean =>
   entry.action === other.action &&
   entry.entity_type === other.entity_type &&
   entry.user_name === other.user_name
 
 const isSoonAfter = (earlier: Entry, later: Entry): boolean =>
-  Date.parse(later.created_at) - Date.parse(earlier.created_at) <= PAUSE_MS
+  Date.parse(later.created_at) - Date.parse(earlier.created_at) <= GROUP_GAP_MAX_MS
 
 /** Labels for the audit log's entity types. */
 export const kinds = {
@@ -158,7 +161,7 @@ export function aliasOf(entry: Entry): string {
   return alias === nameOf(entry) ? '' : alias
 }
 
-/** The CSS class for a name: monospace for addresses and numbers. */
+/** The CSS class for a name: monospace if it looks like an address, a CIDR, a range or a number. */
 export const fontClassOf = (name: string): string =>
   /^[\da-f.:/–-]*\d[\da-f.:/–-]*$/i.test(name) ? 'mono' : ''
 

@@ -11,8 +11,8 @@ type Request = {
 /** @returns null if there is nothing to revert */
 type Inverse = (entry: Entry, before: Values, after: Values) => Request | null
 
-/** Inverse requests for the changes that the node cannot undo itself. */
-const inverses: { readonly [group: string]: Inverse } = {
+/** Inverse requests for the changes that the node cannot undo itself, keyed by entity type and action. */
+const inverses: { readonly [typeAndAction: string]: Inverse } = {
   'subnet CREATE': ({ entity_id: id }) => ({ method: 'DELETE', path: `api/v1/networks/net-${id}` }),
   'tag CREATE': ({ entity_id: id }) => ({ method: 'DELETE', path: `api/tags/${id}` }),
   'tag UPDATE': ({ entity_id: id }, before) => ({

@@ -1,4 +1,5 @@
-// Appends older entries on scroll and prepends new ones live, but never shifts rows under the pointer.
+// Loads the audit log. Appends older entries on scroll and prepends new ones live, but never shifts rows while the user
+// is reading.
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { call } from '../api/call'
@@ -6,8 +7,8 @@ import { type Entry, type EntryGroup, groupEntries } from './entry'
 
 type Page = { readonly data: Entry[]; readonly pagination: { readonly pages: number } }
 
-const OLDER_SIZE = 100
-const NEWEST_SIZE = 50
+const OLDER_PAGE_SIZE = 100
+const NEWEST_PAGE_SIZE = 50
 
 export type Changes = {
   /** undefined while loading. */
@@ -28,7 +29,7 @@ export function useChanges(filter: string, isReading: boolean): Changes {
     call('GET', `api/audit-logs?${filter}&page=${page}&size=${size}`, undefined, { signal })
   const older = useInfiniteQuery({
     queryKey: ['audit', filter],
-    queryFn: ({ pageParam, signal }) => fetchPage(pageParam, OLDER_SIZE, signal),
+    queryFn: ({ pageParam, signal }) => fetchPage(pageParam, OLDER_PAGE_SIZE, signal),
     initialPageParam: 1,
     getNextPageParam: (last, pages) =>
       pages.length < last.pagination.pages ? pages.length + 1 : undefined,
@@ -37,7 +38,7 @@ export function useChanges(filter: string, isReading: boolean): Changes {
   // The change feed invalidates this query on every change.
   const newest = useQuery({
     queryKey: ['history', 'audit', filter],
-    queryFn: ({ signal }) => fetchPage(1, NEWEST_SIZE, signal),
+    queryFn: ({ signal }) => fetchPage(1, NEWEST_PAGE_SIZE, signal),
   })
   const loaded = older.data?.pages.flatMap(({ data }) => data)
   const newestLoadedId = loaded?.[0]?.id ?? 0
@@ -45,13 +46,13 @@ export function useChanges(filter: string, isReading: boolean): Changes {
     ({ id }) => id > newestLoadedId,
   )
   const [shownUpToId, setShownUpToId] = useState(0)
-  const latest = fresh[0]?.id ?? newestLoadedId
+  const latestId = fresh[0]?.id ?? newestLoadedId
   useEffect(() => {
-    if (!isReading) setShownUpToId(latest)
-  }, [isReading, latest])
+    if (!isReading) setShownUpToId(latestId)
+  }, [isReading, latestId])
   const { refetch } = older
   // There may be more new entries than fit in the newest page.
-  const hasGap = fresh.length === NEWEST_SIZE
+  const hasGap = fresh.length === NEWEST_PAGE_SIZE
   useEffect(() => {
     if (hasGap) void refetch()
   }, [hasGap, refetch])
@@ -59,7 +60,7 @@ export function useChanges(filter: string, isReading: boolean): Changes {
   return {
     groups: loaded && groupEntries([...shown, ...loaded]),
     withheldCount: fresh.length - shown.length,
-    showWithheld: () => setShownUpToId(latest),
+    showWithheld: () => setShownUpToId(latestId),
     loadMore:
       older.hasNextPage && !older.isFetchingNextPage ? () => void older.fetchNextPage() : undefined,
   }

@@ -1,11 +1,11 @@
-// Questions that a file leaves open. Each answer recomputes the import plan.
+// The import options, such as date format and encoding. Changing one recomputes the preview.
 import type { ReactNode } from 'react'
 import { t } from '../look/words'
 import { Choice } from '../parts/Form'
 import { type Choices, changeChoices, type Import, usePendingChoices } from './imports'
 
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
-const leaseFiles = new Set([
+const leaseFileKinds = new Set([
   'netsh',
   'windows-dhcp',
   'dhcpd-leases',
@@ -15,11 +15,12 @@ const leaseFiles = new Set([
 
 type Props = { readonly importJob: Import; readonly choices: Choices }
 
-export function Answers({ importJob, choices: answered }: Props): ReactNode {
-  const choices = { ...answered, ...usePendingChoices() }
-  const uses = importJob.columns.map(({ use }) => use)
+export function Answers({ importJob, choices: savedChoices }: Props): ReactNode {
+  const choices = { ...savedChoices, ...usePendingChoices() }
+  const mappedFields = importJob.columns.map(({ use }) => use)
   const hasLeases =
-    leaseFiles.has(importJob.kind) || (uses.includes('clientId') && uses.includes('expires'))
+    leaseFileKinds.has(importJob.kind) ||
+    (mappedFields.includes('clientId') && mappedFields.includes('expires'))
   return (
     <fieldset className="bar answers">
       <Choice
@@ -43,7 +44,7 @@ export function Answers({ importJob, choices: answered }: Props): ReactNode {
           ]}
         />
       )}
-      {uses.includes('expires') && (
+      {mappedFields.includes('expires') && (
         <Choice
           label={t('days')}
           value={choices.day_order ?? ''}

@@ -60,7 +60,7 @@ const columns = (): Column<Import>[] => [
       </Link>
     ),
   },
-  { title: t('isNow'), cell: importJob => stateOf(importJob) },
+  { title: t('isNow'), cell: importJob => statusText(importJob) },
   { title: t('byWhom'), cell: ({ actor }) => actor },
   {
     title: t('atTime'),
@@ -73,29 +73,30 @@ const columns = (): Column<Import>[] => [
   },
 ]
 
-function stateOf(importJob: Import): string {
-  const { state, made, kept } = importJob
-  if (state === 'applied' || state === 'stopped') return t('nMade', { n: made })
-  if (state === 'undone') return kept === 0 ? t('isBack') : t('someStay', { n: kept })
+function statusText(importJob: Import): string {
+  const { state, made: changeCount, kept: notUndoneCount } = importJob
+  if (state === 'applied' || state === 'stopped') return t('nMade', { n: changeCount })
+  if (state === 'undone')
+    return notUndoneCount === 0 ? t('isBack') : t('someStay', { n: notUndoneCount })
   return isUnderWay(importJob) ? t('underWay') : t('notYet')
 }
 
 export function DropZone(): ReactNode {
   const input = useRef<HTMLInputElement>(null)
   const [isDraggedOver, setDraggedOver] = useState(false)
-  const [name, setName] = useState<string>()
-  const [refusal, setRefusal] = useState<string>()
+  const [uploadingName, setUploadingName] = useState<string>()
+  const [errorMessage, setErrorMessage] = useState<string>()
   const upload = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return
-    setName(file.name)
-    setRefusal(undefined)
+    setUploadingName(file.name)
+    setErrorMessage(undefined)
     try {
       await uploadFile(file)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      setRefusal(error.message)
+      setErrorMessage(error.message)
     } finally {
-      setName(undefined)
+      setUploadingName(undefined)
     }
   }
   const drop = (event: DragEvent): void => {
@@ -115,8 +116,8 @@ export function DropZone(): ReactNode {
       onDragLeave={() => setDraggedOver(false)}
       onDrop={drop}
     >
-      <p>{name === undefined ? t('dropHere') : t('reading', { name })}</p>
-      <Button disabled={name !== undefined} onClick={() => input.current?.click()}>
+      <p>{uploadingName === undefined ? t('dropHere') : t('reading', { name: uploadingName })}</p>
+      <Button disabled={uploadingName !== undefined} onClick={() => input.current?.click()}>
         {t('chooseFile')}
       </Button>
       <input
@@ -131,9 +132,9 @@ export function DropZone(): ReactNode {
         }}
       />
       <p className="quiet small">{t('anyFile')}</p>
-      {refusal && (
+      {errorMessage && (
         <p className="wrong-word" role="alert">
-          {refusal}
+          {errorMessage}
         </p>
       )}
     </div>

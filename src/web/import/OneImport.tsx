@@ -42,9 +42,10 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
       </SummaryPage>
     )
   const { summary, name, kind } = importJob
+  // Changing an option uploads the file again, which is possible only while this tab still has it.
   const mayChange = upload?.id === id && importJob.state === 'planned'
   return (
-    <SummaryPage title={t('importExport')} sentence={sentenceOf(importJob)}>
+    <SummaryPage title={t('importExport')} sentence={headlineOf(importJob)}>
       <p className="import-file">
         <b>{name ?? kind}</b>
         {kind !== 'table' && <span className="quiet">({kind})</span>}
@@ -82,7 +83,13 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
   )
 }
 
-function sentenceOf({ state, summary, steps, made, kept }: Import): string {
+function headlineOf({
+  state,
+  summary,
+  steps,
+  made: changeCount,
+  kept: notUndoneCount,
+}: Import): string {
   const total = Object.values(summary).reduce((sum, rows) => sum + rows, 0)
   switch (state) {
     case 'planned':
@@ -92,23 +99,23 @@ function sentenceOf({ state, summary, steps, made, kept }: Import): string {
     case 'undoing':
       return t('isUndoing')
     case 'applied':
-      return made === 0 ? t('noneMade') : t('nMade', { n: made })
+      return changeCount === 0 ? t('noneMade') : t('nMade', { n: changeCount })
     case 'undone':
-      return kept === 0 ? t('isBack') : t('someStay', { n: kept })
+      return notUndoneCount === 0 ? t('isBack') : t('someStay', { n: notUndoneCount })
     default:
       return t('hasStopped')
   }
 }
 
 function Progress({ importJob }: { readonly importJob: Import }): ReactNode {
-  const { state, steps, done, made } = importJob
-  const [total] = useState(state === 'undoing' ? made : steps)
-  const completed = state === 'undoing' ? total - made : done
+  const { state, steps, done, made: changeCount } = importJob
+  const [total] = useState(state === 'undoing' ? changeCount : steps)
+  const completed = state === 'undoing' ? total - changeCount : done
   return <progress aria-label={t('underWay')} max={total} value={completed} />
 }
 
 function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
-  const { id, state, steps, made, summary } = importJob
+  const { id, state, steps, made: changeCount, summary } = importJob
   const isPlanning = useIsPlanning()
   return (
     <>
@@ -121,7 +128,7 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
           {t('importN', { n: steps })} <Icon name="to" />
         </ActionButton>
       )}
-      {(state === 'applied' || state === 'stopped') && made > 0 && (
+      {(state === 'applied' || state === 'stopped') && changeCount > 0 && (
         <ActionButton work={() => runImportAction(id, 'undo')}>{t('takeBack')}</ActionButton>
       )}
       {summary.refused > 0 && !isUnderWay(importJob) && (

@@ -14,8 +14,8 @@ import {
   usePendingChoices,
 } from './imports'
 
-/** The fields that a column can map to, in menu order. */
-const uses = [
+/** The fields that a column can map to, in menu order. The API calls this the column's `use`. */
+const targetFields = [
   'address',
   'network',
   'mask',
@@ -34,8 +34,9 @@ const uses = [
   'field',
   'none',
 ] as const
-type Use = (typeof uses)[number]
-const isUse = (use: string): use is Use => (uses as readonly string[]).includes(use)
+type TargetField = (typeof targetFields)[number]
+const isTargetField = (use: string): use is TargetField =>
+  (targetFields as readonly string[]).includes(use)
 
 /** The column to flag in a refused row, by row type. The first one that the file has is used. */
 const errorColumns: { readonly [type: string]: readonly string[] } = {
@@ -46,16 +47,16 @@ const errorColumns: { readonly [type: string]: readonly string[] } = {
 
 type Props = {
   readonly importJob: Import
-  /** null shows all rows. */
+  /** Shows only rows with this result; null shows all. */
   readonly result: Result | null
   readonly mayChange: boolean
 }
 
 export function Rows({ importJob, result, mayChange }: Props): ReactNode {
   const { id, columns, state } = importJob
-  const end = useRef<HTMLDivElement>(null)
+  const endMarker = useRef<HTMLDivElement>(null)
   const path = `api/v1/imports/${id}/rows${result === null ? '' : `?result=${result}`}`
-  const pages = useLongList<readonly Row[]>(['import-rows', state, path], path, end)
+  const pages = useLongList<readonly Row[]>(['import-rows', state, path], path, endMarker)
   const rows = pages?.flat()
   const isTable = columns.length > 0
   const isPhone = useScreen('phone')
@@ -108,7 +109,7 @@ export function Rows({ importJob, result, mayChange }: Props): ReactNode {
           ))}
         </tbody>
       </table>
-      <div ref={end} className="list-end" />
+      <div ref={endMarker} className="list-end" />
     </div>
   )
 }
@@ -139,7 +140,7 @@ type HeadProps = {
 function ColumnHeader({ column, isEditable }: HeadProps): ReactNode {
   const { title } = column
   const use = usePendingChoices().columns[title] ?? column.use ?? 'none'
-  const label = isUse(use) ? t(`use_${use}`) : use
+  const label = isTargetField(use) ? t(`use_${use}`) : use
   return (
     <>
       <span className="mono theirs">{title}</span>
@@ -149,8 +150,8 @@ function ColumnHeader({ column, isEditable }: HeadProps): ReactNode {
           value={use}
           onChange={event => changeChoices({ columns: { [title]: event.currentTarget.value } })}
         >
-          {!isUse(use) && <option value={use}>{label}</option>}
-          {uses.map(option => (
+          {!isTargetField(use) && <option value={use}>{label}</option>}
+          {targetFields.map(option => (
             <option key={option} value={option}>
               {t(`use_${option}`)}
             </option>

@@ -11,12 +11,14 @@ export type Result = (typeof results)[number]
 export type Import = {
   readonly id: string
   readonly name: string | null
+  /** The detected file format. */
   readonly kind: string
   readonly encoding: string | null
   readonly notes: readonly string[]
   readonly columns: readonly Column[]
   readonly state: string
   readonly summary: { readonly [Name in Result]: number }
+  /** The number of planned changes, and how many of them have been processed. */
   readonly steps: number
   readonly done: number
   /** Objects created or changed. */
@@ -26,6 +28,7 @@ export type Import = {
   readonly actor: string
   readonly created_at: string
 }
+/** A column of the file. `use` is the field that it maps to. */
 export type Column = { readonly title: string; readonly use: string | null }
 export type Row = {
   readonly row: number
@@ -42,12 +45,14 @@ export type Row = {
   readonly cells: readonly string[] | null
 }
 
+/** A cell that the user corrected. */
 type Cell = {
   readonly sheet: string | null
   readonly row: number
   readonly column: string
   readonly text: string
 }
+/** The user's import options: column mapping, corrected cells and so on. */
 export type Choices = {
   readonly columns: { readonly [title: string]: string }
   readonly cells: readonly Cell[]
@@ -72,15 +77,15 @@ export async function uploadFile(file: File, choices: Choices = noChoices): Prom
   const form = new FormData()
   form.set('file', file, file.name)
   form.set('choices', JSON.stringify(choices))
-  const before = currentUpload.get()
+  const previousUpload = currentUpload.get()
   const planned = await call<Import>('POST', 'api/v1/imports', form)
   client.setQueryData(['import', planned.id], planned)
-  const isReplan = before?.file === file
+  const isReplan = previousUpload?.file === file
   // Do both in the same tick, or the page would briefly show a read-only plan.
   currentUpload.set({ id: planned.id, file, choices })
   go(`import/${planned.id}`, { instead: isReplan })
   // Delete the superseded plan.
-  if (isReplan) void deleteImport(before.id)
+  if (isReplan) void deleteImport(previousUpload.id)
   void client.invalidateQueries({ queryKey: ['imports'] })
 }
 
@@ -101,9 +106,9 @@ export function changeChoices(change: Partial<Choices>): void {
 }
 
 async function replan(change: Partial<Choices>): Promise<void> {
-  const before = currentUpload.get()
-  if (before === null) throw new Error('There is no file any more.')
-  await uploadFile(before.file, mergeChoices(before.choices, change))
+  const previousUpload = currentUpload.get()
+  if (previousUpload === null) throw new Error('There is no file any more.')
+  await uploadFile(previousUpload.file, mergeChoices(previousUpload.choices, change))
 }
 
 const mergeChoices = (choices: Choices, change: Partial<Choices>): Choices => ({
@@ -128,7 +133,9 @@ export async function saveRefused({ id, name, columns }: Import): Promise<void> 
   const rows = await call<Row[]>('GET', `api/v1/imports/${id}/rows?result=refused`)
   const head = columns.length > 0 ? columns.map(({ title }) => title) : ['value']
   const lines = rows.map(({ cells, value, reason }) => [...(cells ?? [value]), reason ?? ''])
-  const text = [[...head, 'reason'], ...lines].map(line => line.map(quoted).join(',')).join('\r\n')
+  const text = [[...head, 'reason'], ...lines]
+    .map(line => line.map(toCsvCell).join(','))
+    .join('\r\n')
   const link = document.createElement('a')
   // The byte order mark tells spreadsheet programs that the file is UTF-8.
   link.href = URL.createObjectURL(new Blob(['\ufeff', text], { type: 'text/csv' }))
@@ -137,7 +144,7 @@ export async function saveRefused({ id, name, columns }: Import): Promise<void> 
   URL.revokeObjectURL(link.href)
 }
 
-function quoted(cell: string): string {
+function toCsvCell(cell: string): string {
   // The apostrophe keeps a spreadsheet from running the cell as a formula; an import removes it again.
   const text = /^[=+\-@]/.test(cell) ? `'${cell}` : cell
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text

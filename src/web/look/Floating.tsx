@@ -1,7 +1,9 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 
+/** Distance from the anchor, in px. */
 const GAP = 8
+/** Minimum distance from the window's edge, in px. */
 const MARGIN = 8
 
 type Props = {

@@ -6,6 +6,7 @@ import { Icon } from './Icon'
 import { t } from './words'
 
 type Submission = {
+  /** The node's error response to the last attempt, if it failed. */
   readonly refusal: Refusal | undefined
   readonly isBusy: boolean
   /** The form's onSubmit handler. */
@@ -68,6 +69,7 @@ export function FormButtons(props: Props): ReactNode {
   )
 }
 
+/** The trimmed value of a form field. */
 export const textOf = (data: FormData, name: string): string => String(data.get(name) ?? '').trim()
 
 /** Keeps an invalid number as text, so the server reports it. NaN would be sent as null and clear the field. */
@@ -75,7 +77,7 @@ export function numberOrText(text: string): number | string | null {
   return /^\d+$/.test(text) ? Number(text) : text || null
 }
 
-/** Splits a comma-separated list, such as "web, production". */
+/** Splits a comma-separated list, such as "web, production". Also accepts the full-width comma used in Chinese. */
 export function splitList(text: string): string[] {
   return text
     .split(/[,，]/)

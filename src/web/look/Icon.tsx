@@ -1,10 +1,11 @@
 // Icons based on Tabler Icons (MIT). Only those in use are included, as the package has five thousand.
 import type { ReactNode } from 'react'
 
+/** An SVG path for a circle, drawn as two arcs. */
 const circle = (x: number, y: number, r: number): string =>
   `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
 
-const drawings = {
+const iconPaths = {
   activity: 'M3 12h4l3 8l4 -16l3 8h4',
   cluster: `${circle(12, 5, 2)}${circle(8, 12, 2)}${circle(16, 12, 2)}${circle(12, 19, 2)}${circle(20, 19, 2)}${circle(4, 19, 2)}M5 17l2 -3M9 10l2 -3M13 7l2 3M17 14l2 3M15 14l-2 3M9 14l2 3`,
   columns: `${circle(14, 6, 2)}M4 6h8M16 6h4${circle(8, 12, 2)}M4 12h2M10 12h10${circle(17, 18, 2)}M4 18h11M19 18h1`,
@@ -27,7 +28,7 @@ const drawings = {
   to: 'M5 12h14M13 18l6 -6M13 6l6 6',
 } as const
 
-export type IconName = keyof typeof drawings
+export type IconName = keyof typeof iconPaths
 
 type Props = {
   /** An icon name or a 24×24 SVG path, so an icon used by only one page can stay in that page's code. */
@@ -40,7 +41,7 @@ export function Icon({ name, size = 16, className }: Props): ReactNode {
   return (
     <svg className={className} width={size} height={size} viewBox="0 0 24 24" aria-hidden="true">
       <path
-        d={name in drawings ? drawings[name as IconName] : name}
+        d={name in iconPaths ? iconPaths[name as IconName] : name}
         fill="none"
         stroke="currentColor"
         strokeWidth={size < 16 ? 2.2 : 1.8}

@@ -7,7 +7,7 @@ type Props = AnchorHTMLAttributes<HTMLAnchorElement> & {
 }
 
 /** A link within the console. Clicks with a modifier key are left to the browser, such as to open a new tab. */
-export function Link({ to, children, ...rest }: Props): ReactNode {
+export function Link({ to, children, ...anchorProps }: Props): ReactNode {
   const follow = (event: MouseEvent): void => {
     if (event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey)
       return
@@ -15,7 +15,7 @@ export function Link({ to, children, ...rest }: Props): ReactNode {
     go(to)
   }
   return (
-    <a href={to || '.'} {...rest} onClick={follow}>
+    <a href={to || '.'} {...anchorProps} onClick={follow}>
       {children}
     </a>
   )

@@ -16,29 +16,36 @@ export const showNotice = (text: string, undo?: () => Promise<void>): void =>
 export const showError = (text: string): void => current.set({ text, isError: true })
 
 /** Errors stay longer, to give time to read them. */
-const SHOWN_MS = { done: 8_000, wrong: 20_000 }
+const DISPLAY_MS = { done: 8_000, wrong: 20_000 }
 
 function undo(): void {
-  const work = current.get()?.undo
+  const undoAction = current.get()?.undo
   current.set(null)
-  work?.().catch(error => showError((error as Error).message))
+  undoAction?.().catch(error => showError((error as Error).message))
 }
 
-/** Stays open while hovered or focused. */
+/** Renders the current notice, which stays open while hovered or focused. Ctrl-Z triggers its undo. */
 export function Notice(): ReactNode {
   const notice = current.use()
   const [isPaused, setPaused] = useState(false)
   useEffect(() => {
     if (!notice) return setPaused(false)
     if (isPaused) return
-    const timer = setTimeout(() => current.set(null), SHOWN_MS[notice.isError ? 'wrong' : 'done'])
+    const timer = setTimeout(() => current.set(null), DISPLAY_MS[notice.isError ? 'wrong' : 'done'])
     return () => clearTimeout(timer)
   }, [notice, isPaused])
   useEffect(() => {
     const onGlobalKeyDown = (event: KeyboardEvent): void => {
-      const isCommand = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey
+      const hasShortcutModifier =
+        (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey
       // In a text field, leave undo to the browser.
-      if (!isCommand || event.key !== 'z' || isField(event.target) || !current.get()?.undo) return
+      if (
+        !hasShortcutModifier ||
+        event.key !== 'z' ||
+        isField(event.target) ||
+        !current.get()?.undo
+      )
+        return
       event.preventDefault()
       undo()
     }

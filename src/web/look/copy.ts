@@ -1,4 +1,4 @@
-/** @returns whether it worked; browsers require a user gesture */
+/** Copies text to the clipboard. @returns whether it worked; browsers require a user gesture */
 export async function copy(text: string): Promise<boolean> {
   if (navigator.clipboard) {
     try {

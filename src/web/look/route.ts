@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import { makeStore } from '../api/store'
 
+/** The current location within the console. */
 export type Place = {
   /** Without the base: "", "overview", "networks/net-5". */
   readonly path: string
@@ -14,32 +15,38 @@ export type PageProps = {
 }
 
 const base = new URL(document.baseURI).pathname
-function read(): Place {
+function readLocation(): Place {
   const { pathname, search } = location
   return { path: pathname.slice(base.length), query: new URLSearchParams(search) }
 }
 
-const place = makeStore(read())
-addEventListener('popstate', () => place.set(read()))
+const place = makeStore(readLocation())
+addEventListener('popstate', () => place.set(readLocation()))
 
 export const usePlace = place.use
 export const currentPlace = place.get
 
-/** @param to a relative URL, such as "networks/net-5?a=10.0.0.7" */
+/**
+ * Navigates without reloading the page.
+ * @param to a relative URL, such as "networks/net-5?a=10.0.0.7"
+ * @param options can make it replace the current history entry instead of adding one
+ */
 export function go(to: string, { instead = false } = {}): void {
   const url = new URL(to || '.', document.baseURI)
   if (url.href === location.href) return
   if (instead) history.replaceState(null, '', url)
   else history.pushState(null, '', url)
-  place.set(read())
+  place.set(readLocation())
 }
 
 /** Keeps a filter's text in the URL, so Back restores it and links include it. */
-export function useQueryParam(name: string): readonly [text: string, type: (text: string) => void] {
+export function useQueryParam(
+  name: string,
+): readonly [text: string, setText: (text: string) => void] {
   const { query } = usePlace()
   const [text, setText] = useState(query.get(name) ?? '')
   useEffect(() => setText(query.get(name) ?? ''), [query, name])
-  const type = (next: string): void => {
+  const updateText = (next: string): void => {
     setText(next)
     const url = new URL(location.href)
     if (next === '') url.searchParams.delete(name)
@@ -47,5 +54,5 @@ export function useQueryParam(name: string): readonly [text: string, type: (text
     // Only the filter depends on this, so do not notify route subscribers on every keystroke.
     history.replaceState(null, '', url)
   }
-  return [text, type]
+  return [text, updateText]
 }

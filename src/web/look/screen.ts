@@ -7,6 +7,7 @@ const screens = {
   small: '(max-width: 1279px)',
 } as const
 
+/** Whether the window is at most as wide as this breakpoint. */
 export function useScreen(name: keyof typeof screens): boolean {
   const query = matchMedia(screens[name])
   return useSyncExternalStore(

@@ -1,4 +1,4 @@
-// Translation and locale formatting. Each language is one file in ../texts; only English comes with the first page.
+// Translation and locale formatting. Each language is one file in ../texts; all but English are loaded on demand.
 import { now } from '../api/clock'
 import { makeStore } from '../api/store'
 import en from '../texts/en.json'
@@ -53,15 +53,15 @@ export function preferredLanguage(): Language {
 
 export type Values = { readonly [name: string]: string | number | bigint }
 
-/** @param values for the {names} in the text; `n` also selects the plural form */
-export const t = (key: TextKey, values?: Values): string => fill(texts[key], values)
+/** Translates a text. @param values for its {placeholders}; `n` also selects the plural form */
+export const t = (key: TextKey, values?: Values): string => fillPlaceholders(texts[key], values)
 
 /** Right-to-left values get bidi isolation, so they do not reorder the numbers beside them. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/
 
-function fill(text: Text, values: Values = {}): string {
+function fillPlaceholders(text: Text, values: Values = {}): string {
   const form =
-    typeof text === 'string' ? text : (text[formFor(Number(values.n))] ?? text.other ?? '')
+    typeof text === 'string' ? text : (text[pluralFormFor(Number(values.n))] ?? text.other ?? '')
   return form.replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = values[name]
     if (typeof value === 'string') return RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value
@@ -70,7 +70,7 @@ function fill(text: Text, values: Values = {}): string {
 }
 
 /** Zero always takes the plural, even in French, because most singular texts spell out "one". */
-const formFor = (n: number): Intl.LDMLPluralRule =>
+const pluralFormFor = (n: number): Intl.LDMLPluralRule =>
   n === 0 ? 'other' : new Intl.PluralRules(currentLanguage.get()).select(n)
 
 /** The locale for numbers and dates: the browser's regional variant of the current language, if it has one. */
@@ -80,7 +80,7 @@ function locale(): string {
   return regional ?? (language === 'en' ? 'en-GB' : language)
 }
 
-/** "65,536", or "2⁷²" for numbers too long to read. */
+/** Formats a number as "65,536", or as a power of two ("2⁷²") if it is too long to read. */
 export function count(value: number | bigint): string {
   if (value < 1_000_000_000) return value.toLocaleString(locale())
   const power = String(Math.floor(Math.log2(Number(value))))
@@ -93,11 +93,11 @@ export const tenths = (value: number): string =>
 
 const SUPERSCRIPT = '⁰¹²³⁴⁵⁶⁷⁸⁹'
 
-const SECOND = 1000
+const SECOND_MS = 1000
 const units = [
-  ['day', 86_400 * SECOND],
-  ['hour', 3600 * SECOND],
-  ['minute', 60 * SECOND],
+  ['day', 86_400 * SECOND_MS],
+  ['hour', 3600 * SECOND_MS],
+  ['minute', 60 * SECOND_MS],
 ] as const
 /** Beyond this many days, show the date instead of a relative time. */
 const RELATIVE_DAYS_MAX = 14
@@ -105,6 +105,7 @@ const RELATIVE_DAYS_MAX = 14
 /** A relative time or a short date: "in 5 hr.", "21 Feb". */
 export function when(time: string): string {
   const offsetMs = Date.parse(time) - now()
+  // Use the largest unit that fits at least one and a half times.
   const [unit, size] = units.find(([, length]) => Math.abs(offsetMs) >= 1.5 * length) ?? units[2]
   if (unit === 'day' && Math.abs(offsetMs) > RELATIVE_DAYS_MAX * size)
     return formatDay(new Date(time))

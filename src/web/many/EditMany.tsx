@@ -7,6 +7,7 @@ import { Field, type FieldReader, Form } from '../parts/Form'
 import { type BulkEdit, changeMany } from './change'
 import type { Kind } from './selection'
 
+/** The editable fields for each type of row: [API field name, translation key of its label]. */
 const fields: { readonly [kind in Kind]: readonly (readonly [name: string, label: TextKey])[] } = {
   address: [
     ['assigned_to', 'whose'],
@@ -37,15 +38,15 @@ export function EditMany({ kind, ids, onClose }: Props): ReactNode {
     else next.delete(name)
     setTicked(next)
   }
-  const send = async (typed: FieldReader): Promise<void> => {
+  const send = async (readField: FieldReader): Promise<void> => {
     const fieldValue = (name: string): string | number | null => {
-      const text = typed(name)
+      const text = readField(name)
       return numericFields.has(name) ? numberOrText(text) : text || null
     }
     const edit: BulkEdit = {
       set: Object.fromEntries([...ticked].map(name => [name, fieldValue(name)])),
-      addTags: splitList(typed('add_tags')),
-      removeTags: splitList(typed('remove_tags')),
+      addTags: splitList(readField('add_tags')),
+      removeTags: splitList(readField('remove_tags')),
     }
     await changeMany(kind, ids, edit)
     onClose()

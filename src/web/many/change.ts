@@ -22,13 +22,13 @@ export type BulkEdit = {
 }
 
 const paths = { network: 'api/v1/networks', address: 'api/v1/allocations' } as const
-const updates = { network: 'update_network', address: 'update' } as const
+const updateStepNames = { network: 'update_network', address: 'update' } as const
 /** Maximum concurrent requests. */
 const CONCURRENCY = 6
 /** The most steps the node accepts in one transaction. Larger changes are split into several transactions. */
 const STEPS_MAX = 400
 
-/** @throws Refusal; the refused transaction changes nothing, but earlier ones stay applied */
+/** @throws Refusal if a transaction is rejected; that one changes nothing, but earlier ones stay applied */
 export async function changeMany(
   kind: Kind,
   ids: readonly string[],
@@ -38,18 +38,18 @@ export async function changeMany(
   const edits = rows
     .map(row => ({ row, set: changesOf(row, { set, addTags, removeTags }) }))
     .filter(change => Object.keys(change.set).length > 0)
-  const update = ({ set: values, ...rest }: Change): Step => ({
-    [updates[kind]]: { ...rest, ...values },
+  const update = ({ set: values, ...idAndRevision }: Change): Step => ({
+    [updateStepNames[kind]]: { ...idAndRevision, ...values },
   })
   const steps = edits.map(({ row: { id, revision }, set }) => update({ id, revision, set }))
-  await run(steps, changed =>
+  await runInTransactions(steps, changed =>
     showNotice(t('nChanged', { n: changed.length }), async () => {
       const undoChanges = edits.slice(0, changed.length).map(({ row, set: values }, index) => ({
         id: row.id,
         revision: changed[index]?.revision ?? 0,
         set: Object.fromEntries(Object.keys(values).map(name => [name, row[name] ?? null])),
       }))
-      await run(undoChanges.map(update))
+      await runInTransactions(undoChanges.map(update))
     }),
   )
   clearSelection()
@@ -59,22 +59,25 @@ export async function changeMany(
 function changesOf(row: Row, { set, addTags, removeTags }: BulkEdit): Values {
   const changed = Object.entries(set).filter(([name, value]) => (row[name] ?? null) !== value)
   const tags = [...new Set([...row.tags, ...addTags])].filter(tag => !removeTags.includes(tag))
-  const hasOtherTags = tags.join() !== row.tags.join()
-  return { ...Object.fromEntries(changed), ...(hasOtherTags && { tags }) }
+  const haveTagsChanged = tags.join() !== row.tags.join()
+  return { ...Object.fromEntries(changed), ...(haveTagsChanged && { tags }) }
 }
 
 export async function releaseMany(ids: readonly string[]): Promise<void> {
   const steps = ids.map(id => ({ release: { id } }))
-  await run(steps, ({ length: n }) =>
+  await runInTransactions(steps, ({ length: n }) =>
     showNotice(t('severalReleased', { n }), () =>
-      run(ids.slice(0, n).map(id => ({ restore: { id } }))),
+      runInTransactions(ids.slice(0, n).map(id => ({ restore: { id } }))),
     ),
   )
   clearSelection()
 }
 
-/** @param onDone gets what was applied, also when a later transaction is refused, so that it can be undone */
-async function run(steps: readonly Step[], onDone?: (rows: readonly Row[]) => void): Promise<void> {
+/** @param onDone receives the rows that were changed, even if a later transaction fails, so that they can be undone */
+async function runInTransactions(
+  steps: readonly Step[],
+  onDone?: (rows: readonly Row[]) => void,
+): Promise<void> {
   const results: Row[] = []
   try {
     for (let index = 0; index < steps.length; index += STEPS_MAX) {

@@ -22,7 +22,7 @@ export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
   return (
     <section className="plan" aria-label={t('plan')}>
       {parts.map(part => (
-        <PartCell key={part.key} part={part} onCreate={setSelectedGap} />
+        <MapArea key={part.key} part={part} onCreate={setSelectedGap} />
       ))}
       {selectedGap && (
         <Floating
@@ -39,7 +39,7 @@ export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
 
 type CellProps = { readonly part: Part; readonly onCreate: (gap: Gap) => void }
 
-function PartCell({ part, onCreate }: CellProps): ReactNode {
+function MapArea({ part, onCreate }: CellProps): ReactNode {
   const mayCreate = useMay('update')
   const { row, column, rows, columns } = part
   const style = {
@@ -47,6 +47,7 @@ function PartCell({ part, onCreate }: CellProps): ReactNode {
     gridColumn: `${column + 1} / span ${columns}`,
   }
   const isWide = columns >= WIDE_COLUMNS
+  // Networks too small to draw share one cell, which shows their count.
   if (part.kind === 'several')
     return (
       <span className="part several" style={style} title={part.branches.map(nameOf).join('\n')}>
@@ -92,7 +93,7 @@ function CidrLabel({
   return (
     <>
       <span className="mono" aria-hidden="true">
-        {shortOf(cidr)}
+        {shortLabel(cidr)}
       </span>
       <span className="unseen">{cidr}</span>
     </>
@@ -103,7 +104,7 @@ const nameOf = ({ network }: { readonly network: Network }): string =>
   `${network.cidr} ${network.name}`
 
 /** The octet or group that distinguishes a network from its neighbours: "64" for 10.64.0.0/16. */
-function shortOf(cidr: string): string {
+function shortLabel(cidr: string): string {
   const [address = '', length = ''] = cidr.split('/')
   if (address.includes(':')) return address.replace(/::$/, '').split(':').at(-1) ?? ''
   return address.split('.')[Math.ceil(Number(length) / 8) - 1] ?? ''

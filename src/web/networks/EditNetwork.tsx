@@ -13,6 +13,7 @@ import { changedAttributes, isShownAtField, NetworkFields } from './NetworkField
 import { useCustomValues } from './ownValues'
 import type { Network } from './tree'
 
+/** The form that resizes, splits, merges or moves the network. */
 const Refit = lazy(async () => ({ default: (await import('./Refit')).Refit }))
 
 export function EditNetwork({ network }: { readonly network: Network }): ReactNode {
@@ -52,7 +53,7 @@ function Form({ network, onClose }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null)
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(network)
-  const custom = useCustomValues(id)
+  const customValues = useCustomValues(id)
   const [isDeleting, setDeleting] = useState(false)
   const [confirmation, setConfirmation] = useState('')
   const { refusal, isBusy, submit } = useSubmit(async data => {
@@ -68,7 +69,7 @@ function Form({ network, onClose }: Props): ReactNode {
       ...changedAttributes(data, before),
       ...(Object.keys(values).length > 0 && { custom_fields: values }),
     }
-    if (Object.keys(changed).length > 0) await changeNetwork(network, changed, custom ?? {})
+    if (Object.keys(changed).length > 0) await changeNetwork(network, changed, customValues ?? {})
   }
   return (
     <form ref={form} className="new-network" onSubmit={submit}>
@@ -83,7 +84,7 @@ function Form({ network, onClose }: Props): ReactNode {
       ) : (
         <>
           <NetworkFields network={before} refusal={refusal} hasFocus />
-          {custom && <CustomFields of="subnet" values={custom} />}
+          {customValues && <CustomFields of="subnet" values={customValues} />}
         </>
       )}
       {refusal && !isShownAtField(refusal) && <p className="wrong-word">{refusal.message}</p>}

@@ -5,17 +5,18 @@ import type { Branch } from './tree'
 
 const CRITICAL_PERCENT = 95
 /** Above this many free addresses, show a count instead of a percentage: an IPv6 /64 always looks empty. */
-const PERCENT_SIZE_MAX = 2 ** 32
+const FREE_MAX_FOR_PERCENT = 2 ** 32
 
 /** A network's usage bar and utilization. */
 export function Fullness({ branch }: { readonly branch: Branch }): ReactNode {
   const { network, children } = branch
   const percent = fullnessOf(branch)
   const isLeaf = children.length === 0
-  const level = !isNearlyFull(branch) ? '' : percent < CRITICAL_PERCENT ? ' soon' : ' wrong'
-  const showsCount = isLeaf && network.free > PERCENT_SIZE_MAX
+  // CSS classes: `soon` is amber, `wrong` is red.
+  const levelClass = !isNearlyFull(branch) ? '' : percent < CRITICAL_PERCENT ? ' soon' : ' wrong'
+  const showsCount = isLeaf && network.free > FREE_MAX_FOR_PERCENT
   return (
-    <span className={`fill${level}`}>
+    <span className={`fill${levelClass}`}>
       <span className="strip" style={{ backgroundImage: gradientOf(branch) }} />
       <span className="num">
         {showsCount

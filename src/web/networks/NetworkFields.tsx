@@ -20,6 +20,7 @@ const numericFields: ReadonlySet<string> = new Set(['vlan_id', 'hold_hours'])
 type Props = {
   /** The network being edited; undefined when creating one. */
   readonly network?: Network
+  /** The node's error response, shown next to the field that it names. */
   readonly refusal: Refusal | undefined
   readonly hasFocus?: boolean
 }
@@ -50,9 +51,16 @@ export function NetworkFields({ network, refusal, hasFocus = false }: Props): Re
 export const isShownAtField = (refusal: Refusal | undefined): boolean =>
   fields.some(({ name }) => name === refusal?.field)
 
-function formValuesOf({ name, gateway, vlan, place, tags, hold }: Network) {
-  const texts = { description: name, gateway: gateway ?? '', location: place ?? '' }
-  const numbers = { vlan_id: String(vlan ?? ''), hold_hours: String(hold || '') }
+function formValuesOf({
+  name,
+  gateway,
+  vlan,
+  place: networkLocation,
+  tags,
+  hold: holdHours,
+}: Network) {
+  const texts = { description: name, gateway: gateway ?? '', location: networkLocation ?? '' }
+  const numbers = { vlan_id: String(vlan ?? ''), hold_hours: String(holdHours || '') }
   return { ...texts, ...numbers, tags: tags.join(', ') }
 }
 

@@ -24,7 +24,7 @@ import { type Forest, foldable, type Row, rowsOf } from './tree'
 
 /** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */
 const REFOCUS_MS = 1_000
-const HEIGHT = { vrf: 36, network: 30, free: 30, phone: 48 }
+const ROW_HEIGHTS = { vrf: 36, network: 30, free: 30, phone: 48 }
 
 type Props = {
   readonly forest: Forest
@@ -42,7 +42,8 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
   const [chosenColumns, setChosenColumns] = useState<readonly Column[]>(
     isCompact ? [] : rememberedColumns,
   )
-  const [current, setCurrent] = useState(0)
+  const [currentIndex, setCurrentIndex] = useState(0)
+  // The key of the free-range row whose form for creating a network is open.
   const [creatingKey, setCreatingKey] = useState<string>()
   // Deferred, so filtering the list does not delay typing.
   const deferredFilter = useDeferredValue(filter)
@@ -51,11 +52,11 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     return isCompact ? all.filter(({ kind }) => kind !== 'vrf') : all
   }, [roots, collapsed, deferredFilter, withFree, isCompact])
   const scroller = useRef<HTMLDivElement>(null)
-  const virtual = useVirtualizer({
+  const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => scroller.current,
-    getItemKey: at => rows[at]?.key ?? at,
-    estimateSize: at => HEIGHT[isPhone ? 'phone' : (rows[at]?.kind ?? 'network')],
+    getItemKey: rowIndex => rows[rowIndex]?.key ?? rowIndex,
+    estimateSize: rowIndex => ROW_HEIGHTS[isPhone ? 'phone' : (rows[rowIndex]?.kind ?? 'network')],
     overscan: 8,
   })
   const toggle = (key: string): void => {
@@ -68,18 +69,19 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     setChosenColumns(next)
   }
   const moveTo = (to: number): void => {
-    const at = Math.min(rows.length - 1, Math.max(0, to))
-    setCurrent(at)
-    virtual.scrollToIndex(at)
-    requestAnimationFrame(() => focusRow(at))
+    const rowIndex = Math.min(rows.length - 1, Math.max(0, to))
+    setCurrentIndex(rowIndex)
+    virtualizer.scrollToIndex(rowIndex)
+    requestAnimationFrame(() => focusRow(rowIndex))
   }
-  const focusRow = (at: number): void =>
-    scroller.current?.querySelector<HTMLElement>(`[data-row="${at}"] [data-stop]`)?.focus()
+  // `data-stop` marks the element of a row that takes keyboard focus.
+  const focusRow = (rowIndex: number): void =>
+    scroller.current?.querySelector<HTMLElement>(`[data-row="${rowIndex}"] [data-stop]`)?.focus()
   /** The row index to refocus when the form closes, even if the new network replaces that row a moment later. */
   const refocus = useRef({ row: 0, atMs: Number.NEGATIVE_INFINITY })
-  const setCreateForm = (key: string | undefined, at: number): void => {
+  const setCreateForm = (key: string | undefined, rowIndex: number): void => {
     setCreatingKey(key)
-    refocus.current = { row: at, atMs: performance.now() }
+    refocus.current = { row: rowIndex, atMs: performance.now() }
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs again when the rows change
   useEffect(() => {
@@ -90,12 +92,12 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
   }, [creatingKey, rows])
   const onKeyDown = (event: KeyboardEvent): void => {
     const target = event.target as HTMLElement
-    const at = Number(target.closest<HTMLElement>('[data-row]')?.dataset.row)
-    const row = rows[at]
+    const rowIndex = Number(target.closest<HTMLElement>('[data-row]')?.dataset.row)
+    const row = rows[rowIndex]
     if (!row || target.tagName === 'INPUT' || target.tagName === 'SELECT') return
     const isToggleKey = event.key === 'ArrowRight' || event.key === 'ArrowLeft'
-    if (event.key === 'ArrowDown') moveTo(at + 1)
-    else if (event.key === 'ArrowUp') moveTo(at - 1)
+    if (event.key === 'ArrowDown') moveTo(rowIndex + 1)
+    else if (event.key === 'ArrowUp') moveTo(rowIndex - 1)
     else if (event.key === 'Home') moveTo(0)
     else if (event.key === 'End') moveTo(rows.length - 1)
     else if (isToggleKey && collapsed.has(row.key) === (event.key === 'ArrowRight')) toggle(row.key)
@@ -103,13 +105,13 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     event.preventDefault()
   }
   const shownColumns = isNarrow ? chosenColumns.filter(name => name === 'free') : chosenColumns
-  const template = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact)
+  const gridTemplate = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact)
   const hasCollapsed = collapsed.size > 0
   return (
     <section className={`tree${isCompact ? ' brief' : ''}`} aria-label={t('networks')}>
       <TreeBar
         filter={filter}
-        found={deferredFilter ? rows.filter(isHit).length : undefined}
+        found={deferredFilter ? rows.filter(isMatch).length : undefined}
         onFilter={setFilter}
         onEnter={() => openFirst(rowsOf(roots, { collapsed, filter, withFree }), filter)}
         withFree={withFree}
@@ -118,7 +120,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
         onColumns={isNarrow || isCompact ? undefined : chooseColumns}
       />
       {!isPhone && (
-        <div className="tree-row tree-head" style={{ gridTemplateColumns: template }}>
+        <div className="tree-row tree-head" style={{ gridTemplateColumns: gridTemplate }}>
           <span>
             <ExpandToggle
               label={t(hasCollapsed ? 'openAll' : 'closeAll')}
@@ -138,19 +140,19 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
       )}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: handles the arrow keys for all rows */}
       <div className="tree-scroll" ref={scroller} onKeyDown={onKeyDown}>
-        <TreeBreadcrumbs rows={rows} virtual={virtual} />
-        <div className="tall" style={{ height: virtual.getTotalSize() }}>
-          {virtual.getVirtualItems().map(({ key, index, start, size }) => (
+        <TreeBreadcrumbs rows={rows} virtual={virtualizer} />
+        <div className="tall" style={{ height: virtualizer.getTotalSize() }}>
+          {virtualizer.getVirtualItems().map(({ key, index, start, size }) => (
             <TreeRow
               key={key}
               index={index}
               row={rows[index] as Row}
               top={start}
               height={size}
-              template={template}
+              template={gridTemplate}
               columns={shownColumns}
               isPhone={isPhone}
-              isCurrent={index === Math.min(current, rows.length - 1)}
+              isCurrent={index === Math.min(currentIndex, rows.length - 1)}
               onToggle={toggle}
               isCreating={creatingKey === key}
               onCreate={setCreateForm}
@@ -164,12 +166,12 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
   )
 }
 
-const isHit = (row: Row): boolean => row.kind === 'network' && !row.isAncestorOnly
+const isMatch = (row: Row): boolean => row.kind === 'network' && !row.isAncestorOnly
 
 /** Opens the first match on Enter. If the filter is an address, opens it in the most specific network. */
 function openFirst(rows: readonly Row[], filter: string): void {
   const address = parseAddress(filter.trim()) ? filter.trim() : null
-  const hit = address ? rows.findLast(isHit) : rows.find(isHit)
-  if (hit?.kind !== 'network' || filter === '') return
-  go(`networks/${hit.branch.network.id}${address ? `?a=${address}` : ''}`)
+  const match = address ? rows.findLast(isMatch) : rows.find(isMatch)
+  if (match?.kind !== 'network' || filter === '') return
+  go(`networks/${match.branch.network.id}${address ? `?a=${address}` : ''}`)
 }

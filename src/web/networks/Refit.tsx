@@ -73,8 +73,8 @@ function useChoices(network: Network): { readonly [action in RefitAction]: reado
   const halvings = Math.min(HALVINGS_MAX, (version === 4 ? 32 : 128) - length)
   return {
     resize: [],
-    split: Array.from({ length: halvings }, (_, at) => {
-      const parts = { n: 2 ** (at + 1), length: length + at + 1 }
+    split: Array.from({ length: halvings }, (_, index) => {
+      const parts = { n: 2 ** (index + 1), length: length + index + 1 }
       return { value: String(parts.length), label: t('nParts', parts) }
     }),
     merge: siblingsOf(forest, network).map(({ network: { id, cidr, name } }) => ({

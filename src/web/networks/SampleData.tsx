@@ -21,16 +21,16 @@ export function SampleData({ forest }: { readonly forest: Forest }): ReactNode {
   const run = async (): Promise<void> => {
     setBusy(true)
     const { createSample, removeSample } = await import('./sample')
-    await (isOffer ? createSample() : removeSample(forest))
+    await (offersToAdd ? createSample() : removeSample(forest))
       .catch(error => showError((error as Error).message))
       .finally(() => setBusy(false))
   }
-  const isOffer = isEmpty || (isBusy && !hasSample(forest))
+  const offersToAdd = isEmpty || (isBusy && !hasSample(forest))
   return (
     <p className="sample">
-      <span className="quiet">{t(isOffer ? 'lookAround' : 'isSample')}</span>
+      <span className="quiet">{t(offersToAdd ? 'lookAround' : 'isSample')}</span>
       <Button variant="default" disabled={isBusy} onClick={() => void run()}>
-        {t(isOffer ? 'addSample' : 'removeSample')}
+        {t(offersToAdd ? 'addSample' : 'removeSample')}
       </Button>
     </p>
   )

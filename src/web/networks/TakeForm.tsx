@@ -9,13 +9,17 @@ import type { Gap } from './tree'
 
 type Props = { readonly gap: Gap; readonly onClose: () => void }
 
-/** An inline form that replaces a free row and creates a network there from a size and a name. */
+/** An inline form that creates a network in a free range (`gap`), from a prefix length and a name. */
 export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
   const { parent, start, end } = gap
   const isPhone = useScreen('phone')
   const [length, setLength] = useState(gap.length)
   const cidr = blockIn(parent.version, start, end, length)
-  const { refusal, isBusy, submit } = useSubmit(async data => {
+  const {
+    refusal: error,
+    isBusy,
+    submit,
+  } = useSubmit(async data => {
     await createNetwork({ cidr, vrf: parent.vrf, description: textOf(data, 'name') || null })
     onClose()
   })
@@ -48,9 +52,9 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
         onCancel={onClose}
         isCompact={isPhone}
       />
-      {refusal && (
+      {error && (
         <span className="wrong-word" role="alert">
-          {refusal.message}
+          {error.message}
         </span>
       )}
     </form>

@@ -10,10 +10,11 @@ import { NewNetworkButton } from './NewNetworkButton'
 
 type Props = {
   readonly filter: string
-  /** How many match; undefined without a filter. */
+  /** The number of matching networks; undefined without a filter. */
   readonly found: number | undefined
   readonly onFilter: (filter: string) => void
   readonly onEnter: () => void
+  /** Whether the tree shows the free ranges between networks. */
   readonly withFree: boolean
   readonly onWithFree: (withFree: boolean) => void
   readonly columns: readonly Column[]
@@ -63,7 +64,7 @@ export function TreeBar(props: Props): ReactNode {
           <Menu.Dropdown>
             {allColumns.map(name => {
               const isShown = columns.includes(name)
-              const next = allColumns.filter(
+              const columnsAfterToggle = allColumns.filter(
                 column => (column === name) !== columns.includes(column),
               )
               return (
@@ -71,7 +72,7 @@ export function TreeBar(props: Props): ReactNode {
                   key={name}
                   checked={isShown}
                   checkIcon="✓"
-                  onChange={() => onColumns(next)}
+                  onChange={() => onColumns(columnsAfterToggle)}
                 >
                   {t(columnSpecs[name].title)}
                 </Menu.CheckboxItem>

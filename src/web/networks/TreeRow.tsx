@@ -18,6 +18,7 @@ type Props = {
   readonly row: Row
   readonly top: number
   readonly height: number
+  /** The CSS `grid-template-columns` value. */
   readonly template: string
   readonly columns: readonly Column[]
   readonly isPhone: boolean
@@ -152,17 +153,18 @@ function remainingCapacity(branch: Branch): string {
   const gaps = gapsOf(branch)
   const length = Math.min(...gaps.map(gap => gap.length))
   const fitting = gaps.filter(gap => gap.length === length)
-  const fits = fitting.reduce((sum, gap) => sum + gap.fits, 0n)
-  return gaps.length === 0 ? t('full') : `${count(fits)} × /${length}`
+  const blockCount = fitting.reduce((sum, gap) => sum + gap.fits, 0n)
+  return gaps.length === 0 ? t('full') : `${count(blockCount)} × /${length}`
 }
 
 function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
   const { gap, isPhone, isCurrent, isCreating, onCreate } = props
   const mayCreate = useMay('update')
-  const { parent, depth, start, end, length, fits } = gap
+  const { parent, depth, start, end, length, fits: blockCount } = gap
   const { version } = parent
-  const isWhole = end - start === sizeOf(version, length)
-  const last = version === 4 ? ` – ${formatAddress(version, end - 1n)}` : ' …'
+  const isSingleBlock = end - start === sizeOf(version, length)
+  const endText = version === 4 ? ` – ${formatAddress(version, end - 1n)}` : ' …'
+  // The extra 22 px skip the expand arrow of network rows.
   const indent = depth * (isPhone ? INDENT.phone : INDENT.wide) + 22
   if (isCreating)
     return (
@@ -175,13 +177,13 @@ function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
       <span className="free-name" style={{ paddingLeft: indent }}>
         <i className="hollow" />
         <span className="mono cut">
-          {isWhole ? gap.block : formatAddress(version, start)}
-          {!isWhole && !isPhone && last}
+          {isSingleBlock ? gap.block : formatAddress(version, start)}
+          {!isSingleBlock && !isPhone && endText}
         </span>
       </span>
       {!isPhone && (
         <span className="quiet">
-          {fits > 1n ? t('freeFits', { n: fits, length: String(length) }) : t('isFree')}
+          {blockCount > 1n ? t('freeFits', { n: blockCount, length: String(length) }) : t('isFree')}
         </span>
       )}
       {mayCreate && (

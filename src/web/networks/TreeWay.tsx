@@ -11,10 +11,11 @@ type Props = {
 }
 
 /** Sticky breadcrumbs that link to the ancestors of the first visible row. */
-export function TreeBreadcrumbs({ rows, virtual }: Props): ReactNode {
-  const scrolled = virtual.scrollOffset ?? 0
-  const first = scrolled <= HEIGHT ? 0 : virtual.getVirtualItemForOffset(scrolled + HEIGHT)?.index
-  const ancestors = useMemo(() => ancestorRows(rows, first ?? 0), [rows, first])
+export function TreeBreadcrumbs({ rows, virtual: virtualizer }: Props): ReactNode {
+  const scrollOffset = virtualizer.scrollOffset ?? 0
+  const firstIndex =
+    scrollOffset <= HEIGHT ? 0 : virtualizer.getVirtualItemForOffset(scrollOffset + HEIGHT)?.index
+  const ancestors = useMemo(() => ancestorRows(rows, firstIndex ?? 0), [rows, firstIndex])
   if (ancestors.length === 0) return null
   return (
     <div className="tree-way">
@@ -36,11 +37,11 @@ function depthOf(row: Row): number {
   return row.kind === 'free' ? row.gap.depth : row.branch.depth
 }
 
-function ancestorRows(rows: readonly Row[], first: number): Row[] {
+function ancestorRows(rows: readonly Row[], firstIndex: number): Row[] {
   const ancestors: Row[] = []
-  const firstRow = rows[first]
-  let depth = firstRow && first > 0 ? depthOf(firstRow) : -1
-  for (let index = first - 1; index >= 0 && depth > -1; index--) {
+  const firstRow = rows[firstIndex]
+  let depth = firstRow && firstIndex > 0 ? depthOf(firstRow) : -1
+  for (let index = firstIndex - 1; index >= 0 && depth > -1; index--) {
     const row = rows[index] as Row
     if (depthOf(row) >= depth) continue
     ancestors.unshift(row)

@@ -47,8 +47,8 @@ export async function changeNetwork(
   changed: Changes,
   customValues: CustomValues,
 ): Promise<void> {
-  const { name, tags, gateway, vlan, place, hold } = network
-  const attributes = { gateway, vlan_id: vlan, location: place, hold_hours: hold }
+  const { name, tags, gateway, vlan, place: networkLocation, hold: holdHours } = network
+  const attributes = { gateway, vlan_id: vlan, location: networkLocation, hold_hours: holdHours }
   const currentValues = { description: name || null, tags, ...attributes }
   const { custom_fields, ...others } = changed
   const names = Object.keys(others) as (keyof NetworkAttributes)[]
@@ -64,7 +64,10 @@ export async function changeNetwork(
   await refresh()
 }
 
-/** Custom fields use a separate endpoint. @param previous used to roll them back if the other fields are refused */
+/**
+ * Saves the changes. Custom fields use a separate endpoint.
+ * @param previous used to roll the custom fields back if the other fields are refused
+ */
 async function send({ id }: Network, changed: Changes, previous: Changes): Promise<void> {
   const { custom_fields, ...attributes } = changed
   const setCustom = (values: CustomChanges | undefined): Promise<unknown> =>
@@ -86,16 +89,19 @@ export async function deleteNetwork({ id, cidr }: Network): Promise<void> {
 
 export type RefitAction = 'resize' | 'split' | 'merge' | 'move'
 
-/** @param into a CIDR (resize), a prefix length (split), a network id (merge) or a VRF (move) */
-export async function refit(network: Network, action: RefitAction, into: string): Promise<void> {
+/**
+ * Resizes, splits, merges or moves a network.
+ * @param target a CIDR (resize), a prefix length (split), a network id (merge) or a VRF (move)
+ */
+export async function refit(network: Network, action: RefitAction, target: string): Promise<void> {
   const { id, cidr, vrf } = network
   const post = (endpoint: RefitAction, body: object) =>
     call<unknown>('POST', `api/v1/networks/${id}/${endpoint}`, body)
   const bodies = {
-    resize: { cidr: into },
-    split: { prefix_length: Number(into) },
-    merge: { with: [into] },
-    move: { vrf: into },
+    resize: { cidr: target },
+    split: { prefix_length: Number(target) },
+    merge: { with: [target] },
+    move: { vrf: target },
   }
   const result = await post(action, bodies[action])
   const undo = {

@@ -14,17 +14,18 @@ export const allColumns = Object.keys(columns) as Column[]
 const STORAGE_KEY = 'ipam.columns'
 
 export function rememberedColumns(): readonly Column[] {
-  const kept = localStorage.getItem(STORAGE_KEY)?.split(' ')
-  return allColumns.filter(name => (kept ? kept.includes(name) : name !== 'tags'))
+  const saved = localStorage.getItem(STORAGE_KEY)?.split(' ')
+  return allColumns.filter(name => (saved ? saved.includes(name) : name !== 'tags'))
 }
 
 export function rememberColumns(chosen: readonly Column[]): void {
   localStorage.setItem(STORAGE_KEY, chosen.join(' '))
 }
 
+/** The CSS `grid-template-columns` value: network, name and usage, then the chosen columns. */
 export function templateOf(chosen: readonly Column[], isCompact: boolean): string {
-  const first = isCompact
+  const fixedColumns = isCompact
     ? '240px minmax(90px, 1fr) 190px'
     : 'minmax(250px, 310px) minmax(150px, 1fr) minmax(180px, 340px)'
-  return `${first} ${chosen.map(name => columns[name].width).join(' ')}`
+  return `${fixedColumns} ${chosen.map(name => columns[name].width).join(' ')}`
 }

@@ -13,7 +13,7 @@ const collapsed: Store<ReadonlySet<string> | null> = makeStore(remembered())
 
 type CollapsedState = readonly [ReadonlySet<string>, (next: ReadonlySet<string>) => void]
 
-/** @param isEmbedded true for an embedded tree, which has its own state and does not save it */
+/** @param isEmbedded true for the tree on a network's page, which has its own state and does not save it */
 export function useCollapsed(forest: Forest, isEmbedded: boolean): CollapsedState {
   const remembered = collapsed.use()
   const [local, setLocal] = useState<ReadonlySet<string>>()

@@ -7,6 +7,7 @@ import { buildForest, type Forest, readNetwork } from './tree'
 
 export const forestKey = ['networks']
 
+/** @param isSessionRequest if true, a 401 fails the query instead of opening the sign-in dialog */
 const forestFetcher =
   (isSessionRequest: boolean) =>
   async ({ signal }: { readonly signal: AbortSignal }): Promise<Forest> => {

@@ -3,7 +3,7 @@ import { blockAt, formatAddress, sizeOf, type Version } from './cidr'
 import { type Branch, type Gap, gapsOf } from './tree'
 
 const COLUMNS = 16
-const PARTS = 256n
+const CELL_COUNT = 256n
 
 type Area = {
   readonly key: string
@@ -12,6 +12,7 @@ type Area = {
   readonly rows: number
   readonly columns: number
 }
+/** One rectangle of the map. */
 export type Part = Area &
   (
     | { readonly kind: 'network'; readonly branch: Branch }
@@ -23,29 +24,33 @@ export type Part = Area &
 export function planOf(branch: Branch): Part[] {
   const { start, end, version } = branch.network
   const size = end - start
-  const unit = size > PARTS ? size / PARTS : 1n
+  const addressesPerCell = size > CELL_COUNT ? size / CELL_COUNT : 1n
   const parts: Part[] = []
-  const small = new Map<bigint, Branch[]>()
+  const smallNetworksByCell = new Map<bigint, Branch[]>()
   const areaOf = (first: bigint, length: bigint): Area => {
-    const [at, cellCount] = [Number((first - start) / unit), Number(length / unit)]
+    const [cell, cellCount] = [
+      Number((first - start) / addressesPerCell),
+      Number(length / addressesPerCell),
+    ]
     const [rows, columns] =
       cellCount > COLUMNS ? [cellCount / COLUMNS, COLUMNS] : [1, Math.max(1, cellCount)]
-    const place = { row: Math.floor(at / COLUMNS), column: at % COLUMNS }
-    return { key: `${first} ${length}`, ...place, rows, columns }
+    const position = { row: Math.floor(cell / COLUMNS), column: cell % COLUMNS }
+    return { key: `${first} ${length}`, ...position, rows, columns }
   }
   for (const child of branch.children) {
     const { start: first, end: last } = child.network
-    if (last - first >= unit)
+    if (last - first >= addressesPerCell)
       parts.push({ kind: 'network', branch: child, ...areaOf(first, last - first) })
     else {
-      const at = first - ((first - start) % unit)
-      small.set(at, [...(small.get(at) ?? []), child])
+      const cell = first - ((first - start) % addressesPerCell)
+      smallNetworksByCell.set(cell, [...(smallNetworksByCell.get(cell) ?? []), child])
     }
   }
-  for (const [at, branches] of small) parts.push({ kind: 'several', branches, ...areaOf(at, unit) })
+  for (const [cell, branches] of smallNetworksByCell)
+    parts.push({ kind: 'several', branches, ...areaOf(cell, addressesPerCell) })
   for (const gap of gapsOf(branch))
     for (const block of blocksIn(version, gap))
-      if (block.end - block.start >= unit)
+      if (block.end - block.start >= addressesPerCell)
         parts.push({ kind: 'free', gap: block, ...areaOf(block.start, block.end - block.start) })
   return parts.sort((a, b) => a.row - b.row || a.column - b.column)
 }

@@ -8,14 +8,15 @@ import type { Forest } from './tree'
 /** Steps per bulk request. */
 const STEPS_MAX = 200
 
+/** `x` is the second octet of the site's 10.x.0.0/16. */
 type Site = { readonly code: string; readonly name: string; readonly x: number }
 const sites: readonly Site[] = [
   { code: 'ham', name: 'Hamburg', x: 1 },
   { code: 'sha', name: 'Shanghai', x: 2 },
 ]
-/** `used` is the number of addresses to allocate. */
-type Part = { readonly name: string; readonly host: string; readonly used: number }
-const parts: readonly Part[] = [
+/** One /24 of each site. `host` is the host name prefix, and `used` the number of addresses to allocate. */
+type Subnet = { readonly name: string; readonly host: string; readonly used: number }
+const subnets: readonly Subnet[] = [
   { name: 'Servers', host: 'web', used: 70 },
   { name: 'Office', host: 'desk', used: 232 },
   { name: 'Phones', host: 'phone', used: 24 },
@@ -27,32 +28,33 @@ export async function createSample(): Promise<void> {
   await createNetwork('10.0.0.0/8', 'Example Ltd., all sites')
   for (const site of sites) {
     await createNetwork(`10.${site.x}.0.0/16`, site.name)
-    for (const [y, part] of parts.entries()) await createPart(site, part, y)
+    for (const [thirdOctet, subnet] of subnets.entries())
+      await createSubnet(site, subnet, thirdOctet)
   }
   await client.invalidateQueries()
 }
 
-async function createPart({ code, x }: Site, part: Part, y: number): Promise<void> {
-  const start = `10.${x}.${y}`
-  const network_id = await createNetwork(`${start}.0/24`, part.name)
+async function createSubnet({ code, x }: Site, subnet: Subnet, thirdOctet: number): Promise<void> {
+  const firstOctets = `10.${x}.${thirdOctet}`
+  const network_id = await createNetwork(`${firstOctets}.0/24`, subnet.name)
   const attributes = {
-    gateway: `${start}.1`,
-    vlan_id: 100 * x + 10 * y,
+    gateway: `${firstOctets}.1`,
+    vlan_id: 100 * x + 10 * thirdOctet,
     location: code.toUpperCase(),
   }
   await call('PATCH', `api/v1/networks/${network_id}`, attributes)
-  const hosts = Array.from({ length: part.used }, (_, n) => ({
+  const hosts = Array.from({ length: subnet.used }, (_, n) => ({
     allocate: {
       network_id,
-      // Leave every ninth address free, to mimic a network where hosts come and go.
-      ip: `${start}.${part.used > 200 ? n + 10 : n + 10 + Math.floor(n / 8)}`,
-      hostname: `${part.host}-${n + 1}.${code}`,
+      // Where there is room, leave every ninth address free, to mimic a network where hosts come and go.
+      ip: `${firstOctets}.${subnet.used > 200 ? n + 10 : n + 10 + Math.floor(n / 8)}`,
+      hostname: `${subnet.host}-${n + 1}.${code}`,
       ...(n % 25 === 3 && { ttl_hours: DAY_HOURS }),
     },
   }))
   await applyInBatches(hosts)
-  const reserve = [245, 246, 247].map(at => ({
-    reserve: { network_id, ip: `${start}.${at}`, reason: 'New load balancer' },
+  const reserve = [245, 246, 247].map(octet => ({
+    reserve: { network_id, ip: `${firstOctets}.${octet}`, reason: 'New load balancer' },
   }))
   await applyInBatches(reserve)
 }
@@ -63,15 +65,15 @@ async function createNetwork(cidr: string, description: string): Promise<string>
 }
 
 async function applyInBatches(steps: readonly object[]): Promise<void> {
-  for (let at = 0; at < steps.length; at += STEPS_MAX)
-    await call('POST', 'api/v1/allocations/bulk', { steps: steps.slice(at, at + STEPS_MAX) })
+  for (let index = 0; index < steps.length; index += STEPS_MAX)
+    await call('POST', 'api/v1/allocations/bulk', { steps: steps.slice(index, index + STEPS_MAX) })
 }
 
 /** Also removes anything the user added to the sample VRF. */
 export async function removeSample({ byId }: Forest): Promise<void> {
   const networks = [...byId.values()].filter(({ network }) => network.vrf === VRF)
   for (const { network } of networks.toReversed()) {
-    await clear(network.id)
+    await releaseEverythingIn(network.id)
     await call('DELETE', `api/v1/networks/${network.id}`)
   }
   const vrfs = await call<{ id: string; name: string }[]>('GET', 'api/v1/vrfs')
@@ -80,7 +82,7 @@ export async function removeSample({ byId }: Forest): Promise<void> {
   await client.invalidateQueries()
 }
 
-async function clear(network: string): Promise<void> {
+async function releaseEverythingIn(network: string): Promise<void> {
   for (;;) {
     const path = `api/v1/allocations?network_id=${network}&limit=${STEPS_MAX}`
     const { rows } = await callPage<Allocation>(path)

@@ -17,25 +17,27 @@ export function gradientOf({ network, children }: Branch): string {
       (Number(address - network.start) / Number(network.end - network.start)) * 100
     for (const { network: child } of children) {
       const from = percent(child.start)
+      // At least 0.6 % wide, so tiny children stay visible.
       paint(from, Math.max(percent(child.end), from + 0.6), 1)
     }
   } else {
+    // `strip` has one hex digit per segment, from 0 (empty) to f (full).
     for (const [index, digit] of [...network.strip].entries()) {
       const share = Number.parseInt(digit, 16) / HEX_MAX
-      const part = 100 / network.strip.length
-      if (share > 0) paint(index * part, (index + 1) * part, share)
+      const segmentWidth = 100 / network.strip.length
+      if (share > 0) paint(index * segmentWidth, (index + 1) * segmentWidth, share)
     }
   }
   return stops.length === 0 ? 'none' : `linear-gradient(90deg, ${stops.join(', ')})`
 }
 
-const NEARLY_FULL = 85
+const NEARLY_FULL_PERCENT = 85
 
 /** Point-to-point links and single addresses are meant to be full, so they are never flagged. */
 export function isNearlyFull(branch: Branch): boolean {
   const { version, length } = branch.network
   const isLink = (version === 4 ? 32 : 128) - length <= 2
-  return branch.children.length === 0 && !isLink && fullnessOf(branch) >= NEARLY_FULL
+  return branch.children.length === 0 && !isLink && fullnessOf(branch) >= NEARLY_FULL_PERCENT
 }
 
 /** @returns the percentage covered by child networks or, for a leaf, the percentage of addresses taken */
@@ -45,6 +47,9 @@ export function fullnessOf({ network, children }: Branch): number {
     const size = used + reserved + free
     return size === 0 ? 0 : (100 * (used + reserved)) / size
   }
-  const inside = children.reduce((sum, child) => sum + child.network.end - child.network.start, 0n)
-  return (100 * Number(inside)) / Number(end - start)
+  const childrenSize = children.reduce(
+    (sum, child) => sum + child.network.end - child.network.start,
+    0n,
+  )
+  return (100 * Number(childrenSize)) / Number(end - start)
 }

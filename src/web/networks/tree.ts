@@ -18,6 +18,7 @@ export type Network = Block & {
   readonly name: string
   readonly gateway: string | null
   readonly vlan: number | null
+  /** The network's location. */
   readonly place: string | null
   readonly tags: readonly string[]
   /** Hours that a released address is held before someone else can get it. */
@@ -25,10 +26,12 @@ export type Network = Block & {
   readonly used: number
   readonly reserved: number
   readonly free: number
+  /** Data for the usage bar: one hex digit per segment of the range, from 0 (empty) to f (full). */
   readonly strip: string
   /** Lower-case text that the filter matches against. */
   readonly words: string
 }
+/** A node of the tree. */
 export type Branch = {
   readonly network: Network
   readonly depth: number
@@ -37,6 +40,7 @@ export type Branch = {
 }
 /** Top-level networks by VRF, in address order. */
 export type Roots = ReadonlyMap<string, readonly Branch[]>
+/** The trees of all VRFs, with an index by network id. */
 export type Forest = { readonly roots: Roots; readonly byId: ReadonlyMap<string, Branch> }
 
 export function readNetwork(row: NetworkInTree): Network {
@@ -93,6 +97,7 @@ export type Gap = {
   readonly depth: number
   readonly start: bigint
   readonly end: bigint
+  /** The suggested block's CIDR, and its prefix length. */
   readonly block: string
   readonly length: number
   /** How many blocks of that length fit. */
@@ -110,12 +115,12 @@ export function gapsOf(branch: Branch): readonly Gap[] {
 
 function findGaps({ network, depth, children }: Branch): Gap[] {
   const { version } = network
-  const usual = usualLength(children) ?? network.length
+  const commonLength = mostCommonLength(children) ?? network.length
   const gaps: Gap[] = []
   const add = (start: bigint, end: bigint): void => {
-    const at = firstBlock(version, start, end, usual)
-    const length = at === undefined ? blockAt(version, start, end) : usual
-    const block = `${formatAddress(version, at ?? start)}/${length}`
+    const blockStart = firstBlock(version, start, end, commonLength)
+    const length = blockStart === undefined ? blockAt(version, start, end) : commonLength
+    const block = `${formatAddress(version, blockStart ?? start)}/${length}`
     const fits = (end - start) / sizeOf(version, length)
     gaps.push({ parent: network, depth: depth + 1, start, end, block, length, fits })
   }
@@ -128,7 +133,7 @@ function findGaps({ network, depth, children }: Branch): Gap[] {
   return gaps
 }
 
-function usualLength(children: readonly Branch[]): number | undefined {
+function mostCommonLength(children: readonly Branch[]): number | undefined {
   const lengths = new Map<number, number>()
   for (const { network } of children)
     lengths.set(network.length, (lengths.get(network.length) ?? 0) + 1)
@@ -168,9 +173,9 @@ export function rowsOf(roots: Roots, { collapsed, filter, withFree }: View): Row
   const visit = (branch: Branch): boolean => {
     const { network, children } = branch
     const rowIndex = rows.length
-    const isHit = matches(network)
+    const isMatch = matches(network)
     const isOpen = isFiltered || !collapsed.has(network.id)
-    rows.push({ kind: 'network', key: network.id, branch, isOpen, isAncestorOnly: !isHit })
+    rows.push({ kind: 'network', key: network.id, branch, isOpen, isAncestorOnly: !isMatch })
     let hasMatchBelow = false
     if (isOpen && children.length > 0) {
       const gaps = showsFree ? [...gapsOf(branch)] : []
@@ -183,8 +188,8 @@ export function rowsOf(roots: Roots, { collapsed, filter, withFree }: View): Row
       }
       addGapsBefore(network.end)
     }
-    if (!isHit && !hasMatchBelow) rows.length = rowIndex
-    return isHit || hasMatchBelow
+    if (!isMatch && !hasMatchBelow) rows.length = rowIndex
+    return isMatch || hasMatchBelow
   }
 
   for (const [vrf, branches] of roots) {
@@ -218,13 +223,13 @@ const INITIAL_ROWS_MAX = 200
 export function initiallyCollapsed({ roots, byId }: Forest): Set<string> {
   const perDepth: number[] = []
   for (const { depth } of byId.values()) perDepth[depth] = (perDepth[depth] ?? 0) + 1
-  let [rows, last] = [0, 0]
+  let [rows, lastDepth] = [0, 0]
   for (const [depth, count] of perDepth.entries()) {
     rows += count
     if (rows > INITIAL_ROWS_MAX) break
-    last = depth
+    lastDepth = depth
   }
-  return foldable(roots, last)
+  return foldable(roots, lastDepth)
 }
 
 /** Ids of the networks at `depth` or deeper that have children. */

@@ -6,19 +6,24 @@ import { useTruncated } from './useShort'
 
 const SHOWN_MAX = 6
 
-export function Conflicts({ found }: { readonly found: readonly Allocation[] }): ReactNode {
-  const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
+/** Lists the addresses that were seen with more than one MAC address. */
+export function Conflicts({
+  found: conflicts,
+}: {
+  readonly found: readonly Allocation[]
+}): ReactNode {
+  const [shown, showAllButton] = useTruncated(conflicts, SHOWN_MAX)
   return (
     <section id="conflicts">
       <h2>{t('inConflict')}</h2>
       <ul>
-        {shown.map(({ id, ip, network_id, hostname, former_mac_addresses: macs = [] }) => (
+        {shown.map(({ id, ip, network_id, hostname, former_mac_addresses: formerMacs = [] }) => (
           <li key={id}>
             <Link to={`networks/${network_id}?a=${ip}`} className="mono">
               {ip}
             </Link>
             <span className="cut grow">{hostname}</span>
-            <span className="wrong-word">{t('severalMacs', { n: macs.length + 1 })}</span>
+            <span className="wrong-word">{t('severalMacs', { n: formerMacs.length + 1 })}</span>
           </li>
         ))}
       </ul>

@@ -52,6 +52,7 @@ export function ReservationsEnding({ found }: { readonly found: readonly Reserve
               item={reservation}
               name={reason}
               action={t('extend')}
+              // A reserved range cannot be extended here.
               onChoose={cidr === null ? prolong : undefined}
             />
           )
@@ -65,22 +66,23 @@ export function ReservationsEnding({ found }: { readonly found: readonly Reserve
 type LineProps = {
   readonly item: Ending
   readonly name: string | null
+  /** The menu button's text. */
   readonly action: string
   readonly onChoose: ((hours: number | null) => Promise<void>) | undefined
 }
 
 function Line({ item, name, action, onChoose }: LineProps): ReactNode {
   const mayRenew = useMay('allocate')
-  const { ip, network_id, expires_at: ends } = item
+  const { ip, network_id, expires_at: expiresAt } = item
   return (
     <li>
       <Link to={`networks/${network_id}?a=${ip}`} className="mono">
         {ip}
       </Link>
       <span className="cut grow">{name}</span>
-      {ends && (
-        <time dateTime={ends} title={exactTime(ends)} className="soon-word">
-          {when(ends)}
+      {expiresAt && (
+        <time dateTime={expiresAt} title={exactTime(expiresAt)} className="soon-word">
+          {when(expiresAt)}
         </time>
       )}
       {mayRenew && onChoose && <RenewMenu name={action} isPrimary={false} onChoose={onChoose} />}

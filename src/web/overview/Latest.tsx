@@ -20,8 +20,8 @@ export function Latest(): ReactNode {
   const groups = groupChanges(today.length > 0 ? today : changes)
   // The fetch limit may have truncated the oldest group.
   const isTruncated =
-    changes.length === CHANGES_MAX && changes.length === groups.reduce(countAll, 0)
-  const moreOf = ({ count }: ChangeGroup, index: number): string =>
+    changes.length === CHANGES_MAX && changes.length === groups.reduce(addGroupSize, 0)
+  const remainingCountText = ({ count }: ChangeGroup, index: number): string =>
     `${count - 1}${isTruncated && index === groups.length - 1 ? '+' : ''}`
   if (groups.length === 0) return null
   return (
@@ -29,20 +29,23 @@ export function Latest(): ReactNode {
       <h2>{t(today.length > 0 ? 'today' : 'latest')}</h2>
       <ul>
         {groups.slice(0, LINES_MAX).map((group, index) => {
-          const { last, count } = group
+          const { last: newest, count } = group
           return (
-            <li key={`${last.revision} ${last.n}`}>
+            <li key={`${newest.revision} ${newest.n}`}>
               <time
                 className="num quiet"
-                dateTime={last.timestamp}
-                title={exactTime(last.timestamp)}
+                dateTime={newest.timestamp}
+                title={exactTime(newest.timestamp)}
               >
-                {clock(last.timestamp)}
+                {clock(newest.timestamp)}
               </time>
               <span>
-                <b>{last.user}</b> <WhatWasDone entry={last} />
+                <b>{newest.user}</b> <WhatWasDone entry={newest} />
                 {count > 1 && (
-                  <span className="quiet"> {t('andMore', { n: moreOf(group, index) })}</span>
+                  <span className="quiet">
+                    {' '}
+                    {t('andMore', { n: remainingCountText(group, index) })}
+                  </span>
                 )}
               </span>
             </li>
@@ -53,4 +56,4 @@ export function Latest(): ReactNode {
   )
 }
 
-const countAll = (sum: number, { count }: ChangeGroup): number => sum + count
+const addGroupSize = (sum: number, { count }: ChangeGroup): number => sum + count

@@ -5,8 +5,10 @@ import type { Filling } from './figures'
 import { useTruncated } from './useShort'
 
 const SHOWN_MAX = 12
+/** A network forecast to be full within this many days is highlighted. */
 const WITHIN_DAYS = 7
 
+/** Lists the nearly full networks, with their free addresses and forecast. */
 export function NearlyFull({ filling }: { readonly filling: readonly Filling[] }): ReactNode {
   const [shown, showAllButton] = useTruncated(filling, SHOWN_MAX)
   return (

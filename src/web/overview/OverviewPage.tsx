@@ -15,15 +15,15 @@ import { NearlyFull } from './NearlyFull'
 import { Troubles } from './Troubles'
 
 export function OverviewPage(): ReactNode {
-  const filling = useFilling()
+  const nearlyFullNetworks = useFilling()
   const conflicts = useConflicts()
   const leases = useEnding<Allocation>('allocations')
   const reservations = useEnding<Reserved>('reservations')
   const hasNetworks = useForest()?.byId.size !== 0
   // Wait for all responses, so the summary does not change while it is being read.
-  if (!filling || !conflicts || !leases || !reservations) return <Loading />
+  if (!nearlyFullNetworks || !conflicts || !leases || !reservations) return <Loading />
   const counts = [
-    { sectionId: 'full', n: filling.length, text: 'nearlyFullOnes' },
+    { sectionId: 'full', n: nearlyFullNetworks.length, text: 'nearlyFullOnes' },
     { sectionId: 'leases', n: countOf(leases), text: 'leasesEnd' },
     { sectionId: 'conflicts', n: countOf(conflicts), text: 'conflictsAre' },
   ] as const
@@ -36,10 +36,10 @@ export function OverviewPage(): ReactNode {
       />
       <Notifications />
       <div className="columns">
-        {(conflicts.rows.length > 0 || filling.length > 0) && (
+        {(conflicts.rows.length > 0 || nearlyFullNetworks.length > 0) && (
           <div>
             {conflicts.rows.length > 0 && <Conflicts found={conflicts.rows} />}
-            {filling.length > 0 && <NearlyFull filling={filling} />}
+            {nearlyFullNetworks.length > 0 && <NearlyFull filling={nearlyFullNetworks} />}
           </div>
         )}
         {(leases.rows.length > 0 || reservations.rows.length > 0) && (

@@ -4,9 +4,9 @@ import { type TextKey, t } from '../look/words'
 export type Trouble = {
   /** Element id of the list to scroll to. */
   readonly sectionId: string
-  /** "100+" if the count exceeds the fetch limit. */
+  /** The number of affected items, or a text such as "100+" if it exceeds the fetch limit. */
   readonly n: number | string
-  /** The part in [brackets] becomes the link to the list. */
+  /** A translation key. The part of its text in [brackets] becomes the link to the list. */
   readonly text: TextKey
 }
 

@@ -3,7 +3,8 @@ import type { AuditEntry } from '../api/types'
 import { Link } from '../look/Link'
 import { type TextKey, t } from '../look/words'
 
-const verbs: { readonly [deed: string]: TextKey } = {
+/** The translation key for each action's verb. */
+const verbs: { readonly [action: string]: TextKey } = {
   allocated: 'didGive',
   cancelled: 'didTakeBack',
   converted: 'didGive',
@@ -31,8 +32,9 @@ function verbOf({ action }: AuditEntry): TextKey {
 /** The text after the user's name. The address or network links to its page. */
 export function WhatWasDone({ entry }: { readonly entry: AuditEntry }): ReactNode {
   const { subject, hostname, network_id: network, details } = entry
-  // Membership and clock events have no subject, so use the node's description.
+  // Membership and clock events have no subject, so use the text that the server provides.
   if (subject === null) return details.charAt(0).toLowerCase() + details.slice(1)
+  // The subject is an address, a range ("first-last"), a CIDR or a name.
   const [ip = ''] = subject.split('-')
   const isAddress = /^[\d.]+$|:/.test(ip) && !ip.includes('/')
   return (

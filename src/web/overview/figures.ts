@@ -16,6 +16,7 @@ const DAY_MS = 86_400_000
 const SOON_DAYS = 3
 
 type Forecast = { readonly network_id: string; readonly days_left: number | null }
+/** A nearly full network and the forecast days until it is full. */
 export type Filling = { readonly branch: Branch; readonly daysLeft: number | null }
 
 /** Nearly full networks, most urgent first: by days until full, then by free addresses. */
@@ -24,6 +25,7 @@ export function useFilling(): readonly Filling[] | undefined {
   const full = useMemo(() => forest && nearlyFull(forest), [forest])
   const ids = (full ?? []).slice(0, FORECASTS_MAX).map(({ network }) => network.id)
   const { data: forecasts } = useQuery({
+    // Keys that start with 'history' are refetched after every change.
     queryKey: ['history', 'forecast', ids],
     queryFn: ({ signal }) => {
       const path = `api/v1/networks/forecast?ids=${ids.join(',')}`
@@ -53,7 +55,7 @@ function nearlyFull({ byId }: Forest): Branch[] {
 export const countOf = ({ rows, next }: Page<unknown>): number | string =>
   next === null ? rows.length : `${rows.length}+`
 
-/** Returns undefined while loading, as does useEnding. */
+/** Addresses that were seen with more than one MAC address; undefined while loading. */
 export function useConflicts(): Page<Allocation> | undefined {
   return useQuery({
     queryKey: ['ending', 'conflicts'],
@@ -65,6 +67,7 @@ export function useConflicts(): Page<Allocation> | undefined {
 /** A lease or reservation that expires within three days. */
 export type Ending = Pick<Allocation, 'id' | 'ip' | 'network_id' | 'expires_at'>
 
+/** The leases or reservations that expire soonest; undefined while loading. */
 export function useEnding<T extends Ending>(
   resource: 'allocations' | 'reservations',
 ): Page<T> | undefined {

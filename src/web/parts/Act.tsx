@@ -3,6 +3,7 @@ import { type ReactNode, useState } from 'react'
 import { showError } from '../look/Notice'
 
 type Props = {
+  /** The action to run on click. */
   readonly work: () => Promise<unknown>
   readonly variant?: 'filled' | 'default' | 'subtle'
   /** Disables the button while something it depends on is in progress. */

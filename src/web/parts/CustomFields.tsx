@@ -12,6 +12,7 @@ type Definition = {
   readonly field_options: readonly string[] | null
 }
 
+/** `of` says whether the fields belong to an address or a network. */
 type Props = { readonly of: 'ip' | 'subnet'; readonly values: CustomValues | undefined }
 
 /** Inputs for the defined custom fields, and for any existing values that have no definition. */
@@ -25,10 +26,11 @@ export function CustomFields({ of, values = {} }: Props): ReactNode {
   )?.data
   if (isSignedIn && !definitions) return null
   const names = new Set(definitions?.map(({ field_name }) => field_name))
-  const others = Object.entries(values).filter(([name]) => !names.has(name))
-  return [...(definitions ?? []), ...others.map(inferDefinition)].map(
+  const withoutDefinition = Object.entries(values).filter(([name]) => !names.has(name))
+  return [...(definitions ?? []), ...withoutDefinition.map(inferDefinition)].map(
     ({ field_name: name, field_type: kind, field_options: options }) => {
       const value = String(values[name] ?? '')
+      // `changedValues` reads these to parse the input and to detect a change.
       const dataAttributes = { 'data-kind': kind, 'data-before': value }
       const field = { name: `${PREFIX}${name}`, label: name, ...dataAttributes }
       if (kind !== 'boolean' && kind !== 'select')

@@ -10,7 +10,7 @@ type Props = {
   readonly name: string
   /** The button's label. */
   readonly button: string
-  readonly send: (typed: FieldReader) => Promise<unknown>
+  readonly send: (readField: FieldReader) => Promise<unknown>
   /** Extra form fields. */
   readonly children?: ReactNode
 }
@@ -34,9 +34,10 @@ export function ConfirmByName({ name, button, send, children }: Props): ReactNod
       className="edit final"
       button={button}
       onCancel={() => setConfirming(false)}
-      send={async typed => {
-        if (typed('typed') !== name) throw new Refusal(400, t('notTyped', { name }), 'typed')
-        await send(typed)
+      send={async readField => {
+        // Throwing a Refusal makes the form show the message below the field named 'typed'.
+        if (readField('typed') !== name) throw new Refusal(400, t('notTyped', { name }), 'typed')
+        await send(readField)
       }}
     >
       <Field name="typed" label={t('typeIt', { name })} autoFocus />

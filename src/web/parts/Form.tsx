@@ -7,8 +7,8 @@ import { FormButtons, textOf, useSubmit } from '../look/Form'
 export type FieldReader = (name: string) => string
 
 type Props = {
-  /** @throws Refusal, which is shown */
-  readonly send: (typed: FieldReader, form: HTMLFormElement) => Promise<unknown>
+  /** Handles the submission. If it throws a Refusal (an error response), the form shows the message. */
+  readonly send: (readField: FieldReader, form: HTMLFormElement) => Promise<unknown>
   /** The submit button's label. */
   readonly button: string
   readonly onCancel?: () => void
@@ -56,7 +56,7 @@ export function Form({ send, button, onCancel, className, others, children }: Pr
 
 type FieldProps = TextInputProps & { readonly name: string }
 
-export function Field({ name, ...rest }: FieldProps): ReactNode {
+export function Field({ name, ...inputProps }: FieldProps): ReactNode {
   const fieldError = useContext(FieldErrorContext)
   return (
     <TextInput
@@ -65,7 +65,7 @@ export function Field({ name, ...rest }: FieldProps): ReactNode {
       autoComplete="off"
       spellCheck={false}
       withAsterisk={false}
-      {...rest}
+      {...inputProps}
     />
   )
 }
@@ -81,6 +81,7 @@ type ChoiceProps = {
   readonly [dataAttributes: `data-${string}`]: string
 }
 
+/** A labelled select element. */
 export function Choice(props: ChoiceProps): ReactNode {
   const { name, label, options, value, defaultValue, onChange, ...dataAttributes } = props
   const fieldError = useContext(FieldErrorContext)
@@ -115,6 +116,7 @@ type TickProps = {
   readonly isOn?: boolean | undefined
 }
 
+/** An uncontrolled checkbox. */
 export function Tick({ name, label, value, isOn = false }: TickProps): ReactNode {
   return <Checkbox name={name} label={label} value={value} defaultChecked={isOn} />
 }

@@ -25,7 +25,7 @@ export function List<Row>(props: Props<Row>): ReactNode {
         <tr>
           {columns.map(({ title, cellClass }) => (
             <th key={title} className={cellClass?.includes('right') ? 'right' : ''} scope="col">
-              {/* Action columns need no visible header. */}
+              {/* Button columns (class `deed`) have a header only for screen readers. */}
               <span className={cellClass?.includes('deed') ? 'unseen' : ''}>{title}</span>
             </th>
           ))}

@@ -7,6 +7,7 @@ import { t } from '../look/words'
 
 type Props = {
   readonly title: string
+  /** The headline, which summarizes the page's state. */
   readonly sentence: ReactNode
   /** Shown beside the list, or as a bottom sheet on a phone. */
   readonly panel?: ReactNode
@@ -28,12 +29,13 @@ export function SummaryPage({ title, sentence, panel, children }: Props): ReactN
 
 type PanelProps = {
   readonly title: string
+  /** Shows the title in the monospace font. */
   readonly isMono?: boolean
   readonly onClose: () => void
   readonly children: ReactNode
 }
 
-/** Closes on Escape and restores the previous focus. */
+/** A side panel. Closes on Escape and restores the previous focus. */
 export function Panel({ title, isMono, onClose, children }: PanelProps): ReactNode {
   const panelRef = useRef<HTMLElement>(null)
   // Read during the first render, before a field inside takes focus.

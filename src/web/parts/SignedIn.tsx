@@ -8,7 +8,7 @@ import { SummaryPage } from './Page'
 
 type Props = { readonly title: string; readonly children: ReactNode }
 
-/** Some pages require sign-in even when the node allows anonymous local access. */
+/** Shows a sign-in prompt instead of its children. Some pages need a user even if the node allows anonymous access. */
 export function SignedIn({ title, children }: Props): ReactNode {
   const isSignedIn = useSession()?.user != null
   if (isSignedIn) return children

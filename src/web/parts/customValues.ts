@@ -5,7 +5,7 @@ export type CustomValue = CustomValues[string]
 export type CustomChanges = Readonly<Record<string, CustomValue | null>>
 export type CustomKind = 'text' | 'number' | 'date' | 'boolean' | 'select'
 
-/** Matches the field names in the node's validation errors. */
+/** The prefix of custom field input names. It matches the field names in the node's validation errors. */
 export const PREFIX = 'custom_fields.'
 
 /** The changed values; null clears one. Each input has its type in data-kind and its old value in data-before. */
@@ -18,12 +18,12 @@ export function changedValues(form: HTMLFormElement): CustomChanges {
   return Object.fromEntries(
     changed.map(({ name, value, dataset }) => [
       name.slice(PREFIX.length),
-      read(dataset.kind, value.trim()),
+      parseValue(dataset.kind, value.trim()),
     ]),
   )
 }
 
-function read(kind: string | undefined, text: string): CustomValue | null {
+function parseValue(kind: string | undefined, text: string): CustomValue | null {
   if (text === '') return null
   if (kind === 'boolean') return text === 'true'
   // Send an invalid number as text, so the node reports the error.

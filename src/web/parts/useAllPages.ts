@@ -22,9 +22,11 @@ export function useAllPages<Item>(
       const items: Item[] = []
       for (let page = 1; ; page++) {
         const url = path.includes('?') ? `${path}&page_size=${PAGE_SIZE}&page=${page}` : path
-        const answer = await call<Page & Record<string, Item[]>>('GET', url, undefined, { signal })
-        items.push(...(answer[field] ?? []))
-        if (!answer.pagination?.has_next) return items
+        const response = await call<Page & Record<string, Item[]>>('GET', url, undefined, {
+          signal,
+        })
+        items.push(...(response[field] ?? []))
+        if (!response.pagination?.has_next) return items
       }
     },
   }).data

@@ -1,4 +1,4 @@
-// Infinite scrolling for a paginated list from the core API.
+// Infinite scrolling for a paginated list from /api/v1.
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect } from 'react'
 import { callPage } from '../api/call'
@@ -28,6 +28,6 @@ export function useLongList<PageBody>(
   useEffect(() => {
     if (isAtEnd && hasNextPage && !isFetching) void fetchNextPage()
   }, [isAtEnd, hasNextPage, isFetching, fetchNextPage])
-  // Some endpoints wrap their list in an object with other fields.
+  // Despite its name, `rows` is the whole response body, which for some endpoints is an object around the list.
   return list.data?.pages.map(({ rows }) => rows as PageBody)
 }

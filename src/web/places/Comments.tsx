@@ -18,8 +18,8 @@ export function Comments({ path }: { readonly path: string }): ReactNode {
   const key = live('comments', path)
   const mayWrite = useMay('update')
   const comments = useData<{ results: Comment[] }>(key, path)?.results ?? []
-  const send = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
-    await call('POST', path, { text: typed('text') })
+  const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
+    await call('POST', path, { text: readField('text') })
     form.reset()
     await client.invalidateQueries({ queryKey: key })
   }

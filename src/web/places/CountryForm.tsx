@@ -1,3 +1,4 @@
+// Creates or edits a country, which owns the addresses 10.X.0.0/16 for each X from `x_start` to `x_end`.
 import type { ReactNode } from 'react'
 import { go } from '../look/route'
 import { t } from '../look/words'
@@ -15,13 +16,13 @@ type Props = {
 
 export function CountryForm({ country, onClose }: Props): ReactNode {
   const before = country && fieldsOf(country)
-  const save = async (typed: FieldReader): Promise<void> => {
+  const save = async (readField: FieldReader): Promise<void> => {
     const fields: CountryFields = {
-      country_code: before?.country_code ?? typed('country_code').toUpperCase(),
-      country: typed('country'),
-      continent: typed('continent'),
-      x_start: Number(typed('x_start')),
-      x_end: Number(typed('x_end')),
+      country_code: before?.country_code ?? readField('country_code').toUpperCase(),
+      country: readField('country'),
+      continent: readField('continent'),
+      x_start: Number(readField('x_start')),
+      x_end: Number(readField('x_end')),
     }
     await (before ? changeCountry(before, fields) : createCountry(fields))
     if (before) onClose()

@@ -25,14 +25,14 @@ type Trends = {
   readonly summary: { readonly total_allocations: number; readonly total_releases: number }
 }
 
-/** A country's regions, its reservations and its next free region. */
+/** A country's regions (its /24 networks), its reservations and its next free region. */
 export function CountryPanel({ country, onClose }: Props): ReactNode {
   const { country_code: code, country: name, allocated_regions: regionCount } = country
   const [mayCreate, isAdmin] = [useMay('update'), useMay('admin')]
   const [isEditing, setEditing] = useState(false)
   const key = [...countriesKey, code]
   const regions = useData<Regions>(key, `ipam/regions?country_code=${code}&page_size=100`)
-  const month = useData<Trends>(
+  const lastMonth = useData<Trends>(
     [...key, 'month'],
     `ipam/statistics/trends?country_code=${code}&resource_type=host`,
     regionCount > 0,
@@ -57,9 +57,9 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
         ))}
       </ul>
       {total > shown.length && <p className="quiet">{t('andMore', { n: total - shown.length })}</p>}
-      {month && (
+      {lastMonth && (
         <p className="quiet">
-          {t('lastMonth', { made: month.total_allocations, gone: month.total_releases })}
+          {t('lastMonth', { made: lastMonth.total_allocations, gone: lastMonth.total_releases })}
         </p>
       )}
       <section className="more-deeds">
@@ -95,8 +95,8 @@ function NextRegion({ code }: { readonly code: string }): ReactNode {
     <Form
       button={t('takeValue', { value: next.cidr })}
       others={<ActionButton work={reserve}>{t('reserveIt')}</ActionButton>}
-      send={async (typed, form) => {
-        await createRegion(code, typed('region_name'))
+      send={async (readField, form) => {
+        await createRegion(code, readField('region_name'))
         form.reset()
       }}
     >

@@ -15,13 +15,14 @@ const fields = [
 
 type Props = { readonly region: Region; readonly onClose: () => void }
 
+/** Edits a region (a country's /24), or retires it, which releases all its addresses. */
 export function EditRegion({ region, onClose }: Props): ReactNode {
   const mayRetire = useMay('release')
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(region)
-  const save = async (typed: FieldReader): Promise<void> => {
+  const save = async (readField: FieldReader): Promise<void> => {
     const changed = fields
-      .map(({ name }) => [name, typed(name) || null] as const)
+      .map(({ name }) => [name, readField(name) || null] as const)
       .filter(([name, text]) => text !== before[name])
     if (changed.length > 0) await changeRegion(region, Object.fromEntries(changed))
     onClose()
@@ -44,8 +45,8 @@ export function EditRegion({ region, onClose }: Props): ReactNode {
         <ConfirmByName
           name={region.region_name}
           button={t('retireRegion')}
-          send={async typed => {
-            await retireRegion(region, typed('reason'))
+          send={async readField => {
+            await retireRegion(region, readField('reason'))
             go('places')
           }}
         >

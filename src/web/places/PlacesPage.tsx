@@ -18,7 +18,7 @@ import { ForYou } from './ForYou'
 import { RegionPanel } from './RegionPanel'
 import { type Country, countriesKey } from './regions'
 
-const NEARLY_FULL = 85
+const NEARLY_FULL_PERCENT = 85
 
 export function PlacesPage({ rest }: PageProps): ReactNode {
   return (
@@ -28,23 +28,23 @@ export function PlacesPage({ rest }: PageProps): ReactNode {
   )
 }
 
-function Countries({ picked: selected }: { readonly picked: string }): ReactNode {
-  const [code, region] = selected.split('/')
+function Countries({ picked: subpath }: { readonly picked: string }): ReactNode {
+  const [code, region] = subpath.split('/')
   const mayCreate = useMay('admin')
   const countries = useData<Country[]>([...countriesKey, 'all'], 'ipam/countries')
   if (!countries) return <Loading />
-  const regions = countries.reduce((sum, { allocated_regions: n }) => sum + n, 0)
-  const used = countries.filter(({ allocated_regions: n }) => n > 0).length
+  const regionCount = countries.reduce((sum, { allocated_regions: n }) => sum + n, 0)
+  const countriesInUse = countries.filter(({ allocated_regions: n }) => n > 0).length
   const country = countries.find(({ country_code }) => country_code === code)
   return (
     <SummaryPage
       title={t('places')}
       sentence={
-        regions === 0
+        regionCount === 0
           ? t('noRegions')
           : t('placesSentence', {
-              regions: t('nRegions', { n: regions }),
-              countries: t('inCountries', { n: used }),
+              regions: t('nRegions', { n: regionCount }),
+              countries: t('inCountries', { n: countriesInUse }),
             })
       }
       panel={
@@ -101,8 +101,8 @@ const columns = (): Column<Country>[] => [
   {
     title: t('free'),
     cellClass: 'right num',
-    cell: ({ remaining_capacity: free, utilization_percentage: used }) => (
-      <span className={used >= NEARLY_FULL ? 'soon-word' : ''}>{count(free)}</span>
+    cell: ({ remaining_capacity: free, utilization_percentage: usedPercent }) => (
+      <span className={usedPercent >= NEARLY_FULL_PERCENT ? 'soon-word' : ''}>{count(free)}</span>
     ),
   },
 ]

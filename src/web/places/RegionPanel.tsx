@@ -14,7 +14,7 @@ import { TellMe } from './TellMe'
 
 type Props = { readonly id: string; readonly onClose: () => void }
 
-/** A region's details and comments. Its addresses are on its network's page. */
+/** The details and comments of a region (a country's /24). Its addresses are on its network's page. */
 export function RegionPanel({ id, onClose }: Props): ReactNode {
   const region = useData<Region>([...countriesKey, 'region', id], `ipam/regions/${id}`)
   const forest = useForest()
@@ -22,14 +22,7 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
   const [isEditing, setEditing] = useState(false)
   if (!region) return null
   if (isEditing) return <EditRegion region={region} onClose={() => setEditing(false)} />
-  const {
-    region_name: name,
-    cidr,
-    allocated_hosts: used,
-    capacity: all,
-    owner,
-    description,
-  } = region
+  const { region_name: name, cidr, allocated_hosts: used, capacity, owner, description } = region
   const network = [...(forest?.byId.values() ?? [])].find(
     branch => branch.network.cidr === cidr && branch.network.vrf === 'default',
   )
@@ -39,7 +32,7 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
         <dt>{t('network')}</dt>
         <dd className="mono">{cidr}</dd>
         <dt>{t('taken')}</dt>
-        <dd>{t('addressesUsed', { used, all })}</dd>
+        <dd>{t('addressesUsed', { used, all: capacity })}</dd>
         {owner && (
           <>
             <dt>{t('whose')}</dt>

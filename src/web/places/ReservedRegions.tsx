@@ -13,16 +13,19 @@ import {
   type Reserved,
 } from './regions'
 
-/** The user's own reservations; admins see everyone's. */
+/** The /24 regions that the user has reserved in this country; admins see everyone's. */
 export function ReservedRegions({ country }: { readonly country: Country }): ReactNode {
   const isAdmin = useMay('admin')
   const query = `status=active&resource_type=region${isAdmin ? '&all=true' : ''}`
-  const found = useAllPages<Reserved>(
+  const reservations = useAllPages<Reserved>(
     [...countriesKey, 'reserved', isAdmin],
     `ipam/reservations?${query}`,
     'results',
   )
-  const inCountry = found?.filter(({ x_octet: x }) => x >= country.x_start && x <= country.x_end)
+  // A country owns a range of second octets, the X in 10.X.Y.0/24.
+  const inCountry = reservations?.filter(
+    ({ x_octet: x }) => x >= country.x_start && x <= country.x_end,
+  )
   if (!inCountry?.length) return null
   return (
     <>
@@ -48,7 +51,7 @@ function ReservationItem({ reserved }: { readonly reserved: Reserved }): ReactNo
         <Form
           button={t('makeRegion')}
           onCancel={() => setConverting(false)}
-          send={typed => convertReservation(reserved, typed('region_name'))}
+          send={readField => convertReservation(reserved, readField('region_name'))}
         >
           <Field
             name="region_name"

@@ -44,8 +44,8 @@ export function TellMe(props: Props): ReactNode {
       className="edit whole-line"
       button={t('tellMe')}
       onCancel={() => setEditing(false)}
-      send={async typed => {
-        await createNotificationRule(props, Number(typed('utilization_threshold')))
+      send={async readField => {
+        await createNotificationRule(props, Number(readField('utilization_threshold')))
         setEditing(false)
       }}
     >

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { client } from '../api/client'
 
+/** The type of resource that a rule watches. */
 export type Watched = 'country' | 'region'
 export type Rule = {
   readonly rule_id: string
@@ -40,7 +41,7 @@ export async function deleteNotificationRule({ rule_id: id }: Rule): Promise<voi
 }
 
 const notificationsKey = ['told']
-/** Notifications are polled, because they are not in the change feed. */
+/** Notifications are polled, because live updates do not include them. */
 const POLL_MS = 15_000
 
 /** Unread notifications, newest first. */

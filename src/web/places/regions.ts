@@ -1,4 +1,5 @@
-// Country and region types, and the API calls that create, reserve and release regions.
+// Country and region types, and the API calls that create, reserve and release regions. A region is a network
+// 10.X.Y.0/24, and each country owns a range of X.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { showNotice } from '../look/Notice'
@@ -37,6 +38,7 @@ export type Reserved = {
   readonly reason: string | null
   readonly created_by: string
 }
+/** A country's next free region. */
 export type Next = { readonly cidr: string; readonly x_octet: number; readonly y_octet: number }
 
 export const countriesKey = live('countries')
@@ -86,14 +88,14 @@ export async function retireRegion({ region_id: id, cidr }: Region, reason: stri
   await refresh()
 }
 
-const RESERVATIONS = 'ipam/reservations'
+const RESERVATIONS_PATH = 'ipam/reservations'
 
 /** @throws Refusal */
 export async function reserveRegion({ x_octet, y_octet }: Next, reason: string): Promise<void> {
   const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null }
-  const reservation = await call<Reserved>('POST', RESERVATIONS, body)
+  const reservation = await call<Reserved>('POST', RESERVATIONS_PATH, body)
   showNotice(t('isReserved', { ip: reservation.reserved_address }), async () => {
-    await call('DELETE', `${RESERVATIONS}/${reservation.reservation_id}`)
+    await call('DELETE', `${RESERVATIONS_PATH}/${reservation.reservation_id}`)
     await refresh()
   })
   await refresh()
@@ -104,14 +106,14 @@ export async function convertReservation(
   { reservation_id: id, reserved_address: cidr }: Reserved,
   name: string,
 ): Promise<void> {
-  const path = `${RESERVATIONS}/${id}/convert`
+  const path = `${RESERVATIONS_PATH}/${id}/convert`
   const { resource_id } = await call<{ resource_id: string }>('POST', path, { region_name: name })
   await announceCreated(resource_id, cidr, name)
 }
 
 export async function cancelReservation(reserved: Reserved): Promise<void> {
   const { reservation_id: id, reserved_address: cidr, x_octet, reason } = reserved
-  await call('DELETE', `${RESERVATIONS}/${id}`)
+  await call('DELETE', `${RESERVATIONS_PATH}/${id}`)
   showNotice(t('isReleased', { ip: cidr }), () =>
     reserveRegion({ cidr, x_octet, y_octet: Number(cidr.split('.')[2]) }, reason ?? ''),
   )

@@ -39,12 +39,12 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
     {
       title: t('since'),
       cellClass: 'quiet since',
-      cell: row => !isFree(row) && timeOf(row.allocated_at),
+      cell: row => !isFree(row) && relativeTime(row.allocated_at),
     },
     rows.some(row => !isFree(row) && row.expires_at) && {
       title: t('untilHead'),
       cellClass: 'quiet titled',
-      cell: row => !isFree(row) && row.expires_at && timeOf(row.expires_at),
+      cell: row => !isFree(row) && row.expires_at && relativeTime(row.expires_at),
     },
     {
       title: t('release'),
@@ -74,7 +74,7 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
   )
 }
 
-const timeOf = (time: string): ReactNode => (
+const relativeTime = (time: string): ReactNode => (
   <time dateTime={time} title={exactTime(time)}>
     {when(time)}
   </time>

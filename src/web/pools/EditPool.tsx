@@ -22,15 +22,15 @@ type Props = {
 
 export function EditPool({ family, pool, onClose }: Props): ReactNode {
   // Compare with the pool as it was when the form opened, so saving does not revert other users' changes.
-  const [{ name, description, ...rest }] = useState(pool)
-  const strategy = 'cidr' in rest ? (rest.strategy ?? 'first') : undefined
+  const [{ name, description, ...otherFields }] = useState(pool)
+  const strategy = 'cidr' in otherFields ? (otherFields.strategy ?? 'first') : undefined
   const before: PoolFields = { description, ...(strategy && { strategy }) }
-  const save = async (typed: FieldReader): Promise<void> => {
-    const text = typed('description') || null
-    const order = typed('strategy') as Strategy
+  const save = async (readField: FieldReader): Promise<void> => {
+    const newDescription = readField('description') || null
+    const chosenStrategy = readField('strategy') as Strategy
     const changed = {
-      ...(text !== description && { description: text }),
-      ...(strategy && order !== strategy && { strategy: order }),
+      ...(newDescription !== description && { description: newDescription }),
+      ...(strategy && chosenStrategy !== strategy && { strategy: chosenStrategy }),
     }
     if (Object.keys(changed).length > 0) await changePool({ family, name }, before, changed)
     onClose()

@@ -6,8 +6,8 @@ import { Choice, Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { createPool, kindNames, type NumberKind, strategiesFor } from './pools'
 
-/** Default ranges: the widest for each kind, except route targets and distinguishers, where nobody needs them all. */
-const ranges: { readonly [kind in NumberKind]: readonly [first: string, last: string] } = {
+/** Default ranges: the usable VLAN ids, the private AS numbers, and 10,000 route targets or distinguishers. */
+const defaultRanges: { readonly [kind in NumberKind]: readonly [first: string, last: string] } = {
   vlan: ['2', '4094'],
   asn: ['64512', '65534'],
   rt: ['1', '10000'],
@@ -18,19 +18,20 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
   const [kind, setKind] = useState<NumberKind | 'ip'>('ip')
   const [cidr, setCidr] = useState('')
   const type = cidr.includes(':') ? 'ipv6' : 'ipv4'
+  // Route targets and distinguishers are `administrator:number`.
   const hasAdministrator = kind === 'rt' || kind === 'rd'
-  const create = async (typed: FieldReader): Promise<void> => {
-    const common = { name: typed('name'), description: typed('description') || null }
+  const create = async (readField: FieldReader): Promise<void> => {
+    const common = { name: readField('name'), description: readField('description') || null }
     if (kind === 'ip') {
-      const strategy = typed('strategy')
-      await createPool('ip', { ...common, cidr: typed('cidr'), pool_type: type, strategy })
+      const strategy = readField('strategy')
+      await createPool('ip', { ...common, cidr: readField('cidr'), pool_type: type, strategy })
     } else {
-      const adminValue = typed('admin_value')
+      const adminValue = readField('admin_value')
       const body = {
         ...common,
         kind,
-        range_start: numberOrText(typed('range_start')),
-        range_end: numberOrText(typed('range_end')),
+        range_start: numberOrText(readField('range_start')),
+        range_end: numberOrText(readField('range_end')),
         ...(adminValue && { admin_value: adminValue }),
         ...(hasAdministrator && { format_type: formatOf(adminValue) }),
       }
@@ -77,14 +78,14 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
               key={`${kind} first`}
               name="range_start"
               label={t('firstNumber')}
-              defaultValue={ranges[kind][0]}
+              defaultValue={defaultRanges[kind][0]}
               inputMode="numeric"
             />
             <Field
               key={`${kind} last`}
               name="range_end"
               label={t('lastNumber')}
-              defaultValue={ranges[kind][1]}
+              defaultValue={defaultRanges[kind][1]}
               inputMode="numeric"
             />
           </>
@@ -95,9 +96,9 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
   )
 }
 
-const TWO_OCTETS = 65_535
+const TWO_OCTET_MAX = 65_535
 /** The RFC 4364 type: 0 for a two-octet AS number, 1 for an IPv4 address, 2 for a four-octet AS number. */
 function formatOf(administrator: string): 0 | 1 | 2 {
   if (administrator.includes('.')) return 1
-  return Number(administrator) > TWO_OCTETS ? 2 : 0
+  return Number(administrator) > TWO_OCTET_MAX ? 2 : 0
 }

@@ -23,11 +23,12 @@ import {
 import { withFree } from './stretches'
 import { TakeNext } from './TakeNext'
 
+/** A "claim" is one allocation from a pool: a number or, as here, a block of addresses. */
 type Block = Omit<Claim, 'value'> & { readonly allocated_cidr: string }
 type Blocks = { readonly allocations: readonly Block[] }
 
 export function PoolPage({ family, name }: PoolRef): ReactNode {
-  const end = useRef<HTMLDivElement>(null)
+  const endMarker = useRef<HTMLDivElement>(null)
   const [isEditing, setEditing] = useState(false)
   /** A specific number to allocate; empty for the next free one. */
   const [requestedValue, setRequestedValue] = useState('')
@@ -42,7 +43,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   const pages = useLongList<readonly Claim[] | Blocks>(
     [...key, 'claims'],
     `${path}/allocations`,
-    end,
+    endMarker,
   )
   const claims = pages?.flatMap(page =>
     'allocations' in page ? page.allocations.map(asClaim) : page,
@@ -58,7 +59,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
         pool && <EditPool family={family} pool={pool} onClose={() => setEditing(false)} />
       }
     >
-      {pool && <Facts pool={pool} onEdit={() => setEditing(true)} />}
+      {pool && <PoolDetails pool={pool} onEdit={() => setEditing(true)} />}
       {mayAllocate && pool && free > 0 && (
         <TakeNext
           family={family}
@@ -81,14 +82,14 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
       )}
       {!rows && <Loading />}
       {rows?.length === 0 && <p className="quiet">{t('nothingTaken')}</p>}
-      <div ref={end} className="list-end" />
+      <div ref={endMarker} className="list-end" />
     </SummaryPage>
   )
 }
 
-type FactsProps = { readonly pool: IpPool | NumberPool; readonly onEdit: () => void }
+type PoolDetailsProps = { readonly pool: IpPool | NumberPool; readonly onEdit: () => void }
 
-function Facts({ pool, onEdit }: FactsProps): ReactNode {
+function PoolDetails({ pool, onEdit }: PoolDetailsProps): ReactNode {
   const mayEdit = useMay('update')
   const strategy = 'cidr' in pool ? pool.strategy : undefined
   return (
@@ -122,4 +123,7 @@ function Facts({ pool, onEdit }: FactsProps): ReactNode {
   )
 }
 
-const asClaim = ({ allocated_cidr: value, ...rest }: Block): Claim => ({ value, ...rest })
+const asClaim = ({ allocated_cidr: value, ...otherFields }: Block): Claim => ({
+  value,
+  ...otherFields,
+})

@@ -28,31 +28,31 @@ type Row = {
   readonly total: number
 }
 
-const NEARLY_FULL = 0.85
+const NEARLY_FULL_RATIO = 0.85
 
 export function PoolsPage({ rest }: PageProps): ReactNode {
   const mayCreate = useMay('update')
-  const ip = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
-  const numbers = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
+  const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
+  const numberPools = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
   // Listing regions requires sign-in, so skip the request and hide the link for anonymous users.
   const isSignedIn = useSession()?.user != null
   const regions = useData<Regions>([...countriesKey, 'any'], 'ipam/regions?page_size=1', isSignedIn)
   const [family, name] = rest.split('/')
   if (name && (family === 'ip' || family === 'number'))
     return <PoolPage key={rest} family={family} name={decodeURIComponent(name)} />
-  if (!ip || !numbers) return <Loading />
-  const rows = [...ip.map(ipRow), ...numbers.map(numberRow)]
-  const full = rows.filter(isNearlyFull)
-  const sentence =
+  if (!ipPools || !numberPools) return <Loading />
+  const rows = [...ipPools.map(ipRow), ...numberPools.map(numberRow)]
+  const nearlyFull = rows.filter(isNearlyFull)
+  const headline =
     rows.length === 0
       ? t('noPools')
-      : full.length > 0
-        ? t('poolsFull', { n: full.length, name: full[0]?.name ?? '' })
+      : nearlyFull.length > 0
+        ? t('poolsFull', { n: nearlyFull.length, name: nearlyFull[0]?.name ?? '' })
         : t('poolsHaveRoom')
   return (
     <SummaryPage
       title={t('pools')}
-      sentence={sentence}
+      sentence={headline}
       panel={mayCreate && rest === 'new' && <NewPool onClose={() => go('pools')} />}
     >
       {regions && regions.pagination.total_count > 0 && (
@@ -66,7 +66,7 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
             {t('newPool')}
           </Button>
         )}
-        {numbers.length > 0 && (
+        {numberPools.length > 0 && (
           <Button
             component="a"
             variant="default"
@@ -102,7 +102,7 @@ function numberRow(pool: NumberPool): Row {
   return { to, name, kind: t(kindNames[kind]), range: rangeOf(pool), description, free, total }
 }
 
-/** "100–899", "64512:1–5000" */
+/** Formats a pool's range: "100–899" or "64512:1–5000". */
 export function rangeOf({
   kind,
   admin_value: adminValue,
@@ -113,7 +113,7 @@ export function rangeOf({
   return adminValue && (kind === 'rt' || kind === 'rd') ? `${adminValue}:${range}` : range
 }
 
-const isNearlyFull = ({ free, total }: Row): boolean => free <= total * (1 - NEARLY_FULL)
+const isNearlyFull = ({ free, total }: Row): boolean => free <= total * (1 - NEARLY_FULL_RATIO)
 
 /** Returns "<1 %" rather than rounding a non-zero share down to 0. */
 function percentOf(part: number, total: number): string {

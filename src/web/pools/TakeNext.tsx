@@ -18,7 +18,7 @@ type Props = {
 }
 
 /** Default prefix lengths for an empty pool: a LAN if it fits, otherwise a point-to-point link. */
-const USUAL_LENGTHS = { ipv4: [24, 30], ipv6: [64, 127] }
+const DEFAULT_LENGTHS = { ipv4: [24, 30], ipv6: [64, 127] }
 
 /** The allocation form. Its button shows the value that will be allocated. */
 export function TakeNext({
@@ -31,28 +31,28 @@ export function TakeNext({
 }: Props): ReactNode {
   const { name } = pool
   const lengths = 'cidr' in pool ? lengthsIn(pool.cidr) : []
-  const [chosen, setChosen] = useState<string>()
-  const usual = 'cidr' in pool ? USUAL_LENGTHS[pool.pool_type] : []
+  const [chosenLength, setChosenLength] = useState<string>()
+  const defaultLengths = 'cidr' in pool ? DEFAULT_LENGTHS[pool.pool_type] : []
   const length =
-    chosen ??
+    chosenLength ??
     last?.split('/')[1] ??
-    String(usual.find(prefixLength => lengths.includes(prefixLength)) ?? lengths.at(-1))
-  const block = useData<{ cidr: string | null }>(
+    String(defaultLengths.find(prefixLength => lengths.includes(prefixLength)) ?? lengths.at(-1))
+  const nextBlock = useData<{ cidr: string | null }>(
     [...poolsKey, 'next', name, length],
     `api/v1/ip-pools/${encodeURIComponent(name)}/next?prefix_length=${length}`,
     family === 'ip',
   )
-  const next = 'cidr' in pool ? block?.cidr : requestedValue || pool.next_free
-  const send = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
-    const hours = Number(typed('ttl_hours'))
+  const next = 'cidr' in pool ? nextBlock?.cidr : requestedValue || pool.next_free
+  const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
+    const hours = Number(readField('ttl_hours'))
     await allocate(
       { family, name },
       {
-        allocated_to: typed('allocated_to') || null,
+        allocated_to: readField('allocated_to') || null,
         ...(lengths.length > 0 && { prefix_length: Number(length) }),
         ...(hours > 0 && { ttl_hours: hours }),
         ...(requestedValue && { value: requestedValue }),
-        ...(typed('name') && { name: typed('name') }),
+        ...(readField('name') && { name: readField('name') }),
       },
     )
     form.reset()
@@ -71,7 +71,7 @@ export function TakeNext({
             name="prefix_length"
             label={t('size')}
             value={length}
-            onChange={setChosen}
+            onChange={setChosenLength}
             options={lengths.map(prefixLength => [String(prefixLength), `/${prefixLength}`])}
           />
           <Choice

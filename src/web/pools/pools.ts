@@ -23,6 +23,7 @@ export type NumberPool = {
   readonly name: string
   readonly description: string | null
   readonly kind: NumberKind
+  /** The part before the colon of a route target or distinguisher, or the layer-2 domain of VLAN ids. */
   readonly admin_value: string | null
   readonly range_start: number
   readonly range_end: number
@@ -33,6 +34,7 @@ export type NumberPool = {
   readonly next_free: string | null
 }
 
+/** One allocation from a pool. */
 export type Claim = {
   /** A number, or a block. */
   readonly value: string
@@ -45,7 +47,7 @@ export type Claim = {
   readonly expires_at?: string
 }
 
-/** Labels for the strategies that choose a free block. */
+/** Translation keys for the strategies that choose a free block. */
 export const strategyNames = {
   first: 'lowestFree',
   last: 'highestFree',
@@ -80,7 +82,7 @@ type AllocateRequest = {
   readonly value?: string
 }
 
-/** Allocates a value and copies it to the clipboard, as for addresses. @throws Refusal */
+/** Allocates a value and copies it to the clipboard. @throws Refusal */
 export async function allocate({ family, name }: PoolRef, body: AllocateRequest): Promise<void> {
   const owner = body.allocated_to
   const allocated = await call<Allocated>('POST', `${urlOf(family, name)}/allocate`, body)

@@ -1,4 +1,4 @@
-// Interleaves a number pool's free ranges with its allocations.
+// Interleaves a number pool's free ranges with its allocations ("claims").
 import type { Claim, NumberPool } from './pools'
 
 /** A run of consecutive free numbers. */
@@ -13,6 +13,7 @@ export type Row = Claim | FreeRange
 
 export const isFree = (row: Row): row is FreeRange => 'next' in row
 
+/** The claim's number, without the prefix that route targets have ("64512:"). */
 const numberIn = ({ value }: Claim): number => Number(value.split(':').at(-1))
 
 /**

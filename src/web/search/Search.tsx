@@ -34,8 +34,8 @@ export function Search(): ReactNode {
   const close = (): void => dialog.current?.close()
   useEffect(() => {
     const onGlobalKeyDown = (event: globalThis.KeyboardEvent): void => {
-      const isCommand = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k'
-      if (!isCommand && (event.key !== '/' || isField(event.target))) return
+      const isCtrlK = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k'
+      if (!isCtrlK && (event.key !== '/' || isField(event.target))) return
       event.preventDefault()
       dialog.current?.showModal()
       input.current?.select()
@@ -50,18 +50,18 @@ export function Search(): ReactNode {
     go(result.to)
   }
   /** Opens a result for the current text, waiting for the response if necessary. */
-  const enter = async (): Promise<void> => {
-    const isShown = debouncedText === text.trim() && results.length > 0
-    const found = isShown
+  const openActiveResult = async (): Promise<void> => {
+    const areResultsCurrent = debouncedText === text.trim() && results.length > 0
+    const found = areResultsCurrent
       ? results
       : await client.fetchQuery(searchQuery(text.trim())).catch(() => [])
-    choose(found[isShown ? activeIndex : 0])
+    choose(found[areResultsCurrent ? activeIndex : 0])
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
     if (event.key === 'ArrowDown') setActiveIndex(Math.min(results.length - 1, activeIndex + 1))
     else if (event.key === 'ArrowUp') setActiveIndex(Math.max(0, activeIndex - 1))
-    else if (event.key === 'Enter') void enter()
+    else if (event.key === 'Enter') void openActiveResult()
     else return
     event.preventDefault()
   }
@@ -109,7 +109,6 @@ export function Search(): ReactNode {
   )
 }
 
-/** Debounces a value. */
 function useDebounced<T>(value: T, ms: number): T {
   const [settled, setSettled] = useState(value)
   useEffect(() => {

@@ -5,7 +5,7 @@ import { call } from '../api/call'
 import type { TakenAddress } from '../api/types'
 import { t } from '../look/words'
 
-type Found = {
+type SearchHit = {
   readonly kind: 'address' | 'network'
   readonly network_id: string
   readonly cidr: string
@@ -14,12 +14,13 @@ type Found = {
   readonly location: string | null
   readonly free?: number
   readonly ip?: string
-  /** null: the address is free. */
+  /** What occupies the address; null if it is free. */
   readonly taken?: TakenAddress | null
 }
 
 export type Result = {
   readonly key: string
+  /** The heading to list it under. `giveNext` has the shortcuts that allocate a network's next free address. */
   readonly group: 'addresses' | 'networks' | 'giveNext'
   /** The path to open when the result is chosen. */
   readonly to: string
@@ -41,14 +42,14 @@ export function searchQuery(text: string) {
     queryFn: async ({ signal }: { signal: AbortSignal }): Promise<readonly Result[]> => {
       if (text === '') return []
       const path = `api/v1/search?${new URLSearchParams({ q: text, limit: String(LIMIT) })}`
-      const found = await call<Found[]>('GET', path, undefined, { signal })
+      const found = await call<SearchHit[]>('GET', path, undefined, { signal })
       return resultsOf(found)
     },
     staleTime: 1_000,
   }
 }
 
-function resultsOf(found: readonly Found[]): readonly Result[] {
+function resultsOf(found: readonly SearchHit[]): readonly Result[] {
   const addresses = found.filter(({ kind }) => kind === 'address')
   const networks = found.filter(({ kind }) => kind === 'network')
   return [
@@ -62,10 +63,10 @@ function resultsOf(found: readonly Found[]): readonly Result[] {
 }
 
 /** The location and VRF, to distinguish networks with the same name. */
-const whereOf = ({ location, vrf }: Found): string =>
+const locationText = ({ location, vrf }: SearchHit): string =>
   [location, vrf !== 'default' && vrf].filter(Boolean).join(', ')
 
-function addressResult(found: Found): Result {
+function addressResult(found: SearchHit): Result {
   const { network_id, cidr, description, ip = '', taken } = found
   return {
     key: `${network_id} ${ip}`,
@@ -73,13 +74,13 @@ function addressResult(found: Found): Result {
     to: `networks/${network_id}?a=${ip}`,
     address: ip,
     name: taken?.hostname ?? taken?.description ?? (taken?.state === 'gateway' ? t('gateway') : ''),
-    details: [description ?? cidr, whereOf(found)].filter(Boolean).join(', '),
+    details: [description ?? cidr, locationText(found)].filter(Boolean).join(', '),
     state: taken?.state ?? 'free',
     free: undefined,
   }
 }
 
-function networkResult(found: Found, group: 'networks' | 'giveNext'): Result {
+function networkResult(found: SearchHit, group: 'networks' | 'giveNext'): Result {
   const { network_id, cidr, description, free } = found
   return {
     key: `${group} ${network_id}`,
@@ -87,7 +88,7 @@ function networkResult(found: Found, group: 'networks' | 'giveNext'): Result {
     to: `networks/${network_id}${group === 'giveNext' ? '?a=next' : ''}`,
     address: cidr,
     name: description ?? '',
-    details: whereOf(found),
+    details: locationText(found),
     state: group === 'giveNext' ? 'free' : undefined,
     free: group === 'networks' ? free : undefined,
   }

@@ -13,19 +13,22 @@ import type { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
 type Props<Row extends { readonly id: number | string }> = SectionProps & {
-  /** Its URL path under settings/. */
+  /** The section's URL path under settings/. */
   readonly to: string
+  /** The create, update and delete actions for this list. */
   readonly catalogue: Catalogue<Row>
   readonly labels: {
     readonly title: string
     readonly add: string
+    /** The headline for a list of `n` entries. */
     readonly sentence: (n: number) => string
   }
   readonly columns: readonly Column<Row>[]
   readonly nameOf: (row: Row) => string
   /** Renders the form fields; `row` is undefined for a new entry. */
   readonly fields: (row: Row | undefined) => ReactNode
-  readonly read: (typed: FieldReader) => Readonly<Record<string, unknown>>
+  /** Builds the request body from the form. */
+  readonly read: (readField: FieldReader) => Readonly<Record<string, unknown>>
 }
 
 /** A list with a side panel for creating, editing and deleting entries. */
@@ -41,13 +44,13 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   read,
 }: Props<Row>): ReactNode {
   const mayChange = useMay('update')
-  // Some API surfaces wrap their lists in `{ data }`.
+  // Some endpoints wrap their lists in `{ data }`.
   const response = useData<Row[] | { data: Row[] }>(catalogue.key, catalogue.path)
   const rows = response && 'data' in response ? response.data : response
   const row = rows?.find(({ id }) => String(id) === selectedId)
   const close = (): void => go(`settings/${to}`)
-  const save = async (typed: FieldReader): Promise<void> => {
-    await (row ? catalogue.change(row, read(typed)) : catalogue.create(read(typed)))
+  const save = async (readField: FieldReader): Promise<void> => {
+    await (row ? catalogue.change(row, read(readField)) : catalogue.create(read(readField)))
     close()
   }
   const remove = async (): Promise<void> => {

@@ -3,6 +3,7 @@ import { t } from '../look/words'
 import { Tick } from '../parts/Form'
 import { events } from './hooks'
 
+/** One checkbox for each event that a webhook can subscribe to. */
 export function EventTicks({ chosen }: { readonly chosen: readonly string[] }): ReactNode {
   return (
     <fieldset className="ticks">

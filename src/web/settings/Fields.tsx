@@ -1,3 +1,4 @@
+// The settings section that defines custom fields.
 import { type ReactNode, useState } from 'react'
 import { splitList } from '../look/Form'
 import { Link } from '../look/Link'
@@ -11,12 +12,12 @@ type CustomField = {
   readonly id: number
   readonly entity_type: 'ip' | 'subnet'
   readonly field_name: string
-  readonly field_type: keyof typeof types
+  readonly field_type: keyof typeof typeLabels
   readonly is_required: boolean
   readonly field_options: readonly string[] | null
 }
 
-const types = {
+const typeLabels = {
   text: 'typeText',
   number: 'typeNumber',
   date: 'typeDate',
@@ -38,7 +39,7 @@ const customFields = new Catalogue<CustomField>(
 )
 
 /** The field type selector. Only `select` takes a list of options. */
-function Type({ field }: { readonly field: CustomField | undefined }): ReactNode {
+function TypeSelector({ field }: { readonly field: CustomField | undefined }): ReactNode {
   const [type, setType] = useState<string>(field?.field_type ?? 'text')
   return (
     <>
@@ -47,7 +48,7 @@ function Type({ field }: { readonly field: CustomField | undefined }): ReactNode
         label={t('kind')}
         value={type}
         onChange={setType}
-        options={Object.entries(types).map(([fieldType, name]) => [fieldType, t(name)])}
+        options={Object.entries(typeLabels).map(([fieldType, name]) => [fieldType, t(name)])}
       />
       {type === 'select' && (
         <Field
@@ -86,7 +87,7 @@ export function Fields(props: SectionProps): ReactNode {
         {
           title: t('kind'),
           cell: ({ field_type: type, field_options: options }) =>
-            options ? options.join(', ') : t(types[type]),
+            options ? options.join(', ') : t(typeLabels[type]),
         },
         { title: t('required'), cell: ({ is_required: isRequired }) => isRequired && t('yes') },
       ]}
@@ -106,19 +107,19 @@ export function Fields(props: SectionProps): ReactNode {
               options={Object.entries(entityLabels).map(([type, name]) => [type, t(name)])}
             />
           )}
-          <Type field={field} />
+          <TypeSelector field={field} />
           <Tick name="is_required" label={t('requiredLong')} isOn={field?.is_required} />
         </>
       )}
-      read={typed => {
-        const options = splitList(typed('field_options'))
-        const entityType = typed('entity_type')
+      read={readField => {
+        const options = splitList(readField('field_options'))
+        const entityType = readField('entity_type')
         return {
           ...(entityType && { entity_type: entityType }),
-          field_name: typed('field_name'),
-          field_type: typed('field_type'),
-          is_required: typed('is_required') !== '',
-          field_options: typed('field_type') === 'select' ? options : null,
+          field_name: readField('field_name'),
+          field_type: readField('field_type'),
+          is_required: readField('is_required') !== '',
+          field_options: readField('field_type') === 'select' ? options : null,
         }
       }}
     />

@@ -16,14 +16,16 @@ export function Links({ selectedId, sections }: SectionProps): ReactNode {
   const isAdmin = useMay('admin')
   const path = `ipam/shares${isAdmin ? '?all=true' : ''}`
   const links = useAllPages<PublicLink>(linksKey, path, 'shares')
-  const open = links?.filter(({ is_active }) => is_active).length
+  const activeCount = links?.filter(({ is_active }) => is_active).length
   const link = links?.find(({ share_id }) => share_id === selectedId)
   const close = (): void => go('settings/links')
   return (
     <SummaryPage
       title={t('links')}
       sentence={
-        open ? t('linksSentence', { n: open }) : t(open === undefined ? 'links' : 'noLinks')
+        activeCount
+          ? t('linksSentence', { n: activeCount })
+          : t(activeCount === undefined ? 'links' : 'noLinks')
       }
       panel={
         link && (
@@ -76,8 +78,8 @@ const columns = (): Column<PublicLink>[] => [
   {
     title: t('endsHead'),
     cellClass: 'quiet',
-    cell: ({ expires_at: time, is_active: isOpen }) =>
-      isOpen ? (
+    cell: ({ expires_at: time, is_active: isActive }) =>
+      isActive ? (
         <time dateTime={time} title={exactTime(time)}>
           {when(time)}
         </time>

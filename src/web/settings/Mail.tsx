@@ -20,24 +20,26 @@ const fields = [
 
 export function Mail({ sections }: SectionProps): ReactNode {
   const settings = useSystemSettings()
-  const { alert_email: to, smtp_host: host } = settings ?? {}
-  const save = async (typed: FieldReader): Promise<void> => {
+  const { alert_email: recipient, smtp_host: host } = settings ?? {}
+  const save = async (readField: FieldReader): Promise<void> => {
     if (!settings) return
     const changed = fields
-      .map(({ name }) => [name, typed(name)] as const)
+      .map(({ name }) => [name, readField(name)] as const)
       .filter(([name, text]) => text !== String(settings[name] ?? ''))
       .map(([name, text]) => [name, name === 'smtp_port' ? numberOrText(text) : text || null])
     await changeSettings(settings, Object.fromEntries(changed))
   }
-  const test = async (): Promise<void> => {
+  const sendTest = async (): Promise<void> => {
     const error = await sendTestMail()
     if (error) showError(error)
-    else showNotice(t('mailSent', { to: to ?? '' }))
+    else showNotice(t('mailSent', { to: recipient ?? '' }))
   }
   return (
     <SummaryPage
       title={t('mail')}
-      sentence={to && host ? t('mailSentence', { to }) : t(settings ? 'noMail' : 'mail')}
+      sentence={
+        recipient && host ? t('mailSentence', { to: recipient }) : t(settings ? 'noMail' : 'mail')
+      }
     >
       {sections}
       {settings && (
@@ -46,7 +48,9 @@ export function Mail({ sections }: SectionProps): ReactNode {
           className="edit mail"
           button={t('save')}
           send={save}
-          others={to && host && <ActionButton work={test}>{t('sendTestMail')}</ActionButton>}
+          others={
+            recipient && host && <ActionButton work={sendTest}>{t('sendTestMail')}</ActionButton>
+          }
         >
           {fields.map(({ name, label, placeholder }) => (
             <Field

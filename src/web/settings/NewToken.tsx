@@ -18,16 +18,17 @@ const lifetimes: readonly (readonly [days: string, name: TextKey])[] = [
   ['365', 'oneYear'],
 ]
 
+/** Creates an API token, then shows it once, with usage examples. */
 export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [token, setToken] = useState('')
-  const create = async (typed: FieldReader): Promise<void> => {
-    const days = Number(typed('days'))
-    const from = typed('ip_restrictions')
+  const create = async (readField: FieldReader): Promise<void> => {
+    const days = Number(readField('days'))
+    const allowedSources = readField('ip_restrictions')
       .split(/[,，\s]+/)
       .filter(Boolean)
     const created = await call<Token & { token: string }>('POST', 'api/auth/permanent-tokens', {
-      description: typed('description') || null,
-      ip_restrictions: from,
+      description: readField('description') || null,
+      ip_restrictions: allowedSources,
       expires_at: days > 0 ? new Date(now() + days * DAY_MS).toISOString() : null,
     })
     setToken(created.token)

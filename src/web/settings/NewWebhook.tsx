@@ -11,13 +11,14 @@ import { refreshWebhooks, type Webhook } from './hooks'
 
 type CreatedWebhook = Webhook & { readonly secret_key: string }
 
+/** Creates a webhook, then shows its signing key once. */
 export function NewWebhook({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [created, setCreated] = useState<CreatedWebhook>()
-  const create = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
+  const create = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const body = {
-      webhook_url: typed('webhook_url'),
+      webhook_url: readField('webhook_url'),
       events: new FormData(form).getAll('events'),
-      description: typed('description') || null,
+      description: readField('description') || null,
     }
     setCreated(await call<CreatedWebhook>('POST', 'ipam/webhooks', body))
     await refreshWebhooks()

@@ -28,6 +28,7 @@ type Section = {
   readonly to: string
   readonly name: TextKey
   readonly Section: ComponentType<SectionProps>
+  /** Hidden from users without this permission. */
   readonly needs?: Permission
 }
 

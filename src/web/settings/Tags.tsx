@@ -58,10 +58,10 @@ export function Tags(props: SectionProps): ReactNode {
           />
         </>
       )}
-      read={typed => ({
-        name: typed('name'),
-        description: typed('description') || null,
-        color: typed('color') === NO_COLOUR ? null : typed('color'),
+      read={readField => ({
+        name: readField('name'),
+        description: readField('description') || null,
+        color: readField('color') === NO_COLOUR ? null : readField('color'),
       })}
     />
   )

@@ -17,6 +17,7 @@ import type { SectionProps } from './SettingsPage'
 
 export type Token = {
   readonly token_id: string
+  /** The token's first characters, to recognize it by. */
   readonly hint: string
   readonly description: string | null
   readonly expires_at: string | null
@@ -40,7 +41,7 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
   return (
     <SummaryPage
       title={t('tokens')}
-      sentence={tokens ? sentenceOf(tokens.length) : t('tokens')}
+      sentence={tokens ? headlineOf(tokens.length) : t('tokens')}
       panel={panel}
     >
       {sections}
@@ -62,7 +63,7 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
   )
 }
 
-const sentenceOf = (n: number): string => (n > 0 ? t('tokensSentence', { n }) : t('noTokens'))
+const headlineOf = (n: number): string => (n > 0 ? t('tokensSentence', { n }) : t('noTokens'))
 
 const columns = (): Column<Token>[] => [
   {
@@ -86,7 +87,11 @@ const columns = (): Column<Token>[] => [
         t('noEnd')
       ),
   },
-  { title: t('onlyFrom'), cellClass: 'mono', cell: ({ ip_restrictions: from }) => from.join(', ') },
+  {
+    title: t('onlyFrom'),
+    cellClass: 'mono',
+    cell: ({ ip_restrictions: allowedSources }) => allowedSources.join(', '),
+  },
 ]
 
 type Props = { readonly token: Token; readonly onClose: () => void }

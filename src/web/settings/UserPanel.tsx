@@ -21,11 +21,15 @@ import {
 /** Creates a user with a generated password, which the admin passes on to them. */
 export function Invitation({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [password] = useState(newPassword)
-  const [invited, setInvited] = useState('')
-  if (invited) {
-    const text = [document.baseURI, `${t('userName')}: ${invited}`, `${t('password')}: ${password}`]
+  const [invitedName, setInvitedName] = useState('')
+  if (invitedName) {
+    const text = [
+      document.baseURI,
+      `${t('userName')}: ${invitedName}`,
+      `${t('password')}: ${password}`,
+    ]
     return (
-      <Panel title={invited} onClose={onClose}>
+      <Panel title={invitedName} onClose={onClose}>
         <p>{t('handOver')}</p>
         <Snippet label={t('invitation')} text={text.join('\n')} />
         <Button onClick={onClose}>{t('done')}</Button>
@@ -37,15 +41,15 @@ export function Invitation({ onClose }: { readonly onClose: () => void }): React
       <Form
         button={t('invite')}
         onCancel={onClose}
-        send={async typed => {
-          const username = typed('username')
+        send={async readField => {
+          const username = readField('username')
           await invite({
             username,
             password,
-            email: typed('email'),
-            role: typed('role') as Role,
+            email: readField('email'),
+            role: readField('role') as Role,
           })
-          setInvited(username)
+          setInvitedName(username)
         }}
       >
         <Field name="username" label={t('userName')} autoFocus required autoCapitalize="none" />
@@ -71,8 +75,8 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
       <Form
         key={`${user.role} ${user.email}`}
         button={t('save')}
-        send={async typed => {
-          const [email, role] = [typed('email'), (typed('role') || user.role) as Role]
+        send={async readField => {
+          const [email, role] = [readField('email'), (readField('role') || user.role) as Role]
           const changes = {
             ...(email !== user.email && { email }),
             ...(role !== user.role && { role }),

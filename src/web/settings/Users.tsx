@@ -14,21 +14,28 @@ import { Invitation, UserPanel } from './UserPanel'
 
 export function Users({ selectedId, sections }: SectionProps): ReactNode {
   const users = useData<{ data: User[] }>(['users'], 'api/users')?.data
-  const me = useSession()?.user?.username
+  const myUsername = useSession()?.user?.username
   const close = (): void => go('settings/users')
   const user = users?.find(({ id }) => String(id) === selectedId)
-  const active = users?.filter(({ is_active }) => is_active) ?? []
-  const admins = active.filter(({ role }) => role === 'admin').length
+  const activeUsers = users?.filter(({ is_active }) => is_active) ?? []
+  const adminCount = activeUsers.filter(({ role }) => role === 'admin').length
   return (
     <SummaryPage
       title={t('users')}
-      sentence={users ? t('usersSentence', { n: active.length, admins }) : t('users')}
+      sentence={
+        users ? t('usersSentence', { n: activeUsers.length, admins: adminCount }) : t('users')
+      }
       panel={
         selectedId === 'new' ? (
           <Invitation onClose={close} />
         ) : (
           user && (
-            <UserPanel key={user.id} user={user} isMe={user.username === me} onClose={close} />
+            <UserPanel
+              key={user.id}
+              user={user}
+              isMe={user.username === myUsername}
+              onClose={close}
+            />
           )
         )
       }

@@ -45,7 +45,10 @@ export function Vrfs(props: SectionProps): ReactNode {
           <Field name="description" label={t('about')} defaultValue={vrf?.description ?? ''} />
         </>
       )}
-      read={typed => ({ name: typed('name'), description: typed('description') || null })}
+      read={readField => ({
+        name: readField('name'),
+        description: readField('description') || null,
+      })}
     />
   )
 }

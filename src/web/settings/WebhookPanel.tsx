@@ -13,21 +13,21 @@ import { EventTicks } from './EventTicks'
 import { changeWebhook, type Delivery, deleteWebhook, type Webhook, webhooksKey } from './hooks'
 
 type Props = { readonly hook: Webhook; readonly onClose: () => void }
-type Tested = Pick<Delivery, 'status_code' | 'response_time_ms' | 'error_message'>
+type TestResult = Pick<Delivery, 'status_code' | 'response_time_ms' | 'error_message'>
 
 export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   const mayChange = useMay('update')
-  const { webhook_id: id, webhook_url: url, is_active: isOn } = webhook
-  const save = async (typed: FieldReader, form: HTMLFormElement): Promise<void> => {
+  const { webhook_id: id, webhook_url: url, is_active: isActive } = webhook
+  const save = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const events = new FormData(form).getAll('events') as string[]
-    await changeWebhook(webhook, { webhook_url: typed('webhook_url'), events })
+    await changeWebhook(webhook, { webhook_url: readField('webhook_url'), events })
   }
-  const test = async (): Promise<void> => {
-    const tested = await call<Tested>('POST', `ipam/webhooks/${id}/test`)
-    if (tested.error_message) showError(tested.error_message)
+  const sendTest = async (): Promise<void> => {
+    const result = await call<TestResult>('POST', `ipam/webhooks/${id}/test`)
+    if (result.error_message) showError(result.error_message)
     else
       showNotice(
-        t('testArrived', { status: tested.status_code ?? 0, n: tested.response_time_ms ?? 0 }),
+        t('testArrived', { status: result.status_code ?? 0, n: result.response_time_ms ?? 0 }),
       )
   }
   return (
@@ -35,9 +35,9 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
       {mayChange && (
         <>
           <div className="buttons">
-            <ActionButton work={test}>{t('sendTest')}</ActionButton>
-            <ActionButton work={() => changeWebhook(webhook, { is_active: !isOn })}>
-              {t(isOn ? 'switchOff' : 'switchOn')}
+            <ActionButton work={sendTest}>{t('sendTest')}</ActionButton>
+            <ActionButton work={() => changeWebhook(webhook, { is_active: !isActive })}>
+              {t(isActive ? 'switchOff' : 'switchOn')}
             </ActionButton>
           </div>
           <Form key={`${url} ${webhook.events}`} button={t('save')} send={save}>
@@ -63,13 +63,13 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
 
 function Deliveries({ id }: { readonly id: string }): ReactNode {
   const key = [...webhooksKey, id]
-  const found = useData<{ deliveries: Delivery[] }>(key, `ipam/webhooks/${id}/deliveries`)
+  const response = useData<{ deliveries: Delivery[] }>(key, `ipam/webhooks/${id}/deliveries`)
   return (
     <section className="deliveries">
       <h3>{t('deliveries')}</h3>
-      {found?.deliveries.length === 0 && <p className="quiet">{t('nothingSent')}</p>}
+      {response?.deliveries.length === 0 && <p className="quiet">{t('nothingSent')}</p>}
       <ul>
-        {found?.deliveries.map(delivery => (
+        {response?.deliveries.map(delivery => (
           <li key={`${delivery.delivery_id} ${delivery.attempt_number}`}>
             <span className="mono">{delivery.event_type}</span>
             <time

@@ -21,9 +21,11 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
   const close = (): void => go('settings/webhooks')
   const webhook = webhooks?.find(({ webhook_id }) => webhook_id === selectedId)
   const failingCount = webhooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0
-  const active = webhooks?.filter(({ is_active }) => is_active).length ?? 0
+  const activeCount = webhooks?.filter(({ is_active }) => is_active).length ?? 0
   const summary =
-    active > 0 ? t('webhooksSentence', { n: active }) : t(webhooks ? 'noWebhooks' : 'webhooks')
+    activeCount > 0
+      ? t('webhooksSentence', { n: activeCount })
+      : t(webhooks ? 'noWebhooks' : 'webhooks')
   const panel =
     selectedId === 'new' && mayCreate ? (
       <NewWebhook onClose={close} />
@@ -81,8 +83,8 @@ const columns = (): Column<Webhook>[] => [
   },
   {
     title: t('arrives'),
-    cell: ({ is_active: isOn, failure_count: failures }) =>
-      isOn ? (
+    cell: ({ is_active: isActive, failure_count: failures }) =>
+      isActive ? (
         failures > 0 && <span className="soon-word">{t('nFailed', { n: failures })}</span>
       ) : (
         <span className="wrong-word">{t('switchedOff')}</span>

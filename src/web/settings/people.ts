@@ -14,6 +14,7 @@ export type User = {
   readonly last_login: string | null
 }
 
+/** Translation keys for each role's name and, below, for what it may do. */
 export const roleNames = { admin: 'roleAdmin', manager: 'roleManager', user: 'roleUser' } as const
 export const roleMeanings = {
   admin: 'mayAll',
@@ -52,7 +53,7 @@ export async function deleteUser({ id, username }: User): Promise<void> {
   await refresh()
 }
 
-/** Easy to read aloud, with more than 80 bits of entropy. */
+/** Generates a password that is easy to read aloud: four groups of five characters, with over 80 bits of entropy. */
 export function newPassword(): string {
   const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
   const bytes = crypto.getRandomValues(new Uint8Array(20))

@@ -9,7 +9,7 @@ export function curlSnippet(token: string): string {
   return `curl -sS -H ${quoted(`Authorization: Bearer ${token}`)} ${quoted(url)}`
 }
 
-/** JSON strings are Python strings, too. */
+/** Values are quoted with JSON.stringify, whose output is also a valid Python string literal. */
 export function pythonSnippet(token: string): string {
   return `import json
 import urllib.request

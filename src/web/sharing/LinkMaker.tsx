@@ -6,7 +6,7 @@ import { createLink, type PublicLink, pageOf, type Shared } from './links'
 
 type Props = { readonly type: Shared; readonly id: string; readonly name: string }
 
-/** Creates a link with one click and shows it for copying. */
+/** Creates a public, read-only link with one click and shows it for copying. */
 export function LinkMaker({ type, id, name }: Props): ReactNode {
   const [link, setLink] = useState<PublicLink>()
   if (link === undefined)

@@ -31,7 +31,7 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
         signal,
       }),
   })
-  if (isError) return <Sheet title={t('linkIsOver')} />
+  if (isError) return <Card title={t('linkIsOver')} />
   if (!data)
     return (
       <>
@@ -50,7 +50,7 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
     [t('tags'), tags.join(', ')],
   ]
   return (
-    <Sheet
+    <Card
       title={
         resource.country_name ??
         resource.region_name ??
@@ -70,13 +70,13 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
           ))}
       </dl>
       <p className="quiet">{t('sharedBy', { name })}</p>
-    </Sheet>
+    </Card>
   )
 }
 
-type SheetProps = { readonly title: string; readonly children?: ReactNode }
+type CardProps = { readonly title: string; readonly children?: ReactNode }
 
-function Sheet({ title, children }: SheetProps): ReactNode {
+function Card({ title, children }: CardProps): ReactNode {
   return (
     <main className="shared">
       <title>{`${title} · ipam`}</title>

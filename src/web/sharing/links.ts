@@ -4,6 +4,7 @@ import { client } from '../api/client'
 import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
 
+/** The types of resource that can be shared. */
 export type Shared = 'country' | 'region' | 'host'
 export type PublicLink = {
   readonly share_id: string

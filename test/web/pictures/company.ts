@@ -1,13 +1,14 @@
-// A company with 5,000 networks and 1,000,000 allocations, made by the ledger itself and kept: the next run begins where this one ended.
+// Generates a fictional company with 5,000 networks and 1,000,000 allocations, by applying commands to a store.
+// The store is kept on disk, so an interrupted run resumes where it stopped.
 import type { Command, Outcome } from '../../../src/ledger/index.js'
 import { StoreGateway } from '../../support/store-gateway.js'
 
 const DAY_MS = 86_400_000
-/** Steps of one command. */
+/** The most steps in one bulk command. */
 const STEPS_MAX = 400
-const SITES = 117
-const PODS_NETWORKS = 16
-const PODS_EACH = 34_000
+const SITE_COUNT = 117
+const POD_NETWORK_COUNT = 16
+const PODS_PER_NETWORK = 34_000
 
 const cities = [
   ['HAM', 'Hamburg'],
@@ -19,6 +20,7 @@ const cities = [
   ['GRU', 'São Paulo'],
   ['BOM', 'Mumbai'],
 ] as const
+/** A /20 of each site. `at` is its third octet, and `nets` names its /24s; an empty name leaves that /24 free. */
 type Zone = { readonly name: string; readonly at: number; readonly nets: readonly string[] }
 const zones: readonly Zone[] = [
   {
@@ -35,25 +37,28 @@ const zones: readonly Zone[] = [
   { name: 'Shops', at: 48, nets: Array.from({ length: 15 }, (_, n) => `Shop ${n + 1}`) },
   { name: 'Network', at: 240, nets: ['Management', 'Links', 'Firewalls'] },
 ]
-const hosts = ['varnish', 'app', 'pg', 'node', 'x', 'nas', 'bak', 'job']
+const hostPrefixes = ['varnish', 'app', 'pg', 'node', 'x', 'nas', 'bak', 'job']
 
-/** One command each, but the last: how many were applied tells how far it came. */
-type Unit = (gateway: StoreGateway) => void
+/** Each step but the last applies exactly one command, so the store's applied index says where to resume. */
+type BuildStep = (gateway: StoreGateway) => void
 
-/** @param signal stops it where it is; the next run goes on there */
+/** @param signal aborts the build; the next run resumes from there */
 export async function openCompany(
   directory: string,
   nowMs: number,
   signal: AbortSignal,
 ): Promise<StoreGateway> {
   const gateway = await StoreGateway.open(directory)
-  const units = [...company()]
-  // The first command founded the cluster.
-  for (let made = gateway.store.appliedIndex() - 1; made < units.length; made++) {
-    gateway.timeMs = nowMs - 30 * DAY_MS + Math.floor((30 * DAY_MS * made) / units.length)
-    units[made]?.(gateway)
-    if (made % 100 > 0) continue
-    process.stdout.write(`\r${Math.floor((100 * made) / units.length)} % of the company is made`)
+  const buildSteps = [...company()]
+  // The first log entry initialized the cluster, so it is not a build step.
+  for (let applied = gateway.store.appliedIndex() - 1; applied < buildSteps.length; applied++) {
+    // Spread the changes over the past 30 days.
+    gateway.timeMs = nowMs - 30 * DAY_MS + Math.floor((30 * DAY_MS * applied) / buildSteps.length)
+    buildSteps[applied]?.(gateway)
+    if (applied % 100 > 0) continue
+    process.stdout.write(
+      `\r${Math.floor((100 * applied) / buildSteps.length)} % of the company is made`,
+    )
     await new Promise(resolve => setImmediate(resolve))
     if (signal.aborted) {
       await gateway.store.close()
@@ -64,11 +69,11 @@ export async function openCompany(
   return gateway
 }
 
-function* company(): Generator<Unit> {
+function* company(): Generator<BuildStep> {
   yield network('10.0.0.0/8', 'Meridian Freight, company plan')
   yield gateway => apply(gateway, { type: 'vrf.create', name: 'kubernetes', description: null })
-  const filling: (Part & { readonly used: number })[] = []
-  for (let site = 0; site < SITES; site++) {
+  const growingSubnets: (Subnet & { readonly used: number })[] = []
+  for (let site = 0; site < SITE_COUNT; site++) {
     const [code, city] = cities[site % cities.length] ?? cities[0]
     const number = Math.floor(site / cities.length)
     yield network(`10.${site}.0.0/16`, number === 0 ? city : `${city} ${number + 1}`)
@@ -76,37 +81,50 @@ function* company(): Generator<Unit> {
       yield network(`10.${site}.${at}.0/20`, name)
       for (const [index, net] of nets.entries()) {
         if (net === '') continue
-        const part = { start: `10.${site}.${at + index}`, code, name: net, host: hosts[index % 8] }
-        const chance = spread(site * 97 + at + index)
+        const leaf = {
+          start: `10.${site}.${at + index}`,
+          code,
+          name: net,
+          host: hostPrefixes[index % 8],
+        }
+        const chance = pseudoRandom(site * 97 + at + index)
+        // About 12 % of the subnets end up nearly full.
         const used = chance < 0.12 ? 246 - (site % 30) : Math.floor(12 + 210 * chance)
-        const whole = { ...part, host: part.host ?? 'host', vlan: 2 + ((site * 40 + index) % 4000) }
-        yield subnet(whole)
-        yield addresses(whole, 10, chance < 0.12 ? 120 : used)
-        if (chance < 0.12) filling.push({ ...whole, used })
+        const completeLeaf = {
+          ...leaf,
+          host: leaf.host ?? 'host',
+          vlan: 2 + ((site * 40 + index) % 4000),
+        }
+        yield subnet(completeLeaf)
+        yield addresses(completeLeaf, 10, chance < 0.12 ? 120 : used)
+        if (chance < 0.12) growingSubnets.push({ ...completeLeaf, used })
       }
     }
   }
-  for (let pods = 0; pods < PODS_NETWORKS; pods++) {
-    yield network(`172.${16 + pods}.0.0/16`, 'Kubernetes pods', 'kubernetes')
-    for (let from = 0; from < PODS_EACH; from += STEPS_MAX) yield podsOf(pods, from)
+  for (let podNetwork = 0; podNetwork < POD_NETWORK_COUNT; podNetwork++) {
+    yield network(`172.${16 + podNetwork}.0.0/16`, 'Kubernetes pods', 'kubernetes')
+    for (let from = 0; from < PODS_PER_NETWORK; from += STEPS_MAX)
+      yield podAddresses(podNetwork, from)
   }
-  // Some go on filling, a little each day: they are full soon.
+  // Fill those subnets gradually, so the forecast predicts that they will be full soon.
   for (let at = 120; at < 246; at += 14)
-    for (const part of filling)
-      if (part.used > at) yield addresses(part, 10 + at, Math.min(14, part.used - at))
-  yield everything
+    for (const leaf of growingSubnets)
+      if (leaf.used > at) yield addresses(leaf, 10 + at, Math.min(14, leaf.used - at))
+  yield addEveryState
 }
 
-type Part = {
+type Subnet = {
+  /** The first three octets. */
   readonly start: string
+  /** The site's code. */
   readonly code: string
   readonly name: string
   readonly host: string
   readonly vlan: number
 }
 
-/** The same for the same number, anywhere from 0 to 1. */
-const spread = (n: number): number => ((n * 2_654_435_761) % 2 ** 32) / 2 ** 32
+/** A deterministic value from 0 to 1 (Knuth's multiplicative hash). */
+const pseudoRandom = (n: number): number => ((n * 2_654_435_761) % 2 ** 32) / 2 ** 32
 
 function apply(gateway: StoreGateway, command: Command): Extract<Outcome, { ok: true }>['result'] {
   const outcome = gateway.apply(command)
@@ -115,32 +133,36 @@ function apply(gateway: StoreGateway, command: Command): Extract<Outcome, { ok: 
 }
 
 const network =
-  (cidr: string, description: string, vrf = 'default'): Unit =>
+  (cidr: string, description: string, vrf = 'default'): BuildStep =>
   gateway => {
     const facts = { description, tags: [], holdHours: 0 }
     apply(gateway, { type: 'network.create', vrf, place: { cidr }, ...facts })
   }
 
 const subnet =
-  ({ start, name, code, vlan }: Part): Unit =>
+  ({ start, name, code, vlan }: Subnet): BuildStep =>
   gateway => {
     const facts = { gateway: `${start}.1`, vlanId: vlan, location: code, customFields: {} }
-    const said = { description: name, tags: code === 'FRA' ? ['data-centre'] : [], subnet: facts }
-    apply(gateway, { type: 'subnet.create', vrf: 'default', cidr: `${start}.0/24`, ...said })
+    const attributes = {
+      description: name,
+      tags: code === 'FRA' ? ['data-centre'] : [],
+      subnet: facts,
+    }
+    apply(gateway, { type: 'subnet.create', vrf: 'default', cidr: `${start}.0/24`, ...attributes })
   }
 
-/** The network with an address, by the state itself. */
-function idAt({ store }: StoreGateway, vrfId: number, address: string): number {
-  const value = address.split('.').reduce((sum, part) => sum * 256n + BigInt(part), 0n)
+/** The id of the most specific network that contains the address. */
+function networkIdAt({ store }: StoreGateway, vrfId: number, address: string): number {
+  const value = address.split('.').reduce((sum, octet) => sum * 256n + BigInt(octet), 0n)
   return store.reads.networkAt(vrfId, { family: 4, value })?.id ?? 0
 }
 
 const addresses =
-  ({ start, host, code }: Part, first: number, count: number): Unit =>
+  ({ start, host, code }: Subnet, first: number, count: number): BuildStep =>
   gateway => {
-    const networkId = idAt(gateway, 1, `${start}.5`)
+    const networkId = networkIdAt(gateway, 1, `${start}.5`)
     const steps = Array.from({ length: count }, (_, n) => first + n)
-      // Somebody is always gone.
+      // Leave about every eleventh address free, as in a real network.
       .filter(at => at < 255 && (at * 7 + count) % 11 !== 3)
       .map(at => ({
         type: 'allocation.create' as const,
@@ -157,17 +179,18 @@ const addresses =
 
 const hex = (n: number): string => (n % 256).toString(16).padStart(2, '0')
 
-const podsOf =
-  (pods: number, from: number): Unit =>
+const podAddresses =
+  (podNetwork: number, from: number): BuildStep =>
   gateway => {
-    const networkId = idAt(gateway, 2, `172.${16 + pods}.0.5`)
-    const steps = Array.from({ length: Math.min(STEPS_MAX, PODS_EACH - from) }, (_, n) => {
+    const networkId = networkIdAt(gateway, 2, `172.${16 + podNetwork}.0.5`)
+    const steps = Array.from({ length: Math.min(STEPS_MAX, PODS_PER_NETWORK - from) }, (_, n) => {
+      // Use about every second address.
       const at = 2 + Math.floor((from + n) * 1.9)
       return {
         type: 'allocation.create' as const,
         networkId,
-        place: { ip: `172.${16 + pods}.${at >> 8}.${at & 255}` },
-        hostname: `pod-${pods}-${from + n}`,
+        place: { ip: `172.${16 + podNetwork}.${at >> 8}.${at & 255}` },
+        hostname: `pod-${podNetwork}-${from + n}`,
         description: null,
         tags: [],
         ttlMs: null,
@@ -176,24 +199,24 @@ const podsOf =
     apply(gateway, { type: 'bulk', steps })
   }
 
-/** One network has an address in each state. */
-function everything(gateway: StoreGateway): void {
-  const networkId = idAt(gateway, 1, '10.4.0.5')
-  const nothing = { hostname: null, description: null, tags: [], ttlMs: null }
-  const take = (ip: string, said: object = {}): number => {
-    const command = { type: 'allocation.create' as const, networkId, place: { ip }, ...nothing }
-    const result = apply(gateway, { ...command, ...said })
+/** Gives one network an address in each state, and adds an IPv6 network. */
+function addEveryState(gateway: StoreGateway): void {
+  const networkId = networkIdAt(gateway, 1, '10.4.0.5')
+  const defaults = { hostname: null, description: null, tags: [], ttlMs: null }
+  const allocate = (ip: string, attributes: object = {}): number => {
+    const command = { type: 'allocation.create' as const, networkId, place: { ip }, ...defaults }
+    const result = apply(gateway, { ...command, ...attributes })
     return result.type === 'allocation' ? result.allocation.id : 0
   }
-  const run = { ...nothing, hostname: 'dhcp-range', place: { count: 8 } }
-  apply(gateway, { type: 'allocation.create', networkId, ...run })
+  const range = { ...defaults, hostname: 'dhcp-range', place: { count: 8 } }
+  apply(gateway, { type: 'allocation.create', networkId, ...range })
   const macs = [{ mac: 'a4:bb:6d:66:7a:20' }, { mac: '3c:ec:ef:49:53:c1' }] as const
-  const seen = take('10.4.0.251', { hostname: 'varnish-edge-02.fra', facts: macs[0] })
-  apply(gateway, { type: 'allocation.update', id: seen, ifRevision: null, set: macs[1] })
-  take('10.4.0.252', { hostname: 'for-a-day.fra', ttlMs: DAY_MS })
+  const conflictingId = allocate('10.4.0.251', { hostname: 'varnish-edge-02.fra', facts: macs[0] })
+  apply(gateway, { type: 'allocation.update', id: conflictingId, ifRevision: null, set: macs[1] })
+  allocate('10.4.0.252', { hostname: 'for-a-day.fra', ttlMs: DAY_MS })
   const set = { holdHours: 24 }
   apply(gateway, { type: 'network.update', id: networkId, ifRevision: null, set })
-  const held = take('10.4.0.253', { hostname: 'gone.fra' })
+  const held = allocate('10.4.0.253', { hostname: 'gone.fra' })
   apply(gateway, { type: 'allocation.release', id: held, ifRevision: null })
   for (const at of [248, 249, 250])
     apply(gateway, {

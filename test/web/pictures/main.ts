@@ -1,5 +1,5 @@
-// npm run pictures: every page as a picture, on a company of 5,000 networks and 1,000,000 allocations, into dist/pictures.
-// --measure: how long people wait there, as the browser sees it. --only=phone-dark: pictures whose name has it.
+// `npm run pictures` saves console screenshots to dist/pictures, with 5,000 networks and 1,000,000 allocations.
+// --measure reports load and search times instead. --only=phone-dark selects screenshots by a part of their name.
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -12,37 +12,39 @@ import { measure } from './measure.js'
 import { takePictures } from './pages.js'
 
 const directory = join(projectRoot(), 'dist', 'pictures')
-const INDEX_LOOK_MS = 500
+const INDEX_POLL_MS = 500
 const PORTS = { first: 22_000, last: 22_999 }
-/** A fixed time, so that pictures differ only where the pages do. */
+/** A fixed time, so that screenshots change only when the pages do. */
 const NOW_MS = Date.UTC(2026, 11, 23, 10)
 
-const stopped = new AbortController()
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stopped.abort())
+const interruption = new AbortController()
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => interruption.abort())
 
 if (noBrowser) throw new Error(noBrowser)
-const ends: (() => unknown)[] = []
+const cleanups: (() => unknown)[] = []
 try {
   mkdirSync(directory, { recursive: true })
-  const gateway = await openCompany(join(directory, 'company'), NOW_MS, stopped.signal)
-  ends.push(() => gateway.store.close())
+  const gateway = await openCompany(join(directory, 'company'), NOW_MS, interruption.signal)
+  cleanups.push(() => gateway.store.close())
   const harness = new Harness(gateway)
   harness.mode = 'standalone'
   const [port = 0] = await freePorts(1, PORTS)
   await harness.start({ listen: [{ host: '127.0.0.1', port }] })
-  ends.push(() => harness.server.close())
-  await indexed(harness.url)
+  cleanups.push(() => harness.server.close())
+  await waitForSearchIndex(harness.url)
   const browser = await chromium.launch(chromiumOptions())
-  ends.push(() => browser.close())
+  cleanups.push(() => browser.close())
   const site = { browser, url: harness.url, nowMs: NOW_MS }
-  const only = process.argv.find(word => word.startsWith('--only='))?.slice('--only='.length)
+  const only = process.argv
+    .find(argument => argument.startsWith('--only='))
+    ?.slice('--only='.length)
   if (process.argv.includes('--measure')) await measure(site)
   else await takePictures(site, directory, only ?? '')
 } finally {
-  for (const end of ends.reverse()) await end()
+  for (const cleanup of cleanups.reverse()) await cleanup()
 }
 
-/** The first search on a new state makes the index of names, which takes a minute or more. */
-async function indexed(url: string): Promise<void> {
-  while ((await fetch(`${url}/api/v1/search?q=varnish`)).status !== 200) await sleep(INDEX_LOOK_MS)
+/** The first search on new data builds the search index, which takes a minute or more. */
+async function waitForSearchIndex(url: string): Promise<void> {
+  while ((await fetch(`${url}/api/v1/search?q=varnish`)).status !== 200) await sleep(INDEX_POLL_MS)
 }

@@ -1,14 +1,14 @@
-// How long people wait with 5,000 networks and 1,000,000 allocations, as the browser sees it.
+// Measures the console's load and search times in the browser, with 5,000 networks and 1,000,000 allocations.
 import { loadavg } from 'node:os'
 import type { BrowserContext, Page } from 'playwright-core'
 import { open, type Site } from './pages.js'
 
-const SLOW_MS = 120_000
+const TIMEOUT_MS = 120_000
 const VISITS = 5
 const SEARCHES = 100
 
-/** Run by each page before its own scripts: when something first stands there, and what a person had to press until then. */
-const WATCH = `
+/** Runs before the page's own scripts. Records when the tree and grid first appear, and counts clicks and keys. */
+const INSTRUMENT_PAGE = `
   const wanted = { tree: '.tree-row.network a', grid: '.grid-row .cell.used' }
   window.seen = {}
   window.pressed = { pointerdown: 0, keydown: 0 }
@@ -19,8 +19,8 @@ const WATCH = `
   for (const name of Object.keys(pressed))
     addEventListener(name, event => { if (event.isTrusted) pressed[name]++ }, true)`
 
-/** From the last letter to the first result that has it. */
-const SEARCH = `text => new Promise(done => {
+/** A browser function that enters a search text, and returns the ms until the first result contains it. */
+const TIME_SEARCH = `text => new Promise(done => {
   const field = document.querySelector('dialog.search input')
   const begun = performance.now()
   Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set.call(field, text)
@@ -33,25 +33,25 @@ const SEARCH = `text => new Promise(done => {
 })`
 
 export async function measure(site: Site): Promise<void> {
-  say('load of the machine, last minute', (loadavg()[0] ?? 0).toFixed(1))
-  const [cold, again, grid]: [Shown[], Shown[], Shown[]] = [[], [], []]
+  report('load of the machine, last minute', (loadavg()[0] ?? 0).toFixed(1))
+  const [cold, warm, grid]: [Timing[], Timing[], Timing[]] = [[], [], []]
   for (let visit = 0; visit < VISITS; visit++) {
-    const { context, page } = await newcomer(site)
+    const { context, page } = await freshBrowser(site)
     const bytes = await countBytes(page)
-    cold.push(await shown(page, 'tree', () => page.goto(`${site.url}/ui/`)))
+    cold.push(await timeUntilVisible(page, 'tree', () => page.goto(`${site.url}/ui/`)))
     if (visit === 0) {
-      say('first page over the wire', `${kilobytes(bytes.files)} of files`)
-      say('its 5,000 networks', kilobytes(bytes.data))
+      report('first page over the wire', `${kilobytes(bytes.files)} of files`)
+      report('its 5,000 networks', kilobytes(bytes.data))
     }
-    again.push(await shown(page, 'tree', () => page.reload()))
-    grid.push(await shown(page, 'grid', () => open(page, site, '172.16.0.0/16')))
+    warm.push(await timeUntilVisible(page, 'tree', () => page.reload()))
+    grid.push(await timeUntilVisible(page, 'grid', () => open(page, site, '172.16.0.0/16')))
     await context.close()
   }
-  sayShown('the tree can be used, cold', cold)
-  sayShown('the tree can be used, again', again)
-  sayShown('the grid of a /16', grid)
-  await searches(site)
-  await nameOne(site, 'by keyboard', async page => {
+  reportTimings('the tree can be used, cold', cold)
+  reportTimings('the tree can be used, again', warm)
+  reportTimings('the grid of a /16', grid)
+  await measureSearches(site)
+  await measureAllocation(site, 'by keyboard', async page => {
     await page.keyboard.press('/')
     await page.keyboard.type('application rtm')
     await page.getByRole('option', { name: 'Application' }).first().waitFor()
@@ -59,7 +59,7 @@ export async function measure(site: Site): Promise<void> {
     await page.getByRole('button', { name: /Next free/ }).waitFor()
     await page.keyboard.press('n')
   })
-  await nameOne(site, 'by mouse', async page => {
+  await measureAllocation(site, 'by mouse', async page => {
     const links = page.getByRole('region', { name: 'To scale' }).getByRole('link')
     await page.getByRole('link', { name: '10.1.0.0/16' }).click()
     await links.filter({ hasText: '10.1.0.0/20' }).click()
@@ -68,55 +68,58 @@ export async function measure(site: Site): Promise<void> {
   })
 }
 
-const say = (what: string, how: string): void => console.log(`${what}: ${how}`)
-const sayShown = (what: string, visits: readonly Shown[]): void =>
-  say(what, `${spread(visits.map(({ ms }) => ms))}; work ${spread(visits.map(one => one.workMs))}`)
+const report = (label: string, value: string): void => console.log(`${label}: ${value}`)
+const reportTimings = (what: string, visits: readonly Timing[]): void =>
+  report(
+    what,
+    `${percentiles(visits.map(({ ms }) => ms))}; work ${percentiles(visits.map(timing => timing.workMs))}`,
+  )
 const kilobytes = (bytes: number): string => `${Math.round(bytes / 1000)} kB`
 
-function spread(times: readonly number[]): string {
+function percentiles(times: readonly number[]): string {
   const sorted = times.toSorted((a, b) => a - b)
-  const at = (part: number): number =>
-    Math.round(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? 0)
-  return `p50 ${at(0.5)} ms, p95 ${at(0.95)} ms, of ${times.length}`
+  const percentile = (fraction: number): number =>
+    Math.round(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? 0)
+  return `p50 ${percentile(0.5)} ms, p95 ${percentile(0.95)} ms, of ${times.length}`
 }
 
-/** A browser that was never here. */
-async function newcomer({ browser }: Site): Promise<{ context: BrowserContext; page: Page }> {
+/** A new browser context with an empty cache. */
+async function freshBrowser({ browser }: Site): Promise<{ context: BrowserContext; page: Page }> {
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
-    // Conditions are looked at by scripts, which the policy of the page forbids.
+    // waitForFunction evaluates scripts, which the page's Content Security Policy forbids.
     bypassCSP: true,
     locale: 'en-GB',
     permissions: ['clipboard-read', 'clipboard-write'],
   })
-  context.setDefaultTimeout(SLOW_MS)
-  await context.addInitScript(WATCH)
+  context.setDefaultTimeout(TIMEOUT_MS)
+  await context.addInitScript(INSTRUMENT_PAGE)
   return { context, page: await context.newPage() }
 }
 
-/** `workMs`: processor time of the page's thread, which says the same on a busy machine. */
-type Shown = { readonly ms: number; readonly workMs: number }
+/** `ms` is wall-clock time. `workMs` is the CPU time of the page's thread, which other load does not affect. */
+type Timing = { readonly ms: number; readonly workMs: number }
 
-/** From the beginning of the page to the first of what is wanted. */
-async function shown(
+/** Measures the time from the start of navigation until the tree or grid appears. */
+async function timeUntilVisible(
   page: Page,
   what: 'tree' | 'grid',
   visit: () => Promise<unknown>,
-): Promise<Shown> {
+): Promise<Timing> {
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
-  const workedMs = async (): Promise<number> => {
+  const cpuTimeMs = async (): Promise<number> => {
     const { metrics } = await session.send('Performance.getMetrics')
     return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0)
   }
-  const before = await workedMs()
+  const before = await cpuTimeMs()
   await visit()
   await page.waitForFunction(`seen.${what} !== undefined`)
-  const workMs = (await workedMs()) - before
+  const workMs = (await cpuTimeMs()) - before
   return { ms: Number(await page.evaluate(`seen.${what}`)), workMs }
 }
 
-/** Over the wire, compressed. */
+/** Returns live counters of the compressed bytes received, for static files and API data. */
 async function countBytes(page: Page): Promise<{ files: number; data: number }> {
   const sums = { files: 0, data: 0 }
   const urls = new Map<string, string>()
@@ -131,16 +134,16 @@ async function countBytes(page: Page): Promise<{ files: number; data: number }> 
   return sums
 }
 
-/** From opening the console to an address that has a name; it is given back afterwards. */
-async function nameOne(
+/** Measures the clicks, keys and time from opening the console to allocating an address, then undoes the allocation. */
+async function measureAllocation(
   site: Site,
   how: string,
-  goThere: (page: Page) => Promise<void>,
+  openAllocationForm: (page: Page) => Promise<void>,
 ): Promise<void> {
-  const { context, page } = await newcomer(site)
+  const { context, page } = await freshBrowser(site)
   await page.goto(`${site.url}/ui/`)
   await page.waitForFunction('seen.tree !== undefined')
-  await goThere(page)
+  await openAllocationForm(page)
   await page.getByLabel('Host name').waitFor()
   await page.keyboard.type('mine')
   await page.keyboard.press('Enter')
@@ -148,16 +151,16 @@ async function nameOne(
   const { ms, pointerdown, keydown } = (await page.evaluate(
     '({ ms: performance.now(), ...pressed })',
   )) as { ms: number; pointerdown: number; keydown: number }
-  const work = `${pointerdown} clicks and ${keydown} keys, 4 of them the name`
-  say(`from opening to a named address, ${how}`, `${work}; ${(ms / 1000).toFixed(1)} s`)
+  const effort = `${pointerdown} clicks and ${keydown} keys, 4 of them the name`
+  report(`from opening to a named address, ${how}`, `${effort}; ${(ms / 1000).toFixed(1)} s`)
   await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
   await page.getByRole('button', { name: /used, mine/ }).waitFor({ state: 'detached' })
   await context.close()
 }
 
-/** A different one each time. */
-async function searches(site: Site): Promise<void> {
-  const { context, page } = await newcomer(site)
+/** Searches for a different text each time, so no result is cached. */
+async function measureSearches(site: Site): Promise<void> {
+  const { context, page } = await freshBrowser(site)
   await page.goto(`${site.url}/ui/`)
   await page.waitForFunction('seen.tree !== undefined')
   await page.keyboard.press('Control+k')
@@ -169,8 +172,8 @@ async function searches(site: Site): Promise<void> {
   for (const [kind, textOf] of Object.entries(kinds)) {
     const times: number[] = []
     for (let n = 0; n < SEARCHES; n++)
-      times.push(Number(await page.evaluate(`(${SEARCH})(${JSON.stringify(textOf(n))})`)))
-    say(`search over a million for ${kind}`, spread(times))
+      times.push(Number(await page.evaluate(`(${TIME_SEARCH})(${JSON.stringify(textOf(n))})`)))
+    report(`search over a million for ${kind}`, percentiles(times))
   }
   await context.close()
 }

@@ -1,16 +1,16 @@
-// A small company as its people would have made it, through the API of a running node: what the pages beside the networks show.
+// Creates a small company's data through a running node's API, for screenshots of pools, history and settings.
 type Body = { readonly [name: string]: unknown }
-type Answer = { readonly [name: string]: unknown }
+type ResponseBody = { readonly [name: string]: unknown }
 
-const PEOPLE = [
+const USERS = [
   ['mara.lindqvist', 'manager'],
   ['priya.nair', 'manager'],
   ['jonas.weber', 'admin'],
   ['li.wei', 'user'],
 ] as const
 
-/** One person at the API. */
-class Person {
+/** An API client that is signed in as one user. */
+class ApiUser {
   readonly #url: string
   readonly #token: string
 
@@ -19,17 +19,17 @@ class Person {
     this.#token = token
   }
 
-  static async signIn(url: string, username: string, password: string): Promise<Person> {
-    const nobody = new Person(url, '')
-    const { access_token: token } = await nobody.post('api/auth/login', { username, password })
-    return new Person(url, String(token))
+  static async signIn(url: string, username: string, password: string): Promise<ApiUser> {
+    const anonymous = new ApiUser(url, '')
+    const { access_token: token } = await anonymous.post('api/auth/login', { username, password })
+    return new ApiUser(url, String(token))
   }
 
-  post = (path: string, body: Body): Promise<Answer> => this.#send('POST', path, body)
-  put = (path: string, body: Body): Promise<Answer> => this.#send('PUT', path, body)
-  patch = (path: string, body: Body): Promise<Answer> => this.#send('PATCH', path, body)
+  post = (path: string, body: Body): Promise<ResponseBody> => this.#send('POST', path, body)
+  put = (path: string, body: Body): Promise<ResponseBody> => this.#send('PUT', path, body)
+  patch = (path: string, body: Body): Promise<ResponseBody> => this.#send('PATCH', path, body)
 
-  async #send(method: string, path: string, body: Body): Promise<Answer> {
+  async #send(method: string, path: string, body: Body): Promise<ResponseBody> {
     const response = await fetch(`${this.#url}/${path}`, {
       method,
       headers: {
@@ -44,35 +44,36 @@ class Person {
   }
 }
 
+/** The ids of the objects that appear in page URLs. */
 export type Office = {
   readonly network: string
   readonly region: string
-  /** The end of a public link's address. */
+  /** A public link's token. */
   readonly link: string
   readonly webhook: string
 }
 
-/** @param ports on which nobody listens: mail and events of the office go nowhere */
+/** Creates the data. @param ports two unused ports, so that mail and webhook events go nowhere */
 export async function openOffice(
   url: string,
   password: string,
   ports: readonly number[],
 ): Promise<Office> {
-  const admin = await Person.signIn(url, 'admin', password)
-  for (const [username, role] of PEOPLE)
+  const admin = await ApiUser.signIn(url, 'admin', password)
+  for (const [username, role] of USERS)
     await admin.post('api/users', {
       ...{ username, role, password, email: `${username}@meridian.example` },
     })
   const [mara, priya, jonas] = (await Promise.all(
-    PEOPLE.slice(0, 3).map(([username]) => Person.signIn(url, username, password)),
-  )) as [Person, Person, Person]
-  const network = await networksOf(jonas, mara)
-  await poolsOf(jonas, priya)
-  const webhook = await settingsOf(admin, ports)
-  return { network, webhook, ...(await placesOf(admin, jonas, mara)) }
+    USERS.slice(0, 3).map(([username]) => ApiUser.signIn(url, username, password)),
+  )) as [ApiUser, ApiUser, ApiUser]
+  const network = await createNetworks(jonas, mara)
+  await createPools(jonas, priya)
+  const webhook = await createSettings(admin, ports)
+  return { network, webhook, ...(await createRegions(admin, jonas, mara)) }
 }
 
-async function networksOf(jonas: Person, mara: Person): Promise<string> {
+async function createNetworks(jonas: ApiUser, mara: ApiUser): Promise<string> {
   await jonas.post('api/v1/networks', {
     cidr: '10.64.0.0/16',
     description: 'Data centre Frankfurt',
@@ -87,13 +88,13 @@ async function networksOf(jonas: Person, mara: Person): Promise<string> {
     allocate: { network_id: id, hostname: `varnish-${String(index + 1).padStart(2, '0')}.fra` },
   }))
   await mara.post('api/v1/allocations/bulk', { steps })
-  const one = await mara.post('api/v1/allocations', {
+  const allocation = await mara.post('api/v1/allocations', {
     ...{ network_id: id, hostname: 'varnish-edge-02.fra', mac_address: 'a4:bb:6d:66:7a:20' },
   })
-  await mara.patch(`api/v1/allocations/${one.id}`, {
+  await mara.patch(`api/v1/allocations/${allocation.id}`, {
     ...{ hostname: 'varnish-edge-02.fra.meridian.example', tags: ['production'] },
   })
-  await jonas.patch(`api/v1/allocations/${one.id}`, { mac_address: '3c:ec:ef:49:53:c1' })
+  await jonas.patch(`api/v1/allocations/${allocation.id}`, { mac_address: '3c:ec:ef:49:53:c1' })
   await jonas.patch(`api/v1/networks/${id}`, {
     vlan_id: 700,
     location: 'FRA',
@@ -102,7 +103,7 @@ async function networksOf(jonas: Person, mara: Person): Promise<string> {
   return id
 }
 
-async function poolsOf(jonas: Person, priya: Person): Promise<void> {
+async function createPools(jonas: ApiUser, priya: ApiUser): Promise<void> {
   const ip = { pool_type: 'ipv4', description: 'Point-to-point links between sites' }
   await jonas.post('api/v1/ip-pools', { ...ip, name: 'links', cidr: '10.100.0.0/24' })
   const kubernetes = { pool_type: 'ipv6', description: 'One /64 a cluster', strategy: 'sparse' }
@@ -134,9 +135,9 @@ async function poolsOf(jonas: Person, priya: Person): Promise<void> {
     await priya.post('api/v1/number-pools/private-as/allocate', { allocated_to: name })
 }
 
-async function settingsOf(
-  admin: Person,
-  [mail = 0, events = 0]: readonly number[],
+async function createSettings(
+  admin: ApiUser,
+  [smtpPort = 0, webhookPort = 0]: readonly number[],
 ): Promise<string> {
   await admin.post('api/tags', {
     ...{ name: 'production', color: '#08694b', description: 'Wakes somebody at night' },
@@ -157,21 +158,21 @@ async function settingsOf(
   })
   await admin.post('api/auth/permanent-tokens', { description: 'Terraform', ip_restrictions: [] })
   await admin.put('api/system/config', {
-    ...{ smtp_host: 'localhost', smtp_port: mail, smtp_from: 'ipam@meridian.example' },
+    ...{ smtp_host: 'localhost', smtp_port: smtpPort, smtp_from: 'ipam@meridian.example' },
     alert_email: 'network@meridian.example',
   })
   const { webhook_id: id } = await admin.post('ipam/webhooks', {
-    webhook_url: `http://localhost:${events}/ipam/dns-and-monitoring`,
+    webhook_url: `http://localhost:${webhookPort}/ipam/dns-and-monitoring`,
     events: ['host.allocated', 'host.released', 'capacity.critical'],
   })
   await admin.patch(`ipam/webhooks/${id}`, { is_active: false })
   return String(id)
 }
 
-async function placesOf(
-  admin: Person,
-  jonas: Person,
-  mara: Person,
+async function createRegions(
+  admin: ApiUser,
+  jonas: ApiUser,
+  mara: ApiUser,
 ): Promise<Pick<Office, 'region' | 'link'>> {
   const germany = { country_code: 'DE', country: 'Germany', continent: 'Europe' }
   await jonas.post('ipam/countries', { ...germany, x_start: 228, x_end: 239 })

@@ -1,5 +1,5 @@
-// node dist/test/web/pictures/others.js: pictures of the pages beside the networks, before three real nodes, into dist/pictures.
-// --only=pools,phone-dark: pictures whose name has one of these.
+// `node dist/test/web/pictures/others.js` starts three nodes and takes screenshots of all but the network pages, into
+// dist/pictures. --only=pools,phone-dark takes only the screenshots with one of these in their name.
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
@@ -9,14 +9,15 @@ import { noBrowser, PASSWORD, World } from '../world.js'
 import { type Office, openOffice } from './office.js'
 
 const directory = join(projectRoot(), 'dist', 'pictures')
-const only = process.argv.find(word => word.startsWith('--only='))?.slice('--only='.length) ?? ''
-const wantedParts = only.split(',')
+const only =
+  process.argv.find(argument => argument.startsWith('--only='))?.slice('--only='.length) ?? ''
+const nameFilters = only.split(',')
 
 const PORTS = { first: 22_000, last: 22_999 }
 
 const wide = { width: 1440, height: 900 }
 const phone = { width: 390, height: 844 }
-const looks = [
+const variants = [
   { name: 'wide-light-en', viewport: wide, colorScheme: 'light', locale: 'en-GB' },
   { name: 'wide-dark-en', viewport: wide, colorScheme: 'dark', locale: 'en-GB' },
   { name: 'phone-light-en', viewport: phone, colorScheme: 'light', locale: 'en-GB' },
@@ -29,16 +30,16 @@ const looks = [
   { name: 'phone-dark-zh', viewport: phone, colorScheme: 'dark', locale: 'zh-CN' },
 ]
 
-type Shown = {
+type Screenshot = {
   readonly name: string
-  /** Below /ui/. */
+  /** Relative to /ui/. */
   readonly path: string
-  /** What one does there before it is worth a picture; in any language. */
+  /** Steps to perform before the screenshot. They must work in any language. */
   readonly prepare?: (page: Page) => Promise<void>
 }
 
-/** With something of each kind. */
-const file = [
+/** Has new rows, an invalid address, an existing address and one outside all networks. */
+const importCsv = [
   'ip_addr,hostname,mac,description,owner,switch',
   '10.64.1.11,ceph-osd-11.fra,a4:bb:6d:11:02:9e,Rack A4,Storage,sw-a4-1',
   '10.64.1.12,存储网关-1.fra,a4:bb:6d:11:02:a1,Rack A4,Storage,sw-a4-1',
@@ -51,7 +52,7 @@ const file = [
   ),
 ].join('\n')
 
-const pagesOf = ({ network, region, link, webhook }: Office): readonly Shown[] => [
+const screenshotsFor = ({ network, region, link, webhook }: Office): readonly Screenshot[] => [
   { name: 'overview', path: 'overview' },
   { name: 'import', path: 'import' },
   {
@@ -59,7 +60,7 @@ const pagesOf = ({ network, region, link, webhook }: Office): readonly Shown[] =
     path: 'import',
     prepare: async page => {
       await page.locator('input[type=file]').setInputFiles({
-        ...{ name: 'storage-frankfurt.csv', mimeType: 'text/csv', buffer: Buffer.from(file) },
+        ...{ name: 'storage-frankfurt.csv', mimeType: 'text/csv', buffer: Buffer.from(importCsv) },
       })
       await page.locator('.import-rows tbody tr').first().waitFor()
       const columns = page.locator('.meanings summary')
@@ -114,7 +115,7 @@ const pagesOf = ({ network, region, link, webhook }: Office): readonly Shown[] =
     path: `networks/${network}?view=list`,
     prepare: async page => {
       const all = page.locator('.list-head .select-box input')
-      // A phone has no pointer to rest on a row.
+      // The checkbox may be hidden on a phone, which cannot hover.
       if (!(await all.isVisible())) return
       await all.check()
       await page.locator('.many-bar button').first().click()
@@ -123,10 +124,10 @@ const pagesOf = ({ network, region, link, webhook }: Office): readonly Shown[] =
 ]
 
 if (noBrowser) throw new Error(noBrowser)
-const ends: (() => unknown)[] = []
-/** As far as a world asks for one. */
+const cleanups: (() => unknown)[] = []
+/** A stand-in for tap's Test, with only the methods that World calls. */
 const test = {
-  teardown: (end: () => unknown) => void ends.push(end),
+  teardown: (cleanup: () => unknown) => void cleanups.push(cleanup),
   fail: (text: string) => process.stderr.write(`${text}\n`),
 } as unknown as Test
 try {
@@ -135,7 +136,7 @@ try {
   const home = join(directory, `office-${process.pid}`)
   const daemons = await makeCluster({ directory: home, nodes: 3, environment, ports: PORTS })
   for (const daemon of daemons) {
-    ends.push(() => daemon.end('SIGKILL'))
+    cleanups.push(() => daemon.end('SIGKILL'))
     daemon.start()
   }
   await Promise.all(daemons.map(daemon => daemon.ready()))
@@ -143,9 +144,9 @@ try {
   if (!first) throw new Error('there is no node')
   const world = await World.before(test, first)
   const office = await openOffice(first.url, PASSWORD, await freePorts(2, PORTS))
-  for (const { name: look, ...options } of looks) {
-    const wanted = pagesOf(office).filter(({ name }) =>
-      wantedParts.some(part => `${name}-${look}`.includes(part)),
+  for (const { name: variant, ...options } of variants) {
+    const wanted = screenshotsFor(office).filter(({ name }) =>
+      nameFilters.some(part => `${name}-${variant}`.includes(part)),
     )
     if (wanted.length === 0) continue
     const page = await world.openAs(test, 'admin', '', options)
@@ -155,11 +156,11 @@ try {
       await page.waitForLoadState('networkidle')
       await page.locator('.loading').first().waitFor({ state: 'detached' })
       await prepare?.(page)
-      await page.screenshot({ path: join(directory, `${name}-${look}.png`) })
-      process.stdout.write(`${name}-${look}.png\n`)
+      await page.screenshot({ path: join(directory, `${name}-${variant}.png`) })
+      process.stdout.write(`${name}-${variant}.png\n`)
     }
     await page.context().close()
   }
 } finally {
-  for (const end of ends.reverse()) await end()
+  for (const cleanup of cleanups.reverse()) await cleanup()
 }

@@ -1,23 +1,23 @@
-// Which pages there are, and how each of them is looked at.
+// Lists the console's main pages, and takes a screenshot of each in every screen size, colour scheme and language.
 import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 
 export type Site = { readonly browser: Browser; readonly url: string; readonly nowMs: number }
 
-const SLOW_MS = 30_000
+const TIMEOUT_MS = 30_000
 const screens = { wide: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } } as const
 const schemes = ['light', 'dark'] as const
 const languages = { en: 'en-GB', zh: 'zh-CN' } as const
 
-type Shown = {
+type Screenshot = {
   readonly name: string
-  /** Below /ui/; a network by its CIDR: "10.4.0.0/24?a=10.4.0.9". */
+  /** Relative to /ui/. A network is given by its CIDR instead: "10.4.0.0/24?a=10.4.0.9". */
   readonly path: string
-  /** What one does there before it is worth a picture. */
+  /** Steps to perform before the screenshot. */
   readonly prepare?: (page: Page) => Promise<void>
 }
 
-const pages: readonly Shown[] = [
+const pages: readonly Screenshot[] = [
   { name: 'networks', path: '' },
   {
     name: 'take',
@@ -96,46 +96,47 @@ const pages: readonly Shown[] = [
   { name: 'settings', path: 'settings' },
 ]
 
-/** @param only a part of the picture's name, such as "grid" or "phone-dark"; empty: all */
+/** @param only takes only the screenshots with this in their name, such as "grid" or "phone-dark"; empty for all */
 export async function takePictures(site: Site, directory: string, only: string): Promise<void> {
   for (const [screen, viewport] of Object.entries(screens))
     for (const colorScheme of schemes)
       for (const [language, locale] of Object.entries(languages)) {
-        const nameOf = ({ name }: Shown): string =>
+        const nameOf = ({ name }: Screenshot): string =>
           `${name}-${screen}-${colorScheme}-${language}.png`
-        const wanted = pages.filter(shown => nameOf(shown).includes(only))
+        const wanted = pages.filter(screenshot => nameOf(screenshot).includes(only))
         if (wanted.length === 0) continue
         const context = await site.browser.newContext({ viewport, colorScheme, locale })
-        context.setDefaultTimeout(SLOW_MS)
-        await standStill(context, site.nowMs)
+        context.setDefaultTimeout(TIMEOUT_MS)
+        await freezeTime(context, site.nowMs)
         const page = await context.newPage()
-        for (const shown of wanted) {
-          await open(page, site, shown.path)
-          await shown.prepare?.(page)
-          await page.screenshot({ path: join(directory, nameOf(shown)) })
-          process.stdout.write(`${nameOf(shown)}\n`)
+        for (const screenshot of wanted) {
+          await open(page, site, screenshot.path)
+          await screenshot.prepare?.(page)
+          await page.screenshot({ path: join(directory, nameOf(screenshot)) })
+          process.stdout.write(`${nameOf(screenshot)}\n`)
         }
         await context.close()
       }
 }
 
-/** Browser and node say the same time in each picture. */
-async function standStill(context: BrowserContext, nowMs: number): Promise<void> {
+/** Fixes the browser's clock, and the responses' Date header from which the console reads the node's clock. */
+async function freezeTime(context: BrowserContext, nowMs: number): Promise<void> {
   await context.clock.setFixedTime(nowMs)
   await context.route('**/api/**', async route => {
     const response = await route.fetch()
-    const { 'content-encoding': _, 'content-length': __, ...said } = response.headers()
-    const headers = { ...said, date: new Date(nowMs).toUTCString() }
+    const { 'content-encoding': _, 'content-length': __, ...otherHeaders } = response.headers()
+    const headers = { ...otherHeaders, date: new Date(nowMs).toUTCString() }
     await route.fulfill({ response, headers })
   })
 }
 
+/** Opens a page and waits until it has loaded. */
 export async function open(page: Page, { url }: Site, path: string): Promise<void> {
   const [cidr = '', query] = path.split('?')
   let to = path
   if (cidr.includes('/')) {
-    const answer = await page.request.get(`${url}/api/v1/networks?cidr=${cidr}`)
-    const [network] = (await answer.json()) as { id: string }[]
+    const response = await page.request.get(`${url}/api/v1/networks?cidr=${cidr}`)
+    const [network] = (await response.json()) as { id: string }[]
     to = `networks/${network?.id}${query === undefined ? '' : `?${query}`}`
   }
   await page.goto(`${url}/ui/${to}`)

@@ -12,14 +12,15 @@ import { vrfsAsked } from './vrf-links.js'
 
 const PAGE_ROWS = 200
 
+/** The addresses that may match the filters. A null item only lets the caller pause for other work. */
 export async function candidates(
   context: Context,
   filters: ListQuery['filters'],
 ): Promise<Iterable<Allocation | null>> {
   const vrfIds = vrfsAsked(context, filters)
   const cidrs = requestedCidrs(filters)
-  const found = cidrs === null ? await searchAddresses(context, filters, vrfIds) : null
-  return found ?? claimsIn(context, vrfIds, cidrs)
+  const indexHits = cidrs === null ? await searchAddresses(context, filters, vrfIds) : null
+  return indexHits ?? claimsIn(context, vrfIds, cidrs)
 }
 
 /** The CIDRs that the filters restrict the list to, or null if there are none. @throws WrongValue */
@@ -49,12 +50,15 @@ export async function pageOfAll(
   context: Context,
 ): Promise<Page<Allocation> | null> {
   const parents = filters.get('parent')?.map(cidrOf) ?? []
-  const isPlain = [...filters.keys()].every(name => name === 'vrf_id' || name === 'parent')
-  if (!isPlain || parents.length > 1) return null
+  const hasOnlyScopeFilters = [...filters.keys()].every(
+    name => name === 'vrf_id' || name === 'parent',
+  )
+  if (!hasOnlyScopeFilters || parents.length > 1) return null
   const { call, reads } = context
   const vrfIds = vrfsAsked(context, filters)
   const [cidr = null] = parents
   let [total, hasPartialNetwork] = [0, false]
+  // visitInSlices yields to the event loop between batches, so a long scan does not block other requests.
   await visitInSlices(call, networksIn(context, vrfIds, cidr), network => {
     if (network === null) return
     const count = reads.claimCount(network.id, 'address')

@@ -11,11 +11,12 @@ import type { ListQuery } from './query.js'
 type Filters = ListQuery['filters']
 
 /** With more matches than this, the caller falls back to a scan. */
-const FOUND_MAX = 20_000
-const PAGE = 1000
+const MATCHES_MAX = 20_000
+const PAGE_ROWS = 1000
 /** Outside the default VRF, the index cannot find shorter words. */
 const WORD_CHARACTERS_MIN = 3
 
+/** NetBox's text lookups: exact, then case-insensitive equals, contains, starts with and ends with. */
 const suffixes = ['', '__ie', '__ic', '__isw', '__iew']
 /** Maps query parameters to the indexed field they search. */
 const textParameters: readonly (readonly [parameter: string, field: SearchField])[] = [
@@ -29,7 +30,7 @@ const NO_TAG = '='
 type IndexQuery = {
   readonly text: string | null
   readonly fields: readonly SearchField[]
-  /** An address needs only one of these. */
+  /** An address matches if it has any of these tags. */
   readonly tags: readonly string[]
 }
 
@@ -50,6 +51,7 @@ export async function searchAddresses(
     if (defaultVrfHits === null) return null
     found.push(...defaultVrfHits)
   }
+  // Search the other VRFs only if one of them has a network.
   if (vrfIds.some(id => id !== DEFAULT_VRF_ID && context.reads.networkPage(id, FIRST_ROW)[0])) {
     const otherVrfHits = await inOtherVrfs(context, indexQuery)
     if (otherVrfHits === null) return null
@@ -79,11 +81,11 @@ async function inDefaultVrf(
     descending: false,
   } as const
   for (;;) {
-    const page = { ...query, skip: found.length, limit: PAGE }
+    const page = { ...query, skip: found.length, limit: PAGE_ROWS }
     const { rows, total } = await withSignal(call, signal => finder.addresses(page, signal))
-    if (total > FOUND_MAX) return null
+    if (total > MATCHES_MAX) return null
     found.push(...rows)
-    if (rows.length < PAGE) return found
+    if (rows.length < PAGE_ROWS) return found
   }
 }
 
@@ -95,9 +97,9 @@ async function inOtherVrfs(
   if (tags.length > 1) return null
   const words = [text, ...tags].filter(word => word !== null).join(' ')
   if (words.split(/\s+/).some(word => word.length < WORD_CHARACTERS_MIN)) return null
-  const query = { text: words, networkId: null, limit: FOUND_MAX }
+  const query = { text: words, networkId: null, limit: MATCHES_MAX }
   const found = await withSignal(call, signal => finder.elsewhere(query, signal))
-  return found.length < FOUND_MAX ? found : null
+  return found.length < MATCHES_MAX ? found : null
 }
 
 /** @returns null if no filter can use the index */
@@ -118,6 +120,7 @@ async function tagsOf(filters: Filters, context: Context): Promise<readonly stri
   // Repeated `tag` filters must all match, so searching for the first is enough.
   if (tag !== undefined && !tag.includes('null')) return tagsBySlug(null, tag.slice(0, 1), context)
   if (tenant !== undefined && !tenant.includes('null')) return tagsBySlug('tenant', tenant, context)
+  // The value `null` and the default status `active` mean that there is no tag, which the index cannot search for.
   for (const [key, values = []] of Object.entries({ 'ip-role': role, status }))
     if (values.length > 0 && !values.some(value => value === 'null' || value === 'active'))
       return values.map(value => `${key}=${value}`)

@@ -13,9 +13,10 @@ import { inTreeOrder, isWithin } from './cidr-fields.js'
 import type { Context } from './context.js'
 
 /** Rows read at once. */
-const PAGE = 200
+const PAGE_ROWS = 200
 
-type Kind = 'address' | 'run'
+/** A single address, or a range of consecutive addresses (`run`). */
+type AllocationKind = 'address' | 'run'
 /** A cursor: the list resumes after this address. */
 export type Place = Pick<Allocation, 'vrfId' | 'family' | 'first'>
 
@@ -27,7 +28,7 @@ export function* claimsIn(
   { reads }: Context,
   vrfIds: readonly number[],
   cidrs: readonly Cidr[] | null,
-  kind: Kind = 'address',
+  kind: AllocationKind = 'address',
 ): Generator<Allocation | null> {
   const disjoint = outermost(cidrs ?? [])
   for (const vrfId of vrfIds) {
@@ -78,8 +79,8 @@ export function* addressesFrom(
 }
 
 type WalkOptions = {
-  readonly kind: Kind
-  /** Only addresses in it. */
+  readonly kind: AllocationKind
+  /** Only addresses in this CIDR. */
   readonly cidr?: Cidr
   /** Only addresses after this cursor. */
   readonly after?: Place | undefined
@@ -109,11 +110,12 @@ function* walkNetworks(
     const count = reads.claimCount(network.id, kind)
     if (count === 0 || isBefore(network, after)) continue
     const canSkipAll = remaining !== undefined && count <= remaining.skip && after === undefined
+    // Skip the network unread only if no parent's or child's addresses can lie between its own.
     if (canSkipAll && cursors.length === 0 && reads.nesting(network.id)?.below === 0) {
       remaining.skip -= count
       continue
     }
-    const rows = rowsOf(reads, { network, kind }, rangeIn(network, cidr, after))
+    const rows = allocationsIn(reads, { network, kind }, rangeIn(network, cidr, after))
     const first = rows.next()
     if (!first.done) cursors.push({ network, rows, next: first.value })
   }
@@ -151,23 +153,23 @@ function* drainUpTo(
   }
 }
 
-function* rowsOf(
+function* allocationsIn(
   reads: Reads,
-  { network: { id }, kind }: { readonly network: Network; readonly kind: Kind },
+  { network: { id }, kind }: { readonly network: Network; readonly kind: AllocationKind },
   { first: from, last }: AddressRange,
 ): Generator<Allocation> {
   for (let first = from; first <= last; ) {
-    const page = reads.occupants(id, first, last, PAGE)
+    const page = reads.occupants(id, first, last, PAGE_ROWS)
     for (const occupant of page)
       if (occupant.kind === 'allocation' && occupant.allocation.kind === kind)
         yield occupant.allocation
     const end = page.at(-1)
-    if (end === undefined || page.length < PAGE) return
+    if (end === undefined || page.length < PAGE_ROWS) return
     first = rangeOfOccupant(end).last + 1n
   }
 }
 
-/** In tree order. @param cidr null: anywhere */
+/** The VRF's networks by address, parents before children. @param cidr only those that overlap it; null for all */
 export function networksOf(reads: Reads, vrfId: number, cidr: Cidr | null): Iterable<Network> {
   return cidr === null ? reads.networksInTreeOrder(vrfId) : networksAround(reads, vrfId, cidr)
 }
@@ -180,7 +182,7 @@ function* networksAround(reads: Reads, vrfId: number, cidr: Cidr): Generator<Net
   for (const network of inside) yield* networksAround(reads, vrfId, network)
 }
 
-/** One of the two must contain the other. */
+/** Returns the smaller of two CIDRs, one of which must contain the other. */
 function smaller(network: Cidr, cidr: Cidr): Cidr {
   return network.prefixLength > cidr.prefixLength ? network : cidr
 }

@@ -30,7 +30,7 @@ const fields = {
 }
 type Input = InputOf<typeof fields>
 
-/** Custom field of networks that were made as aggregates. */
+/** A custom field that marks networks created as aggregates; only those are deleted with their aggregate. */
 const aggregateMarker = { made_as: 'aggregate' }
 
 export const aggregateKind = defineKind({
@@ -73,10 +73,10 @@ export const aggregateKind = defineKind({
     if (exact !== null && isAggregate(exact))
       throw new WrongFields({ prefix: [`Duplicate aggregate: ${cidr}`] })
     if (exact !== null) return updateCommand(exact, input)
-    const customFields = { ...newCustomFields(customFieldsIn(input)), ...aggregateMarker }
+    const customFields = { ...newCustomFields(customFieldsFromInput(input)), ...aggregateMarker }
     const fields = { vrf: 'default', cidr, description: input.description || null }
     const subnet = { gateway: null, vlanId: null, location: null, customFields }
-    return { type: 'subnet.create', ...fields, tags: tagsIn(input) ?? [], subnet }
+    return { type: 'subnet.create', ...fields, tags: tagsFromInput(input) ?? [], subnet }
   },
   update: (network, input) => {
     const { prefix } = input
@@ -105,9 +105,12 @@ function isAggregate({ vrfId, tags }: Network): boolean {
   return vrfId === DEFAULT_VRF_ID && tagValue(tags, 'rir') !== null
 }
 
-function updateCommand({ id, revision: ifRevision, tags: old }: Network, input: Input): Command {
+function updateCommand(
+  { id, revision: ifRevision, tags: oldTags }: Network,
+  input: Input,
+): Command {
   const { description } = input
-  const [tags, customFields] = [tagsIn(input, old), customFieldsIn(input)]
+  const [tags, customFields] = [tagsFromInput(input, oldTags), customFieldsFromInput(input)]
   const set = {
     ...(description === undefined ? {} : { description: description || null }),
     ...(tags === undefined ? {} : { tags }),
@@ -116,11 +119,11 @@ function updateCommand({ id, revision: ifRevision, tags: old }: Network, input: 
   return { type: 'subnet.update', id, ifRevision, set }
 }
 
-function tagsIn(input: Input, old: readonly string[] = []) {
-  return tagsAfter(old, input, { rir: input.rir })
+function tagsFromInput(input: Input, oldTags: readonly string[] = []) {
+  return tagsAfter(oldTags, input, { rir: input.rir })
 }
 
-function customFieldsIn({ custom_fields: others, comments, date_added }: Input) {
+function customFieldsFromInput({ custom_fields: others, comments, date_added }: Input) {
   return keptFields(others, { comments, date_added })
 }
 

@@ -22,7 +22,7 @@ import { objectRoutes } from './object-routes.js'
 
 const ASN_MAX = 4_294_967_295
 const TWO_OCTET_MAX = 65_535
-const TARGETS = 'ipam/route-targets'
+const TARGETS_PATH = 'ipam/route-targets'
 const TARGET_CHARACTERS_MAX = 21
 
 /** AS numbers exceed the default maximum of `wholeNumber`. */
@@ -60,7 +60,7 @@ export const asnKind = numberObjects({
       administrator: null,
       ...range,
     } as const
-    return { choice: poolWith(hiddenPool, Number(number), context), value: String(number) }
+    return { choice: choosePool(hiddenPool, Number(number), context), value: String(number) }
   },
   immutableErrors: ({ claim }, { asn: number }) =>
     number === undefined || number === claim.value
@@ -93,7 +93,7 @@ export const asnRangeKind = poolObjects({
 
 export const routeTargetKind = numberObjects({
   kind: 'rt',
-  path: TARGETS,
+  path: TARGETS_PATH,
   noun: 'Route target',
   nouns: 'Route targets',
   fields: { name: text(TARGET_CHARACTERS_MAX, true), tenant: link('tenant') },
@@ -106,6 +106,7 @@ export const routeTargetKind = numberObjects({
     tenant: shownLink('tenant', tagsOf(item), context),
   }),
   placeOf: ({ name = '' }, context) => {
+    // A route target is `administrator:number`, where the administrator is an AS number or an IPv4 address.
     const [, administrator = '', number = ''] = /^([\d.]+):(\d{1,10})$/.exec(name) ?? []
     const isAddress = parseAddress(administrator)?.family === 4
     const isTwoOctetAsn = !isAddress && Number(administrator) <= TWO_OCTET_MAX
@@ -114,12 +115,14 @@ export const routeTargetKind = numberObjects({
     const hiddenPool = {
       name: `route-targets-${administrator}`,
       kind: 'rt',
+      // The RFC 4364 type: 0 for a two-octet AS number, 1 for an IPv4 address, 2 for a four-octet AS number.
       format: isAddress ? 1 : isTwoOctetAsn ? 0 : 2,
       administrator,
       rangeStart: 0,
+      // The two parts share six octets, so a two-octet administrator leaves four for the number.
       rangeEnd: isTwoOctetAsn ? ASN_MAX : TWO_OCTET_MAX,
     } as const
-    return { choice: poolWith(hiddenPool, Number(number), context), value: name }
+    return { choice: choosePool(hiddenPool, Number(number), context), value: name }
   },
   immutableErrors: (item, { name }) =>
     name === undefined || name === targetText(item)
@@ -148,12 +151,13 @@ export const targetList: Field<string | null> = {
   },
 }
 
+/** Expands space-separated route target names into the nested objects of a response. */
 export function shownTargets(names: unknown, context: Context): readonly object[] {
   if (typeof names !== 'string') return []
   return names.split(' ').flatMap(name => {
     const found = targetNamed(name, context)
     if (found === null) return []
-    const url = urlOf(context, TARGETS, found.id)
+    const url = urlOf(context, TARGETS_PATH, found.id)
     const description = found.claim.description ?? ''
     return [{ id: found.id, url, display: name, name, description }]
   })
@@ -172,8 +176,8 @@ function targetText({ pool, claim }: Numbered): string {
   return formatNumber(pool, claim.value)
 }
 
-/** Picks a user-created pool that covers the number, or else the hidden fallback pool. */
-function poolWith(
+/** Picks a user-created pool that covers the number, or else `hiddenPool`, which this API never lists. */
+function choosePool(
   hiddenPool: Extract<PoolChoice, { readonly hiddenPool: unknown }>['hiddenPool'],
   number: number,
   context: Context,

@@ -12,19 +12,21 @@ import { reader, readList, searchOf } from './query.js'
 import { shownGroup, vlanGroupKind, vlanKind } from './vlans.js'
 import { createAs, requireObject } from './writes.js'
 
-type Available = {
+type AvailableEndpoint = {
   /** Last part of the path. */
   readonly name: string
+  /** The object types of the pool (such as VLAN groups) and of its numbers (such as VLANs). */
   readonly pools: AnyKind
   readonly numbers: AnyKind
   /** The field that holds the allocated number, which the client cannot set. */
   readonly field: string
+  /** Builds the response item for a free number. */
   readonly present: (number: number, pool: NumberPool, context: Context) => object
   readonly schema: TSchema
   readonly example: object
 }
 
-function routesOf(available: Available): readonly Route[] {
+function routesOf(available: AvailableEndpoint): readonly Route[] {
   const { name, pools, numbers, field, example } = available
   const base = {
     paths: [`/api/${pools.path}/:id/${name}/`],
@@ -33,9 +35,10 @@ function routesOf(available: Available): readonly Route[] {
     bodyOptional: false,
   } as const
   const id = `${pools.path.replaceAll(/\W/g, '_')}_${name.replaceAll('-', '_')}`
-  const { [field]: _, group: __, ...rest } = numbers.fields
-  const fields = { ...rest, ...commonFields }
-  const { shown } = schemasOf(numbers)
+  // The number and its group come from the pool, not from the body.
+  const { [field]: _, group: __, ...otherFields } = numbers.fields
+  const fields = { ...otherFields, ...commonFields }
+  const { shown: responseSchema } = schemasOf(numbers)
   const body = Type.Object({}, { additionalProperties: true })
   return [
     {
@@ -72,12 +75,12 @@ function routesOf(available: Available): readonly Route[] {
       answers: {
         201: {
           description: 'An object or a list, like the request.',
-          schema: Type.Union([shown, Type.Array(shown)]),
+          schema: Type.Union([responseSchema, Type.Array(responseSchema)]),
         },
       },
-      handle: (call, { query, body: sent }) => {
+      handle: (call, { query, body: requestBody }) => {
         const poolId = pathId(pools, call)
-        const request = { kind: numbers, call, query, body: sent, id: null }
+        const request = { kind: numbers, call, query, body: requestBody, id: null }
         return createAs(request, fields, (input, context) => {
           const pool = requireObject(pools, poolId, context) as unknown as NumberPool
           return newNumber(input as NumberBody, pool.name, null)

@@ -1,4 +1,5 @@
-// Lists and allocates free addresses and blocks in a prefix. The ledger picks them, so requests cannot race.
+// Lists and allocates free addresses and blocks in a prefix. They are picked as the Raft log is applied, so concurrent
+// requests cannot get the same one.
 import { Type } from '@sinclair/typebox'
 import {
   type AddressRange,
@@ -29,19 +30,23 @@ const PREFIX_LENGTH_MAX = 128
 /** At most this many free ranges are considered per request. */
 const RANGES_MAX = 1000
 
-const lengthField = { minimum: 0, maximum: PREFIX_LENGTH_MAX }
+const lengthLimits = { minimum: 0, maximum: PREFIX_LENGTH_MAX }
 
 /** The address and VRF come from the prefix, not from the body. */
-const { address: _address, vrf: _vrf, ...addressRest } = addressFields
-const ipFields = { ...addressRest, ...commonFields, prefix_length: wholeNumber(lengthField) }
-const { prefix: _prefix, vrf: _prefixVrf, ...prefixRest } = prefixFields
-const blockFields = {
-  ...prefixRest,
+const { address: _address, vrf: _vrf, ...otherAddressFields } = addressFields
+const ipFields = {
+  ...otherAddressFields,
   ...commonFields,
-  prefix_length: wholeNumber(lengthField, true),
+  prefix_length: wholeNumber(lengthLimits),
+}
+const { prefix: _prefix, vrf: _prefixVrf, ...otherPrefixFields } = prefixFields
+const blockFields = {
+  ...otherPrefixFields,
+  ...commonFields,
+  prefix_length: wholeNumber(lengthLimits, true),
 }
 
-/** Fields that must be checked against the latest state. Requests without them skip that read. */
+/** Fields that are validated against the latest state. Requests without them skip the linearizable read. */
 const ipFieldsNeedingRead = ['tenant', 'tags', 'nat_inside', 'prefix_length']
 
 const createAddresses: Handle = (call, { query, body }) => {
@@ -139,7 +144,7 @@ function listHandler(
   }
 }
 
-const shownFree = (name: string) =>
+const freeListSchema = (name: string) =>
   Type.Array(
     Type.Object({
       family: Type.Integer(),
@@ -150,7 +155,7 @@ const shownFree = (name: string) =>
 
 function routesOf(resource: 'ips' | 'prefixes', list: Handle, create: Handle): readonly Route[] {
   const isIps = resource === 'ips'
-  const { shown } = schemasOf(isIps ? addressKind : prefixKind)
+  const { shown: responseSchema } = schemasOf(isIps ? addressKind : prefixKind)
   const base = {
     paths: [`/api/ipam/prefixes/:id/available-${resource}/`],
     tag: prefixKind.nouns,
@@ -171,7 +176,7 @@ function routesOf(resource: 'ips' | 'prefixes', list: Handle, create: Handle): r
       query: Type.Object({ limit }),
       body: null,
       answers: {
-        200: { description: 'A plain list.', schema: shownFree(isIps ? 'address' : 'prefix') },
+        200: { description: 'A plain list.', schema: freeListSchema(isIps ? 'address' : 'prefix') },
       },
       handle: list,
     },
@@ -191,7 +196,7 @@ function routesOf(resource: 'ips' | 'prefixes', list: Handle, create: Handle): r
       answers: {
         201: {
           description: 'An object or a list, like the request.',
-          schema: Type.Union([shown, Type.Array(shown)]),
+          schema: Type.Union([responseSchema, Type.Array(responseSchema)]),
         },
       },
       handle: create,

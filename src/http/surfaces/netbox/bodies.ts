@@ -83,20 +83,20 @@ export function forEachBody<Output>(
  * Drops the fields that the client sent back unchanged. Other APIs can store values that this one would reject,
  * normalize or truncate.
  */
-export function withoutUnchanged(body: Body, shown: Body): Body {
-  const changes = differences(body, shown)
+export function withoutUnchanged(body: Body, current: Body): Body {
+  const changes = differences(body, current)
   const { custom_fields: custom } = changes
   if (!isObject(custom)) return changes
-  return { ...changes, custom_fields: differences(custom, shown.custom_fields as Body) }
+  return { ...changes, custom_fields: differences(custom, current.custom_fields as Body) }
 }
 
-function differences(body: Body, shown: Body): Body {
+function differences(body: Body, current: Body): Body {
   return Object.fromEntries(
-    Object.entries(body).filter(([name, value]) => !isDeepStrictEqual(value, shown[name])),
+    Object.entries(body).filter(([name, value]) => !isDeepStrictEqual(value, current[name])),
   )
 }
 
-/** @returns a check for each body of one list, which throws WrongFields for a repeated value */
+/** Returns a function to call on each item of a list. It throws WrongFields if one of `fields` repeats a value. */
 export function repeatCheck(fields: readonly string[] = []): (input: Body) => void {
   const seen = new Set<string>()
   return input => {

@@ -1,4 +1,5 @@
-// Code shared by tenants, sites, roles, RIRs and tags, which are all entries of the tag catalogue.
+// Builds the NetBox object types for tenants, sites, roles, RIRs and tags. All are stored as tags (`tenant=acme`), each
+// with an entry in the tag catalogue that holds its id, title and details.
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
@@ -20,14 +21,17 @@ import { type AnyKind, defineKind } from './object-kind.js'
 const NAME_CHARACTERS_MAX = 100
 
 export type CatalogueKind = {
+  /** The part of the tag before `=`, such as `tenant`; null for plain tags. */
   readonly key: EntryKey
   readonly path: string
   readonly noun: string
   readonly nouns: string
   /** In addition to name and slug. */
   readonly fields: FieldTable
+  /** NetBox fields that are stored as custom fields, with their defaults. */
   readonly storedFields: StoredFieldDefaults
   readonly filters?: FilterTable<Entry>
+  /** Builds the response fields that only this type has. */
   readonly show?: (entry: Entry, context: Context) => { readonly [field: string]: unknown }
 }
 
@@ -81,7 +85,9 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
     },
     find: (id, context) => entryWithId(id, key, context),
     sortedBy: ({ name }) => name,
-    all: (context, asked) => [...entriesOf(key, context, asked.get('name') ?? asked.get('slug'))],
+    all: (context, filters) => [
+      ...entriesOf(key, context, filters.get('name') ?? filters.get('slug')),
+    ],
     common: ({ name, description, details, createdMs, updatedMs }) => ({
       display: name,
       description,

@@ -1,4 +1,6 @@
-// /api/extras/tags/, /api/tenancy/tenants/, /api/dcim/sites/, /api/ipam/roles/ and /api/ipam/rirs/: entries of the catalogue.
+// /api/extras/tags/, /api/tenancy/tenants/, /api/dcim/sites/, /api/ipam/roles/ and /api/ipam/rirs/. All are stored as
+// tags (`tenant=acme`). In each definition, `storedFields` lists the fields kept as custom fields, with their defaults,
+// and `show` builds the other response fields.
 import { Type } from '@sinclair/typebox'
 import type { Route } from '../../route.js'
 import { catalogueKind, usesOf } from './catalogue-kind.js'
@@ -21,6 +23,7 @@ import { objectRoutes } from './object-routes.js'
 const LINE_CHARACTERS_MAX = 200
 const DEFAULT_WEIGHT = 1000
 
+// Read-only fields.
 const countField = derived(Type.Integer())
 const nullField = derived(Type.Null())
 
@@ -43,8 +46,8 @@ function degrees(degreesMax: number): Field<number | null> {
     if (Math.abs(number) <= degreesMax) return number
     throw new WrongValue(`Enter a number from -${degreesMax} to ${degreesMax}.`)
   }
-  const shown = Type.Number({ nullable: true })
-  return { responseSchema: shown, requestSchema: shown, isRequired: false, read }
+  const schema = Type.Number({ nullable: true })
+  return { responseSchema: schema, requestSchema: schema, isRequired: false, read }
 }
 
 export const tagKind = catalogueKind({

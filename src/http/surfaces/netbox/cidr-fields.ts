@@ -19,7 +19,7 @@ import { byPredicate, type Filter } from './filters.js'
 /** An address with a prefix length, such as 10.20.0.7/24. */
 export type Interface = Address & { readonly prefixLength: number }
 
-/** Host bits are cleared. */
+/** A required CIDR field. Parsing clears the host bits. */
 export const cidrField: Field<Cidr> = {
   responseSchema: Type.String(),
   requestSchema: Type.String({ examples: ['10.20.0.0/24'] }),
@@ -30,7 +30,7 @@ export const cidrField: Field<Cidr> = {
   },
 }
 
-/** The mask defaults to /32 or /128. */
+/** A required field for an address with a mask, which defaults to /32 or /128. */
 export const interfaceField: Field<Interface> = {
   responseSchema: Type.String(),
   requestSchema: Type.String({ examples: ['10.20.0.7/24'] }),
@@ -45,6 +45,7 @@ export const familyField = derived(
   Type.Object({ value: Type.Integer(), label: Type.String() }, { additionalProperties: false }),
 )
 
+/** The address family as it appears in responses. */
 export function shownFamily(family: Family): { value: Family; label: string } {
   return { value: family, label: `IPv${family}` }
 }
@@ -57,8 +58,8 @@ export function cidrOf(text: string): Cidr {
 }
 
 /** @throws WrongValue */
-export function interfaceOf(given: string): Interface {
-  const text = given.trim()
+export function interfaceOf(input: string): Interface {
+  const text = input.trim()
   const [ip = '', length] = text.split('/')
   const address = parseAddress(ip)
   if (address === null)

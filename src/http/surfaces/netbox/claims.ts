@@ -1,5 +1,5 @@
-// Code shared by addresses and ranges, which are both allocations. A mask that differs from the network's is stored, or
-// clients would see a change on every run.
+// Code shared by IP addresses and IP ranges, which are both stored as allocations ("claims"). A mask that differs from
+// the network's is stored too, or Ansible and Terraform would see a change on every run.
 
 import {
   type Allocation,
@@ -28,6 +28,7 @@ const SUGGESTED_LENGTH = { 4: 24, 6: 64 } as const
 
 const SECOND_MS = 1000
 
+/** Where to allocate: the network, and the address, range or count within it. */
 export type Place = Pick<CreateAllocationCommand, 'networkId' | 'place'> & {
   /** null means the network's mask. */
   readonly mask: number | null
@@ -41,15 +42,19 @@ type Input = {
 /** NetBox fields stored as custom fields; undefined if the request omits one. */
 type StoredFields = { readonly [name: string]: CustomFields[string] | null | undefined }
 
+/** The command that creates an allocation. */
 export function newClaim(
-  given: Input,
+  request: Input,
   { mask, ...place }: Place,
   tags: readonly string[] | undefined,
   storedFields: StoredFields,
   context: Context,
 ): Command {
-  const { input, ttlMs = null } = leaseIn(given, context)
-  const { customFields, ...textFields } = factsOf(input, { ...storedFields, mask_length: mask })
+  const { input, ttlMs = null } = extractLease(request, context)
+  const { customFields, ...textFields } = attributesOf(input, {
+    ...storedFields,
+    mask_length: mask,
+  })
   const facts = { ...textFields, customFields: newCustomFields(customFields) }
   const hasInput =
     Object.keys(facts.customFields).length > 0 || Object.values(textFields).some(Boolean)
@@ -64,17 +69,18 @@ export function newClaim(
   }
 }
 
+/** The commands that update an allocation and, if its expiry changes, renew it. */
 export function changedClaim(
   { id, revision: ifRevision }: Allocation,
-  given: Input,
+  request: Input,
   tags: readonly string[] | undefined,
   storedFields: StoredFields,
   context: Context,
 ): readonly Command[] {
-  const { input, ttlMs } = leaseIn(given, context)
+  const { input, ttlMs } = extractLease(request, context)
   const { dns_name: name, description } = input
   const set: UpdateAllocationCommand['set'] = {
-    ...factsOf(input, storedFields),
+    ...attributesOf(input, storedFields),
     ...(name === undefined ? {} : { hostname: name || null }),
     ...(description === undefined ? {} : { description: description || null }),
     ...(tags === undefined ? {} : { tags }),
@@ -86,10 +92,10 @@ export function changedClaim(
 }
 
 /** Turns the `expires` custom field into a TTL; null means no expiry. @throws WrongFields */
-function leaseIn(given: Input, context: Context): { input: Input; ttlMs?: number | null } {
-  const expires = given.custom_fields?.expires
-  if (expires === undefined || isExpiresDefined(context)) return { input: given }
-  const input = { ...given, custom_fields: { ...given.custom_fields, expires: null } }
+function extractLease(request: Input, context: Context): { input: Input; ttlMs?: number | null } {
+  const expires = request.custom_fields?.expires
+  if (expires === undefined || isExpiresDefined(context)) return { input: request }
+  const input = { ...request, custom_fields: { ...request.custom_fields, expires: null } }
   try {
     const endMs = expiryField.read(expires, context)
     if (endMs === null) return { input, ttlMs: null }
@@ -111,11 +117,11 @@ function isExpiresDefined({ reads }: Context): boolean {
 }
 
 /** NetBox clients send MAC address, owner, device type and location as custom fields. */
-function factsOf(
-  { custom_fields: given = {} }: Input,
+function attributesOf(
+  { custom_fields: requested = {} }: Input,
   storedFields: StoredFields,
 ): AllocationFacts {
-  const { mac, owner, device_type: deviceType, location, ...others } = given
+  const { mac, owner, device_type: deviceType, location, ...others } = requested
   const textFields = Object.entries({ mac, owner, deviceType, location }).flatMap(
     ([name, value]) =>
       value === undefined ? [] : [[name, value === null || value === '' ? null : String(value)]],
@@ -127,6 +133,7 @@ function factsOf(
   }
 }
 
+/** The allocation's values for the fields that all NetBox objects have. */
 export function commonOf(allocation: Allocation, display: string, context: Context): Common {
   const { owner, details, expiresMs, allocatedMs, revision, description, tags } = allocation
   const { mac = null, deviceType = null, location = null, customFields } = details ?? {}

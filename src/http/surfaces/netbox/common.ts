@@ -1,4 +1,4 @@
-// Fields and filters that every object has.
+// Fields and filters that every NetBox object has. A "kind" is the definition of one object type, such as prefixes.
 
 import { Type } from '@sinclair/typebox'
 import type { CustomFieldChanges, CustomFields, FieldEntity } from '../../../ledger/index.js'
@@ -69,6 +69,7 @@ export const identifyingFields = {
   display: derived(Type.String({ minLength: 1 })),
 }
 
+/** Builds the object's full response body. */
 export function showWhole(kind: AnyKind, item: Stored, context: Context): Shown {
   const common = kind.common(item, context)
   const url = urlOf(context, kind.path, item.id)
@@ -87,6 +88,7 @@ export function showWhole(kind: AnyKind, item: Stored, context: Context): Shown 
     last_updated: timestamp(common.updatedMs()),
   }
 }
+/** An object as it appears in a response. */
 export type Shown = { readonly [field: string]: unknown }
 
 /** The object's custom fields, plus null for each defined field that it lacks. */
@@ -126,12 +128,13 @@ export function filtersOf(kind: AnyKind): FilterTable<Stored> {
   }
 }
 
-/** @throws ApiError 400 about a filter that is not known, even an empty one */
+/** Builds the predicate for the query's filters. @throws ApiError 400 for an unknown filter, even an empty one */
 export function matcherOf(kind: AnyKind, query: ListQuery, context: Context) {
   const table = filtersOf(kind)
-  const named = (name: string) => filterNamed(kind, table, name)
-  matcher(named, new Map(query.emptyFilters.map(name => [name, []])), context)
-  return matcher(named, query.filters, context)
+  const lookUpFilter = (name: string) => filterNamed(kind, table, name)
+  // Called only to validate the names of the empty filters.
+  matcher(lookUpFilter, new Map(query.emptyFilters.map(name => [name, []])), context)
+  return matcher(lookUpFilter, query.filters, context)
 }
 
 function filterNamed(kind: AnyKind, table: FilterTable<Stored>, name: string) {

@@ -6,7 +6,7 @@ import type { Call } from '../../call.js'
 export type Context = {
   readonly call: Call
   readonly reads: Reads
-  /** As `http://ipam.example/api`. */
+  /** The API's base URL, such as `http://ipam.example/api`. */
   readonly api: string
 }
 

@@ -1,4 +1,4 @@
-// /api/extras/custom-fields/. The ledger defines fields separately for addresses and networks, while NetBox shares
+// /api/extras/custom-fields/. We store separate definitions for addresses and for networks, while NetBox shares
 // them, so definitions with the same name are shown as one.
 import { Type } from '@sinclair/typebox'
 import type { Command, CustomField, FieldEntity, FieldType, Result } from '../../../ledger/index.js'
@@ -20,11 +20,12 @@ const entities: { readonly [type: string]: FieldEntity } = {
   'ipam.ipaddress': 'ip',
   'ipam.prefix': 'subnet',
 }
-const typeOf: { readonly [Entity in FieldEntity]: string } = {
+const objectTypeByEntity: { readonly [Entity in FieldEntity]: string } = {
   ip: 'ipam.ipaddress',
   subnet: 'ipam.prefix',
 }
 
+/** Maps each NetBox field type to [our field type, NetBox's `data_type`]. */
 const types = {
   text: ['text', 'string'],
   integer: ['number', 'integer'],
@@ -41,12 +42,13 @@ type MergedField = {
   readonly newest: CustomField
 }
 
-const objectTypes = listOfTexts(given => {
-  const known = given.filter(type => Object.hasOwn(entities, type))
+const objectTypes = listOfTexts(requested => {
+  const known = requested.filter(type => Object.hasOwn(entities, type))
   if (known.length > 0) return known
   throw new WrongValue(`Only these have fields with a type: ${Object.keys(entities).join(', ')}.`)
 })
 
+/** NetBox attributes that we only store and return, with their defaults. */
 const storedFields = {
   group_name: '',
   weight: DEFAULT_WEIGHT,
@@ -66,7 +68,7 @@ const fields = {
   weight: wholeNumber({}),
   default: derived(Type.Null()),
   /** The options of a select field. */
-  choices: listOfTexts(given => given),
+  choices: listOfTexts(requested => requested),
   choice_set: derived(Type.Null()),
 }
 type Input = InputOf<typeof fields>
@@ -110,7 +112,7 @@ export const customFieldKind = defineKind({
     const { fieldName, fieldType, fieldOptions, isRequired, details } = newest
     const type = nameOfType(fieldType)
     const objects = definitionsWithSameName(newest, context).map(
-      ({ entityType }) => typeOf[entityType],
+      ({ entityType }) => objectTypeByEntity[entityType],
     )
     return {
       ...(keptValues(details, storedFields) as {
@@ -129,9 +131,9 @@ export const customFieldKind = defineKind({
       choice_set: null,
     }
   },
-  create: input => newField(input, entitiesIn(input)[0] ?? 'ip'),
+  create: input => newField(input, requestedEntities(input)[0] ?? 'ip'),
   afterCreate: ({ newest }, input) =>
-    entitiesIn(input)
+    requestedEntities(input)
       .filter(entity => entity !== newest.entityType)
       .map(entity => newField(input, entity)),
   update: ({ newest }, input, context) => {
@@ -140,7 +142,9 @@ export const customFieldKind = defineKind({
     const countDiffers = wanted !== undefined && wanted.length !== definitions.length
     if (
       countDiffers ||
-      wanted?.some(type => !definitions.some(definition => typeOf[definition.entityType] === type))
+      wanted?.some(
+        type => !definitions.some(definition => objectTypeByEntity[definition.entityType] === type),
+      )
     )
       throw new WrongFields({ object_types: ['They stay; delete this field and create another.'] })
     const { name, type, required, choices } = input
@@ -155,7 +159,7 @@ export const customFieldKind = defineKind({
       type: 'custom-field.update',
       id,
       ifRevision: revision,
-      set: { ...set, ...detailsIn(input, details) },
+      set: { ...set, ...detailsFromInput(input, details) },
     }))
   },
   remove: (id, ifRevision, context) => {
@@ -193,9 +197,9 @@ function definitionsWithSameName(
 }
 
 /** Defaults to both addresses and prefixes. */
-function entitiesIn({ object_types, content_types }: Input): readonly FieldEntity[] {
-  const given = object_types ?? content_types ?? Object.keys(entities)
-  return given.flatMap(type => entities[type] ?? [])
+function requestedEntities({ object_types, content_types }: Input): readonly FieldEntity[] {
+  const requested = object_types ?? content_types ?? Object.keys(entities)
+  return requested.flatMap(type => entities[type] ?? [])
 }
 
 function newField(input: Input, entityType: FieldEntity): Command {
@@ -208,11 +212,11 @@ function newField(input: Input, entityType: FieldEntity): Command {
     fieldType,
     isRequired: required,
     fieldOptions: fieldType === 'select' ? (choices ?? []) : null,
-    details: detailsIn(input, null),
+    details: detailsFromInput(input, null),
   }
 }
 
-function detailsIn(input: Input, old: CustomField['details']) {
+function detailsFromInput(input: Input, old: CustomField['details']) {
   const { label, description } = input
   const changes = changedDetails(old, input, storedFields)
   const descriptionField = description === undefined ? {} : { description: description || null }

@@ -1,4 +1,5 @@
-// Stores NetBox's built-in fields as tags and custom fields in the details of VRFs, VLANs, tenants and the like.
+// VRFs, VLANs, tenants and the like have `details`: a title, tags and custom fields. NetBox's built-in fields are
+// stored there too.
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
 import { keptFields, tagsAfter } from './facts.js'
 
@@ -18,16 +19,16 @@ type Input = {
   readonly rir?: string | null | undefined
 }
 
-/** Converts request fields to the ledger's detail changes. */
+/** Converts request fields to changes of the details. A value that equals its default is not stored. */
 export function changedDetails(
   old: Details | null,
   input: Input,
   storedFields: StoredFieldDefaults = {},
 ): DetailChanges {
   const { custom_fields: others, comments, role, rir } = input
-  const given = new Map<string, unknown>(Object.entries(input))
+  const inputByField = new Map<string, unknown>(Object.entries(input))
   const values = Object.entries(storedFields).flatMap(([field, defaultValue]) => {
-    const value = given.get(field)
+    const value = inputByField.get(field)
     return value === undefined ? [] : [[field, value === defaultValue ? null : value]]
   })
   const customFields = keptFields(others, { comments, ...Object.fromEntries(values) })
@@ -38,6 +39,7 @@ export function changedDetails(
   }
 }
 
+/** The stored value of each of these fields, or else its default. */
 export function keptValues(
   details: Details | null,
   storedFields: StoredFieldDefaults,

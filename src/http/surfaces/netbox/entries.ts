@@ -1,5 +1,5 @@
-// Presents catalogue entries as NetBox tenants, sites, roles, RIRs and tags. A tag that is in use but not in the
-// catalogue gets an implicit entry, whose id is a hash of the tag.
+// Presents the tag catalogue's entries as NetBox tenants, sites, roles, RIRs and tags. A tag that is in use but not in
+// the catalogue gets an implicit entry, whose id is a hash of the tag.
 
 import { type Details, TAGS_MAX, type Tag } from '../../../ledger/index.js'
 import { fold } from '../../../lib/index.js'
@@ -14,10 +14,10 @@ export const linkPaths = {
 } as const
 export type LinkKey = keyof typeof linkPaths
 
-/** Keys whose tags are shown as other fields. */
+/** Tags with these keys hold the `status` and `role` fields, so they are not listed as tags. */
 const fieldKeys: ReadonlySet<string> = new Set(['status', 'ip-role'])
 
-/** null: a plain tag. */
+/** The part of a tag before `=`; null for a plain tag. */
 export type EntryKey = LinkKey | null
 
 export type Entry = {
@@ -93,7 +93,7 @@ export function* entriesOf(
     if (entryKeyOf(tag) === key && context.reads.tagUses().count(tag) > 0) yield implicitEntry(tag)
 }
 
-/** Uncapped, so iterate in time slices. */
+/** Lists all entries. There may be very many, so the caller must yield to the event loop while iterating. */
 export function* allEntriesOf(key: EntryKey, context: Context): Generator<Entry> {
   for (const tag of context.reads.catalogue().tags())
     if (entryKeyOf(tag.name) === key) yield entryOf(tag)

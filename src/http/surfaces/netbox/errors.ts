@@ -27,20 +27,21 @@ export function notFound(noun: string): ApiError {
   return new ApiError(404, 'not-found', `No ${noun} matches the given query.`)
 }
 
-/** A map of sentences, or a list of such maps. */
+/** The schema of an error response: messages by field, or a list of such maps. */
 export const ErrorBody = Type.Unsafe<object>({
   title: 'Error',
   description: '`{"detail": "…"}` or `{"field": ["…"]}`; for a bulk request, a list of the latter.',
 })
 
+/** Serializes an error response. `clause` says what is wrong with one field, such as "it must be a whole number". */
 export function envelope({ message, fields, clause }: ApiError): string {
   const { errors, field } = fields
   if (errors !== undefined) return JSON.stringify(errors)
   if (clause !== null && typeof field === 'string' && field !== '')
-    return JSON.stringify({ [field]: [sentence(clause)] })
+    return JSON.stringify({ [field]: [toSentence(clause)] })
   return JSON.stringify({ detail: message })
 }
 
-function sentence(clause: string): string {
+function toSentence(clause: string): string {
   return `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`
 }

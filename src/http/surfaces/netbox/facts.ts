@@ -1,4 +1,4 @@
-// Maps NetBox's built-in fields to the ledger's tags and custom fields.
+// Maps NetBox's built-in fields to the tags and custom fields in which we store them.
 import type { CustomFieldChanges, CustomFields } from '../../../ledger/index.js'
 import { changedTags, tagValue } from './links.js'
 

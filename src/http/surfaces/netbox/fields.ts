@@ -4,13 +4,12 @@ import type { Context } from './context.js'
 import { WrongValue } from './errors.js'
 
 export type Field<Value = unknown> = {
-  /** The response schema. */
   readonly responseSchema: TSchema
   /** The request schema; null for a read-only field, which is ignored in requests. */
   readonly requestSchema: TSchema | null
   /** Applies only when creating an object. */
   readonly isRequired: boolean
-  /** @throws WrongValue */
+  /** Parses and validates a request value. @throws WrongValue */
   readonly read: (value: unknown, context: Context) => Value
 }
 export type FieldTable = { readonly [name: string]: Field }
@@ -20,7 +19,8 @@ export type ParsedBody<Fields extends FieldTable> = {
   readonly [Name in keyof Fields]?: Fields[Name] extends Field<infer Value> ? Value : never
 }
 
-const TEXT = /^(?:[^\p{Cc}\p{Cs}]|[\t\n\r])*$/u
+/** Rejects control characters and lone surrogates, but allows tabs and line breaks. */
+const WITHOUT_CONTROL_CHARACTERS = /^(?:[^\p{Cc}\p{Cs}]|[\t\n\r])*$/u
 const INT_MAX = 2_147_483_647
 
 /** A read-only field. */
@@ -36,7 +36,8 @@ export function text(charactersMax: number, isRequired = false): Field<string> {
   const read = (value: unknown) => {
     if (value !== null && typeof value !== 'string') throw new WrongValue('Not a valid string.')
     const input = (value ?? '').trim()
-    if (!TEXT.test(input)) throw new WrongValue('Control characters are not allowed.')
+    if (!WITHOUT_CONTROL_CHARACTERS.test(input))
+      throw new WrongValue('Control characters are not allowed.')
     if ([...input].length > charactersMax)
       throw new WrongValue(`Ensure this field has no more than ${charactersMax} characters.`)
     if (isRequired && input === '') throw new WrongValue('This field may not be blank.')
@@ -98,29 +99,30 @@ export function listOfTexts(
 }
 
 /** An enum, shown as `{value, label}`. It has no id, or pynetbox would treat it as a related object. */
-export function choice<Word extends string>(words: readonly Word[]): Field<Word | null> {
+export function choice<Choice extends string>(choices: readonly Choice[]): Field<Choice | null> {
   const responseSchema = Type.Object(
-    { value: Type.String({ enum: [...words] }), label: Type.String() },
+    { value: Type.String({ enum: [...choices] }), label: Type.String() },
     { nullable: true, additionalProperties: false },
   )
   const read = (value: unknown) => {
     if (value === null || value === '') return null
     const input = typeof value === 'object' && 'value' in value ? value.value : value
-    const word = words.find(candidate => candidate === input)
-    if (word !== undefined) return word
-    const given = typeof input === 'string' ? input.slice(0, 100) : 'This'
-    throw new WrongValue(`${given} is not a valid choice; there are ${words.join(', ')}.`)
+    const option = choices.find(candidate => candidate === input)
+    if (option !== undefined) return option
+    const rejected = typeof input === 'string' ? input.slice(0, 100) : 'This'
+    throw new WrongValue(`${rejected} is not a valid choice; there are ${choices.join(', ')}.`)
   }
-  const requestSchema = Type.String({ enum: [...words, ''], nullable: true })
+  const requestSchema = Type.String({ enum: [...choices, ''], nullable: true })
   return { responseSchema, requestSchema, isRequired: false, read }
 }
 
-export function shownChoice(word: string | null): { value: string; label: string } | null {
-  return word === null ? null : { value: word, label: labelOf(word) }
+/** A choice as it appears in responses. */
+export function shownChoice(option: string | null): { value: string; label: string } | null {
+  return option === null ? null : { value: option, label: labelOf(option) }
 }
 
-/** `dhcp` as DHCP, `reserved` as Reserved. */
-export function labelOf(word: string): string {
-  const isAcronym = /^(?:dhcp|slaac|vip|vrrp|hsrp|glbp|carp)$/.test(word)
-  return isAcronym ? word.toUpperCase() : word.charAt(0).toUpperCase() + word.slice(1)
+/** The display label of a choice: "DHCP" for `dhcp`, "Reserved" for `reserved`. */
+export function labelOf(option: string): string {
+  const isAcronym = /^(?:dhcp|slaac|vip|vrrp|hsrp|glbp|carp)$/.test(option)
+  return isAcronym ? option.toUpperCase() : option.charAt(0).toUpperCase() + option.slice(1)
 }

@@ -51,20 +51,21 @@ export function bySearch<Item>(read: Filter<Item>['read']): Filter<Item> {
   return { kind: 'search', read }
 }
 
+/** Tests by suffix: exact match, then case-insensitive equals, contains, starts with and ends with. */
 const textTests: { readonly [suffix: string]: (wanted: string) => Test } = {
   '': wanted => value => String(value ?? '').normalize('NFC') === wanted.normalize('NFC'),
-  ie: wanted => folded(value => value === fold(wanted)),
-  ic: wanted => folded(value => value.includes(fold(wanted))),
-  isw: wanted => folded(value => value.startsWith(fold(wanted))),
-  iew: wanted => folded(value => value.endsWith(fold(wanted))),
+  ie: wanted => ignoringCase(value => value === fold(wanted)),
+  ic: wanted => ignoringCase(value => value.includes(fold(wanted))),
+  isw: wanted => ignoringCase(value => value.startsWith(fold(wanted))),
+  iew: wanted => ignoringCase(value => value.endsWith(fold(wanted))),
 }
 
 const numberTests: { readonly [suffix: string]: (wanted: string) => Test } = {
   '': wanted => value => value !== null && String(value) === wanted,
-  gt: wanted => compared(wanted, (value, limit) => value > limit),
-  gte: wanted => compared(wanted, (value, limit) => value >= limit),
-  lt: wanted => compared(wanted, (value, limit) => value < limit),
-  lte: wanted => compared(wanted, (value, limit) => value <= limit),
+  gt: wanted => numericTest(wanted, (value, limit) => value > limit),
+  gte: wanted => numericTest(wanted, (value, limit) => value >= limit),
+  lt: wanted => numericTest(wanted, (value, limit) => value < limit),
+  lte: wanted => numericTest(wanted, (value, limit) => value <= limit),
 }
 
 /** A time without a fraction is compared in whole seconds, the precision of responses. */
@@ -83,7 +84,7 @@ const timeTests = Object.fromEntries(
 /** Case-insensitive, because Python clients send `True`. */
 const flagTests = { '': (wanted: string) => textTests.ie?.(wanted) as Test }
 const searchTests = { '': (wanted: string) => textTests.ic?.(wanted) as Test }
-const testsOf = {
+const testsByKind = {
   text: textTests,
   number: numberTests,
   time: timeTests,
@@ -134,8 +135,8 @@ function itemTestOf<Item>(
   const { matches, read } = filter
   if (matches !== undefined) {
     if (suffix !== '' && suffix !== 'n') return null
-    const all = wanted.map(text => matches(text, context))
-    return item => all.some(test => test(item)) === (suffix === '')
+    const conditions = wanted.map(text => matches(text, context))
+    return item => conditions.some(test => test(item)) === (suffix === '')
   }
   const test = testOf(filter, suffix, wanted)
   return test === null ? null : item => test(read(item, context))
@@ -155,31 +156,31 @@ function testOf(
   wanted: readonly string[],
 ): ListTest | null {
   if (suffix === 'empty') {
-    const isWanted = wanted.at(-1)?.toLowerCase() !== 'false'
-    return value => listOf(value).every(item => item === null || item === '') === isWanted
+    const wantsEmpty = wanted.at(-1)?.toLowerCase() !== 'false'
+    return value => asList(value).every(item => item === null || item === '') === wantsEmpty
   }
-  const negative = Object.hasOwn(negated, suffix) ? negated[suffix] : undefined
-  const tests: { readonly [suffix: string]: (wanted: string) => Test } = testsOf[kind]
-  const plain = negative ?? suffix
-  const makeTest = Object.hasOwn(tests, plain) ? tests[plain] : undefined
+  const negatedSuffix = Object.hasOwn(negated, suffix) ? negated[suffix] : undefined
+  const tests: { readonly [suffix: string]: (wanted: string) => Test } = testsByKind[kind]
+  const positiveSuffix = negatedSuffix ?? suffix
+  const makeTest = Object.hasOwn(tests, positiveSuffix) ? tests[positiveSuffix] : undefined
   if (makeTest === undefined) return null
-  const all = wanted.map(text => (text === 'null' ? isNull : makeTest(text)))
-  const isWanted = negative === undefined
-  if (requiresAll && isWanted) return value => all.every(test => listOf(value).some(test))
-  return value => all.some(test => listOf(value).some(test)) === isWanted
+  const conditions = wanted.map(text => (text === 'null' ? isNull : makeTest(text)))
+  const isPositive = negatedSuffix === undefined
+  if (requiresAll && isPositive) return value => conditions.every(test => asList(value).some(test))
+  return value => conditions.some(test => asList(value).some(test)) === isPositive
 }
 
 const isNull: Test = value => value === null
 
-function listOf(value: Value | readonly Value[]): readonly Value[] {
+function asList(value: Value | readonly Value[]): readonly Value[] {
   if (!Array.isArray(value)) return [value as Value]
   return value.length === 0 ? [null] : value
 }
 
-function folded(test: (value: string) => boolean): Test {
+function ignoringCase(test: (value: string) => boolean): Test {
   return value => test(fold(String(value ?? '')))
 }
 
-function compared(wanted: string, test: (value: number, limit: number) => boolean): Test {
+function numericTest(wanted: string, test: (value: number, limit: number) => boolean): Test {
   return value => value !== null && test(Number(value), Number(wanted))
 }

@@ -5,12 +5,13 @@ import { ApiError } from '../../answer/api-error.js'
 import type { Route } from '../../route.js'
 import { reader } from './query.js'
 
-const DEVICES = 'Devices are not kept here; give the address their name as dns_name.'
-const GROUPS = 'Groups are not kept here; tags do the same.'
+const NO_DEVICES_MESSAGE = 'Devices are not kept here; give the address their name as dns_name.'
+const NO_GROUPS_MESSAGE = 'Groups are not kept here; tags do the same.'
 
+/** Endpoint names by NetBox app, grouped by the error message that a POST gets. */
 const unsupported: { readonly [app: string]: { readonly [reason: string]: readonly string[] } } = {
   dcim: {
-    [DEVICES]: [
+    [NO_DEVICES_MESSAGE]: [
       'devices',
       'interfaces',
       'device-roles',
@@ -20,15 +21,15 @@ const unsupported: { readonly [app: string]: { readonly [reason: string]: readon
       'racks',
       'rack-groups',
     ],
-    [GROUPS]: ['regions', 'site-groups', 'locations'],
+    [NO_GROUPS_MESSAGE]: ['regions', 'site-groups', 'locations'],
   },
-  virtualization: { [DEVICES]: ['virtual-machines', 'clusters', 'interfaces'] },
-  ipam: { [DEVICES]: ['services'] },
-  tenancy: { [GROUPS]: ['tenant-groups'] },
+  virtualization: { [NO_DEVICES_MESSAGE]: ['virtual-machines', 'clusters', 'interfaces'] },
+  ipam: { [NO_DEVICES_MESSAGE]: ['services'] },
+  tenancy: { [NO_GROUPS_MESSAGE]: ['tenant-groups'] },
 }
 
 const emptyPage = { count: 0, next: null, previous: null, results: [] }
-const page = Type.Object({
+const pageSchema = Type.Object({
   count: Type.Integer(),
   next: Type.Null(),
   previous: Type.Null(),
@@ -53,7 +54,7 @@ function routesOf(app: string, name: string, reason: string): readonly Route[] {
       reads: true,
       query: Type.Object({ name: Type.Optional(Type.String()) }),
       body: null,
-      answers: { 200: { description: 'Always empty.', schema: page } },
+      answers: { 200: { description: 'Always empty.', schema: pageSchema } },
       handle: () => ({ status: 200, body: JSON.stringify(emptyPage) }),
     },
     {

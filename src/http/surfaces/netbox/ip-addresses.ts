@@ -57,7 +57,7 @@ const dnsName: Field<string> = {
   },
 }
 
-/** Another address, by its id. */
+/** The inside address of a NAT mapping, given by its id. */
 const natInside: Field<number | null> = {
   responseSchema: Type.Object({}, { additionalProperties: true, nullable: true }),
   requestSchema: Type.Integer({ nullable: true }),
@@ -94,7 +94,12 @@ const filters: FilterTable<Allocation> = {
   ...linkFilters(['tenant']),
   q: bySearch((allocation, context) => {
     const { description, hostname: name, details } = allocation
-    return [textOf(allocation, context), description, name, ...macSpellings(details?.mac ?? null)]
+    return [
+      addressWithMask(allocation, context),
+      description,
+      name,
+      ...macSpellings(details?.mac ?? null),
+    ]
   }),
   address: byPredicate((wanted, context) => {
     const { family, value, prefixLength } = interfaceOf(wanted)
@@ -117,7 +122,7 @@ const filters: FilterTable<Allocation> = {
   assigned_to_interface: byFlag(allocation => assignedTo(allocation, /interface$/) !== null),
   interface_id: byNumber(allocation => assignedTo(allocation, /^dcim\.interface$/)),
   vminterface_id: byNumber(allocation => assignedTo(allocation, /^virtualization\.vminterface$/)),
-  // Devices are not kept here, so no address has one.
+  // We do not store devices or virtual machines, so no address has one.
   device: byText(() => null),
   device_id: byNumber(() => null),
   virtual_machine: byText(() => null),
@@ -138,7 +143,8 @@ export const addressKind = defineKind({
   all: candidates,
   inIdOrder,
   page: pageOfAll,
-  common: (allocation, context) => commonOf(allocation, textOf(allocation, context), context),
+  common: (allocation, context) =>
+    commonOf(allocation, addressWithMask(allocation, context), context),
   show: (allocation, context) => {
     const { family, vrfId, tags, hostname: name, details } = allocation
     const {
@@ -148,7 +154,7 @@ export const addressKind = defineKind({
     } = details?.customFields ?? {}
     return {
       family: shownFamily(family),
-      address: textOf(allocation, context),
+      address: addressWithMask(allocation, context),
       vrf: shownVrf(vrfId, context),
       tenant: shownLink('tenant', tags, context),
       status: shownChoice(statusOf(tags)),
@@ -165,9 +171,10 @@ export const addressKind = defineKind({
   update: updateCommands,
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
   fromResult: expectAllocation,
-  refusalErrors: refusedAddress,
+  refusalErrors: addressRefusalErrors,
 })
 
+/** The MAC with colons, with dashes, without separators, and in Cisco's dotted form. */
 function macSpellings(mac: string | null): readonly string[] {
   if (mac === null) return []
   const digits = mac.replaceAll(':', '')
@@ -183,7 +190,7 @@ function findAddress(id: number, { reads }: Context): Allocation | null {
 function briefAddress(id: number, context: Context): object | null {
   const found = findAddress(id, context)
   if (found === null) return null
-  const address = textOf(found, context)
+  const address = addressWithMask(found, context)
   const url = urlOf(context, 'ipam/ip-addresses', id)
   return { id, url, display: address, family: shownFamily(found.family), address }
 }
@@ -248,16 +255,16 @@ function storedFieldsOf({ comments, assigned_object_type, assigned_object_id, na
 
 /** The assigned object's id, if its type matches. */
 function assignedTo({ details }: Allocation, type: RegExp): number | null {
-  const { assigned_object_type: given, assigned_object_id: id } = details?.customFields ?? {}
-  return typeof id === 'number' && type.test(String(given)) ? id : null
+  const { assigned_object_type: assignedType, assigned_object_id: id } = details?.customFields ?? {}
+  return typeof id === 'number' && type.test(String(assignedType)) ? id : null
 }
 
-function textOf(allocation: Allocation, context: Context): string {
+function addressWithMask(allocation: Allocation, context: Context): string {
   const { family, first } = allocation
   return `${formatAddress(family, first)}/${maskOf(allocation, context)}`
 }
 
-function refusedAddress(refusal: Refusal, context: Context): FieldErrors | null {
+function addressRefusalErrors(refusal: Refusal, context: Context): FieldErrors | null {
   switch (refusal.code) {
     case 'address-taken': {
       const { ip, holder } = refusal
@@ -268,7 +275,7 @@ function refusedAddress(refusal: Refusal, context: Context): FieldErrors | null 
       if (holder.kind === 'reservation')
         return { address: [`${ip} is reserved by ${holder.hostname ?? 'somebody'}.`] }
       const found = context.reads.allocation(holder.id) as Allocation
-      const [where, text] = [vrfText(found.vrfId, context), textOf(found, context)]
+      const [where, text] = [vrfText(found.vrfId, context), addressWithMask(found, context)]
       return { address: [`Duplicate IP address found in ${where}: ${text}`] }
     }
     case 'address-not-usable':

@@ -97,12 +97,13 @@ export const rangeKind = defineKind({
   permissions: { create: 'allocate', remove: 'release' },
   find: (id, { reads }) => {
     const found = reads.allocation(id)
+    // A `run` is an allocation of consecutive addresses.
     return found?.status === 'allocated' && found.kind === 'run' ? found : null
   },
   sortedBy: claimSortKey,
   all: (context, listFilters) =>
     claimsIn(context, vrfsAsked(context, listFilters), requestedCidrs(listFilters), 'run'),
-  common: (range, context) => commonOf(range, nameOf(range, context), context),
+  common: (range, context) => commonOf(range, displayName(range, context), context),
   show: (range, context) => {
     const { family, first, last, vrfId, tags, details } = range
     const mask = maskOf(range, context)
@@ -188,18 +189,18 @@ function changedMask(
 
 function requestedCidrs(filters: ListQuery['filters']) {
   const addresses = filters.get('start_address') ?? filters.get('end_address')
-  const single = addresses ?? filters.get('contains')
-  return single?.map(singleAddressOf) ?? filters.get('parent')?.map(cidrOf) ?? null
+  const addressValues = addresses ?? filters.get('contains')
+  return addressValues?.map(singleAddressOf) ?? filters.get('parent')?.map(cidrOf) ?? null
 }
 
 /** Writes the shared leading part only once: 10.20.0.100-199/24. */
-function nameOf(range: Allocation, context: Context): string {
+function displayName(range: Allocation, context: Context): string {
   const { family, first, last } = range
   const separator = family === 4 ? '.' : ':'
   const [start, end] = [first, last].map(value => formatAddress(family, value).split(separator))
   const firstDifference = (start ?? []).findIndex((part, index) => part !== end?.[index])
-  const rest = end?.slice(firstDifference).join(separator)
-  return `${start?.join(separator)}-${rest}/${maskOf(range, context)}`
+  const endSuffix = end?.slice(firstDifference).join(separator)
+  return `${start?.join(separator)}-${endSuffix}/${maskOf(range, context)}`
 }
 
 function rangeRefusalErrors(refusal: Refusal, context: Context): FieldErrors | null {
@@ -209,12 +210,12 @@ function rangeRefusalErrors(refusal: Refusal, context: Context): FieldErrors | n
   if (claim?.kind !== 'run')
     return { __all__: [`Defined addresses overlap with ${ip}, which is taken.`] }
   const where = claim.vrfId === DEFAULT_VRF_ID ? '' : ` in ${vrfText(claim.vrfId, context)}`
-  const range = nameOf(claim, context)
+  const range = displayName(claim, context)
   return { __all__: [`Defined addresses overlap with range ${range}${where}`] }
 }
 
 /** A range occupies all its addresses, so none is ever available. */
-const available = {
+const availableBase = {
   paths: [`/api/${rangeKind.path}/:id/available-ips/`],
   tag: rangeKind.nouns,
   reader,
@@ -224,7 +225,7 @@ const available = {
 
 const availableRoutes: readonly Route[] = [
   {
-    ...available,
+    ...availableBase,
     method: 'GET',
     id: 'ipam_ip_ranges_available_ips_list',
     summary: 'Always empty: a range occupies all its addresses',
@@ -239,7 +240,7 @@ const availableRoutes: readonly Route[] = [
     },
   },
   {
-    ...available,
+    ...availableBase,
     method: 'POST',
     id: 'ipam_ip_ranges_available_ips_create',
     summary: 'Always refused: allocate from the prefix',

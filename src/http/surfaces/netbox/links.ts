@@ -1,4 +1,5 @@
-// References to tenants, sites, roles and tags. They are shown as nested objects and stored as tags (`tenant=acme`).
+// References ("links") to tenants, sites, roles and tags. They are nested objects in responses, and are stored as tags
+// such as `tenant=acme`.
 import { Type } from '@sinclair/typebox'
 import { type Context, urlOf } from './context.js'
 import {
@@ -59,18 +60,20 @@ export type ShownLink = {
   readonly [field: string]: unknown
 }
 
+/** The nested response object for the `key=…` tag, or null if there is no such tag. */
 export function shownLink(
   key: LinkKey,
   tags: readonly string[],
   context: Context,
 ): ShownLink | null {
-  const entry = linkedBy(tags, key, context)
+  const entry = linkedEntry(tags, key, context)
   if (entry === null) return null
   const { id, name, slug, description } = entry
   const url = urlOf(context, linkPaths[key], id)
   return { id, url, display: name, name, slug, description: description ?? '' }
 }
 
+/** The nested response objects for the plain tags, which are those that hold no reference or field. */
 export function shownTags(tags: readonly string[], context: Context): readonly object[] {
   return tags.filter(isPlain).map(tag => {
     const { id, name, slug, color } = entryNamed(tag, context)
@@ -79,18 +82,22 @@ export function shownTags(tags: readonly string[], context: Context): readonly o
   })
 }
 
-const SITE = 'dcim.site'
+const SITE_SCOPE_TYPE = 'dcim.site'
 
 /** The scope of a prefix or VLAN group. Only sites are supported. */
 export const scopeFields = {
-  scope_type: { ...choice([SITE]), responseSchema: Type.String({ nullable: true }) },
+  scope_type: { ...choice([SITE_SCOPE_TYPE]), responseSchema: Type.String({ nullable: true }) },
   scope_id: { ...link('site'), responseSchema: Type.Integer({ nullable: true }) },
   scope: derived(Type.Object({}, { additionalProperties: true, nullable: true })),
 }
 
 export function shownScope(tags: readonly string[], context: Context) {
   const site = shownLink('site', tags, context)
-  return { scope_type: site === null ? null : SITE, scope_id: site?.id ?? null, scope: site }
+  return {
+    scope_type: site === null ? null : SITE_SCOPE_TYPE,
+    scope_id: site?.id ?? null,
+    scope: site,
+  }
 }
 
 /** Two filters per key: for example, `tenant` matches the slug and `tenant_id` the id. */
@@ -99,7 +106,7 @@ export function linkFilters<Item = Tagged>(
   tagsOf: (item: Item) => readonly string[] = item => (item as Tagged).tags,
 ): FilterTable<Item> {
   const filters = keys.map(key => {
-    const linked = (item: Item, context: Context) => linkedBy(tagsOf(item), key, context)
+    const linked = (item: Item, context: Context) => linkedEntry(tagsOf(item), key, context)
     return [
       [key, byText<Item>((item, context) => linked(item, context)?.slug ?? null)],
       [`${key}_id`, byNumber<Item>((item, context) => linked(item, context)?.id ?? null)],
@@ -108,7 +115,7 @@ export function linkFilters<Item = Tagged>(
   return Object.fromEntries(filters.flat())
 }
 
-/** For filters by tag. */
+/** The slugs of the plain tags, for the `tag` filter. */
 export function slugsOf(tags: readonly string[], context: Context): readonly string[] {
   return tags.filter(isPlain).map(tag => entryNamed(tag, context).slug)
 }
@@ -139,7 +146,7 @@ export function changedTags(
   return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]
 }
 
-function linkedBy(tags: readonly string[], key: LinkKey, context: Context): Entry | null {
+function linkedEntry(tags: readonly string[], key: LinkKey, context: Context): Entry | null {
   const tag = tags.find(candidate => candidate.startsWith(`${key}=`))
   return tag === undefined ? null : entryNamed(tag, context)
 }

@@ -10,7 +10,7 @@ export type Position = readonly (string | number)[]
 export type ListOrder = {
   readonly positionOf: (item: Stored) => Position
   readonly compare: (left: Position, right: Position) => number
-  /** Whether this is the kind's default order. */
+  /** Whether this is the object type's default order. */
   readonly isDefault: boolean
 }
 
@@ -29,9 +29,12 @@ export function listOrder(kind: AnyKind, ordering: readonly string[], context: C
     isDefault: readers.length === 1 && readers[0] === kind.sortedBy && signs[0] !== -1,
     positionOf: item => [...readers.map(read => sortable(read(item, context))), item.id],
     compare: (left, right) => {
-      const difference = left.findIndex((value, index) => value !== right[index])
-      if (difference < 0) return 0
-      return (signs[difference] ?? 1) * (isLess(left[difference], right[difference]) ? -1 : 1)
+      const firstDifference = left.findIndex((value, index) => value !== right[index])
+      if (firstDifference < 0) return 0
+      return (
+        (signs[firstDifference] ?? 1) *
+        (isLess(left[firstDifference], right[firstDifference]) ? -1 : 1)
+      )
     },
   }
 }

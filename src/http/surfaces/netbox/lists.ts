@@ -29,7 +29,7 @@ type List = {
 }
 type Row = { readonly item: Stored; readonly position: Position }
 
-/** Call `awaitRead` first. */
+/** Builds the response to a list request. The caller must first await `call.awaitRead()`, the read barrier. */
 export async function answerList(
   kind: AnyKind,
   query: ListQuery,
@@ -43,6 +43,7 @@ export async function answerList(
   return { status: 200, body: JSON.stringify({ ...pagination, results }) }
 }
 
+/** The object's response body, reduced to the fields selected by `brief`, `fields` and `omit`. */
 export function shownPart(
   kind: AnyKind,
   item: Stored,
@@ -68,7 +69,7 @@ async function pageByOffset(list: List) {
   // Fetch one extra row to see whether another page follows.
   const window = { after, skip: after === null ? offset : 0, count: limit + 1 }
   const fastPage = order.isDefault ? await kind.page?.(filters, window, context) : null
-  const { items, total } = fastPage ?? (await pageOf(list, order, window))
+  const { items, total } = fastPage ?? (await scanForPage(list, order, window))
   const last = items.length > limit ? order.positionOf(items[limit - 1] as Stored) : null
   const cursor = noteEnd(kind.path, query, last, context)
   return {
@@ -86,8 +87,9 @@ async function pageById(list: List, start: number) {
   const count = query.limit + 1
   const collected: Stored[] = []
   if (kind.inIdOrder === undefined) {
+    // A position is [sort value, id], and here the sort value is the id too.
     const window = { after: [start - 1, start - 1], skip: 0, count }
-    collected.push(...(await pageOf(list, listOrder(kind, ['id'], context), window)).items)
+    collected.push(...(await scanForPage(list, listOrder(kind, ['id'], context), window)).items)
   } else {
     await visitInSlices(
       context.call,
@@ -103,10 +105,14 @@ async function pageById(list: List, start: number) {
 }
 
 /** Scans all candidates for the total, but keeps only the rows up to the end of the page. */
-async function pageOf(list: List, order: ListOrder, { after, skip, count }: Window): Promise<Page> {
+async function scanForPage(
+  list: List,
+  order: ListOrder,
+  { after, skip, count }: Window,
+): Promise<Page> {
   const { call } = list.context
   const candidates = await candidatesOf(list)
-  // If the candidates are already sorted, skipped rows need not be kept either.
+  // Candidates that are not an array arrive in the default order, so skipped rows need not be kept either.
   const dropped = order.isDefault && !Array.isArray(candidates) ? skip : 0
   const compare = (left: Row, right: Row) => order.compare(left.position, right.position)
   const lowest = new Lowest(skip - dropped + count, compare)

@@ -26,15 +26,17 @@ export type PoolObjects = {
   readonly rangeIn: (input: NumberBody) => readonly (number | undefined)[]
   /** The default range; null if the request must give one. */
   readonly defaultRange: readonly [number, number] | null
+  /** Builds the response fields that only this type has. */
   readonly show: (pool: NumberPool, context: Context) => { readonly [field: string]: unknown }
 }
 
 type Input = NumberBody & { readonly slug?: string }
 
+/** Defines the NetBox object type for one kind of pool. */
 export function poolObjects(objects: PoolObjects): AnyKind {
   const { kind, path, noun, nouns, storedFields = {}, rangeIn, defaultRange } = objects
   /** NetBox sends the site as `scope_id`. */
-  const detailsAfter = (pool: NumberPool | null, input: Input) => {
+  const detailChanges = (pool: NumberPool | null, input: Input) => {
     const { scope_id: site } = input as { readonly scope_id?: string | null }
     const withSite = site === undefined ? input : { ...input, site }
     return changedDetails(pool?.details ?? null, withSite, storedFields)
@@ -72,8 +74,8 @@ export function poolObjects(objects: PoolObjects): AnyKind {
       ...keptValues(pool.details, storedFields),
       ...objects.show(pool, context),
     }),
-    create: given => {
-      const { name: title = '', slug = '', ...input } = given as Input
+    create: body => {
+      const { name: title = '', slug = '', ...input } = body as Input
       const name = slug || slugOf(title)
       const [rangeStart = defaultRange?.[0], rangeEnd = defaultRange?.[1]] = rangeIn(input)
       if (rangeStart === undefined || rangeEnd === undefined)
@@ -84,15 +86,15 @@ export function poolObjects(objects: PoolObjects): AnyKind {
         description: input.description || null,
         kind,
         format: null,
-        // VLAN ids are unique per group, but AS numbers are unique globally.
+        // Numbers are unique per `administrator`: VLAN ids per group, and AS numbers globally.
         administrator: kind === 'vlan' ? name : null,
         rangeStart,
         rangeEnd,
-        details: { title, ...detailsAfter(null, input) },
+        details: { title, ...detailChanges(null, input) },
       }
     },
-    update: (pool, given) => {
-      const { name: title, slug, ...input } = given as Input
+    update: (pool, body) => {
+      const { name: title, slug, ...input } = body as Input
       const [start = pool.rangeStart, end = pool.rangeEnd] = rangeIn(input)
       if (start !== pool.rangeStart || end !== pool.rangeEnd)
         throw new WrongFields({ __all__: ['The range stays as it was made; make another one.'] })
@@ -102,7 +104,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
       const set = {
         ...(title === undefined ? {} : { title }),
         ...(description === undefined ? {} : { description: description || null }),
-        ...detailsAfter(pool, input),
+        ...detailChanges(pool, input),
       }
       return [{ type: 'number-pool.update', name: pool.name, ifRevision: pool.revision, set }]
     },

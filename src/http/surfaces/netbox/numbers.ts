@@ -16,10 +16,11 @@ import type { FilterTable } from './filters.js'
 import { linkFilters } from './links.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 
-const PAGE = 500
+const PAGE_ROWS = 500
 /** The custom field that marks a hidden pool, which holds numbers outside any group or range. */
 const HIDDEN_MARKER = 'unseen'
 
+/** An allocated number (`claim`) together with its pool. */
 export type Numbered = {
   readonly id: number
   readonly revision: number
@@ -34,6 +35,7 @@ export type HiddenPool = Pick<
   'name' | 'kind' | 'format' | 'administrator' | 'rangeStart' | 'rangeEnd'
 >
 
+/** What differs between VLANs, AS numbers and route targets. */
 export type NumberObjects = {
   readonly kind: NumberKind
   readonly path: string
@@ -62,6 +64,7 @@ export type NumberBody = Parameters<typeof changedDetails>[1] & {
   readonly [field: string]: unknown
 }
 
+/** Defines the NetBox object type for one kind of number. */
 export function numberObjects(objects: NumberObjects): AnyKind {
   const { kind, path, noun, nouns, fields, brief, storedFields = {}, display, field } = objects
   /** Drops `name` if it is the number itself, as for route targets. */
@@ -95,9 +98,9 @@ export function numberObjects(objects: NumberObjects): AnyKind {
       ...keptValues(item.claim.details, storedFields),
       ...objects.show(item, context),
     }),
-    create: (given, context) => {
-      const { choice, value } = objects.placeOf(given as NumberBody, context)
-      const input = withoutNumberName(given as NumberBody)
+    create: (body, context) => {
+      const { choice, value } = objects.placeOf(body as NumberBody, context)
+      const input = withoutNumberName(body as NumberBody)
       if ('pool' in choice) return newNumber(input, choice.pool.name, value, storedFields)
       const { hiddenPool } = choice
       const step = newNumber(input, hiddenPool.name, value, storedFields)
@@ -111,8 +114,8 @@ export function numberObjects(objects: NumberObjects): AnyKind {
       } as const
       return { type: 'transaction', steps: [pool, step] }
     },
-    update: (item, given) => {
-      const input = given as NumberBody
+    update: (item, body) => {
+      const input = body as NumberBody
       const errors = objects.immutableErrors(item, input)
       if (Object.keys(errors).length > 0) throw new WrongFields(errors)
       const { name, description } = withoutNumberName(input)
@@ -121,14 +124,14 @@ export function numberObjects(objects: NumberObjects): AnyKind {
         ...(description === undefined ? {} : { description: description || null }),
         ...changedDetails(item.claim.details, input, storedFields),
       }
-      return [{ type: 'number.update', ...placeOf(item), ifRevision: item.revision, set }]
+      return [{ type: 'number.update', ...poolAndValueOf(item), ifRevision: item.revision, set }]
     },
     remove: (id, ifRevision, context) => {
       const item = numberWithId(id, kind, context)
       if (item === null) throw notFound(noun)
-      return { type: 'number.release', ...placeOf(item), ifRevision }
+      return { type: 'number.release', ...poolAndValueOf(item), ifRevision }
     },
-    fromResult: numberedIn,
+    fromResult: numberedFromResult,
     refusalErrors: refusal => {
       if (refusal.code !== 'number-taken') return null
       return { [field]: [`${refusal.value} is taken: ${refusal.holder}.`] }
@@ -136,7 +139,7 @@ export function numberObjects(objects: NumberObjects): AnyKind {
   })
 }
 
-/** @param value null: the lowest free one */
+/** The command that allocates a number. @param value null for the lowest free number */
 export function newNumber(
   input: NumberBody,
   pool: string,
@@ -149,11 +152,11 @@ export function newNumber(
   return { type: 'number.allocate', ...fields, ...(name === undefined ? {} : { name }) }
 }
 
-function placeOf({ claim, pool }: Numbered) {
+function poolAndValueOf({ claim, pool }: Numbered) {
   return { pool: pool.name, value: formatNumber(pool, claim.value) }
 }
 
-function numberedIn(result: Result): Numbered {
+function numberedFromResult(result: Result): Numbered {
   const last = result.type === 'transaction' ? result.results.at(-1) : result
   const { number: claim, pool } = resultOf(last as Result, 'number')
   return numbered(claim, pool)
@@ -179,7 +182,7 @@ export function* numbersOf(kind: NumberKind, context: Context): Generator<Number
 
 export function* numbersIn(pool: NumberPool, { reads }: Context): Generator<Numbered> {
   for (let afterId = 0; ; ) {
-    const page = reads.numberPage(pool.id, { afterId, limit: PAGE })
+    const page = reads.numberPage(pool.id, { afterId, limit: PAGE_ROWS })
     for (const claim of page) yield numbered(claim, pool)
     const last = page.at(-1)
     if (last === undefined) return
@@ -189,7 +192,7 @@ export function* numbersIn(pool: NumberPool, { reads }: Context): Generator<Numb
 
 export function* poolsOf(kind: NumberKind, { reads }: Context): Generator<NumberPool> {
   for (let afterId = 0; ; ) {
-    const page = reads.numberPoolPage([kind], { afterId, limit: PAGE })
+    const page = reads.numberPoolPage([kind], { afterId, limit: PAGE_ROWS })
     yield* page
     const last = page.at(-1)
     if (last === undefined) return

@@ -1,4 +1,4 @@
-// Describes a NetBox object type. `object-routes.ts` builds the endpoints from it.
+// A "kind" describes one NetBox object type, such as VRFs. `object-routes.ts` builds the endpoints from it.
 import type {
   Command,
   CustomFields,
@@ -15,9 +15,10 @@ import type { FilterTable } from './filters.js'
 import type { Page, Window } from './lists.js'
 import type { ListQuery } from './query.js'
 
+/** The minimum that a stored object has. */
 export type Stored = { readonly id: number; readonly revision: number }
 
-/** What every object shows. */
+/** The values behind the response fields that every object has. */
 export type Common = {
   /** Display name; never empty. */
   readonly display: string
@@ -72,7 +73,9 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
     window: Window,
     context: Context,
   ) => Promise<Page<Item> | null>
+  /** Extracts the values for the common fields. */
   readonly common: (item: Item, context: Context) => Common
+  /** Builds the response fields that only this kind has. */
   readonly show: (item: Item, context: Context) => { readonly [Name in keyof Fields]: unknown }
 
   /** @throws WrongFields */
@@ -97,7 +100,7 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   ) => Command | readonly Command[]
   /** Extracts the object from a command's result. */
   readonly fromResult: (result: Result) => Item
-  /** Translates a ledger refusal to field errors; null if it concerns no particular field. */
+  /** Translates the reason a command was rejected to field errors; null if it concerns no particular field. */
   readonly refusalErrors?: (refusal: Refusal, context: Context) => FieldErrors | null
 }
 

@@ -1,4 +1,4 @@
-// Builds the list and detail endpoints of a NetBox object type.
+// Builds the list and detail endpoints of a NetBox object type (a "kind").
 
 import { type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import type { Call } from '../../call.js'
@@ -21,6 +21,7 @@ export type Handle = (
 
 /** Schemas of a kind, for the OpenAPI document. */
 type Schemas = {
+  /** One object in a response. */
   readonly shown: TSchema
   readonly list: TSchema
   /** The request bodies for create and update. */
@@ -57,6 +58,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     many: { 200: { description: `The ${nouns}.`, schema: Type.Array(schemas.shown) } },
     deleted: { 204: { description: 'Deleted.' } },
   }
+  // `conditional` routes accept If-Match.
   const singleUpdate = { body: schemas.updateBody, answers: answers.one, conditional: true }
   const bulkUpdate = { body: Type.Array(schemas.updateBody), answers: answers.many }
   return [
@@ -80,6 +82,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       paths: [itemPath],
       permission: 'read',
       reads: true,
+      // Responds with an ETag.
       tagged: true,
       answers: answers.one,
       handle: (call, { query }) => retrieve(kind, call, query),
@@ -169,7 +172,7 @@ export function schemasOf(kind: AnyKind): Schemas {
   const { noun, fields } = kind
   const table: FieldTable = { ...identifyingFields, ...fields, ...commonFields }
   const entries = Object.entries(table)
-  const shown = Type.Object(
+  const objectSchema = Type.Object(
     Object.fromEntries(entries.map(([name, field]) => [name, Type.Optional(field.responseSchema)])),
     { title: noun, additionalProperties: false },
   )
@@ -187,13 +190,13 @@ export function schemasOf(kind: AnyKind): Schemas {
     )
   const filters = Object.keys(filtersOf(kind)).map(name => [name, Type.Optional(Type.String())])
   return {
-    shown,
+    shown: objectSchema,
     list: Type.Object(
       {
         count: Type.Integer({ nullable: true }),
         next: Type.String({ nullable: true }),
         previous: Type.String({ nullable: true }),
-        results: Type.Array(shown),
+        results: Type.Array(objectSchema),
       },
       { additionalProperties: false },
     ),
@@ -206,11 +209,12 @@ export function schemasOf(kind: AnyKind): Schemas {
   }
 }
 
+/** The OPTIONS response, from which clients read the allowed values of each choice field. */
 function choicesOf(kind: AnyKind) {
   const fields = Object.entries(kind.fields).flatMap(([name, { responseSchema }]) => {
-    const words: readonly string[] | undefined = responseSchema.properties?.value?.enum
-    if (words === undefined) return []
-    const choices = words.map(value => ({ value, display_name: labelOf(value) }))
+    const values: readonly string[] | undefined = responseSchema.properties?.value?.enum
+    if (values === undefined) return []
+    const choices = values.map(value => ({ value, display_name: labelOf(value) }))
     return [[name, { type: 'field', choices }]]
   })
   return { name: `${kind.noun} List`, actions: { POST: Object.fromEntries(fields) } }

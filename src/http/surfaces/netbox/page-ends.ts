@@ -9,27 +9,28 @@ import type { Position } from './list-order.js'
 import type { ListQuery } from './query.js'
 
 /** One cursor is cached per client and list; the oldest are evicted. */
-const ENDS_MAX = 10_000
+const CACHED_CURSORS_MAX = 10_000
 const CACHE_TTL_MS = 15 * 60_000
 /** A longer cursor would not fit in a URL, so paging falls back to the offset. */
 const CURSOR_CHARACTERS_MAX = 1000
 
-type PageEnd = { readonly cursor: string; readonly untilMs: number }
-const endsByApp = new WeakMap<App, Map<string, PageEnd>>()
+type CachedCursor = { readonly cursor: string; readonly untilMs: number }
+const cursorsByApp = new WeakMap<App, Map<string, CachedCursor>>()
 
 /** @returns the previous page's last position, or null to page by offset @throws ApiError 400 */
 export function previousEnd(path: string, query: ListQuery, context: Context): Position | null {
   if (query.offset === 0) return null
   const { app } = context.call
-  const end = endsByApp.get(app)?.get(keyOf(path, query, context))
+  const cached = cursorsByApp.get(app)?.get(cacheKeyOf(path, query, context))
   const cursor =
-    query.after ?? (end !== undefined && end.untilMs > app.clock.monotonicMs() ? end.cursor : null)
+    query.after ??
+    (cached !== undefined && cached.untilMs > app.clock.monotonicMs() ? cached.cursor : null)
   if (cursor === null) return null
   const [offset, ...position] = parseCursor(cursor)
   return offset === query.offset ? position : null
 }
 
-/** Caches the cursor and returns it for the `next` link. @param last null on the final page */
+/** Caches the cursor and returns it for the `next` link. @param last the last row's position; null on the final page */
 export function noteEnd(
   path: string,
   query: ListQuery,
@@ -37,18 +38,18 @@ export function noteEnd(
   context: Context,
 ): string | null {
   const { app } = context.call
-  const ends = endsByApp.get(app) ?? new Map<string, PageEnd>()
-  endsByApp.set(app, ends)
-  const key = keyOf(path, query, context)
-  ends.delete(key)
+  const cursors = cursorsByApp.get(app) ?? new Map<string, CachedCursor>()
+  cursorsByApp.set(app, cursors)
+  const key = cacheKeyOf(path, query, context)
+  cursors.delete(key)
   if (last === null) return null
   const cursor = Buffer.from(JSON.stringify([query.offset + query.limit, ...last])).toString(
     'base64url',
   )
   if (cursor.length > CURSOR_CHARACTERS_MAX) return null
-  ends.set(key, { cursor, untilMs: app.clock.monotonicMs() + CACHE_TTL_MS })
-  const [oldest] = ends.keys()
-  if (ends.size > ENDS_MAX && oldest !== undefined) ends.delete(oldest)
+  cursors.set(key, { cursor, untilMs: app.clock.monotonicMs() + CACHE_TTL_MS })
+  const [oldest] = cursors.keys()
+  if (cursors.size > CACHED_CURSORS_MAX && oldest !== undefined) cursors.delete(oldest)
   return cursor
 }
 
@@ -64,7 +65,11 @@ function parseCursor(cursor: string): Position {
 }
 
 /** Cursors are per client, because each may have seen a different version of the list. */
-function keyOf(path: string, { filters, ordering, part }: ListQuery, { call }: Context): string {
+function cacheKeyOf(
+  path: string,
+  { filters, ordering, part }: ListQuery,
+  { call }: Context,
+): string {
   const client = [call.caller?.user.id, clientAddressOf(call), call.header('user-agent')]
   const list = [path, [...filters], ordering, part]
   return createHash('sha256')

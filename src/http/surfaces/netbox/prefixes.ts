@@ -1,4 +1,5 @@
-// /api/ipam/prefixes/: networks.
+// /api/ipam/prefixes/: NetBox's name for networks. A network's `subnet` part holds its gateway, VLAN, location and
+// custom fields.
 import { Type } from '@sinclair/typebox'
 import {
   type Cidr,
@@ -76,7 +77,7 @@ const filters: FilterTable<Network> = {
   is_pool: byFlag(({ subnet }) => subnet?.customFields.is_pool === true),
   mark_utilized: byFlag(({ subnet }) => subnet?.customFields.mark_utilized === true),
   vlan_id: byNumber(({ subnet }, context) => shownVlan(subnet, context)?.id ?? null),
-  // NetBox's regions are not kept here, so no prefix has one.
+  // We do not store NetBox's regions, so no prefix has one.
   region_id: byNumber(() => null),
   vlan_vid: byNumber(({ subnet }) => subnet?.vlanId ?? null),
 }
@@ -97,7 +98,7 @@ export const prefixKind = defineKind({
     display: formatCidr(network),
     description: network.description,
     tags: network.tags,
-    customFields: shownFields(network),
+    customFields: customFieldValuesOf(network),
     createdMs: network.createdMs,
     updatedMs: () => network.updatedMs,
   }),
@@ -150,11 +151,12 @@ export function newNetwork(
     tags: tagsAfter([], tagFieldsOf(input), { role: input.role }) ?? [],
     holdHours: 0,
   } as const
-  const { customFields, ...builtIn } = factsOf(input)
+  const { customFields, ...builtIn } = subnetChangesOf(input)
   const set = { ...builtIn, customFields: newCustomFields(customFields) }
   const hasInput =
     Object.values(set.customFields).length > 0 || Object.values(builtIn).some(Boolean)
   if (!hasInput) return create
+  // `{ step: 0 }` refers to the network that the transaction's first step creates.
   const update = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
   return { type: 'transaction', steps: [create, update] }
 }
@@ -162,6 +164,7 @@ export function newNetwork(
 function updateCommands(network: Network, input: Input): readonly Command[] {
   const { id, revision: ifRevision, tags } = network
   const { prefix, vrf, description } = input
+  // Only the first command checks the revision, because it changes that revision.
   const commands: Command[] = []
   if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
     commands.push({ type: 'network.resize', id, ifRevision, cidr: formatCidr(prefix) })
@@ -174,7 +177,7 @@ function updateCommands(network: Network, input: Input): readonly Command[] {
     })
   const newTags = tagsAfter(tags, tagFieldsOf(input), { role: input.role })
   const set = {
-    ...factsOf(input),
+    ...subnetChangesOf(input),
     ...(description === undefined ? {} : { description: description || null }),
     ...(newTags === undefined ? {} : { tags: newTags }),
   }
@@ -194,7 +197,7 @@ function tagFieldsOf({ scope_id: scope, site, tags, status, tenant }: Input) {
 }
 
 /** NetBox clients send gateway and location as custom fields. */
-function factsOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }: Input) {
+function subnetChangesOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }: Input) {
   const { gateway, location, ...others } = custom_fields
   const hasInput = Object.keys(others).length > 0
   const customFields = keptFields(hasInput ? others : undefined, {
@@ -215,7 +218,7 @@ function stringOrNull(value: CustomFieldChanges[string]): string | null {
   return value === null || value === '' ? null : String(value)
 }
 
-function shownFields({ family, subnet }: Network) {
+function customFieldValuesOf({ family, subnet }: Network) {
   if (subnet === null) return {}
   const { gateway, location, customFields } = subnet
   return {

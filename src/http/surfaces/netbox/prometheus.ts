@@ -1,5 +1,5 @@
-// /api/plugins/prometheus-sd/ip-addresses/: addresses with a host name as targets for Prometheus (`http_sd_configs`), with the labels
-// of NetBox's plugin of that name.
+// /api/plugins/prometheus-sd/ip-addresses/: lists addresses with a host name as Prometheus targets (`http_sd_configs`),
+// with the same labels as NetBox's prometheus-sd plugin.
 import { Type } from '@sinclair/typebox'
 import { type Allocation, formatAddress } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -15,9 +15,9 @@ import { describedQuery, reader, readList, searchOf } from './query.js'
 
 /** Caps the response, which is not paged. */
 const TARGETS_MAX = 50_000
-const LABEL = '__meta_netbox_'
+const LABEL_PREFIX = '__meta_netbox_'
 
-const target = Type.Object({
+const targetSchema = Type.Object({
   targets: Type.Array(Type.String()),
   labels: Type.Object({}, { additionalProperties: Type.String() }),
 })
@@ -36,7 +36,7 @@ export const prometheusRoutes: readonly Route[] = [
     query: describedQuery({}),
     body: null,
     bodyOptional: false,
-    answers: { 200: { description: 'All targets.', schema: Type.Array(target) } },
+    answers: { 200: { description: 'All targets.', schema: Type.Array(targetSchema) } },
     handle: async (call, { query }) => {
       const listQuery = readList(searchOf(query))
       await call.awaitRead()
@@ -59,7 +59,9 @@ function targetOf(allocation: Allocation, context: Context) {
   const { id, family, first, hostname, tags, description, details } = allocation
   const tenant = shownLink('tenant', tags, context)
   const slugs = slugsOf(tags, context)
-  const names = tags.map(tag => entryNamed(tag, context)).filter(({ slug }) => slugs.includes(slug))
+  const tagEntries = tags
+    .map(tag => entryNamed(tag, context))
+    .filter(({ slug }) => slugs.includes(slug))
   const builtIn = {
     id,
     ip: formatAddress(family, first),
@@ -68,7 +70,7 @@ function targetOf(allocation: Allocation, context: Context) {
     description,
     tenant: tenant?.name,
     tenant_slug: tenant?.slug,
-    tags: names.map(({ name }) => name).join(',') || null,
+    tags: tagEntries.map(({ name }) => name).join(',') || null,
     tag_slugs: slugs.join(',') || null,
   }
   const custom = Object.entries(details?.customFields ?? {}).map(([name, value]) => [
@@ -76,7 +78,7 @@ function targetOf(allocation: Allocation, context: Context) {
     value,
   ])
   const labels = [...Object.entries(builtIn), ...custom].flatMap(([name, value]) =>
-    value == null ? [] : [[`${LABEL}${name}`, String(value)]],
+    value == null ? [] : [[`${LABEL_PREFIX}${name}`, String(value)]],
   )
   return { targets: [hostname], labels: Object.fromEntries(labels) }
 }

@@ -19,7 +19,7 @@ export type ListQuery = {
   readonly start: number | null
   /** Sort fields; a leading `-` means descending. */
   readonly ordering: readonly string[]
-  /** Which fields the answer has. */
+  /** Which fields to include in the response. */
   readonly part: FieldSelection
   /** Maps each filter to its requested values. */
   readonly filters: ReadonlyMap<string, readonly string[]>
@@ -29,12 +29,12 @@ export type ListQuery = {
 
 export type FieldSelection = {
   readonly isBrief: boolean
-  /** null: all. */
+  /** The fields to include; null for all. */
   readonly only: readonly string[] | null
   readonly without: readonly string[]
 }
 
-const partParameters = {
+const selectionParameters = {
   brief: Type.Optional(Type.String({ description: 'Any value selects the brief form.' })),
   fields: Type.Optional(Type.String({ description: 'Only these fields, comma-separated.' })),
   omit: Type.Optional(Type.String({ description: 'Fields to omit.' })),
@@ -56,7 +56,7 @@ export const listParameters = {
     }),
   ),
   ordering: Type.Optional(Type.String({ description: 'E.g. `name` or `-id`.' })),
-  ...partParameters,
+  ...selectionParameters,
 }
 
 /** NetBox parameters that are accepted but have no effect here. */
@@ -87,27 +87,27 @@ export function searchOf(query: unknown): URLSearchParams {
 export function readList(parameters: URLSearchParams): ListQuery {
   const limit = wholeNumber(parameters, 'limit') ?? PAGE_LIMIT
   const start = wholeNumber(parameters, 'start')
-  const ordering = lastOf(parameters, 'ordering')
+  const ordering = lastValue(parameters, 'ordering')
   const offset = wholeNumber(parameters, 'offset')
   if (start !== null && (offset !== null || ordering !== null))
     throw new ApiError(400, 'invalid', 'start does not go with offset or ordering.')
   return {
     limit: limit === 0 ? PAGE_LIMIT_MAX : Math.min(limit, PAGE_LIMIT_MAX),
     offset: offset ?? 0,
-    after: lastOf(parameters, 'after'),
+    after: lastValue(parameters, 'after'),
     start,
-    ordering: listed(ordering),
+    ordering: splitAtCommas(ordering),
     part: readPart(parameters),
     ...filtersOf(parameters),
   }
 }
 
 export function readPart(parameters: URLSearchParams): FieldSelection {
-  const only = lastOf(parameters, 'fields')
+  const only = lastValue(parameters, 'fields')
   return {
-    isBrief: lastOf(parameters, 'brief') !== null,
-    only: only === null ? null : listed(only),
-    without: listed(lastOf(parameters, 'omit')),
+    isBrief: lastValue(parameters, 'brief') !== null,
+    only: only === null ? null : splitAtCommas(only),
+    without: splitAtCommas(lastValue(parameters, 'omit')),
   }
 }
 
@@ -125,16 +125,16 @@ function filtersOf(parameters: URLSearchParams): Pick<ListQuery, 'filters' | 'em
 }
 
 /** The last value, since clients that follow `next` repeat their parameters. null if missing or empty. */
-function lastOf(parameters: URLSearchParams, name: string): string | null {
+function lastValue(parameters: URLSearchParams, name: string): string | null {
   return parameters.getAll(name).at(-1)?.trim() || null
 }
 
-function listed(text: string | null): readonly string[] {
+function splitAtCommas(text: string | null): readonly string[] {
   return (text ?? '').split(',').filter(name => name !== '')
 }
 
 function wholeNumber(parameters: URLSearchParams, name: string): number | null {
-  const text = lastOf(parameters, name)
+  const text = lastValue(parameters, name)
   if (text === null) return null
   if (/^\d{1,15}$/.test(text)) return Number(text)
   throw invalidBody({ [name]: ['A valid integer is required.'] })
@@ -145,4 +145,4 @@ export function describedQuery(filters: TProperties) {
   return Type.Object({ ...listParameters, ...filters })
 }
 
-export const describedPart = Type.Object(partParameters)
+export const describedPart = Type.Object(selectionParameters)

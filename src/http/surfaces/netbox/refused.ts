@@ -1,4 +1,4 @@
-// Translates ledger refusals to NetBox's error messages and statuses.
+// Translates a refusal (the state machine's reason for rejecting a command) to NetBox's error message and status.
 import type { Refusal } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
@@ -20,7 +20,7 @@ const inUseCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
 ])
 
 type RequestShape = {
-  /** How many objects the request was about. */
+  /** The number of objects in the request. */
   readonly count: number
   readonly isList: boolean
   /** Maps a transaction step to the index of its object in the request. */

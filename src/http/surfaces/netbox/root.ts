@@ -7,15 +7,15 @@ import type { Surface } from '../../surface.js'
 import { contextOf } from './context.js'
 import { reader } from './query.js'
 
-const about =
+const apiDescription =
   "Existing NetBox clients work unchanged: give them this server's address and one of its tokens."
 
-/** The version of NetBox whose API this follows; programs compare it. */
+/** The NetBox version whose API we imitate. Clients check it to decide which features to use. */
 const NETBOX_VERSION = '4.6.5'
 /** Major and minor version, for the API-Version header. */
 export const API_VERSION = '4.6'
 
-const parts = [
+const sections = [
   'core',
   'dcim',
   'extras',
@@ -46,7 +46,7 @@ const root: Route = {
   answers: { 200: { description: 'Their URLs.', schema: anyObject } },
   handle: call => {
     const { api } = contextOf(call)
-    const links = Object.fromEntries(parts.map(part => [part, `${api}/${part}/`]))
+    const links = Object.fromEntries(sections.map(part => [part, `${api}/${part}/`]))
     return { status: 200, body: JSON.stringify(links) }
   },
 }
@@ -74,6 +74,7 @@ const status: Route = {
   },
 }
 
+/** @param surface returns this API's definition; a function, because that definition includes these routes */
 export function discoveryRoutes(surface: () => Surface): readonly Route[] {
   let document: string | null = null
   const schema: Route = {
@@ -93,6 +94,6 @@ export function discoveryRoutes(surface: () => Surface): readonly Route[] {
 
 function describe({ app }: Call, surface: Surface) {
   const groups = ['Start', 'VRFs', 'Prefixes', 'IP addresses']
-  const info = { title: "NetBox's API", version: app.version, description: about, groups }
+  const info = { title: "NetBox's API", version: app.version, description: apiDescription, groups }
   return openApiDocument([surface], info, app.options, (_kind, id) => String(id))
 }

@@ -1,5 +1,5 @@
-// The NetBox-compatible API, for pynetbox, Ansible's netbox.netbox and the Terraform provider. It has its own OpenAPI
-// document.
+// The NetBox-compatible API, for pynetbox, Ansible's netbox.netbox and the Terraform provider. Like each "surface" (one
+// of the server's HTTP APIs), it has its own routes and error format. It also has its own OpenAPI document.
 import { plainIds } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { aggregateRoutes } from './aggregates.js'
@@ -21,7 +21,7 @@ import { vrfRoutes } from './vrfs.js'
 
 export const netboxSurface: Surface = {
   name: 'netbox',
-  // The rest of /api is the office surface's.
+  // Other paths under /api belong to the server's other APIs.
   prefixes: [
     '/api/',
     '/api/status',
@@ -52,10 +52,13 @@ export const netboxSurface: Surface = {
     ...absentRoutes,
     ...discoveryRoutes(() => netboxSurface),
   ],
+  // Error messages use plain numeric ids, without prefixes such as `net-`.
   spell: plainIds,
   signIn: 'as-configured',
   headers: ['API-Version', API_VERSION],
+  // NetBox clients send `Authorization: Token …`.
   takesTokenScheme: true,
+  // Messages are always in English.
   speaksLanguages: false,
   statuses: {},
   errorSchema: ErrorBody,

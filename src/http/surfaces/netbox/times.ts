@@ -8,8 +8,8 @@ const timeText = textOrNull(40)
 
 /** @returns milliseconds since 1970; without a zone it is UTC @throws WrongValue */
 export function parseTime(text: string): number {
-  const [, day = '', clock = '00:00', zone = 'Z'] = TIME.exec(text) ?? []
-  const timeMs = Date.parse(`${day}T${clock}${zone.replace(' ', '+')}`)
+  const [, day = '', timeOfDay = '00:00', zone = 'Z'] = TIME.exec(text) ?? []
+  const timeMs = Date.parse(`${day}T${timeOfDay}${zone.replace(' ', '+')}`)
   if (isDay(day) && !Number.isNaN(timeMs)) return timeMs
   throw new WrongValue('Enter a valid time, such as 2030-01-31T23:59:59Z.')
 }

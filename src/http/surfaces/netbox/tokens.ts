@@ -20,7 +20,7 @@ import { expiryField } from './times.js'
 const PATH = 'users/tokens'
 const NOUN = 'Token'
 const noStoreHeaders = ['Cache-Control', 'no-store']
-const shown = Type.Object({}, { title: 'Token', additionalProperties: true })
+const tokenSchema = Type.Object({}, { title: 'Token', additionalProperties: true })
 const base = { tag: 'Tokens', reader, query: null, bodyOptional: false } as const
 
 const limitFields = {
@@ -57,24 +57,24 @@ const provision: Route = {
     allowed_ips: Type.Optional(limitFields.allowed_ips.responseSchema),
   }),
   example: { username: 'anna', password: 'correct horse battery staple' },
-  answers: { 201: { description: 'The token.', schema: shown } },
+  answers: { 201: { description: 'The token.', schema: tokenSchema } },
   handle: async (call, { body }) => {
-    const sent = readSent(body)
-    const { username, password, description } = sent.bodies[0] ?? {}
+    const request = readSent(body)
+    const { username, password, description } = request.bodies[0] ?? {}
     if (typeof username !== 'string' || typeof password !== 'string')
       throw new ApiError(400, 'invalid', 'A username and a password are required.')
     const { user } = await signIn(call, { username, password })
-    const [limits] = forEachBody(sent, item => limitsOf(item, contextOf(call)))
+    const [limits] = forEachBody(request, item => limitsOf(item, contextOf(call)))
     const { text, hash, hint } = makeApiToken(call.app.identity.random)
     const note = typeof description === 'string' && description !== '' ? description : null
     const fields = { userId: user.id, description: note, hash, hint, addresses: [], ttlMs: null }
-    const decided = await submitInternal(
+    const outcome = await submitInternal(
       call,
       { type: 'api-token.create', ...fields, ...limits },
       user.username,
     )
-    const { token } = resultOf(decided.result, 'api-token')
-    const answer = { ...present(token, user, contextOf(call)), key: text, token: text }
+    const { token } = resultOf(outcome.result, 'api-token')
+    const answer = { ...tokenResponse(token, user, contextOf(call)), key: text, token: text }
     return { status: 201, body: JSON.stringify(answer), headers: noStoreHeaders }
   },
 }
@@ -88,18 +88,18 @@ const retrieve: Route = {
   permission: 'read',
   reads: true,
   body: null,
-  answers: { 200: { description: 'Without the token itself.', schema: shown } },
+  answers: { 200: { description: 'Without the token itself.', schema: tokenSchema } },
   handle: async call => {
     await call.awaitRead()
     const token = call.app.store.reads.identities().apiToken(Number(call.param('id')))
     const user = call.caller?.user
     if (token === null || user?.id !== token.userId) throw notFound(NOUN)
-    return { status: 200, body: JSON.stringify(present(token, user, contextOf(call))) }
+    return { status: 200, body: JSON.stringify(tokenResponse(token, user, contextOf(call))) }
   },
 }
 
 /** Presented as a NetBox v1 token, so that pynetbox uses `token` unchanged. */
-function present(
+function tokenResponse(
   { id, hint, description, createdMs, expiresMs, addresses }: Omit<ApiToken, 'hash'>,
   { id: userId, username }: User,
   context: Context,

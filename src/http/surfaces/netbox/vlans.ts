@@ -1,5 +1,5 @@
-// /api/ipam/vlan-groups/ and /api/ipam/vlans/: pools of VLAN ids and their allocations. VLANs without a group go into
-// a hidden pool, one per site.
+// /api/ipam/vlan-groups/ and /api/ipam/vlans/: pools of VLAN ids and their allocations ("claims"). VLANs without a
+// group go into a pool that this API does not list, one per site.
 
 import { Type } from '@sinclair/typebox'
 import type { NumberClaim, NumberPool, SubnetFacet } from '../../../ledger/index.js'
@@ -36,8 +36,8 @@ import { objectRoutes } from './object-routes.js'
 
 const VID_MAX = 4094
 const NAME_CHARACTERS_MAX = 64
-const GROUPS = 'ipam/vlan-groups'
-const VLANS = 'ipam/vlans'
+const GROUPS_PATH = 'ipam/vlan-groups'
+const VLANS_PATH = 'ipam/vlans'
 
 /** A list of ranges, such as `[[1, 4094]]`. Only one range is supported. */
 const ranges: Field<readonly [number, number]> = {
@@ -55,7 +55,7 @@ const ranges: Field<readonly [number, number]> = {
 
 export const vlanGroupKind = poolObjects({
   kind: 'vlan',
-  path: GROUPS,
+  path: GROUPS_PATH,
   noun: 'VLAN group',
   nouns: 'VLAN groups',
   fields: {
@@ -127,7 +127,7 @@ export const vlanFields = {
 
 export const vlanKind = numberObjects({
   kind: 'vlan',
-  path: VLANS,
+  path: VLANS_PATH,
   noun: 'VLAN',
   nouns: 'VLANs',
   fields: vlanFields,
@@ -166,24 +166,25 @@ export const vlanKind = numberObjects({
     const hiddenPool = { name, kind: 'vlan', format: null, administrator: name, ...range } as const
     return { choice: { hiddenPool }, value }
   },
-  immutableErrors: ({ claim, pool }, { vid, group: other }: NumberBody) => ({
+  immutableErrors: ({ claim, pool }, { vid, group: newGroup }: NumberBody) => ({
     ...(vid === undefined || vid === claim.value
       ? {}
       : { vid: ['A VLAN keeps its number; delete this one and create another.'] }),
-    ...(other === undefined ||
-    (other === null ? isHiddenPool(pool) : (other as NumberPool).id === pool.id)
+    ...(newGroup === undefined ||
+    (newGroup === null ? isHiddenPool(pool) : (newGroup as NumberPool).id === pool.id)
       ? {}
       : { group: ['A VLAN stays in its group; delete this one and create another.'] }),
   }),
 })
 
+/** The group as a nested object in responses. */
 export function shownGroup(pool: NumberPool, context: Context) {
-  const [name, url] = [nameOf(pool), urlOf(context, GROUPS, pool.id)]
+  const [name, url] = [nameOf(pool), urlOf(context, GROUPS_PATH, pool.id)]
   const description = pool.description ?? ''
   return { id: pool.id, url, display: name, name, slug: slugOfPool(pool), description }
 }
 
-/** A prefix's VLAN. The ledger's own field holds only the VID, so the object id goes in a custom field. */
+/** A prefix's VLAN. A network's own field holds only the VID, so the VLAN's object id goes in a custom field. */
 export const vlanField: Field<Numbered | null> = {
   responseSchema: shownLinkSchema,
   requestSchema: linkRequestSchema,
@@ -208,20 +209,20 @@ export function shownVlan(subnet: SubnetFacet | null, context: Context) {
   const { vlanId = null, customFields = {} } = subnet ?? {}
   if (vlanId === null) return null
   const linked = numberWithId(Number(customFields.vlan ?? 0), 'vlan', context)
-  if (linked?.claim.value === vlanId) return shortVlan(linked, context)
+  if (linked?.claim.value === vlanId) return briefVlan(linked, context)
   const { reads } = context
   const all = [...poolsOf('vlan', context)].flatMap(pool => {
     const claim = reads.numberAt(pool.id, vlanId)
     return claim === null ? [] : [numbered(claim, pool)]
   })
   const [only] = all
-  return only === undefined || all.length > 1 ? null : shortVlan(only, context)
+  return only === undefined || all.length > 1 ? null : briefVlan(only, context)
 }
 
-function shortVlan({ id, claim }: Numbered, context: Context) {
+function briefVlan({ id, claim }: Numbered, context: Context) {
   const { value: vid, description } = claim
   const display = displayOf(claim)
-  const url = urlOf(context, VLANS, id)
+  const url = urlOf(context, VLANS_PATH, id)
   return { id, url, display, vid, name: claim.name ?? '', description: description ?? '' }
 }
 

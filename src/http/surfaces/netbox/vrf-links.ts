@@ -1,4 +1,4 @@
-// The VRF of prefixes and addresses: `null` is the default one.
+// The `vrf` field and filters of prefixes and addresses. NetBox represents the default VRF as `null`.
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_ID, type Vrf } from '../../../ledger/index.js'
 import { type Context, urlOf } from './context.js'
@@ -41,6 +41,7 @@ export const vrfField: Field<Vrf> = {
   },
 }
 
+/** The VRF as a nested object in responses; null for the default VRF. */
 export function shownVrf(id: number, context: Context): object | null {
   const vrf = id === DEFAULT_VRF_ID ? null : context.reads.vrf(id)
   if (vrf === null) return null
@@ -69,7 +70,7 @@ export function vrfText(id: number, { reads }: Context): string {
 
 export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
   vrf_id: byNumber(({ vrfId }) => (vrfId === DEFAULT_VRF_ID ? null : vrfId)),
-  /** By its route distinguisher. */
+  /** As in NetBox, `vrf=` filters by route distinguisher. */
   vrf: byText(({ vrfId }, { reads }) => {
     const vrf = reads.vrf(vrfId)
     return vrf === null ? null : rdOf(vrf)

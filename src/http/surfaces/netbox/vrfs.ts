@@ -15,6 +15,7 @@ import { displayOf, rdOf } from './vrf-links.js'
 const NAME_CHARACTERS_MAX = 100
 const RD_CHARACTERS_MAX = 21
 
+/** NetBox fields that are stored as custom fields, with their defaults. */
 const storedFields = { rd: null, import_targets: null, export_targets: null }
 
 const fields = {
@@ -83,12 +84,12 @@ export const vrfKind = defineKind({
     code === 'vrf-exists' ? { name: ['VRF with this name already exists.'] } : null,
 })
 
-/** @param id null: a new one @throws WrongFields */
+/** Checks the rules that only NetBox has. @param id null when creating a VRF @throws WrongFields */
 function validated(input: Input, id: number | null, { reads }: Context): Input {
   if (input.enforce_unique === false)
     throw new WrongFields({ enforce_unique: ['Addresses are unique in every VRF here.'] })
   const { rd = null } = input
-  // Leave a duplicate name to the ledger, which either refuses it or recognizes a retry.
+  // A duplicate name is left to the command, which is either refused or recognized as a retry.
   const ownId = id ?? reads.vrfNamed(input.name ?? '')?.id
   const isTaken = rd !== null && reads.vrfs().some(vrf => vrf.id !== ownId && rdOf(vrf) === rd)
   if (isTaken) throw new WrongFields({ rd: ['VRF with this route distinguisher already exists.'] })

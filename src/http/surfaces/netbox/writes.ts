@@ -1,4 +1,5 @@
-// Turns write requests into ledger commands. A bulk request is atomic if its commands can share a transaction.
+// Turns write requests into commands for the ledger (the replicated state machine). A bulk request is atomic if its
+// commands can share a transaction. A "kind" is the definition of one NetBox object type.
 
 import {
   BULK_STEPS_MAX,
@@ -30,7 +31,7 @@ import type { AnyKind, Stored } from './object-kind.js'
 import { readPart, searchOf } from './query.js'
 import { isRevisionMismatch, refusalError } from './refused.js'
 
-/** How often an update is retried after a concurrent write. */
+/** How many times an update is retried after a concurrent write. */
 const ATTEMPTS_MAX = 10
 
 const transactionStepTypes: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>([
@@ -89,7 +90,7 @@ export async function createAs(
   const commands = planned.map(({ command }) => command)
   const { results, headers } = await submitCommands(request, commands, sent.isList)
   const created = await finishCreating(request, results, planned)
-  return writtenAnswer(request, created, { status: 201, headers, isList: sent.isList })
+  return writeResponse(request, created, { status: 201, headers, isList: sent.isList })
 }
 
 /** Runs each new object's `afterCreate` commands and returns the final objects. */
@@ -133,17 +134,24 @@ export async function update(request: WriteRequest): Promise<Answer> {
     const commands = planned.flatMap(entry => entry.commands)
     const itemIndexes = planned.flatMap((entry, index) => entry.commands.map(() => index))
     try {
-      const decided = await submitCommands(request, commands, sent.isList, { attempt, itemIndexes })
+      const submitted = await submitCommands(request, commands, sent.isList, {
+        attempt,
+        itemIndexes,
+      })
       // Match results by id where possible, since a replayed outcome may have more steps than this attempt.
-      const changed = new Map(decided.stepResults.map(kind.fromResult).map(item => [item.id, item]))
+      const changed = new Map(
+        submitted.stepResults.map(kind.fromResult).map(item => [item.id, item]),
+      )
       let commandCount = 0
       const items = planned.map(({ item, commands }) => {
         commandCount += commands.length
         if (commands.length === 0) return item
-        return changed.get(item.id) ?? kind.fromResult(decided.results[commandCount - 1] as Result)
+        return (
+          changed.get(item.id) ?? kind.fromResult(submitted.results[commandCount - 1] as Result)
+        )
       })
-      const { headers } = decided
-      return writtenAnswer(request, items, { status: 200, headers, isList: sent.isList })
+      const { headers } = submitted
+      return writeResponse(request, items, { status: 200, headers, isList: sent.isList })
     } catch (error) {
       if (!isRevisionMismatch(error) || attempt === ATTEMPTS_MAX) throw error
     }
@@ -156,21 +164,21 @@ function changesIn(body: Body, kind: AnyKind, item: Stored, context: Context): B
   const { clearedByPut = [] } = kind
   const clears = call.request.method === 'PUT' && clearedByPut.every(field => body[field] == null)
   const cleared = clears ? Object.fromEntries(clearedByPut.map(field => [field, null])) : {}
-  const shown = showWhole(kind, item, context)
-  const changes = withoutUnchanged({ ...cleared, ...body }, shown)
+  const current = showWhole(kind, item, context)
+  const changes = withoutUnchanged({ ...cleared, ...body }, current)
   const input = readBody(changes, { ...kind.fields, ...commonFields }, context, false)
   // With an idempotency key, even a no-op must reach the ledger, which holds the original outcome.
   const hasKey = call.header('idempotency-key') !== undefined
-  return hasKey ? { description: shown.description, ...input } : input
+  return hasKey ? { description: current.description, ...input } : input
 }
 
 export async function remove(request: WriteRequest): Promise<Answer> {
   const { kind, call, body, id } = request
   const sent = id === null ? readSent(body) : { bodies: [{ id }], isList: false }
   const ids = forEachBody(sent, idOf)
-  // With an idempotency key, skip the existence check: the first attempt may have deleted the object.
   await call.awaitNewest()
   const context = contextOf(call)
+  // With an idempotency key, skip the existence check: the first attempt may have deleted the object.
   if (call.header('idempotency-key') === undefined)
     for (const itemId of ids) requireObject(kind, itemId, context)
   const ifRevision = id === null ? null : ifMatchRevision(call)
@@ -193,7 +201,7 @@ function checkIfMatch(call: Call, { revision: actual }: Stored): void {
     throw new Refused({ code: 'revision-mismatch', expected, actual })
 }
 
-type Decided = {
+type Submitted = {
   readonly results: readonly Result[]
   /** Like `results`, but with transactions flattened into their steps. */
   readonly stepResults: readonly Result[]
@@ -214,23 +222,24 @@ async function submitCommands(
     attempt = 0,
     itemIndexes = [],
   }: { readonly attempt?: number; readonly itemIndexes?: readonly number[] } = {},
-): Promise<Decided> {
+): Promise<Submitted> {
   const count = commands.length
-  const first = attempt * BULK_STEPS_MAX
+  // Each submitted command needs its own index under the request's idempotency key.
+  const firstPart = attempt * BULK_STEPS_MAX
   const joined = count > 1 ? joinedSteps(commands) : null
   const results: Result[] = []
   try {
     if (joined !== null) {
       const { steps, ends } = joined
-      const decided = await submit(call, { type: 'transaction', steps }, body ?? null, first)
-      const stepResults = resultsIn(decided.result)
-      return { ...decided, stepResults, results: ends.map(end => stepResults[end - 1] as Result) }
+      const submitted = await submit(call, { type: 'transaction', steps }, body ?? null, firstPart)
+      const stepResults = resultsIn(submitted.result)
+      return { ...submitted, stepResults, results: ends.map(end => stepResults[end - 1] as Result) }
     }
     let headers: readonly string[] = []
     for (const [index, command] of commands.entries()) {
-      const decided = await submit(call, command, body ?? null, first + index)
-      results.push(decided.result)
-      headers = decided.headers
+      const submitted = await submit(call, command, body ?? null, firstPart + index)
+      results.push(submitted.result)
+      headers = submitted.headers
     }
     return { results, stepResults: results.flatMap(resultsIn), headers }
   } catch (error) {
@@ -259,7 +268,7 @@ function joinedSteps(commands: readonly Command[]) {
   for (const command of commands) {
     const before = steps.length
     if (command.type === 'transaction')
-      steps.push(...command.steps.map(step => shifted(step, before)))
+      steps.push(...command.steps.map(step => shiftStepReference(step, before)))
     else if (transactionStepTypes.has(command.type)) steps.push(command as TransactionStep)
     else return null
     ends.push(steps.length)
@@ -267,8 +276,8 @@ function joinedSteps(commands: readonly Command[]) {
   return { steps, ends }
 }
 
-/** Offsets a reference to an earlier step. On this surface, only `subnet.update` has one. */
-function shifted(step: TransactionStep, offset: number): TransactionStep {
+/** Offsets a reference to an earlier step. In this API, only `subnet.update` has one. */
+function shiftStepReference(step: TransactionStep, offset: number): TransactionStep {
   const isReference = step.type === 'subnet.update' && typeof step.id === 'object'
   return isReference ? { ...step, id: { step: step.id.step + offset } } : step
 }
@@ -280,15 +289,15 @@ type AnswerOptions = {
 }
 
 /** Responds with one object or a list, matching the request body. */
-function writtenAnswer(
+function writeResponse(
   { kind, call, query }: Pick<WriteRequest, 'kind' | 'call' | 'query'>,
   items: readonly Stored[],
   { status, isList, headers }: AnswerOptions,
 ): Answer {
   const [context, part] = [contextOf(call), readPart(searchOf(query))]
-  const shown = items.map(item => shownPart(kind, item, part, context))
-  if (isList) return { status, body: JSON.stringify(shown), headers }
-  const body = JSON.stringify(shown[0])
+  const bodies = items.map(item => shownPart(kind, item, part, context))
+  if (isList) return { status, body: JSON.stringify(bodies), headers }
+  const body = JSON.stringify(bodies[0])
   const tag = ['ETag', `"${entityTag(items[0]?.revision ?? 0, body)}"`]
   return { status, body, headers: [...headers, ...tag] }
 }
