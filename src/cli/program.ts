@@ -149,7 +149,7 @@ function operatorCommands(
 }
 
 /**
- * @param local commands that open a node on this machine (serve, check); injected, as only src/cli/local may import the node
+ * @param local commands that open a node on this machine (serve, check); injected, as only cli/local imports the node
  * @param localClusterCommands local subcommands of `cluster`
  */
 export function createProgram(

@@ -1,4 +1,5 @@
-// A backup is read back as it was written, however its bytes come; one wrong or missing byte anywhere is named.
+// Tests the backup format: a backup reads back unchanged in chunks of any size, and any wrong or missing byte is
+// detected and located.
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import t from 'tap'
@@ -27,7 +28,7 @@ function factsOf(state: Uint8Array): BackupFacts {
   }
 }
 
-async function written(state: Uint8Array): Promise<Buffer> {
+async function backupOf(state: Uint8Array): Promise<Buffer> {
   const pieces: Uint8Array[] = []
   const read = async (offset: number, bytes: number) => state.slice(offset, offset + bytes)
   for await (const piece of writeBackup(factsOf(state), { read })) pieces.push(piece)
@@ -59,24 +60,28 @@ function stateOf(bytes: number): Buffer {
   return Buffer.from(Uint8Array.from({ length: bytes }, (_, at) => (at * 7 + (at >> 8)) & 0xff))
 }
 
-t.test('what was written is read, in pieces of any size', async t => {
+t.test('a backup reads back unchanged, in chunks of any size', async t => {
   for (const bytes of [0, 1, MIB - 1, MIB, MIB + 1, 2 * MIB + 5]) {
     const state = stateOf(bytes)
-    const file = await written(state)
-    t.equal(file.length, backupBytes(factsOf(state)), `${bytes} bytes: the length is known before`)
+    const file = await backupOf(state)
+    t.equal(
+      file.length,
+      backupBytes(factsOf(state)),
+      `${bytes} bytes: the length is known in advance`,
+    )
     for (const piece of [file.length, MIB + 3, 4096, 700]) {
-      const { header, state: found } = readBack(file, piece)
+      const { header, state: stateRead } = readBack(file, piece)
       const { headerBytes, ...facts } = header
       t.same(facts, factsOf(state))
-      t.equal(file[headerBytes - 1], 10, 'the state begins after the line end')
-      t.ok(found.equals(state), `${bytes} bytes in pieces of ${piece}`)
+      t.equal(file[headerBytes - 1], 10, "the state starts after the header's newline")
+      t.ok(stateRead.equals(state), `${bytes} bytes in pieces of ${piece}`)
     }
   }
-  t.ok(readBack(await written(stateOf(300)), 1).state.equals(stateOf(300)), 'byte by byte')
+  t.ok(readBack(await backupOf(stateOf(300)), 1).state.equals(stateOf(300)), 'byte by byte')
 })
 
-t.test('one changed byte anywhere is seen', async t => {
-  const file = await written(stateOf(3000))
+t.test('any single changed byte is detected', async t => {
+  const file = await backupOf(stateOf(3000))
   fc.assert(
     fc.property(fc.nat(file.length - 1), fc.integer({ min: 1, max: 255 }), (at, mask) => {
       const damaged = Buffer.from(file)
@@ -88,11 +93,12 @@ t.test('one changed byte anywhere is seen', async t => {
   t.end()
 })
 
-t.test('a file that ends early is told from one that is damaged', async t => {
-  const file = await written(stateOf(3000))
+t.test('a truncated file is distinguished from a corrupt one', async t => {
+  const file = await backupOf(stateOf(3000))
   fc.assert(
     fc.property(fc.nat(file.length - 1), length => {
       const { code, message } = damageOf(file.subarray(0, length))
+      // Below 15 bytes, too little of the header is left to recognize a backup.
       return length < 15
         ? code === 'no-backup'
         : code === 'truncated' && message.includes(`${length}`)
@@ -102,19 +108,31 @@ t.test('a file that ends early is told from one that is damaged', async t => {
   t.end()
 })
 
-t.test('the place is named', async t => {
-  const file = await written(stateOf(2 * MIB + 5))
-  const head = file.indexOf(10) + 1
+t.test('the error locates the damage', async t => {
+  const file = await backupOf(stateOf(2 * MIB + 5))
+  const stateStart = file.indexOf(10) + 1
   const flip = (at: number) => {
     const damaged = Buffer.from(file)
     damaged.writeUInt8(damaged.readUInt8(at) ^ 1, at)
     return damageOf(damaged).message
   }
-  t.match(flip(head + MIB + 17), `between bytes ${head + MIB} and ${head + 2 * MIB - 1}`)
-  t.match(flip(head + 2 * MIB + 1), `between bytes ${head + 2 * MIB} and ${head + 2 * MIB + 4}`)
-  t.match(flip(file.length - 80), `between bytes ${head + 2 * MIB + 5} and ${file.length - 1}`)
-  t.match(flip(head - 10), `between bytes 0 and ${head - 1}: its first line`)
-  t.match(damageOf(file.subarray(0, head + MIB)).message, `ends at byte ${head + MIB} of`)
+  t.match(
+    flip(stateStart + MIB + 17),
+    `between bytes ${stateStart + MIB} and ${stateStart + 2 * MIB - 1}`,
+  )
+  t.match(
+    flip(stateStart + 2 * MIB + 1),
+    `between bytes ${stateStart + 2 * MIB} and ${stateStart + 2 * MIB + 4}`,
+  )
+  t.match(
+    flip(file.length - 80),
+    `between bytes ${stateStart + 2 * MIB + 5} and ${file.length - 1}`,
+  )
+  t.match(flip(stateStart - 10), `between bytes 0 and ${stateStart - 1}: its first line`)
+  t.match(
+    damageOf(file.subarray(0, stateStart + MIB)).message,
+    `ends at byte ${stateStart + MIB} of`,
+  )
   t.match(damageOf(Buffer.concat([file, file.subarray(0, 1)])).message, /longer than/)
   t.match(damageOf(Buffer.from('SQLite format 3\0')), { code: 'no-backup' })
   t.match(damageOf(Buffer.alloc(10_000, 65)), { code: 'no-backup' })

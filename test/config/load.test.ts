@@ -1,3 +1,4 @@
+// Tests loading the configuration: defaults, precedence of flags, variables and file, and invalid values.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,20 +12,20 @@ t.teardown(() => rmSync(directory, { recursive: true }))
 const secretFile = join(directory, 'secret')
 writeFileSync(secretFile, 'a secret of some length\n')
 
-function file(name: string, text: string): string {
+function writeConfigFile(name: string, text: string): string {
   const path = join(directory, name)
   writeFileSync(path, text)
   return path
 }
 
-t.test('by default it is a standalone node on loopback', async t => {
+t.test('the default is a standalone node on loopback', async t => {
   const { config } = loadConfig({ file: null, environment: {}, flags: {} })
   t.match(config, { nodeId: 1, nodes: [], join: false, authCore: 'open', secret: null })
   t.same(config.listen, [{ host: '127.0.0.1', port: 8080 }])
   t.same(config.peerListen, [])
 })
 
-t.test('a node with peers serves on for a while when it is told to stop', async t => {
+t.test('a node with peers drains for a while before it stops', async t => {
   const drainOf = (flags: object, environment = {}) =>
     loadConfig({ file: null, environment, flags: { secret_file: secretFile, ...flags } }).config
       .drainMs
@@ -51,8 +52,8 @@ t.test('cluster.example.yaml loads, and names every option', async t => {
   }
 })
 
-t.test('flags go before variables, and variables before the file', async t => {
-  const path = file(
+t.test('flags override variables, and variables override the file', async t => {
+  const path = writeConfigFile(
     'order.yaml',
     'data_dir: from-file\nlog: { level: warn }\nraft: { heartbeat: 60ms }',
   )
@@ -61,15 +62,15 @@ t.test('flags go before variables, and variables before the file', async t => {
   t.match(config, { dataDirectory: 'from-flag', logLevel: 'error', heartbeatMs: 60 })
 })
 
-t.test('a file is read in the encodings and with the line ends that editors write', async t => {
+t.test('the file may use any common encoding and line ending', async t => {
   const text = '# Größe\ndata_dir: daten\nraft:\n  heartbeat: 60ms\n'
   const utf16 = Buffer.from(text, 'utf16le')
-  const mark = (bytes: Buffer) => Buffer.concat([Buffer.from([0xff, 0xfe]), bytes])
+  const withBom = (bytes: Buffer) => Buffer.concat([Buffer.from([0xff, 0xfe]), bytes])
   const saved: readonly (readonly [string, Buffer])[] = [
-    ['UTF-8 with a mark', Buffer.from(`\ufeff${text}`)],
-    ['UTF-16', mark(utf16)],
-    ['UTF-16, big end first', Buffer.from(mark(utf16)).swap16()],
-    ['UTF-16 without a mark', utf16],
+    ['UTF-8 with a BOM', Buffer.from(`\ufeff${text}`)],
+    ['UTF-16', withBom(utf16)],
+    ['UTF-16, big-endian', Buffer.from(withBom(utf16)).swap16()],
+    ['UTF-16 without a BOM', utf16],
     ['old Mac', Buffer.from(text.replaceAll('\n', '\r'))],
     ['Windows', Buffer.from(text.replaceAll('\n', '\r\n'))],
   ]
@@ -81,10 +82,10 @@ t.test('a file is read in the encodings and with the line ends that editors writ
   }
 })
 
-t.test('an empty file is refused: it may have been a cluster', async t => {
+t.test('an empty file is refused, as it may be a truncated cluster configuration', async t => {
   for (const text of ['', ' \n\n', '\ufeff'])
     t.throws(
-      () => loadConfig({ file: file('empty.yaml', text), environment: {}, flags: {} }),
+      () => loadConfig({ file: writeConfigFile('empty.yaml', text), environment: {}, flags: {} }),
       /empty\.yaml is empty/,
       JSON.stringify(text),
     )
@@ -102,11 +103,11 @@ t.test('PORT is where a standalone node listens, unless an address is given', as
   t.throws(() => listen({ PORT: 'http' }), /PORT must be a port such as 8090, not "http"/)
   const nodes = 'nodes: [{ node_id: 1, raft_addr: "127.0.0.1:5001", api_addr: "127.0.0.1:8081" }]'
   const { config } = loadConfig({
-    file: file('nodes.yaml', nodes),
+    file: writeConfigFile('nodes.yaml', nodes),
     environment: { PORT: '8090' },
     flags: { secret_file: secretFile },
   })
-  t.same(config.listen, [{ host: '127.0.0.1', port: 8081 }], 'the list of nodes says where')
+  t.same(config.listen, [{ host: '127.0.0.1', port: 8081 }], 'the node list overrides PORT')
 })
 
 t.test('the effective configuration can be loaded again', async t => {
@@ -115,13 +116,13 @@ t.test('the effective configuration can be loaded again', async t => {
     environment: {},
     flags: { secret_file: secretFile, node: 1 },
   })
-  const path = file('effective.yaml', describeEffective(first.values))
+  const path = writeConfigFile('effective.yaml', describeEffective(first.values))
   const second = loadConfig({ file: path, environment: {}, flags: {} })
   t.same(second.config, first.config)
   t.notMatch(describeEffective(first.values), /a secret of some length/)
 })
 
-t.test('settings of logins have the documented defaults', async t => {
+t.test('login settings have the documented defaults', async t => {
   const load = (environment: object) =>
     loadConfig({ file: null, environment: { ...environment }, flags: {} }).config
   t.match(load({}), {
@@ -145,7 +146,7 @@ t.test('settings of logins have the documented defaults', async t => {
 })
 
 t.test('the effective configuration names the password file, but no password', async t => {
-  const passwordFile = file('admin-password', 'correct horse battery\n')
+  const passwordFile = writeConfigFile('admin-password', 'correct horse battery\n')
   const { values } = loadConfig({
     file: null,
     environment: { IPAM_ADMIN_PASSWORD: 'staple of horses' },
@@ -156,9 +157,9 @@ t.test('the effective configuration names the password file, but no password', a
   t.notMatch(text, /correct horse|staple/)
 })
 
-t.test('limits of the office surface are the default', async t => {
+t.test('rate limits of /api have defaults and can be configured', async t => {
   const load = (text: string, environment = {}) =>
-    loadConfig({ file: file('limits.yaml', text), environment, flags: {} }).config
+    loadConfig({ file: writeConfigFile('limits.yaml', text), environment, flags: {} }).config
   t.match(load('{}'), {
     limitsEnabled: true,
     apiPerSecond: 10,
@@ -178,10 +179,11 @@ t.test('limits of the office surface are the default', async t => {
   })
 })
 
-t.test('limits of /ipam have defaults of their own', async t => {
+t.test('rate limits of /ipam have their own defaults', async t => {
   const limits = (text: string) =>
-    httpOptions(loadConfig({ file: file('ipam.yaml', text), environment: {}, flags: {} }).config)
-      .limits.ipam
+    httpOptions(
+      loadConfig({ file: writeConfigFile('ipam.yaml', text), environment: {}, flags: {} }).config,
+    ).limits.ipam
   t.strictSame(limits('{}'), defaultHttpOptions.limits.ipam)
   t.strictSame(
     limits(
@@ -200,9 +202,13 @@ t.test('limits of /ipam have defaults of their own', async t => {
   )
 })
 
-t.test('the server has the configured names, and those of nodes and listeners', async t => {
+t.test('allowed hosts are the configured names and those of nodes and listeners', async t => {
   const load = (text: string, environment: object = {}) =>
-    loadConfig({ file: file('hosts.yaml', text), environment: { ...environment }, flags: {} })
+    loadConfig({
+      file: writeConfigFile('hosts.yaml', text),
+      environment: { ...environment },
+      flags: {},
+    })
   t.same(load('{}').config.hosts, ['127.0.0.1'])
   const named = load('http: { hosts: ["IPAM.example.com"] }', {
     IPAM_LISTEN: 'N1.example.com:80',
@@ -214,9 +220,13 @@ t.test('the server has the configured names, and those of nodes and listeners', 
     t.throws(() => load(`http: { hosts: ["${wrong}"] }`), /host names such as/, wrong)
 })
 
-t.test('pages of other sites are named as browsers name them', async t => {
+t.test('CORS origins must be written as browsers send them', async t => {
   const load = (environment: object, text = '{}') =>
-    loadConfig({ file: file('cors.yaml', text), environment: { ...environment }, flags: {} })
+    loadConfig({
+      file: writeConfigFile('cors.yaml', text),
+      environment: { ...environment },
+      flags: {},
+    })
   t.same(load({}).config.corsOrigins, [])
   const named = load({}, 'http: { cors_origins: ["https://a.example", "http://b.example:81"] }')
   t.same(named.config.corsOrigins, ['https://a.example', 'http://b.example:81'])
@@ -243,7 +253,11 @@ t.test('pages of other sites are named as browsers name them', async t => {
 
 t.test('trusted proxies are addresses and ranges', async t => {
   const load = (environment: object, text = '{}') =>
-    loadConfig({ file: file('proxies.yaml', text), environment: { ...environment }, flags: {} })
+    loadConfig({
+      file: writeConfigFile('proxies.yaml', text),
+      environment: { ...environment },
+      flags: {},
+    })
   t.same(load({}).config.trustedProxies, [])
   const { config } = load(
     {},
@@ -289,7 +303,7 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
   },
   { name: 'too small a number', text: 'http: { connections_max: 1 }', error: /at least 10, not 1/ },
   {
-    name: 'a wrong word',
+    name: 'an unknown choice',
     text: 'log: { level: loud }',
     error: /debug or info or warn or error, not "loud"/,
   },
@@ -319,12 +333,12 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
     error: /secret_file is needed/,
   },
   {
-    name: 'a file that is not there',
+    name: 'a missing secret file',
     flags: { secret_file: '/nonexistent' },
     error: /cannot read secret_file/,
   },
   {
-    name: 'listening openly without a choice',
+    name: 'listening on all addresses without setting auth.core',
     flags: { listen: '0.0.0.0:8080' },
     error: /auth.core: required/,
   },
@@ -333,19 +347,19 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
     text: 'raft: { election: 100ms }',
     error: /four times raft.heartbeat/,
   },
-  { name: 'half of TLS', text: 'tls: { peer_cert: x }', error: /go together/ },
+  { name: 'an incomplete TLS configuration', text: 'tls: { peer_cert: x }', error: /go together/ },
   {
-    name: 'a login that ends at once',
+    name: 'too short a login lifetime',
     text: 'auth: { access_ttl: 30s }',
     error: /auth.access_ttl in .* must be at least 1m, not "30s"/,
   },
   {
-    name: 'a login for a week',
+    name: 'too long a login lifetime',
     text: 'auth: { access_ttl: 7d }',
     error: /must be at most 1d/,
   },
   {
-    name: 'keys that pile up',
+    name: 'too frequent key rotation',
     text: 'auth: { key_rotation: 1h }',
     error: /must be at least 1d/,
   },
@@ -354,9 +368,9 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
   { name: 'broken YAML', text: 'a: [', error: /cannot read/ },
 ]
 
-t.test('a wrong value is refused by the name of its option', async t => {
+t.test('an invalid value is refused, naming its option', async t => {
   for (const { name, text, flags, error } of refusals) {
-    const path = text === undefined ? null : file('refused.yaml', text)
+    const path = text === undefined ? null : writeConfigFile('refused.yaml', text)
     t.throws(
       () => loadConfig({ file: path, environment: {}, flags: flags ?? {} }),
       ConfigError,

@@ -1,4 +1,4 @@
-# promtool test rules: each alert with what raises it, and beside it what must not.
+# Unit tests for `promtool test rules`: input that must raise each alert, and input that must not.
 rule_files: [alerts.yaml]
 evaluation_interval: 1m
 tests:
@@ -91,7 +91,7 @@ tests:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
             exp_annotations: { summary: One of 100 writes to the log of a takes 475ms }
 
-  # One backup after 10 hours by a node that then restarts; the time of the test begins at 0.
+  # One backup after 10 hours, by a node that then restarts. Test time starts at 0.
   - interval: 10m
     input_series:
       - { series: 'http_backup_sent_timestamp_seconds{job="ipam", instance="a"}', values: "0x60 36000x5 0x400" }

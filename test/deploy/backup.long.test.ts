@@ -1,4 +1,5 @@
-// deploy/ipam-backup against a real node: what fails its check is said, and no good backup goes for it.
+// Tests the script deploy/ipam-backup against a real node: a backup that fails its check is reported, and no good
+// backup is deleted to make room for it.
 import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -12,7 +13,7 @@ const DAY_MS = 86_400_000
 const PASSWORD = 'correct horse battery staple'
 const script = join(projectRoot(), 'deploy', 'ipam-backup')
 
-t.test('backups are checked before the oldest goes', async t => {
+t.test('a new backup is checked before the oldest is deleted', async t => {
   const directory = temporaryDirectory(t)
   const [port] = await freePorts(1)
   const url = `http://127.0.0.1:${port}`
@@ -29,7 +30,7 @@ t.test('backups are checked before the oldest goes', async t => {
 
   const backups = join(directory, 'backups')
   mkdirSync(backups)
-  // A disk that forgets what it was given, when IPAM_TEST_DAMAGE says so.
+  // A wrapper for `ipam` that corrupts the backup just before it is checked, if IPAM_TEST_DAMAGE is set.
   writeFileSync(
     join(directory, 'ipam'),
     `#!/bin/sh
@@ -39,15 +40,15 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
   )
   chmodSync(join(directory, 'ipam'), 0o755)
   const names = () => readdirSync(backups).filter(name => !name.startsWith('.'))
-  const take = (more = '') =>
-    runBash(`PATH='${directory}':$PATH IPAM_SERVER=${url} ${more} '${script}' '${backups}'`)
+  const runBackupScript = (variables = '') =>
+    runBash(`PATH='${directory}':$PATH IPAM_SERVER=${url} ${variables} '${script}' '${backups}'`)
 
   for (const day of ['2020-01-01', '2020-01-02', '2020-01-03'])
     writeFileSync(join(backups, `ipam-${day}T020000Z.backup`), 'an old one')
-  const taken = await take('IPAM_BACKUPS_KEPT=3')
+  const taken = await runBackupScript('IPAM_BACKUPS_KEPT=3')
   t.match(taken, { exitCode: 0, printed: /ipam-20\S+\.backup is good\n$/ }, taken.errors)
   t.equal(names().length, 3)
-  t.notOk(names().includes('ipam-2020-01-01T020000Z.backup'), 'the oldest went')
+  t.notOk(names().includes('ipam-2020-01-01T020000Z.backup'), 'the oldest was deleted')
   const first = join(backups, names().at(-1) ?? '')
   t.match(await runIpam('check', first), { code: 0, text: /state: sound/ })
 
@@ -56,29 +57,35 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
     writeFileSync(join(backups, `ipam-${day}T020000Z.backup`), 'an old one')
     return `ipam-${day}T020000Z.backup`
   })
-  t.match(await take(), { exitCode: 0 })
-  t.notOk(names().includes(String(fortyDaysAgo)), 'thirty days are enough')
+  t.match(await runBackupScript(), { exitCode: 0 })
+  t.notOk(names().includes(String(fortyDaysAgo)), 'backups are kept for thirty days by default')
   t.ok(names().includes(String(tenDaysAgo)))
-  await keepFor(url, 7)
-  t.match(await take(), { exitCode: 0 })
-  t.notOk(names().includes(String(tenDaysAgo)), 'and seven, once the cluster is set so')
+  await setRetentionDays(url, 7)
+  t.match(await runBackupScript(), { exitCode: 0 })
+  t.notOk(
+    names().includes(String(tenDaysAgo)),
+    'and for seven once the cluster is configured that way',
+  )
 
   const before = names()
   const newest = before.at(-1) ?? ''
   const newestIsNamed = new RegExp(`BACKUP FAILED: .*The newest good one: ${newest}\n$`)
-  const damaged = await take('IPAM_BACKUPS_KEPT=1 IPAM_TEST_DAMAGE=yes')
+  const damaged = await runBackupScript('IPAM_BACKUPS_KEPT=1 IPAM_TEST_DAMAGE=yes')
   t.match(damaged, { exitCode: 1, errors: newestIsNamed })
   t.match(damaged.errors, /damaged did not pass its check/)
   t.same(names(), ['damaged', ...before], 'every good one is still there')
 
   await daemon.end('SIGTERM')
-  t.match(await take(), { exitCode: 1, errors: newestIsNamed }, 'nobody answers')
-  t.match(await take('IPAM_BACKUPS_KEPT=all'), { exitCode: 1, errors: /must be a number/ })
+  t.match(await runBackupScript(), { exitCode: 1, errors: newestIsNamed }, 'the server is down')
+  t.match(await runBackupScript('IPAM_BACKUPS_KEPT=all'), {
+    exitCode: 1,
+    errors: /must be a number/,
+  })
   t.match(await runBash(`'${script}' /nowhere`), { exitCode: 1, errors: /BACKUP FAILED/ })
   t.same(names(), ['damaged', ...before])
 })
 
-async function keepFor(url: string, days: number): Promise<void> {
+async function setRetentionDays(url: string, days: number): Promise<void> {
   const login = { username: 'admin', password: PASSWORD }
   const { body } = await call(url, '/api/auth/login', { method: 'POST', body: login })
   const { access_token: token } = body as { readonly access_token: string }

@@ -1,4 +1,5 @@
-// Each balancer that is shipped, with TLS in front of three real nodes: one is killed, one restarts, and no client sees it.
+// Tests each shipped load balancer configuration, with TLS, in front of three real nodes: one is killed, one restarts,
+// and no client notices.
 import { spawn, spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,7 +16,7 @@ import { startFront } from './fronts.js'
 const CLIENTS = 4
 const DOWNLOAD_SECONDS = 8
 
-// The writers of the tests ask for no certificate; `ipam` and curl below do.
+// The test's own clients skip certificate checks; `ipam` and curl below verify the certificate.
 process.env.NODE_TLS_REJECT_UNAUTHORIZED = '0'
 
 for (const balancer of ['haproxy', 'nginx'] as const) {
@@ -25,13 +26,13 @@ for (const balancer of ['haproxy', 'nginx'] as const) {
     const { url, ca } = await startFront(t, balancer, { directory, urls })
     const { id: networkId } = await createNetwork(url, '10.0.0.0/16')
 
-    const feed = spawn(process.execPath, [
+    const watcher = spawn(process.execPath, [
       ...[ipamProgram(), 'watch', '--from', '1', '--json', '--server', url, '--ca', ca],
     ])
-    t.teardown(() => feed.kill())
-    let told = ''
-    feed.stdout.on('data', (bytes: Buffer) => {
-      told += bytes.toString()
+    t.teardown(() => watcher.kill())
+    let watchOutput = ''
+    watcher.stdout.on('data', (bytes: Buffer) => {
+      watchOutput += bytes.toString()
     })
 
     const writers = startWriters({ urls: [url], networkId, clients: CLIENTS })
@@ -42,7 +43,7 @@ for (const balancer of ['haproxy', 'nginx'] as const) {
     const rows = Array.from({ length: 100 }, (_, at) => `10.9.0.${at + 1},host-${at},${remark}`)
     writeFileSync(plan, `IP,Hostname,Whatever\n${rows.join('\n')}\n`)
     const preview = await runIpam('import', plan, '--dry-run', '--server', url, '--ca', ca)
-    t.match(preview, { code: 0, text: /101 add/ }, 'a file of 2.5 MB comes through')
+    t.match(preview, { code: 0, text: /101 add/ }, 'a 2.5 MB upload gets through')
     const [first, second] = daemons
     await first?.end('SIGKILL')
     await allocate(url, { network_id: networkId, hostname: 'two-are-left' })
@@ -53,14 +54,14 @@ for (const balancer of ['haproxy', 'nginx'] as const) {
     await second?.ready()
     const reports = await writers.stop()
     const failures = reports.flatMap(report => report.failures)
-    t.same(failures, [], 'no client saw an error answer')
+    t.same(failures, [], 'no client got an error response')
     const broken = reports.reduce((sum, { retries }) => sum + retries, 0)
-    t.equal(broken, 0, 'nor a broken connection')
+    t.equal(broken, 0, 'no connection broke')
     const acknowledged = reports.flatMap(({ allocations }) => allocations)
     await checkNothingLost(t, urls, acknowledged)
-    await until('the feed has told of every address', () => {
-      const named = new Set(told.match(/alloc-\d+/g))
-      return acknowledged.every(({ id }) => named.has(id))
+    await until('ipam watch has reported every allocation', () => {
+      const reportedIds = new Set(watchOutput.match(/alloc-\d+/g))
+      return acknowledged.every(({ id }) => reportedIds.has(id))
     })
 
     async function downloadSlowly(): Promise<void> {
@@ -74,8 +75,8 @@ for (const balancer of ['haproxy', 'nginx'] as const) {
       ) as { size: number }
       const rate = Math.ceil(size / DOWNLOAD_SECONDS)
       const slow = `curl -sf --cacert ${ca} --limit-rate ${rate} -o ${file} ${url}/api/v1/backup`
-      t.match(await runBash(slow), { exitCode: 0 }, 'a slow download ends')
-      t.match(await runIpam('check', file), { code: 0 }, 'and is whole')
+      t.match(await runBash(slow), { exitCode: 0 }, 'a slow download completes')
+      t.match(await runIpam('check', file), { code: 0 }, 'and is intact')
     }
   })
 }

@@ -1,4 +1,5 @@
-// What image and compose file give a node: options that the program takes, of a cluster whose nodes know each other.
+// Tests that the options in the Dockerfile and the compose file are valid, and describe a cluster whose nodes know each
+// other.
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,7 +8,7 @@ import { parse } from 'yaml'
 import { ipamProgram, projectRoot } from '../support/processes.js'
 import { withoutLoaders } from '../system/workflow.js'
 
-const shipped = join(projectRoot(), 'deploy', 'docker')
+const dockerDirectory = join(projectRoot(), 'deploy', 'docker')
 
 type Compose = {
   readonly services: {
@@ -18,20 +19,26 @@ type Compose = {
 
 /** The variables that the image sets. */
 function imageEnvironment(): { [name: string]: string } {
-  const [, line = ''] = /^ENV (.*)$/m.exec(readFileSync(join(shipped, 'Dockerfile'), 'utf8')) ?? []
+  const [, line = ''] =
+    /^ENV (.*)$/m.exec(readFileSync(join(dockerDirectory, 'Dockerfile'), 'utf8')) ?? []
   return Object.fromEntries(line.split(' ').map(pair => pair.split('=')))
 }
 
-t.test('nodes take the options of image and compose file', async t => {
-  const text = readFileSync(join(shipped, 'compose.yaml'), 'utf8')
+t.test('nodes accept the options of the image and the compose file', async t => {
+  const text = readFileSync(join(dockerDirectory, 'compose.yaml'), 'utf8')
   const { services, configs } = parse(text, { merge: true }) as Compose
   const secret = join(t.testdir({ secret: 'a secret for tests only, long enough' }), 'secret')
   const file = join(t.testdirName, 'cluster.yaml')
   writeFileSync(file, configs['cluster.yaml'].content.replace('/run/secrets/cluster', secret))
   for (const node of ['1', '2', '3']) {
-    const { IPAM_ADMIN_PASSWORD: _, ...own } = services[`node${node}`]?.environment ?? {}
-    const given = Object.entries({ ...imageEnvironment(), ...own, IPAM_CONFIG: file })
-    const environment = Object.fromEntries(given.map(([name, value]) => [name, String(value)]))
+    const { IPAM_ADMIN_PASSWORD: _, ...serviceEnvironment } =
+      services[`node${node}`]?.environment ?? {}
+    const variables = Object.entries({
+      ...imageEnvironment(),
+      ...serviceEnvironment,
+      IPAM_CONFIG: file,
+    })
+    const environment = Object.fromEntries(variables.map(([name, value]) => [name, String(value)]))
     const options = execFileSync(process.execPath, [ipamProgram(), 'serve', '--check'], {
       env: { ...withoutLoaders(), ...environment },
       encoding: 'utf8',

@@ -1,4 +1,4 @@
-// The balancers that are shipped, as real programs, with TLS and a certificate of the test's own.
+// Starts HAProxy or nginx with the shipped configuration and a test certificate.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,28 +10,28 @@ import { until } from '../system/until.js'
 export type Front = { readonly url: string; readonly ca: string }
 export type Balancer = 'haproxy' | 'nginx'
 
-type Place = {
+type BalancerSettings = {
   readonly directory: string
   readonly port: number
   readonly hosts: readonly string[]
-  /** Certificate, and its key. */
+  /** Paths of the certificate and its key. */
   readonly cert: string
   readonly key: string
 }
 
-/** Ends with the test. @param urls of three nodes. @returns once it lets requests through */
+/** The balancer is stopped when the test ends. Resolves once it forwards requests. @param urls the three nodes */
 export async function startFront(
   t: Test,
   balancer: Balancer,
   { directory, urls }: { readonly directory: string; readonly urls: readonly string[] },
 ): Promise<Front> {
   const [port = 0] = await freePorts(1)
-  const own = join(directory, balancer)
-  mkdirSync(own)
-  const { cert, key, ca } = writeCertificates(own, newAuthority('the test')())
+  const balancerDirectory = join(directory, balancer)
+  mkdirSync(balancerDirectory)
+  const { cert, key, ca } = writeCertificates(balancerDirectory, newAuthority('the test')())
   const hosts = urls.map(url => new URL(url).host)
-  const place = { directory: own, port, hosts, cert, key }
-  const child = balancer === 'haproxy' ? haproxy(place) : nginx(place)
+  const settings = { directory: balancerDirectory, port, hosts, cert, key }
+  const child = balancer === 'haproxy' ? haproxy(settings) : nginx(settings)
   const ended = new Promise(resolve => child.once('exit', resolve))
   t.teardown(() => {
     child.kill('SIGTERM')
@@ -42,8 +42,8 @@ export async function startFront(
   return { url, ca }
 }
 
-function haproxy({ port, hosts, cert, key }: Place): ChildProcess {
-  // One file with both.
+function haproxy({ port, hosts, cert, key }: BalancerSettings): ChildProcess {
+  // HAProxy wants the certificate and the key in one file.
   appendFileSync(cert, readFileSync(key))
   const nodes = Object.fromEntries(hosts.map((host, at) => [`IPAM_NODE_${at + 1}`, host]))
   const front = { IPAM_FRONT: `127.0.0.1:${port}`, IPAM_CERT: cert }
@@ -53,7 +53,7 @@ function haproxy({ port, hosts, cert, key }: Place): ChildProcess {
   })
 }
 
-function nginx({ directory, port, hosts, cert, key }: Place): ChildProcess {
+function nginx({ directory, port, hosts, cert, key }: BalancerSettings): ChildProcess {
   const shipped = readFileSync(join(projectRoot(), 'deploy', 'nginx.conf'), 'utf8')
   const changes: readonly (readonly [string, string])[] = [
     ['listen 443 ', `listen 127.0.0.1:${port} `],
@@ -68,15 +68,15 @@ function nginx({ directory, port, hosts, cert, key }: Place): ChildProcess {
   const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     name => `${name}_temp_path ${join(directory, name)};`,
   )
-  // Its worker writes large bodies to the test's own directory, which no other user may enter.
+  // The nginx worker writes large bodies to the test's directory, which other users cannot access.
   const user = process.getuid?.() === 0 ? 'user root;' : ''
-  const around = [
+  const mainConfig = [
     `${user} daemon off; worker_processes 1; pid ${join(directory, 'pid')}; error_log stderr;`,
     'events {}',
     `http { access_log off; ${temporary.join(' ')}\n${site}}`,
   ]
   const file = join(directory, 'nginx.conf')
-  writeFileSync(file, around.join('\n'))
+  writeFileSync(file, mainConfig.join('\n'))
   const log = join(directory, 'errors')
   const command = 'exec nginx -e "$0" -c "$1" 2>>"$0"'
   return spawn('sh', ['-c', command, log, file], { stdio: 'ignore' })

@@ -1,4 +1,4 @@
-// Kubernetes without machines: etcd, the API server and the controllers of StatefulSets, as real programs on loopback.
+// Starts a Kubernetes control plane without nodes: etcd, the API server and the StatefulSet controllers, on loopback.
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
 import { generateKeyPairSync } from 'node:crypto'
 import { createWriteStream, writeFileSync } from 'node:fs'
@@ -10,54 +10,64 @@ import { until } from '../system/until.js'
 
 const PROGRAMS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kubectl']
 
-/** Runs kubectl. @returns what it printed. @throws what it complained of */
+/** Runs kubectl. @returns its output @throws with its error message */
 export type Kubectl = (...args: readonly string[]) => Promise<string>
 
+/** A reason to skip the test, or false if all programs are installed. */
 export function missingProgram(): string | false {
   const missing = PROGRAMS.find(name => spawnSync('sh', ['-c', `command -v ${name}`]).status !== 0)
   return missing === undefined ? false : `${missing} is not installed`
 }
 
-/** They end with the test. */
+/** The processes are killed when the test ends. */
 export async function startKubernetes(t: Test, directory: string): Promise<Kubectl> {
   const ports = await freePorts(4)
-  const [store, peers, api, controllers] = ports as [number, number, number, number]
-  const at = (name: string) => join(directory, name)
+  const [etcdPort, etcdPeerPort, apiPort, controllerPort] = ports as [
+    number,
+    number,
+    number,
+    number,
+  ]
+  const pathOf = (name: string) => join(directory, name)
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
-  writeFileSync(at('accounts.key'), privateKey.export({ type: 'pkcs8', format: 'pem' }))
-  writeFileSync(at('tokens'), 'trial,admin,1,system:masters\n')
-  const server = `https://127.0.0.1:${api}`
-  // JSON is YAML.
-  const access = {
+  writeFileSync(pathOf('accounts.key'), privateKey.export({ type: 'pkcs8', format: 'pem' }))
+  writeFileSync(pathOf('tokens'), 'trial,admin,1,system:masters\n')
+  const server = `https://127.0.0.1:${apiPort}`
+  // Written as JSON, which is valid YAML.
+  const kubeconfig = {
     ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'trial' },
     clusters: [{ name: 'trial', cluster: { server, 'insecure-skip-tls-verify': true } }],
     users: [{ name: 'trial', user: { token: 'trial' } }],
     contexts: [{ name: 'trial', context: { cluster: 'trial', user: 'trial' } }],
   }
-  writeFileSync(at('access'), JSON.stringify(access))
+  writeFileSync(pathOf('access'), JSON.stringify(kubeconfig))
   const kubectl: Kubectl = async (...args) => {
-    const { stdout } = await promisify(execFile)('kubectl', ['--kubeconfig', at('access'), ...args])
+    const { stdout } = await promisify(execFile)('kubectl', [
+      '--kubeconfig',
+      pathOf('access'),
+      ...args,
+    ])
     return stdout
   }
 
   run(t, directory, 'etcd', {
-    'data-dir': at('etcd'),
-    'listen-client-urls': `http://127.0.0.1:${store}`,
-    'advertise-client-urls': `http://127.0.0.1:${store}`,
-    'listen-peer-urls': `http://127.0.0.1:${peers}`,
-    'initial-advertise-peer-urls': `http://127.0.0.1:${peers}`,
-    'initial-cluster': `default=http://127.0.0.1:${peers}`,
+    'data-dir': pathOf('etcd'),
+    'listen-client-urls': `http://127.0.0.1:${etcdPort}`,
+    'advertise-client-urls': `http://127.0.0.1:${etcdPort}`,
+    'listen-peer-urls': `http://127.0.0.1:${etcdPeerPort}`,
+    'initial-advertise-peer-urls': `http://127.0.0.1:${etcdPeerPort}`,
+    'initial-cluster': `default=http://127.0.0.1:${etcdPeerPort}`,
   })
   run(t, directory, 'kube-apiserver', {
-    'etcd-servers': `http://127.0.0.1:${store}`,
+    'etcd-servers': `http://127.0.0.1:${etcdPort}`,
     'bind-address': '127.0.0.1',
     'advertise-address': '127.0.0.1',
-    'secure-port': String(api),
-    'cert-dir': at('certificates'),
-    'service-account-key-file': at('accounts.key'),
-    'service-account-signing-key-file': at('accounts.key'),
+    'secure-port': String(apiPort),
+    'cert-dir': pathOf('certificates'),
+    'service-account-key-file': pathOf('accounts.key'),
+    'service-account-signing-key-file': pathOf('accounts.key'),
     'service-account-issuer': 'https://trial',
-    'token-auth-file': at('tokens'),
+    'token-auth-file': pathOf('tokens'),
     'authorization-mode': 'AlwaysAllow',
     'service-cluster-ip-range': '10.0.0.0/24',
     'disable-admission-plugins': 'ServiceAccount',
@@ -67,11 +77,11 @@ export async function startKubernetes(t: Test, directory: string): Promise<Kubec
     async () => (await kubectl('get', '--raw', '/readyz')) === 'ok',
   )
   run(t, directory, 'kube-controller-manager', {
-    kubeconfig: at('access'),
+    kubeconfig: pathOf('access'),
     controllers: 'statefulset,disruption',
     'bind-address': '127.0.0.1',
-    'secure-port': String(controllers),
-    'cert-dir': at('certificates'),
+    'secure-port': String(controllerPort),
+    'cert-dir': pathOf('certificates'),
     'leader-elect': 'false',
   })
   return kubectl

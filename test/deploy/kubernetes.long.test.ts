@@ -1,4 +1,5 @@
-// The manifests: taken by a real API server, and its pods as real processes that all come back at other addresses.
+// Tests the Kubernetes manifests: a real API server accepts them, and their pods, run as local processes, survive all
+// restarting at new addresses.
 import { spawn } from 'node:child_process'
 import {
   chmodSync,
@@ -23,7 +24,7 @@ const file = join(projectRoot(), 'deploy', 'kubernetes', 'ipam.yaml')
 const PODS = ['ipam-0', 'ipam-1', 'ipam-2']
 
 t.test(
-  'Kubernetes takes the manifests, and makes three pods',
+  'Kubernetes accepts the manifests and creates three pods',
   { skip: missingProgram() },
   async t => {
     const kubectl = await startKubernetes(t, temporaryDirectory(t))
@@ -32,7 +33,7 @@ t.test(
       kubectl('get', kind, '-o', 'jsonpath={range .items[*]}{.metadata.name} {end}')
     await until('all pods are there', async () => (await names('pod')) === `${PODS.join(' ')} `)
     t.equal(await names('pvc'), 'data-ipam-0 data-ipam-1 data-ipam-2 ', 'each with a volume')
-    await until('the budget counts them', async () => {
+    await until('the disruption budget counts all pods', async () => {
       const expected = await kubectl('get', 'pdb', 'ipam', '-o', 'jsonpath={.status.expectedPods}')
       return expected === '3'
     })
@@ -50,8 +51,8 @@ type Manifest = {
 }
 
 t.test(
-  'all pods come back at other addresses, and the cluster goes on',
-  { skip: process.getuid?.() === 0 ? false : 'only root can give processes names of their own' },
+  'the cluster keeps working after all pods restart at new addresses',
+  { skip: process.getuid?.() === 0 ? false : 'only root can give processes their own /etc/hosts' },
   async t => {
     const pods = await makePods(t)
     await pods.start('127.0.11')
@@ -69,10 +70,18 @@ t.test(
       body: { ip: '10.0.0.2' },
     })
 
-    // The volume of one is lost: docs/deploy.md says what to do.
+    // One pod loses its volume, and is replaced as docs/deploy.md describes.
     await pods.loseVolume(1, '--node 4 --join')
-    const moved = ['cluster', 'replace', '2', '4', pods.peerNameOf(1), '--server', pods.url(0)]
-    t.match(await runIpam(...moved, '--token', token), { code: 0 })
+    const replaceCommand = [
+      'cluster',
+      'replace',
+      '2',
+      '4',
+      pods.peerNameOf(1),
+      '--server',
+      pods.url(0),
+    ]
+    t.match(await runIpam(...replaceCommand, '--token', token), { code: 0 })
     await pods.ready(1)
     t.match(await post(1, '/api/v1/allocations', { network_id: 'net-1' }), {
       status: 201,
@@ -81,15 +90,18 @@ t.test(
   },
 )
 
-/** Each pod runs the container's own command, with the names of the headless service in a hosts file that only pods see. */
+/**
+ * Simulates pods as processes that run the container's command, with the headless service's names in a private
+ * /etc/hosts.
+ */
 async function makePods(t: Test) {
   const directory = temporaryDirectory(t)
-  const [http, peers] = await freePorts(2)
-  const own = (text: string): string =>
+  const [httpPort, peerPort] = await freePorts(2)
+  const localize = (text: string): string =>
     text
       .replaceAll('/etc/ipam', directory)
-      .replaceAll(':8080', `:${http}`)
-      .replaceAll(':5001', `:${peers}`)
+      .replaceAll(':8080', `:${httpPort}`)
+      .replaceAll(':5001', `:${peerPort}`)
   const documents = parseAllDocuments(readFileSync(file, 'utf8')).map(
     document => document.toJS() as Manifest,
   )
@@ -99,9 +111,9 @@ async function makePods(t: Test) {
     'admin.password': 'for tests only',
   }
   for (const [name, text] of Object.entries({ ...options, ...secrets }))
-    writeFileSync(join(directory, name), own(text), { mode: 0o600 })
-  const set = documents.find(({ kind }) => kind === 'StatefulSet')
-  const container = set?.spec?.template?.spec.containers[0]
+    writeFileSync(join(directory, name), localize(text), { mode: 0o600 })
+  const statefulSet = documents.find(({ kind }) => kind === 'StatefulSet')
+  const container = statefulSet?.spec?.template?.spec.containers[0]
   if (container === undefined) throw new Error('the manifest has no container')
   const programs = join(directory, 'bin')
   mkdirSync(programs)
@@ -112,28 +124,35 @@ async function makePods(t: Test) {
   chmodSync(join(programs, 'ipam'), 0o755)
   const hosts = join(directory, 'hosts')
   let addresses: readonly string[] = []
-  let running: (() => Promise<unknown>)[] = []
-  const url = (at: number) => `http://${addresses[at]}:${http}`
-  const kill = () => Promise.all(running.map(end => end()))
+  let killers: (() => Promise<unknown>)[] = []
+  const url = (at: number) => `http://${addresses[at]}:${httpPort}`
+  const kill = () => Promise.all(killers.map(end => end()))
   t.teardown(kill)
 
   function startPod(pod: string, address: string): () => Promise<unknown> {
     const { command, env } = container as Container
-    const given = env.map(({ name, value }) => [name, value === undefined ? pod : own(value)])
+    const variables = env.map(({ name, value }) => [
+      name,
+      value === undefined ? pod : localize(value),
+    ])
     const environment: NodeJS.ProcessEnv = {
       ...withoutLoaders(),
-      ...Object.fromEntries(given),
+      ...Object.fromEntries(variables),
       PATH: `${programs}:${process.env.PATH}`,
-      // One machine has all of them: each listens at its own address, and has its own volume.
-      IPAM_LISTEN: `${address}:${http}`,
-      IPAM_PEER_LISTEN: `${address}:${peers}`,
+      // All pods share one machine, so each gets its own address and data directory.
+      IPAM_LISTEN: `${address}:${httpPort}`,
+      IPAM_PEER_LISTEN: `${address}:${peerPort}`,
       IPAM_DATA_DIR: join(directory, 'volumes', pod),
     }
-    const named = `mount --bind '${hosts}' /etc/hosts && exec "$@"`
-    const child = spawn('unshare', ['--mount', 'sh', '-c', named, 'sh', ...command.map(own)], {
-      stdio: ['ignore', 'ignore', 'pipe'],
-      env: environment,
-    })
+    const withHostsFile = `mount --bind '${hosts}' /etc/hosts && exec "$@"`
+    const child = spawn(
+      'unshare',
+      ['--mount', 'sh', '-c', withHostsFile, 'sh', ...command.map(localize)],
+      {
+        stdio: ['ignore', 'ignore', 'pipe'],
+        env: environment,
+      },
+    )
     child.stderr?.pipe(createWriteStream(join(directory, `${pod}.log`), { flags: 'a' }))
     const ended = new Promise(resolve => child.once('close', resolve))
     return () => {
@@ -149,20 +168,20 @@ async function makePods(t: Test) {
     url,
     kill,
     ready,
-    peerNameOf: (at: number) => `${PODS[at]}.ipam-nodes:${peers}`,
+    peerNameOf: (at: number) => `${PODS[at]}.ipam-nodes:${peerPort}`,
     async loseVolume(at: number, options: string): Promise<void> {
       const pod = PODS[at] ?? ''
-      await running[at]?.()
+      await killers[at]?.()
       rmSync(join(directory, 'volumes', pod), { recursive: true })
       writeFileSync(join(directory, pod), options)
-      running[at] = startPod(pod, addresses[at] ?? '')
+      killers[at] = startPod(pod, addresses[at] ?? '')
     },
-    /** @param network the first three bytes of their addresses */
+    /** @param network the first three octets of the pods' addresses */
     async start(network: string): Promise<void> {
       addresses = PODS.map((_, at) => `${network}.${at + 1}`)
       const lines = PODS.map((pod, at) => `${addresses[at]} ${pod}.ipam-nodes\n`)
       writeFileSync(hosts, lines.join(''))
-      running = PODS.map((pod, at) => startPod(pod, addresses[at] ?? ''))
+      killers = PODS.map((pod, at) => startPod(pod, addresses[at] ?? ''))
       for (const at of PODS.keys()) await ready(at)
     },
   }

@@ -1,4 +1,5 @@
-// Alerts by promtool, and what alerts and dashboard ask for by a real Prometheus that watches three real nodes.
+// Tests the alert rules with promtool, and checks with a real Prometheus that three real nodes provide the metrics that
+// the alerts and the dashboard use.
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,7 +25,7 @@ const dashboard = JSON.parse(
   readFileSync(join(shipped, 'grafana', 'ipam.json'), 'utf8'),
 ) as Dashboard
 
-t.test('each alert is raised by what it is for', { skip }, async t => {
+t.test('each alert fires on its condition', { skip }, async t => {
   const directory = temporaryDirectory(t)
   copyFileSync(alerts, join(directory, 'alerts.yaml'))
   const tests = join(directory, 'alerts.test.yaml')
@@ -32,69 +33,73 @@ t.test('each alert is raised by what it is for', { skip }, async t => {
   const { status, stdout, stderr } = spawnSync('promtool', ['test', 'rules', tests])
   t.equal(status, 0, `${stdout}${stderr}`)
   const tried = new Set(readFileSync(tests, 'utf8').match(/(?<=alertname: )\w+/g))
-  t.equal(tried.size, rules.length, 'all of them')
+  t.equal(tried.size, rules.length, 'every alert is tested')
 })
 
-t.test('Prometheus finds on real nodes what alerts and dashboard ask for', { skip }, async t => {
-  const { urls, directory } = await startCluster(t)
-  const [first = ''] = urls
-  const prometheus = await startPrometheus(directory)
-  const { id } = await createNetwork(first, '10.0.0.0/24')
-  await call(first, '/api/v1/backup')
+t.test(
+  'real nodes provide every metric that the alerts and the dashboard use',
+  { skip },
+  async t => {
+    const { urls, directory } = await startCluster(t)
+    const [first = ''] = urls
+    const prometheus = await startPrometheus(directory)
+    const { id } = await createNetwork(first, '10.0.0.0/24')
+    await call(first, '/api/v1/backup')
 
-  const pages = await Promise.all(urls.map(url => call(url, '/metrics')))
-  const exposed = new Set(pages.flatMap(({ body }) => String(body).match(/^\w+/gm) ?? []))
-  for (const { expr } of rules)
-    for (const name of metricsIn(expr)) t.ok(name === 'up' || exposed.has(name), name)
+    const pages = await Promise.all(urls.map(url => call(url, '/metrics')))
+    const exposed = new Set(pages.flatMap(({ body }) => String(body).match(/^\w+/gm) ?? []))
+    for (const { expr } of rules)
+      for (const name of metricsIn(expr)) t.ok(name === 'up' || exposed.has(name), name)
 
-  for (const { expr } of dashboard.panels.flatMap(panel => panel.targets)) {
-    const query = expr.replaceAll('$job', 'ipam').replaceAll('$__rate_interval', '20s')
-    await until(`there is a figure for ${query}`, async () => {
-      await allocate(first, { network_id: id })
-      return (await valuesOf(query)).some(value => value !== 'NaN')
-    })
-  }
+    for (const { expr } of dashboard.panels.flatMap(panel => panel.targets)) {
+      const query = expr.replaceAll('$job', 'ipam').replaceAll('$__rate_interval', '20s')
+      await until(`there is a value for ${query}`, async () => {
+        await allocate(first, { network_id: id })
+        return (await valuesOf(query)).some(value => value !== 'NaN')
+      })
+    }
 
-  async function valuesOf(query: string): Promise<string[]> {
-    const path = `/api/v1/query?query=${encodeURIComponent(query)}`
-    const { status, body } = await call(prometheus, path)
-    if (status !== 200) throw new Error(JSON.stringify(body))
-    const { data } = body as { data: { result: { value: [number, string] }[] } }
-    return data.result.map(({ value }) => value[1])
-  }
+    async function valuesOf(query: string): Promise<string[]> {
+      const path = `/api/v1/query?query=${encodeURIComponent(query)}`
+      const { status, body } = await call(prometheus, path)
+      if (status !== 200) throw new Error(JSON.stringify(body))
+      const { data } = body as { data: { result: { value: [number, string] }[] } }
+      return data.result.map(({ value }) => value[1])
+    }
 
-  /** With the configuration that is shipped, and these nodes. */
-  async function startPrometheus(directory: string): Promise<string> {
-    const [port] = await freePorts(1)
-    const targets = urls.map(url => `"${new URL(url).host}"`).join(', ')
-    const file = join(directory, 'prometheus.yaml')
-    const text = readFileSync(join(shipped, 'prometheus', 'prometheus.yaml'), 'utf8')
-      .replace(/targets: \[.*\]/, `targets: [${targets}]`)
-      .replace('scrape_interval: 15s', 'scrape_interval: 1s')
-    writeFileSync(file, text)
-    copyFileSync(alerts, join(directory, 'alerts.yaml'))
-    execFileSync('promtool', ['check', 'config', file])
-    const child = spawn(
-      'prometheus',
-      [
-        `--config.file=${file}`,
-        `--storage.tsdb.path=${join(directory, 'prometheus')}`,
-        `--web.listen-address=127.0.0.1:${port}`,
-      ],
-      { stdio: 'ignore' },
-    )
-    const ended = new Promise(resolve => child.once('exit', resolve))
-    t.teardown(() => {
-      child.kill('SIGKILL')
-      return ended
-    })
-    const url = `http://127.0.0.1:${port}`
-    await until('Prometheus is ready', async () => (await fetch(`${url}/-/ready`)).ok)
-    return url
-  }
-})
+    /** Starts Prometheus with the shipped configuration, scraping this cluster. @returns its URL */
+    async function startPrometheus(directory: string): Promise<string> {
+      const [port] = await freePorts(1)
+      const targets = urls.map(url => `"${new URL(url).host}"`).join(', ')
+      const file = join(directory, 'prometheus.yaml')
+      const text = readFileSync(join(shipped, 'prometheus', 'prometheus.yaml'), 'utf8')
+        .replace(/targets: \[.*\]/, `targets: [${targets}]`)
+        .replace('scrape_interval: 15s', 'scrape_interval: 1s')
+      writeFileSync(file, text)
+      copyFileSync(alerts, join(directory, 'alerts.yaml'))
+      execFileSync('promtool', ['check', 'config', file])
+      const child = spawn(
+        'prometheus',
+        [
+          `--config.file=${file}`,
+          `--storage.tsdb.path=${join(directory, 'prometheus')}`,
+          `--web.listen-address=127.0.0.1:${port}`,
+        ],
+        { stdio: 'ignore' },
+      )
+      const ended = new Promise(resolve => child.once('exit', resolve))
+      t.teardown(() => {
+        child.kill('SIGKILL')
+        return ended
+      })
+      const url = `http://127.0.0.1:${port}`
+      await until('Prometheus is ready', async () => (await fetch(`${url}/-/ready`)).ok)
+      return url
+    }
+  },
+)
 
-/** Names of series in an expression: what is left without texts, labels, spans, functions and words of the language. */
+/** The metric names in a PromQL expression: what remains without labels, ranges, functions and keywords. */
 function metricsIn(expression: string): string[] {
   const bare = expression
     .replace(/\{[^}]*\}|\[[^\]]*\]/g, '')

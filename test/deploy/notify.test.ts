@@ -1,4 +1,5 @@
-// What systemd hears of a node (Type=notify), without systemd: Node has no such sockets, so Python listens.
+// Tests the readiness notification to systemd (Type=notify) without systemd. Python listens, as Node has no Unix
+// datagram sockets.
 import { spawn, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -14,12 +15,12 @@ s.bind(sys.argv[1])
 print('listening', flush=True)
 print(s.recv(4096).decode(), flush=True)
 `
-const isThere = spawnSync('systemd-notify', ['--version']).status === 0
+const hasSystemdNotify = spawnSync('systemd-notify', ['--version']).status === 0
 
 t.test(
-  'READY=1 comes when the node is ready',
+  'READY=1 is sent when the node is ready',
   {
-    skip: isThere ? false : 'systemd-notify is not installed',
+    skip: hasSystemdNotify ? false : 'systemd-notify is not installed',
   },
   async t => {
     const directory = temporaryDirectory(t)

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Boots systemd in a container of its own, without a network, over a copy of this machine's files that is gone afterwards, and
-# runs a script in it as a service: systemd-boot.sh PROJECT SCRIPT RESULTS. For root; to be called under `unshare --mount`.
+# Boots systemd in a container without a network, on a throwaway overlay of this machine's files, and runs a script in
+# it as a service. Usage: systemd-boot.sh PROJECT SCRIPT RESULTS, as root and under `unshare --mount`. The script's
+# stdout goes to RESULTS/said, and its stderr to RESULTS/told.
 set -eu
 project=$1 script=$2 results=$3
 place=$results/place
@@ -10,7 +11,8 @@ mkdir "$place/upper" "$place/work" "$place/root"
 mount -t overlay overlay -o "lowerdir=/,upperdir=$place/upper,workdir=$place/work" "$place/root"
 root=$place/root
 
-# As docs/deploy.md installs it. The project itself may lie in /tmp, which is another one there.
+# Install as docs/deploy.md describes. The project is mounted at /opt/ipam, as it may be in /tmp, which the container
+# replaces.
 mkdir -p "$root/opt/ipam"
 rm -f "$root/usr/local/bin/ipam"
 printf '#!/bin/sh\nexec node /opt/ipam/dist/bin/ipam.js "$@"\n' > "$root/usr/local/bin/ipam"
@@ -32,10 +34,10 @@ StandardError=append:/results/told
 ExecStopPost=/bin/systemctl --force poweroff
 UNIT
 cp "$script" "$results/script"
-# Another machine than this one, and not its first start. No network comes up there to be waited for.
+# A new machine id, so that systemd does not treat this as a first boot. And do not wait for a network.
 tr -d - < /proc/sys/kernel/random/uuid > "$root/etc/machine-id"
 ln -sf /dev/null "$root/etc/systemd/system/systemd-networkd-wait-online.service"
 older=${IPAM_OLDER_PROGRAM:+--bind-ro=${IPAM_OLDER_PROGRAM%/dist/bin/ipam.js}:/older}
-# This machine's own services are not wanted there: only what the trial asks for is started.
+# Boot straight into trial.service, so that the host's own services are not started.
 SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 exec systemd-nspawn --quiet --register=no --keep-unit --private-network \
     --link-journal=no --bind="$results:/results" --bind-ro="$project:/opt/ipam" ${older:+"$older"} --directory="$root" --boot systemd.unit=trial.service

@@ -1,4 +1,4 @@
-# Runs as a service under a real systemd (systemd-boot.sh). Each line that it prints is compared by systemd.test.ts.
+# Runs as a service under a real systemd (see systemd-boot.sh). systemd.long.test.ts compares each line that it prints.
 url=https://127.0.0.1:24001
 serial() { openssl s_client -connect 127.0.0.1:24001 </dev/null 2>/dev/null | openssl x509 -noout -serial; }
 certificate() {
@@ -7,7 +7,7 @@ certificate() {
     chown ipam /etc/ipam/server.key
 }
 state() { systemctl show ipam --property="$1" --value; }
-# Up to 30 s, for what systemd does by itself.
+# Waits up to 30 s for something that systemd does in the background.
 until_true() { for _ in $(seq 300); do "$@" && return; sleep 0.1; done; false; }
 
 mkdir -p /etc/ipam

@@ -1,5 +1,5 @@
-# Runs as a service under a real systemd: three nodes restart one after the other while a client writes. Where /older has an
-# older checkout, they run its program before. Each line that is printed is compared by systemd.long.test.ts.
+# Runs as a service under a real systemd: three nodes restart one at a time while a client writes. If /older has an
+# older checkout, the nodes start on that version. systemd.long.test.ts compares each line that this script prints.
 new=/opt/ipam/dist/bin/ipam.js
 older=/older/dist/bin/ipam.js
 [ -e $older ] || older=
@@ -17,7 +17,7 @@ chmod 600 /etc/ipam/cluster.secret
     echo 'nodes:'
     for n in 1 2 3; do echo "  - { node_id: $n, raft_addr: '127.0.0.1:2411$n', api_addr: '127.0.0.1:2410$n' }"; done
 } > /etc/ipam/cluster.yaml
-# One machine has all three, each as a unit of its own.
+# All three nodes run on this machine, each as its own unit. $1 is the units' Type.
 units() {
     for n in 1 2 3; do
         sed "s/^StateDirectory=ipam/&-$n/; s/^Environment=.*/& IPAM_DATA_DIR=\/var\/lib\/ipam-$n IPAM_NODE=$n/; s/^Type=.*/Type=$1/" \
@@ -25,6 +25,7 @@ units() {
     done
     systemctl daemon-reload
 }
+# A fake ssh for ipam-rolling-restart: runs the command locally, on the unit of that node.
 cat > /usr/local/bin/ssh <<'SSH'
 #!/bin/bash
 unit=ipam-${1#node}
@@ -34,7 +35,7 @@ exec "${@/%ipam/$unit}"
 SSH
 chmod +x /usr/local/bin/ssh
 
-# With one key to one node after the other, until one has answered.
+# Tries one node after another with the same idempotency key until one succeeds.
 write() {
     for _ in $(seq 100); do
         for n in 1 2 3; do
@@ -48,7 +49,7 @@ write() {
 count() { curl -s "http://127.0.0.1:2410$1/api/v1/allocations" | grep -o '"alloc-[0-9]*"' | sort -u | wc -l; }
 programs() { for n in 1 2 3; do curl -s "http://127.0.0.1:2410$n/version"; echo; done | grep -o '"commit":"[^"]*"' | sort -u; }
 
-# A program that has not heard of Type=notify would be waited for without end.
+# An older version may not support Type=notify, and systemd would wait for it forever.
 if [ -n "$older" ]; then use "$older" && units exec; else units notify; fi
 systemctl start ipam-1 ipam-2 ipam-3
 for n in 1 2 3; do until curl -sf "http://127.0.0.1:2410$n/readyz" >&2; do sleep 0.2; done; done

@@ -1,4 +1,4 @@
-// The units under a real systemd, in a container of its own without a network.
+// Tests the systemd units under a real systemd, in a container without a network.
 import { execFile, spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,8 +13,8 @@ t.setTimeout(TRIAL_MS_MAX)
 const here = join(projectRoot(), 'test', 'deploy')
 const units = join(projectRoot(), 'deploy', 'systemd')
 
-/** A container over a copy of this machine's files, as systemd-boot.sh makes one, in which nothing happens. */
-const SMALLEST = `
+/** Checks that a container like that of systemd-boot.sh can start here, by running /bin/true in one. */
+const PROBE_CONTAINER = `
   place=$(mktemp -d)
   trap 'umount -R "$place"; rmdir "$place"' EXIT
   mount -t tmpfs tmpfs "$place"
@@ -22,31 +22,34 @@ const SMALLEST = `
   mount -t overlay overlay -o "lowerdir=/,upperdir=$place/upper,workdir=$place/work" "$place/root"
   systemd-nspawn --quiet --register=no --keep-unit --private-network --directory="$place/root" /bin/true`
 
-function whyNot(): string | false {
+function skipReason(): string | false {
   if (process.getuid?.() !== 0) return 'only root can boot a container'
   if (spawnSync('systemd-nspawn', ['--version']).status !== 0)
     return 'systemd-nspawn is not installed'
-  const { status, stderr } = spawnSync('unshare', ['--mount', 'bash', '-ec', SMALLEST], {
+  const { status, stderr } = spawnSync('unshare', ['--mount', 'bash', '-ec', PROBE_CONTAINER], {
     encoding: 'utf8',
     env: withoutLoaders(),
   })
   return status === 0 ? false : `no container starts here: ${stderr.trim()}`
 }
 
-/** What a script of this folder printed that ran as a service under systemd, and all else that was said there. */
+/**
+ * Runs a script of this folder as a service under systemd.
+ * @returns its stdout lines as `said`, and diagnostics as `told`
+ */
 async function boot(t: Test, script: string): Promise<{ said: string[]; told: string }> {
   const results = temporaryDirectory(t)
   const command = ['--mount', join(here, 'systemd-boot.sh'), projectRoot(), join(here, script)]
   const options = { env: withoutLoaders(), timeout: TRIAL_MS_MAX }
-  const booted = await promisify(execFile)('unshare', [...command, results], options).then(
+  const bootError = await promisify(execFile)('unshare', [...command, results], options).then(
     () => '',
     String,
   )
   const read = (name: string) => readFileSync(join(results, name), 'utf8')
-  return { said: read('said').trim().split('\n'), told: booted + read('told') }
+  return { said: read('said').trim().split('\n'), told: bootError + read('told') }
 }
 
-t.test('the units start, reload, restart, back up and stop', { skip: whyNot() }, async t => {
+t.test('the units start, reload, restart, back up and stop', { skip: skipReason() }, async t => {
   const { said, told } = await boot(t, 'systemd-trial.sh')
   const expected = [
     'started: 0, ready: 200',
@@ -64,9 +67,9 @@ t.test('the units start, reload, restart, back up and stop', { skip: whyNot() },
 })
 
 t.test(
-  'three nodes restart in turn, to a newer program where there is an older',
+  'three nodes restart in turn, upgrading if an older version is available',
   {
-    skip: whyNot(),
+    skip: skipReason(),
   },
   async t => {
     const { said, told } = await boot(t, 'systemd-upgrade.sh')
@@ -85,7 +88,7 @@ t.test(
 )
 
 t.test(
-  'they are hardened',
+  'the units are hardened',
   { skip: spawnSync('systemd-analyze', ['--version']).status === 0 ? false : 'no systemd' },
   async t => {
     for (const unit of ['ipam.service', 'ipam-backup.service']) {

@@ -1,4 +1,4 @@
-// Documents and comments speak of what a reader has: the repository.
+// Tests that documents and comments refer only to things that exist in the repository.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import t from 'tap'
@@ -6,8 +6,8 @@ import { projectRoot } from '../support/processes.js'
 import { deadLinks, foreignMentions, missingPages, missingSources } from './documents.js'
 
 const root = projectRoot()
-/** Packages, what is built, what others wrote, and the texts that look for such mentions. */
-const passedOver =
+/** Skipped: dependencies, build output, third-party fixtures, and the files that contain the search patterns. */
+const skipped =
   /^(?:dist|test\/fixtures|test\/shape\/documents\..*)$|(?:^|\/)(?:node_modules|\.git|\.tap|ipam-data)$/
 const isText =
   /\.(?:ts|tsx|mjs|css|html|md|yaml|yml|cfg|json|sh|service|txt)$|^\.ci\/run$|Dockerfile$/
@@ -17,11 +17,11 @@ function readTexts(): Map<string, string> {
   const walk = (directory: string): void => {
     for (const name of readdirSync(directory).sort()) {
       const path = join(directory, name)
-      const shown = relative(root, path)
-      if (passedOver.test(shown)) continue
+      const relativePath = relative(root, path)
+      if (skipped.test(relativePath)) continue
       if (statSync(path).isDirectory()) walk(path)
-      else if (isText.test(shown) && name !== 'package-lock.json')
-        texts.set(shown, readFileSync(path, 'utf8'))
+      else if (isText.test(relativePath) && name !== 'package-lock.json')
+        texts.set(relativePath, readFileSync(path, 'utf8'))
     }
   }
   walk(root)
@@ -31,12 +31,12 @@ function readTexts(): Map<string, string> {
 const texts = readTexts()
 const pages = new Map([...texts].filter(([path]) => path.endsWith('.md')))
 
-t.test('nothing names papers, notes or issues that a reader does not have', async t => {
+t.test('nothing refers to papers, notes or issues outside the repository', async t => {
   t.ok(texts.size > 100, 'the texts were found')
   t.same(foreignMentions(texts), [])
 })
 
-t.test('links between pages lead somewhere', async t => {
+t.test('links and file names in the documents are valid', async t => {
   t.ok(pages.size > 10, 'the pages were found')
   t.same(
     deadLinks(pages, path => existsSync(join(root, path))),
@@ -46,7 +46,7 @@ t.test('links between pages lead somewhere', async t => {
   t.same(missingSources(pages, texts), [])
 })
 
-t.test('each package is listed with what it is for', async t => {
+t.test('each dependency is listed in docs/dependencies.md', async t => {
   const page = pages.get('docs/dependencies.md') ?? ''
   for (const path of ['package.json', 'src/web/package.json']) {
     const { dependencies, devDependencies } = JSON.parse(texts.get(path) ?? '{}')
@@ -58,8 +58,8 @@ t.test('each package is listed with what it is for', async t => {
   }
 })
 
-t.test('what is planted is found', async t => {
-  const planted = [
+t.test('the checks detect deliberate mistakes', async t => {
+  const badExamples = [
     'as decision 12 has it',
     'see docs/decisions/0001',
     '// RAFT_NOTES 6.8',
@@ -69,7 +69,8 @@ t.test('what is planted is found', async t => {
     'fixes issue #12',
     'see ../shared/design',
   ]
-  for (const text of planted) t.ok(foreignMentions(new Map([['src/a.ts', text]])).length > 0, text)
+  for (const text of badExamples)
+    t.ok(foreignMentions(new Map([['src/a.ts', text]])).length > 0, text)
   t.same(
     foreignMentions(new Map([['src/a.css', '--ink: #147; AES-256, CRC-32C, color: #08694b']])),
     [],

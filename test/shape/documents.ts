@@ -1,10 +1,11 @@
-// What is wrong with documents and comments: links that lead nowhere, and mentions of what a reader does not have. Pure over texts.
+// Finds dead links, and references to things outside the repository, in documents and comments. Pure functions over
+// texts.
 import { dirname, join, normalize } from 'node:path/posix'
 
 /** Path from the project's root → text. */
 export type Texts = ReadonlyMap<string, string>
 
-/** Of papers, notes and trackers that are not in the repository. */
+/** Patterns for references to papers, notes and trackers that are not in the repository. */
 const foreign: readonly { readonly pattern: RegExp; readonly what: string }[] = [
   { pattern: /\bdecisions? \d+/i, what: 'a numbered decision' },
   { pattern: /docs\/decisions/, what: 'a folder that is gone' },
@@ -18,7 +19,7 @@ const foreign: readonly { readonly pattern: RegExp; readonly what: string }[] = 
   { pattern: /\b(?:issue|pull request|PR) #?\d+|\b[a-z]+ #\d+\b/, what: 'an issue number' },
 ]
 
-/** Where a path outside of the repository may stand: in tests that pass without it. */
+/** A folder outside the repository. Only tests may refer to it, and they must pass without it. */
 const SHARED = /\.\.\/shared\b/
 
 export function foreignMentions(texts: Texts): string[] {
@@ -35,7 +36,7 @@ export function foreignMentions(texts: Texts): string[] {
   return findings
 }
 
-/** @param pages Markdown. @param exists whether a path from the root is there */
+/** @param pages the Markdown files @param exists whether a path from the project root exists */
 export function deadLinks(pages: Texts, exists: (path: string) => boolean): string[] {
   const findings: string[] = []
   for (const [path, text] of pages) {
@@ -53,7 +54,7 @@ export function deadLinks(pages: Texts, exists: (path: string) => boolean): stri
   return findings
 }
 
-/** Pages that comments, messages and configurations name. */
+/** Finds references, in any text, to pages under docs/ that do not exist. */
 export function missingPages(texts: Texts): string[] {
   const findings: string[] = []
   for (const [path, text] of texts) {
@@ -63,7 +64,10 @@ export function missingPages(texts: Texts): string[] {
   return findings
 }
 
-/** Source files that pages name, by any part of their path. @param pages Markdown */
+/**
+ * Finds source files that a page names, by the end of their path, but that do not exist.
+ * @param pages the Markdown files
+ */
 export function missingSources(pages: Texts, texts: Texts): string[] {
   const paths = [...texts.keys()].map(path => `/${path}`)
   const findings: string[] = []
@@ -75,7 +79,7 @@ export function missingSources(pages: Texts, texts: Texts): string[] {
   return findings
 }
 
-/** As GitHub and GitLab make them of headings. */
+/** The anchors that GitHub and GitLab generate for a page's headings. */
 function anchorsOf(page: string): ReadonlySet<string> {
   const headings = [...page.matchAll(/^#+ (.+)$/gm)].map(([, text = '']) => text)
   return new Set(

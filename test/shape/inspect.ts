@@ -1,4 +1,5 @@
-// Reads source text and says where it breaks the picture. Pure over a map of files, so that planted faults can be tested.
+// Checks source files against the architecture rules in rooms.ts. A "room" is a module (a folder), and its "door" is
+// its index.ts. A pure function over a map of files, so that it can be tested with deliberate violations.
 import { dirname, join, normalize } from 'node:path/posix'
 import { arrows, impureWords, linesMax, pureRooms, vocabulary } from './rooms.js'
 
@@ -16,8 +17,8 @@ export function inspectShape(sources: Sources): string[] {
     if (text.split('\n').length > linesMax + 1) {
       findings.push(`${path}: longer than ${linesMax} lines`)
     }
-    for (const specifier of importsOf(text)) findings.push(...judgeImport(path, room, specifier))
-    if (pureRooms.includes(room)) findings.push(...judgePurity(path, text))
+    for (const specifier of importsOf(text)) findings.push(...checkImport(path, room, specifier))
+    if (pureRooms.includes(room)) findings.push(...checkPurity(path, text))
     if (path !== vocabulary && /^\s*export \* from/m.test(text))
       findings.push(`${path}: export * hides what it exports`)
     if (/^\s*export default/m.test(text)) findings.push(`${path}: a default export has no name`)
@@ -36,6 +37,7 @@ function roomOf(path: string): string | null {
 function importsOf(text: string): string[] {
   const found: string[] = []
   const code = withoutComments(text)
+  // Matches `import … from 'x'`, `export … from 'x'`, `import('x')` and `import 'x'`.
   const pattern =
     /(?:^|[\s;}])(?:import|export)\b[^'"]*?\bfrom\s*['"]([^'"]+)['"]|\bimport\s*\(\s*['"]([^'"]+)['"]|^\s*import\s*['"]([^'"]+)['"]/gm
   for (const match of code.matchAll(pattern)) {
@@ -45,7 +47,7 @@ function importsOf(text: string): string[] {
   return found
 }
 
-function judgeImport(path: string, room: string, specifier: string): string[] {
+function checkImport(path: string, room: string, specifier: string): string[] {
   if (!specifier.startsWith('.')) {
     return pureRooms.includes(room)
       ? [`${path}: a pure room imports the package or module ${specifier}`]
@@ -65,7 +67,7 @@ function judgeImport(path: string, room: string, specifier: string): string[] {
     : [`${path}: imports ${target} instead of its room's door ${door}`]
 }
 
-function judgePurity(path: string, text: string): string[] {
+function checkPurity(path: string, text: string): string[] {
   const code = withoutStrings(withoutComments(text))
   return impureWords
     .filter(word => word.pattern.test(code))

@@ -1,4 +1,4 @@
-// test/raft/known-bugs.md names tests; they must be there.
+// Tests that every test named in test/raft/known-bugs.md exists.
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -8,9 +8,9 @@ t.test('every test that the list of known bugs names exists', async t => {
   const root = projectRoot()
   const rows = readFileSync(join(root, 'test/raft/known-bugs.md'), 'utf8').match(/^\| [A-Z].*$/gm)
   t.equal(rows?.length, 30, 'a row for each bug')
-  let named = 0
+  let namedCount = 0
   for (const row of rows ?? []) {
-    // A file in backquotes, then the names of its tests in quotes.
+    // A file in backticks, then the titles of its tests in quotes.
     for (const [, file = '', names = ''] of row.matchAll(
       /`(test\/[^`]+)`: ("[^"]+"(?:, "[^"]+")*)/g,
     )) {
@@ -18,10 +18,10 @@ t.test('every test that the list of known bugs names exists', async t => {
       const text = readFileSync(join(root, file), 'utf8')
       for (const [, name = ''] of names.matchAll(/"([^"]+)"/g)) {
         t.ok(text.includes(`'${name}'`), `${file} has a test "${name}"`)
-        named++
+        namedCount++
       }
     }
     t.match(row, /`test\//, `"${row.split(' | ')[0]?.slice(2)}" names a test`)
   }
-  t.ok(named >= 30, 'at least one each')
+  t.ok(namedCount >= 30, 'at least one test per bug')
 })

@@ -1,4 +1,4 @@
-// docs/limits.md says what the constants say.
+// Tests that the numbers in docs/limits.md match the constants in the code.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -22,7 +22,7 @@ import { projectRoot } from '../support/processes.js'
 
 const { ipam, api, search, download } = http.limits
 
-/** Beginning of a row, and the numbers that it tells, in their order. */
+/** The start of a table row, and the numbers that it must contain, in order. */
 const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['members', MEMBERS_MAX],
   ['ids of removed members', REMOVED_MEMBERS_MAX],
@@ -72,13 +72,15 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['failed logins', http.login.failuresMax],
 ]
 
-t.test('the page of limits tells what holds', async t => {
+t.test('the documented limits match the code', async t => {
   const page = readFileSync(join(projectRoot(), 'docs/limits.md'), 'utf8')
   const rows = page.split('\n').filter(line => line.startsWith('| '))
-  for (const [begins, ...numbers] of expected) {
-    const row = rows.find(line => line.startsWith(`| ${begins}`)) ?? ''
-    const told = [...(row.split(' | ')[1] ?? '').matchAll(/\d[\d,]*/g)]
-    const first = told.slice(0, numbers.length).map(([text]) => Number(text.replaceAll(',', '')))
-    t.same(first, numbers, row || `no row begins with "${begins}"`)
+  for (const [rowStart, ...numbers] of expected) {
+    const row = rows.find(line => line.startsWith(`| ${rowStart}`)) ?? ''
+    const documented = [...(row.split(' | ')[1] ?? '').matchAll(/\d[\d,]*/g)]
+    const first = documented
+      .slice(0, numbers.length)
+      .map(([text]) => Number(text.replaceAll(',', '')))
+    t.same(first, numbers, row || `no row begins with "${rowStart}"`)
   }
 })

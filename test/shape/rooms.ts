@@ -1,6 +1,6 @@
-// The picture of the architecture as data: which room a file belongs to, and which rooms it may import.
+// The architecture as data: the modules ("rooms") of the source tree, and which other modules each may import.
 
-/** Longest prefix wins. `node` may import everything; `bin` only what starts a program. */
+/** Module → the modules it may import. A file belongs to the module with the longest matching path prefix. */
 export const arrows: { readonly [room: string]: readonly string[] } = {
   'src/lib': [],
   'src/backup': ['src/lib'],
@@ -47,10 +47,10 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   bin: ['src/cli', 'src/cli/local', 'src/config'],
 }
 
-/** Rooms in which nothing may come from outside the log: no clock, no chance, no waiting, no package. */
+/** Modules that must be deterministic: no clock, no randomness, no async code and no packages. */
 export const pureRooms: readonly string[] = ['src/raft/core', 'src/ledger']
 
-/** What a pure room may not say. Looked for in code without comments and strings. */
+/** What a pure module may not use. Matched against code without comments and strings. */
 export const impureWords: readonly { readonly pattern: RegExp; readonly what: string }[] = [
   { pattern: /\bDate\b/, what: 'the clock (Date)' },
   { pattern: /\bMath\s*\.\s*random\b/, what: 'chance (Math.random)' },
@@ -64,7 +64,10 @@ export const impureWords: readonly { readonly pattern: RegExp; readonly what: st
   { pattern: /\bIntl\b|\blocaleCompare\b|\btoLocale/, what: 'the locale' },
 ]
 
+/** Maximum lines per source file. */
 export const linesMax = 400
 
-/** Whatever the ledger's files say is a word for all rooms; elsewhere `export *` hides what a room gives away. */
+/**
+ * The only file that may use `export *`, as all modules share the ledger's types. Elsewhere it hides what is exported.
+ */
 export const vocabulary = 'src/ledger/index.ts'

@@ -1,10 +1,11 @@
+// Tests that the source tree follows the architecture rules in rooms.ts, where a "room" is a module.
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import { inspectShape, type Sources } from './inspect.js'
 
-/** The folder with package.json, wherever this file was built to. */
+/** The project root, found by its tsconfig.json, wherever this file was compiled to. */
 function projectRoot(): string {
   let directory = dirname(fileURLToPath(import.meta.url))
   while (!readdirSync(directory).includes('tsconfig.json')) directory = dirname(directory)
@@ -14,9 +15,9 @@ function projectRoot(): string {
 function readSources(root: string): Map<string, string> {
   const sources = new Map<string, string>()
   const walk = (directory: string): void => {
-    // The console has packages of its own.
-    const own = readdirSync(directory).filter(name => name !== 'node_modules')
-    for (const name of own.sort()) {
+    // The web console has its own node_modules.
+    const names = readdirSync(directory).filter(name => name !== 'node_modules')
+    for (const name of names.sort()) {
       const path = join(directory, name)
       if (name === 'node_modules') continue
       if (statSync(path).isDirectory()) walk(path)
@@ -28,13 +29,13 @@ function readSources(root: string): Map<string, string> {
   return sources
 }
 
-t.test('the code keeps to the picture of the architecture', async t => {
+t.test('the code follows the architecture rules', async t => {
   const sources = readSources(projectRoot())
   t.ok(sources.size > 10, 'the sources were found')
   t.same(inspectShape(sources), [])
 })
 
-const planted: readonly { path: string; text: string; finding: RegExp }[] = [
+const violations: readonly { path: string; text: string; finding: RegExp }[] = [
   {
     path: 'src/ledger/rules/planted.ts',
     text: 'export const now = () => Date.now()',
@@ -80,8 +81,8 @@ const planted: readonly { path: string; text: string; finding: RegExp }[] = [
   { path: 'src/lib/planted.ts', text: "export * from './assert.js'", finding: /export \*/ },
 ]
 
-t.test('the inspection finds what is planted against it', async t => {
-  for (const { path, text, finding } of planted) {
+t.test('the inspection finds deliberate violations', async t => {
+  for (const { path, text, finding } of violations) {
     const sources: Sources = new Map([[path, text]])
     const findings = inspectShape(sources)
     t.ok(
@@ -91,7 +92,7 @@ t.test('the inspection finds what is planted against it', async t => {
   }
 })
 
-t.test('words in comments and strings are not code', async t => {
+t.test('comments and strings are not treated as code', async t => {
   const text = "// Date is not read here\nexport const word = 'await the Date'\n"
   t.same(inspectShape(new Map([['src/ledger/planted.ts', text]])), [])
 })

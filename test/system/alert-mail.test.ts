@@ -1,5 +1,5 @@
-// Alerts by mail while leaders are killed, to a real SMTP server: every alert arrives, and what comes twice is one and the
-// same mail, whose leader died between the server's answer and the record of it. 20 kills: IPAM_MAIL_KILLS=20.
+// Tests alert mail against a real SMTP server while leaders are killed. Every alert must arrive. A mail may arrive
+// twice only if its leader died between the server's reply and recording it. IPAM_MAIL_KILLS sets the number of kills.
 import t, { type Test } from 'tap'
 import { deferred } from '../../src/lib/index.js'
 import { MailServer } from '../support/mail-server.js'
@@ -12,16 +12,16 @@ const KILLS = Number(process.env.IPAM_MAIL_KILLS ?? 3)
 const SUBNETS_PER_KILL = 12
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
 const SMTP_PASSWORD = 'staple of horses'
-/** What a mail server takes its time for: the leader dies before, while and after it answers. */
-const DEATHS_AFTER_MS = [0, 12, 4, 30, 1, 80] as const
-const ANSWER_MS_MAX = 8
+/** Delays of the kill, chosen so that the leader dies before, during and after the mail server's reply. */
+const KILL_DELAYS_MS = [0, 12, 4, 30, 1, 80] as const
+const REPLY_DELAY_MS_MAX = 8
 
 t.setTimeout(600_000 + KILLS * 30_000)
 
-type Mailing = ClusterOfThree & { readonly admin: string; readonly server: MailServer }
-type ShownAlert = { readonly id: number; readonly network: string; readonly severity: string }
+type MailSetup = ClusterOfThree & { readonly admin: string; readonly server: MailServer }
+type Alert = { readonly id: number; readonly network: string; readonly severity: string }
 
-function configured({ options }: Daemon): Daemon {
+function withAlertMail({ options }: Daemon): Daemon {
   const environment = {
     IPAM_AUTH_CORE: 'required',
     IPAM_ADMIN_PASSWORD: ADMIN.password,
@@ -32,7 +32,7 @@ function configured({ options }: Daemon): Daemon {
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
 }
 
-async function start(t: Test): Promise<Mailing> {
+async function start(t: Test): Promise<MailSetup> {
   const server = await new MailServer({
     allowInsecureAuth: true,
     onAuth: ({ username, password }, _session, done) => {
@@ -41,19 +41,19 @@ async function start(t: Test): Promise<Mailing> {
     },
   }).open()
   t.teardown(() => server.close())
-  const cluster = await startCluster(t, configured)
+  const cluster = await startCluster(t, withAlertMail)
   const url = cluster.urls[0] as string
-  const admin = await until('somebody can sign in', () => signIn(url, ADMIN))
+  const admin = await until('the admin can sign in', () => signIn(url, ADMIN))
   const body = {
     ...{ smtp_host: '127.0.0.1', smtp_port: server.port, alert_email: 'noc@example.com' },
     ...{ smtp_user: 'ipam', smtp_password: SMTP_PASSWORD },
   }
-  await change(admin, url, '/api/system/config', { method: 'PUT', body })
+  await write(admin, url, '/api/system/config', { method: 'PUT', body })
   return { ...cluster, admin, server }
 }
 
-/** @throws unless it is done */
-async function change(
+/** @throws unless the request succeeds */
+async function write(
   admin: string,
   url: string,
   path: string,
@@ -64,41 +64,42 @@ async function change(
   throw new Error(`${url}${path} answered ${status}: ${JSON.stringify(body)}`)
 }
 
-/** Each of six addresses, all taken at once: an alert each. */
-async function fillSubnets({ admin, urls }: Mailing, round: number): Promise<void> {
+/** Creates subnets of six addresses and fills them, which raises one alert each. */
+async function fillSubnets({ admin, urls }: MailSetup, round: number): Promise<void> {
   const fill = async (at: number): Promise<void> => {
     const url = urls[at % urls.length] as string
     const network = { method: 'POST', body: { cidr: `10.${round}.${at}.0/29` } }
-    const { id } = (await change(admin, url, '/api/v1/networks', network)) as { id: string }
+    const { id } = (await write(admin, url, '/api/v1/networks', network)) as { id: string }
     const addresses = { method: 'POST', body: { network_id: id, count: 6 } }
-    await change(admin, url, '/api/v1/allocations', addresses)
+    await write(admin, url, '/api/v1/allocations', addresses)
   }
   await Promise.all(Array.from({ length: SUBNETS_PER_KILL }, (_, at) => fill(at)))
 }
 
-/** Kills the leader once so many more mails have come, a moment after the last. @returns that mail's Message-ID */
-async function killInTheMiddle(mailing: Mailing, round: number): Promise<string> {
-  const { daemons, admin, server } = mailing
+/** Raises alerts and kills the leader partway through mailing them. @returns the Message-ID of its last mail */
+async function killLeaderWhileMailing(setup: MailSetup, round: number): Promise<string> {
+  const { daemons, admin, server } = setup
   const leader = await leaderAmong(daemons, { headers: bearer(admin) })
+  // The number of mails after which the leader is killed; varies by round.
   const killedAt = server.taken.length + 1 + ((round * 5) % (SUBNETS_PER_KILL - 1))
-  const deathMs = DEATHS_AFTER_MS[round % DEATHS_AFTER_MS.length] as number
-  // No mail is answered before all is written: a node that dies does not answer who writes either.
+  const killDelayMs = KILL_DELAYS_MS[round % KILL_DELAYS_MS.length] as number
+  // Hold back all mail replies until the subnets are filled, so that the kill does not break those requests.
   const filled = deferred<void>()
   let killed = false
   server.judge = async () => {
     await filled.promise
     if (server.taken.length + 1 >= killedAt && !killed) {
       killed = true
-      setTimeout(() => leader.signal('SIGKILL'), deathMs)
+      setTimeout(() => leader.signal('SIGKILL'), killDelayMs)
     }
-    await pause((round * 3) % ANSWER_MS_MAX)
+    await pause((round * 3) % REPLY_DELAY_MS_MAX)
     return null
   }
-  await fillSubnets(mailing, round)
+  await fillSubnets(setup, round)
   filled.resolve()
   await leader.exited()
-  // What the server has is taken, though nobody hears its answer any more.
-  await pause(ANSWER_MS_MAX + 50)
+  // Let the mail server finish accepting the mail in progress, although its sender is dead.
+  await pause(REPLY_DELAY_MS_MAX + 50)
   const last = server.taken.at(-1)?.messageId ?? ''
   server.judge = () => null
   leader.start()
@@ -106,11 +107,11 @@ async function killInTheMiddle(mailing: Mailing, round: number): Promise<string>
   return last
 }
 
-async function alertsOf({ admin, urls }: Mailing): Promise<readonly ShownAlert[]> {
+async function alertsOf({ admin, urls }: MailSetup): Promise<readonly Alert[]> {
   const path = '/api/reports/alerts?status=all&size=1000'
   const { status, body } = await callAs(admin, urls[0] as string, path)
   if (status !== 200) throw new Error(`alerts: ${status} ${JSON.stringify(body)}`)
-  return (body as { readonly data: readonly ShownAlert[] }).data
+  return (body as { readonly data: readonly Alert[] }).data
 }
 
 function pause(ms: number): Promise<void> {
@@ -118,35 +119,35 @@ function pause(ms: number): Promise<void> {
 }
 
 t.test(`every alert arrives while ${KILLS} leaders are killed`, async t => {
-  const mailing = await start(t)
-  const { server } = mailing
-  const lastOfLeaders = new Set<string>()
+  const setup = await start(t)
+  const { server } = setup
+  const lastMailsBeforeKill = new Set<string>()
   for (let round = 0; round < KILLS; round++) {
-    lastOfLeaders.add(await killInTheMiddle(mailing, round))
-    const wanted = (round + 1) * SUBNETS_PER_KILL
-    await until('all mails have come', () => alertIds(server).size === wanted)
+    lastMailsBeforeKill.add(await killLeaderWhileMailing(setup, round))
+    const expectedCount = (round + 1) * SUBNETS_PER_KILL
+    await until('all mails have arrived', () => alertIds(server).size === expectedCount)
   }
-  const alerts = await alertsOf(mailing)
+  const alerts = await alertsOf(setup)
   t.equal(alerts.length, KILLS * SUBNETS_PER_KILL, 'an alert for each subnet')
   t.ok(alerts.every(({ severity }) => severity === 'critical'))
   t.strictSame(alertIds(server), new Set(alerts.map(({ id }) => id)), 'a mail for each alert')
-  const copies = server.taken
+  const duplicates = server.taken
     .map(({ messageId }) => messageId)
     .filter((messageId, at, all) => all.indexOf(messageId) !== at)
-  t.ok(copies.length <= KILLS, 'at most one copy for each leader that died')
+  t.ok(duplicates.length <= KILLS, 'at most one duplicate for each killed leader')
   t.strictSame(
-    copies.filter(messageId => !lastOfLeaders.has(messageId)),
+    duplicates.filter(messageId => !lastMailsBeforeKill.has(messageId)),
     [],
-    'of the mail that it sent last',
+    'only the last mail of a killed leader is duplicated',
   )
   t.ok(server.taken.every(({ user }) => user === 'ipam'))
-  for (const daemon of mailing.daemons) t.notMatch(logOf(daemon), SMTP_PASSWORD)
+  for (const daemon of setup.daemons) t.notMatch(logOf(daemon), SMTP_PASSWORD)
   t.comment(
-    `${KILLS} leaders killed: ${alerts.length} alerts, ${server.taken.length} mails, ${copies.length} second copies`,
+    `${KILLS} leaders killed: ${alerts.length} alerts, ${server.taken.length} mails, ${duplicates.length} second copies`,
   )
 })
 
-/** Alerts of which a mail has come. */
+/** The ids of the alerts for which a mail has arrived. */
 function alertIds({ taken }: MailServer): ReadonlySet<number> {
   return new Set(taken.map(({ headers }) => Number.parseInt(headers.get('x-ipam-alert') ?? '', 10)))
 }

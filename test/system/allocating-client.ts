@@ -1,9 +1,10 @@
-// A client that allocates one address after another; when its connection breaks or the node has just been started, it asks another node with the same key.
+// A test client that allocates addresses in a loop. If the connection breaks or the node is still starting, it retries
+// on the next node with the same idempotency key.
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { notInService } from './http.js'
 
-/** After every node broke the connection in a row: none may be up for a while. */
+/** Pause after every node has failed in a row, as all may be down for a while. */
 const ALL_BROKEN_PAUSE_MS = 50
 
 export type Acknowledged = {
@@ -15,18 +16,18 @@ export type Acknowledged = {
 
 export type ClientReport = {
   readonly allocations: readonly Acknowledged[]
-  /** Broken connections and nodes that just start, after which the same request went to another node. */
+  /** Requests repeated on another node, because the connection broke or the node was still starting. */
   readonly retries: number
-  /** Error answers; there must be none. */
+  /** Error responses; tests expect none. */
   readonly failures: readonly string[]
 }
 
 export type ClientTask = {
   readonly urls: readonly string[]
-  /** Position of the node it begins with. */
+  /** Index in `urls` of the first node to use. */
   readonly first: number
   readonly networkId: string
-  /** Between two allocations; default: none. */
+  /** Pause between two allocations; default: none. */
   readonly pauseMs?: number
   readonly onAllocated?: (one: Acknowledged) => void
 }
@@ -47,7 +48,7 @@ export async function allocateUntil(signal: AbortSignal, task: ClientTask): Prom
         node += 1
         broken += 1
         if (broken % task.urls.length !== 0) continue
-        // Nobody is there any more, and nobody waits for the outcome.
+        // All nodes are down and the test is stopping, so give up.
         if (signal.aborted) break
         await sleep(ALL_BROKEN_PAUSE_MS)
         continue

@@ -1,4 +1,5 @@
-// Real daemons: a backup is taken while clients write, checked, restored as a new cluster, and joined; nothing acknowledged before it is missing.
+// Tests backups with real daemons: one is taken under load, checked, and restored as a new cluster that a second node
+// joins. Nothing acknowledged before the backup may be missing.
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -13,15 +14,15 @@ import { checkNothingLost, startWriters } from './writers.js'
 const CLIENTS = 8
 const ACKNOWLEDGED_BEFORE = 500
 
-/** The same node of the cluster file with another data directory. */
-function elsewhere({ options }: Daemon, directory: string): Daemon {
+/** The same node configuration with another data directory. */
+function withDataDirectory({ options }: Daemon, directory: string): Daemon {
   const args = options.args.map((arg, at) =>
     options.args[at - 1] === '--data-dir' ? directory : arg,
   )
   return new Daemon({ ...options, args, logFile: `${directory}.log` })
 }
 
-t.test('backup under load, restore, check: clean', async t => {
+t.test('a backup taken under load can be checked and restored', async t => {
   const { directory, daemons, urls } = await startCluster(t)
   const network = await createNetwork(urls[0] as string, '10.0.0.0/12')
   const before = await writeUntilAcknowledged()
@@ -30,15 +31,18 @@ t.test('backup under load, restore, check: clean', async t => {
   const file = join(directory, 'under-load.backup')
   const [first, second, third] = daemons as [Daemon, Daemon, Daemon]
 
-  const taken = await runIpam('backup', file, '--server', third.url)
+  const backupRun = await runIpam('backup', file, '--server', third.url)
   const reports = await writers.stop()
-  t.equal(taken.code, 0, taken.text)
+  t.equal(backupRun.code, 0, backupRun.text)
   t.same(
     reports.flatMap(({ failures }) => failures),
     [],
-    'no client saw an error answer',
+    'no client got an error response',
   )
-  t.ok(reports.flatMap(report => report.allocations).length > 0, 'clients wrote all the while')
+  t.ok(
+    reports.flatMap(report => report.allocations).length > 0,
+    'clients kept writing during the backup',
+  )
   t.match(await runIpam('check', file), { code: 0, text: /every byte verified[\s\S]*state: sound/ })
 
   const bytes = readFileSync(file)
@@ -49,44 +53,47 @@ t.test('backup under load, restore, check: clean', async t => {
   t.match(await runIpam('check', flipped), { code: 1, text: /damaged between bytes \d+ and \d+/ })
 
   for (const daemon of daemons) await daemon.end('SIGTERM')
-  const place = join(directory, 'restored-1')
-  const restored = await runIpam('restore', file, '--data-dir', place, '--node-id', '1')
+  const restoredDirectory = join(directory, 'restored-1')
+  const restored = await runIpam('restore', file, '--data-dir', restoredDirectory, '--node-id', '1')
   t.match(restored, {
     code: 0,
     text: /every rule verified[\s\S]*need the old secret_file[\s\S]*ipam serve --node 1/,
   })
-  t.match(await runIpam('restore', file, '--data-dir', place), { code: 1, text: /is not empty/ })
-  const alone = elsewhere(first, place)
-  const joining = elsewhere(second, join(directory, 'restored-2'))
-  endWithTest(t, [alone, joining])
-  alone.start()
-  await alone.ready()
-  await checkNothingLost(t, [alone.url], before)
-  t.match((await call(alone.url, '/api/v1/effects')).body, { enabled: false })
-  const after = await allocate(alone.url, { network_id: network.id })
+  t.match(await runIpam('restore', file, '--data-dir', restoredDirectory), {
+    code: 1,
+    text: /is not empty/,
+  })
+  const restoredNode = withDataDirectory(first, restoredDirectory)
+  const joining = withDataDirectory(second, join(directory, 'restored-2'))
+  endWithTest(t, [restoredNode, joining])
+  restoredNode.start()
+  await restoredNode.ready()
+  await checkNothingLost(t, [restoredNode.url], before)
+  t.match((await call(restoredNode.url, '/api/v1/effects')).body, { enabled: false })
+  const after = await allocate(restoredNode.url, { network_id: network.id })
   t.notOk(before.some(({ ip }) => ip === after.ip))
 
-  // A node of the old cluster comes back, with the same secret and address book.
+  // A node of the old cluster comes back, with the same secret and peer addresses.
   third.start()
-  await until('the old node is refused', () => /data of another cluster/.test(logOf(alone)))
+  await until('the old node is refused', () => /data of another cluster/.test(logOf(restoredNode)))
   const remedy = /stop the other, delete its data directory, and add it/
-  await until('and is told what to do', () => remedy.test(logOf(third)))
+  await until('the old node logs how to fix it', () => remedy.test(logOf(third)))
   await third.end('SIGTERM')
   joining.start()
   const peer = raftAddressOf(second)
-  t.match(await runIpam('cluster', 'add', '2', peer, '--server', alone.url), { code: 0 })
+  t.match(await runIpam('cluster', 'add', '2', peer, '--server', restoredNode.url), { code: 0 })
   await joining.ready()
-  await checkNothingLost(t, [alone.url, joining.url], [...before, after])
-  t.equal(new Set(await stateHashes([alone.url, joining.url])).size, 1)
-  for (const daemon of [alone, joining]) await daemon.end('SIGTERM')
-  for (const daemon of [alone, joining, third]) {
+  await checkNothingLost(t, [restoredNode.url, joining.url], [...before, after])
+  t.equal(new Set(await stateHashes([restoredNode.url, joining.url])).size, 1)
+  for (const daemon of [restoredNode, joining]) await daemon.end('SIGTERM')
+  for (const daemon of [restoredNode, joining, third]) {
     const report = await runIpam('check', '--data-dir', dataDirectoryOf(daemon))
     t.match(report, { code: 0 }, report.text)
   }
 
   async function writeUntilAcknowledged() {
     const first = startWriters({ urls, networkId: network.id, clients: CLIENTS })
-    await until('enough is acknowledged', async () => {
+    await until('enough allocations are acknowledged', async () => {
       const { body } = await call(urls[0] as string, `/api/v1/networks/${network.id}/stats`)
       return (body as { allocated_ips: number }).allocated_ips >= ACKNOWLEDGED_BEFORE
     })

@@ -1,4 +1,5 @@
-// `ipam check` on the directory of a real node: what it verified when all is well; the place, and exit code 1, after one flipped bit.
+// Tests `ipam check` on a real node's data directory: it reports what it verified, and after a single flipped bit it
+// locates the damage and exits with 1.
 import { spawnSync } from 'node:child_process'
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,7 +9,7 @@ import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
 import { endWithTest, temporaryDirectory } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 
-/** A stopped node with a network, allocations and releases. */
+/** @returns the data directory of a stopped node with a network, allocations and releases */
 async function makeDirectory(t: Test): Promise<string> {
   const directory = temporaryDirectory(t)
   const data = join(directory, 'data')
@@ -38,15 +39,15 @@ function check(directory: string): { readonly code: number | null; readonly text
   return { code: status, text: `${stdout}${stderr}` }
 }
 
-function flip(file: string, at: (bytes: Buffer) => number): void {
+function flipBit(file: string, at: (bytes: Buffer) => number): void {
   const bytes = readFileSync(file)
   const position = at(bytes)
   bytes[position] = (bytes[position] ?? 0) ^ 4
   writeFileSync(file, bytes)
 }
 
-/** Everywhere: SQLite leaves old copies of rows in the unused parts of its pages, which nobody reads. */
-function flipText(file: string, text: string): void {
+/** Damages every occurrence, because SQLite leaves stale copies of rows in unused parts of its pages. */
+function flipBitInText(file: string, text: string): void {
   const bytes = readFileSync(file)
   for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at + 1)) {
     bytes[at + 3] = (bytes[at + 3] ?? 0) ^ 4
@@ -68,37 +69,37 @@ const damages: readonly {
 }[] = [
   {
     name: 'the identity',
-    damage: directory => flip(join(directory, 'identity.json'), bytes => bytes.length >> 1),
+    damage: directory => flipBit(join(directory, 'identity.json'), bytes => bytes.length >> 1),
     says: /its identity\.json is damaged/,
   },
   {
     name: 'the middle of the log',
-    damage: directory => flip(logFileOf(directory), bytes => bytes.length >> 1),
+    damage: directory => flipBit(logFileOf(directory), bytes => bytes.length >> 1),
     says: /log ends at \d+, but entry \d+ is already in its state|is damaged: Entr.* \d+/,
   },
   {
     name: 'the end of the log',
-    damage: directory => flip(logFileOf(directory), bytes => bytes.length - 40),
+    damage: directory => flipBit(logFileOf(directory), bytes => bytes.length - 40),
     says: /log ends at \d+, but entry \d+ is already in its state|log is damaged/,
   },
   {
-    name: 'the text of a Change',
-    damage: directory => flipText(join(directory, stateFile), '"host-33"'),
+    name: 'the text of a history entry',
+    damage: directory => flipBitInText(join(directory, stateFile), '"host-33"'),
     says: /Change \d+\.\d+ does not follow from the one before it/,
   },
   {
     name: 'the header of the state',
-    damage: directory => flip(join(directory, stateFile), () => 5),
+    damage: directory => flipBit(join(directory, stateFile), () => 5),
     says: /state: file: /,
   },
   {
     name: 'CURRENT',
-    damage: directory => flip(join(directory, 'CURRENT'), () => 0),
+    damage: directory => flipBit(join(directory, 'CURRENT'), () => 0),
     says: /CURRENT is damaged/,
   },
 ]
 
-t.test('ipam check tells what it verified, and where one flipped bit lies', async t => {
+t.test('ipam check reports what it verified, and locates a flipped bit', async t => {
   const directory = await makeDirectory(t)
   const sound = check(directory)
   t.equal(sound.code, 0, sound.text)

@@ -1,4 +1,5 @@
-// Three nodes whose clocks are hours apart, each leading for a while: time is the middle one's, and never goes back.
+// Tests three nodes whose clocks are hours apart, each leading in turn: cluster time follows the median clock and never
+// goes backwards.
 import t, { type Test } from 'tap'
 import { type ClusterOfThree, leaderAmong, logOf, startCluster } from './cluster-of-three.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
@@ -6,59 +7,56 @@ import { withClockShifted } from './shifted-clock.js'
 import { until } from './until.js'
 
 const HOUR_MS = 3_600_000
-/** The middle one is right. */
+/** The median clock is the correct one. */
 const SHIFTS_MS = [5 * HOUR_MS, 0, -7 * HOUR_MS]
-/** Above what a slow test machine needs, and far below what a wrong clock would make it. */
+/** More than a slow test machine needs, and far less than any of the clock shifts. */
 const TOLERANCE_MS = HOUR_MS
 const SHORT_TTL_HOURS = 1.5 / 3600
 const LONG_TTL_HOURS = 4
-/** Transfers of leadership until each node has led once; a leader may be lost on the way. */
-const TURNS_MAX = 10
+/** Maximum leadership transfers to let each node lead once; more than two, as a leader may be lost in between. */
+const TRANSFERS_MAX = 10
 
-t.test('with clocks hours apart leases end when they should, whoever leads', async t => {
+t.test('with clocks hours apart, leases expire on time under every leader', async t => {
   const cluster = await startCluster(t, (daemon, position) =>
     withClockShifted(daemon, SHIFTS_MS[position] as number),
   )
   const network = await createNetwork(cluster.urls[0] as string, '10.0.0.0/16')
-  const led = new Set<string>()
-  const lasting: Allocation[] = []
-  for (let turns = 0; led.size < 3 && turns <= TURNS_MAX; turns++) {
+  const formerLeaders = new Set<string>()
+  const longLeases: Allocation[] = []
+  for (let turns = 0; formerLeaders.size < 3 && turns <= TRANSFERS_MAX; turns++) {
     const leader = await leaderAmong(cluster.daemons)
     const shiftMs = SHIFTS_MS[cluster.daemons.indexOf(leader)] as number
-    if (!led.has(leader.url)) {
-      led.add(leader.url)
+    if (!formerLeaders.has(leader.url)) {
+      formerLeaders.add(leader.url)
       const name = `under a leader ${shiftMs / HOUR_MS} hours off`
       await t.test(name, async t => {
-        lasting.push(await leasesAreRight(t, cluster, network.id))
-        await skewIsMeasured(t, leader.url)
-        const stamp = JSON.parse(logOf(leader).trimEnd().split('\n').at(-1) ?? '') as {
+        longLeases.push(await checkLeases(t, cluster, network.id))
+        await checkSkewMetric(t, leader.url)
+        const lastLogLine = JSON.parse(logOf(leader).trimEnd().split('\n').at(-1) ?? '') as {
           time: string
         }
-        const offMs = Date.parse(stamp.time) - Date.now() - shiftMs
-        t.ok(
-          Math.abs(offMs) < TOLERANCE_MS,
-          'the clock of the process is as wrong as the test says',
-        )
+        const offMs = Date.parse(lastLogLine.time) - Date.now() - shiftMs
+        t.ok(Math.abs(offMs) < TOLERANCE_MS, "the process's clock really is shifted")
       })
     }
-    if (led.size === 3) break
-    const heir = cluster.daemons.findIndex(({ url }) => !led.has(url)) + 1
-    const body = { node_id: heir }
+    if (formerLeaders.size === 3) break
+    const nextLeaderId = cluster.daemons.findIndex(({ url }) => !formerLeaders.has(url)) + 1
+    const body = { node_id: nextLeaderId }
     const transfer = await call(leader.url, '/api/v1/cluster/transfer', { method: 'POST', body })
-    t.equal(transfer.status, 204, `the lead goes to node ${heir}`)
+    t.equal(transfer.status, 204, `leadership moves to node ${nextLeaderId}`)
   }
-  t.equal(led.size, 3, 'each of the three has led')
+  t.equal(formerLeaders.size, 3, 'each of the three has led')
   for (const url of cluster.urls) {
-    for (const { id } of lasting) {
+    for (const { id } of longLeases) {
       const { body } = await call(url, `/api/v1/allocations/${id}`)
-      t.match(body, { id, status: 'allocated' }, `${id} lasts on ${url}`)
+      t.match(body, { id, status: 'allocated' }, `${id} is still allocated on ${url}`)
     }
-    await timeNeverGoesBack(t, url)
+    await checkHistoryOrder(t, url)
   }
 })
 
-/** @returns an allocation that must outlive the test, although a clock says that it is over */
-async function leasesAreRight(
+/** @returns a lease that must outlive the test, although it has expired by the fastest node's clock */
+async function checkLeases(
   t: Test,
   { urls }: ClusterOfThree,
   networkId: string,
@@ -71,7 +69,7 @@ async function leasesAreRight(
     t.ok(Math.abs(offMs) < TOLERANCE_MS, `allocated about now: ${allocated_at}`)
   }
   const ttlMs = Date.parse(long.expires_at as string) - Date.parse(long.allocated_at)
-  t.equal(ttlMs, LONG_TTL_HOURS * HOUR_MS, 'the lease is as long as was asked')
+  t.equal(ttlMs, LONG_TTL_HOURS * HOUR_MS, 'the lease has the requested duration')
   const ended = await until('the short lease ends', async () => {
     const { body } = await call(url, `/api/v1/allocations/${short.id}`)
     return (body as Allocation).status === 'allocated' ? null : (body as Allocation)
@@ -81,15 +79,15 @@ async function leasesAreRight(
   return long
 }
 
-async function skewIsMeasured(t: Test, url: string): Promise<void> {
+async function checkSkewMetric(t: Test, url: string): Promise<void> {
   const { body } = await call(url, '/metrics')
   const [, seconds] = /^raft_clock_skew_seconds (\S+)$/m.exec(String(body)) ?? []
   const hours = Number(seconds) / 3600
   t.ok(hours > 11 && hours < 13, `the leader measures the skew: ${hours} hours`)
 }
 
-async function timeNeverGoesBack(t: Test, url: string): Promise<void> {
+async function checkHistoryOrder(t: Test, url: string): Promise<void> {
   const { body } = await call(url, '/api/v1/audit?limit=10000')
   const newestFirst = (body as { timestamp: string }[]).map(({ timestamp }) => timestamp)
-  t.same(newestFirst, newestFirst.toSorted().reverse(), `Changes in order of time on ${url}`)
+  t.same(newestFirst, newestFirst.toSorted().reverse(), `the history is in time order on ${url}`)
 }

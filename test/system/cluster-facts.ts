@@ -1,4 +1,4 @@
-// What a cluster says of itself, asked of every node.
+// Test helpers that query nodes for their allocations, state hash, applied index and metrics.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { call } from './http.js'
 
@@ -9,7 +9,7 @@ export async function listAllocations(url: string): Promise<{ id: string; ip: st
 
 type StateHash = { readonly applied_index: number; readonly hash: string }
 
-/** The nodes' state hashes at one equal applied index. @throws when the nodes never meet at one within 20 s. */
+/** The nodes' state hashes at the same applied index. @throws if they do not reach the same index within 20 s */
 export async function stateHashes(urls: readonly string[]): Promise<string[]> {
   const deadline = Date.now() + 20_000
   for (;;) {
@@ -27,12 +27,13 @@ export async function stateHashes(urls: readonly string[]): Promise<string[]> {
   }
 }
 
+/** A node's applied index. */
 export async function appliedOf(url: string): Promise<number> {
   const { body } = await call(url, '/api/v1/cluster/status')
   return (body as { applied_index: number }).applied_index
 }
 
-/** A metric without labels. */
+/** The value of a metric without labels; the `ipam_` prefix is optional. */
 export async function metricOf(url: string, name: string): Promise<number> {
   const { body } = await call(url, '/metrics')
   const line = String(body)

@@ -1,4 +1,4 @@
-// Three real daemons for one test: started together, ended with it, their files kept when it fails.
+// Starts three real daemons for one test and kills them when it ends. Their files are kept if the test fails.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,20 +13,20 @@ export type ClusterOfThree = {
   readonly urls: readonly string[]
 }
 
-/** @param change replaces daemons before they start. All three are ready when it resolves. */
+/** Resolves when all three are ready. @param customize can replace each daemon before it starts */
 export async function startCluster(
   t: Test,
-  change: (daemon: Daemon, position: number) => Daemon = daemon => daemon,
+  customize: (daemon: Daemon, position: number) => Daemon = daemon => daemon,
 ): Promise<ClusterOfThree> {
   const directory = temporaryDirectory(t)
-  const daemons = (await makeCluster({ directory, nodes: 3 })).map(change)
+  const daemons = (await makeCluster({ directory, nodes: 3 })).map(customize)
   endWithTest(t, daemons)
   for (const daemon of daemons) daemon.start()
   await Promise.all(daemons.map(daemon => daemon.ready()))
   return { directory, daemons, urls: daemons.map(daemon => daemon.url) }
 }
 
-/** A log that is cut soon: what a node misses is far more than what is kept. */
+/** Compacts the Raft log early, so that a node that falls behind needs a snapshot. */
 export function withSmallLog({ options }: Daemon): Daemon {
   const environment = { IPAM_RAFT_COMPACT_ENTRIES: '500', IPAM_RAFT_TAIL_ENTRIES: '500' }
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
@@ -34,7 +34,7 @@ export function withSmallLog({ options }: Daemon): Daemon {
 
 export type Newcomer = { readonly daemon: Daemon; readonly peerAddress: string }
 
-/** A node that is not in the configuration file, to be started with --join, not started yet. */
+/** Prepares, but does not start, a node that is not in the configuration file and will run with --join. */
 export async function newcomer(
   { directory, daemons }: Pick<ClusterOfThree, 'directory' | 'daemons'>,
   nodeId: number,
@@ -54,7 +54,7 @@ export async function newcomer(
   return { daemon, peerAddress: `127.0.0.1:${raftPort}` }
 }
 
-/** Removed after the test, kept and named when the test failed. */
+/** A directory that is removed after the test. If the test fails, it is kept and its path is printed. */
 export function temporaryDirectory(t: Test): string {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-system-'))
   t.teardown(() => {
@@ -64,23 +64,23 @@ export function temporaryDirectory(t: Test): string {
   return directory
 }
 
-/** Teardowns run last to first, so the processes are gone before their directory is. */
+/** Kills the daemons when the test ends. Teardowns run in reverse order, so this precedes removing their directory. */
 export function endWithTest(t: Test, daemons: readonly Daemon[]): void {
   t.teardown(async () => {
     await Promise.all(daemons.map(daemon => daemon.end('SIGKILL')))
   })
 }
 
-/** The node that the given nodes take for their leader, once they agree and it is one of them. @param asked see `statusOf` */
+/** Waits until these nodes agree on one of them as leader, and returns it. @param callOptions see `statusOf` */
 export async function leaderAmong(
   daemons: readonly Daemon[],
-  asked: Pick<CallOptions, 'headers'> = {},
+  callOptions: Pick<CallOptions, 'headers'> = {},
 ): Promise<Daemon> {
   return until('the nodes agree on a leader among them', async () => {
-    const named = await Promise.all(daemons.map(({ url }) => statusOf(url, asked)))
-    const leaderId = named[0]?.leader_id
-    if (named.some(status => status.leader_id !== leaderId)) return null
-    return daemons[named.findIndex(status => status.node_id === leaderId)] ?? null
+    const statuses = await Promise.all(daemons.map(({ url }) => statusOf(url, callOptions)))
+    const leaderId = statuses[0]?.leader_id
+    if (statuses.some(status => status.leader_id !== leaderId)) return null
+    return daemons[statuses.findIndex(status => status.node_id === leaderId)] ?? null
   })
 }
 
@@ -91,12 +91,16 @@ export type Status = {
   readonly term: number
 }
 
-/** A node's own view of the cluster. @param asked with a token where one is needed. @throws unless it answers 200 */
+/**
+ * A node's own view of the cluster.
+ * @param callOptions headers with a token, if needed
+ * @throws unless it returns 200
+ */
 export async function statusOf(
   url: string,
-  asked: Pick<CallOptions, 'headers'> = {},
+  callOptions: Pick<CallOptions, 'headers'> = {},
 ): Promise<Status> {
-  const { status, body } = await call(url, '/api/v1/cluster/status', asked)
+  const { status, body } = await call(url, '/api/v1/cluster/status', callOptions)
   if (status !== 200) throw new Error(`${url} answered ${status}: ${JSON.stringify(body)}`)
   return body as Status
 }

@@ -1,4 +1,5 @@
-// `npm run cluster`: the core surface's example on each of the three ports, and what one node was told the others know at once.
+// Tests `npm run cluster`: the example workflow of /api/v1 runs on each of the three ports, and a write to one node is
+// immediately visible on the others.
 import t, { type Test } from 'tap'
 import { call, createNetwork } from './http.js'
 import { isTaken, NpmProgram } from './npm-program.js'
@@ -9,12 +10,12 @@ import { checkWorkflow } from './workflow-checks.js'
 const STANDARD_PORT = 8081
 const ROUNDS = 60
 
-t.test('npm run cluster is three nodes that are one', async t => {
-  const first = await firstOfThree(STANDARD_PORT)
+t.test('npm run cluster starts three nodes that form one cluster', async t => {
+  const first = await findThreeFreePorts(STANDARD_PORT)
   const ports = [first, first + 1, first + 2]
   const urls = ports.map(port => `http://127.0.0.1:${port}`)
-  const choice = first === STANDARD_PORT ? [] : ['--', '--port', String(first)]
-  const program = new NpmProgram(t, ['run', 'cluster', ...choice])
+  const portArguments = first === STANDARD_PORT ? [] : ['--', '--port', String(first)]
+  const program = new NpmProgram(t, ['run', 'cluster', ...portArguments])
   const [, leader] = await program.prints(/^node (\d) leads$/m)
   const pids = await Promise.all(
     ports.map(async (port, position) => {
@@ -29,14 +30,16 @@ t.test('npm run cluster is three nodes that are one', async t => {
     await until(`${url} is ready`, async () => (await call(url, '/readyz')).status === 200)
 
   for (const [position, port] of ports.entries()) {
-    await t.test(`the example of the core surface on port ${port}`, async t => {
+    await t.test(`the example workflow on port ${port}`, async t => {
       const url = urls[position] as string
       await checkWorkflow(t, await runWorkflow(port), { url, first: position + 1 })
     })
   }
-  await t.test('what one node has answered the others know at once', t => readsAtOnce(t, urls))
-  await t.test('a second cluster', t => secondCluster(t, first))
-  await t.test('one killed process', async t => {
+  await t.test('a write to one node is immediately visible on the others', t =>
+    checkReadAfterWrite(t, urls),
+  )
+  await t.test('a second cluster', t => checkSecondCluster(t, first))
+  await t.test('the cluster survives a killed leader', async t => {
     process.kill(pids[Number(leader) - 1] as number, 'SIGKILL')
     await program.prints(new RegExp(`^node ${leader} ended \\(killed\\); the others go on$`, 'm'))
     const [one, other] = urls.filter((_, position) => position !== Number(leader) - 1)
@@ -48,39 +51,41 @@ t.test('npm run cluster is three nodes that are one', async t => {
   for (const port of ports) t.notOk(await isTaken(port), `${port} is free again`)
 })
 
-/** The wanted port where it and the next two are free, or others: somebody's cluster may be running here. */
-async function firstOfThree(wanted: number): Promise<number> {
+/** The first of three consecutive free ports, starting at `wanted`: another cluster may be running on this machine. */
+async function findThreeFreePorts(wanted: number): Promise<number> {
   for (let first = wanted; ; first += 10) {
     const taken = await Promise.all([first, first + 1, first + 2].map(isTaken))
     if (!taken.includes(true)) return first
   }
 }
 
-/** It takes no port of the first and reports none of its nodes; the command that it names works. */
-async function secondCluster(t: Test, taken: number): Promise<void> {
+/**
+ * A second cluster on the same ports fails without reporting the first one's leader, and the suggested option works.
+ */
+async function checkSecondCluster(t: Test, taken: number): Promise<void> {
   const refused = new NpmProgram(t, ['run', 'cluster', '--', '--port', String(taken)])
   t.equal(await refused.ended(), 1)
   t.match(refused.printed, `127.0.0.1:${taken} is taken`)
   t.match(refused.printed, /npm run cluster -- --listen 127\.0\.0\.1:\d+/)
   t.notMatch(refused.printed, /leads/)
 
-  const first = await firstOfThree(taken + 10)
+  const first = await findThreeFreePorts(taken + 10)
   const second = new NpmProgram(t, ['run', 'cluster', '--', '--listen', `127.0.0.1:${first}`])
   await second.prints(/^node \d leads$/m)
   const idOf = async (port: number): Promise<unknown> => {
     const { body } = await call(`http://127.0.0.1:${port}`, '/api/v1/cluster/status')
     return (body as { cluster_id: number }).cluster_id
   }
-  t.not(await idOf(first), await idOf(taken), 'it is a cluster of its own')
+  t.not(await idOf(first), await idOf(taken), 'it is a separate cluster')
   await second.interrupt()
 }
 
-/** Default level, no retry, no pause: a network made on one node, then read, listed and counted on the two others. */
-async function readsAtOnce(t: Test, urls: readonly string[]): Promise<void> {
+/** Creates networks on one node and reads them on the other two: at the default read level, without retry or pause. */
+async function checkReadAfterWrite(t: Test, urls: readonly string[]): Promise<void> {
   const stale: string[] = []
   for (let round = 0; round < ROUNDS; round++) {
-    const [home, ...others] = [0, 1, 2].map(step => urls[(round + step) % 3] as string)
-    const { id } = await createNetwork(home as string, `10.${round + 1}.0.0/24`)
+    const [writer, ...others] = [0, 1, 2].map(step => urls[(round + step) % 3] as string)
+    const { id } = await createNetwork(writer as string, `10.${round + 1}.0.0/24`)
     for (const url of others) {
       const { status, body } = await call(url, `/api/v1/networks/${id}`)
       if (status !== 200) stale.push(`${id} on ${url}: ${JSON.stringify(body)}`)

@@ -1,5 +1,6 @@
-// A reservation is converted while the node that leads is killed, and asked again under the same key until there is an answer: always
-// exactly one allocation, the one that was answered. IPAM_CONVERSION_KILLS sets how often (200 for the whole show).
+// Tests converting a reservation while the leader is killed. The client retries with the same idempotency key, and must
+// end up with exactly one allocation, the one in the response. IPAM_CONVERSION_KILLS sets the number of kills (200 for
+// a full run).
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import { Daemon } from '../support/processes.js'
@@ -10,7 +11,7 @@ import { until } from './until.js'
 
 const KILLS = Number(process.env.IPAM_CONVERSION_KILLS ?? 5)
 const SEED = Number(process.env.IPAM_SYSTEM_SEED ?? Date.now() % 1_000_000)
-/** The kill comes while the request is on its way. */
+/** Short, so that the kill happens while the request is in flight. */
 const KILL_AFTER_MS_MAX = 20
 const SECONDS_PER_KILL = 15
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
@@ -18,23 +19,29 @@ const ADMIN = { username: 'admin', password: 'correct horse battery' }
 t.setTimeout((KILLS * SECONDS_PER_KILL + 600) * 1000)
 
 type Body = { readonly [field: string]: unknown }
-type Signed = ClusterOfThree & { readonly admin: string }
+type SignedInCluster = ClusterOfThree & { readonly admin: string }
 
 t.test(`conversions under ${KILLS} kills of the leader (seed ${SEED})`, async t => {
   const random = seededRandom(SEED)
   const cluster = await startCluster(t, withAdmin)
-  const admin = await until('somebody can sign in', () => signIn(cluster.urls[0] as string, ADMIN))
-  const signed = { ...cluster, admin }
+  const admin = await until('the admin can sign in', () => signIn(cluster.urls[0] as string, ADMIN))
+  const signedIn = { ...cluster, admin }
   let retries = 0
   const hosts = new Map<string, string>()
   for (let n = 0; n < KILLS; n++) {
     const { x, y, z } = { x: 5, y: Math.floor(n / 250), z: 1 + (n % 250) }
     if (z === 1)
-      await post(signed, 0, '/ipam/regions', { x_octet: x, y_octet: y, region_name: `r${y}` })
-    const wish = { resource_type: 'host', x_octet: x, y_octet: y, z_octet: z, reason: 'kill' }
-    const { reservation_id: id } = await post(signed, n, '/ipam/reservations', wish)
+      await post(signedIn, 0, '/ipam/regions', { x_octet: x, y_octet: y, region_name: `r${y}` })
+    const reservation = {
+      resource_type: 'host',
+      x_octet: x,
+      y_octet: y,
+      z_octet: z,
+      reason: 'kill',
+    }
+    const { reservation_id: id } = await post(signedIn, n, '/ipam/reservations', reservation)
     const leader = await leaderAmong(cluster.daemons)
-    const converted = convert(signed, n, String(id))
+    const converted = convert(signedIn, n, String(id))
     await sleep(random() * KILL_AFTER_MS_MAX)
     await leader.end('SIGKILL')
     const { hostId, tries } = await converted
@@ -50,7 +57,7 @@ t.test(`conversions under ${KILLS} kills of the leader (seed ${SEED})`, async t 
   }
   for (const [ip, hostId] of hosts) {
     const { body } = await callAs(admin, cluster.urls[0] as string, `/ipam/hosts/by-ip/${ip}`)
-    t.equal(Reflect.get(body as object, 'host_id'), hostId, `${ip} is the one that was answered`)
+    t.equal(Reflect.get(body as object, 'host_id'), hostId, `${ip} is the host in the response`)
   }
   t.comment(`conversions ${KILLS}, allocations ${hosts.size}, asked again ${retries} times`)
 })
@@ -60,18 +67,23 @@ function withAdmin({ options }: Daemon): Daemon {
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
 }
 
-/** @throws unless it is made */
-async function post(signed: Signed, turn: number, path: string, body: object): Promise<Body> {
-  const { urls, admin } = signed
+/** @throws unless the response is 201 */
+async function post(
+  signedIn: SignedInCluster,
+  turn: number,
+  path: string,
+  body: object,
+): Promise<Body> {
+  const { urls, admin } = signedIn
   const url = urls[turn % urls.length] as string
   const answer = await callAs(admin, url, path, { method: 'POST', body })
   if (answer.status === 201) return answer.body as Body
   throw new Error(`${url}${path} answered ${answer.status}: ${JSON.stringify(answer.body)}`)
 }
 
-/** Until some node answers, each time the next one. */
+/** Retries on one node after another until the conversion succeeds. */
 async function convert(
-  { urls, admin }: Signed,
+  { urls, admin }: SignedInCluster,
   turn: number,
   id: string,
 ): Promise<{ readonly hostId: string; readonly tries: number }> {
@@ -88,7 +100,7 @@ async function convert(
   })
 }
 
-/** Addresses of all live allocations, as the core surface lists them. */
+/** The addresses of all live allocations, as /api/v1 lists them. */
 async function addressesAt(url: string): Promise<readonly string[]> {
   const answer = await fetch(`${url}/api/v1/allocations`)
   return ((await answer.json()) as readonly { readonly ip: string }[]).map(({ ip }) => ip)

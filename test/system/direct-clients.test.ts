@@ -1,6 +1,8 @@
-// Clients that talk to the nodes directly and never retry on a status.
+// Tests restarts with clients that connect to the nodes directly and never retry after an error status.
 import t from 'tap'
 import { killLeaders, restartAll } from './direct-restarts.js'
 
-t.test('a rolling restart is no error for anybody', t => restartAll(t, 'http'))
-t.test('a killed leader breaks connections, and nobody hears a 5xx', t => killLeaders(t, 'http'))
+t.test('a rolling restart causes no client errors', t => restartAll(t, 'http'))
+t.test('killing the leader breaks connections, but no client gets a 5xx', t =>
+  killLeaders(t, 'http'),
+)

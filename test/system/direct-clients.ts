@@ -1,56 +1,59 @@
-// Clients as simple programs are: each talks to one node, goes to the next when a connection is refused or breaks, and takes
-// every status for the answer.
+// Test clients that behave like simple programs: each talks to one node, moves to the next only if a connection is
+// refused or breaks, and never retries after an error status.
 import { randomUUID } from 'node:crypto'
 import http from 'node:http'
 import https from 'node:https'
 import { setTimeout as sleep } from 'node:timers/promises'
 
+/** Pause after every node has failed in a row. */
 const ALL_BROKEN_PAUSE_MS = 10
 
+/** A request that a client sends over and over. */
 export type Question = {
   readonly method: 'GET' | 'POST'
   readonly path: string
   readonly body?: object
-  /** Between two of them. */
+  /** Pause between two requests. */
   readonly everyMs: number
 }
 
+/** What the clients observed during one period. */
 export type Heard = {
   readonly answers: number
-  /** Answers with an error status, with who gave them. */
+  /** Responses with an error status, and the node that sent each. */
   readonly refusals: readonly string[]
-  /** How connections failed, by their code. */
+  /** The number of failed connections, by error code. */
   readonly broken: { readonly [code: string]: number }
-  /** The longest that anybody waited for an answer, over all nodes that he had to ask: milliseconds, by question. */
-  readonly pauses: { readonly [question: string]: number }
+  /** For each kind of request, the longest wait for a response in ms, including retries on other nodes. */
+  readonly pauses: { readonly [request: string]: number }
 }
 
 export class DirectClients {
   readonly #urls: readonly string[]
   readonly #headers: { readonly [name: string]: string }
   readonly #running: Promise<void>[] = []
-  #isOver = false
+  #isStopped = false
   #answers = 0
   #refusals: string[] = []
   #broken: { [code: string]: number } = {}
-  #pauses: { [question: string]: number } = {}
+  #pauses: { [request: string]: number } = {}
 
-  /** Two for each question: one keeps its connection, one opens another for each request. */
-  constructor(urls: readonly string[], token: string, questions: readonly Question[]) {
+  /** Starts two clients per request: one uses keep-alive, the other opens a new connection each time. */
+  constructor(urls: readonly string[], token: string, requests: readonly Question[]) {
     this.#urls = urls
     this.#headers = {
       authorization: `Bearer ${token}`,
       'content-type': 'application/json',
-      // What a machine that runs other tests beside this one may need.
+      // Generous, as the machine may be busy with other tests.
       'request-timeout': '120',
     }
-    for (const [at, question] of questions.entries())
-      for (const keepAlive of [true, false]) this.#running.push(this.#run(question, keepAlive, at))
+    for (const [at, request] of requests.entries())
+      for (const keepAlive of [true, false]) this.#running.push(this.#run(request, keepAlive, at))
   }
 
-  /** What was heard since the last look. */
+  /** Returns the statistics since the last call, and resets them. */
   look(): Heard {
-    const heard = {
+    const stats = {
       answers: this.#answers,
       refusals: this.#refusals,
       broken: this.#broken,
@@ -60,57 +63,63 @@ export class DirectClients {
     this.#refusals = []
     this.#broken = {}
     this.#pauses = {}
-    return heard
+    return stats
   }
 
   async stop(): Promise<void> {
-    this.#isOver = true
+    this.#isStopped = true
     await Promise.all(this.#running)
   }
 
-  async #run(question: Question, keepAlive: boolean, first: number): Promise<void> {
+  async #run(request: Question, keepAlive: boolean, first: number): Promise<void> {
     const { Agent } = protocolOf(this.#urls[0])
     const agent = new Agent({ keepAlive })
     let node = first
-    while (!this.#isOver) {
+    while (!this.#isStopped) {
       const key = randomUUID()
-      const fromMs = performance.now()
+      const startMs = performance.now()
       for (let tries = 1; ; tries++) {
         const url = this.#urls[node % this.#urls.length] as string
-        const answer = await this.#ask(url, question, { agent, key })
+        const answer = await this.#send(url, request, { agent, key })
         if (typeof answer !== 'string') {
-          this.#note(question, url, answer, fromMs)
+          this.#record(request, url, answer, startMs)
           break
         }
         this.#broken[answer] = (this.#broken[answer] ?? 0) + 1
         node++
         if (tries % this.#urls.length === 0) await sleep(ALL_BROKEN_PAUSE_MS)
       }
-      await sleep(question.everyMs)
+      await sleep(request.everyMs)
     }
     agent.destroy()
   }
 
-  #note({ method, path }: Question, url: string, { status, text }: Answer, fromMs: number): void {
+  #record(
+    { method, path }: Question,
+    url: string,
+    { status, text }: Answer,
+    startMs: number,
+  ): void {
     this.#answers++
-    const question = `${method} ${path}`
-    if (status >= 400) this.#refusals.push(`${question} at ${url}: ${status} ${text.slice(0, 200)}`)
-    const tookMs = Math.round(performance.now() - fromMs)
-    this.#pauses[question] = Math.max(tookMs, this.#pauses[question] ?? 0)
+    const request = `${method} ${path}`
+    if (status >= 400) this.#refusals.push(`${request} at ${url}: ${status} ${text.slice(0, 200)}`)
+    const tookMs = Math.round(performance.now() - startMs)
+    this.#pauses[request] = Math.max(tookMs, this.#pauses[request] ?? 0)
   }
 
-  /** @returns how the connection failed where there is no answer */
-  #ask(
+  /** @returns the response, or the error code if the connection failed */
+  #send(
     url: string,
     { method, path, body }: Question,
     { agent, key }: { readonly agent: http.Agent; readonly key: string },
   ): Promise<Answer | string> {
     const headers = { ...this.#headers, ...(method === 'GET' ? {} : { 'idempotency-key': key }) }
     return new Promise(resolve => {
-      // A client may send on a kept connection before it has seen that it was closed: it asks again (RFC 9112, 9.3.1).
+      // Marked separately: a client may send on a keep-alive connection before it sees the close, and should then retry
+      // (RFC 9112, 9.3.1).
       const fail = ({ code, message }: NodeJS.ErrnoException) =>
-        resolve((code ?? message) + (sent.reusedSocket ? ' on a kept connection' : ''))
-      const sent = protocolOf(url).request(
+        resolve((code ?? message) + (outgoing.reusedSocket ? ' on a kept connection' : ''))
+      const outgoing = protocolOf(url).request(
         `${url}${path}`,
         { method, headers, agent },
         response => {
@@ -123,8 +132,8 @@ export class DirectClients {
           response.on('error', fail)
         },
       )
-      sent.on('error', fail)
-      sent.end(body === undefined ? undefined : JSON.stringify(body))
+      outgoing.on('error', fail)
+      outgoing.end(body === undefined ? undefined : JSON.stringify(body))
     })
   }
 }

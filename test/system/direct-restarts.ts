@@ -1,5 +1,5 @@
-// Nodes that are stopped or killed and started again, one after the other, under clients that talk to them directly and take
-// every status for the answer.
+// Shared test scenarios: nodes are stopped or killed and restarted one at a time, while clients connect to them
+// directly and never retry after an error status.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,10 +13,10 @@ import { bearer, callAs, signIn } from './signed-in.js'
 import { until } from './until.js'
 
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
-/** More of them, for figures. */
+/** Raise it to collect pause statistics. */
 const ROUNDS = Number(process.env.RESTART_ROUNDS ?? 1)
 
-const QUESTIONS: readonly Question[] = [
+const REQUESTS: readonly Question[] = [
   { method: 'GET', path: '/api/v1/networks/net-1', everyMs: 40 },
   { method: 'GET', path: '/api/v1/networks/net-1?level=none', everyMs: 40 },
   { method: 'GET', path: '/api/v1/networks?level=weak', everyMs: 40 },
@@ -26,15 +26,15 @@ const QUESTIONS: readonly Question[] = [
   { method: 'POST', path: '/api/auth/login', body: ADMIN, everyMs: 500 },
 ]
 
-type Begun = ClusterOfThree & { readonly clients: DirectClients; readonly token: string }
+type RunningCluster = ClusterOfThree & { readonly clients: DirectClients; readonly token: string }
 
 type Scheme = 'http' | 'https'
 
-async function begin(t: Test, scheme: Scheme): Promise<Begun> {
+async function startWithClients(t: Test, scheme: Scheme): Promise<RunningCluster> {
   const environment = {
     IPAM_ADMIN_PASSWORD: ADMIN.password,
     IPAM_LIMITS_ENABLED: 'false',
-    ...(scheme === 'https' ? encryption(t) : {}),
+    ...(scheme === 'https' ? tlsEnvironment(t) : {}),
   }
   const cluster = await startCluster(t, ({ options }) => {
     return new Daemon({ ...options, environment, url: options.url.replace('http', scheme) })
@@ -42,19 +42,19 @@ async function begin(t: Test, scheme: Scheme): Promise<Begun> {
   const [first = ''] = cluster.urls
   await createNetwork(first, '10.0.0.0/8')
   const token = await signIn(first, ADMIN)
-  // Each node makes its index for searches when it is first asked for one.
+  // Warm up: each node builds its search index on the first request that needs it.
   for (const url of cluster.urls)
-    for (const { path } of QUESTIONS.filter(({ method }) => method === 'GET'))
+    for (const { path } of REQUESTS.filter(({ method }) => method === 'GET'))
       await until(`${url}${path} answers`, async () => {
         return (await callAs(token, url, path)).status === 200
       })
-  const clients = new DirectClients(cluster.urls, token, QUESTIONS)
+  const clients = new DirectClients(cluster.urls, token, REQUESTS)
   t.teardown(() => clients.stop())
   return { ...cluster, clients, token }
 }
 
-/** Options of the nodes. This process believes any certificate meanwhile. */
-function encryption(t: Test): { readonly [name: string]: string } {
+/** Environment that enables TLS on the nodes. This process skips certificate checks until the test ends. */
+function tlsEnvironment(t: Test): { readonly [name: string]: string } {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-certificates-'))
   const { cert, key } = writeCertificates(directory, newAuthority('the authority of this test')())
   process.env.NODE_TLS_REJECT_UNAUTHORIZED = '0'
@@ -65,46 +65,47 @@ function encryption(t: Test): { readonly [name: string]: string } {
   return { IPAM_HTTP_TLS_CERT: cert, IPAM_HTTP_TLS_KEY: key }
 }
 
-const told = ({ answers, broken }: Heard) =>
+const describe = ({ answers, broken }: Heard) =>
   `${answers} answers, connections ${JSON.stringify(broken)}`
 
-/** The longest pauses of all restarts: the middle one, and the worst. */
-function sumUp(t: Test, what: string, all: readonly Heard[]): void {
-  for (const question of Object.keys(all[0]?.pauses ?? {})) {
-    const pauses = all.map(heard => heard.pauses[question] ?? 0).sort((left, right) => left - right)
-    const middle = pauses[pauses.length >> 1]
-    t.comment(`${what}, longest pause of ${question}: p50 ${middle} ms, max ${pauses.at(-1)} ms`)
+/** Prints the median and the maximum of each restart's longest pause. */
+function reportPauses(t: Test, what: string, all: readonly Heard[]): void {
+  for (const request of Object.keys(all[0]?.pauses ?? {})) {
+    const pauses = all.map(stats => stats.pauses[request] ?? 0).sort((left, right) => left - right)
+    const median = pauses[pauses.length >> 1]
+    t.comment(`${what}, longest pause of ${request}: p50 ${median} ms, max ${pauses.at(-1)} ms`)
   }
 }
 
-/** An orderly restart is no error for anybody. */
+/** A graceful restart must cause no client errors. */
 export async function restartAll(t: Test, scheme: Scheme): Promise<void> {
-  const { daemons, clients } = await begin(t, scheme)
+  const { daemons, clients } = await startWithClients(t, scheme)
   const all: Heard[] = []
   for (let round = 0; round < ROUNDS; round++) {
     for (const daemon of daemons) {
       await daemon.end('SIGTERM')
       daemon.start()
       await daemon.ready()
-      const heard = clients.look()
-      all.push(heard)
-      t.comment(told(heard))
-      t.same(heard.refusals, [])
-      const isRefused = (how: string) => how === 'ECONNREFUSED' || how.endsWith('kept connection')
+      const stats = clients.look()
+      all.push(stats)
+      t.comment(describe(stats))
+      t.same(stats.refusals, [])
+      const isHarmless = (code: string) =>
+        code === 'ECONNREFUSED' || code.endsWith('kept connection')
       t.same(
-        Object.keys(heard.broken).filter(how => !isRefused(how)),
+        Object.keys(stats.broken).filter(code => !isHarmless(code)),
         [],
-        'all begun is answered',
+        'every request that a node accepted gets a response',
       )
-      t.ok(heard.answers > 0)
+      t.ok(stats.answers > 0)
     }
   }
-  sumUp(t, 'restart', all)
+  reportPauses(t, 'restart', all)
 }
 
-/** A killed leader is a broken connection, never a 5xx. */
+/** Killing the leader may break connections, but must never cause a 5xx. */
 export async function killLeaders(t: Test, scheme: Scheme): Promise<void> {
-  const { daemons, clients, token } = await begin(t, scheme)
+  const { daemons, clients, token } = await startWithClients(t, scheme)
   const all: Heard[] = []
   for (let round = 0; round < ROUNDS * daemons.length; round++) {
     const leader = await leaderAmong(daemons, { headers: bearer(token) })
@@ -112,11 +113,11 @@ export async function killLeaders(t: Test, scheme: Scheme): Promise<void> {
     await leader.end('SIGKILL')
     leader.start()
     await leader.ready()
-    const heard = clients.look()
-    all.push(heard)
-    t.comment(told(heard))
-    t.same(heard.refusals, [])
-    t.ok(heard.answers > 0)
+    const stats = clients.look()
+    all.push(stats)
+    t.comment(describe(stats))
+    t.same(stats.refusals, [])
+    t.ok(stats.answers > 0)
   }
-  sumUp(t, 'leader killed', all)
+  reportPauses(t, 'leader killed', all)
 }

@@ -1,5 +1,5 @@
-// A stranger's first minute: `npm start`, the core surface's example unchanged, README's commands, and all of it again
-// after a restart.
+// Tests a new user's first minute: `npm start`, the example workflow of /api/v1, the README's commands, and that the
+// data survives a restart.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -11,15 +11,13 @@ import { isTaken, NpmProgram } from './npm-program.js'
 import { runBash, runWorkflow, WORKFLOW_PORT, workflowText } from './workflow.js'
 import { checkTraces, checkWorkflow } from './workflow-checks.js'
 
-const SEEDS = join(projectRoot(), '..', 'shared', 'seeds')
+/** Where the original API specifications are, if available; the example is at the lines given below. */
+const SPECIFICATIONS = join(projectRoot(), '..', 'shared', 'seeds')
 const FIRST_LINE = 408
 const LAST_LINE = 432
 const PASSWORD_LINE = /^ipam: sign in as admin with the password \w{20}$/m
 
-/**
- * 8080, as the documents say. Where something else listens there, the test still holds: it takes another port, says
- * so, and replaces the number in the commands, which are otherwise run as they stand.
- */
+/** 8080, as in the documentation. If that port is in use, another is chosen and substituted in the commands. */
 async function choosePort(t: Test): Promise<number> {
   if (!(await isTaken(WORKFLOW_PORT))) return WORKFLOW_PORT
   const [port] = await freePorts(1)
@@ -38,19 +36,20 @@ async function npmStart(
   return { program, port }
 }
 
-t.test('the example that is run is the one that stands in the core surface', async t => {
-  const name = existsSync(SEEDS) && readdirSync(SEEDS).find(file => file.startsWith('002'))
+t.test('the example workflow is identical to the one in the specification', async t => {
+  const name =
+    existsSync(SPECIFICATIONS) && readdirSync(SPECIFICATIONS).find(file => file.startsWith('002'))
   if (!name) {
-    t.pass('the documents are not beside this checkout: nothing to compare with', { skip: true })
+    t.pass('the specification is not available to compare with', { skip: true })
     return
   }
-  const lines = readFileSync(join(SEEDS, name), 'utf8').split('\n')
+  const lines = readFileSync(join(SPECIFICATIONS, name), 'utf8').split('\n')
   t.equal(lines[FIRST_LINE - 2], '```bash')
   t.equal(workflowText(), `${lines.slice(FIRST_LINE - 1, LAST_LINE).join('\n')}\n`)
   t.equal(lines[LAST_LINE], '```')
 })
 
-t.test('npm start answers the example of the core surface, and remembers it', async t => {
+t.test('npm start serves the example workflow, and keeps its data across a restart', async t => {
   const dataDirectory = join(temporaryDirectory(t), 'data')
   const { program, port } = await npmStart(t, dataDirectory)
   const url = `http://127.0.0.1:${port}`
@@ -60,26 +59,30 @@ t.test('npm start answers the example of the core surface, and remembers it', as
 
   const [, tryLine] = await program.prints(/^try: {2}(curl .*)$/m)
   const tried = await runBash(tryLine as string)
-  t.match(JSON.parse(tried.printed), { id: 'net-2', cidr: '10.0.0.0/24' }, 'the printed line works')
-  const before = await remembered(url)
+  t.match(
+    JSON.parse(tried.printed),
+    { id: 'net-2', cidr: '10.0.0.0/24' },
+    'the suggested curl command works',
+  )
+  const before = await readAllData(url)
   await program.interrupt()
   t.match(program.printed, 'SIGINT: finishing what was begun')
-  t.notOk(await isTaken(port), 'Ctrl-C ends the daemon with npm')
+  t.notOk(await isTaken(port), 'Ctrl-C stops the daemon along with npm')
 
   const again = await npmStart(t, dataDirectory)
   const urlAgain = `http://127.0.0.1:${again.port}`
-  t.same(await remembered(urlAgain), before, 'after a restart everything is still there')
+  t.same(await readAllData(urlAgain), before, 'after a restart everything is still there')
   await checkTraces(t, { url: urlAgain, networkId: 'net-1', allocationId: 'alloc-1' })
   const next = await call(urlAgain, '/api/v1/networks', {
     method: 'POST',
     body: { cidr: '10.9.0.0/24' },
   })
-  t.match(next.body, { id: 'net-3' }, 'ids go on where they were')
+  t.match(next.body, { id: 'net-3' }, 'ids continue where they left off')
   await again.program.interrupt()
   t.notMatch(again.program.printed, PASSWORD_LINE, 'the password is printed once')
 })
 
-async function remembered(url: string): Promise<unknown> {
+async function readAllData(url: string): Promise<unknown> {
   const paths = ['/api/v1/networks', '/api/v1/allocations?include_released=true', '/api/v1/audit']
   return Promise.all(paths.map(async path => (await call(url, path)).body))
 }

@@ -1,4 +1,5 @@
-// A disk that fills up under a node: it acknowledges nothing it could not write, says why, ends, and loses nothing.
+// Tests a node whose disk fills up: it acknowledges nothing that it could not write, reports the cause, exits, and
+// loses nothing.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -9,12 +10,12 @@ import { fillDisk, mountDisk } from './small-disk.js'
 import { until } from './until.js'
 
 const DISK_BYTES = 32 * 1024 * 1024
-/** What is left for the node to write into until it meets the end. */
+/** Free space left for the node to fill. */
 const LEFT_BYTES = 256 * 1024
 const ALLOCATIONS_BEFORE = 50
-/** Far more than fit into what is left. */
+/** Far more allocations than fit into that space. */
 const ALLOCATIONS_MAX = 20_000
-const IMPORTED = 3_000
+const IMPORT_ROWS = 3_000
 
 t.test('a node whose disk is full ends with a clear word, and has all it acknowledged', async t => {
   const started = await startOnDisk(t, DISK_BYTES)
@@ -27,72 +28,78 @@ t.test('a node whose disk is full ends with a clear word, and has all it acknowl
     acknowledged.set(id, ip)
   }
 
-  const ballast = join(disk, 'ballast')
-  fillDisk(disk, ballast, LEFT_BYTES)
+  const fillerFile = join(disk, 'ballast')
+  fillDisk(disk, fillerFile, LEFT_BYTES)
   const stillRunning = await allocateUntilRefused(url, network.id, acknowledged)
   t.notOk(stillRunning, `the disk was full after ${acknowledged.size} allocations`)
   t.equal(await daemon.exited(), 1, 'the daemon ends with exit code 1')
-  const said = await until('it says why', () => /this node has stopped: (.*)\n/.exec(logOf(daemon)))
-  t.match(said[1], /no space left|disk is full|ENOSPC/i, 'and says that the disk is full')
+  const stopMessage = await until('the daemon logs why it stopped', () =>
+    /this node has stopped: (.*)\n/.exec(logOf(daemon)),
+  )
+  t.match(
+    stopMessage[1],
+    /no space left|disk is full|ENOSPC/i,
+    'the log says that the disk is full',
+  )
 
-  // What it has ended with may leave some room; now there is none.
-  fillDisk(disk, ballast, 0)
+  // Exiting may have freed some space; fill that too.
+  fillDisk(disk, fillerFile, 0)
   daemon.start()
-  t.equal(await daemon.exited(), 1, 'started again with the disk still full it ends again')
+  t.equal(await daemon.exited(), 1, 'restarted on a disk that is still full, it exits again')
   t.notMatch(logOf(daemon), /\n\s+at /, 'without a stack trace')
   t.match(logOf(daemon), /^The disk of .+ is full: make room there\.$/m)
 
-  rmSync(ballast)
+  rmSync(fillerFile)
   daemon.start()
   await daemon.ready()
   const live = (await call(url, '/api/v1/allocations')).body as { id: string; ip: string }[]
   const found = new Map(live.map(({ id, ip }) => [id, ip]))
   const missing = [...acknowledged].filter(([id, ip]) => found.get(id) !== ip)
-  t.same(missing, [], 'with space again everything acknowledged is there')
+  t.same(missing, [], 'once there is space, every acknowledged allocation is present')
   t.equal(new Set(found.values()).size, found.size, 'no address twice')
   const next = await allocate(url, { network_id: network.id })
-  t.notOk(found.has(next.id), 'and it goes on')
+  t.notOk(found.has(next.id), 'new allocations work')
   t.equal(await daemon.end('SIGTERM'), 0)
 })
 
-t.test('an import that meets a full disk goes on where it was', async t => {
+t.test('an import interrupted by a full disk resumes where it stopped', async t => {
   const started = await startOnDisk(t, 2 * DISK_BYTES)
   if (started === null) return
   const { daemon, url, disk } = started
-  const names = Array.from({ length: IMPORTED }, (_, at) => `host-${at}`)
+  const names = Array.from({ length: IMPORT_ROWS }, (_, at) => `host-${at}`)
   const lines = names.map((name, at) => `10.0.${at >> 8}.${at & 255},${name},${'x'.repeat(500)}`)
   const file = ['Netz 10.0.0.0/15', 'IP,Hostname,Description', ...lines.slice(1)].join('\n')
   const { id } = (await (
     await fetch(`${url}/api/v1/imports`, { method: 'POST', body: file })
   ).json()) as { id: string }
 
-  const ballast = join(disk, 'ballast')
-  fillDisk(disk, ballast, LEFT_BYTES)
+  const fillerFile = join(disk, 'ballast')
+  fillDisk(disk, fillerFile, LEFT_BYTES)
   await call(url, `/api/v1/imports/${id}/apply`, { method: 'POST' }).catch(() => null)
   t.equal(await daemon.exited(), 1, 'the daemon ends')
-  rmSync(ballast)
+  rmSync(fillerFile)
   daemon.start()
   await daemon.ready()
   await call(url, `/api/v1/imports/${id}/apply`, { method: 'POST' })
-  const end = await until('the import is over', async () => {
+  const result = await until('the import is over', async () => {
     const { body } = await call(url, `/api/v1/imports/${id}`)
     return (body as { state: string }).state === 'applying' ? null : body
   })
-  t.match(end, { state: 'applied', summary: { refused: 0 } })
+  t.match(result, { state: 'applied', summary: { refused: 0 } })
   const { body } = await call(url, '/api/v1/allocations')
   const found = (body as { hostname: string }[]).map(({ hostname }) => hostname)
-  t.same(found.sort(), names.slice(1).sort(), 'each row is there once')
+  t.same(found.sort(), names.slice(1).sort(), 'each row was imported exactly once')
 })
 
-type OnDisk = { readonly daemon: Daemon; readonly url: string; readonly disk: string }
+type NodeOnDisk = { readonly daemon: Daemon; readonly url: string; readonly disk: string }
 
-/** A node whose files have a disk of their own; null where none can be mounted. */
-async function startOnDisk(t: Test, bytes: number): Promise<OnDisk | null> {
+/** Starts a node with its data on a small file system of its own; null if that cannot be mounted. */
+async function startOnDisk(t: Test, bytes: number): Promise<NodeOnDisk | null> {
   const directory = temporaryDirectory(t)
   const disk = join(directory, 'disk')
-  const refusal = mountDisk(t, disk, bytes)
-  if (refusal !== null) {
-    t.pass(`left out: a file system of its own could not be mounted (${refusal})`, { skip: true })
+  const mountError = mountDisk(t, disk, bytes)
+  if (mountError !== null) {
+    t.pass(`skipped: a small file system could not be mounted (${mountError})`, { skip: true })
     return null
   }
   const [port] = await freePorts(1)
@@ -108,7 +115,7 @@ async function startOnDisk(t: Test, bytes: number): Promise<OnDisk | null> {
   return { daemon, url, disk }
 }
 
-/** @returns whether the node still answers after so many that the disk cannot hold */
+/** @returns true if all ALLOCATIONS_MAX allocations succeeded, which means that the disk never filled up */
 async function allocateUntilRefused(
   url: string,
   networkId: string,

@@ -1,4 +1,5 @@
-// A standalone node becomes a cluster of one, data kept; others join it, one takes its place, leadership is handed over.
+// Tests growing a standalone node into a cluster with its data: other nodes join, one replaces it, and leadership is
+// transferred.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -17,6 +18,7 @@ type Status = {
   }[]
 }
 
+/** The members as text, with leader and followers both shown as `votes`: `1 votes, 2 learner`. */
 async function rolesOf(url: string): Promise<string> {
   const { body } = await call(url, '/api/v1/cluster/status')
   return (body as Status).members
@@ -27,7 +29,7 @@ async function rolesOf(url: string): Promise<string> {
     .join(', ')
 }
 
-t.test('from one standalone node to another cluster altogether', async t => {
+t.test('a standalone node becomes a cluster and is then replaced', async t => {
   const directory = temporaryDirectory(t)
   const secretFile = join(directory, 'secret')
   writeFileSync(secretFile, 'a secret for tests only, long enough')
@@ -46,25 +48,29 @@ t.test('from one standalone node to another cluster altogether', async t => {
     })
   }) as [Daemon, Daemon, Daemon]
   const [first, second, third] = daemons
-  const alone = new Daemon({
+  const standalone = new Daemon({
     ...first.options,
     environment: {},
     args: first.options.args.filter(arg => arg !== '--peer-listen' && arg !== peer(1)),
   })
-  endWithTest(t, [alone, ...daemons])
-  alone.start()
-  await alone.ready()
-  const network = await createNetwork(alone.url, '10.0.0.0/24')
-  const kept = await allocate(alone.url, { network_id: network.id })
+  endWithTest(t, [standalone, ...daemons])
+  standalone.start()
+  await standalone.ready()
+  const network = await createNetwork(standalone.url, '10.0.0.0/24')
+  const firstAllocation = await allocate(standalone.url, { network_id: network.id })
   const nodes = '/api/v1/cluster/nodes'
   const body = (nodeId: number) => ({ node_id: nodeId, addr: peer(nodeId) })
-  t.equal((await call(alone.url, nodes, { method: 'POST', body: body(2) })).status, 404)
-  t.equal(await alone.end('SIGTERM'), 0)
+  t.equal((await call(standalone.url, nodes, { method: 'POST', body: body(2) })).status, 404)
+  t.equal(await standalone.end('SIGTERM'), 0)
 
   for (const daemon of daemons) daemon.start()
   await first.ready()
-  t.match(await call(first.url, `/api/v1/allocations/${kept.id}`), { status: 200 }, 'data is kept')
-  await until('the address book has its peer address', async () => {
+  t.match(
+    await call(first.url, `/api/v1/allocations/${firstAllocation.id}`),
+    { status: 200 },
+    'data is kept',
+  )
+  await until('the member list has the peer address of node 1', async () => {
     const { body: status } = await call(first.url, '/api/v1/cluster/status')
     return (status as Status).members[0]?.addr === peer(1)
   })
@@ -80,7 +86,7 @@ t.test('from one standalone node to another cluster altogether', async t => {
   await until('node 3 has taken the place of node 1', async () => {
     return (await rolesOf(second.url)) === '2 votes, 3 votes'
   })
-  await until('node 1 knows', async () =>
+  await until('node 1 knows that it was removed', async () =>
     String((await call(first.url, '/readyz')).body).includes('removed'),
   )
   t.equal(await first.end('SIGTERM'), 0)
@@ -94,7 +100,7 @@ t.test('from one standalone node to another cluster altogether', async t => {
     const { body: status } = await call(third.url, '/api/v1/cluster/status')
     t.equal((status as Status).leader_id, target)
   }
-  t.match(await call(third.url, `/api/v1/allocations/${kept.id}`), { status: 200 })
+  t.match(await call(third.url, `/api/v1/allocations/${firstAllocation.id}`), { status: 200 })
   const urls = [second.url, third.url]
   for (const url of urls) await allocate(url, { network_id: network.id })
   t.equal(new Set(await stateHashes(urls)).size, 1, 'equal states')
@@ -102,7 +108,7 @@ t.test('from one standalone node to another cluster altogether', async t => {
   t.match(
     await call(second.url, `${nodes}/2`, { method: 'DELETE' }),
     { status: 409, body: { reason: 'quorum-at-risk' } },
-    'the last voter stays',
+    'the last voter cannot be removed',
   )
   await allocate(second.url, { network_id: network.id })
 })

@@ -1,4 +1,4 @@
-// A planned restart: SIGTERM to whoever leads, while 16 clients write.
+// Tests planned restarts: the leader gets SIGTERM while 16 clients write.
 import t from 'tap'
 import type { ClientReport } from './allocating-client.js'
 import { leaderAmong, logOf, startCluster } from './cluster-of-three.js'
@@ -10,17 +10,17 @@ const RESTARTS = 3
 
 t.test('a leader that is told to stop hands over, and no request is lost', async t => {
   const { daemons, urls } = await startCluster(t)
-  const pool = await createNetwork(urls[0] as string, '10.0.0.0/16')
-  const writers = startWriters({ urls, networkId: pool.id, clients: CLIENTS })
+  const network = await createNetwork(urls[0] as string, '10.0.0.0/16')
+  const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
   const stopped = new Set<string>()
   for (let restart = 0; restart < RESTARTS; restart++) {
-    for (const url of urls) await allocate(url, { network_id: pool.id })
+    for (const url of urls) await allocate(url, { network_id: network.id })
     const leader = await leaderAmong(daemons)
     stopped.add(leader.url)
     t.equal(await leader.end('SIGTERM'), 0, `${leader.url} ends with exit code 0`)
-    t.match(logOf(leader), /SIGTERM: finishing what was begun/, 'and says why it ends')
+    t.match(logOf(leader), /SIGTERM: finishing what was begun/, 'and logs why it stops')
     const others = daemons.filter(daemon => daemon !== leader)
-    for (const { url } of others) await allocate(url, { network_id: pool.id })
+    for (const { url } of others) await allocate(url, { network_id: network.id })
     leader.start()
     await leader.ready()
   }
@@ -29,7 +29,7 @@ t.test('a leader that is told to stop hands over, and no request is lost', async
   t.same(
     failures.filter(failure => !isRefusalWhileStopping(failure, stopped)),
     [],
-    'error answers come from stopping nodes only, and say that nothing happened',
+    'errors come only from stopping nodes, and report that the write was not applied',
   )
   t.comment(summary(reports))
   await checkNothingLost(

@@ -1,4 +1,4 @@
-// A machine too busy to answer HAProxy's looks: no node seems ready, and still no request is turned away.
+// Tests a machine too busy to answer HAProxy's health checks: no node appears ready, yet no request is rejected.
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
@@ -8,38 +8,38 @@ import { call, createNetwork } from './http.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const CLIENTS = 8
-/** Longer than a look may take (`timeout check`), so that all nodes are taken out. */
-const STANDSTILL_MS = 2500
+/** Longer than the health check timeout (`timeout check`), so that HAProxy marks all nodes as down. */
+const FREEZE_MS = 2500
 const ROUNDS = 2
 
 t.test(
-  'while no node gets the processor requests wait, and none fails',
+  'while all nodes are frozen, requests wait and none fails',
   { skip: hasHaproxy() ? false : 'HAProxy is not installed' },
   async t => {
     const { daemons, urls } = await startCluster(t)
-    const front = await haproxyFor(t, urls)
-    const pool = await createNetwork(front, '10.0.0.0/16')
-    const writers = startWriters({ urls: [front], networkId: pool.id, clients: CLIENTS })
+    const proxyUrl = await haproxyFor(t, urls)
+    const network = await createNetwork(proxyUrl, '10.0.0.0/16')
+    const writers = startWriters({ urls: [proxyUrl], networkId: network.id, clients: CLIENTS })
     for (let round = 0; round < ROUNDS; round++) {
       await sleep(500)
       for (const daemon of daemons) daemon.signal('SIGSTOP')
-      await sleep(STANDSTILL_MS)
-      // Comes while HAProxy knows of no node that is ready.
-      const late = call(front, '/api/v1/networks')
-      const keyless = call(front, '/api/v1/networks', {
+      await sleep(FREEZE_MS)
+      // These requests arrive while HAProxy considers no node ready.
+      const read = call(proxyUrl, '/api/v1/networks')
+      const writeWithoutKey = call(proxyUrl, '/api/v1/networks', {
         method: 'POST',
         body: { cidr: `10.${round + 1}.0.0/16` },
       })
       await sleep(200)
       for (const daemon of daemons) daemon.signal('SIGCONT')
-      t.equal((await late).status, 200)
-      t.equal((await keyless).status, 201)
+      t.equal((await read).status, 200)
+      t.equal((await writeWithoutKey).status, 201)
     }
     const reports = await writers.stop()
     t.same(
       reports.flatMap(report => report.failures),
       [],
-      'no client saw an error answer',
+      'no client got an error response',
     )
     await checkNothingLost(
       t,

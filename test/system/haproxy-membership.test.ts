@@ -1,4 +1,5 @@
-// Members change behind HAProxy: a fourth node joins by snapshot, a fifth replaces a follower, the leader is removed; clients that send keys see nothing of it.
+// Tests membership changes behind HAProxy: a fourth node joins by snapshot, a fifth replaces a follower, and the leader
+// is removed. Clients that send idempotency keys notice nothing.
 import t from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { ipamCluster } from '../support/ipam-cluster.js'
@@ -11,7 +12,7 @@ import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const CLIENTS = 8
-/** The log is cut before the fourth node comes. */
+/** Makes sure that the log is compacted before the fourth node joins. */
 const environment = { IPAM_RAFT_COMPACT_ENTRIES: '100', IPAM_RAFT_TAIL_ENTRIES: '100' }
 const ENTRIES = 500
 
@@ -27,17 +28,17 @@ t.test(
     const fifth = await newcomer(cluster, 5)
     endWithTest(t, [fourth.daemon, fifth.daemon])
     const everyone = [...daemons, fourth.daemon, fifth.daemon]
-    const front = await haproxyFor(
+    const proxyUrl = await haproxyFor(
       t,
       everyone.map(({ url }) => url),
     )
-    const pool = await createNetwork(front, '10.0.0.0/16')
-    const writers = startWriters({ urls: [front], networkId: pool.id, clients: CLIENTS })
-    await until('the log was cut', async () => (await appliedOf(front)) > ENTRIES)
+    const network = await createNetwork(proxyUrl, '10.0.0.0/16')
+    const writers = startWriters({ urls: [proxyUrl], networkId: network.id, clients: CLIENTS })
+    await until('the log has been compacted', async () => (await appliedOf(proxyUrl)) > ENTRIES)
     const members = new Map(daemons.map((daemon, position) => [position + 1, daemon]))
 
     fourth.daemon.start()
-    t.match(await ipamCluster(front, ['add', '4', fourth.peerAddress]), /4 is a voting member/)
+    t.match(await ipamCluster(proxyUrl, ['add', '4', fourth.peerAddress]), /4 is a voting member/)
     await fourth.daemon.ready()
     members.set(4, fourth.daemon)
     t.equal(await metricOf(fourth.daemon.url, 'raft_snapshots_installed_total'), 1)
@@ -45,22 +46,25 @@ t.test(
     const leader = await leaderAmong([...members.values()])
     const [oldId, old] = [...members].find(([, daemon]) => daemon !== leader) as [number, Daemon]
     fifth.daemon.start()
-    await ipamCluster(front, ['replace', String(oldId), '5', fifth.peerAddress])
+    await ipamCluster(proxyUrl, ['replace', String(oldId), '5', fifth.peerAddress])
     await fifth.daemon.ready()
     members.delete(oldId)
     members.set(5, fifth.daemon)
     t.equal(await old.end('SIGTERM'), 0)
 
-    const leading = await leaderAmong([...members.values()])
-    const [leaderId] = [...members].find(([, daemon]) => daemon === leading) as [number, Daemon]
-    await ipamCluster(front, ['remove', String(leaderId)])
+    const currentLeader = await leaderAmong([...members.values()])
+    const [leaderId] = [...members].find(([, daemon]) => daemon === currentLeader) as [
+      number,
+      Daemon,
+    ]
+    await ipamCluster(proxyUrl, ['remove', String(leaderId)])
     members.delete(leaderId)
-    t.equal(await leading.end('SIGTERM'), 0)
+    t.equal(await currentLeader.end('SIGTERM'), 0)
 
     const reports = await writers.stop()
     const failures = reports.flatMap(report => report.failures)
-    t.same(failures, [], 'no client saw an error answer')
-    t.same(new Set(reports.map(report => report.retries)), new Set([0]), 'nor a broken connection')
+    t.same(failures, [], 'no client got an error response')
+    t.same(new Set(reports.map(report => report.retries)), new Set([0]), 'no connection broke')
     const urls = [...members.values()].map(({ url }) => url)
     const acknowledged = reports.flatMap(report => report.allocations)
     await checkNothingLost(t, urls, acknowledged)

@@ -1,4 +1,4 @@
-// What the shipped HAProxy configuration sends again: stand-ins for nodes count what reaches them.
+// Tests which requests the shipped HAProxy configuration retries. Fake nodes count the requests that reach them.
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import t, { type Test } from 'tap'
@@ -6,8 +6,11 @@ import { hasHaproxy } from '../support/haproxy.js'
 import { haproxyFor } from './haproxy.js'
 import { call } from './http.js'
 
-/** Ready nodes, of which none can answer anything. */
-async function unable(t: Test, count: number): Promise<{ front: string; seen: string[] }> {
+/** Starts HAProxy in front of fake nodes that pass the health check but answer every other request with 503. */
+async function startFailingNodes(
+  t: Test,
+  count: number,
+): Promise<{ front: string; seen: string[] }> {
   const seen: string[] = []
   const servers = Array.from({ length: count }, () =>
     createServer((request, response) => {
@@ -17,11 +20,11 @@ async function unable(t: Test, count: number): Promise<{ front: string; seen: st
       response.writeHead(isProbe ? 200 : 503).end()
     }),
   )
-  const urls = await Promise.all(servers.map(server => open(t, server)))
+  const urls = await Promise.all(servers.map(server => listen(t, server)))
   return { front: await haproxyFor(t, urls), seen }
 }
 
-async function open(t: Test, server: Server): Promise<string> {
+async function listen(t: Test, server: Server): Promise<string> {
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   t.teardown(() => {
     server.closeAllConnections()
@@ -31,20 +34,24 @@ async function open(t: Test, server: Server): Promise<string> {
 }
 
 t.test(
-  'a backup is asked of one node only, and what is safe to repeat of others too',
+  'a backup request is not retried; requests that are safe to repeat are',
   { skip: hasHaproxy() ? false : 'HAProxy is not installed' },
   async t => {
-    const { front, seen } = await unable(t, 3)
-    const asked = async (path: string, options: Parameters<typeof call>[2] = {}) => {
+    const { front, seen } = await startFailingNodes(t, 3)
+    const attemptsFor = async (path: string, options: Parameters<typeof call>[2] = {}) => {
       seen.length = 0
       t.equal((await call(front, path, options)).status, 503)
       return seen.length
     }
-    t.equal(await asked('/api/v1/backup'), 1)
-    t.equal(await asked('/api/v1/backup?level=none'), 1)
-    t.equal(await asked('/api/v1/networks', { method: 'POST', body: {} }), 1, 'a write without key')
-    t.ok((await asked('/api/v1/networks')) > 1)
+    t.equal(await attemptsFor('/api/v1/backup'), 1)
+    t.equal(await attemptsFor('/api/v1/backup?level=none'), 1)
+    t.equal(
+      await attemptsFor('/api/v1/networks', { method: 'POST', body: {} }),
+      1,
+      'a write without an idempotency key',
+    )
+    t.ok((await attemptsFor('/api/v1/networks')) > 1)
     const headers = { 'idempotency-key': 'k-1' }
-    t.ok((await asked('/api/v1/networks', { method: 'POST', body: {}, headers })) > 1)
+    t.ok((await attemptsFor('/api/v1/networks', { method: 'POST', body: {}, headers })) > 1)
   },
 )

@@ -1,4 +1,4 @@
-// A planned restart of all three nodes, one after the other, behind HAProxy: 16 clients that send keys see nothing of it.
+// Tests a rolling restart of all three nodes behind HAProxy: 16 clients that send idempotency keys notice nothing.
 import t from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { startCluster } from './cluster-of-three.js'
@@ -13,9 +13,9 @@ t.test(
   { skip: hasHaproxy() ? false : 'HAProxy is not installed' },
   async t => {
     const { daemons, urls } = await startCluster(t)
-    const front = await haproxyFor(t, urls)
-    const pool = await createNetwork(front, '10.0.0.0/16')
-    const writers = startWriters({ urls: [front], networkId: pool.id, clients: CLIENTS })
+    const proxyUrl = await haproxyFor(t, urls)
+    const network = await createNetwork(proxyUrl, '10.0.0.0/16')
+    const writers = startWriters({ urls: [proxyUrl], networkId: network.id, clients: CLIENTS })
     for (const daemon of daemons) {
       t.equal(await daemon.end('SIGTERM'), 0, `${daemon.url} ends with exit code 0`)
       daemon.start()
@@ -25,12 +25,12 @@ t.test(
     t.same(
       reports.flatMap(report => report.failures),
       [],
-      'no client saw an error answer',
+      'no client got an error response',
     )
     t.same(
       reports.map(report => report.retries),
       reports.map(() => 0),
-      'nor a broken connection',
+      'no connection broke',
     )
     const acknowledged = reports.flatMap(report => report.allocations)
     const times = acknowledged.map(({ atMs }) => atMs).sort((a, b) => a - b)

@@ -1,9 +1,9 @@
-// One request to a daemon and its whole answer.
+// HTTP helpers for tests against real daemons.
 
 export type Answer = {
   readonly status: number
   readonly headers: Headers
-  /** Parsed where it is JSON, else the text. */
+  /** Parsed if it is JSON, otherwise the text. */
   readonly body: unknown
 }
 
@@ -13,7 +13,7 @@ export type CallOptions = {
   readonly headers?: { readonly [name: string]: string }
 }
 
-/** @throws when the connection breaks, or nothing is answered within 30 s */
+/** @throws if the connection breaks, or there is no response within 30 s */
 export async function call(url: string, path: string, options: CallOptions = {}): Promise<Answer> {
   const { method = 'GET', body, headers = {} } = options
   const response = await fetch(`${url}${path}`, {
@@ -41,25 +41,28 @@ export type Allocation = {
   readonly expires_at: string | null
 }
 
-/** What a node says that has just been started: as with a broken connection, a client asks the next node. */
+/**
+ * Whether the response is from a node that is still starting. Clients then try the next node, as for a broken
+ * connection.
+ */
 export function notInService(status: number, text: string): boolean {
   return status === 503 && text.includes('this node is not in service')
 }
 
-/** @throws unless the answer is 201 */
+/** @throws unless the status is 201 */
 export async function createNetwork(url: string, cidr: string): Promise<Network> {
-  return (await created(url, '/api/v1/networks', { cidr })) as Network
+  return (await postExpecting201(url, '/api/v1/networks', { cidr })) as Network
 }
 
-/** @throws unless the answer is 201 */
+/** @throws unless the status is 201 */
 export async function allocate(
   url: string,
   fields: { readonly network_id: string; readonly [name: string]: unknown },
 ): Promise<Allocation> {
-  return (await created(url, '/api/v1/allocations', fields)) as Allocation
+  return (await postExpecting201(url, '/api/v1/allocations', fields)) as Allocation
 }
 
-async function created(url: string, path: string, body: unknown): Promise<unknown> {
+async function postExpecting201(url: string, path: string, body: unknown): Promise<unknown> {
   const answer = await call(url, path, { method: 'POST', body })
   if (answer.status === 201) return answer.body
   throw new Error(`${url}${path} answered ${answer.status}: ${JSON.stringify(answer.body)}`)

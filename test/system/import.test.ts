@@ -1,5 +1,5 @@
-// A file goes into three nodes while the node that leads is killed: every row is there once, and is gone again when it is
-// taken back. IPAM_IMPORT_ROWS and IPAM_IMPORT_KILLS make it larger.
+// Tests an import into three nodes while the leader is killed: every row is imported exactly once, and an undo removes
+// it again. IPAM_IMPORT_ROWS and IPAM_IMPORT_KILLS scale the test up.
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
@@ -8,8 +8,8 @@ import { until } from './until.js'
 
 const ROWS = Number(process.env.IPAM_IMPORT_ROWS ?? 5_000)
 const KILLS = Number(process.env.IPAM_IMPORT_KILLS ?? 2)
-const HOSTS = 250
-const LOOK_MS = 20
+const HOSTS_PER_NETWORK = 250
+const RETRY_MS = 20
 
 type Import = { readonly id: string; readonly state: string; readonly done: number }
 
@@ -19,18 +19,18 @@ t.test(`${ROWS} rows under ${KILLS} kills of the leader`, async t => {
   const file = ['IP,Hostname', ...Array.from({ length: ROWS }, (_, n) => `${ipOf(n)},h-${n}`)]
   const sent = await fetch(`${url}/api/v1/imports`, { method: 'POST', body: file.join('\n') })
   const { id } = (await sent.json()) as Import
-  const networks = Math.ceil(ROWS / HOSTS)
+  const networks = Math.ceil(ROWS / HOSTS_PER_NETWORK)
   t.equal(sent.status, 201)
   t.equal((await call(url, `/api/v1/imports/${id}/apply`, { method: 'POST' })).status, 202)
 
   let kills = 0
   for (; kills < KILLS; kills++) {
-    const past = ((kills + 1) / (KILLS + 2)) * ROWS
-    const now = await until('it is further', async () => {
-      const { state, done } = await look(cluster, id)
-      return done > past || state !== 'applying' ? state : null
+    const rowsBeforeKill = ((kills + 1) / (KILLS + 2)) * ROWS
+    const importState = await until('the import has progressed', async () => {
+      const { state, done } = await fetchImport(cluster, id)
+      return done > rowsBeforeKill || state !== 'applying' ? state : null
     })
-    if (now !== 'applying') break
+    if (importState !== 'applying') break
     const leader = await leaderAmong(cluster.daemons)
     await leader.end('SIGKILL')
     leader.start()
@@ -39,39 +39,39 @@ t.test(`${ROWS} rows under ${KILLS} kills of the leader`, async t => {
   t.comment(`${kills} kills while it was under way`)
   const applied = await finished(cluster, id)
   t.match(applied, { state: 'applied', done: ROWS + networks, summary: { refused: 0 } })
-  const names = await Promise.all(cluster.urls.map(namesAt))
+  const names = await Promise.all(cluster.urls.map(hostnamesAt))
   for (const all of names) {
-    t.equal(all.length, ROWS, 'nothing is lost, and nothing is there twice')
+    t.equal(all.length, ROWS, 'no row is lost or duplicated')
     t.equal(new Set(all).size, ROWS)
   }
 
   await call(url, `/api/v1/imports/${id}/undo`, { method: 'POST' })
   t.match(await finished(cluster, id), { state: 'undone', kept: 0 })
-  t.same(await namesAt(url), [])
+  t.same(await hostnamesAt(url), [])
   t.same((await call(url, '/api/v1/networks')).body, [])
 })
 
 const ipOf = (n: number): string =>
-  `10.${Math.floor(n / HOSTS / 256)}.${Math.floor(n / HOSTS) % 256}.${(n % HOSTS) + 1}`
+  `10.${Math.floor(n / HOSTS_PER_NETWORK / 256)}.${Math.floor(n / HOSTS_PER_NETWORK) % 256}.${(n % HOSTS_PER_NETWORK) + 1}`
 
-/** Asks whoever answers. */
-async function look({ urls }: ClusterOfThree, id: string): Promise<Import> {
+/** Fetches the import from any node that responds. */
+async function fetchImport({ urls }: ClusterOfThree, id: string): Promise<Import> {
   for (;;) {
     for (const url of urls) {
       const answer = await call(url, `/api/v1/imports/${id}`).catch(() => null)
       if (answer?.status === 200) return answer.body as Import
     }
-    await sleep(LOOK_MS)
+    await sleep(RETRY_MS)
   }
 }
 
 const finished = (cluster: ClusterOfThree, id: string): Promise<Import> =>
   until('the import is over', async () => {
-    const one = await look(cluster, id)
+    const one = await fetchImport(cluster, id)
     return one.state === 'applying' || one.state === 'undoing' ? null : one
   })
 
-async function namesAt(url: string): Promise<(string | null)[]> {
+async function hostnamesAt(url: string): Promise<(string | null)[]> {
   const { body } = await call(url, '/api/v1/allocations')
   return (body as Allocation[]).map(({ hostname }) => hostname)
 }

@@ -1,4 +1,5 @@
-// A node whose disk was lost comes back empty, at the same address, under a new id: one replacement makes it whole.
+// Tests a node that lost its disk and comes back empty, at the same address with a new id: one `cluster replace`
+// restores the cluster.
 import { existsSync, rmSync } from 'node:fs'
 import t from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
@@ -19,7 +20,7 @@ async function membersOf(url: string): Promise<readonly Member[]> {
   return (body as { members: readonly Member[] }).members
 }
 
-/** The same machine, started to be added under another id. */
+/** The same daemon, set up to join under another node id. */
 function renumbered({ options }: Daemon, nodeId: number, peerAddress: string): Daemon {
   const { args, url } = options
   const id = args.indexOf('--node') + 1
@@ -41,34 +42,34 @@ t.test('a node that lost its disk is replaced at its own address', async t => {
   await allocate(first.url, { network_id: network.id })
   await lost.end('SIGKILL')
   rmSync(dataDirectoryOf(lost), { recursive: true })
-  const anew = renumbered(lost, 4, address)
-  endWithTest(t, [anew])
-  anew.start()
+  const replacement = renumbered(lost, 4, address)
+  endWithTest(t, [replacement])
+  replacement.start()
   const command = ['cluster', 'replace', '3', '4', address, '--server', first.url]
   const { code, text } = await runIpam(...command, '--timeout', '100')
   t.equal(code, 0, text)
   t.match(text, 'Node 4 has taken the place of node 3')
-  await anew.ready()
-  t.ok(existsSync(dataDirectoryOf(anew)))
-  const members = await membersOf(anew.url)
+  await replacement.ready()
+  t.ok(existsSync(dataDirectoryOf(replacement)))
+  const members = await membersOf(replacement.url)
   t.same(
     members.map(({ node_id }) => node_id),
     [1, 2, 4],
   )
-  t.match(members[2], { addr: address, api_addr: anew.url.replace('http://', '') })
+  t.match(members[2], { addr: address, api_addr: replacement.url.replace('http://', '') })
   t.not(members[2]?.role, 'learner')
   const reports = await writers.stop()
   t.same(
     reports.flatMap(report => report.failures),
     [],
-    'nobody else has noticed',
+    'clients of the other nodes saw no errors',
   )
   await checkNothingLost(
     t,
-    [first.url, anew.url],
+    [first.url, replacement.url],
     reports.flatMap(report => report.allocations),
   )
   await (daemons[1] as Daemon).end('SIGKILL')
-  await allocate(anew.url, { network_id: network.id })
-  t.notMatch(logOf(anew), 'dialed itself')
+  await allocate(replacement.url, { network_id: network.id })
+  t.notMatch(logOf(replacement), 'dialed itself')
 })

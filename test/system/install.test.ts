@@ -1,4 +1,4 @@
-// A package made in a fresh clone installs anywhere.
+// Tests that a package built in a fresh clone can be installed and run.
 import { join } from 'node:path'
 import t from 'tap'
 import { projectRoot } from '../support/processes.js'
@@ -16,7 +16,7 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
   )
   t.equal(packed.exitCode, 0, packed.errors)
   const name = packed.printed.trim().split('\n').at(-1) ?? ''
-  t.match(name, /^ipam-\d+\.\d+\.\d+\.tgz$/, 'and changes no file of the clone')
+  t.match(name, /^ipam-\d+\.\d+\.\d+\.tgz$/, 'packing changes no file in the clone')
 
   const file = join(directory, name)
   const listed = (await runBash(`tar tzf '${file}'; stat -c %s '${file}'`)).printed

@@ -1,4 +1,5 @@
-// `npm install -g` from an empty folder, as a stranger runs it: the program starts and hands out an address.
+// Test helper: runs `npm install -g` in an empty folder, as a new user would, and checks that the program starts and
+// allocates an address.
 import { spawn } from 'node:child_process'
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,18 +9,25 @@ import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 import { runBash } from './workflow.js'
 
-/** SQLite is compiled without optimization here: that is most of the time. */
+/** Compiles SQLite without optimization, which would take most of the time, and turns off install analytics. */
 export const QUICK = 'export CFLAGS=-O0 CXXFLAGS=-O0 SCARF_ANALYTICS=false'
-/** As README has them; npm 12 wants them, and older versions do not mind. */
+/** Lets better-sqlite3 run its install script. npm 12 requires this option, and older versions ignore it. */
 export const ALLOW = '--allow-scripts=better-sqlite3'
 
-export async function installsAndRuns(t: Test, directory: string, what: string): Promise<void> {
+export async function installsAndRuns(
+  t: Test,
+  directory: string,
+  installArguments: string,
+): Promise<void> {
   const empty = join(directory, 'empty')
   const prefix = join(directory, 'prefix')
   mkdirSync(empty)
-  const installed = await runBash(`${QUICK}; npm install -g --prefix '${prefix}' ${what}`, {
-    directory: empty,
-  })
+  const installed = await runBash(
+    `${QUICK}; npm install -g --prefix '${prefix}' ${installArguments}`,
+    {
+      directory: empty,
+    },
+  )
   t.equal(installed.exitCode, 0, installed.errors)
   const ipam = join(prefix, 'bin', 'ipam')
   const commit = (await runBash(`git -C '${projectRoot()}' rev-parse HEAD`)).printed.slice(0, 12)
@@ -31,7 +39,7 @@ export async function installsAndRuns(t: Test, directory: string, what: string):
   const daemon = spawn(ipam, ['serve', '--port', String(port)], { cwd: empty, stdio: 'ignore' })
   const ended = new Promise(resolve => daemon.once('exit', resolve))
   t.teardown(() => void daemon.kill('SIGKILL'))
-  await until('it answers', async () => (await call(url, '/readyz')).status === 200)
+  await until('the daemon is ready', async () => (await call(url, '/readyz')).status === 200)
   const network = await createNetwork(url, '10.0.0.0/24')
   t.match(await allocate(url, { network_id: network.id }), { ip: '10.0.0.1' })
   t.match((await call(url, '/version')).body, { commit })

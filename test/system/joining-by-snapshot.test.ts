@@ -1,4 +1,5 @@
-// A node joins a cluster whose log was cut long ago: it begins with a snapshot, is killed on the way, and votes in the end.
+// Tests a node that joins after the log was compacted: it starts from a snapshot, is killed while joining, and ends up
+// as a voter.
 import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
@@ -16,7 +17,7 @@ import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
-/** More than compaction and tail keep, twice over. */
+/** Well over twice the entries that `withSmallLog` keeps. */
 const WRITES = 3_000
 const CLIENTS = 8
 
@@ -32,15 +33,15 @@ async function firstIndexOf(url: string): Promise<number> {
   return (body as { first_index: number }).first_index
 }
 
-t.test('a node that joins when the log is cut begins with a snapshot', async t => {
+t.test('a node that joins after log compaction starts from a snapshot', async t => {
   const cluster = await startCluster(t, withSmallLog)
   const { daemons, urls } = cluster
-  const pool = await createNetwork(urls[0] as string, '10.0.0.0/12')
+  const network = await createNetwork(urls[0] as string, '10.0.0.0/12')
   const leader = await leaderAmong(daemons)
-  const writers = startWriters({ urls, networkId: pool.id, clients: CLIENTS })
+  const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
   t.teardown(() => writers.stop())
   while ((await appliedOf(leader.url)) < WRITES) await sleep(100)
-  await until('the log is cut everywhere', async () => {
+  await until('every node has compacted its log', async () => {
     const firsts = await Promise.all(urls.map(firstIndexOf))
     return firsts.every(first => first > 1)
   })
@@ -49,23 +50,26 @@ t.test('a node that joins when the log is cut begins with a snapshot', async t =
   endWithTest(t, [joiner])
   joiner.start()
   const body = { node_id: 4, addr: peerAddress }
-  const wished = await call(leader.url, '/api/v1/cluster/nodes', { method: 'POST', body })
-  t.equal(wished.status, 204)
-  await until('it is on its way', async () => (await memberOf(leader.url, 4))?.role !== undefined)
+  const added = await call(leader.url, '/api/v1/cluster/nodes', { method: 'POST', body })
+  t.equal(added.status, 204)
+  await until(
+    'node 4 is listed as a member',
+    async () => (await memberOf(leader.url, 4))?.role !== undefined,
+  )
   await joiner.end('SIGKILL')
   joiner.start()
   await joiner.ready()
   t.ok((await metricOf(joiner.url, 'raft_snapshots_installed_total')) <= 1)
-  t.ok((await firstIndexOf(joiner.url)) > 1, 'its log begins behind a snapshot')
-  await until('it votes', async () => (await memberOf(leader.url, 4))?.role === 'follower')
-  await allocate(joiner.url, { network_id: pool.id })
+  t.ok((await firstIndexOf(joiner.url)) > 1, 'its log starts after a snapshot')
+  await until('node 4 is a voter', async () => (await memberOf(leader.url, 4))?.role === 'follower')
+  await allocate(joiner.url, { network_id: network.id })
 
   const { status, stdout } = spawnSync(
     process.execPath,
     [ipamProgram(), 'cluster', 'transfer', '4', '--server', leader.url],
     { encoding: 'utf8', timeout: 120_000 },
   )
-  t.equal(status, 0, `it may lead: ${stdout}`)
+  t.equal(status, 0, `it can become the leader: ${stdout}`)
   t.equal(await leaderAmong([...daemons, joiner]), joiner)
   await joiner.end('SIGKILL')
   joiner.start()

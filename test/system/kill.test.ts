@@ -1,5 +1,6 @@
-// Three real daemons, 16 clients spread over them, a random node killed again and again: no failure, no address twice,
-// nothing acknowledged missing, equal states at the end; what four more clients recorded is linearizable. IPAM_SYSTEM_SECONDS sets how long, IPAM_SYSTEM_SEED which nodes.
+// Kills random nodes of a three-node cluster while 16 clients allocate. Checks that no request fails, no address is
+// allocated twice, nothing acknowledged is lost, and the states end up equal. Four more clients record a history, which
+// must be linearizable. IPAM_SYSTEM_SECONDS sets the duration, and IPAM_SYSTEM_SEED the choice of victims.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -19,7 +20,7 @@ const SECONDS = Number(process.env.IPAM_SYSTEM_SECONDS ?? 60)
 const SEED = Number(process.env.IPAM_SYSTEM_SEED ?? Date.now() % 1_000_000)
 const CLIENTS = 16
 const RECORDING_CLIENTS = 4
-/** For starting, stopping and checking, beyond the time of the test itself. */
+/** Extra time for starting, stopping and checking. */
 const MARGIN_SECONDS = 600
 
 t.setTimeout((SECONDS + MARGIN_SECONDS) * 1000)
@@ -37,9 +38,9 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
 
   const urls = daemons.map(daemon => daemon.url)
   const network = await createNetwork(urls[0] as string, '10.0.0.0/16')
-  const recorded = await createNetwork(urls[0] as string, '10.1.0.0/16')
+  const recordedNetwork = await createNetwork(urls[0] as string, '10.1.0.0/16')
   const recorder = new HistoryRecorder({
-    network: recorded.id,
+    network: recordedNetwork.id,
     first: '10.1.0.1',
     last: '10.1.255.254',
   })
@@ -50,7 +51,7 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
   )
   const task = {
     urls,
-    networkId: recorded.id,
+    networkId: recordedNetwork.id,
     recorder,
     shared: [],
     random: seededRandom(SEED + 1),
@@ -68,7 +69,7 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
   t.same(
     [...reports.flatMap(report => report.failures), ...recordingFailures],
     [],
-    'no client saw an error answer',
+    'no client got an error response',
   )
   await checkNothingLost(t, urls, acknowledged)
   t.ok(kills > 0, 'nodes were killed')
@@ -79,7 +80,11 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
   const history = recorder.history()
   const startMs = performance.now()
   t.same(checkRevisions(history), { faults: [], undecided: false }, 'revisions follow real time')
-  t.same(checkLinearizable(history), { faults: [], undecided: false }, 'it is linearizable')
+  t.same(
+    checkLinearizable(history),
+    { faults: [], undecided: false },
+    'the history is linearizable',
+  )
   const tookMs = Math.round(performance.now() - startMs)
   t.comment(`history: ${history.operations.length} operations checked in ${tookMs} ms`)
 })

@@ -1,4 +1,4 @@
-// Kills a random node, starts it again, waits until all are ready, waits, and kills the next.
+// Repeatedly kills a random node, restarts it, and waits until all nodes are ready.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Daemon } from '../support/processes.js'
 

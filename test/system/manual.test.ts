@@ -1,4 +1,4 @@
-// The manual's commands, run as they stand: the command line, a cluster's configuration, the HTTP examples.
+// Runs the commands in the documentation as written: the command line, the cluster configuration and the HTTP examples.
 import { spawn, spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -20,19 +20,19 @@ const SECRET_PATH = '/etc/ipam/cluster.secret'
 /** `ipam` is `node dist/bin/ipam.js` in a checkout. */
 const DEFINE_IPAM = `ipam() { "${process.execPath}" "${ipamProgram()}" "$@"; }`
 
-type Said = { readonly exitCode: number; readonly printed: string; readonly errors: string }
+type BashResult = { readonly exitCode: number; readonly printed: string; readonly errors: string }
 
 t.test('the manual names every command of the program, and no other', async t => {
   const usage =
     plainBlocks('docs/command-line.md').find(block => block.startsWith('ipam serve')) ?? ''
-  const named = [...usage.matchAll(/\bipam ([a-z]+)/g)].map(([, command]) => command)
+  const documented = [...usage.matchAll(/\bipam ([a-z]+)/g)].map(([, command]) => command)
   const { printed } = await runBash(`${DEFINE_IPAM}; ipam --help`)
   const [, list = ''] = /^Commands:\n((?: {2}.*\n)+)/m.exec(printed) ?? []
   const known = [...list.matchAll(/^ {2}([a-z]+)/gm)].map(([, command]) => command)
-  t.same([...new Set(named)].sort(), known.filter(command => command !== 'help').sort())
+  t.same([...new Set(documented)].sort(), known.filter(command => command !== 'help').sort())
 })
 
-t.test('the daily work, by the commands of the manual', async t => {
+t.test('everyday commands from the manual work', async t => {
   const directory = temporaryDirectory(t)
   const [port, closedPort] = await freePorts(2)
   const url = `http://127.0.0.1:${port}`
@@ -44,7 +44,7 @@ t.test('the daily work, by the commands of the manual', async t => {
   endWithTest(t, [daemon])
   daemon.start()
   await daemon.ready()
-  const ipam = (line: string, server = url): Promise<Said> =>
+  const ipam = (line: string, server = url): Promise<BashResult> =>
     runBash(`${DEFINE_IPAM}; export IPAM_SERVER=${server}; ${line}`)
 
   const steps: readonly (readonly [string, RegExp])[] = [
@@ -69,52 +69,52 @@ t.test('the daily work, by the commands of the manual', async t => {
     ['ipam network add 10.9.0.0/24 && ipam network delete net-2', /net-2/],
   ]
   for (const [line, expected] of steps) {
-    const said = await ipam(line)
-    t.match(said, { exitCode: 0, errors: '' }, line)
-    t.match(said.printed, expected, line)
+    const stepResult = await ipam(line)
+    t.match(stepResult, { exitCode: 0, errors: '' }, line)
+    t.match(stepResult.printed, expected, line)
   }
-  await watchTells(t, ipam, url)
+  await checkWatch(t, ipam, url)
 
-  await exitCodesAreTold(t, ipam, `http://127.0.0.1:${closedPort}`)
+  await checkExitCodes(t, ipam, `http://127.0.0.1:${closedPort}`)
   const check = `ipam check --data-dir ${dataDirectoryOf(daemon)}`
   t.match(await ipam(check), { exitCode: 1, errors: /in use by another process/ }, check)
   t.equal(await daemon.end('SIGTERM'), 0)
   t.match(await ipam(check), { exitCode: 0, printed: /log: sound[\s\S]*state: sound/ }, check)
 })
 
-/** Into `head`, which reads two lines and leaves: the next change ends the command, without a word. */
-async function watchTells(
+/** Pipes `ipam watch` into `head`, which exits after two lines. The next change must then end the watch silently. */
+async function checkWatch(
   t: Test,
-  ipam: (line: string) => Promise<Said>,
+  ipam: (line: string) => Promise<BashResult>,
   url: string,
 ): Promise<void> {
-  let said: Said | null = null
+  let outcome: BashResult | null = null
   const watching = ipam('{ ipam watch --from 1; echo "exit code $?" >&2; } | head -n 2')
   void watching.then(result => {
-    said = result
+    outcome = result
   })
   let octet = 0
   await until('ipam watch ends with its reader', async () => {
-    if (said === null) await createNetwork(url, `10.8.${octet++}.0/24`)
-    return said !== null
+    if (outcome === null) await createNetwork(url, `10.8.${octet++}.0/24`)
+    return outcome !== null
   })
   const { printed, errors } = await watching
   t.match(printed, /^\S+ +\d+ +cluster_created +cluster +system .*\n\S+ +\d+ +vrf_created +vrf-1 /)
-  t.equal(errors, 'exit code 0\n', 'no stack trace when nobody reads any more')
+  t.equal(errors, 'exit code 0\n', 'no stack trace when the reader has gone')
 }
 
-async function exitCodesAreTold(
+async function checkExitCodes(
   t: Test,
-  ipam: (line: string, server?: string) => Promise<Said>,
-  nobody: string,
+  ipam: (line: string, server?: string) => Promise<BashResult>,
+  unreachableUrl: string,
 ): Promise<void> {
   t.match(await ipam('ipam network show net-99'), { exitCode: 1, errors: /net-99/ }, 'refused')
   const alone = await ipam('ipam cluster status')
   t.match(alone, { exitCode: 0, printed: /node 1 leads/ }, 'a cluster of one')
   t.match(await ipam('ipam allocate'), { exitCode: 2, errors: /--network/ }, 'usage')
-  t.match(await ipam('ipam list', nobody), { exitCode: 3, errors: /\S/ }, 'unreachable')
-  const silent = await ipam(`ipam list --server ${nobody} --server $IPAM_SERVER`)
-  t.equal(silent.exitCode, 0, 'of several servers the first that answers')
+  t.match(await ipam('ipam list', unreachableUrl), { exitCode: 3, errors: /\S/ }, 'unreachable')
+  const failover = await ipam(`ipam list --server ${unreachableUrl} --server $IPAM_SERVER`)
+  t.equal(failover.exitCode, 0, 'with several servers, the first that responds is used')
 }
 
 t.test('every HTTP example of the manual succeeds', async t => {
@@ -136,12 +136,12 @@ t.test('every HTTP example of the manual succeeds', async t => {
     .replaceAll('https://example.com/ipam-events', `${url}/nobody`)
     .replaceAll('http://localhost:8080', url)
     .replace('THE ONE IT PRINTED', password)
-    // A refusal ends the script, and says which one it was.
+    // Make an HTTP error stop the script and print the response.
     .replaceAll('curl -s ', 'curl -sS --fail-with-body ')
     // A watch never ends by itself.
     .replace(/^curl -sN .*$/m, 'timeout 2 $& || [ $? -eq 124 ]')
-  const said = await runBash(`set -euo pipefail\n${script}`, { directory })
-  t.match(said, { exitCode: 0, errors: '' }, said.printed)
+  const scriptResult = await runBash(`set -euo pipefail\n${script}`, { directory })
+  t.match(scriptResult, { exitCode: 0, errors: '' }, scriptResult.printed)
   for (const expected of [
     /"ip":"10\.0\.0\.1"/,
     /10\.100\.0\.0\/30/,
@@ -149,7 +149,7 @@ t.test('every HTTP example of the manual succeeds', async t => {
     /"ip":"10\.20\.0\.1"/,
     /"secret_key":"\S+"/,
   ])
-    t.match(said.printed, expected)
+    t.match(scriptResult.printed, expected)
   t.match(readFileSync(join(directory, 'utilization.pdf')).subarray(0, 5).toString(), '%PDF-')
 })
 
@@ -162,8 +162,10 @@ t.test('the example configuration and the commands that the manual gives for it'
   const lines = block.replaceAll(SECRET_PATH, secretFile).split('\n')
   const makeSecret = lines.find(line => line.includes('head -c 32')) ?? 'false'
   const check = lines.find(line => line.includes('--check')) ?? 'false'
-  const said = await runBash(`set -e; ${DEFINE_IPAM}; ${makeSecret}\n${check}`, { directory })
-  t.match(said, { exitCode: 0, errors: '' })
+  const checkResult = await runBash(`set -e; ${DEFINE_IPAM}; ${makeSecret}\n${check}`, {
+    directory,
+  })
+  t.match(checkResult, { exitCode: 0, errors: '' })
   for (const expected of [
     'cluster_id: 100',
     'node: 1',
@@ -173,26 +175,26 @@ t.test('the example configuration and the commands that the manual gives for it'
     'body_bytes_max: 1MiB\n',
     'retention: 365d\n',
   ])
-    t.match(said.printed, expected)
+    t.match(checkResult.printed, expected)
   const secret = readFileSync(secretFile, 'utf8').trim()
-  t.ok(secret.length > 16, 'the secret is made')
-  t.notMatch(said.printed, secret, 'and never shown')
+  t.ok(secret.length > 16, 'the secret is generated')
+  t.notMatch(checkResult.printed, secret, 'and never printed')
 })
 
-t.test("a cluster with TLS and HAProxy, by the manual's files and commands", async t => {
+t.test("a cluster with TLS and HAProxy, set up with the manual's files and commands", async t => {
   const directory = temporaryDirectory(t)
   const ports = await freePorts(7)
-  const front = `127.0.0.1:${ports[6]}`
+  const proxyAddress = `127.0.0.1:${ports[6]}`
   const host = (node: string, from: number) => `127.0.0.1:${ports[Number(node) - 1 + from]}`
-  // Only places and names differ from what the pages say.
-  const here = (text: string) =>
+  // Only paths and host names differ from the documentation.
+  const localize = (text: string) =>
     text
       .replaceAll(/\/etc\/(ipam|haproxy)/g, directory)
       .replaceAll('DNS:node1.example.com', 'IP:127.0.0.1')
       .replaceAll(/node(\d)\.example\.com:5001/g, (_, node) => host(node, 0))
       .replaceAll(/node(\d)\.example\.com:8080/g, (_, node) => host(node, 3))
   const blockWith = (page: string, language: string, text: string) =>
-    here(codeBlocks(page, language).find(block => block.includes(text)) ?? 'false')
+    localize(codeBlocks(page, language).find(block => block.includes(text)) ?? 'false')
 
   const configFile = join(directory, 'cluster.yaml')
   writeFileSync(configFile, blockWith('docs/cluster.md', 'yaml', 'nodes:'))
@@ -224,17 +226,17 @@ t.test("a cluster with TLS and HAProxy, by the manual's files and commands", asy
       name,
       value,
     ])
-    const env = { ...process.env, ...Object.fromEntries(variables), IPAM_FRONT: front }
+    const env = { ...process.env, ...Object.fromEntries(variables), IPAM_FRONT: proxyAddress }
     const file = join(projectRoot(), 'deploy', 'haproxy.cfg')
     const haproxy = spawn('haproxy', ['-db', '-f', file], { env, stdio: 'ignore' })
     t.teardown(() => haproxy.kill())
   }
-  const server = hasBalancer ? `https://${front}` : daemons[0]?.url
+  const server = hasBalancer ? `https://${proxyAddress}` : daemons[0]?.url
   const ipam = (line: string) =>
     runBash(`${DEFINE_IPAM}; export HOME=${directory} IPAM_PASSWORD='${password}'; ${line}`)
-  await until('somebody can sign in', async () => {
-    const said = await ipam(`ipam login --server ${server} --ca ${directory}/ca.pem --user admin`)
-    return said.exitCode === 0
+  await until('the admin can sign in', async () => {
+    const login = await ipam(`ipam login --server ${server} --ca ${directory}/ca.pem --user admin`)
+    return login.exitCode === 0
   })
   t.match(await ipam('ipam cluster status'), { exitCode: 0, printed: /node \d leads/ })
   t.match(await ipam('ipam network add 10.0.0.0/24'), { exitCode: 0, errors: '' })

@@ -1,4 +1,5 @@
-// A cluster that grows and shrinks under write load: a fourth node joins, is promoted by itself, and the leader is removed.
+// Tests membership changes under write load: a fourth node joins and is promoted automatically, then the leader is
+// removed.
 import t from 'tap'
 import type { Daemon } from '../support/processes.js'
 import { endWithTest, leaderAmong, newcomer, startCluster } from './cluster-of-three.js'
@@ -8,7 +9,7 @@ import { checkNothingLost, startWriters } from './writers.js'
 
 const CLIENTS = 8
 
-/** The first version of commands that knows it. */
+/** The first command version that supports forced removal. */
 const FORCED_REMOVAL_VERSION = 2
 
 type Member = { readonly node_id: number; readonly role: string; readonly lag: number | null }
@@ -18,19 +19,19 @@ async function membersOf(url: string): Promise<readonly Member[]> {
   return (body as { members: readonly Member[] }).members
 }
 
-/** Whose progress the leader's metrics show. */
-async function peersIn(url: string): Promise<readonly number[]> {
+/** The ids of the peers whose progress appears in the leader's metrics. */
+async function peersInMetrics(url: string): Promise<readonly number[]> {
   const { body } = await call(url, '/metrics')
   const found = String(body).matchAll(/^raft_peer_match_index\{peer="(\d+)"\}/gm)
   return [...found].map(([, id]) => Number(id)).sort()
 }
 
-function peersBeside(daemons: readonly Daemon[], one: Daemon): readonly number[] {
+function nodeIdsExcept(daemons: readonly Daemon[], one: Daemon): readonly number[] {
   return daemons.flatMap((daemon, at) => (daemon === one ? [] : [at + 1]))
 }
 
 t.test(
-  'a fourth node joins under load, is promoted by itself, and the leader is removed',
+  'a fourth node joins under load and is promoted automatically, then the leader is removed',
   async t => {
     const cluster = await startCluster(t)
     const { daemons, urls } = cluster
@@ -39,10 +40,10 @@ t.test(
     endWithTest(t, [joiner])
     joiner.start()
     await until(
-      'the joining node lives',
+      'the joining node is up',
       async () => (await call(joiner.url, '/livez')).status === 200,
     )
-    await until('it says what it waits for', async () => {
+    await until('the joining node reports that it waits to be added', async () => {
       const { status, body } = await call(joiner.url, '/api/v1/networks')
       return status === 503 && /waits to be added/.test((body as { error: string }).error)
     })
@@ -59,9 +60,9 @@ t.test(
     t.equal(
       (await call(second.url, nodes, { method: 'POST', body })).status,
       409,
-      'a member already',
+      'adding it twice is refused',
     )
-    await until('it is shown as a learner', async () =>
+    await until('node 4 is listed as a learner', async () =>
       (await membersOf(first.url)).some(({ node_id, role }) => node_id === 4 && role === 'learner'),
     )
     await until('the leader has promoted it', async () =>
@@ -72,27 +73,31 @@ t.test(
     await joiner.ready()
     await allocate(joiner.url, { network_id: network.id })
 
-    t.same(await peersIn(leader.url), [...peersBeside(daemons, leader), 4], 'each has its metrics')
+    t.same(
+      await peersInMetrics(leader.url),
+      [...nodeIdsExcept(daemons, leader), 4],
+      'the leader has metrics for every peer',
+    )
 
     const leaderId =
       (await leaderAmong([...daemons, joiner])) === leader ? daemons.indexOf(leader) + 1 : 0
-    t.not(leaderId, 0, 'the same node leads still')
+    t.not(leaderId, 0, 'the leader has not changed')
     const url = `${nodes}/${leaderId}?force=true`
     const removed = await call(second.url, url, { method: 'DELETE' })
     t.equal(removed.status, 204, JSON.stringify(removed.body))
-    const rest = [first, second, joiner]
+    const remaining = [first, second, joiner]
     const versionAt = async (url: string): Promise<unknown> =>
       Reflect.get((await call(url, '/api/v1/cluster/status')).body as object, 'command_version')
     t.ok(Number(await versionAt(joiner.url)) >= FORCED_REMOVAL_VERSION)
     t.equal(await versionAt(joiner.url), await versionAt(second.url))
-    await leaderAmong(rest)
+    await leaderAmong(remaining)
     t.same(
       (await membersOf(joiner.url)).map(({ node_id }) => node_id),
       [1, 2, 3, 4].filter(id => id !== leaderId),
     )
-    const peers = await peersIn((await leaderAmong(rest)).url)
-    t.notOk(peers.includes(leaderId), 'the removed node has none any more')
-    await until('the removed node says so', async () => {
+    const peers = await peersInMetrics((await leaderAmong(remaining)).url)
+    t.notOk(peers.includes(leaderId), 'the removed node is gone from the metrics')
+    await until('the removed node reports its removal', async () => {
       const answer = await call(leader.url, '/api/v1/networks', {
         method: 'POST',
         body: { cidr: '192.0.2.0/24' },
@@ -103,7 +108,7 @@ t.test(
     t.equal((await call(leader.url, '/livez')).status, 200)
     await leader.end('SIGTERM')
     leader.start()
-    await until('it says so after a restart', async () => {
+    await until('it still reports its removal after a restart', async () => {
       const { status, body } = await call(leader.url, '/readyz')
       return status === 503 && String(body).includes('removed')
     })
@@ -112,8 +117,10 @@ t.test(
       status: 409,
       body: { reason: 'member-id-used' },
     })
-    const terms = await Promise.all(rest.map(({ url }) => call(url, '/api/v1/cluster/status')))
-    for (const daemon of rest) await allocate(daemon.url, { network_id: network.id })
+    const statusesBefore = await Promise.all(
+      remaining.map(({ url }) => call(url, '/api/v1/cluster/status')),
+    )
+    for (const daemon of remaining) await allocate(daemon.url, { network_id: network.id })
     const reports = await writers.stop()
     const failures = reports.flatMap(report => report.failures)
     t.same(
@@ -123,14 +130,16 @@ t.test(
     )
     await checkNothingLost(
       t,
-      rest.map(({ url }) => url),
+      remaining.map(({ url }) => url),
       reports.flatMap(report => report.allocations),
     )
-    const after = await Promise.all(rest.map(({ url }) => call(url, '/api/v1/cluster/status')))
+    const statusesAfter = await Promise.all(
+      remaining.map(({ url }) => call(url, '/api/v1/cluster/status')),
+    )
     t.same(
-      after.map(({ body: status }) => (status as { term: number }).term),
-      terms.map(({ body: status }) => (status as { term: number }).term),
-      'the removed node unseats nobody',
+      statusesAfter.map(({ body: status }) => (status as { term: number }).term),
+      statusesBefore.map(({ body: status }) => (status as { term: number }).term),
+      'the removed node causes no new election',
     )
   },
 )

@@ -1,4 +1,4 @@
-// Nodes that all come back at other addresses, as pods do: they find one another by their configuration.
+// Tests nodes that restart at new addresses, as pods do: they find each other through their configuration.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -11,7 +11,7 @@ for (const count of [3, 2])
   t.test(`${count} of three nodes move at once`, async t => {
     const { directory, daemons, urls } = await startCluster(t)
     const [first = ''] = urls
-    const pool = await createNetwork(first, '10.0.0.0/16')
+    const network = await createNetwork(first, '10.0.0.0/16')
     await Promise.all(daemons.map(daemon => daemon.end('SIGTERM')))
     const file = join(directory, 'cluster.yaml')
     let text = readFileSync(file, 'utf8')
@@ -23,19 +23,21 @@ for (const count of [3, 2])
     writeFileSync(file, text)
     for (const daemon of daemons) daemon.start()
     await Promise.all(daemons.map(daemon => daemon.ready()))
-    await allocate(first, { network_id: pool.id })
-    await until('the address book has the new addresses', async () => {
+    await allocate(first, { network_id: network.id })
+    await until('the member list has the new addresses', async () => {
       const { body } = await call(first, '/api/v1/cluster/status')
-      const known = JSON.stringify(body)
-      return ports.every(port => known.includes(`127.0.0.1:${port}`))
+      const statusText = JSON.stringify(body)
+      return ports.every(port => statusText.includes(`127.0.0.1:${port}`))
     })
   })
 
-t.test('the log names who cannot be reached', async t => {
+t.test('the log names an unreachable peer', async t => {
   const { daemons } = await startCluster(t)
   await daemons[2]?.end('SIGKILL')
   const other = daemons[0]
   if (other === undefined) throw new Error('there are three')
-  await until('it is said', () => /"peer":3.*peer cannot be reached/.test(logOf(other)))
+  await until('the unreachable peer is logged', () =>
+    /"peer":3.*peer cannot be reached/.test(logOf(other)),
+  )
   t.match(logOf(other), /"addresses":\["127\.0\.0\.1:\d+"\]/)
 })

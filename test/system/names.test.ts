@@ -1,5 +1,5 @@
-// ipam export --watch beside a running dnsmasq: names that are allocated over three nodes are answered soon, also while the
-// leader is killed, and released ones are not. EXPORT_NAMES sets how many (1000 for figures).
+// Tests `ipam export --watch` feeding a real dnsmasq: names allocated on three nodes soon resolve, even while the
+// leader is killed, and released names stop resolving. EXPORT_NAMES sets their number (1000 for measurements).
 import { spawn, spawnSync } from 'node:child_process'
 import { Resolver } from 'node:dns/promises'
 import { once } from 'node:events'
@@ -16,74 +16,83 @@ import { until } from './until.js'
 
 const NAMES = Number(process.env.EXPORT_NAMES ?? 60)
 const PAUSE_MS = 50
-const LOOK_MS = 10
-const isThere = spawnSync('dnsmasq', ['--version']).error === undefined
+const POLL_MS = 10
+const hasDnsmasq = spawnSync('dnsmasq', ['--version']).error === undefined
 
-/** More would overflow the socket of the name server, and go unanswered. */
-const ASKED_AT_ONCE = 50
+/** More would overflow the name server's socket buffer, and go unanswered. */
+const CONCURRENT_QUERIES_MAX = 50
 
-t.test(`${NAMES} names`, { skip: isThere ? false : 'dnsmasq is not installed' }, async t => {
-  const cluster = await startCluster(t)
-  const [url = ''] = cluster.urls
-  const { id: networkId } = await createNetwork(url, '10.0.0.0/16')
-  const resolver = await startNameServer(t, cluster)
+t.test(
+  `${NAMES} allocated names resolve through dnsmasq`,
+  { skip: hasDnsmasq ? false : 'dnsmasq is not installed' },
+  async t => {
+    const cluster = await startCluster(t)
+    const [url = ''] = cluster.urls
+    const { id: networkId } = await createNetwork(url, '10.0.0.0/16')
+    const resolver = await startNameServer(t, cluster)
 
-  const waiting = new Set<Acknowledged>()
-  const all: Acknowledged[] = []
-  const stop = new AbortController()
-  const onAllocated = (one: Acknowledged) => {
-    waiting.add(one)
-    if (all.push(one) >= NAMES) stop.abort()
-  }
-  const clients = cluster.urls.map((_, first) =>
-    allocateUntil(stop.signal, {
-      ...{ urls: cluster.urls, first, networkId, pauseMs: PAUSE_MS, onAllocated },
-    }),
-  )
-  const delays: number[] = []
-  const looking = (async () => {
-    while (!stop.signal.aborted || waiting.size > 0) {
-      for (const one of await known(resolver, [...waiting])) {
-        waiting.delete(one)
-        delays.push(performance.now() - one.atMs)
-      }
-      await sleep(LOOK_MS)
+    const waiting = new Set<Acknowledged>()
+    const all: Acknowledged[] = []
+    const stop = new AbortController()
+    const onAllocated = (one: Acknowledged) => {
+      waiting.add(one)
+      if (all.push(one) >= NAMES) stop.abort()
     }
-  })()
-  await until('half of them are there', () => all.length >= NAMES / 2)
-  const leader = await leaderAmong(cluster.daemons)
-  await leader.end('SIGKILL')
-  const reports = await Promise.all(clients)
-  await looking
-  t.same(
-    reports.flatMap(({ failures }) => failures),
-    [],
-    'no client saw an error answer',
-  )
-  delays.sort((one, other) => one - other)
-  const [middle, last] = [delays[delays.length >> 1], delays.at(-1)].map(ms => Math.round(ms ?? 0))
-  t.comment(`${all.length} names: answered after ${middle} ms (median), ${last} ms (worst)`)
+    const clients = cluster.urls.map((_, first) =>
+      allocateUntil(stop.signal, {
+        ...{ urls: cluster.urls, first, networkId, pauseMs: PAUSE_MS, onAllocated },
+      }),
+    )
+    const delays: number[] = []
+    const polling = (async () => {
+      while (!stop.signal.aborted || waiting.size > 0) {
+        for (const one of await resolvable(resolver, [...waiting])) {
+          waiting.delete(one)
+          delays.push(performance.now() - one.atMs)
+        }
+        await sleep(POLL_MS)
+      }
+    })()
+    await until('half of the names are allocated', () => all.length >= NAMES / 2)
+    const leader = await leaderAmong(cluster.daemons)
+    await leader.end('SIGKILL')
+    const reports = await Promise.all(clients)
+    await polling
+    t.same(
+      reports.flatMap(({ failures }) => failures),
+      [],
+      'no client got an error response',
+    )
+    delays.sort((one, other) => one - other)
+    const [median, worst] = [delays[delays.length >> 1], delays.at(-1)].map(ms =>
+      Math.round(ms ?? 0),
+    )
+    t.comment(`${all.length} names: answered after ${median} ms (median), ${worst} ms (worst)`)
 
-  leader.start()
-  await leader.ready()
-  const released = all.filter((_, at) => at % 3 === 0)
-  for (const { id } of released)
-    await call(url, `/api/v1/allocations/${id}/release`, { method: 'POST', body: {} })
-  await until('released names are gone', async () => {
-    const left = await known(resolver, released)
-    return left.length === 0
-  })
-  const kept = all.filter(one => !released.includes(one))
-  t.equal((await known(resolver, kept)).length, kept.length, 'the others are all there')
-})
+    leader.start()
+    await leader.ready()
+    const released = all.filter((_, at) => at % 3 === 0)
+    for (const { id } of released)
+      await call(url, `/api/v1/allocations/${id}/release`, { method: 'POST', body: {} })
+    await until('released names are gone', async () => {
+      const left = await resolvable(resolver, released)
+      return left.length === 0
+    })
+    const kept = all.filter(one => !released.includes(one))
+    t.equal((await resolvable(resolver, kept)).length, kept.length, 'all other names still resolve')
+  },
+)
 
-/** Those that the name server knows, with the right address. */
-async function known(resolver: Resolver, asked: readonly Acknowledged[]): Promise<Acknowledged[]> {
+/** The allocations whose host name resolves to the right address. */
+async function resolvable(
+  resolver: Resolver,
+  allocations: readonly Acknowledged[],
+): Promise<Acknowledged[]> {
   const found: Acknowledged[] = []
-  for (let at = 0; at < asked.length; at += ASKED_AT_ONCE) {
-    const some = asked.slice(at, at + ASKED_AT_ONCE)
-    const answers = await Promise.all(some.map(({ hostname }) => addressesOf(resolver, hostname)))
-    found.push(...some.filter(({ ip }, n) => answers[n]?.includes(ip)))
+  for (let at = 0; at < allocations.length; at += CONCURRENT_QUERIES_MAX) {
+    const batch = allocations.slice(at, at + CONCURRENT_QUERIES_MAX)
+    const answers = await Promise.all(batch.map(({ hostname }) => addressesOf(resolver, hostname)))
+    found.push(...batch.filter(({ ip }, n) => answers[n]?.includes(ip)))
   }
   return found
 }
@@ -92,13 +101,13 @@ async function addressesOf(resolver: Resolver, hostname: string): Promise<readon
   try {
     return await resolver.resolve4(hostname)
   } catch (error) {
-    // What it does not know it asks of nobody, and refuses.
+    // With no upstream server, dnsmasq refuses queries for unknown names.
     if ((error as NodeJS.ErrnoException).code === 'EREFUSED') return []
     throw error
   }
 }
 
-/** dnsmasq with the directory of a running export. */
+/** Starts dnsmasq on a hosts directory that `ipam export --watch` keeps up to date. */
 async function startNameServer(t: Test, { directory, urls }: ClusterOfThree): Promise<Resolver> {
   const hosts = join(directory, 'hosts')
   mkdirSync(hosts)

@@ -1,4 +1,4 @@
-// `npm start` and `npm run cluster` as a person runs them: in a terminal of their own, ended with Ctrl-C.
+// Runs `npm start` or `npm run cluster` as a user would: in its own process group, stopped with Ctrl-C.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { connect } from 'node:net'
 import type { Test } from 'tap'
@@ -11,13 +11,13 @@ export class NpmProgram {
   readonly #exited: Promise<void>
   #printed = ''
 
-  /** @param args of npm. Ends with the test. */
+  /** The program is killed when the test ends. @param args npm's arguments */
   constructor(
     t: Test,
     args: readonly string[],
     environment: { readonly [name: string]: string } = {},
   ) {
-    // A process group of its own is what Ctrl-C in a terminal reaches.
+    // `detached` creates a process group, so that a signal reaches all its processes, as Ctrl-C does.
     this.#child = spawn('npm', [...args], {
       cwd: projectRoot(),
       detached: true,
@@ -41,6 +41,7 @@ export class NpmProgram {
     return this.#printed
   }
 
+  /** Waits until the output matches the pattern. */
   async prints(pattern: RegExp): Promise<RegExpExecArray> {
     try {
       return await until(`${pattern} is printed`, () => pattern.exec(this.#printed))
@@ -49,13 +50,13 @@ export class NpmProgram {
     }
   }
 
-  /** Resolves with the exit code when it has ended by itself. */
+  /** Waits until the program exits by itself. @returns its exit code */
   async ended(): Promise<number | null> {
     await this.#exited
     return this.#child.exitCode
   }
 
-  /** Resolves when every process of it has closed its output. */
+  /** Sends Ctrl-C, and waits until all processes of the program have closed their output. */
   async interrupt(): Promise<void> {
     this.#signal('SIGINT')
     await this.#exited
@@ -71,7 +72,7 @@ export class NpmProgram {
   }
 }
 
-/** Whether somebody listens on a port of this machine. */
+/** Whether something listens on this local port. */
 export function isTaken(port: number): Promise<boolean> {
   return new Promise(resolve => {
     const socket = connect(port, '127.0.0.1')

@@ -1,72 +1,81 @@
-// The leader stands still for five seconds while the others go on without it: what it says when it wakes must be true.
+// Tests a leader that is frozen for five seconds while the others elect a new one: when it resumes, it must not serve
+// stale data.
 import { setTimeout as sleep } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { leaderAmong, logOf, startCluster, statusOf } from './cluster-of-three.js'
 import { allocate, call, createNetwork, type Network } from './http.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
-const STOP_MS = 5000
-/** Requests that lie in the sleeper's sockets when it wakes, while it still takes itself for the leader. */
-const READS_ASLEEP = 32
-const READS_AWAKE = 50
+const FREEZE_MS = 5000
+/** Reads queued in the frozen leader's sockets, which it handles while it still believes that it leads. */
+const READS_WHILE_FROZEN = 32
+const READS_AFTER_RESUME = 50
 
 t.test('a leader that slept gives no stale read, steps down and catches up', async t => {
   const { daemons, urls } = await startCluster(t)
-  const pool = await createNetwork(urls[0] as string, '10.0.0.0/16')
-  const sleeper = await leaderAmong(daemons)
-  const before = await statusOf(sleeper.url)
-  const awake = daemons.filter(daemon => daemon !== sleeper)
-  const writers = startWriters({ urls, networkId: pool.id, clients: 6 })
-  t.teardown(() => sleeper.signal('SIGCONT'))
+  const loadNetwork = await createNetwork(urls[0] as string, '10.0.0.0/16')
+  const frozen = await leaderAmong(daemons)
+  const before = await statusOf(frozen.url)
+  const others = daemons.filter(daemon => daemon !== frozen)
+  const writers = startWriters({ urls, networkId: loadNetwork.id, clients: 6 })
+  t.teardown(() => frozen.signal('SIGCONT'))
 
-  sleeper.signal('SIGSTOP')
-  const wakes = sleep(STOP_MS)
-  const successor = await leaderAmong(awake)
+  frozen.signal('SIGSTOP')
+  const freezeOver = sleep(FREEZE_MS)
+  const successor = await leaderAmong(others)
   const written = await createNetwork(successor.url, '10.200.0.0/24')
   const address = await allocate(successor.url, { network_id: written.id })
-  await wakes
-  const asleep = Array.from({ length: READS_ASLEEP }, () =>
-    call(sleeper.url, `/api/v1/allocations/${address.id}`),
+  await freezeOver
+  const queuedReads = Array.from({ length: READS_WHILE_FROZEN }, () =>
+    call(frozen.url, `/api/v1/allocations/${address.id}`),
   )
-  const late = allocate(sleeper.url, { network_id: written.id, ip: '10.200.0.77' })
-  // So that they are in its sockets before it runs again; were they not, the test would only be milder.
+  const queuedWrite = allocate(frozen.url, { network_id: written.id, ip: '10.200.0.77' })
+  // Let the requests reach its sockets before it resumes. If they do not, the test is only weaker.
   await sleep(100)
-  sleeper.signal('SIGCONT')
+  frozen.signal('SIGCONT')
 
-  const answers = await Promise.all(asleep)
+  const answers = await Promise.all(queuedReads)
   t.same(
     answers.filter(({ status }) => status !== 200).map(({ status, body }) => ({ status, body })),
     [],
-    'reads that waited for it to wake see what was written meanwhile',
+    'reads queued during the freeze see what was written meanwhile',
   )
-  t.equal((await late).ip, '10.200.0.77', 'a write that waited for it is done by the new leader')
-  await readsAreFresh(t, { writeTo: successor.url, readFrom: sleeper.url })
+  t.equal(
+    (await queuedWrite).ip,
+    '10.200.0.77',
+    'a write queued during the freeze is applied by the new leader',
+  )
+  await checkFreshReads(t, { writeTo: successor.url, readFrom: frozen.url })
 
   const leader = await leaderAmong(daemons)
-  t.not(leader, sleeper, 'another node leads')
-  const after = await statusOf(sleeper.url)
+  t.not(leader, frozen, 'another node leads')
+  const after = await statusOf(frozen.url)
   t.equal(after.role, 'follower', 'it has stepped down')
   t.ok(after.term > before.term, 'in a newer term')
-  t.match(logOf(sleeper), /this process stalled/, 'and says that it stood still')
+  t.match(logOf(frozen), /this process stalled/, 'and logs that it stalled')
   const reports = await writers.stop()
   t.same(
     reports.flatMap(report => report.failures),
     [],
-    'no client saw an error answer',
+    'no client got an error response',
   )
   const acknowledged = reports.flatMap(report => report.allocations)
   await checkNothingLost(t, urls, [...acknowledged, address])
 })
 
-async function readsAreFresh(
+async function checkFreshReads(
   t: Test,
   { writeTo, readFrom }: { readonly writeTo: string; readonly readFrom: string },
 ): Promise<void> {
   const stale: Network[] = []
-  for (let round = 0; round < READS_AWAKE; round++) {
+  for (let round = 0; round < READS_AFTER_RESUME; round++) {
     const network = await createNetwork(writeTo, `10.201.${round}.0/24`)
     const { status } = await call(readFrom, `/api/v1/networks/${network.id}`)
     if (status !== 200) stale.push(network)
   }
-  t.same(stale, [], `${READS_AWAKE} writes elsewhere, each read at once on the woken node`)
+  t.same(
+    stale,
+    [],
+    `${READS_AFTER_RESUME} writes to the new leader, each read at once on the resumed node`,
+  )
 }

@@ -1,5 +1,5 @@
-// Three real daemons, 16 clients spread over them, all taking blocks and route targets of the same pools at once: every
-// answer is a different one, and none is an error.
+// Tests 16 concurrent clients on three real daemons, allocating blocks and route targets from the same pools: every
+// result is unique, and no request fails.
 import t from 'tap'
 import { startCluster } from './cluster-of-three.js'
 import { call } from './http.js'
@@ -7,7 +7,7 @@ import { call } from './http.js'
 const CLIENTS = 16
 const BLOCKS_PER_CLIENT = 50
 
-t.test(`${CLIENTS} clients at once take blocks and route targets`, async t => {
+t.test(`${CLIENTS} concurrent clients allocate blocks and route targets`, async t => {
   const { urls } = await startCluster(t)
   const post = async (client: number, path: string, body: object) => {
     const url = urls[client % urls.length] as string
@@ -16,14 +16,14 @@ t.test(`${CLIENTS} clients at once take blocks and route targets`, async t => {
   const blocks = { name: 'links', pool_type: 'ipv4', cidr: '10.1.0.0/16' }
   const numbers = { format_type: 0, admin_value: '65000', range_start: 1, range_end: 60_000 }
   t.equal((await post(0, 'ip-pools', blocks)).status, 201)
-  // Two pools of one space: what one has handed out the other never does.
+  // Two pools with the same range: a value allocated from one must never come from the other.
   for (const name of ['red', 'blue'])
     t.equal((await post(0, 'rtrd-pools', { name, pool_type: 'rt', ...numbers })).status, 201)
 
   const taken = { blocks: [] as string[], numbers: [] as string[] }
   const failures: string[] = []
   const client = async (n: number): Promise<void> => {
-    for (let taking = 0; taking < BLOCKS_PER_CLIENT; taking++) {
+    for (let round = 0; round < BLOCKS_PER_CLIENT; round++) {
       const block = await post(n, 'ip-pools/links/allocate', { prefix_length: 30 })
       const number = await post(n, `rtrd-pools/${n % 2 === 0 ? 'red' : 'blue'}/allocate`, {})
       for (const answer of [block, number])
@@ -33,17 +33,21 @@ t.test(`${CLIENTS} clients at once take blocks and route targets`, async t => {
     }
   }
   await Promise.all(Array.from({ length: CLIENTS }, (_, n) => client(n)))
-  t.same(failures, [], 'nobody saw an error')
-  const wanted = CLIENTS * BLOCKS_PER_CLIENT
-  t.equal(new Set(taken.blocks).size, wanted, 'no block twice')
-  t.equal(new Set(taken.numbers).size, wanted, 'no route target twice, in two pools of one space')
+  t.same(failures, [], 'no client got an error')
+  const expectedCount = CLIENTS * BLOCKS_PER_CLIENT
+  t.equal(new Set(taken.blocks).size, expectedCount, 'no block twice')
+  t.equal(
+    new Set(taken.numbers).size,
+    expectedCount,
+    'no route target twice, even across the overlapping pools',
+  )
   for (const url of urls) {
     const { body } = await call(url, '/api/v1/ip-pools/links/allocations')
     const { total_allocations: total, allocations } = body as {
       readonly total_allocations: number
       readonly allocations: readonly { readonly allocated_cidr: string }[]
     }
-    t.equal(total, wanted)
+    t.equal(total, expectedCount)
     t.same(new Set(allocations.map(({ allocated_cidr: cidr }) => cidr)), new Set(taken.blocks), url)
   }
 })

@@ -1,4 +1,4 @@
-// Processes that die: each in turn while clients write, then two of three, then all at once.
+// Tests killing nodes with SIGKILL: each in turn while clients write, then two of three, then all at once.
 import t, { type Test } from 'tap'
 import type { Daemon } from '../support/processes.js'
 import type { Acknowledged } from './allocating-client.js'
@@ -10,28 +10,28 @@ const CLIENTS = 6
 
 t.test('each node in turn, two of three and all three are killed, and nothing is lost', async t => {
   const { daemons, urls } = await startCluster(t)
-  const pool = await createNetwork(urls[0] as string, '10.0.0.0/16')
+  const network = await createNetwork(urls[0] as string, '10.0.0.0/16')
   const acknowledged: Acknowledged[] = []
 
   await t.test('each node in turn, the leader first', async t => {
-    const writers = startWriters({ urls, networkId: pool.id, clients: CLIENTS })
+    const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
     const leader = await leaderAmong(daemons)
     for (const victim of [leader, ...daemons.filter(daemon => daemon !== leader)]) {
       await victim.end('SIGKILL')
       const others = daemons.filter(daemon => daemon !== victim)
-      for (const { url } of others) await allocate(url, { network_id: pool.id })
+      for (const { url } of others) await allocate(url, { network_id: network.id })
       victim.start()
       await victim.ready()
     }
     const reports = await writers.stop()
     const failures = reports.flatMap(report => report.failures)
-    t.same(failures, [], 'no client saw an error answer')
+    t.same(failures, [], 'no client got an error response')
     acknowledged.push(...reports.flatMap(report => report.allocations))
   })
-  await t.test('one of three alone', t => aloneTest(t, daemons, pool.id))
+  await t.test('two of three', t => checkWithoutMajority(t, daemons, network.id))
   await t.test('all three at once', async t => {
-    const writers = startWriters({ urls, networkId: pool.id, clients: CLIENTS })
-    for (const { url } of daemons) await allocate(url, { network_id: pool.id })
+    const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
+    for (const { url } of daemons) await allocate(url, { network_id: network.id })
     const ended = Promise.all(daemons.map(daemon => daemon.end('SIGKILL')))
     const stopped = writers.stop()
     await ended
@@ -39,28 +39,32 @@ t.test('each node in turn, two of three and all three are killed, and nothing is
     await Promise.all(daemons.map(daemon => daemon.ready()))
     const reports = await stopped
     const failures = reports.flatMap(report => report.failures)
-    t.same(failures, [], 'the same requests, sent again, are answered by the restarted nodes')
+    t.same(failures, [], 'retried requests succeed on the restarted nodes')
     acknowledged.push(...reports.flatMap(report => report.allocations))
   })
   await checkNothingLost(t, urls, acknowledged)
 })
 
-/** What a node can still say without a majority, and that it says in time what it cannot. */
-async function aloneTest(t: Test, daemons: readonly Daemon[], networkId: string): Promise<void> {
-  const alone = await leaderAmong(daemons)
-  const others = daemons.filter(daemon => daemon !== alone)
+/** Checks what a node still serves without a majority, and that it refuses the rest within the request's timeout. */
+async function checkWithoutMajority(
+  t: Test,
+  daemons: readonly Daemon[],
+  networkId: string,
+): Promise<void> {
+  const survivor = await leaderAmong(daemons)
+  const others = daemons.filter(daemon => daemon !== survivor)
   await Promise.all(others.map(daemon => daemon.end('SIGKILL')))
   const path = `/api/v1/networks/${networkId}`
-  t.equal((await call(alone.url, '/livez')).status, 200, 'it lives')
-  t.equal((await call(alone.url, `${path}?level=none`)).status, 200, 'its own state is readable')
-  const hurried = { headers: { 'request-timeout': '1' } }
-  const read = await call(alone.url, path, hurried)
+  t.equal((await call(survivor.url, '/livez')).status, 200, 'it is still alive')
+  t.equal((await call(survivor.url, `${path}?level=none`)).status, 200, 'its own state is readable')
+  const shortTimeout = { headers: { 'request-timeout': '1' } }
+  const read = await call(survivor.url, path, shortTimeout)
   t.equal(read.status, 503, 'a linearizable read is refused')
   t.match(read.body, { code: 503, outcome: 'known' })
-  t.ok(read.headers.get('retry-after'), 'with a word on when to ask again')
+  t.ok(read.headers.get('retry-after'), 'with a Retry-After header')
 
   const key = 'the-same-request'
-  const write = await call(alone.url, '/api/v1/allocations', {
+  const write = await call(survivor.url, '/api/v1/allocations', {
     method: 'POST',
     body: { network_id: networkId, ip: '10.0.250.1' },
     headers: { 'request-timeout': '1', 'idempotency-key': key },
@@ -75,6 +79,6 @@ async function aloneTest(t: Test, daemons: readonly Daemon[], networkId: string)
     body: { network_id: networkId, ip: '10.0.250.1' },
     headers: { 'idempotency-key': key },
   })
-  t.equal(answer.status, 201, 'the same request, sent again, is done, whichever of the two did it')
+  t.equal(answer.status, 201, 'the retry succeeds, whether or not the first attempt was applied')
   t.match(answer.body, { ip: '10.0.250.1', network_id: networkId })
 }

@@ -1,4 +1,5 @@
-// What `npm start` says on a machine where it cannot work: in a clone of its own, with real npm and a real compiler.
+// Tests the error messages of `npm start` (bin/prepare.mjs) on machines where it cannot work, in a fresh clone with
+// real npm and a real compiler.
 import { spawn } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,11 +10,10 @@ import { mountDisk } from './small-disk.js'
 import { runBash, withoutLoaders } from './workflow.js'
 
 const SMALL_DISK_BYTES = 48 * 1024 * 1024
-const NOBODY = 65_534
-/** As few programs as a machine has where nobody compiles. */
+const NOBODY_UID = 65_534
+/** The only programs on the PATH of a simulated machine without a compiler. */
 const WITHOUT_COMPILER = ['sh', 'env', 'git']
 
-/** Compiling takes ten seconds alone, and minutes beside other work. */
 type Outcome = { readonly exitCode: number | null; readonly printed: string }
 
 function prepare(
@@ -47,7 +47,7 @@ async function cloneInto(directory: string): Promise<string> {
   return clone
 }
 
-t.test('a Node that is too old', async t => {
+t.test('Node is too old', async t => {
   const code = `Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '18.20.8' } })`
   const nodeArgs = ['--import', `data:text/javascript,${encodeURIComponent(code)}`]
   const { exitCode, printed } = await prepare(projectRoot(), { nodeArgs })
@@ -55,55 +55,61 @@ t.test('a Node that is too old', async t => {
   t.match(printed, /^ipam: Node 18\.20\.8 is too old: install Node 20 or newer/)
 })
 
-t.test('a directory of somebody else', async t => {
+t.test('the directory is not writable', async t => {
   const directory = temporaryDirectory(t)
   const clone = await cloneInto(directory)
   chmodSync(directory, 0o755)
   chmodSync(clone, 0o555)
-  const user = process.getuid?.() === 0 ? { user: NOBODY } : {}
+  const user = process.getuid?.() === 0 ? { user: NOBODY_UID } : {}
   const { exitCode, printed } = await prepare(clone, user)
   t.equal(exitCode, 1)
   t.match(printed, `${clone} cannot be written by this user`)
   chmodSync(clone, 0o755)
 })
 
-t.test('no compiler: it says what to install, and compiles once that is there', async t => {
-  const directory = temporaryDirectory(t)
-  const clone = await cloneInto(directory)
-  const programs = join(directory, 'programs')
-  mkdirSync(programs)
-  for (const name of WITHOUT_COMPILER) {
-    const { printed } = await runBash(`command -v ${name}`)
-    symlinkSync(printed.trim(), join(programs, name))
-  }
-  const npm =
-    process.env.npm_execpath ?? (await runBash('realpath $(command -v npm)')).printed.trim()
-  const environment = {
-    PATH: programs,
-    npm_execpath: npm,
-    npm_config_build_from_source: 'true',
-  }
-  symlinkSync(process.execPath, join(programs, 'node'))
-  const refused = await prepare(clone, { environment })
-  t.equal(refused.exitCode, 1)
-  t.match(refused.printed, /compiling SQLite failed: a C\+\+ compiler, make and python3 are needed/)
-  t.match(refused.printed, 'apt-get install g++ make python3')
-  const [, log = ''] = /All that was printed: (.*)/.exec(refused.printed) ?? []
-  t.match(readFileSync(log, 'utf8'), /gyp/, 'the log has the words of the tools')
+t.test(
+  'without a compiler it says what to install, and compiles once one is available',
+  async t => {
+    const directory = temporaryDirectory(t)
+    const clone = await cloneInto(directory)
+    const programs = join(directory, 'programs')
+    mkdirSync(programs)
+    for (const name of WITHOUT_COMPILER) {
+      const { printed } = await runBash(`command -v ${name}`)
+      symlinkSync(printed.trim(), join(programs, name))
+    }
+    const npm =
+      process.env.npm_execpath ?? (await runBash('realpath $(command -v npm)')).printed.trim()
+    const environment = {
+      PATH: programs,
+      npm_execpath: npm,
+      npm_config_build_from_source: 'true',
+    }
+    symlinkSync(process.execPath, join(programs, 'node'))
+    const refused = await prepare(clone, { environment })
+    t.equal(refused.exitCode, 1)
+    t.match(
+      refused.printed,
+      /compiling SQLite failed: a C\+\+ compiler, make and python3 are needed/,
+    )
+    t.match(refused.printed, 'apt-get install g++ make python3')
+    const [, log = ''] = /All that was printed: (.*)/.exec(refused.printed) ?? []
+    t.match(readFileSync(log, 'utf8'), /gyp/, "the log contains the tools' output")
 
-  // Without optimization, which is most of the time.
-  const quick = { CFLAGS: '-O0', CXXFLAGS: '-O0', npm_config_build_from_source: 'true' }
-  const done = await prepare(clone, { environment: { ...quick, npm_execpath: npm } })
-  t.same(done, { exitCode: 0, printed: 'ipam: compiling SQLite\n' })
-  const again = await prepare(clone)
-  t.same(again, { exitCode: 0, printed: '' }, 'the next start has nothing to do')
-})
+    // Skip optimization, which would take most of the time.
+    const quick = { CFLAGS: '-O0', CXXFLAGS: '-O0', npm_config_build_from_source: 'true' }
+    const done = await prepare(clone, { environment: { ...quick, npm_execpath: npm } })
+    t.same(done, { exitCode: 0, printed: 'ipam: compiling SQLite\n' })
+    const again = await prepare(clone)
+    t.same(again, { exitCode: 0, printed: '' }, 'the next start has nothing to do')
+  },
+)
 
-t.test('a disk that is full while packages are installed', async t => {
+t.test('the disk fills up while packages are installed', async t => {
   const disk = join(temporaryDirectory(t), 'disk')
-  const refusal = mountDisk(t, disk, SMALL_DISK_BYTES)
-  if (refusal !== null) {
-    t.pass(`left out: a file system of its own could not be mounted (${refusal})`, { skip: true })
+  const mountError = mountDisk(t, disk, SMALL_DISK_BYTES)
+  if (mountError !== null) {
+    t.pass(`skipped: a small file system could not be mounted (${mountError})`, { skip: true })
     return
   }
   const clone = await cloneInto(disk)

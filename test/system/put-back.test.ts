@@ -1,4 +1,5 @@
-// Three machines are restored from images of different moments: whoever has what the others have not stops, says so, and can be recovered.
+// Tests three machines restored from disk images of different ages: the node with entries that the others lack stops
+// serving, explains why, and can be recovered.
 import { cpSync, rmSync } from 'node:fs'
 import t from 'tap'
 import { type Daemon, dataDirectoryOf } from '../support/processes.js'
@@ -7,7 +8,7 @@ import { call, createNetwork, type Network } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { until } from './until.js'
 
-async function cidrs({ url }: Daemon): Promise<readonly string[]> {
+async function networkCidrs({ url }: Daemon): Promise<readonly string[]> {
   const { body } = await call(url, '/api/v1/networks')
   return (body as Network[]).map(({ cidr }) => cidr)
 }
@@ -24,9 +25,9 @@ t.test('disks restored from different moments never serve different data', async
     await daemon.ready()
   }
   for (const daemon of daemons) await daemon.end('SIGTERM')
-  for (const place of daemons.map(dataDirectoryOf)) {
-    rmSync(place, { recursive: true })
-    cpSync(`${place}.image`, place, { recursive: true })
+  for (const dataDirectory of daemons.map(dataDirectoryOf)) {
+    rmSync(dataDirectory, { recursive: true })
+    cpSync(`${dataDirectory}.image`, dataDirectory, { recursive: true })
   }
   one.start()
   two.start()
@@ -44,30 +45,30 @@ t.test('disks restored from different moments never serve different data', async
     status: 503,
     body: { reason: 'diverged' },
   })
-  await until('the leader names it', () =>
+  await until('the leader logs the conflict', () =>
     /node 3 has committed entries up to \d+ that this cluster lacks/.test(logOf(one) + logOf(two)),
   )
   t.match(await runIpam('cluster', 'status', '--server', one.url), {
     code: 0,
     text: /\n3 .* another history\n/,
   })
-  t.same(await cidrs(one), ['10.1.0.0/24', '10.2.0.0/24', '10.9.0.0/24'])
-  t.same(await cidrs(two), await cidrs(one))
+  t.same(await networkCidrs(one), ['10.1.0.0/24', '10.2.0.0/24', '10.9.0.0/24'])
+  t.same(await networkCidrs(two), await networkCidrs(one))
 
   await newest.end('SIGTERM')
   newest.start()
   t.equal(await newest.exited(), 1)
   t.match(logOf(newest), /is refused: this node has committed entries/)
-  const place = dataDirectoryOf(newest)
-  t.match(await runIpam('check', '--data-dir', place), {
+  const dataDirectory = dataDirectoryOf(newest)
+  t.match(await runIpam('check', '--data-dir', dataDirectory), {
     code: 0,
     text: /no daemon starts here, as this node has committed entries/,
   })
 
   for (const daemon of [one, two]) await daemon.end('SIGTERM')
-  const recovered = await runIpam('cluster', 'recover', '--data-dir', place, '--yes')
+  const recovered = await runIpam('cluster', 'recover', '--data-dir', dataDirectory, '--yes')
   t.equal(recovered.code, 0, recovered.text)
   newest.start()
   await newest.ready()
-  t.same(await cidrs(newest), ['10.1.0.0/24', '10.2.0.0/24', '10.3.0.0/24'])
+  t.same(await networkCidrs(newest), ['10.1.0.0/24', '10.2.0.0/24', '10.3.0.0/24'])
 })

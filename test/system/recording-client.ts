@@ -1,14 +1,16 @@
-// A client that allocates, reads and releases, and writes its history down; when its connection breaks or the node has just been started, it asks another node.
+// A test client that allocates, reads and releases, and records its history for the linearizability check. If the
+// connection breaks or the node is still starting, it retries on the next node.
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Listed, Operation } from '../history/operation.js'
 import { type HistoryRecorder, revisionOf } from '../history/recorder.js'
 import { notInService } from './http.js'
 
+/** Pause after every node has failed in a row. */
 const ALL_BROKEN_PAUSE_MS = 50
-/** Of its own allocations, those it may still release or read. */
-const KEPT = 20
-/** Of those that other clients made lately, those it may read. */
+/** How many of its own allocations a client remembers for releasing. */
+const OWN_MAX = 20
+/** How many recent allocations of all clients are remembered for reading. */
 const SHARED_MAX = 50
 
 export type RecordingTask = {
@@ -21,53 +23,61 @@ export type RecordingTask = {
   readonly shared: Listed[]
 }
 
-type Heard = { readonly status: number; readonly headers: Headers; readonly body: unknown }
+type Reply = { readonly status: number; readonly headers: Headers; readonly body: unknown }
 
-/** @returns error answers; there must be none */
+/** @returns the error responses; tests expect none */
 export async function recordUntil(signal: AbortSignal, task: RecordingTask): Promise<string[]> {
   const failures: string[] = []
-  const own: Listed[] = []
+  const ownAllocations: Listed[] = []
   while (!signal.aborted) {
-    const kind = task.random()
-    if (kind < 0.4 || own.length === 0) await allocates(task, own, failures)
-    else if (kind < 0.8) await reads(task, failures)
-    else await releases(task, own.shift() as Listed, failures)
-    if (own.length > KEPT) own.shift()
+    const roll = task.random()
+    if (roll < 0.4 || ownAllocations.length === 0) await allocate(task, ownAllocations, failures)
+    else if (roll < 0.8) await read(task, failures)
+    else await release(task, ownAllocations.shift() as Listed, failures)
+    if (ownAllocations.length > OWN_MAX) ownAllocations.shift()
   }
   return failures
 }
 
-async function allocates(task: RecordingTask, own: Listed[], failures: string[]): Promise<void> {
+async function allocate(
+  task: RecordingTask,
+  ownAllocations: Listed[],
+  failures: string[],
+): Promise<void> {
   const path = '/api/v1/allocations'
-  const { heard, times } = await ask(task, path, { network_id: task.networkId })
-  if (heard.status !== 201) {
-    failures.push(`${heard.status} ${JSON.stringify(heard.body)}`)
+  const { reply, times } = await sendWithRetry(task, path, { network_id: task.networkId })
+  if (reply.status !== 201) {
+    failures.push(`${reply.status} ${JSON.stringify(reply.body)}`)
     return
   }
-  const { id, ip } = heard.body as Listed
-  own.push({ id, ip })
+  const { id, ip } = reply.body as Listed
+  ownAllocations.push({ id, ip })
   task.shared.push({ id, ip })
   if (task.shared.length > SHARED_MAX) task.shared.shift()
   task.recorder.add({ ...times, op: 'allocate', outcome: 'ok', answer: { id, ip } })
 }
 
-async function releases(task: RecordingTask, { id }: Listed, failures: string[]): Promise<void> {
-  const { heard, times } = await ask(task, `/api/v1/allocations/${id}/release`, {})
-  if (heard.status === 204) task.recorder.add({ ...times, op: 'release', outcome: 'ok', id })
-  else failures.push(`${heard.status} ${JSON.stringify(heard.body)}`)
+async function release(task: RecordingTask, { id }: Listed, failures: string[]): Promise<void> {
+  const { reply, times } = await sendWithRetry(task, `/api/v1/allocations/${id}/release`, {})
+  if (reply.status === 204) task.recorder.add({ ...times, op: 'release', outcome: 'ok', id })
+  else failures.push(`${reply.status} ${JSON.stringify(reply.body)}`)
 }
 
-async function reads(task: RecordingTask, failures: string[]): Promise<void> {
+async function read(task: RecordingTask, failures: string[]): Promise<void> {
   const { shared, random, recorder } = task
   const chosen = shared[Math.floor(random() * shared.length)]
   if (chosen === undefined) return
   const { id } = chosen
-  const { heard, times } = await ask(task, `/api/v1/allocations/${id}?level=linearizable`, null)
-  if (heard.status === 404) recorder.add({ ...times, op: 'read', outcome: 'ok', id, answer: null })
-  else if (heard.status === 200) {
-    const active = (heard.body as { status: string }).status === 'allocated'
+  const { reply, times } = await sendWithRetry(
+    task,
+    `/api/v1/allocations/${id}?level=linearizable`,
+    null,
+  )
+  if (reply.status === 404) recorder.add({ ...times, op: 'read', outcome: 'ok', id, answer: null })
+  else if (reply.status === 200) {
+    const active = (reply.body as { status: string }).status === 'allocated'
     recorder.add({ ...times, op: 'read', outcome: 'ok', id, answer: { active } })
-  } else failures.push(`${heard.status} ${JSON.stringify(heard.body)}`)
+  } else failures.push(`${reply.status} ${JSON.stringify(reply.body)}`)
 }
 
 type Times = Pick<Operation, 'network' | 'client' | 'from'> & {
@@ -75,33 +85,33 @@ type Times = Pick<Operation, 'network' | 'client' | 'from'> & {
   readonly revision: number
 }
 
-/** Until a node answers, with one key. @param body null = a read */
-async function ask(
+/** Tries one node after another, with the same idempotency key, until one responds. @param body null for a GET */
+async function sendWithRetry(
   task: RecordingTask,
   path: string,
   body: object | null,
-): Promise<{ heard: Heard; times: Times }> {
+): Promise<{ reply: Reply; times: Times }> {
   const { client, recorder, urls, networkId: network } = task
   const key = randomUUID()
   const from = recorder.now()
   for (let attempt = 0; ; attempt++) {
-    const heard = await attemptAt(`${urls[(client + attempt) % urls.length]}${path}`, key, body)
-    if (heard !== null) {
+    const reply = await attemptAt(`${urls[(client + attempt) % urls.length]}${path}`, key, body)
+    if (reply !== null) {
       const times = {
         network,
         client,
         from,
         to: recorder.now(),
-        revision: revisionOf(heard.headers),
+        revision: revisionOf(reply.headers),
       }
-      return { heard, times }
+      return { reply, times }
     }
     if ((attempt + 1) % urls.length === 0) await sleep(ALL_BROKEN_PAUSE_MS)
   }
 }
 
 /** @returns null when the connection broke, or the node is not in service yet */
-async function attemptAt(url: string, key: string, body: object | null): Promise<Heard | null> {
+async function attemptAt(url: string, key: string, body: object | null): Promise<Reply | null> {
   try {
     const response = await fetch(url, {
       ...(body === null
@@ -124,7 +134,7 @@ async function attemptAt(url: string, key: string, body: object | null): Promise
   }
 }
 
-/** The end of a history: what every node lists. */
+/** Ends a history by recording the allocation list of every node. */
 export async function recordLists(task: Omit<RecordingTask, 'random' | 'shared'>): Promise<void> {
   const { client, recorder, urls, networkId: network } = task
   for (const url of urls) {

@@ -1,4 +1,5 @@
-// Two of three nodes are lost for ever, and the third becomes a cluster of its own, with everything that was acknowledged and reached its disk.
+// Tests `ipam cluster recover`: two of three nodes are lost for good, and the third becomes a new cluster with every
+// acknowledged write that reached its disk.
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -20,11 +21,11 @@ import { checkNothingLost, startWriters } from './writers.js'
 const CLIENTS = 8
 const ACKNOWLEDGED = 400
 
-t.test('the last node of three goes on alone, and others join it', async t => {
+t.test('the last node of three is recovered, and a new node joins it', async t => {
   const { directory, daemons, urls } = await startCluster(t)
   const network = await createNetwork(urls[0] as string, '10.0.0.0/12')
   const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
-  await until('enough is acknowledged', async () => {
+  await until('enough allocations are acknowledged', async () => {
     const { body } = await call(urls[0] as string, `/api/v1/networks/${network.id}/stats`)
     return (body as { allocated_ips: number }).allocated_ips >= ACKNOWLEDGED
   })
@@ -35,28 +36,28 @@ t.test('the last node of three goes on alone, and others join it', async t => {
   const plans = await Promise.all(
     daemons.map(async daemon => {
       const place = dataDirectoryOf(daemon)
-      const dry = await runIpam('cluster', 'recover', '--data-dir', place, '--dry-run', '--json')
-      t.equal(dry.code, 0, dry.text)
-      return { daemon, place, plan: JSON.parse(dry.text) as RecoveryPlan }
+      const dryRun = await runIpam('cluster', 'recover', '--data-dir', place, '--dry-run', '--json')
+      t.equal(dryRun.code, 0, dryRun.text)
+      return { daemon, place, plan: JSON.parse(dryRun.text) as RecoveryPlan }
     }),
   )
   plans.sort(({ plan: a }, { plan: b }) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex)
-  const [kept, lost, returning] = plans as [Kept, Kept, Kept]
+  const [survivor, lost, returning] = plans as [StoppedNode, StoppedNode, StoppedNode]
   rmSync(lost.place, { recursive: true })
-  const refused = await runIpam('cluster', 'recover', '--data-dir', kept.place)
+  const refused = await runIpam('cluster', 'recover', '--data-dir', survivor.place)
   t.match(refused, { code: 2, text: /others: +nodes \d, \d are refused[\s\S]*pass --yes/ })
-  await interrupted(kept)
+  await checkInterruptedRecovery(survivor)
 
-  const done = await runIpam('cluster', 'recover', '--data-dir', kept.place, '--yes')
+  const done = await runIpam('cluster', 'recover', '--data-dir', survivor.place, '--yes')
   t.match(done, { code: 0, text: /is the only member of the new cluster/ })
-  const again = await runIpam('cluster', 'recover', '--data-dir', kept.place, '--yes')
+  const again = await runIpam('cluster', 'recover', '--data-dir', survivor.place, '--yes')
   t.match(again, { code: 1, text: /is the only voter of its cluster: it needs no other, start it/ })
-  t.match(await checkDirectory(kept.place), {
+  t.match(await checkDirectory(survivor.place), {
     ok: true,
-    state: { appliedIndex: kept.plan.lastIndex + REVISIONS_SKIPPED },
+    state: { appliedIndex: survivor.plan.lastIndex + REVISIONS_SKIPPED },
   })
 
-  const { daemon } = kept
+  const { daemon } = survivor
   daemon.start()
   await daemon.ready()
   await checkNothingLost(t, [daemon.url], acknowledged)
@@ -76,27 +77,30 @@ t.test('the last node of three goes on alone, and others join it', async t => {
   await fresh.daemon.ready()
   await checkNothingLost(t, [daemon.url, fresh.daemon.url], [...acknowledged, next])
 
-  /** At each step at which the power may go, a daemon refuses to start and another recovery comes to the same end. */
-  async function interrupted({ place, plan, daemon }: Kept): Promise<void> {
-    const whole = join(directory, 'whole')
-    cpSync(place, whole, { recursive: true })
-    const { clusterUuid, index } = await recoverDirectory(whole)
+  /**
+   * Simulates a power loss after each step of a recovery: the daemon refuses to start, and a second recovery gives the
+   * same result.
+   */
+  async function checkInterruptedRecovery({ place, plan, daemon }: StoppedNode): Promise<void> {
+    const completed = join(directory, 'whole')
+    cpSync(place, completed, { recursive: true })
+    const { clusterUuid, index } = await recoverDirectory(completed)
     const before = await readIdentity(place)
     if (before === null) throw new Error('the node has an identity')
     const recovering = { ...before, recovering: { clusterUuid } }
 
-    const begun = join(directory, 'begun')
-    cpSync(place, begun, { recursive: true })
-    await replaceIdentity(begun, recovering)
-    const adopted = join(directory, 'adopted')
-    cpSync(begun, adopted, { recursive: true })
+    const afterMarking = join(directory, 'begun')
+    cpSync(place, afterMarking, { recursive: true })
+    await replaceIdentity(afterMarking, recovering)
+    const afterStateCopied = join(directory, 'adopted')
+    cpSync(afterMarking, afterStateCopied, { recursive: true })
     for (const name of ['state', 'CURRENT'])
-      cpSync(join(whole, name), join(adopted, name), { recursive: true })
-    const logged = join(directory, 'logged')
-    cpSync(whole, logged, { recursive: true })
-    await replaceIdentity(logged, recovering)
+      cpSync(join(completed, name), join(afterStateCopied, name), { recursive: true })
+    const afterLogWritten = join(directory, 'logged')
+    cpSync(completed, afterLogWritten, { recursive: true })
+    await replaceIdentity(afterLogWritten, recovering)
 
-    for (const crashed of [begun, adopted, logged]) {
+    for (const crashed of [afterMarking, afterStateCopied, afterLogWritten]) {
       const args = daemon.options.args.map(arg => (arg === place ? crashed : arg))
       const refusing = new Daemon({ ...daemon.options, args, logFile: `${crashed}.log` })
       refusing.start()
@@ -110,9 +114,10 @@ t.test('the last node of three goes on alone, and others join it', async t => {
   }
 })
 
-type Kept = { readonly daemon: Daemon; readonly place: string; readonly plan: RecoveryPlan }
+/** `place` is the node's data directory. */
+type StoppedNode = { readonly daemon: Daemon; readonly place: string; readonly plan: RecoveryPlan }
 
-/** Node 4, empty, as an operator starts it. */
+/** Prepares an empty node 4 that will run with --join. */
 async function newcomer(member: Daemon, directory: string) {
   const [api, raft] = await freePorts(2)
   const peer = `127.0.0.1:${raft}`

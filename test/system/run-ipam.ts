@@ -1,4 +1,4 @@
-// One command of the program as it is shipped, and all it printed.
+// Runs one command of the built program in a child process, and returns its exit code and all its output.
 import { spawn } from 'node:child_process'
 import { ipamProgram } from '../support/processes.js'
 

@@ -1,5 +1,5 @@
-// Secrets on real disks: neither log, state nor backup has the key of logins or the mail password in clear, and nodes whose
-// secret was changed, or given to them later, go on.
+// Tests encryption of secrets at rest ("sealing"): no Raft log, state or backup contains the login signing key or the
+// mail password in plaintext, and nodes keep working when the cluster secret is changed or added later.
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -20,7 +20,7 @@ import { until } from './until.js'
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
 const MAIL_USER = 'mail-user-that-is-no-secret'
 const MAIL_PASSWORD = 'mail-password-that-is-a-secret'
-/** As `makeCluster` writes it. */
+/** The cluster secret that `makeCluster` writes. */
 const SECRET = 'a secret for tests only, long enough'
 const CONFIG = '/api/system/config'
 
@@ -29,7 +29,7 @@ function withAdmin({ options }: Daemon): Daemon {
   return new Daemon({ ...options, environment })
 }
 
-function signInSoon(url: string): Promise<string> {
+function signInWhenReady(url: string): Promise<string> {
   return until('the admin signs in', () => signIn(url, ADMIN))
 }
 
@@ -43,7 +43,7 @@ async function setMailPassword(url: string, token: string): Promise<void> {
   if (answer.status !== 200) throw new Error(`it was refused: ${JSON.stringify(answer.body)}`)
 }
 
-/** As they stand in the state of a node that was stopped; keys oldest first. */
+/** The sealed secrets in a stopped node's state; keys oldest first. */
 function secretsOf(daemon: Daemon) {
   const path = currentState(dataDirectoryOf(daemon))
   if (path === null) throw new Error('the node has a state')
@@ -55,8 +55,8 @@ function secretsOf(daemon: Daemon) {
   return { keys, mailPassword: settings?.smtpPassword ?? '' }
 }
 
-/** All bytes of every file below, one after the other. */
-function bytesBelow(directory: string): Buffer {
+/** The contents of all files under a directory, concatenated. */
+function allBytesIn(directory: string): Buffer {
   const files = readdirSync(directory, { recursive: true, withFileTypes: true })
   return Buffer.concat(
     files
@@ -65,19 +65,19 @@ function bytesBelow(directory: string): Buffer {
   )
 }
 
-t.test('no log, state or backup has a key or the mail password in clear', async t => {
+t.test('no log, state or backup has a signing key or the mail password in plaintext', async t => {
   const { directory, daemons, urls } = await startCluster(t, withAdmin)
   const [first, second] = urls as [string, string]
-  await setMailPassword(second, await signInSoon(first))
+  await setMailPassword(second, await signInWhenReady(first))
   const backup = join(directory, 'the.backup')
   t.match(await runIpam('backup', backup, '--server', second), { code: 0 })
   t.match(await runIpam('check', backup), { code: 0 })
   for (const daemon of daemons) await daemon.end('SIGTERM')
 
   const sealer = new Sealer(SECRET, systemRandom)
-  const places = daemons.map(daemon => bytesBelow(dataDirectoryOf(daemon)))
-  for (const bytes of [...places, readFileSync(backup)])
-    t.ok(bytes.includes(MAIL_USER), 'what is no secret is found, so the search works')
+  const directoryContents = daemons.map(daemon => allBytesIn(dataDirectoryOf(daemon)))
+  for (const bytes of [...directoryContents, readFileSync(backup)])
+    t.ok(bytes.includes(MAIL_USER), 'a non-secret value is found, so the search works')
   for (const daemon of daemons) {
     const { keys, mailPassword } = secretsOf(daemon)
     t.equal(sealer.open(mailPassword, SMTP_PASSWORD), MAIL_PASSWORD)
@@ -87,10 +87,10 @@ t.test('no log, state or backup has a key or the mail password in clear', async 
       const key = sealer.open(secret, signingKeyPurpose(id)) ?? ''
       const raw = Buffer.from(key, 'base64url')
       t.equal(raw.length, 32)
-      for (const bytes of [...places, readFileSync(backup)]) {
-        for (const clear of [key, raw, raw.toString('hex'), MAIL_PASSWORD, SECRET])
-          t.notOk(bytes.includes(clear))
-        t.ok(bytes.includes(secret), 'and where each was sealed')
+      for (const bytes of [...directoryContents, readFileSync(backup)]) {
+        for (const plaintext of [key, raw, raw.toString('hex'), MAIL_PASSWORD, SECRET])
+          t.notOk(bytes.includes(plaintext))
+        t.ok(bytes.includes(secret), 'the sealed form is found')
       }
     }
     t.match(await runIpam('check', '--data-dir', dataDirectoryOf(daemon)), { code: 0 })
@@ -98,101 +98,104 @@ t.test('no log, state or backup has a key or the mail password in clear', async 
   }
 })
 
-t.test('after the secret was changed everybody signs in anew, on every node', async t => {
+t.test('after the secret is changed, users must sign in again, on every node', async t => {
   const { directory, daemons, urls } = await startCluster(t, withAdmin)
   const [first] = urls as [string]
-  const old = await signInSoon(first)
-  await setMailPassword(first, old)
+  const oldToken = await signInWhenReady(first)
+  await setMailPassword(first, oldToken)
   for (const daemon of daemons) await daemon.end('SIGTERM')
-  const changed = 'another secret, also long enough'
-  writeFileSync(join(directory, 'secret'), changed)
+  const newSecret = 'another secret, also long enough'
+  writeFileSync(join(directory, 'secret'), newSecret)
   for (const daemon of daemons) daemon.start()
   await Promise.all(daemons.map(daemon => daemon.ready()))
 
-  const token = await signInSoon(first)
+  const token = await signInWhenReady(first)
   for (const url of urls) {
     t.equal((await callAs(token, url, CONFIG)).status, 200)
-    t.match(await callAs(old, url, CONFIG), { status: 401 }, 'what the old key had signed')
+    t.match(
+      await callAs(oldToken, url, CONFIG),
+      { status: 401 },
+      'a token signed with the old key is refused',
+    )
     t.ok(await signIn(url, ADMIN))
   }
   t.match(await callAs(token, first, CONFIG), { body: { smtp_password: '********' } })
   t.match(daemons.map(logOf).join('\n'), /cannot decrypt the login signing key/)
   for (const daemon of daemons) await daemon.end('SIGTERM')
-  const sealer = new Sealer(changed, systemRandom)
+  const sealer = new Sealer(newSecret, systemRandom)
   for (const daemon of daemons) {
     const { keys, mailPassword } = secretsOf(daemon)
-    t.equal(sealer.open(mailPassword, SMTP_PASSWORD), null, 'it must be set once more')
+    t.equal(sealer.open(mailPassword, SMTP_PASSWORD), null, 'the mail password must be set again')
     t.strictSame(
       keys.map(({ id, secret }) => sealer.open(secret, signingKeyPurpose(id)) !== null),
       [false, true],
-      'one new key, and no more',
+      'exactly one new key was created',
     )
   }
 })
 
-t.test(
-  'a standalone node makes itself a secret, and seals anew when it becomes a cluster',
-  async t => {
-    const directory = temporaryDirectory(t)
-    const secretFile = join(directory, 'secret')
-    writeFileSync(secretFile, SECRET)
-    const [api, raft, otherApi, otherRaft] = (await freePorts(4)).map(port => `127.0.0.1:${port}`)
-    const nodeOf = (nodeId: number, listen: string, more: readonly string[] = []) =>
-      new Daemon({
-        url: `http://${listen}`,
-        logFile: join(directory, `node-${nodeId}.log`),
-        environment: {
-          IPAM_ADMIN_PASSWORD: ADMIN.password,
-          ...(more.length === 0 ? {} : { IPAM_SECRET_FILE: secretFile }),
-        },
-        args: [
-          ...['--node', String(nodeId), '--data-dir', join(directory, `node-${nodeId}`)],
-          ...['--listen', listen, ...more],
-        ],
-      })
-    const alone = nodeOf(1, `${api}`)
-    const first = nodeOf(1, `${api}`, ['--peer-listen', `${raft}`])
-    const second = nodeOf(2, `${otherApi}`, ['--peer-listen', `${otherRaft}`, '--join'])
-    endWithTest(t, [alone, first, second])
+t.test('a standalone node generates a secret, and reseals when it becomes a cluster', async t => {
+  const directory = temporaryDirectory(t)
+  const secretFile = join(directory, 'secret')
+  writeFileSync(secretFile, SECRET)
+  const [api, raft, otherApi, otherRaft] = (await freePorts(4)).map(port => `127.0.0.1:${port}`)
+  const nodeOf = (nodeId: number, listen: string, clusterArguments: readonly string[] = []) =>
+    new Daemon({
+      url: `http://${listen}`,
+      logFile: join(directory, `node-${nodeId}.log`),
+      environment: {
+        IPAM_ADMIN_PASSWORD: ADMIN.password,
+        ...(clusterArguments.length === 0 ? {} : { IPAM_SECRET_FILE: secretFile }),
+      },
+      args: [
+        ...['--node', String(nodeId), '--data-dir', join(directory, `node-${nodeId}`)],
+        ...['--listen', listen, ...clusterArguments],
+      ],
+    })
+  const standalone = nodeOf(1, `${api}`)
+  const first = nodeOf(1, `${api}`, ['--peer-listen', `${raft}`])
+  const second = nodeOf(2, `${otherApi}`, ['--peer-listen', `${otherRaft}`, '--join'])
+  endWithTest(t, [standalone, first, second])
 
-    alone.start()
-    await alone.ready()
-    const old = await signInSoon(alone.url)
-    await setMailPassword(alone.url, old)
-    const backup = join(directory, 'alone.backup')
-    t.match(await runIpam('backup', backup, '--server', alone.url), { code: 0 })
-    t.notOk(readFileSync(backup).includes(MAIL_PASSWORD))
-    await alone.end('SIGTERM')
-    const before = secretsOf(alone)
-    t.same(
-      before.keys.map(({ secret }) => isSealed(secret)),
-      [true],
+  standalone.start()
+  await standalone.ready()
+  const oldToken = await signInWhenReady(standalone.url)
+  await setMailPassword(standalone.url, oldToken)
+  const backup = join(directory, 'alone.backup')
+  t.match(await runIpam('backup', backup, '--server', standalone.url), { code: 0 })
+  t.notOk(readFileSync(backup).includes(MAIL_PASSWORD))
+  await standalone.end('SIGTERM')
+  const before = secretsOf(standalone)
+  t.same(
+    before.keys.map(({ secret }) => isSealed(secret)),
+    [true],
+  )
+  t.ok(isSealed(before.mailPassword))
+  const generatedSecretFile = join(dataDirectoryOf(standalone), 'secret')
+  t.equal(statSync(generatedSecretFile).mode & 0o777, 0o600)
+  t.notOk(readFileSync(backup).includes(readFileSync(generatedSecretFile, 'utf8').trim()))
+
+  for (const daemon of [first, second]) daemon.start()
+  await first.ready()
+  const body = { node_id: 2, addr: otherRaft }
+  const added = await call(first.url, '/api/v1/cluster/nodes', { method: 'POST', body })
+  t.equal(added.status, 204)
+  await second.ready()
+  const token = await until('the second node can open the signing key', () =>
+    signIn(second.url, ADMIN),
+  )
+  t.equal(keyIdOf(token), keyIdOf(oldToken))
+  for (const { url } of [first, second]) {
+    t.equal((await callAs(oldToken, url, CONFIG)).status, 200, 'existing sessions stay valid')
+    t.equal((await callAs(token, url, CONFIG)).status, 200)
+  }
+  for (const daemon of [second, first]) await daemon.end('SIGTERM')
+  for (const daemon of [first, second]) {
+    const { keys, mailPassword } = secretsOf(daemon)
+    t.equal(new Sealer(SECRET, systemRandom).open(mailPassword, SMTP_PASSWORD), MAIL_PASSWORD)
+    t.strictSame(
+      keys.map(({ secret, retiresMs }) => [isSealed(secret), retiresMs === null]),
+      [[true, true]],
     )
-    t.ok(isSealed(before.mailPassword))
-    const own = join(dataDirectoryOf(alone), 'secret')
-    t.equal(statSync(own).mode & 0o777, 0o600)
-    t.notOk(readFileSync(backup).includes(readFileSync(own, 'utf8').trim()))
-
-    for (const daemon of [first, second]) daemon.start()
-    await first.ready()
-    const body = { node_id: 2, addr: otherRaft }
-    const added = await call(first.url, '/api/v1/cluster/nodes', { method: 'POST', body })
-    t.equal(added.status, 204)
-    await second.ready()
-    const token = await until('the key is sealed for both', () => signIn(second.url, ADMIN))
-    t.equal(keyIdOf(token), keyIdOf(old))
-    for (const { url } of [first, second]) {
-      t.equal((await callAs(old, url, CONFIG)).status, 200, 'who was signed in stays it')
-      t.equal((await callAs(token, url, CONFIG)).status, 200)
-    }
-    for (const daemon of [second, first]) await daemon.end('SIGTERM')
-    for (const daemon of [first, second]) {
-      const { keys, mailPassword } = secretsOf(daemon)
-      t.equal(new Sealer(SECRET, systemRandom).open(mailPassword, SMTP_PASSWORD), MAIL_PASSWORD)
-      t.strictSame(
-        keys.map(({ secret, retiresMs }) => [isSealed(secret), retiresMs === null]),
-        [[true, true]],
-      )
-    }
-  },
-)
+  }
+})

@@ -1,23 +1,23 @@
-// A machine whose clock is wrong, without touching the machine's: the daemon is started with another Date.
+// Simulates a wrong system clock by starting the daemon with a patched Date.
 import { writeFileSync } from 'node:fs'
 import { Daemon } from '../support/processes.js'
 
 /**
- * The daemon reads wall time through Date alone, and elapsed time through performance.now, which a wrong clock
- * leaves as it is; so this does to it what a wrong clock would, and needs no package and no rights.
+ * The daemon reads wall time only through Date, and elapsed time through performance.now, which a wrong clock does not
+ * affect. So patching Date has the same effect as a wrong clock, and needs no extra package or privileges.
  */
 export function withClockShifted(daemon: Daemon, byMs: number): Daemon {
   return withDate(daemon, `const shiftMs = ${byMs}`)
 }
 
 export type MovingClock = {
-  /** Within moments, also of a daemon that runs. */
+  /** Sets the clock's offset. Running daemons pick it up within 50 ms. */
   shift(byMs: number): void
   /** Gives a daemon this clock. */
   on(daemon: Daemon): Daemon
 }
 
-/** @param file says how wrong it is */
+/** A clock whose offset can be changed at run time. @param file where the offset is stored for the daemons to poll */
 export function movingClock(file: string, byMs = 0): MovingClock {
   const shift = (ms: number) => writeFileSync(file, String(ms))
   shift(byMs)
@@ -31,7 +31,7 @@ export function movingClock(file: string, byMs = 0): MovingClock {
   return { shift, on: daemon => withDate(daemon, script) }
 }
 
-/** @param script has `shiftMs` */
+/** @param script JavaScript that declares the variable `shiftMs` */
 function withDate(daemon: Daemon, script: string): Daemon {
   const date = [
     'const Real = Date',

@@ -1,9 +1,9 @@
-// Requests of somebody: logins, and calls that carry a token.
+// Test helpers for signing in and for sending requests with a token.
 import { type Answer, type CallOptions, call } from './http.js'
 
 export type Credentials = { readonly username: string; readonly password: string }
 
-/** @returns the access token. @throws unless the answer is 200 */
+/** @returns the access token @throws unless the status is 200 */
 export async function signIn(url: string, body: Credentials): Promise<string> {
   const answer = await call(url, '/api/auth/login', { method: 'POST', body })
   if (answer.status === 200) return (answer.body as { access_token: string }).access_token

@@ -1,4 +1,5 @@
-// Ten thousand connections whose headers drip in, and a body that is too large: the node goes on answering others.
+// Tests that a node keeps serving while 10,000 connections send their headers byte by byte, and that it refuses an
+// oversized body.
 import { readFileSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import { join } from 'node:path'
@@ -11,78 +12,82 @@ import { until } from './until.js'
 const CONNECTIONS_WANTED = 10_000
 /** Open files that the test and the daemon need for everything else. */
 const FILES_RESERVED = 500
-/** Opened at once; the kernel's queue of a listening socket holds 511. */
+/** Connections opened at once; the listen backlog holds 511. */
 const BATCH = 250
-/** Of resident memory, for each connection: measured at about 15 KiB. */
+/** Resident memory allowed per connection; about 15 KiB was measured. */
 const BYTES_PER_CONNECTION_MAX = 50 * 1024
-/** Addresses of loopback that they come from, 127.0.0.2 and on: 127.0.0.1's ports are left to tests beside this one. */
+/** Number of loopback source addresses, from 127.0.0.2 up. The ports of 127.0.0.1 are left for concurrent tests. */
 const SLOW_ADDRESSES = 50
 const REQUESTS = 100
-/** Requests between two drops. */
+/** Ordinary requests between two bytes on the slow connections. */
 const DRIP_EVERY = 20
 const BODY_BYTES = 2 * 1024 * 1024
 
-t.test(
-  '10,000 connections that drip their headers do not keep others from being answered',
-  async t => {
-    const directory = temporaryDirectory(t)
-    const [port] = await freePorts(1)
-    const url = `http://127.0.0.1:${port}`
-    const daemon = new Daemon({
-      url,
-      logFile: join(directory, 'node.log'),
-      args: ['--data-dir', join(directory, 'data'), '--listen', `127.0.0.1:${port}`],
-    })
-    endWithTest(t, [daemon])
-    daemon.start()
-    await daemon.ready()
-    const network = await createNetwork(url, '10.0.0.0/16')
-    const before = residentBytes(daemon.pid)
+t.test('10,000 connections with slow headers do not block other clients', async t => {
+  const directory = temporaryDirectory(t)
+  const [port] = await freePorts(1)
+  const url = `http://127.0.0.1:${port}`
+  const daemon = new Daemon({
+    url,
+    logFile: join(directory, 'node.log'),
+    args: ['--data-dir', join(directory, 'data'), '--listen', `127.0.0.1:${port}`],
+  })
+  endWithTest(t, [daemon])
+  daemon.start()
+  await daemon.ready()
+  const network = await createNetwork(url, '10.0.0.0/16')
+  const before = residentBytes(daemon.pid)
 
-    const count = Math.min(CONNECTIONS_WANTED, openFilesMax() - FILES_RESERVED)
-    t.comment(`${count} slow connections, with ${openFilesMax()} open files allowed`)
-    const slow = new SlowClients(Number(port))
-    t.teardown(() => slow.end())
-    await slow.open(count)
-    // The kernel completes connections before the daemon has accepted them; on a slow machine the first are cut by then.
-    const held = await until('all of them are accepted', async () => {
-      const open = await connectionsAt(url)
-      return open + slow.cutCount >= count ? open : null
-    })
-    t.comment(`${held} of them are held at once`)
-    for (let request = 0; request < REQUESTS; request++) {
-      if (request % DRIP_EVERY === 0) slow.drip()
-      await allocate(url, { network_id: network.id })
-      t.equal((await call(url, '/livez')).status, 200)
-    }
-    const grown = residentBytes(daemon.pid) - before
-    t.ok(grown < count * BYTES_PER_CONNECTION_MAX, `${Math.round(grown / 2 ** 20)} MiB for them`)
-    await until('a head that does not arrive in time costs its connection', async () => {
-      slow.drip()
-      return slow.openCount === 0
-    })
-    t.match(slow.answered, /^HTTP\/1\.1 408 Request Timeout\r\n/, 'with an answer that says so')
-    // The daemon counts a connection out a moment after its client has seen the end of it.
-    await until('nothing of them is left', async () => (await connectionsAt(url)) < BATCH)
-    t.equal((await call(url, '/readyz')).status, 200)
+  const count = Math.min(CONNECTIONS_WANTED, openFilesMax() - FILES_RESERVED)
+  t.comment(`${count} slow connections, with ${openFilesMax()} open files allowed`)
+  const slow = new SlowClients(Number(port))
+  t.teardown(() => slow.end())
+  await slow.open(count)
+  // The kernel completes connections before the daemon accepts them. On a slow machine the first may have timed out
+  // by then.
+  const held = await until('all connections are accepted', async () => {
+    const open = await connectionsAt(url)
+    return open + slow.cutCount >= count ? open : null
+  })
+  t.comment(`${held} of them are held at once`)
+  for (let request = 0; request < REQUESTS; request++) {
+    if (request % DRIP_EVERY === 0) slow.drip()
+    await allocate(url, { network_id: network.id })
+    t.equal((await call(url, '/livez')).status, 200)
+  }
+  const grown = residentBytes(daemon.pid) - before
+  t.ok(
+    grown < count * BYTES_PER_CONNECTION_MAX,
+    `memory grew by ${Math.round(grown / 2 ** 20)} MiB`,
+  )
+  await until('all slow connections have timed out', async () => {
+    slow.drip()
+    return slow.openCount === 0
+  })
+  t.match(slow.answered, /^HTTP\/1\.1 408 Request Timeout\r\n/, 'with a 408 response')
+  // The daemon's connection count drops shortly after the client sees the close.
+  await until(
+    'the daemon has dropped the slow connections',
+    async () => (await connectionsAt(url)) < BATCH,
+  )
+  t.equal((await call(url, '/readyz')).status, 200)
 
-    await t.test('a body of 2 MiB', async t => {
-      const body = { cidr: '10.1.0.0/24', description: 'x'.repeat(BODY_BYTES) }
-      const answer = await call(url, '/api/v1/networks', { method: 'POST', body })
-      t.equal(answer.status, 413)
-      t.match(answer.body, { code: 413, error: /1048576|1 MiB/ })
-      t.equal((await call(url, '/livez')).status, 200)
-    })
-    t.equal(await daemon.end('SIGTERM'), 0)
-  },
-)
+  await t.test('a body of 2 MiB', async t => {
+    const body = { cidr: '10.1.0.0/24', description: 'x'.repeat(BODY_BYTES) }
+    const answer = await call(url, '/api/v1/networks', { method: 'POST', body })
+    t.equal(answer.status, 413)
+    t.match(answer.body, { code: 413, error: /1048576|1 MiB/ })
+    t.equal((await call(url, '/livez')).status, 200)
+  })
+  t.equal(await daemon.end('SIGTERM'), 0)
+})
 
-/** Connections of which each has sent half a request and sends a byte of it now and then. */
+/** Connections that have each sent half a request, and send another byte on `drip`. */
 class SlowClients {
   readonly #port: number
   readonly #sockets = new Set<Socket>()
   #opened = 0
-  /** What the server said last to one of them. */
+  /** The last data that the server sent on any of the connections. */
   answered = ''
   /** Connections that the server has closed. */
   cutCount = 0
@@ -102,7 +107,7 @@ class SlowClients {
     }
   }
 
-  /** One byte more on each. */
+  /** Sends one more byte on each connection. */
   drip(): void {
     for (const socket of this.#sockets) socket.write('x')
   }
@@ -144,7 +149,7 @@ function residentBytes(pid: number): number {
   return Number(kibibytes) * 1024
 }
 
-/** Of this process, and so of the daemons it starts. */
+/** The open file limit of this process, which the daemons inherit. */
 function openFilesMax(): number {
   const limits = readFileSync('/proc/self/limits', 'utf8')
   const [, files] = /^Max open files\s+(\d+)/m.exec(limits) ?? []

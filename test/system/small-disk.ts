@@ -1,13 +1,13 @@
-// A small file system in memory, to be filled up.
+// Mounts a small tmpfs and fills it, for disk-full tests.
 import { spawnSync } from 'node:child_process'
 import { closeSync, mkdirSync, openSync, statfsSync, writeSync } from 'node:fs'
 import type { Test } from 'tap'
 
-/** @returns why it could not; null when the directory is a file system of `bytes` until the test's end */
+/** Mounts a file system of `bytes` until the test ends. @returns null on success, otherwise the error message */
 export function mountDisk(t: Test, directory: string, bytes: number): string | null {
   mkdirSync(directory)
-  const type = ['-t', 'tmpfs', '-o', `size=${bytes}`, 'tmpfs', directory]
-  const { status, stderr, error } = spawnSync('mount', type, { encoding: 'utf8' })
+  const mountArguments = ['-t', 'tmpfs', '-o', `size=${bytes}`, 'tmpfs', directory]
+  const { status, stderr, error } = spawnSync('mount', mountArguments, { encoding: 'utf8' })
   if (status !== 0) return error?.message ?? stderr.trim()
   t.teardown(() => void spawnSync('umount', [directory]))
   return null
@@ -15,9 +15,9 @@ export function mountDisk(t: Test, directory: string, bytes: number): string | n
 
 const CHUNK_BYTES = 64 * 1024
 
-/** Lets a file grow until no more than `leftBytes` of the disk are left. */
-export function fillDisk(disk: string, ballast: string, leftBytes: number): void {
-  const file = openSync(ballast, 'a')
+/** Appends to `fillerFile` until at most `leftBytes` of the disk are free. */
+export function fillDisk(disk: string, fillerFile: string, leftBytes: number): void {
+  const file = openSync(fillerFile, 'a')
   const freeBytes = () => {
     const { bavail, bsize } = statfsSync(disk)
     return bavail * bsize

@@ -1,4 +1,4 @@
-// Three nodes that encrypt everything: certificates of clients and of the peer link are exchanged under load, and nobody notices.
+// Tests three nodes with TLS for clients and peers: certificates are rotated under load without a failed request.
 import { readFileSync } from 'node:fs'
 import { Agent, request } from 'node:https'
 import type { TLSSocket } from 'node:tls'
@@ -9,17 +9,17 @@ import { endWithTest, logOf, temporaryDirectory } from './cluster-of-three.js'
 import { until } from './until.js'
 
 const CLIENTS = 16
-/** Each client begins a new connection after so many requests, and so meets the certificate of the moment. */
-const REQUESTS_A_CONNECTION = 5
-const issue = newAuthority('the authority of this test')
+/** Each client reconnects after this many requests, and so sees the current certificate. */
+const REQUESTS_PER_CONNECTION = 5
+const issueCertificate = newAuthority('the authority of this test')
 
 type Reply = { readonly status: number; readonly serial: string; readonly text: string }
 
-function ask(url: string, path: string, agent: Agent, body?: object): Promise<Reply> {
+function send(url: string, path: string, agent: Agent, body?: object): Promise<Reply> {
   return new Promise((resolve, reject) => {
     const headers = body === undefined ? {} : { 'content-type': 'application/json' }
     const method = body === undefined ? 'GET' : 'POST'
-    const asking = request(`${url}${path}`, { agent, method, headers }, response => {
+    const outgoing = request(`${url}${path}`, { agent, method, headers }, response => {
       const { serialNumber } = (response.socket as TLSSocket).getPeerCertificate()
       let text = ''
       response.on('data', chunk => {
@@ -30,14 +30,14 @@ function ask(url: string, path: string, agent: Agent, body?: object): Promise<Re
       )
       response.on('error', reject)
     })
-    asking.on('error', reject)
-    asking.end(body === undefined ? undefined : JSON.stringify(body))
+    outgoing.on('error', reject)
+    outgoing.end(body === undefined ? undefined : JSON.stringify(body))
   })
 }
 
 async function startEncrypted(t: Test) {
   const directory = temporaryDirectory(t)
-  const { cert, key, ca } = writeCertificates(directory, issue())
+  const { cert, key, ca } = writeCertificates(directory, issueCertificate())
   const environment = {
     IPAM_HTTP_TLS_CERT: cert,
     IPAM_HTTP_TLS_KEY: key,
@@ -50,20 +50,20 @@ async function startEncrypted(t: Test) {
   )
   endWithTest(t, daemons)
   for (const daemon of daemons) daemon.start()
-  const authority = readFileSync(ca, 'utf8')
-  const agent = new Agent({ ca: authority })
+  const caPem = readFileSync(ca, 'utf8')
+  const agent = new Agent({ ca: caPem })
   for (const { url } of daemons)
     await until(`${url} is ready`, async () => {
-      const reply = await ask(url, '/readyz', agent).catch(() => null)
+      const reply = await send(url, '/readyz', agent).catch(() => null)
       return reply?.status === 200
     })
-  return { directory, daemons, authority, agent }
+  return { directory, daemons, authority: caPem, agent }
 }
 
-t.test('certificates are exchanged under 16 clients without a failed request', async t => {
-  const { directory, daemons, authority, agent } = await startEncrypted(t)
+t.test('certificates are rotated under 16 clients without a failed request', async t => {
+  const { directory, daemons, authority: caPem, agent } = await startEncrypted(t)
   const [first] = daemons as [Daemon]
-  t.equal((await ask(first.url, '/api/v1/networks', agent, { cidr: '10.0.0.0/16' })).status, 201)
+  t.equal((await send(first.url, '/api/v1/networks', agent, { cidr: '10.0.0.0/16' })).status, 201)
   let stopped = false
   const serials = new Set<string>()
   const failures: string[] = []
@@ -71,24 +71,27 @@ t.test('certificates are exchanged under 16 clients without a failed request', a
   const clients = Array.from({ length: CLIENTS }, async (_, position) => {
     const { url } = daemons[position % daemons.length] as Daemon
     while (!stopped) {
-      const own = new Agent({ ca: authority, keepAlive: true, maxSockets: 1 })
-      for (let asked = 0; asked < REQUESTS_A_CONNECTION; asked++) {
+      const clientAgent = new Agent({ ca: caPem, keepAlive: true, maxSockets: 1 })
+      for (let sent = 0; sent < REQUESTS_PER_CONNECTION; sent++) {
         const body = { network_id: 'net-1' }
-        const reply = await ask(url, '/api/v1/allocations', own, body).catch(String)
+        const reply = await send(url, '/api/v1/allocations', clientAgent, body).catch(String)
         if (typeof reply === 'string') failures.push(reply)
         else if (reply.status !== 201) failures.push(reply.text)
         else serials.add(reply.serial)
         answered++
       }
-      own.destroy()
+      clientAgent.destroy()
     }
   })
-  for (let exchange = 1; exchange <= 3; exchange++) {
+  for (let rotation = 1; rotation <= 3; rotation++) {
     const before = answered
-    await until('the clients go on', () => answered > before + CLIENTS * REQUESTS_A_CONNECTION)
-    writeCertificates(directory, issue())
+    await until(
+      'the clients have made progress',
+      () => answered > before + CLIENTS * REQUESTS_PER_CONNECTION,
+    )
+    writeCertificates(directory, issueCertificate())
     for (const daemon of daemons) daemon.signal('SIGHUP')
-    await until('the new certificate is met', () => serials.size > exchange)
+    await until('a client has seen the new certificate', () => serials.size > rotation)
   }
   stopped = true
   await Promise.all(clients)
@@ -99,16 +102,19 @@ t.test('certificates are exchanged under 16 clients without a failed request', a
   t.equal(await restarted.end('SIGTERM'), 0)
   restarted.start()
   await until('a node that starts with the new certificate finds its peers', async () => {
-    const reply = await ask(restarted.url, '/readyz', agent).catch(() => null)
+    const reply = await send(restarted.url, '/readyz', agent).catch(() => null)
     return reply?.status === 200
   })
   for (const daemon of others) t.match(logOf(daemon), 'new certificate in use')
 })
 
-t.test('who speaks HTTP to an HTTPS port, or trusts another authority, is not served', async t => {
-  const { daemons } = await startEncrypted(t)
-  const [{ url }] = daemons as [Daemon]
-  await t.rejects(fetch(`${url.replace('https:', 'http:')}/livez`))
-  const stranger = new Agent({ ca: newAuthority('another authority')().ca })
-  await t.rejects(ask(url, '/livez', stranger), /certificate/)
-})
+t.test(
+  'plain HTTP to the HTTPS port fails, and so does a client that trusts another CA',
+  async t => {
+    const { daemons } = await startEncrypted(t)
+    const [{ url }] = daemons as [Daemon]
+    await t.rejects(fetch(`${url.replace('https:', 'http:')}/livez`))
+    const untrustingAgent = new Agent({ ca: newAuthority('another authority')().ca })
+    await t.rejects(send(url, '/livez', untrustingAgent), /certificate/)
+  },
+)

@@ -1,5 +1,5 @@
-// One address, one /30, one RT and one RD in one transaction, while the node that leads is killed: all four or none.
-// IPAM_TRANSACTION_KILLS sets how often, IPAM_SYSTEM_SEED when after the requests the kill comes.
+// Tests transactions (an address, a /30, a route target and a route distinguisher) while the leader is killed: all four
+// are allocated or none. IPAM_TRANSACTION_KILLS sets the number of kills, and IPAM_SYSTEM_SEED their timing.
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import type { Daemon } from '../support/processes.js'
@@ -9,22 +9,22 @@ import { call, createNetwork } from './http.js'
 
 const KILLS = Number(process.env.IPAM_TRANSACTION_KILLS ?? 4)
 const SEED = Number(process.env.IPAM_SYSTEM_SEED ?? Date.now() % 1_000_000)
-/** Sent at the same moment, to all nodes in turn. */
+/** Sent concurrently, spread over the nodes. */
 const TRANSACTIONS_PER_KILL = 6
-/** The kill comes while they are on their way: some are decided before it, some after, some never. */
+/** The kill happens while the transactions are in flight: some commit before it, some after, some never. */
 const KILL_AFTER_MS_MAX = 40
 const SECONDS_PER_KILL = 15
 
 t.setTimeout((KILLS * SECONDS_PER_KILL + 600) * 1000)
 
-type Fate = 'done' | 'refused' | 'unknown'
+type Outcome = 'done' | 'refused' | 'unknown'
 
 t.test(`transactions under ${KILLS} kills of the leader (seed ${SEED})`, async t => {
   const random = seededRandom(SEED)
   const cluster = await startCluster(t)
   const { urls, daemons } = cluster
   const networkId = await prepare(urls[0] as string)
-  const fates = new Map<string, Fate>()
+  const outcomes = new Map<string, Outcome>()
   for (let kill = 0; kill < KILLS; kill++) {
     const leader = await leaderAmong(daemons)
     const names = Array.from({ length: TRANSACTIONS_PER_KILL }, (_, n) => `t-${kill}-${n}`)
@@ -33,23 +33,31 @@ t.test(`transactions under ${KILLS} kills of the leader (seed ${SEED})`, async t
     )
     await sleep(random() * KILL_AFTER_MS_MAX)
     const ended = leader.end('SIGKILL')
-    for (const [n, fate] of (await Promise.all(sent)).entries()) fates.set(names[n] as string, fate)
+    for (const [n, outcome] of (await Promise.all(sent)).entries())
+      outcomes.set(names[n] as string, outcome)
     await ended
-    await comeBack(cluster, leader)
+    await restart(cluster, leader)
   }
   const counts = await countByName(cluster, networkId)
-  const torn = [...fates.keys()].filter(name => ![0, 4].includes(counts.get(name)?.size ?? 0))
-  t.same(torn, [], 'each transaction happened wholly or not at all')
-  const lost = [...fates].filter(([name, fate]) => fate === 'done' && counts.get(name)?.size !== 4)
-  t.same(lost, [], 'what was acknowledged is there')
-  const undead = [...fates].filter(([name, fate]) => fate === 'refused' && counts.has(name))
-  t.same(undead, [], 'of what was refused nothing is there')
-  const twice = [...counts].filter(([, kinds]) => [...kinds.values()].some(count => count !== 1))
-  t.same(twice, [], 'nothing happened twice')
-  const tally = (fate: Fate) => [...fates.values()].filter(value => value === fate).length
+  const partial = [...outcomes.keys()].filter(name => ![0, 4].includes(counts.get(name)?.size ?? 0))
+  t.same(partial, [], 'each transaction was applied completely or not at all')
+  const lost = [...outcomes].filter(
+    ([name, outcome]) => outcome === 'done' && counts.get(name)?.size !== 4,
+  )
+  t.same(lost, [], 'acknowledged transactions are present')
+  const refusedButApplied = [...outcomes].filter(
+    ([name, outcome]) => outcome === 'refused' && counts.has(name),
+  )
+  t.same(refusedButApplied, [], 'refused transactions left nothing behind')
+  const duplicated = [...counts].filter(([, kinds]) =>
+    [...kinds.values()].some(count => count !== 1),
+  )
+  t.same(duplicated, [], 'nothing happened twice')
+  const tally = (outcome: Outcome) =>
+    [...outcomes.values()].filter(value => value === outcome).length
   t.ok(tally('done') > 0, 'some were acknowledged')
   t.comment(
-    `transactions ${fates.size}: acknowledged ${tally('done')}, refused ${tally('refused')}, unknown ${tally('unknown')}; kills ${KILLS}`,
+    `transactions ${outcomes.size}: acknowledged ${tally('done')}, refused ${tally('refused')}, unknown ${tally('unknown')}; kills ${KILLS}`,
   )
 })
 
@@ -68,7 +76,7 @@ async function prepare(url: string): Promise<string> {
   return id
 }
 
-/** Every third one ends with a step that is refused, so that the three before it must go too. */
+/** Every third transaction ends with a step that is refused, so its first three steps must be rolled back. */
 function transaction(networkId: string, name: string, n: number): object {
   return {
     steps: [
@@ -80,8 +88,8 @@ function transaction(networkId: string, name: string, n: number): object {
   }
 }
 
-/** Sent once: what becomes of it when nobody asks again is the question. */
-async function send(url: string, name: string, body: object): Promise<Fate> {
+/** Sends a transaction without retrying, because the test is about what happens when nobody retries. */
+async function send(url: string, name: string, body: object): Promise<Outcome> {
   try {
     const headers = { 'idempotency-key': name }
     const { status } = await call(url, '/api/v1/transactions', { method: 'POST', body, headers })
@@ -92,12 +100,12 @@ async function send(url: string, name: string, body: object): Promise<Fate> {
   }
 }
 
-async function comeBack({ daemons }: ClusterOfThree, daemon: Daemon): Promise<void> {
+async function restart({ daemons }: ClusterOfThree, daemon: Daemon): Promise<void> {
   daemon.start()
   await Promise.all(daemons.map(each => each.ready()))
 }
 
-/** Of each transaction what there is, by kind; the three nodes must say the same. */
+/** The number of allocations by transaction name and kind. @throws if the three nodes disagree */
 async function countByName(
   { urls }: ClusterOfThree,
   networkId: string,

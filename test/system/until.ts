@@ -1,28 +1,29 @@
-// Waiting on a condition, with an end.
+// Polls for a condition, with a timeout.
 import { setTimeout as sleep } from 'node:timers/promises'
 
-const LOOK_EVERY_MS = 25
-/** Far above what it takes on a slow and busy machine. */
+const POLL_MS = 25
+/** Far longer than even a slow, busy machine needs. */
 const WAIT_MS_MAX = 120_000
 
 /**
- * Looks until it sees something: neither null nor false. A look that throws has seen nothing.
- * @throws a sentence with `what` and the last error, in the end
+ * Calls `check` until it returns something other than null or false, and returns that. Errors count as "not yet".
+ * @param what describes the condition, for the timeout message
+ * @throws on timeout, with `what` and the last error
  */
 export async function until<T>(
   what: string,
-  look: () => Promise<T | null | false> | T | null | false,
+  check: () => Promise<T | null | false> | T | null | false,
 ): Promise<T> {
   const deadline = Date.now() + WAIT_MS_MAX
-  let last = ''
+  let lastError = ''
   while (Date.now() < deadline) {
     try {
-      const seen = await look()
-      if (seen !== null && seen !== false) return seen
+      const result = await check()
+      if (result !== null && result !== false) return result
     } catch (error) {
-      last = `: ${String(error)}`
+      lastError = `: ${String(error)}`
     }
-    await sleep(LOOK_EVERY_MS)
+    await sleep(POLL_MS)
   }
-  throw new Error(`waited in vain until ${what}${last}`)
+  throw new Error(`waited in vain until ${what}${lastError}`)
 }

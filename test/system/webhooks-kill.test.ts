@@ -1,5 +1,6 @@
-// Webhooks while leaders are killed, to a receiver that fails one in three and is restarted: every event ends delivered, or failed after
-// three attempts in the history. In full: IPAM_WEBHOOKS=20 IPAM_WEBHOOK_EVENTS=500 IPAM_WEBHOOK_KILLS=10.
+// Tests webhooks while leaders are killed, with a receiver that fails every third request and is restarted. Every event
+// must end up in the delivery history as delivered, or as failed after three attempts. For a full run: IPAM_WEBHOOKS=20
+// IPAM_WEBHOOK_EVENTS=500 IPAM_WEBHOOK_KILLS=10.
 import { setTimeout as sleep } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { Daemon } from '../support/processes.js'
@@ -11,22 +12,22 @@ import { until } from './until.js'
 const WEBHOOKS = Number(process.env.IPAM_WEBHOOKS ?? 3)
 const EVENTS = Number(process.env.IPAM_WEBHOOK_EVENTS ?? 40)
 const KILLS = Number(process.env.IPAM_WEBHOOK_KILLS ?? 2)
-const HOSTS_OF_REGION = 250
+const HOSTS_PER_REGION = 250
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
-/** Too short for ten events in a row to fail for good, which would switch the webhooks off. */
+/** The receiver's downtime. Too short for ten events in a row to fail for good, which would disable the webhooks. */
 const DOWN_MS = 300
 const DELIVERIES_PAGE = 100
 
 t.setTimeout(600_000 + KILLS * 30_000 + WEBHOOKS * EVENTS * 100)
 
-type Told = ClusterOfThree & { readonly admin: string; readonly receiver: WebhookReceiver }
-type ShownAttempt = {
+type WebhookSetup = ClusterOfThree & { readonly admin: string; readonly receiver: WebhookReceiver }
+type DeliveryAttempt = {
   readonly delivery_id: string
   readonly status_code: number | null
   readonly attempt_number: number
 }
 
-function configured({ options }: Daemon): Daemon {
+function withWebhookSettings({ options }: Daemon): Daemon {
   const environment = {
     IPAM_AUTH_CORE: 'required',
     IPAM_ADMIN_PASSWORD: ADMIN.password,
@@ -37,18 +38,18 @@ function configured({ options }: Daemon): Daemon {
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
 }
 
-async function start(t: Test): Promise<Told> {
+async function start(t: Test): Promise<WebhookSetup> {
   const receiver = await new WebhookReceiver().open()
   t.teardown(() => receiver.close())
   receiver.statusOf = nth => (nth % 3 === 1 ? 503 : 200)
-  const cluster = await startCluster(t, configured)
-  const admin = await until('somebody can sign in', () => signIn(cluster.urls[0] as string, ADMIN))
+  const cluster = await startCluster(t, withWebhookSettings)
+  const admin = await until('the admin can sign in', () => signIn(cluster.urls[0] as string, ADMIN))
   return { ...cluster, admin, receiver }
 }
 
-/** Tries until it succeeds. A leader that was killed may have done it already: `isDone` tells. */
-async function make(
-  { admin, urls }: Told,
+/** Retries a POST until `isDone` accepts the status. A killed leader may already have applied an earlier attempt. */
+async function createWithRetry(
+  { admin, urls }: WebhookSetup,
   path: string,
   body: object,
   isDone: (status: number) => boolean = status => status === 201,
@@ -61,46 +62,46 @@ async function make(
   })
 }
 
-/** @returns ids by path */
-async function register(told: Told): Promise<ReadonlyMap<string, string>> {
+/** @returns the webhooks' ids, by their path on the receiver */
+async function registerWebhooks(setup: WebhookSetup): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>()
   for (let at = 1; at <= WEBHOOKS; at += 1) {
     const path = `/hook-${at}`
-    const body = { webhook_url: `${told.receiver.url}${path}`, events: ['host.allocated'] }
-    const { webhook_id: id = '', secret_key: secret = '' } = await make(
-      told,
+    const body = { webhook_url: `${setup.receiver.url}${path}`, events: ['host.allocated'] }
+    const { webhook_id: id = '', secret_key: secret = '' } = await createWithRetry(
+      setup,
       '/ipam/webhooks',
       body,
     )
-    told.receiver.secrets.set(path, secret)
+    setup.receiver.secrets.set(path, secret)
     ids.set(path, id)
   }
   return ids
 }
 
-/** One after another, so that the order of Changes is that of the names. @returns their names */
-async function allocate(told: Told): Promise<readonly string[]> {
+/** Allocates one host at a time, so that the events are in the order of the names. @returns the host names */
+async function allocateHosts(setup: WebhookSetup): Promise<readonly string[]> {
   const names: string[] = []
   let region = ''
   for (let at = 0; at < EVENTS; at += 1) {
-    if (at % HOSTS_OF_REGION === 0) {
+    if (at % HOSTS_PER_REGION === 0) {
       const body = { country: 'United States', region_name: `Region ${at}` }
-      region = (await make(told, '/ipam/regions', body)).region_id ?? ''
+      region = (await createWithRetry(setup, '/ipam/regions', body)).region_id ?? ''
     }
     const hostname = `host-${String(at).padStart(6, '0')}`
-    // 409: an earlier attempt made it, and its answer was lost.
-    const isThere = (status: number) => status === 201 || status === 409
-    await make(told, '/ipam/hosts', { region_id: region, hostname }, isThere)
+    // 409: an earlier attempt created the host, and its response was lost.
+    const isCreated = (status: number) => status === 201 || status === 409
+    await createWithRetry(setup, '/ipam/hosts', { region_id: region, hostname }, isCreated)
     names.push(hostname)
   }
   return names
 }
 
-/** Kills the leader whenever another part of all attempts has come, and takes the receiver down for a moment in between. */
-async function disturb({ daemons, admin, receiver }: Told): Promise<void> {
+/** Kills the leader at evenly spaced points of the deliveries, and briefly takes the receiver down each time. */
+async function disturb({ daemons, admin, receiver }: WebhookSetup): Promise<void> {
   for (let round = 1; round <= KILLS; round += 1) {
-    const wanted = Math.floor((round * WEBHOOKS * EVENTS) / (KILLS + 1))
-    while (receiver.received.length < wanted) await sleep(5)
+    const requestsBeforeKill = Math.floor((round * WEBHOOKS * EVENTS) / (KILLS + 1))
+    while (receiver.received.length < requestsBeforeKill) await sleep(5)
     const leader = await leaderAmong(daemons, { headers: bearer(admin) })
     await leader.end('SIGKILL')
     await receiver.close()
@@ -111,20 +112,23 @@ async function disturb({ daemons, admin, receiver }: Told): Promise<void> {
   }
 }
 
-async function historyOf({ admin, urls }: Told, id: string): Promise<readonly ShownAttempt[]> {
-  const attempts: ShownAttempt[] = []
+async function historyOf(
+  { admin, urls }: WebhookSetup,
+  id: string,
+): Promise<readonly DeliveryAttempt[]> {
+  const attempts: DeliveryAttempt[] = []
   for (let page = 1; ; page += 1) {
     const path = `/ipam/webhooks/${id}/deliveries?page=${page}&page_size=${DELIVERIES_PAGE}`
     const { status, body } = await callAs(admin, urls[0] as string, path)
     if (status !== 200) throw new Error(`${path} answered ${status}: ${JSON.stringify(body)}`)
-    const { deliveries } = body as { readonly deliveries: readonly ShownAttempt[] }
+    const { deliveries } = body as { readonly deliveries: readonly DeliveryAttempt[] }
     attempts.push(...deliveries)
     if (deliveries.length < DELIVERIES_PAGE) return attempts
   }
 }
 
-/** Events of which the history says how they ended. */
-function endedIn(attempts: readonly ShownAttempt[]): number {
+/** The number of events that were delivered or have used all three attempts. */
+function finishedEventCount(attempts: readonly DeliveryAttempt[]): number {
   const ended = attempts.filter(
     ({ status_code: status, attempt_number: number }) =>
       number === 3 || (status !== null && status < 300),
@@ -136,43 +140,54 @@ function hostnameOf({ body }: ReceivedEvent): string {
   return (JSON.parse(body) as { readonly data: { readonly hostname: string } }).data.hostname
 }
 
-function firstSeen(received: readonly ReceivedEvent[]): readonly ReceivedEvent[] {
+function withoutRepeats(received: readonly ReceivedEvent[]): readonly ReceivedEvent[] {
   const seen = new Set<string>()
   return received.filter(({ deliveryId }) => !seen.has(deliveryId) && seen.add(deliveryId))
 }
 
 t.test(`${EVENTS} events to ${WEBHOOKS} webhooks while ${KILLS} leaders are killed`, async t => {
-  const told = await start(t)
-  const { receiver } = told
-  const ids = await register(told)
-  const [names] = await Promise.all([allocate(told), disturb(told)])
+  const setup = await start(t)
+  const { receiver } = setup
+  const ids = await registerWebhooks(setup)
+  const [names] = await Promise.all([allocateHosts(setup), disturb(setup)])
   for (const [path, id] of ids) {
-    await until('every event has ended', async () => {
-      return endedIn(await historyOf(told, id)) === EVENTS
+    await until('every event is delivered or has failed for good', async () => {
+      return finishedEventCount(await historyOf(setup, id)) === EVENTS
     })
     const received = receiver.received.filter(each => each.path === path)
-    const firsts = received.filter(({ attempt }) => attempt === 1)
-    t.strictSame(firstSeen(firsts).map(hostnameOf), unlessNeverReached(names, firsts), 'in order')
+    const firstAttempts = received.filter(({ attempt }) => attempt === 1)
+    t.strictSame(
+      withoutRepeats(firstAttempts).map(hostnameOf),
+      namesWithFirstAttempt(names, firstAttempts),
+      'in order',
+    )
     for (const { deliveryId, body } of received)
       if (received.some(other => other.deliveryId === deliveryId && other.body !== body))
-        t.fail(`${deliveryId} was not always the same`)
-    t.equal(new Set(received.map(hostnameOf)).size, firstSeen(received).length, 'one id an event')
+        t.fail(`${deliveryId} was sent with different bodies`)
+    t.equal(
+      new Set(received.map(hostnameOf)).size,
+      withoutRepeats(received).length,
+      'one delivery id per event',
+    )
   }
   t.ok(
     receiver.received.every(({ signatureIsGood }) => signatureIsGood),
-    'all signatures',
+    'all signatures are valid',
   )
-  const copies = receiver.received.length - distinctAttempts(receiver.received)
-  t.comment(`${receiver.received.length} requests, ${copies} of attempts made before`)
-  t.ok(copies <= KILLS * WEBHOOKS * 2, 'at most what was under way when a leader died')
+  const duplicates = receiver.received.length - distinctAttempts(receiver.received)
+  t.comment(`${receiver.received.length} requests, ${duplicates} of attempts made before`)
+  t.ok(
+    duplicates <= KILLS * WEBHOOKS * 2,
+    'duplicates are limited to what was in flight when a leader died',
+  )
 })
 
-/** While the receiver is down nobody sees a first attempt: those names are missing, and no others. */
-function unlessNeverReached(
+/** The names whose first attempt reached the receiver; attempts made while it was down did not. */
+function namesWithFirstAttempt(
   names: readonly string[],
-  firsts: readonly ReceivedEvent[],
+  firstAttempts: readonly ReceivedEvent[],
 ): readonly string[] {
-  const reached = new Set(firsts.map(hostnameOf))
+  const reached = new Set(firstAttempts.map(hostnameOf))
   return names.filter(name => reached.has(name))
 }
 

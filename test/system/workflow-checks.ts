@@ -1,9 +1,9 @@
-// What the core surface's example must have answered on a node without data.
+// Checks the results of the example workflow of /api/v1 (see workflow.ts).
 import type { Test } from 'tap'
 import { call } from './http.js'
 import type { WorkflowRun } from './workflow.js'
 
-/** Ids count up from `first`; the second run on the same data gets the next ones. */
+/** @param first the number in the ids that this run should get: 1 on an empty node, 2 for a second run, and so on */
 export async function checkWorkflow(
   t: Test,
   run: WorkflowRun,
@@ -24,8 +24,8 @@ export async function checkWorkflow(
   t.equal(run.allocationId, allocationId)
   t.equal(run.ip, '10.0.0.1')
 
-  const [said, stats, ...rest] = run.printed.split(/\n(?=\{)|(?<=\n\})\n/)
-  t.equal(said, 'Allocated IP: 10.0.0.1')
+  const [firstLine, stats, ...rest] = run.printed.split(/\n(?=\{)|(?<=\n\})\n/)
+  t.equal(firstLine, 'Allocated IP: 10.0.0.1')
   t.match(JSON.parse(stats ?? ''), {
     network_id: networkId,
     total_ips: 254,
@@ -39,7 +39,7 @@ export async function checkWorkflow(
   await checkTraces(t, { url, networkId, allocationId })
 }
 
-/** What is left when the example has cleaned up: the released allocation and the history. */
+/** Checks what remains after the example has cleaned up: the released allocation and the history. */
 export async function checkTraces(
   t: Test,
   { url, networkId, allocationId }: { url: string; networkId: string; allocationId: string },
@@ -53,5 +53,5 @@ export async function checkTraces(
     .filter(({ resource }) => resource === networkId || resource === allocationId)
     .map(({ action }) => action)
   const newestFirst = ['network_deleted', 'ip_released', 'ip_allocated', 'network_created']
-  t.same(actions, newestFirst, 'the audit log tells all four')
+  t.same(actions, newestFirst, 'the audit log has all four changes')
 }

@@ -1,22 +1,22 @@
-// The core surface's "Complete Workflow Example", run as it stands there, and what its commands answered.
+// Runs the "Complete Workflow Example" from the specification of /api/v1, and other bash scripts.
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../support/processes.js'
 
-/** The port that the example's URLs name. */
+/** The port in the example's URLs. */
 export const WORKFLOW_PORT = 8080
 
-/** A shell script that clients of the core API were written after. */
+/** The example, a shell script that existing clients of /api/v1 are modelled on. */
 export function workflowText(): string {
   return readFileSync(join(projectRoot(), 'test/fixtures/document-002-workflow.sh'), 'utf8')
 }
 
 export type WorkflowRun = {
   readonly exitCode: number
-  /** What a person who pastes it sees. */
+  /** The script's standard output. */
   readonly printed: string
-  /** What the variables hold that it sets. */
+  /** This field and the following ones are the shell variables that the script sets. */
   readonly network: unknown
   readonly networkId: string
   readonly allocation: unknown
@@ -24,25 +24,25 @@ export type WorkflowRun = {
   readonly ip: string
 }
 
-/** The text is run unchanged on its own port; for another one, that number in its URLs is all that is replaced. */
+/** Runs the example with only the port in its URLs replaced. */
 export async function runWorkflow(port: number): Promise<WorkflowRun> {
   const text = workflowText().replaceAll(`localhost:${WORKFLOW_PORT}`, `localhost:${port}`)
-  const tell = `printf '%s\\0' "$NETWORK" "$NETWORK_ID" "$ALLOCATION" "$ALLOCATION_ID" "$IP" >&3`
-  const { exitCode, printed, told } = await runBash(`${text}\n${tell}\n`)
+  const printVariables = `printf '%s\\0' "$NETWORK" "$NETWORK_ID" "$ALLOCATION" "$ALLOCATION_ID" "$IP" >&3`
+  const { exitCode, printed, told } = await runBash(`${text}\n${printVariables}\n`)
   const [network = '', networkId = '', allocation = '', allocationId = '', ip = ''] =
     told.split('\0')
   return {
     exitCode,
     printed,
-    network: parse(network),
+    network: parseOrText(network),
     networkId,
-    allocation: parse(allocation),
+    allocation: parseOrText(allocation),
     allocationId,
     ip,
   }
 }
 
-/** Runs a script with bash in `directory`. `told` is what it wrote to descriptor 3. */
+/** Runs a script with bash. @returns its stdout as `printed`, stderr as `errors`, and file descriptor 3 as `told` */
 export async function runBash(
   script: string,
   options: { readonly directory?: string } = {},
@@ -66,14 +66,14 @@ export async function runBash(
   return { exitCode, printed, errors, told }
 }
 
-/** The test runner puts its loaders into NODE_OPTIONS of every child; programs run as they are shipped. */
+/** The environment without the test runner's loaders in NODE_OPTIONS, so that programs run as they are shipped. */
 export function withoutLoaders(): NodeJS.ProcessEnv {
   const { NODE_OPTIONS: _, ...environment } = process.env
   return environment
 }
 
-/** The text itself where it is no JSON, so that a check shows it. */
-function parse(text: string): unknown {
+/** Returns the text itself if it is not JSON, so that a failing check shows it. */
+function parseOrText(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {

@@ -1,10 +1,10 @@
-// Many allocating clients at once, spread over the nodes, and what must be true of their reports.
+// Runs many allocating clients at once, spread over the nodes, and checks that nothing they were given is lost.
 import type { Test } from 'tap'
 import { type Acknowledged, allocateUntil, type ClientReport } from './allocating-client.js'
 import { listAllocations, stateHashes } from './cluster-facts.js'
 
 export type Writers = {
-  /** Lets requests under way end. @returns one report a client */
+  /** Waits for the requests in flight. @returns one report per client */
   stop(): Promise<readonly ClientReport[]>
 }
 
@@ -26,7 +26,7 @@ export function startWriters(options: {
   }
 }
 
-/** Nothing twice, nothing acknowledged missing on any node, equal states. */
+/** Checks that no address is allocated twice, every node has all acknowledged allocations, and the states are equal. */
 export async function checkNothingLost(
   t: Test,
   urls: readonly string[],

@@ -1,5 +1,5 @@
-// A real node whose clock is wrong for a while, at its first start, or right after a night off: no lease ends early, and
-// its address goes to nobody else.
+// Tests a real node whose clock is wrong for a while or at its first start, or that was down overnight: no lease
+// expires early, and no leased address is given to anyone else.
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
@@ -11,13 +11,13 @@ import { until } from './until.js'
 
 const HOUR_MS = 3_600_000
 const YEAR_MS = 365 * 24 * HOUR_MS
-const A_SECOND = 1 / 3600
-/** Far above what a busy machine needs, and far below how wrong the clocks are. */
+const ONE_SECOND_IN_HOURS = 1 / 3600
+/** Far more than a busy machine needs, and far less than the clock errors. */
 const TOLERANCE_MS = 10 * 60_000
 
 type Node = { readonly daemon: Daemon; readonly clock: MovingClock; readonly directory: string }
 
-async function nodeOf(t: Test, shiftMs = 0): Promise<Node> {
+async function startNode(t: Test, shiftMs = 0): Promise<Node> {
   const directory = temporaryDirectory(t)
   const clock = movingClock(join(directory, 'clock'), shiftMs)
   const daemon = clock.on(await daemonOn(directory, 'data'))
@@ -41,62 +41,70 @@ async function statusOf(daemon: Daemon, { id }: Allocation): Promise<string> {
   return (body as Allocation).status
 }
 
-const ends = (daemon: Daemon, lease: Allocation) =>
+const waitForExpiry = (daemon: Daemon, lease: Allocation) =>
   until(`${lease.id} ends`, async () => (await statusOf(daemon, lease)) === 'expired')
 
-/** A lease made now has the right date, and ends when it should. */
-async function timeIsRight(t: Test, daemon: Daemon, networkId: string): Promise<void> {
-  const lease = await allocate(daemon.url, { network_id: networkId, ttl_hours: A_SECOND })
+/** Checks that a new lease has the correct date and expires. */
+async function checkTime(t: Test, daemon: Daemon, networkId: string): Promise<void> {
+  const lease = await allocate(daemon.url, {
+    network_id: networkId,
+    ttl_hours: ONE_SECOND_IN_HOURS,
+  })
   const offMs = Date.parse(lease.allocated_at) - Date.now()
   t.ok(Math.abs(offMs) < TOLERANCE_MS, `allocated about now: ${lease.allocated_at}`)
-  await ends(daemon, lease)
+  await waitForExpiry(daemon, lease)
 }
 
-t.test('a clock that is ten years ahead for seconds ends no lease', async t => {
-  const { daemon, clock } = await nodeOf(t)
+t.test('a clock that is briefly ten years ahead expires no lease', async t => {
+  const { daemon, clock } = await startNode(t)
   const { id } = await createNetwork(daemon.url, '10.0.0.0/24')
   const lease = await allocate(daemon.url, { network_id: id, ttl_hours: 720 })
   clock.shift(10 * YEAR_MS)
-  await until('it is said', () => /the clocks say .* 3650 d ahead of this/.test(logOf(daemon)))
-  const meanwhile = await allocate(daemon.url, { network_id: id, ttl_hours: A_SECOND })
-  await ends(daemon, meanwhile)
+  await until('the wrong clock is logged', () =>
+    /the clocks say .* 3650 d ahead of this/.test(logOf(daemon)),
+  )
+  const meanwhile = await allocate(daemon.url, { network_id: id, ttl_hours: ONE_SECOND_IN_HOURS })
+  await waitForExpiry(daemon, meanwhile)
   clock.shift(0)
   t.equal(await statusOf(daemon, lease), 'allocated')
   t.not((await allocate(daemon.url, { network_id: id })).ip, lease.ip)
-  await timeIsRight(t, daemon, id)
+  await checkTime(t, daemon, id)
   const { body } = await call(daemon.url, '/api/v1/audit?limit=100')
-  t.match((body as object[]).at(-1), { action: 'cluster_created' }, 'history is all there')
+  t.match((body as object[]).at(-1), { action: 'cluster_created' }, 'the history is complete')
 })
 
-t.test('after a first start with a clock a year ahead, time is right at the next', async t => {
-  const { daemon, clock, directory } = await nodeOf(t, YEAR_MS)
-  const { id } = await createNetwork(daemon.url, '10.0.0.0/24')
-  const lease = await allocate(daemon.url, { network_id: id, ttl_hours: 24 })
-  await daemon.end('SIGTERM')
-  clock.shift(0)
-  daemon.start()
-  await daemon.ready()
-  await timeIsRight(t, daemon, id)
-  const { expires_at } = (await call(daemon.url, `/api/v1/allocations/${lease.id}`))
-    .body as Allocation
-  const leftMs = Date.parse(expires_at ?? '') - Date.now()
-  t.ok(Math.abs(leftMs - 24 * HOUR_MS) < TOLERANCE_MS, 'the lease has the time left that it had')
+t.test(
+  'after a first start with a clock a year ahead, the time is corrected at the next start',
+  async t => {
+    const { daemon, clock, directory } = await startNode(t, YEAR_MS)
+    const { id } = await createNetwork(daemon.url, '10.0.0.0/24')
+    const lease = await allocate(daemon.url, { network_id: id, ttl_hours: 24 })
+    await daemon.end('SIGTERM')
+    clock.shift(0)
+    daemon.start()
+    await daemon.ready()
+    await checkTime(t, daemon, id)
+    const { expires_at } = (await call(daemon.url, `/api/v1/allocations/${lease.id}`))
+      .body as Allocation
+    const leftMs = Date.parse(expires_at ?? '') - Date.now()
+    t.ok(Math.abs(leftMs - 24 * HOUR_MS) < TOLERANCE_MS, 'the lease has kept its remaining time')
 
-  const file = join(directory, 'taken.backup')
-  t.match(await runIpam('backup', file, '--server', daemon.url), { code: 0 })
-  const restored = await daemonOn(directory, 'restored')
-  const place = join(directory, 'restored')
-  t.match(await runIpam('restore', file, '--data-dir', place), { code: 0 })
-  endWithTest(t, [restored])
-  restored.start()
-  await restored.ready()
-  await call(restored.url, '/api/v1/effects', { method: 'POST', body: { enabled: true } })
-  await timeIsRight(t, restored, id)
-  t.equal(await statusOf(restored, lease), 'allocated')
-})
+    const file = join(directory, 'taken.backup')
+    t.match(await runIpam('backup', file, '--server', daemon.url), { code: 0 })
+    const restored = await daemonOn(directory, 'restored')
+    const dataDirectory = join(directory, 'restored')
+    t.match(await runIpam('restore', file, '--data-dir', dataDirectory), { code: 0 })
+    endWithTest(t, [restored])
+    restored.start()
+    await restored.ready()
+    await call(restored.url, '/api/v1/effects', { method: 'POST', body: { enabled: true } })
+    await checkTime(t, restored, id)
+    t.equal(await statusOf(restored, lease), 'allocated')
+  },
+)
 
-t.test('what ended while the node was off is released when somebody says so', async t => {
-  const { daemon, clock } = await nodeOf(t)
+t.test('leases that expired while the node was down are released by ipam clock count', async t => {
+  const { daemon, clock } = await startNode(t)
   const { id } = await createNetwork(daemon.url, '10.0.0.0/24')
   const short = await allocate(daemon.url, { network_id: id, ttl_hours: 5 })
   const long = await allocate(daemon.url, { network_id: id, ttl_hours: 24 })
@@ -104,31 +112,34 @@ t.test('what ended while the node was off is released when somebody says so', as
   clock.shift(10 * HOUR_MS)
   daemon.start()
   await daemon.ready()
-  const off = /All nodes were off for 10 h\. 1 lease or reservation ended meanwhile, released at/
-  await until('it is known', async () =>
-    off.test((await runIpam('clock', '--server', daemon.url)).text),
+  const downtimeMessage =
+    /All nodes were off for 10 h\. 1 lease or reservation ended meanwhile, released at/
+  await until('the downtime is detected', async () =>
+    downtimeMessage.test((await runIpam('clock', '--server', daemon.url)).text),
   )
   t.match(logOf(daemon), /all nodes were off for 10 h\. 1 lease or reservation expired meanwhile/)
   t.equal(await statusOf(daemon, short), 'allocated')
   t.match(await runIpam('clock', 'count', '--server', daemon.url), { code: 0 })
-  await ends(daemon, short)
+  await waitForExpiry(daemon, short)
   t.equal(await statusOf(daemon, long), 'allocated')
 })
 
-t.test('a cluster of which one node is left counts the time until it was recovered', async t => {
+t.test('a recovered node detects the downtime since its cluster stopped', async t => {
   const clock = movingClock(join(temporaryDirectory(t), 'clock'))
   const { daemons } = await startCluster(t, clock.on)
   const [survivor] = daemons as [Daemon]
   const { id } = await createNetwork(survivor.url, '10.0.0.0/24')
   const short = await allocate(survivor.url, { network_id: id, ttl_hours: 5 })
   for (const daemon of daemons) await daemon.end('SIGTERM')
-  const place = dataDirectoryOf(survivor)
-  t.match(await runIpam('cluster', 'recover', '--data-dir', place, '--yes'), { code: 0 })
+  const dataDirectory = dataDirectoryOf(survivor)
+  t.match(await runIpam('cluster', 'recover', '--data-dir', dataDirectory, '--yes'), { code: 0 })
   clock.shift(10 * HOUR_MS)
   survivor.start()
   await survivor.ready()
-  await until('it is known', () => /all nodes were off for 10 h\. 1 lease /.test(logOf(survivor)))
+  await until('the downtime is logged', () =>
+    /all nodes were off for 10 h\. 1 lease /.test(logOf(survivor)),
+  )
   t.equal(await statusOf(survivor, short), 'allocated')
   t.match(await runIpam('clock', 'count', '--server', survivor.url), { code: 0 })
-  await ends(survivor, short)
+  await waitForExpiry(survivor, short)
 })

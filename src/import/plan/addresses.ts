@@ -43,8 +43,8 @@ export class Addresses {
   }
 
   /**
-   * Indexes an address in an early pass, so that ranges earlier in the file leave it out. @returns a row for its
-   * network, if that must be created
+   * Indexes an address in an early pass, so that ranges earlier in the file leave it out.
+   * @returns a row for its network, if that must be created
    */
   indexEarly(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
     const { first, network, planned } = this.#findOrPlanNetwork(wanted, vrf, item)

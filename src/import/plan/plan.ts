@@ -70,8 +70,9 @@ class Planner {
   }
 
   /**
-   * @param at the row's index @param wanted the parsed row @returns the planned row, preceded by rows for anything that
-   * must be created first
+   * @param at the row's index
+   * @param wanted the parsed row
+   * @returns the planned row, preceded by rows for anything that must be created first
    */
   plan(at: number, wanted: WantedRow): PlannedRow[] {
     const { item } = wanted
