@@ -27,8 +27,8 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
 
   await t.test('sample data can be added to an empty system and removed again', async t => {
     const page = await world.openAs(t, 'admin')
-    await page.getByRole('button', { name: 'Fill it with sample data' }).click()
-    const removeButton = page.getByRole('button', { name: 'Take the sample data away' })
+    await page.getByRole('button', { name: 'Add sample data' }).click()
+    const removeButton = page.getByRole('button', { name: 'Remove sample data' })
     await removeButton.and(page.locator(':enabled')).click()
     await page.getByRole('heading', { name: 'No networks yet.' }).waitFor()
     t.strictSame(await world.get('api/v1/networks/tree'), [])
@@ -150,7 +150,7 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
     for (let n = 0; n < 3; n++) await page.keyboard.press('Shift+ArrowRight')
     await page.getByRole('button', { name: 'Renew 3' }).click()
     await page.getByRole('menuitem', { name: 'No end' }).click()
-    await page.getByText('3 addresses are renewed and never end.').waitFor()
+    await page.getByText('3 addresses renewed, with no expiry.').waitFor()
     t.strictSame(await expiries(), [null, null, null])
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click()
     await until('the leases have an expiry again', async () =>
@@ -208,7 +208,7 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
     await page.getByRole('option', { name: /172\.16\.200\.7.*lab/ }).waitFor()
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('Enter')
-    await page.getByRole('navigation', { name: 'Where it lies' }).getByText('lab').waitFor()
+    await page.getByRole('navigation', { name: 'Breadcrumbs' }).getByText('lab').waitFor()
     const panel = page.getByRole('complementary', { name: '172.16.200.7' })
     await panel.getByRole('region', { name: 'History' }).getByText('allocated it').waitFor()
   })

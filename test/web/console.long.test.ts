@@ -74,7 +74,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     })
     await page.getByRole('button', { name: '10.88.0.80 used, theirs' }).waitFor()
     await page.keyboard.press('Enter')
-    await page.getByRole('button', { name: 'Give out 10.88.0.81 instead' }).waitFor()
+    await page.getByRole('button', { name: 'Allocate 10.88.0.81 instead' }).waitFor()
     await page.keyboard.press('Enter')
     await page.getByRole('button', { name: '10.88.0.81 used, mine' }).waitFor()
   })

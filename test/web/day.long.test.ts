@@ -31,9 +31,9 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
   const page = await world.openAs(t, 'admin', 'cluster')
 
   await t.test('a node is added, and becomes a voter once it has caught up', async () => {
-    await page.getByRole('heading', { name: 'All nodes answer; one may fail.' }).waitFor()
+    await page.getByRole('heading', { name: 'All nodes are up; one can fail.' }).waitFor()
     await page.getByRole('button', { name: 'Add a node' }).click()
-    await page.getByLabel('Address for the other nodes').fill(peerAddress)
+    await page.getByLabel('Peer address').fill(peerAddress)
     await page.keyboard.press('Enter')
     await page.getByRole('row', { name: /Node 4.* Votes/ }).waitFor()
   })
@@ -42,8 +42,8 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     const status = (await world.get('api/v1/cluster/status')) as { leader_id: number }
     const removedId = status.leader_id === 3 ? 2 : 3
     await page.getByRole('link', { name: `Node ${removedId}` }).click()
-    await page.getByText('3 voters remain, and 1 of them may fail.').waitFor()
-    await page.getByRole('button', { name: 'Remove it for good' }).click()
+    await page.getByText('3 voters will remain; 1 can fail.').waitFor()
+    await page.getByRole('button', { name: 'Remove node' }).click()
     await page.getByRole('row', { name: `Node ${removedId}` }).waitFor({ state: 'detached' })
     const { members } = (await world.get('api/v1/cluster/status')) as { members: unknown[] }
     t.equal(members.length, 3)
@@ -53,7 +53,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     await page.getByRole('link', { name: 'Settings' }).click()
     await page.getByRole('link', { name: 'Tokens' }).click()
     await page.getByRole('button', { name: 'New token' }).click()
-    await page.getByLabel('For what').fill('Nightly report')
+    await page.getByLabel('Purpose').fill('Nightly report')
     await page.keyboard.press('Enter')
     const button = page.getByRole('button', { name: 'Copy: curl' })
     await button.click()
@@ -71,7 +71,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     await page.getByRole('link', { name: 'Webhooks' }).click()
     await page.getByRole('link', { name: `${receiver.url}/day` }).click()
     await page.getByRole('button', { name: 'Send a test' }).click()
-    await page.getByText(/It arrived: 200/).waitFor()
+    await page.getByText(/Delivered: 200/).waitFor()
     t.equal(receiver.received[0]?.signatureIsGood, true)
   })
 
@@ -87,7 +87,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     await page.getByRole('button', { name: 'Edit' }).last().click()
     await page.getByLabel('Place', { exact: true }).fill('new')
     await page.getByRole('button', { name: 'Change 40' }).click()
-    await page.getByText('40 are changed.').waitFor()
+    await page.getByText('40 updated.').waitFor()
     t.same(await locations(), ['new'])
     await page.getByRole('button', { name: 'Undo' }).click()
     await until('all locations are restored', async () => (await locations()).join() === 'old')

@@ -26,13 +26,13 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await page.getByLabel('File', { exact: true }).setInputFiles({
       ...{ name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) },
     })
-    await page.getByRole('heading', { name: /^2 of 4 rows will change something/ }).waitFor()
+    await page.getByRole('heading', { name: /^2 of 4 rows will make changes/ }).waitFor()
     t.same(await hostnames(), ['alt'])
     await row('10.91.0.9').getByText('hostname is alt here and neu in the file').waitFor()
   })
 
   await t.test('a refused row is corrected in place', async () => {
-    const field = page.getByLabel('Put IP right')
+    const field = page.getByLabel('Fix IP')
     await page.getByText('octet 300 is above 255').waitFor()
     await field.fill('10.91.0.30')
     await field.press('Enter')
@@ -40,8 +40,8 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
   })
 
   await t.test('the user can map a column and choose to overwrite', async () => {
-    await page.getByLabel('What Raum Nr means').selectOption('Location')
-    await page.getByLabel('What is here already').selectOption('Take what the file says')
+    await page.getByLabel('Field for Raum Nr').selectOption('Location')
+    await page.getByLabel('Existing entries').selectOption('Overwrite')
     await page.getByRole('heading', { name: /^4 of 4 rows/ }).waitFor()
     await row('10.91.0.9').locator('del', { hasText: 'alt' }).waitFor()
   })
@@ -50,8 +50,8 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await page.getByRole('button', { name: 'Import 4 rows' }).click()
     await page.getByRole('heading', { name: '4 changes were made.' }).waitFor()
     t.same(await hostnames(), ['neu', 'web-1', 'web-2', 'web-3'])
-    await page.getByRole('button', { name: 'Take it back' }).click()
-    await page.getByRole('heading', { name: 'Everything is as it was before.' }).waitFor()
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await page.getByRole('heading', { name: 'The import was undone.' }).waitFor()
     t.same(await hostnames(), ['alt'])
     await page.getByRole('link', { name: 'Another file' }).click()
     await page.getByRole('link', { name: 'plan.csv' }).first().waitFor()
@@ -64,8 +64,8 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
       ...{ name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) },
     })
     await phone.getByText('Columns', { exact: true }).tap()
-    await phone.getByLabel('What Raum Nr means').selectOption('Location')
-    await phone.getByLabel('What is here already').selectOption('Take what the file says')
+    await phone.getByLabel('Field for Raum Nr').selectOption('Location')
+    await phone.getByLabel('Existing entries').selectOption('Overwrite')
     await phone.getByRole('heading', { name: /^3 of 4 rows/ }).waitFor()
     t.equal(await phone.evaluate('document.documentElement.scrollWidth > innerWidth'), false)
   })

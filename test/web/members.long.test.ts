@@ -30,7 +30,7 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
     const { leader_id } = (await world.get('api/v1/cluster/status')) as { leader_id: number }
     const newLeader = leader_id === 1 ? 2 : 1
     await page.getByRole('link', { name: `Node ${newLeader}` }).click()
-    await page.getByRole('button', { name: 'Let it lead' }).click()
+    await page.getByRole('button', { name: 'Make leader' }).click()
     await row(newLeader, 'Leads').waitFor()
     // The page is served by node 1, which must be the leader for the following tests.
     if (newLeader !== 1) await page.getByRole('button', { name: 'Undo' }).click()
@@ -40,8 +40,8 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
 
   await t.test('a node is replaced by another one', async t => {
     await page.getByRole('link', { name: 'Node 3' }).click()
-    await page.getByRole('button', { name: 'Replace it' }).click()
-    await page.getByLabel('Address for the other nodes').fill(peerAddress)
+    await page.getByRole('button', { name: 'Replace' }).click()
+    await page.getByLabel('Peer address').fill(peerAddress)
     await page.keyboard.press('Enter')
     await row(4, 'Votes').waitFor()
     await row(3).waitFor({ state: 'detached' })
@@ -50,16 +50,16 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
 
   await t.test('removing a node needed for quorum takes force and typing its name', async t => {
     await joiner.end('SIGKILL')
-    await row(4, 'does not answer').waitFor()
+    await row(4, 'unreachable').waitFor()
     await page.getByRole('link', { name: 'Node 2' }).click()
-    await page.getByRole('button', { name: 'Remove it for good' }).click()
+    await page.getByRole('button', { name: 'Remove node' }).click()
     await page.getByRole('alert').getByText('no majority').waitFor()
     t.same(await memberIds(), [1, 2, 4])
-    await page.getByRole('button', { name: 'Remove it by force' }).click()
+    await page.getByRole('button', { name: 'Force removal' }).click()
     const field = page.getByLabel('Type Node 2')
     await field.fill('Node 4')
     await field.press('Enter')
-    await page.getByText('This is not Node 2.').waitFor()
+    await page.getByText('Must match Node 2.').waitFor()
     await field.fill('Node 2')
     await field.press('Enter')
     // Two voters remain and one of them is down, so there is no quorum until it restarts.

@@ -25,8 +25,8 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
   await t.test('a region is reserved, and created later', async t => {
     const page = await open(t, 'places/DE')
     await page.getByLabel('Name of the next region').fill('Hamburg')
-    await page.getByRole('button', { name: 'Reserve it' }).click()
-    await page.getByRole('button', { name: 'Make it a region' }).click()
+    await page.getByRole('button', { name: 'Reserve' }).click()
+    await page.getByRole('button', { name: 'Create region' }).click()
     await page.getByLabel('Name', { exact: true }).press('Enter')
     await page.getByRole('heading', { name: 'Reserved' }).waitFor({ state: 'detached' })
     const found = await world.get('ipam/regions?country_code=DE&region_name=Hamburg')
@@ -46,10 +46,10 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
 
   await t.test('a subscribed user is notified when a region fills up', async t => {
     const page = await open(t, `places/DE/${id}`)
-    await page.getByRole('button', { name: 'Tell me' }).click()
-    await page.getByLabel('From how many per cent').fill('1')
+    await page.getByRole('button', { name: 'Set usage alert' }).click()
+    await page.getByLabel('Usage threshold').fill('1')
     await page.keyboard.press('Enter')
-    await page.getByText('You are told when 1 % are used.').waitFor()
+    await page.getByText('You get an alert at 1 % usage.').waitFor()
     for (let n = 1; n <= 4; n++)
       await world.post('ipam/hosts', { region_id: id, hostname: `web-${n}` })
     const unreadPath = 'ipam/notifications/unread'
@@ -65,7 +65,7 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
 
   await t.test('a public link shows a region without a sign-in, until it is revoked', async t => {
     const page = await open(t, `places/DE/${id}`)
-    await page.getByRole('button', { name: 'Make a public link' }).click()
+    await page.getByRole('button', { name: 'Create public link' }).click()
     const link = String(await page.getByRole('figure', { name: 'Link' }).textContent()).trim()
     const guest = await world.open(t)
     await guest.goto(link)
@@ -75,8 +75,8 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
 
     await page.goto(`${world.daemon.url}/ui/settings/links`)
     await page.getByRole('link', { name: 'Frankfurt' }).click()
-    await page.getByRole('button', { name: 'Revoke it' }).click()
-    await page.getByText('There are no public links.').waitFor()
+    await page.getByRole('button', { name: 'Revoke' }).click()
+    await page.getByText('No public links.').waitFor()
     await guest.reload()
     await guest.getByText('This link has expired or was revoked.').waitFor()
   })
@@ -86,23 +86,23 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
     const panel = page.getByRole('complementary')
     await panel.getByRole('button', { name: 'Edit' }).click()
     await panel.getByLabel('Name', { exact: true }).fill('Frankfurt West')
-    await panel.getByLabel('Whose').fill('Mara')
+    await panel.getByLabel('Owner').fill('Mara')
     await page.keyboard.press('Enter')
     await page.getByRole('complementary', { name: 'Frankfurt West' }).waitFor()
     const path = `ipam/regions/${id}`
     t.match(await world.get(path), { region_name: 'Frankfurt West', owner: 'Mara' })
 
     await panel.getByRole('button', { name: 'Edit' }).click()
-    await panel.getByRole('button', { name: 'Retire it, with its addresses' }).click()
+    await panel.getByRole('button', { name: 'Retire region and addresses' }).click()
     const field = panel.getByLabel('Type Frankfurt West')
     await panel.getByLabel('Why').fill('The data centre closes.')
     await field.fill('Frankfurt')
     await field.press('Enter')
-    await panel.getByText('This is not Frankfurt West.').waitFor()
+    await panel.getByText('Must match Frankfurt West.').waitFor()
     t.match(await world.get(path), { region_name: 'Frankfurt West' })
     await field.fill('Frankfurt West')
     await field.press('Enter')
-    await page.getByText(`${cidr} is deleted.`).waitFor()
+    await page.getByText(`${cidr} deleted.`).waitFor()
     t.match(await world.get('ipam/regions?country_code=DE'), { results: { length: 1 } })
   })
 })

@@ -35,9 +35,9 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     const newPassword = 'a password of my own choice'
     await guest.getByLabel('Old password').fill(password)
     await guest.getByLabel('New password').fill(newPassword)
-    await guest.getByLabel('Once more').fill(newPassword)
+    await guest.getByLabel('Confirm').fill(newPassword)
     await guest.keyboard.press('Enter')
-    await guest.getByText('Your password is changed.').waitFor()
+    await guest.getByText('Password changed.').waitFor()
     await guest.getByRole('link', { name: 'Networks' }).click()
     await guest.getByRole('link', { name: '10.90.0.0/24' }).waitFor()
     t.equal(await guest.getByLabel('Password').count(), 0, 'the user stays signed in')
@@ -56,7 +56,7 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
 
   await t.test('the snippets of a new token run as copied', async t => {
     const page = await open(t, 'settings/tokens/new')
-    await page.getByLabel('For what').fill('Ansible')
+    await page.getByLabel('Purpose').fill('Ansible')
     await page.keyboard.press('Enter')
     const snippet = async (name: string) => {
       const button = page.getByRole('button', { name: `Copy: ${name}` })
@@ -75,7 +75,7 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     await page.keyboard.press('Enter')
     await page.getByRole('link', { name: 'production' }).click()
     await page.getByRole('button', { name: 'Delete' }).click()
-    await page.getByText('production is deleted.').waitFor()
+    await page.getByText('production deleted.').waitFor()
     t.match(await world.get('api/tags'), { data: { length: 0 } })
     await page.getByRole('button', { name: 'Undo' }).click()
     await page.getByRole('link', { name: 'production' }).waitFor()
@@ -93,7 +93,7 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     )
     await page.getByRole('button', { name: 'Done' }).click()
     await page.getByRole('button', { name: 'Send a test' }).click()
-    await page.getByText(/It arrived: 200/).waitFor()
+    await page.getByText(/Delivered: 200/).waitFor()
     t.match(receiver.received, [{ event: 'test', signatureIsGood: true }])
   })
 

@@ -60,7 +60,7 @@ export async function measure(site: Site): Promise<void> {
     await page.keyboard.press('n')
   })
   await measureAllocation(site, 'by mouse', async page => {
-    const links = page.getByRole('region', { name: 'To scale' }).getByRole('link')
+    const links = page.getByRole('region', { name: 'Map' }).getByRole('link')
     await page.getByRole('link', { name: '10.1.0.0/16' }).click()
     await links.filter({ hasText: '10.1.0.0/20' }).click()
     await links.filter({ hasText: '10.1.1.0/24' }).click()
