@@ -1,4 +1,5 @@
-// Replays etcd-io/raft's cases and prints how many are answered as expected: node dist/test/conformance.js [folder]
+// Replays etcd-io/raft's test cases against our core and prints how many pass.
+// Usage: node dist/test/conformance.js [folder]
 import {
   type CaseResult,
   findEtcdCases,

@@ -1,4 +1,4 @@
-// What one allocation.create, and one block.allocate, costs in the state machine, by entries a transaction.
+// Measures the state machine's cost of one allocation.create and one block.allocate, by entries per transaction.
 // npm run bench:apply
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -23,7 +23,7 @@ const ROUNDS = 3
 
 type Cost = { readonly wallMicros: number; readonly cpuMicros: number }
 
-/** Commands that make the network of that number, and take something in it. */
+/** A workload: `prepare` creates the numbered network or pool, and `take` allocates in it. */
 type Work = {
   readonly name: string
   readonly prepare: (network: number) => Command
@@ -56,7 +56,7 @@ async function measure(work: Work, batchSize: number, directory: string): Promis
   const creates = Array.from({ length: ENTRIES }, (_, at) =>
     entries.command(work.take(1 + (at % NETWORKS), at)),
   )
-  // The first are for the compiler.
+  // The first quarter warms up the JIT compiler and is not measured.
   for (let at = 0; at < ENTRIES / 4; at += batchSize) store.apply(creates.slice(at, at + batchSize))
   const measured = creates.slice(ENTRIES / 4)
   const startedCpu = process.cpuUsage()

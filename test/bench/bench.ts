@@ -1,7 +1,7 @@
-// npm run bench: three nodes with real fsync, beside three etcd nodes on the same machine. The two take turns of a second,
-// so that what else the machine does falls on both; figures are medians of the turns.
-// BENCH_TURNS (9), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15).
-// IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js: that one takes turns as well, for before and after.
+// npm run bench: three nodes with real fsync against three etcd nodes on the same machine. They take turns of one
+// second, so that background load affects both alike. Results are medians of the turns.
+// Environment (defaults): BENCH_TURNS (9), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15).
+// IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js adds an older build, for a before and after comparison.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -14,13 +14,13 @@ import { requestBytes } from './raw-client.js'
 
 const TURNS = Number(process.env.BENCH_TURNS ?? 9)
 const TURN_SECONDS = 1
-/** So many keys, written over and over. */
+/** Each etcd client overwrites this many keys in rotation. */
 const ETCD_KEYS_PER_CLIENT = 200
 const WARM_UP_CLIENTS = 16
 const WARM_UP_SECONDS = Number(process.env.BENCH_WARM_UP_SECONDS ?? 15)
 const READ_CLIENTS = 64
 const BLOCK_CLIENTS = [1, 64]
-/** Child prefixes a second that go-ipam's README gives for its own stores, one client. */
+/** Child prefixes per second with one client, as published in go-ipam's README for its storage backends. */
 const GO_IPAM = { Redis: 777, etcd: 258 } as const
 const CLIENTS = (process.env.BENCH_CLIENTS ?? '1,16,64,256').split(',').map(Number)
 
@@ -97,7 +97,7 @@ async function run(): Promise<void> {
     ],
     theirs: url => [requestBytes('POST', new URL('/v3/kv/range', url), { key, serializable })],
   })
-  // Servers run for months: what is measured is code that was compiled, on both sides.
+  // Warm up both sides first: servers run for months, so JIT-compiled code is what counts.
   await measureAll(writes(WARM_UP_CLIENTS), WARM_UP_SECONDS)
   const contests = [
     ...CLIENTS.map(writes),
@@ -122,26 +122,26 @@ type Turn = {
   readonly older: Figures | null
 }
 
-/** @param turn moves the clients on by one node: a single client meets leader and followers alike, on every side */
+/** @param turn shifts the clients by one node, so that a single client hits leader and followers alike */
 async function measureAll(contest: Contest, seconds: number, turn = 0): Promise<Turn> {
-  const on = (all: readonly URL[], expectedStatus: number, requests: Requests) => {
+  const measureOn = (all: readonly URL[], expectedStatus: number, requests: Requests) => {
     const urls = all.map((_, n) => all[(n + turn) % all.length] as URL)
     return measure({ urls, clients: contest.clients, seconds, expectedStatus, requests })
   }
   const onIpam = (cluster: readonly Daemon[]) =>
-    on(
+    measureOn(
       cluster.map(({ url }) => new URL(url)),
       contest.status,
       contest.ours,
     )
   return {
     ours: await onIpam(daemons),
-    theirs: etcd === null ? null : await on(etcd.urls, 200, contest.theirs),
+    theirs: etcd === null ? null : await measureOn(etcd.urls, 200, contest.theirs),
     older: older.length === 0 ? null : await onIpam(older),
   }
 }
 
-/** To this program's cluster and to the older one's, which give the same ids. */
+/** Posts to the current build's cluster and to the older build's, which assign the same ids. */
 async function create(path: string, body: object): Promise<{ id: string }> {
   if (older[0] !== undefined) await post(new URL(older[0].url), path, body)
   return post(new URL((daemons[0] as Daemon).url), path, body)
@@ -170,8 +170,13 @@ function report(work: string, turns: readonly Turn[]): void {
 }
 
 function medians(all: readonly Figures[]): Figures {
-  const of = (name: keyof Figures) => median(all.map(one => one[name]))
-  return { perSecond: of('perSecond'), p50Ms: of('p50Ms'), p99Ms: of('p99Ms'), count: of('count') }
+  const medianOf = (name: keyof Figures) => median(all.map(one => one[name]))
+  return {
+    perSecond: medianOf('perSecond'),
+    p50Ms: medianOf('p50Ms'),
+    p99Ms: medianOf('p99Ms'),
+    count: medianOf('count'),
+  }
 }
 
 function reportBesideGoIpam(turns: readonly Turn[]): void {

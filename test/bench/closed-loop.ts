@@ -1,4 +1,4 @@
-// N clients, each sending its next request when the last one is answered: throughput and latency of one work.
+// Measures throughput and latency with N clients, each sending its next request when the last one is answered.
 import { RawClient } from './raw-client.js'
 
 export type Work = {

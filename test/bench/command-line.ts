@@ -1,4 +1,5 @@
-// How long a call of `ipam` takes beside `node -e 0`, as ratios of medians: node dist/test/bench/command-line.js [runs]
+// Compares the median run time of `ipam` commands with that of `node -e 0`.
+// Usage: node dist/test/bench/command-line.js [runs]
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,7 +7,7 @@ import { join } from 'node:path'
 import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
 import { median } from './figures.js'
 
-// Reading them would add the same time to every call, and flatter the ratios.
+// Loading extra CA certificates would add the same time to every call and flatter the ratios.
 delete process.env.NODE_EXTRA_CA_CERTS
 
 const runs = Number(process.argv[2] ?? 10)
@@ -30,7 +31,7 @@ const calls = {
 }
 spawnSync(process.execPath, program('network', 'add', '10.0.0.0/16'))
 
-/** One after the other, so that whatever else the machine does meets all of them. */
+/** The commands take turns, so that background load affects all alike. */
 const times = new Map<string, number[]>(Object.keys(calls).map(name => [name, []]))
 for (let run = 0; run < runs; run++) {
   for (const [name, args] of Object.entries(calls)) {
@@ -40,10 +41,10 @@ for (let run = 0; run < runs; run++) {
     times.get(name)?.push(performance.now() - start)
   }
 }
-const [least = 1] = [...times.values()].map(median)
+const [baselineMs = 1] = [...times.values()].map(median)
 for (const [name, values] of times) {
   const ms = median(values)
-  console.log(`${name.padEnd(18)} ${ms.toFixed(0).padStart(5)} ms  ${(ms / least).toFixed(2)}`)
+  console.log(`${name.padEnd(18)} ${ms.toFixed(0).padStart(5)} ms  ${(ms / baselineMs).toFixed(2)}`)
 }
 await node.end('SIGTERM')
 rmSync(directory, { recursive: true })

@@ -1,4 +1,4 @@
-// Three etcd processes on loopback with their defaults, as the peer to measure against; absent where etcd is not installed.
+// Three etcd processes on loopback with default settings, as the baseline for benchmarks.
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,13 +13,13 @@ export type EtcdCluster = {
   leader(): Promise<number>
   /** SIGKILL, at once; resolves when the process has ended. */
   kill(position: number): Promise<void>
-  /** Starts it again with its data; resolves when it is healthy. */
+  /** Restarts the node with its data; resolves when it is healthy. */
   restart(position: number): Promise<void>
   stop(): Promise<void>
 }
 
 const HEALTHY_ATTEMPTS_MAX = 200
-const LOOK_MS = 50
+const POLL_MS = 50
 
 /** @returns null when etcd is not installed. */
 export async function startEtcd(directory: string): Promise<EtcdCluster | null> {
@@ -75,11 +75,11 @@ type MemberStatus = {
 
 async function leaderAmong(urls: readonly URL[]): Promise<number> {
   for (let attempt = 0; attempt < HEALTHY_ATTEMPTS_MAX; attempt++) {
-    const told = await Promise.all(urls.map(memberStatus))
-    const { leader } = told[0] as MemberStatus
-    const position = told.findIndex(({ header }) => header.member_id === leader)
-    if (position >= 0 && told.every(status => status.leader === leader)) return position
-    await sleep(LOOK_MS)
+    const statuses = await Promise.all(urls.map(memberStatus))
+    const { leader } = statuses[0] as MemberStatus
+    const position = statuses.findIndex(({ header }) => header.member_id === leader)
+    if (position >= 0 && statuses.every(status => status.leader === leader)) return position
+    await sleep(POLL_MS)
   }
   throw new Error('the etcd nodes agree on no leader')
 }
@@ -98,7 +98,7 @@ async function waitHealthy(url: URL): Promise<void> {
     } catch {
       // Not up yet: asked again until the attempts are used up.
     }
-    await sleep(LOOK_MS)
+    await sleep(POLL_MS)
   }
   throw new Error(`etcd at ${url.origin} did not become healthy`)
 }

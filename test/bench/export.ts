@@ -1,5 +1,6 @@
-// npm run bench:export: EXPORT_ADDRESSES (1000000) leave one of three nodes as CSV, while other clients allocate there.
-// EXPORT_CLIENTS (8), EXPORT_QUIET_SECONDS (10).
+// npm run bench:export: exports many addresses from one of three nodes in each format, while other clients allocate on
+// that node.
+// Environment (defaults): EXPORT_ADDRESSES (1000000), EXPORT_CLIENTS (8), EXPORT_QUIET_SECONDS (10).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -34,8 +35,8 @@ async function run(url: string): Promise<void> {
     ...{ network_id: id, hostname: `host-${n}`, description: `Building ${n % 97}, "room" ${n}` },
     tags: n % 2 === 0 ? ['production'] : [],
   }))
-  const { id: beside } = await createNetwork(url, '11.0.0.0/8')
-  const body = { network_id: beside, hostname: 'beside' }
+  const { id: loadNetworkId } = await createNetwork(url, '11.0.0.0/8')
+  const body = { network_id: loadNetworkId, hostname: 'beside' }
   const load = new SteadyLoad({ url: new URL(url), clients: CLIENTS, body })
   try {
     forgetPeaks(daemons)
@@ -43,20 +44,21 @@ async function run(url: string): Promise<void> {
     await sleep(QUIET_MS)
     print(`before          ${describe(load.figures(begunMs, performance.now()))}`)
     print(`  memory, most  ${peaksOf(daemons)}`)
-    for (const format of FORMATS) await exportBeside(load, url, format)
+    for (const format of FORMATS) await exportUnderLoad(load, url, format)
   } finally {
     await load.stop()
   }
   reportFailures(load)
 }
 
-async function exportBeside(load: SteadyLoad, url: string, format: string): Promise<void> {
+async function exportUnderLoad(load: SteadyLoad, url: string, format: string): Promise<void> {
   forgetPeaks(daemons)
   const begunMs = performance.now()
   const { body } = await fetch(`${url}/api/v1/export?format=${format}&entries=address`)
   let [bytes, lines] = [0, 0]
   for await (const piece of body ?? []) {
     bytes += piece.length
+    // Byte 10 is a newline.
     for (let at = piece.indexOf(10); at >= 0; at = piece.indexOf(10, at + 1)) lines++
   }
   const endMs = performance.now()

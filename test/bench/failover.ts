@@ -1,5 +1,6 @@
-// npm run bench:failover: SIGKILL of whoever leads, again and again, ours and etcd's in turn, default timings: how long
-// until the next write is accepted. FAILOVER_KILLS (20).
+// npm run bench:failover: repeatedly kills the leader with SIGKILL, in our cluster and etcd's in turn, and measures the
+// time until the next write is accepted. Both use default timings.
+// Environment (default): FAILOVER_KILLS (20).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,9 +14,9 @@ import { at, milliseconds, print } from './figures.js'
 const KILLS = Number(process.env.FAILOVER_KILLS ?? 20)
 /** A write without an answer for so long is given up, and the next one sent. */
 const WRITE_TIMEOUT_MS = 50
-/** After one was refused at once. */
+/** The pause after a failed write. */
 const REFUSED_PAUSE_MS = 5
-/** Followed by a kill at another place between two heartbeats each time. */
+/** The pause before a kill. A random extra delay makes each kill land at a different point between heartbeats. */
 const QUIET_MS = 1_000
 const QUIET_MS_SPREAD = 200
 
@@ -61,18 +62,18 @@ async function run(contestants: readonly Contestant[]): Promise<void> {
     )
     print(`  ${sorted.map(time => Math.round(time)).join(' ')}`)
   }
-  const [own, other] = medians
-  if (own !== undefined && other !== undefined)
-    print(`ratio of medians ${(own / other).toFixed(2)}`)
+  const [ourMedian, etcdMedian] = medians
+  if (ourMedian !== undefined && etcdMedian !== undefined)
+    print(`ratio of medians ${(ourMedian / etcdMedian).toFixed(2)}`)
 }
 
 /** @returns ms from the kill to the answer of the first write that was accepted at another node */
 async function killLeader(contestant: Contestant, kill: number): Promise<number> {
   const { urls, write } = contestant
   const leader = await contestant.leader()
-  const asked = (leader + 1 + (kill % 2)) % urls.length
-  const url = `${urls[asked]}${write.path}`
-  // The node that is asked has its code compiled and its connection open.
+  const target = (leader + 1 + (kill % 2)) % urls.length
+  const url = `${urls[target]}${write.path}`
+  // Warm up the target node's code and open the connection.
   for (let n = 0; n < 20; n++) await isAccepted(url, write.body)
   await sleep(QUIET_MS + Math.random() * QUIET_MS_SPREAD)
   const started = performance.now()

@@ -1,6 +1,6 @@
-// How the benchmarks say what they measured.
+// Statistics and output helpers for the benchmarks.
 
-/** The value that `share` of the sorted ones do not exceed; 0 when there are none. */
+/** A percentile of sorted values, with `share` from 0 to 1; 0 if there are none. */
 export function at(sorted: readonly number[], share: number): number {
   return sorted[Math.ceil((sorted.length - 1) * share)] ?? 0
 }

@@ -1,11 +1,11 @@
-// Addresses in great number, through the API.
+// Allocates many addresses through the bulk API.
 import { call } from '../system/http.js'
 import { print } from './figures.js'
 
 const BULK_STEPS = 400
 const BULKS_AT_ONCE = 4
 
-/** @param factsOf what is said of the address with that number, from 0 on */
+/** @param factsOf returns the request fields of the nth allocation, counted from 0 */
 export async function fill(
   url: string,
   count: number,

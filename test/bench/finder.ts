@@ -1,4 +1,5 @@
-// What the finder costs on a million claims: making it, and the first page of each list, filter and search.
+// Measures the finder (the search index) on a million allocations: building it, and the first page of each list, filter
+// and search.
 // npm run bench:finder
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -31,7 +32,7 @@ const openStore = (directory: string) =>
     { log: silentLog },
   )
 
-/** Rows as they would be, without the ledger: it would take a minute. */
+/** Inserts the rows directly with SQL. Going through the ledger would take a minute. */
 async function fill(directory: string): Promise<void> {
   const store = await openStore(directory)
   const entries = new EntryMaker()
@@ -47,6 +48,7 @@ async function fill(directory: string): Promise<void> {
      VALUES (?, ?, 1, 4, ?, ?, 0, ?, ?, ?, ?, ?, ?, ?, 1, ?, ?)`,
   )
   const details = JSON.stringify(['server', 'hall 1', {}, null, null])
+  // Multiplicative hashing scatters the MACs. Bit 41 makes them start with 02, locally administered.
   const macOf = (at: number) =>
     (((at * 2_654_435_761) % 2 ** 40) + 2 ** 41)
       .toString(16)
@@ -87,7 +89,7 @@ async function fill(directory: string): Promise<void> {
   db.close()
 }
 
-const plain: AddressQuery = {
+const defaultQuery: AddressQuery = {
   networkId: null,
   status: null,
   text: null,
@@ -142,7 +144,7 @@ function macText(): string {
   return (2 ** 41 + 2_654_435_761).toString(16).padStart(12, '0').replace(/..\B/g, '$&-')
 }
 
-async function patiently<T>(ask: () => Promise<T>): Promise<T> {
+async function retryWhileBusy<T>(ask: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
       return await ask()
@@ -178,7 +180,7 @@ try {
   const { signal } = new AbortController()
   const before = process.memoryUsage().rss
   const started = performance.now()
-  await patiently(() => finder.addresses(plain, signal))
+  await retryWhileBusy(() => finder.addresses(defaultQuery, signal))
   const seconds = ((performance.now() - started) / 1000).toFixed(1)
   const mebibytes = (bytes: number) => (bytes / MEBIBYTE).toFixed(0)
   const file = mebibytes(statSync(join(directory, 'finder.db')).size)
@@ -186,13 +188,13 @@ try {
   console.log(
     `made of ${CLAIMS} claims and ${CHANGES} Changes in ${seconds} s; ${file} MiB on disk, ${memory} MiB of memory`,
   )
-  for (const [name, set] of Object.entries(lists)) {
-    await measure(name, () => finder.addresses({ ...plain, ...set }, signal))
+  for (const [name, overrides] of Object.entries(lists)) {
+    await measure(name, () => finder.addresses({ ...defaultQuery, ...overrides }, signal))
   }
   const all = { userId: null, actions: null, entities: null, address: null }
   const history: ChangeQuery = { ...all, fromMs: null, beforeMs: null, skip: 0, limit: 20 }
-  for (const [name, set] of Object.entries(histories)) {
-    await measure(name, () => finder.changes({ ...history, ...set }, signal))
+  for (const [name, overrides] of Object.entries(histories)) {
+    await measure(name, () => finder.changes({ ...history, ...overrides }, signal))
   }
   await store.close()
 } finally {

@@ -1,6 +1,7 @@
-// npm run bench:flatness: what one allocation costs in apply at 10^4 to 10^6 live claims, contiguous and fully fragmented,
-// beside the same in an empty network; then the same for the blocks of a pool. The two take turns of a batch, so that what else the machine does falls on both.
-// BENCH_CLAIMS lists the fills. Real SQLite in a temporary directory, batches of 256 entries as under load.
+// npm run bench:flatness: compares the cost of applying one allocation in a network with 10^4 to 10^6 live allocations,
+// contiguous or fully fragmented, with that in an empty network; then the same for the blocks of a pool. Full and empty
+// take turns batch by batch, so that background load affects both alike.
+// BENCH_CLAIMS lists the fill levels. Uses real SQLite on disk, and batches of 256 entries as under load.
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -16,7 +17,7 @@ import { median } from './figures.js'
 
 const FILLS = (process.env.BENCH_CLAIMS ?? '10000,100000,1000000').split(',').map(Number)
 const BATCH = 256
-/** Batches of each kind and store. */
+/** How many batches are measured per command and store. */
 const TURNS = 48
 const FILL_BATCH = 4096
 
@@ -103,7 +104,7 @@ const addresses: Kind = {
   ],
 }
 
-/** Small ones fill it, so that 10^6 are a quarter of an IPv4 /8; the large one skips all gaps. */
+/** Small blocks fill the pool, so 10^6 take a quarter of an IPv4 /8. The largest measured block fits in no gap. */
 const blocks: Kind = {
   title:
     'pool | live blocks | free space | µs full / empty = ratio: small block (/30, /64) | twice that | 16 times that',
@@ -165,19 +166,24 @@ function compare(full: Feeder, empty: Feeder, command: Command): string {
     { length: TURNS },
     () => [full.apply(batch()), empty.apply(batch())] as const,
   )
-  const [ours, theirs] = [median(turns.map(turn => turn[0])), median(turns.map(turn => turn[1]))]
+  const [fullMicros, emptyMicros] = [
+    median(turns.map(turn => turn[0])),
+    median(turns.map(turn => turn[1])),
+  ]
   const ratio = median(turns.map(([one, other]) => one / other))
-  return `${ours.toFixed(1)} / ${theirs.toFixed(1)} = ${ratio.toFixed(2)}`
+  return `${fullMicros.toFixed(1)} / ${emptyMicros.toFixed(1)} = ${ratio.toFixed(2)}`
 }
 
-async function measure(kind: Kind, one: Case): Promise<void> {
+async function measure(kind: Kind, scenario: Case): Promise<void> {
   await withStore(async full => {
-    fill(full, kind, one)
+    fill(full, kind, scenario)
     await withStore(async empty => {
-      fill(empty, kind, { ...one, claims: 0 })
-      const figures = kind.measured(one.cidr).map(command => compare(full, empty, command))
-      const space = one.fragmented ? 'fragmented' : 'contiguous'
-      process.stdout.write(`${one.cidr} | ${one.claims} | ${space} | ${figures.join(' | ')}\n`)
+      fill(empty, kind, { ...scenario, claims: 0 })
+      const figures = kind.measured(scenario.cidr).map(command => compare(full, empty, command))
+      const space = scenario.fragmented ? 'fragmented' : 'contiguous'
+      process.stdout.write(
+        `${scenario.cidr} | ${scenario.claims} | ${space} | ${figures.join(' | ')}\n`,
+      )
     })
   })
 }

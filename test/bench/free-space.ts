@@ -1,6 +1,6 @@
-// What the free space costs at 0 to 10^6 claims, in microseconds an operation and bytes an interval; then what a
-// pool's placement strategies cost. Takes about a minute of CPU: node --import tsx test/bench/free-space.ts.
-// BENCH_CLAIMS lists the fills.
+// Measures the free-space structure with 0 to 10^6 allocations (microseconds per operation, bytes per interval), then a
+// pool's placement strategies. BENCH_CLAIMS lists the fill levels.
+// Takes about a minute of CPU: node --import tsx test/bench/free-space.ts
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { parseCidr } from '../../src/ledger/address/cidr-text.js'
@@ -11,7 +11,7 @@ import { makeBlockChoice } from '../../src/ledger/free-space/make-block-choice.j
 
 const FILLS = (process.env.BENCH_CLAIMS ?? '0,10000,100000,1000000').split(',').map(Number)
 const NETWORKS = ['10.0.0.0/8', '2001:db8::/32']
-/** Operations timed together, and how often; the quickest round counts, as the one that nobody disturbed. */
+/** Operations per round, and rounds. The fastest round counts, as it was disturbed least. */
 const OPERATIONS = 512
 const ROUNDS = 25
 const RUN = 4n
@@ -32,6 +32,7 @@ const PATTERNS: Record<string, (base: bigint, claims: number) => Generator<Range
   *mixed(base, claims) {
     let state = 7
     for (let i = 0, at = base; i < claims; i++) {
+      // The MINSTD random number generator, so that every run has the same layout.
       state = (state * 48271) % 2147483647
       const first = at + BigInt((state >> 3) % 8) + 1n
       const last = first + BigInt((state >> 9) % 8)
@@ -59,7 +60,7 @@ function time(run: (i: number) => void): number {
   return ((performance.now() - start) * 1000) / OPERATIONS
 }
 
-/** Takes what `choose` offers again and again, then gives it back in the same order, so that the fill stays. */
+/** Times allocating what `choose` returns, then releasing it in the same order, so that the fill level stays. */
 function timeChoice(
   space: FreeSpace,
   size: bigint,
@@ -91,7 +92,7 @@ function timeChoice(
   return { choose: Math.min(...choices), release: Math.min(...releases) }
 }
 
-/** Checks, then takes and gives back, addresses spread over the claims and the gaps between them. */
+/** Times taking and releasing single addresses, scattered over allocations and gaps by a prime stride. */
 function timePlaces(space: FreeSpace, claims: number): number {
   const rounds = Array.from({ length: ROUNDS }, () =>
     time(i => {
@@ -134,13 +135,13 @@ function measure(cidr: string, pattern: string, claims: number): Row {
   }
 }
 
-/** What a pool hands out in each network, and every strategy with what was released before. */
+/** For each pool: the block size, as a power of two, and the strategies to measure. */
 const POOLS = [
   { cidr: '10.0.0.0/8', sizeLog2: 2, strategies: ['first', 'last', 'best', LEAST_RECENT] },
   { cidr: '2001:db8::/32', sizeLog2: 64, strategies: ['first', 'sparse', 'best', LEAST_RECENT] },
 ] as const
 
-/** Which of the claims, that fill the pool one behind the other, were released, by a stride through them all. */
+/** Which of the consecutive blocks that filled the pool have been released. */
 const RELEASED = { half: (i: number) => i % 4 < 2, all: () => true }
 
 type PoolCase = {
@@ -162,7 +163,7 @@ function measurePool({ cidr, sizeLog2, strategy, released, claims }: PoolCase): 
   }
   const places = Array.from({ length: claims }, (_, i) => i)
   const taken = places.filter(i => !RELEASED[released](i)).map(blockAt)
-  // Nothing was never released: a pool of that age has no fresh space left.
+  // Take the rest too: in an old pool, all free space has been used and released before.
   taken.push({ first: blockAt(claims).first, last: range.last })
   const ended = places
     .map(i => (i * 7919) % claims)
@@ -208,7 +209,7 @@ function poolCases(fills: readonly number[]): PoolCase[] {
   )
 }
 
-// Unmeasured first: compiled code for every key width, so that the first row is no slower than the last.
+// Warm up the JIT for every key width, so that the first row is no slower than the last.
 for (const cidr of NETWORKS) for (const pattern in PATTERNS) measure(cidr, pattern, 10_000)
 const rows = NETWORKS.flatMap(cidr =>
   Object.keys(PATTERNS).flatMap((pattern, i) =>

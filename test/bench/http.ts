@@ -1,4 +1,5 @@
-// Requests per second, and processor time a request, of the HTTP room alone: a gateway that answers at once, beside a bare node:http server.
+// Measures requests per second and CPU time per request of the HTTP layer alone, with a gateway that answers at once,
+// against a bare node:http server.
 // Run: npm run bench:http -- [seconds] [connections]; with --cpu-prof it shows where the time goes.
 import { fork } from 'node:child_process'
 import { createServer } from 'node:http'
@@ -55,7 +56,10 @@ async function main(): Promise<void> {
 
 type Figures = { readonly perSecond: number; readonly cpuMicros: number }
 
-/** The processor time is this process's, the server's; it tells more than the rate when the machine is shared. */
+/**
+ * Runs the load in a child process, so the CPU time is the server's alone. On a shared machine it says more than the
+ * rate.
+ */
 function run(job: Job): Promise<Figures> {
   return new Promise((resolve, reject) => {
     const driver = fork(fileURLToPath(import.meta.url), { execArgv: process.execArgv })

@@ -1,5 +1,5 @@
-// npm run bench:import: a CSV goes into three nodes while other clients allocate. IMPORT_ROWS (100000), IMPORT_CLIENTS (8),
-// IMPORT_QUIET_SECONDS (10).
+// npm run bench:import: imports a CSV file into three nodes while other clients allocate.
+// Environment (defaults): IMPORT_ROWS (100000), IMPORT_CLIENTS (8), IMPORT_QUIET_SECONDS (10).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,8 +13,8 @@ import { describe, reportFailures, SteadyLoad } from './steady-load.js'
 const ROWS = Number(process.env.IMPORT_ROWS ?? 100_000)
 const CLIENTS = Number(process.env.IMPORT_CLIENTS ?? 8)
 const QUIET_MS = Number(process.env.IMPORT_QUIET_SECONDS ?? 10) * 1000
-const HOSTS = 250
-const LOOK_MS = 50
+const HOSTS_PER_NETWORK = 250
+const POLL_MS = 50
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-import-'))
 const daemons = await makeCluster({ directory, nodes: 3 })
@@ -35,7 +35,7 @@ async function run([url = '', other = url]: readonly string[]): Promise<void> {
   const body = { network_id: network, hostname: 'beside' }
   const load = new SteadyLoad({ url: new URL(other), clients: CLIENTS, body })
   try {
-    await importBeside(load, url)
+    await importUnderLoad(load, url)
   } finally {
     await load.stop()
   }
@@ -43,7 +43,7 @@ async function run([url = '', other = url]: readonly string[]): Promise<void> {
   reportFailures(load)
 }
 
-async function importBeside(load: SteadyLoad, url: string): Promise<void> {
+async function importUnderLoad(load: SteadyLoad, url: string): Promise<void> {
   const begunMs = performance.now()
   await sleep(QUIET_MS)
   const sentMs = performance.now()
@@ -56,23 +56,23 @@ async function importBeside(load: SteadyLoad, url: string): Promise<void> {
   print(`preview       ${seconds(plannedMs - sentMs)}: ${JSON.stringify(summary)}`)
   print(`  meanwhile   ${describe(load.figures(sentMs, plannedMs))}`)
   await call(url, `/api/v1/imports/${id}/apply`, { method: 'POST' })
-  const state = await over(url, id)
+  const state = await waitForImport(url, id)
   const tookMs = performance.now() - plannedMs
   print(`${state}       ${seconds(tookMs)}, ${Math.round(ROWS / (tookMs / 1000))} rows/s`)
   print(`  meanwhile   ${describe(load.figures(plannedMs, performance.now()))}`)
 }
 
-async function over(url: string, id: string): Promise<string> {
+async function waitForImport(url: string, id: string): Promise<string> {
   for (;;) {
     const { state } = (await call(url, `/api/v1/imports/${id}`)).body as { state: string }
     if (state !== 'applying') return state
-    await sleep(LOOK_MS)
+    await sleep(POLL_MS)
   }
 }
 
 function ipOf(n: number): string {
-  const network = Math.floor(n / HOSTS)
-  return `10.${Math.floor(network / 256)}.${network % 256}.${(n % HOSTS) + 1}`
+  const network = Math.floor(n / HOSTS_PER_NETWORK)
+  return `10.${Math.floor(network / 256)}.${network % 256}.${(n % HOSTS_PER_NETWORK) + 1}`
 }
 
 function seconds(ms: number): string {

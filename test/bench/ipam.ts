@@ -1,5 +1,5 @@
-// npm run bench:ipam: IPAM_HOSTS (1000000) hosts in IPAM_REGIONS (8000) regions of all countries, made over 80 days: the dashboard,
-// forecasts, trends, and first pages of searches over HTTP, none of them from a cache, beside a plain GET in the same run.
+// npm run bench:ipam: times the /ipam API's dashboard, forecasts, trends and searches over HTTP, uncached, against a
+// plain GET. The data is IPAM_HOSTS (1000000) hosts in IPAM_REGIONS (8000) regions, created over 80 days.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -14,15 +14,15 @@ import { call } from '../system/http.js'
 import { at, print } from './figures.js'
 
 const HOSTS = Number(process.env.IPAM_HOSTS ?? 1_000_000)
-/** The countries have room for 58,112. */
+/** The built-in countries have room for 58,112 regions. */
 const REGIONS = Number(process.env.IPAM_REGIONS ?? 8000)
 const PLACES_MAX = 65_536
-/** Of one command, and of one set of tags. */
+/** Hosts per command. They share one set of tags. */
 const BATCH = 25
-/** Questions whose names have it. */
+/** Runs only the queries whose name contains this text. */
 const ONLY = process.env.IPAM_ONLY ?? ''
 const DAYS = 80
-const ASKED = Number(process.env.IPAM_ASKED ?? 20)
+const REPEATS = Number(process.env.IPAM_ASKED ?? 20)
 const DAY_MS = 86_400_000
 const kinds = ['web', 'db', 'mail', 'cache', 'build', 'proxy', 'queue'] as const
 const devices = ['VM', 'Container', 'Physical', 'Network'] as const
@@ -31,7 +31,7 @@ const region = (id: number) => uuidIn('c-1', 'region', id)
 const tags = (logic: string, map: object) =>
   `tags=${encodeURIComponent(JSON.stringify({ logic, tags: map }))}`
 
-const questions: readonly (readonly [name: string, path: string])[] = [
+const queries: readonly (readonly [name: string, path: string])[] = [
   ['dashboard', 'statistics/dashboard'],
   ['forecast of a region', `statistics/forecast/region/${region(7)}`],
   ['forecast of a country', 'statistics/forecast/country/US'],
@@ -79,23 +79,23 @@ const questions: readonly (readonly [name: string, path: string])[] = [
 ]
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-bench-'))
-const ends: (() => unknown)[] = []
+const cleanups: (() => unknown)[] = []
 try {
   await run()
 } finally {
-  for (const end of ends.reverse()) await end()
+  for (const end of cleanups.reverse()) await end()
   rmSync(directory, { recursive: true, force: true })
 }
 
 async function run(): Promise<void> {
   const gateway = await StoreGateway.open(directory)
-  ends.push(() => gateway.store.close())
+  cleanups.push(() => gateway.store.close())
   const nowMs = gateway.timeMs
   gateway.timeMs -= DAYS * DAY_MS
   fill(gateway, nowMs)
   gateway.timeMs = nowMs
-  const after = { teardown: (end: () => unknown) => ends.push(end) }
-  const office = await startOffice(after as unknown as Test, {}, new Harness(gateway))
+  const fakeTest = { teardown: (end: () => unknown) => cleanups.push(end) }
+  const office = await startOffice(fakeTest as unknown as Test, {}, new Harness(gateway))
   const headers = { authorization: `Bearer ${await office.token('reader')}` }
   const { url } = office.h
   const begunMs = performance.now()
@@ -103,13 +103,19 @@ async function run(): Promise<void> {
     status = (await call(url, '/ipam/search?hostname=needle', { headers })).status
   }
   print(`search index made in ${((performance.now() - begunMs) / 1000).toFixed(1)} s`)
-  const plain = await ask(office, ['a plain GET', '/api/v1/allocations/alloc-1'], headers, null)
-  const asked = questions.filter(([name]) => name.includes(ONLY))
-  for (const [name, path] of asked) await ask(office, [name, `/ipam/${path}`], headers, plain)
+  const plain = await timeQuery(
+    office,
+    ['a plain GET', '/api/v1/allocations/alloc-1'],
+    headers,
+    null,
+  )
+  const selected = queries.filter(([name]) => name.includes(ONLY))
+  for (const [name, path] of selected)
+    await timeQuery(office, [name, `/ipam/${path}`], headers, plain)
 }
 
-/** Of every country one, and again, while they have room. */
-function* places(): Generator<string> {
+/** Yields /24s from each country in turn, while it has room. */
+function* regionCidrs(): Generator<string> {
   for (let place = 0; place < PLACES_MAX; place++) {
     for (const { xFirst, xLast } of defaultCountries) {
       const x = xFirst + (place >> 8)
@@ -118,13 +124,13 @@ function* places(): Generator<string> {
   }
 }
 
-/** Of 8,000 regions each gets 50 to 200. */
+/** With the default 8,000 regions, each gets 50 to 200 hosts. */
 function fill(gateway: StoreGateway, nowMs: number): void {
   const begunMs = performance.now()
   const stepMs = Math.floor((nowMs - gateway.timeMs) / (HOSTS / BATCH + REGIONS))
   let made = 0
   let at = 0
-  for (const cidr of places()) {
+  for (const cidr of regionCidrs()) {
     if (at === REGIONS || made >= HOSTS) break
     const outcome = gateway.apply({
       type: 'region.create',
@@ -164,15 +170,15 @@ function makeHosts(gateway: StoreGateway, regionId: number, from: number, count:
   if (!outcome.ok) throw new Error(JSON.stringify(outcome))
 }
 
-/** A command before each, so that no answer is a kept one. */
-async function ask(
+/** Times a query. A write before each request invalidates the response cache. @returns the median in ms */
+async function timeQuery(
   { h }: Office<StoreGateway>,
   [name, path]: readonly [string, string],
   headers: { readonly authorization: string },
   plainMs: number | null,
 ): Promise<number> {
   const times: number[] = []
-  for (let n = 0; n < ASKED; n++) {
+  for (let n = 0; n < REPEATS; n++) {
     h.gateway.apply({ type: 'expire', rowsMax: 1 })
     const begunMs = performance.now()
     const { status, body } = await call(h.url, path, { headers })

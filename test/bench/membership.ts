@@ -1,6 +1,6 @@
-// npm run bench:membership: a cluster that holds many allocations, behind HAProxy, is joined by a fourth node; then a node
-// is replaced by a fifth; then the leader is removed: all while clients that send keys write.
-// MEMBERSHIP_ALLOCATIONS (200000), MEMBERSHIP_CLIENTS (16).
+// npm run bench:membership: changes the members of a well-filled cluster behind HAProxy while clients write with
+// idempotency keys. A fourth node joins, a fifth replaces a follower, then the leader is removed.
+// Environment (defaults): MEMBERSHIP_ALLOCATIONS (200000), MEMBERSHIP_CLIENTS (16).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -19,7 +19,7 @@ const CLIENTS = Number(process.env.MEMBERSHIP_CLIENTS ?? 16)
 const BULK_STEPS = 400
 const BULKS_AT_ONCE = 4
 const WARM_UP_MS = 15_000
-/** Each phase is compared with as much rest before it. */
+/** Each phase is compared with an undisturbed period of this length just before it. */
 const BEFORE_MS = 10_000
 /** The log is cut long before the first node joins: it needs a snapshot. */
 const environment = { IPAM_RAFT_COMPACT_ENTRIES: '5000', IPAM_RAFT_TAIL_ENTRIES: '1000' }

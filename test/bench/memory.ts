@@ -1,18 +1,18 @@
-// The memory of processes: now, and the most they have had.
+// Reads the current and peak resident memory of processes from /proc.
 import { readFileSync, writeFileSync } from 'node:fs'
 
 type Process = { readonly pid: number }
 
-/** Forgets what was before. */
+/** Resets each process's peak to its current usage. */
 export function forgetPeaks(processes: readonly Process[]): void {
   const RESET_PEAK = '5'
   for (const { pid } of processes) writeFileSync(`/proc/${pid}/clear_refs`, RESET_PEAK)
 }
 
-/** `210 MB, 214 MB` */
+/** Peak memory of each process, as in `210 MB, 214 MB`. */
 export const peaksOf = (processes: readonly Process[]): string => megabytes(processes, 'VmHWM')
 
-/** The same for what they have now. */
+/** Current memory of each process, in the same format. */
 export const memoryOf = (processes: readonly Process[]): string => megabytes(processes, 'VmRSS')
 
 function megabytes(processes: readonly Process[], field: string): string {

@@ -1,5 +1,5 @@
-// npm run bench:office: a node that holds OFFICE_ALLOCATIONS (1000000) addresses: the first page of every list, filter and search of
-// the office surface over HTTP, beside a plain GET in the same run; and what 50 sign-ins a second do to the event loop.
+// npm run bench:office: times the first page of every list, filter and search of the /api endpoints against a plain
+// GET, on a node with OFFICE_ALLOCATIONS (1000000) addresses. Then measures event loop lag at 50 sign-ins a second.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,13 +11,13 @@ import { at, print } from './figures.js'
 import { fill } from './fill.js'
 
 const ALLOCATIONS = Number(process.env.OFFICE_ALLOCATIONS ?? 1_000_000)
-const ASKED = 40
+const REPEATS = 40
 const PASSWORD = 'correct horse battery'
 const LOGINS_PER_SECOND = 50
 const LOGIN_SECONDS = 10
 const kinds = ['web', 'db', 'mail', 'printer', 'camera'] as const
 
-const questions: readonly (readonly [name: string, path: string])[] = [
+const queries: readonly (readonly [name: string, path: string])[] = [
   ['all addresses', '/api/ips'],
   ['all, by host name', '/api/ips?sort=hostname'],
   ['all, newest first', '/api/ips?sort=allocated_at&order=desc'],
@@ -75,19 +75,19 @@ async function run(): Promise<void> {
   print(
     `search index made ${((performance.now() - begunMs) / 1000).toFixed(1)} s after the first question`,
   )
-  const plain = await ask('a plain GET', '/api/v1/allocations/alloc-1', headers, null)
-  for (const [name, path] of questions) await ask(name, path, headers, plain)
+  const plain = await timeQuery('a plain GET', '/api/v1/allocations/alloc-1', headers, null)
+  for (const [name, path] of queries) await timeQuery(name, path, headers, plain)
   await loginsAndLag()
 }
 
-async function ask(
+async function timeQuery(
   name: string,
   path: string,
   headers: { readonly authorization: string },
   plainMs: number | null,
 ): Promise<number> {
   const times: number[] = []
-  for (let n = 0; n < ASKED; n++) {
+  for (let n = 0; n < REPEATS; n++) {
     const begunMs = performance.now()
     const { status } = await call(url, path, { headers })
     if (status !== 200) throw new Error(`${path}: ${status}`)
@@ -104,7 +104,7 @@ async function ask(
   return median
 }
 
-/** Real ones, each with a password to be hashed; how many come through is the hasher's own bound. */
+/** Sends real sign-ins, each of which hashes a password. The hasher's own limit decides how many succeed. */
 async function loginsAndLag(): Promise<void> {
   const lag = async () => {
     const { body } = await call(url, '/metrics')
@@ -114,12 +114,12 @@ async function loginsAndLag(): Promise<void> {
   await sleep(1000)
   const restMs = await lag()
   const counts = new Map<number, number>()
-  const asked: Promise<void>[] = []
+  const logins: Promise<void>[] = []
   let worstMs = 0
   for (let second = 0; second < LOGIN_SECONDS; second++) {
     for (let n = 0; n < LOGINS_PER_SECOND; n++) {
       const body = { username: 'admin', password: PASSWORD }
-      asked.push(
+      logins.push(
         call(url, '/api/auth/login', { method: 'POST', body }).then(({ status }) => {
           counts.set(status, (counts.get(status) ?? 0) + 1)
         }),
@@ -128,7 +128,7 @@ async function loginsAndLag(): Promise<void> {
     }
     worstMs = Math.max(worstMs, await lag())
   }
-  await Promise.all(asked)
+  await Promise.all(logins)
   const answers = [...counts].map(([status, count]) => `${count} x ${status}`).join(', ')
   print(`${LOGINS_PER_SECOND} sign-ins a second for ${LOGIN_SECONDS} s: ${answers}`)
   print(
@@ -138,8 +138,8 @@ async function loginsAndLag(): Promise<void> {
 
 async function signIn(): Promise<string | null> {
   const body = { username: 'admin', password: PASSWORD }
-  const { status, body: said } = await call(url, '/api/auth/login', { method: 'POST', body })
-  return status === 200 ? String(Reflect.get(said as object, 'access_token')) : null
+  const { status, body: response } = await call(url, '/api/auth/login', { method: 'POST', body })
+  return status === 200 ? String(Reflect.get(response as object, 'access_token')) : null
 }
 
 function factsOf(n: number) {

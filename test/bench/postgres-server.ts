@@ -1,4 +1,4 @@
-// One PostgreSQL server with its defaults, on a socket in a folder of its own, as a peer to measure against.
+// Starts a PostgreSQL server with default settings on a Unix socket in a temporary folder, as a benchmark baseline.
 import { execFileSync } from 'node:child_process'
 import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -17,7 +17,7 @@ const NOBODY = 65_534
 /** @throws when PostgreSQL is not installed */
 export function startPostgres(): Postgres {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-postgres-'))
-  // It refuses to run as root.
+  // PostgreSQL refuses to run as root.
   const user = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : null
   if (user !== null) chownSync(directory, user.uid, user.gid)
   const versions = existsSync(DEBIAN) ? readdirSync(DEBIAN) : []

@@ -1,6 +1,6 @@
-// npm run bench:postgres: three nodes beside NetBox's way to the next address on one PostgreSQL: take a lock, read the
-// addresses of the prefix, insert the first that is missing. The search runs inside the database, without HTTP and Python,
-// so NetBox itself is slower than this.
+// npm run bench:postgres: compares three nodes with NetBox's way of allocating on one PostgreSQL server: take a lock,
+// read the prefix's addresses, insert the first missing one. Here the search runs inside the database, without HTTP and
+// Python, so NetBox itself is slower.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ import { fill } from './fill.js'
 import { startPostgres } from './postgres-server.js'
 import { requestBytes } from './raw-client.js'
 
-const HELD = [0, 10_000, 60_000]
+const FILL_LEVELS = [0, 10_000, 60_000]
 const CLIENTS = 16
 const TURNS = 3
 const TURN_SECONDS = 2
@@ -34,7 +34,7 @@ try {
   await Promise.all(daemons.map(daemon => daemon.ready()))
   print(`${CLIENTS} clients, beside ${postgres.run('postgres', ['--version']).trim()}`)
   await ourRate((await createNetwork(url, '10.0.0.0/8')).id, WARM_UP_SECONDS)
-  for (const [n, held] of HELD.entries()) await contest(`${11 + n}.0.0.0/8`, held)
+  for (const [n, held] of FILL_LEVELS.entries()) await contest(`${11 + n}.0.0.0/8`, held)
 } finally {
   postgres.stop()
   await Promise.all(daemons.map(daemon => daemon.end('SIGTERM')))
@@ -66,7 +66,7 @@ async function ourRate(networkId: string, seconds: number): Promise<number> {
   return perSecond
 }
 
-/** On a new table each time, as it gets slower with every address. */
+/** Uses a new table each time, because the query gets slower with every address. */
 function theirRate(held: number): number {
   const sql = (text: string) => postgres.run('psql', ['--quiet', '--set=ON_ERROR_STOP=1'], text)
   sql(`CREATE TABLE addresses (id bigserial PRIMARY KEY, address inet UNIQUE, dns_name text);

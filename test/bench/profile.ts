@@ -1,5 +1,6 @@
-// npm run bench:profile: where the processor time of a write (or a read) goes, by room and by function, on each of three nodes.
-// PROFILE_CLIENTS (64), PROFILE_SECONDS (5), PROFILE_WORK (allocate | linearizable | none).
+// npm run bench:profile: shows where the CPU time of a write or read goes on three nodes, by module (folder of src) and
+// by function.
+// Environment: PROFILE_CLIENTS (64), PROFILE_SECONDS (5), PROFILE_WORK (allocate | linearizable | none).
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +13,7 @@ import { type Frame, sourcePlace } from './source-place.js'
 const CLIENTS = Number(process.env.PROFILE_CLIENTS ?? 64)
 const SECONDS = Number(process.env.PROFILE_SECONDS ?? 5)
 const WARM_UP_CLIENTS = 64
-/** Until the compiler has seen it all. */
+/** Long enough for the JIT compiler to finish. */
 const WARM_UP_SECONDS = 12
 const WORK = process.env.PROFILE_WORK ?? 'allocate'
 const FUNCTIONS_SHOWN = Number(process.env.PROFILE_FUNCTIONS ?? 40)
@@ -36,12 +37,12 @@ try {
 async function run(): Promise<void> {
   const urls = daemons.map(daemon => new URL(daemon.url))
   const headers = { 'content-type': 'application/json' }
-  const made = await fetch(new URL('/api/v1/networks', urls[0]), {
+  const created = await fetch(new URL('/api/v1/networks', urls[0]), {
     method: 'POST',
     headers,
     body: JSON.stringify({ cidr: '10.0.0.0/8' }),
   })
-  const { id } = (await made.json()) as { id: string }
+  const { id } = (await created.json()) as { id: string }
   const allocate = { network_id: id, hostname: 'bench' }
   const write = (url: URL) => [requestBytes('POST', new URL('/api/v1/allocations', url), allocate)]
   await measure({
@@ -73,7 +74,7 @@ async function run(): Promise<void> {
   report(await Promise.all(profilers.map(profiler => profiler.stop())), count)
 }
 
-/** Of the three nodes and of this process. */
+/** The CPU seconds (utime + stime from /proc) of the three nodes and of this process. */
 function processorSeconds(): number[] {
   const ofProcess = (pid: number): number => {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? []
@@ -83,7 +84,7 @@ function processorSeconds(): number[] {
 }
 
 function report(all: readonly CpuProfile[], requests: number): void {
-  const byRoom = new Map<string, number>()
+  const byModule = new Map<string, number>()
   const byFunction = new Map<string, number>()
   const add = (map: Map<string, number>, key: string, micros: number) =>
     map.set(key, (map.get(key) ?? 0) + micros)
@@ -93,19 +94,19 @@ function report(all: readonly CpuProfile[], requests: number): void {
       const place = places.get(id)
       if (place === undefined || place.name === '(idle)') continue
       const micros = profile.timeDeltas[at] ?? 0
-      add(byRoom, place.room, micros)
+      add(byModule, place.module, micros)
       add(byFunction, place.name, micros)
     }
   }
   print('\nµs a request over all nodes, by room, with what it calls outside src:')
-  table(byRoom, requests, 30)
+  table(byModule, requests, 30)
   print('\nself time by function; what is not ours with the nearest of ours that called it:')
   table(byFunction, requests, FUNCTIONS_SHOWN)
 }
 
-type Place = { readonly room: string; readonly name: string }
+type Place = { readonly module: string; readonly name: string }
 
-/** Each node's room and name: its own, or those of the nearest frame of ours above it. */
+/** The module and name for each profile node. Code outside src counts towards its nearest caller in src. */
 function placesOf(profile: CpuProfile): Map<number, Place> {
   const nodes = new Map(profile.nodes.map(node => [node.id, node]))
   const places = new Map<number, Place>()
@@ -114,10 +115,10 @@ function placesOf(profile: CpuProfile): Map<number, Place> {
     if (node === undefined) return
     const source = sourcePlace(node.callFrame)
     const name = `${node.callFrame.functionName || '(anonymous)'} ${source ?? ''}`.trimEnd()
-    const own = source?.startsWith('src/') === true
-    const nearest = own ? name : caller
-    const room = nearest === null ? outsideOf(node.callFrame) : roomOf(nearest)
-    places.set(id, { room, name: own || caller === null ? name : `${name} < ${caller}` })
+    const isOurs = source?.startsWith('src/') === true
+    const nearest = isOurs ? name : caller
+    const module = nearest === null ? outsideOf(node.callFrame) : moduleOf(nearest)
+    places.set(id, { module, name: isOurs || caller === null ? name : `${name} < ${caller}` })
     for (const child of node.children ?? []) visit(child, nearest)
   }
   for (const { id, callFrame } of profile.nodes)
@@ -130,7 +131,7 @@ function table(map: ReadonlyMap<string, number>, requests: number, rows: number)
   for (const [key, micros] of sorted) print(`${(micros / requests).toFixed(1).padStart(8)}  ${key}`)
 }
 
-function roomOf(name: string): string {
+function moduleOf(name: string): string {
   return /src\/(?:raft\/)?[^/:]+/.exec(name)?.[0] ?? name
 }
 

@@ -1,4 +1,4 @@
-// Takes a CPU profile of a running process over its inspector, so that its start is not in it.
+// Takes a CPU profile of a running process through its inspector, so that startup is not included.
 import { WebSocket } from 'ws'
 import type { Frame } from './source-place.js'
 
@@ -30,26 +30,26 @@ export class Profiler {
     })
   }
 
-  /** @param port that the process was started with (--inspect) */
+  /** @param port the process's --inspect port */
   static async start(port: number): Promise<Profiler> {
     const targets = await fetch(`http://127.0.0.1:${port}/json/list`)
     const [target] = (await targets.json()) as { webSocketDebuggerUrl: string }[]
     const socket = new WebSocket(target?.webSocketDebuggerUrl ?? '', { perMessageDeflate: false })
     await new Promise((resolve, reject) => socket.once('open', resolve).once('error', reject))
     const profiler = new Profiler(socket)
-    await profiler.#ask('Profiler.enable')
-    await profiler.#ask('Profiler.setSamplingInterval', { interval: INTERVAL_MICROS })
-    await profiler.#ask('Profiler.start')
+    await profiler.#call('Profiler.enable')
+    await profiler.#call('Profiler.setSamplingInterval', { interval: INTERVAL_MICROS })
+    await profiler.#call('Profiler.start')
     return profiler
   }
 
   async stop(): Promise<CpuProfile> {
-    const { profile } = (await this.#ask('Profiler.stop')) as { profile: CpuProfile }
+    const { profile } = (await this.#call('Profiler.stop')) as { profile: CpuProfile }
     this.#socket.close()
     return profile
   }
 
-  #ask(method: string, params: object = {}): Promise<unknown> {
+  #call(method: string, params: object = {}): Promise<unknown> {
     const id = this.#nextId++
     return new Promise(resolve => {
       this.#waiting.set(id, resolve)

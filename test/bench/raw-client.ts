@@ -1,4 +1,4 @@
-// A keep-alive HTTP/1.1 client that costs as little as a client can, so that a benchmark measures the servers.
+// A minimal keep-alive HTTP/1.1 client, cheap enough that a benchmark measures the servers and not the client.
 import { connect, type Socket } from 'node:net'
 
 export type RawAnswer = { readonly status: number; readonly head: string; readonly body: Buffer }
@@ -62,7 +62,7 @@ export class RawClient {
   }
 }
 
-/** Where the body ends, beyond what is there when that is not all of it; -1 = not known yet. */
+/** The offset at which the body ends, which may be past the bytes received so far; -1 if not known yet. */
 function bodyEnd(head: string, received: Buffer, start: number): number {
   const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1]
   if (length !== undefined) return start + Number(length)

@@ -1,5 +1,6 @@
-// npm run bench:restart: SIGTERM and start of all three nodes in turn, behind HAProxy, while clients that send keys write.
-// RESTART_ROUNDS (5), RESTART_CLIENTS (16).
+// npm run bench:restart: restarts three nodes in turn with SIGTERM, behind HAProxy, while clients write with
+// idempotency keys.
+// Environment (defaults): RESTART_ROUNDS (5), RESTART_CLIENTS (16).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,7 +16,7 @@ const ROUNDS = Number(process.env.RESTART_ROUNDS ?? 5)
 const CLIENTS = Number(process.env.RESTART_CLIENTS ?? 16)
 const WARM_UP_MS = 10_000
 const BEFORE_MS = 5_000
-/** After each restart, for the compiler of the new process. */
+/** The pause after each restart, so that the new process can warm up. */
 const REST_MS = 1_000
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-restart-'))

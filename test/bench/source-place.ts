@@ -1,4 +1,4 @@
-// Where a function of the bundled program stands in the sources: a profile knows its place in dist/program only.
+// Maps a profile's position in the bundled program (dist/program) back to the source file and line.
 import { existsSync, readFileSync } from 'node:fs'
 import { SourceMap } from 'node:module'
 import { fileURLToPath } from 'node:url'

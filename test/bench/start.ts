@@ -1,5 +1,5 @@
-// npm run bench:start: how long one node takes until /readyz says yes, and its memory then: empty, and with many addresses.
-// START_ADDRESSES (1000000).
+// npm run bench:start: measures one node's time until /readyz succeeds, and its memory then, both empty and with
+// START_ADDRESSES (1000000) addresses.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,5 +1,5 @@
-// Clients that allocate one address after the other with an Idempotency-Key, for as long as a show lasts, and the
-// figures of any stretch of it.
+// Background load for benchmarks: clients that keep allocating with an Idempotency-Key until stopped, and the
+// statistics of any time span of that load.
 import { randomUUID } from 'node:crypto'
 import { at, milliseconds, print } from './figures.js'
 import { RawClient, requestBytes } from './raw-client.js'
@@ -13,7 +13,7 @@ export type StretchFigures = {
   readonly p99Ms: number
   /** The longest time in which no write was accepted, from the stretch's first moment to its last. */
   readonly pauseMs: number
-  /** When it began. */
+  /** When that pause began. */
   readonly pauseFromMs: number
 }
 
@@ -22,7 +22,7 @@ export function describe({ perSecond, p50Ms, p99Ms, pauseMs }: StretchFigures): 
   return `${Math.round(perSecond)}/s, p50 ${p50}, p99 ${p99}, longest pause ${pause}`
 }
 
-/** A show in which a request failed has failed. */
+/** Prints the failed requests, and fails the benchmark if there are any. */
 export function reportFailures(load: SteadyLoad): void {
   print(`${load.accepted} writes, ${load.failures.length} failed`)
   for (const failure of new Set(load.failures)) print(`  ${failure}`)
@@ -56,7 +56,7 @@ export class SteadyLoad {
     await Promise.all(this.#running)
   }
 
-  /** @param fromMs,toMs of performance.now() */
+  /** @param fromMs,toMs timestamps from performance.now() */
   figures(fromMs: number, toMs: number): StretchFigures {
     const took: number[] = []
     let pauseMs = 0

@@ -1,16 +1,16 @@
-// What a client was told of its claim against what the state has in the end.
+// Compares what a client was told about an allocation request (a "claim") with the final state.
 import type { Allocation } from '../../src/ledger/index.js'
 import type { Claim } from './clients.js'
 
-/** How often there was something to check. */
+/** How many claims of each kind were checked. */
 export type ClaimCounts = {
   acknowledged: number
   released: number
   /** Refused, as the network was full. */
   full: number
-  /** Failed so that it certainly did not happen. */
+  /** Failed, and definitely not applied. */
   known: number
-  /** Failed so that it may have happened. */
+  /** Failed, but possibly applied. */
   unknown: number
 }
 

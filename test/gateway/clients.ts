@@ -1,4 +1,5 @@
-// Clients of the random test: each asks for and gives back addresses, through any node, most with one key for each wish.
+// Clients for the randomized tests. Each allocates and releases addresses through any node, most of them with one
+// idempotency key per request.
 import type { Allocation, Outcome } from '../../src/ledger/index.js'
 import {
   allocate,
@@ -9,16 +10,16 @@ import {
   watch,
 } from '../support/gateway-cluster.js'
 
-/** One thing that a client wants, asked for again until it is answered or the client gives up. */
+/** A client's request, retried until it is answered or the client gives up. */
 export type ClientRequest = {
   readonly key: string
-  /** Whether an attempt ended so that it may have happened, or may happen yet. */
+  /** Whether a failed attempt may have taken effect, or still may. */
   maybe: boolean
   attempts: number
   ending: 'open' | 'done' | 'refused' | 'given-up'
 }
 
-/** An allocation that was wished for, and what became of it. */
+/** A requested allocation and what became of it. `wish` is the allocate request. */
 export type Claim = {
   readonly hostname: string
   readonly wish: ClientRequest
@@ -33,7 +34,7 @@ type Attempt = { readonly node: GatewayNode; readonly life: number } & {
 
 export type ClientOptions = {
   readonly name: string
-  /** Whether it sends an Idempotency-Key. Without one it does not ask again for what may have happened. */
+  /** Whether the client sends an Idempotency-Key. Without one it does not retry after an unknown outcome. */
   readonly hasKeys: boolean
 }
 
@@ -45,10 +46,10 @@ export type ClientDependencies = {
   readonly report: (finding: string) => void
   /** Every claim of every client. */
   readonly claims: Claim[]
-  /** Before a wish is asked for the first time. */
-  readonly onBegin?: (wish: ClientRequest) => void
-  /** A wish was answered; null: it was given up, and may have happened. */
-  readonly onEnd?: (wish: ClientRequest, claim: Claim, outcome: Outcome | null) => void
+  /** Called before a request's first attempt. */
+  readonly onBegin?: (request: ClientRequest) => void
+  /** Called when a request ends. `outcome` is null if it was abandoned and may have taken effect. */
+  readonly onEnd?: (request: ClientRequest, claim: Claim, outcome: Outcome | null) => void
 }
 
 const GIVE_UP_RATE = 0.4
@@ -56,7 +57,7 @@ const RELEASE_RATE = 0.45
 const TIMEOUTS_MS = [100, 400, 1_500, 6_000]
 
 export class Client {
-  /** Whether it wants nothing new any more, and gives nothing up. */
+  /** When set, the client starts no new requests and abandons none. */
   isFinishing = false
   readonly #options: ClientOptions
   readonly #dependencies: ClientDependencies
@@ -70,17 +71,17 @@ export class Client {
   }
 
   get isIdle(): boolean {
-    return this.#claim === null && (!this.isFinishing || this.#unclear() === undefined)
+    return this.#claim === null && (!this.isFinishing || this.#unresolved() === undefined)
   }
 
-  /** Looks at what came of its request, and asks for the next thing. */
+  /** Polls the current attempt, and sends the next one when it has ended. */
   step(): void {
-    if (this.#attempt !== null) this.#look(this.#attempt)
+    if (this.#attempt !== null) this.#poll(this.#attempt)
     if (this.#attempt !== null) return
     if (this.#claim === null)
-      if (this.isFinishing) this.#comeBack()
+      if (this.isFinishing) this.#resumeUnresolved()
       else this.#begin()
-    if (this.#claim !== null) this.#ask(this.#claim)
+    if (this.#claim !== null) this.#send(this.#claim)
   }
 
   get #mine(): readonly Claim[] {
@@ -88,8 +89,8 @@ export class Client {
     return this.#dependencies.claims.filter(({ hostname }) => hostname.startsWith(`${name}-`))
   }
 
-  /** What it gave up without knowing whether it happened: its key tells. */
-  #unclear(): Claim | undefined {
+  /** A claim abandoned with an unknown outcome, which a retry with the same key can resolve. */
+  #unresolved(): Claim | undefined {
     if (!this.#options.hasKeys) return undefined
     return this.#mine.find(({ wish, release }) => {
       const last = release ?? wish
@@ -97,11 +98,11 @@ export class Client {
     })
   }
 
-  #comeBack(): void {
-    const claim = this.#unclear()
+  #resumeUnresolved(): void {
+    const claim = this.#unresolved()
     if (claim === undefined) return
-    const wish = claim.release ?? claim.wish
-    wish.ending = 'open'
+    const request = claim.release ?? claim.wish
+    request.ending = 'open'
     this.#claim = claim
   }
 
@@ -111,57 +112,57 @@ export class Client {
     const mine = this.#mine.filter(
       ({ allocation, release }) => allocation !== null && release === null,
     )
-    const given = random() < RELEASE_RATE ? mine[Math.floor(random() * mine.length)] : undefined
+    const toRelease = random() < RELEASE_RATE ? mine[Math.floor(random() * mine.length)] : undefined
     const key = `${name}-${++this.#count}`
-    const wish: ClientRequest = { key, maybe: false, attempts: 0, ending: 'open' }
-    this.#dependencies.onBegin?.(wish)
-    if (given !== undefined) {
-      given.release = wish
-      this.#claim = given
+    const request: ClientRequest = { key, maybe: false, attempts: 0, ending: 'open' }
+    this.#dependencies.onBegin?.(request)
+    if (toRelease !== undefined) {
+      toRelease.release = request
+      this.#claim = toRelease
     } else {
-      this.#claim = { hostname: key, wish, allocation: null, release: null }
+      this.#claim = { hostname: key, wish: request, allocation: null, release: null }
       claims.push(this.#claim)
     }
   }
 
-  #ask({ hostname, wish, allocation, release: ending }: Claim): void {
+  #send({ hostname, wish: request, allocation, release: releaseRequest }: Claim): void {
     const { networkId, random, pick } = this.#dependencies
     const node = pick()
     if (node === undefined) return
-    const asked = ending ?? wish
-    asked.attempts += 1
+    const current = releaseRequest ?? request
+    current.attempts += 1
     const command = allocation === null ? allocate(networkId, hostname) : release(allocation.id)
-    const key = { scopeHash: asked.key, requestHash: command.type }
+    const key = { scopeHash: current.key, requestHash: command.type }
     const idempotency = this.#options.hasKeys ? key : null
     const timeoutMs = TIMEOUTS_MS[Math.floor(random() * TIMEOUTS_MS.length)] ?? 0
     const watched = watch(node.submit(command, { idempotency, timeoutMs }))
     this.#attempt = { node, life: node.starts, watched }
   }
 
-  #look({ node, life, watched: { ending } }: Attempt): void {
+  #poll({ node, life, watched: { ending } }: Attempt): void {
     const claim = this.#claim
     if (claim === null) throw new Error('an attempt belongs to a claim')
-    const wish = claim.release ?? claim.wish
-    const broke = !node.alive || node.starts !== life
-    if (ending === null && !broke) return
+    const request = claim.release ?? claim.wish
+    const hasNodeDied = !node.alive || node.starts !== life
+    if (ending === null && !hasNodeDied) return
     this.#attempt = null
     if (ending !== null && 'value' in ending) {
-      wish.ending = ending.value.ok ? 'done' : 'refused'
-      this.#take(claim, ending.value)
-      this.#dependencies.onEnd?.(wish, claim, ending.value)
+      request.ending = ending.value.ok ? 'done' : 'refused'
+      this.#recordOutcome(claim, ending.value)
+      this.#dependencies.onEnd?.(request, claim, ending.value)
       this.#claim = null
       return
     }
-    if (ending === null || ending.error.outcome === 'unknown') wish.maybe = true
-    const mayAsk = this.#options.hasKeys || !wish.maybe
+    if (ending === null || ending.error.outcome === 'unknown') request.maybe = true
+    const mayRetry = this.#options.hasKeys || !request.maybe
     const isPatient = this.isFinishing || this.#dependencies.random() > GIVE_UP_RATE
-    if (mayAsk && isPatient) return
-    wish.ending = 'given-up'
-    if (wish.maybe) this.#dependencies.onEnd?.(wish, claim, null)
+    if (mayRetry && isPatient) return
+    request.ending = 'given-up'
+    if (request.maybe) this.#dependencies.onEnd?.(request, claim, null)
     this.#claim = null
   }
 
-  #take(claim: Claim, outcome: Outcome): void {
+  #recordOutcome(claim: Claim, outcome: Outcome): void {
     const { claims, report } = this.#dependencies
     const { hostname } = claim
     if (!outcome.ok) {

@@ -1,4 +1,4 @@
-// The gateway's frames: whatever is encoded comes back, and nothing else is taken for one.
+// Tests the codec of the frames in which a follower forwards commands to the leader: round trips and invalid input.
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import t from 'tap'
@@ -26,7 +26,7 @@ const frame: fc.Arbitrary<ForwardFrame> = fc.oneof(
   }),
 )
 
-function plain(frame: ForwardFrame | null) {
+function comparable(frame: ForwardFrame | null) {
   if (frame?.type !== 'forward') return { ...frame }
   const commands = frame.commands.map(({ sequence, bytes }) => ({ sequence, bytes: [...bytes] }))
   return { ...frame, commands }
@@ -35,42 +35,39 @@ function plain(frame: ForwardFrame | null) {
 t.test('a frame comes back as it was', async () => {
   fc.assert(
     fc.property(frame, frame => {
-      assert.deepEqual(plain(decodeForwardFrame(encodeForwardFrame(frame))), plain(frame))
+      assert.deepEqual(comparable(decodeForwardFrame(encodeForwardFrame(frame))), comparable(frame))
     }),
     { numRuns: 200 },
   )
 })
 
-t.test('bytes that are no frame give null, whatever they are', async () => {
+t.test('arbitrary bytes decode to null or to a valid frame', async () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), bytes => {
       const decoded = decodeForwardFrame(bytes)
-      // By chance it may be one: then it is a whole one.
+      // Random bytes may happen to be a valid frame, which must then survive a round trip.
       if (decoded !== null) assert.ok(decodeForwardFrame(encodeForwardFrame(decoded)) !== null)
     }),
     { numRuns: 2_000 },
   )
 })
 
-t.test(
-  'a frame that was cut short or changed is refused or another frame, and never a throw',
-  async t => {
-    fc.assert(
-      fc.property(frame, fc.nat(), fc.nat(255), (frame, at, value) => {
-        const bytes = encodeForwardFrame(frame)
-        const place = at % bytes.length
-        t.doesNotThrow(() => decodeForwardFrame(bytes.subarray(0, place)))
-        t.equal(decodeForwardFrame(bytes.subarray(0, place)), null)
-        const changed = Uint8Array.from(bytes)
-        changed[place] = value
-        decodeForwardFrame(changed)
-      }),
-      { numRuns: 300 },
-    )
-  },
-)
+t.test('decoding a truncated or corrupted frame never throws', async t => {
+  fc.assert(
+    fc.property(frame, fc.nat(), fc.nat(255), (frame, at, value) => {
+      const bytes = encodeForwardFrame(frame)
+      const place = at % bytes.length
+      t.doesNotThrow(() => decodeForwardFrame(bytes.subarray(0, place)))
+      t.equal(decodeForwardFrame(bytes.subarray(0, place)), null)
+      const changed = Uint8Array.from(bytes)
+      changed[place] = value
+      decodeForwardFrame(changed)
+    }),
+    { numRuns: 300 },
+  )
+})
 
-t.test('frames that say what no gateway says are refused', async t => {
+t.test('frames with invalid fields are refused', async t => {
   const many = Array.from({ length: FORWARD_COMMANDS_MAX + 1 }, (_, at) => at)
   const refused = { type: 'refused', start: 1, reason: 'overloaded' } as const
   t.ok(decodeForwardFrame(encodeForwardFrame({ ...refused, sequences: many.slice(1) })))
@@ -90,23 +87,30 @@ t.test('frames that say what no gateway says are refused', async t => {
   }
 })
 
-t.test('parts keep the order, lose nothing, and stay within their bounds', async () => {
-  const sizes = fc.oneof(
-    fc.array(fc.integer({ min: 1, max: 1 << 21 }), { maxLength: 12 }),
-    fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 1_000, maxLength: 2_100, size: 'max' }),
-  )
-  fc.assert(
-    fc.property(sizes, sizes => {
-      const commands = sizes.map((size, sequence) => ({ sequence, bytes: new Uint8Array(size) }))
-      const parts = splitIntoFrames(commands)
-      assert.ok(parts.flat().every((command, at) => command === commands[at]))
-      assert.equal(parts.flat().length, commands.length)
-      for (const part of parts) {
-        const bytes = part.reduce((sum, command) => sum + command.bytes.length, 0)
-        assert.ok(part.length > 0 && part.length <= FORWARD_COMMANDS_MAX)
-        assert.ok(bytes <= FORWARD_BYTES_MAX || part.length === 1)
-      }
-    }),
-    { numRuns: 30 },
-  )
-})
+t.test(
+  'splitting into frames keeps the order, loses nothing, and respects the limits',
+  async () => {
+    const sizes = fc.oneof(
+      fc.array(fc.integer({ min: 1, max: 1 << 21 }), { maxLength: 12 }),
+      fc.array(fc.integer({ min: 1, max: 20 }), {
+        minLength: 1_000,
+        maxLength: 2_100,
+        size: 'max',
+      }),
+    )
+    fc.assert(
+      fc.property(sizes, sizes => {
+        const commands = sizes.map((size, sequence) => ({ sequence, bytes: new Uint8Array(size) }))
+        const parts = splitIntoFrames(commands)
+        assert.ok(parts.flat().every((command, at) => command === commands[at]))
+        assert.equal(parts.flat().length, commands.length)
+        for (const part of parts) {
+          const bytes = part.reduce((sum, command) => sum + command.bytes.length, 0)
+          assert.ok(part.length > 0 && part.length <= FORWARD_COMMANDS_MAX)
+          assert.ok(bytes <= FORWARD_BYTES_MAX || part.length === 1)
+        }
+      }),
+      { numRuns: 30 },
+    )
+  },
+)

@@ -1,4 +1,4 @@
-// Nodes of two versions ask each other for the leader's view: each reads what it knows.
+// Tests that the request for the leader's view of the cluster works between older and newer program versions.
 import t from 'tap'
 import { packr, unpackFrame } from '../../src/gateway/frame-fields.js'
 import { LeaderViews } from '../../src/gateway/leader-view.js'
@@ -18,26 +18,28 @@ function node(role: RoleStatus['role'], sent: Uint8Array[]) {
   return new LeaderViews({ sessionStart: 7, resendMs: 100 }, { raft, clock: new SimClock().node() })
 }
 
-t.test('a leader answers older nodes as they read it, and newer ones in full', async t => {
-  const [asked, answered] = [[] as Uint8Array[], [] as Uint8Array[]]
-  const follower = node('follower', asked)
-  const leader = node('leader', answered)
+t.test('a leader answers older nodes in the old format, and newer ones in full', async t => {
+  const [requests, responses] = [[] as Uint8Array[], [] as Uint8Array[]]
+  const follower = node('follower', requests)
+  const leader = node('leader', responses)
   const view = follower.ask(1_000)
-  leader.onFrame(2, asked[0] as Uint8Array)
-  follower.onFrame(1, answered[0] as Uint8Array)
+  leader.onFrame(2, requests[0] as Uint8Array)
+  follower.onFrame(1, responses[0] as Uint8Array)
   t.match(await view, { leaderId: 1, progress: [peer], clocksAheadMs: 1_500 })
 
-  const [type, start, id] = unpackFrame(asked[0] as Uint8Array) as number[]
+  const [type, start, id] = unpackFrame(requests[0] as Uint8Array) as number[]
+  // An older node's request. The response must have only the seven fields that it knows.
   leader.onFrame(2, packr.pack([type, start, id, null]))
-  const [, , , body] = unpackFrame(answered[1] as Uint8Array) as unknown[]
+  const [, , , body] = unpackFrame(responses[1] as Uint8Array) as unknown[]
   t.equal((body as unknown[]).length, 7)
 
   const again = follower.ask(1_000)
-  const [, , nextId] = unpackFrame(asked[1] as Uint8Array) as number[]
+  const [, , nextId] = unpackFrame(requests[1] as Uint8Array) as number[]
+  // The same short body as an older leader's response (frame type 4).
   follower.onFrame(1, packr.pack([4, start, nextId, body]))
   t.match(
     await again,
     { leaderId: 1, clocksAheadMs: null },
-    'an older leader says nothing of clocks',
+    'an older leader reports no clock offset',
   )
 })

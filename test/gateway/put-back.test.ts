@@ -1,4 +1,5 @@
-// A node whose count of starts went back with its disk would be given old answers for new commands: it finds them in the log.
+// Tests nodes whose disk was restored from an older backup ("put back"). Such a node reuses a session number and would
+// get old outcomes for new commands, so it must detect the rollback from its own commands in the log.
 import t from 'tap'
 import { readinessChecks } from '../../src/node/readiness.js'
 import {
@@ -8,7 +9,7 @@ import {
   type GatewayNode,
 } from '../support/gateway-cluster.js'
 
-/** Node 3 is copied, starts a second time, writes, and is put back while nobody is left who remembers it. */
+/** Backs up node 3, restarts it, writes through it, then restores it. The others restart, so they cannot notice. */
 async function putBackUnseen(cluster: GatewayCluster, writes: number): Promise<GatewayNode> {
   const { networkId } = await cluster.begin()
   const node = cluster.node(3)
@@ -32,21 +33,21 @@ async function putBackUnseen(cluster: GatewayCluster, writes: number): Promise<G
 }
 
 t.test(
-  'a command of its own that it has not sent tells a node that its disk went back',
+  'a node detects a rollback from a logged command of its own that it does not remember',
   async t => {
     const node = await putBackUnseen(new GatewayCluster(), 1)
     t.match(node.record.conflicts, [{ type: 'forgot', forgot: { what: 'start', start: 2 } }])
   },
 )
 
-t.test('so does a snapshot that covers such commands', async t => {
+t.test('a node also detects a rollback from a snapshot that covers such commands', async t => {
   const driver = { compactEntries: 20, tailEntries: 0 }
   const node = await putBackUnseen(new GatewayCluster({ snapshots: true, driver }), 60)
   t.match(node.record.conflicts, [{ type: 'forgot', forgot: { what: 'start', start: 2 } }])
-  t.ok(node.driver.status().firstIndex > 20, 'the log began anew behind the snapshot')
+  t.ok(node.driver.status().firstIndex > 20, 'the log restarts after the snapshot')
 })
 
-t.test('a node that follows honestly finds nothing of the kind', async t => {
+t.test('ordinary restarts are not mistaken for a rollback', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
   const node = cluster.node(3)
@@ -62,7 +63,7 @@ t.test('a node that follows honestly finds nothing of the kind', async t => {
   )
 })
 
-t.test('what was pruned of a history is held against nobody', async t => {
+t.test('pruned history is not mistaken for a conflict', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
   const node = cluster.node(3)
@@ -74,7 +75,7 @@ t.test('what was pruned of a history is held against nobody', async t => {
   await cluster.outcome(node.submit({ type: 'prune', changesMax: 2, ...limits }))
   await cluster.level()
   t.equal(node.store.historyAt(2), null, 'not known any more')
-  t.same(node.store.historyAt(index), whole, 'the chain proves what is gone')
+  t.same(node.store.historyAt(index), whole, 'the hash chain still covers the pruned part')
   t.equal(node.store.historyAt(node.store.appliedIndex() + 1), null, 'not known yet')
   await cluster.clock.run(3_000)
   t.same(
@@ -83,28 +84,28 @@ t.test('what was pruned of a history is held against nobody', async t => {
   )
 })
 
-t.test('where no majority is left, who has everything says what to do', async t => {
+t.test('if a majority was rolled back, the intact node reports how to recover', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
-  const third = await cluster.leader()
-  const { driver: raft, store, process: clock } = third
+  const intact = await cluster.leader()
+  const { driver: raft, store, process: clock } = intact
   const checks = readinessChecks({ raft, store, clock, unavailable: () => null })
   const faults = () => checks.flatMap(({ check }) => check() ?? [])
   t.same(faults(), [])
-  const olderCopies = cluster.followersOf(third).map(node => node.copy())
-  allocationOf(await cluster.outcome(third.submit(allocate(networkId, 'later'))))
+  const olderCopies = cluster.followersOf(intact).map(node => node.copy())
+  allocationOf(await cluster.outcome(intact.submit(allocate(networkId, 'later'))))
   await cluster.clock.run(2_000)
   for (const putBack of olderCopies) await putBack()
-  for (const node of cluster.followersOf(third)) await node.start()
+  for (const node of cluster.followersOf(intact)) await node.start()
   await cluster.clock.run(5_000)
   t.match(faults(), [], 'an election may last a while')
   await cluster.clock.run(10_000)
-  const ids = cluster.followersOf(third).map(({ nodeId }) => nodeId)
-  const said = `^no leader: disks were rolled back .* nodes ${ids.join(', ')}[.] Start.*ipam cluster recover`
-  t.match(faults(), [new RegExp(said)])
+  const ids = cluster.followersOf(intact).map(({ nodeId }) => nodeId)
+  const expectedMessage = `^no leader: disks were rolled back .* nodes ${ids.join(', ')}[.] Start.*ipam cluster recover`
+  t.match(faults(), [new RegExp(expectedMessage)])
 })
 
-t.test('a node put back into the middle of an install goes on with it, and stops', async t => {
+t.test('a node restored to the middle of a snapshot install detects the rollback', async t => {
   for (const step of ['note', 'state', 'log', 'forget'] as const) {
     const driver = { compactEntries: 20, tailEntries: 0 }
     const cluster = new GatewayCluster({ snapshots: true, driver })

@@ -1,4 +1,4 @@
-// Reads through the door of whole nodes: what each level promises, and what it refuses to promise.
+// Tests reads through the gateway of a simulated cluster: what each consistency level guarantees, and when it fails.
 import t from 'tap'
 import type { ReadContext } from '../../src/gateway/index.js'
 import {
@@ -15,9 +15,11 @@ async function begin(options: ConstructorParameters<typeof GatewayCluster>[0] = 
   const leader = await cluster.leader()
   const [follower, other] = cluster.followersOf(leader)
   if (follower === undefined || other === undefined) throw new Error('three nodes')
-  /** Reads at that level, and gives what the node's state holds in that moment. */
-  const hostnames = (node: GatewayNode, set: Partial<ReadContext>) =>
-    cluster.outcome(node.read(set).then(() => node.allocations().map(({ hostname }) => hostname)))
+  /** Reads with the given options and returns the hostnames in the node's state at that moment. */
+  const hostnames = (node: GatewayNode, options: Partial<ReadContext>) =>
+    cluster.outcome(
+      node.read(options).then(() => node.allocations().map(({ hostname }) => hostname)),
+    )
   return { cluster, networkId, leader, follower, other, hostnames }
 }
 
@@ -34,7 +36,7 @@ t.test('a linearizable read on any node sees what was acknowledged on any other'
       }
 })
 
-t.test('a linearizable read on a leader that was cut off gives nothing', async t => {
+t.test('a linearizable read on an isolated leader fails', async t => {
   const { cluster, networkId, leader, follower, hostnames } = await begin()
   cluster.network.isolate(leader.nodeId)
   const early = leader.read({ timeoutMs: 100 })
@@ -61,7 +63,7 @@ t.test('a linearizable read that began before the cut is answered by the new sta
   t.equal(await cluster.outcome(read), 1)
 })
 
-t.test('a weak read takes the word of who believes that it leads', async t => {
+t.test('a weak read trusts a node that believes it is the leader', async t => {
   const { cluster, networkId, leader, follower, hostnames } = await begin()
   await cluster.outcome(leader.submit(allocate(networkId, 'old')))
   t.strictSame(await hostnames(follower, { level: 'weak' }), ['old'], 'a follower asks the leader')
@@ -73,7 +75,7 @@ t.test('a weak read takes the word of who believes that it leads', async t => {
   await t.rejects(cluster.outcome(read), { code: 'no-leader', outcome: 'known' })
 })
 
-t.test('a read of level none asks nobody', async t => {
+t.test('a read of level none contacts no other node', async t => {
   const { cluster, networkId, leader, follower, other, hostnames } = await begin()
   await cluster.outcome(follower.submit(allocate(networkId, 'old')))
   await leader.crash()
@@ -85,7 +87,7 @@ t.test('a read of level none asks nobody', async t => {
 })
 
 t.test(
-  'a read with freshness is refused on a node that has heard of no leader for longer',
+  'a read with a freshness limit is refused if the leader has been silent for longer',
   async t => {
     const { cluster, leader, follower } = await begin()
     const fresh = { level: 'none', freshnessMs: 1_000 } as const
@@ -104,7 +106,11 @@ t.test(
     await leader.crash()
     await leader.start()
     await cluster.outcome(leader.read(fresh))
-    t.not(leader.driver.status().leaderHeardMs, null, 'who has just started waits for a leader')
+    t.not(
+      leader.driver.status().leaderHeardMs,
+      null,
+      'a node that has just started waits for a leader',
+    )
     cluster.network.isolate(leader.nodeId)
     await leader.crash()
     await leader.start()

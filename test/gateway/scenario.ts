@@ -1,4 +1,5 @@
-// Random kills, restarts, stops, cuts and transfers under clients, from a seed, and what must be true at the end.
+// One seeded scenario: random crashes, restarts, pauses, partitions and leadership transfers under client load,
+// followed by consistency checks.
 import { GatewayCluster, type GatewayNode, watch } from '../support/gateway-cluster.js'
 import { checkClaim, newClaimCounts } from './claims.js'
 import { type Claim, Client } from './clients.js'
@@ -7,7 +8,7 @@ const FAULTY_MS = 15_000
 const STEP_MS = 40
 const FAULT_RATE = 0.15
 const CLIENTS = 6
-/** Small, so that addresses are given again and again, and run out. */
+/** Small, so that addresses are reused and run out. */
 const NETWORK = '10.0.0.0/28'
 
 type Fault = 'dead' | 'paused'
@@ -25,7 +26,7 @@ export class Scenario {
     // The peer link is a TCP stream: a frame may be lost, but is never delivered twice.
     const network = { dropRate: seed % 2 === 0 ? 0.02 : 0, delayMaxMs: seed % 3 === 0 ? 40 : 2 }
     const nodeIds = seed % 4 === 0 ? [1, 2, 3, 4, 5] : [1, 2, 3]
-    // Room for three commands or so.
+    // Some seeds allow only about three uncommitted commands.
     const core = seed % 5 < 2 ? { uncommittedBytesMax: 200 } : {}
     this.#cluster = new GatewayCluster({ seed, nodeIds, network, core })
     this.#random = this.#cluster.random
@@ -103,14 +104,14 @@ export class Scenario {
   #read(): void {
     const node = this.#pick(this.#cluster.nodes.filter(each => each.alive))
     const live = this.#claims.filter(({ allocation, release }) => allocation && release === null)
-    const over = this.#claims.filter(({ release }) => release?.ending === 'done')
+    const released = this.#claims.filter(({ release }) => release?.ending === 'done')
     if (node === undefined) return
     const read = node.read({ timeoutMs: 1_000 }).then(() => {
       this.counts.reads += 1
       const statuses = new Map(node.allocations().map(row => [row.hostname, row.status]))
       for (const { hostname } of live)
         if (!statuses.has(hostname)) this.findings.push(`a read missed ${hostname}`)
-      for (const { hostname } of over)
+      for (const { hostname } of released)
         if (statuses.get(hostname) !== 'released')
           this.findings.push(`a read saw ${hostname} after its release`)
     })

@@ -1,4 +1,4 @@
-// Whole nodes, a log that is cut, and a follower that was away meanwhile: it comes back by snapshot, whatever happens.
+// Tests that a follower that was down while the log was compacted catches up by snapshot, under various faults.
 import t, { type Test } from 'tap'
 import {
   allocate,
@@ -14,41 +14,41 @@ const OPTIONS = {
   gateway: { resendMs: 200 },
 }
 
-/** Allocations one after another through a node, until told to stop. */
+/** Allocates continuously through a node until `running` is set to false. */
 function keepWriting(cluster: GatewayCluster, networkId: number, through: () => GatewayNode) {
   const counts = { done: 0, failed: 0, running: true }
   const write = () => {
     if (!counts.running) return
     const watched = watch(through().submit(allocate(networkId, `host-${counts.done}`)))
-    const look = () => {
-      if (watched.ending === null) cluster.clock.at(2, look)
+    const poll = () => {
+      if (watched.ending === null) cluster.clock.at(2, poll)
       else {
         if ('value' in watched.ending) counts.done += 1
         else counts.failed += 1
         write()
       }
     }
-    look()
+    poll()
   }
   write()
   return counts
 }
 
-/** A follower that is down, and a log that was cut behind it. */
-async function cutBehindFollower(cluster: GatewayCluster) {
+/** Stops a follower and writes until the leader has compacted its log past that follower's last entry. */
+async function compactPastFollower(cluster: GatewayCluster) {
   const { networkId } = await cluster.begin('10.0.0.0/16')
   const leader = await cluster.leader()
   const [away] = cluster.followersOf(leader)
   if (away === undefined) throw new Error('three nodes have a follower')
   await away.crash()
-  const held = away.disk.loaded().entries.at(-1)?.index ?? 0
+  const followerLastIndex = away.disk.loaded().entries.at(-1)?.index ?? 0
   const writing = keepWriting(cluster, networkId, () => leader)
-  await cluster.clock.runUntil(() => leader.driver.status().firstIndex > held + 1)
+  await cluster.clock.runUntil(() => leader.driver.status().firstIndex > followerLastIndex + 1)
   return { leader, away, writing, networkId }
 }
 
 /** Ends the load, and compares all nodes. */
-async function sameEverywhere(t: Test, cluster: GatewayCluster, writing: { running: boolean }) {
+async function assertStatesEqual(t: Test, cluster: GatewayCluster, writing: { running: boolean }) {
   writing.running = false
   await cluster.clock.run(1000)
   await cluster.level()
@@ -59,7 +59,7 @@ async function sameEverywhere(t: Test, cluster: GatewayCluster, writing: { runni
 
 t.test('a follower that was away while the log was cut catches up while writes go on', async t => {
   const cluster = new GatewayCluster(OPTIONS)
-  const { leader, away, writing } = await cutBehindFollower(cluster)
+  const { leader, away, writing } = await compactPastFollower(cluster)
   await away.start()
   await cluster.clock.runUntil(() => away.record.logged('snapshot installed'))
   const before = writing.done
@@ -69,15 +69,15 @@ t.test('a follower that was away while the log was cut catches up while writes g
   })
   t.equal(writing.failed, 0)
   t.equal(leader.driver.status().term, (await cluster.leader()).driver.status().term)
-  await sameEverywhere(t, cluster, writing)
+  await assertStatesEqual(t, cluster, writing)
 })
 
 const steps: readonly InstallStep[] = ['note', 'state', 'log', 'forget', 'end']
 
-t.test('it may die at every step of the install', async t => {
+t.test('a follower may crash at any step of the install', async t => {
   for (const last of steps) {
     const cluster = new GatewayCluster(OPTIONS)
-    const { away, writing } = await cutBehindFollower(cluster)
+    const { away, writing } = await compactPastFollower(cluster)
     let died: Promise<void> | null = null
     away.onInstallStep = step => {
       if (step !== last || died !== null) return Promise.resolve()
@@ -89,14 +89,14 @@ t.test('it may die at every step of the install', async t => {
     await died
     await cluster.clock.run(300)
     await away.start()
-    await sameEverywhere(t, cluster, writing)
+    await assertStatesEqual(t, cluster, writing)
     t.equal(writing.failed, 0, `died at ${last}`)
   }
 })
 
 t.test('the leader may die while it sends; the next one sends its own', async t => {
   const cluster = new GatewayCluster({ ...OPTIONS, network: { delayMinMs: 5, delayMaxMs: 9 } })
-  const { leader, away, networkId, writing } = await cutBehindFollower(cluster)
+  const { leader, away, networkId, writing } = await compactPastFollower(cluster)
   await away.start()
   await cluster.clock.run(60)
   writing.running = false
@@ -105,51 +105,48 @@ t.test('the leader may die while it sends; the next one sends its own', async t 
   const again = keepWriting(cluster, networkId, () => next)
   await cluster.clock.runUntil(() => again.done > 50)
   await leader.start()
-  await sameEverywhere(t, cluster, again)
+  await assertStatesEqual(t, cluster, again)
 })
 
 t.test(
   'a network that loses frames breaks streams, and the snapshot arrives all the same',
   async t => {
     const cluster = new GatewayCluster(OPTIONS)
-    const { away, writing } = await cutBehindFollower(cluster)
+    const { away, writing } = await compactPastFollower(cluster)
     cluster.network.options = { ...cluster.network.options, dropRate: 0.05, duplicateRate: 0.05 }
     await away.start()
     await cluster.clock.runUntil(() => away.record.logged('snapshot installed'), 600_000)
     cluster.network.options = { ...cluster.network.options, dropRate: 0, duplicateRate: 0 }
-    await sameEverywhere(t, cluster, writing)
+    await assertStatesEqual(t, cluster, writing)
   },
 )
 
-t.test(
-  'who joins is brought a snapshot that it is in, not one that was kept from before',
-  async t => {
-    const cluster = new GatewayCluster({ ...OPTIONS, nodeIds: [1, 2, 3], spareIds: [4] })
-    const { networkId } = await cluster.begin('10.0.0.0/16')
-    const leader = await cluster.leader()
-    const [away] = cluster.followersOf(leader).filter(({ nodeId }) => nodeId !== 4)
-    await away?.crash()
-    const held = away?.disk.loaded().entries.at(-1)?.index ?? 0
-    const writing = keepWriting(cluster, networkId, () => leader)
-    await cluster.clock.runUntil(() => leader.driver.status().firstIndex > held + 1)
-    writing.running = false
-    await cluster.clock.run(100)
-    await away?.start()
-    await cluster.clock.runUntil(() => away?.record.logged('snapshot installed') ?? false)
-    const changes = [{ type: 'learner', nodeId: 4 }] as const
-    const change = { transition: 'auto', changes, context: new Uint8Array() } as const
-    await cluster.outcome(leader.driver.changeMembership(change, 60_000))
-    const joined = cluster.node(4)
-    await cluster.clock.runUntil(() => joined.record.logged('snapshot installed'))
-    await sameEverywhere(t, cluster, writing)
-  },
-)
+t.test('a new node gets a snapshot that lists it as a member, not an older cached one', async t => {
+  const cluster = new GatewayCluster({ ...OPTIONS, nodeIds: [1, 2, 3], spareIds: [4] })
+  const { networkId } = await cluster.begin('10.0.0.0/16')
+  const leader = await cluster.leader()
+  const [away] = cluster.followersOf(leader).filter(({ nodeId }) => nodeId !== 4)
+  await away?.crash()
+  const followerLastIndex = away?.disk.loaded().entries.at(-1)?.index ?? 0
+  const writing = keepWriting(cluster, networkId, () => leader)
+  await cluster.clock.runUntil(() => leader.driver.status().firstIndex > followerLastIndex + 1)
+  writing.running = false
+  await cluster.clock.run(100)
+  await away?.start()
+  await cluster.clock.runUntil(() => away?.record.logged('snapshot installed') ?? false)
+  const changes = [{ type: 'learner', nodeId: 4 }] as const
+  const change = { transition: 'auto', changes, context: new Uint8Array() } as const
+  await cluster.outcome(leader.driver.changeMembership(change, 60_000))
+  const joined = cluster.node(4)
+  await cluster.clock.runUntil(() => joined.record.logged('snapshot installed'))
+  await assertStatesEqual(t, cluster, writing)
+})
 
-t.test('a log that grows too large waits no more for who is being brought a snapshot', async t => {
+t.test('an oversized log is compacted even while a follower is installing a snapshot', async t => {
   const driver = { ...OPTIONS.driver, logBytesMax: 16 * 1024 }
   const cluster = new GatewayCluster({ ...OPTIONS, driver })
-  const { leader, away, writing } = await cutBehindFollower(cluster)
-  // It hears the leader, and its disk stands still while it installs.
+  const { leader, away, writing } = await compactPastFollower(cluster)
+  // The follower keeps receiving heartbeats, but its install hangs.
   let release = () => {}
   away.onInstallStep = step =>
     step === 'state' ? new Promise(resolve => (release = resolve)) : Promise.resolve()
@@ -161,12 +158,12 @@ t.test('a log that grows too large waits no more for who is being brought a snap
   await cluster.clock.runUntil(() => leader.driver.status().firstIndex > firstIndex + 40)
   away.onInstallStep = () => Promise.resolve()
   release()
-  await sameEverywhere(t, cluster, writing)
+  await assertStatesEqual(t, cluster, writing)
 })
 
-t.test('a node that is being brought a snapshot knows how far behind it is', async t => {
+t.test('a node that is installing a snapshot knows how far behind it is', async t => {
   const cluster = new GatewayCluster(OPTIONS)
-  const { away, writing } = await cutBehindFollower(cluster)
+  const { away, writing } = await compactPastFollower(cluster)
   let release = () => {}
   let isHeld = false
   away.onInstallStep = step => {
@@ -179,14 +176,14 @@ t.test('a node that is being brought a snapshot knows how far behind it is', asy
   await away.start()
   await cluster.clock.runUntil(() => isHeld)
   const { leaderCommit } = away.driver.status()
-  t.ok(leaderCommit > away.store.appliedIndex() + 20, 'so that it is not taken for ready')
+  t.ok(leaderCommit > away.store.appliedIndex() + 20, 'so it does not report itself ready')
   release()
-  await sameEverywhere(t, cluster, writing)
+  await assertStatesEqual(t, cluster, writing)
 })
 
-t.test('nobody waits for a member that is down', async t => {
+t.test('compaction does not wait for a member that is down', async t => {
   const cluster = new GatewayCluster(OPTIONS)
-  const { leader, writing } = await cutBehindFollower(cluster)
+  const { leader, writing } = await compactPastFollower(cluster)
   await cluster.clock.runUntil(() => leader.driver.status().firstIndex > 300)
   for (const node of cluster.nodes.filter(({ alive }) => alive)) {
     const { firstIndex, lastIndex } = node.driver.status()
@@ -195,9 +192,9 @@ t.test('nobody waits for a member that is down', async t => {
   writing.running = false
 })
 
-t.test('a follower without room says so, is asked less and less often, and goes on', async t => {
+t.test('a follower without disk space refuses the snapshot, and the leader backs off', async t => {
   const cluster = new GatewayCluster(OPTIONS)
-  const { leader, away, writing } = await cutBehindFollower(cluster)
+  const { leader, away, writing } = await compactPastFollower(cluster)
   away.noRoom = new Error('There is no room for the snapshot: 3 bytes are needed, and 2 are free.')
   await away.start()
   await cluster.clock.run(60_000)
@@ -209,8 +206,8 @@ t.test('a follower without room says so, is asked less and less often, and goes 
   const lines = tries(away, 'a snapshot did not arrive')
   t.equal(lines.length, refused.length)
   t.match(lines.at(-1)?.fields, { from: leader.nodeId, error: /no room/ })
-  t.same(away.record.fatal, [], 'it goes on')
-  t.equal(away.driver.status().leaderId, leader.nodeId, 'and follows')
+  t.same(away.record.fatal, [], 'the follower keeps running')
+  t.equal(away.driver.status().leaderId, leader.nodeId, 'and still follows the leader')
   away.noRoom = null
-  await sameEverywhere(t, cluster, writing)
+  await assertStatesEqual(t, cluster, writing)
 })

@@ -1,4 +1,5 @@
-// Commands through the door of whole nodes: whoever leads and however often that changes, each is applied once.
+// Tests submitting commands through the gateway of a simulated cluster: each is applied exactly once, however often the
+// leader changes.
 import t from 'tap'
 import { encodeForwardFrame } from '../../src/gateway/forward-frame.js'
 import {
@@ -17,7 +18,7 @@ function first(nodes: readonly GatewayNode[]): GatewayNode {
 }
 
 t.test(
-  'a command submitted at any node is decided once, and its outcome is in the own state',
+  'a command submitted at any node is applied once, and is then visible on that node',
   async t => {
     const cluster = new GatewayCluster()
     const { networkId } = await cluster.begin()
@@ -26,7 +27,7 @@ t.test(
       const outcome = await cluster.outcome(node.submit(allocate(networkId, hostname)))
       const { id } = allocationOf(outcome)
       t.equal(outcome.originalRevision, outcome.revision)
-      t.equal(node.store.reads.allocation(id)?.hostname, hostname, 'at once, at any level')
+      t.equal(node.store.reads.allocation(id)?.hostname, hostname, 'readable immediately')
       t.ok(node.store.appliedIndex() >= outcome.revision)
     }
     await cluster.level()
@@ -48,7 +49,7 @@ t.test('a refusal of the ledger is an outcome, for a follower as for the leader'
   }
 })
 
-t.test('commands of one turn travel in one frame', async t => {
+t.test('commands of one event loop turn are forwarded in one frame', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
   const follower = first(cluster.followersOf(await cluster.leader()))
@@ -64,7 +65,7 @@ t.test('commands of one turn travel in one frame', async t => {
   t.equal(follower.allocations().length, 100)
 })
 
-t.test('what one turn hands over is split into frames that the peer link can carry', async t => {
+t.test('a large batch is split into frames that the peer link can carry', async t => {
   const cluster = new GatewayCluster({ core: { uncommittedBytesMax: 64 << 20 } })
   const { networkId } = await cluster.begin()
   const follower = first(cluster.followersOf(await cluster.leader()))
@@ -79,11 +80,11 @@ t.test('what one turn hands over is split into frames that the peer link can car
   ]
   await cluster.outcome(Promise.all(submits))
   const rounded = sizes.map(size => Math.round(size / 100_000))
-  t.strictSame(rounded, [16, 8, 8, 8, 8, 8], 'what is larger than the bound travels alone')
+  t.strictSame(rounded, [16, 8, 8, 8, 8, 8], 'an oversized command gets a frame of its own')
   t.equal(follower.allocations().length, 11)
 })
 
-t.test('a write at a follower survives the death of the leader that it was handed to', async t => {
+t.test('a write at a follower survives a crash of the leader it was forwarded to', async t => {
   for (const delayMs of [0, 1, 2, 3, 4, 5, 6, 8]) {
     const cluster = new GatewayCluster({ seed: 100 + delayMs })
     const { networkId } = await cluster.begin()
@@ -104,7 +105,7 @@ t.test('a write at a follower survives the death of the leader that it was hande
   }
 })
 
-t.test('a write at a leader that is deposed comes true under the next one', async t => {
+t.test('a write at a deposed leader is applied under the next one', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
   const old = await cluster.leader()
@@ -132,7 +133,7 @@ t.test('frames that come twice, out of order, are applied once', async t => {
   for (const node of cluster.nodes) t.equal(node.allocations().length, 60)
 })
 
-t.test('what was sent again while the answer was cut off is applied once', async t => {
+t.test('a command resent while responses are blocked is applied once', async t => {
   const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
@@ -145,7 +146,7 @@ t.test('what was sent again while the answer was cut off is applied once', async
   }
   await cluster.clock.run(5_000)
   t.ok(frames >= 3, `sent ${frames} times`)
-  t.ok(frames <= 6, 'ever more seldom')
+  t.ok(frames <= 6, 'with growing delays')
   t.equal(leader.named('again').length, 1)
   cluster.network.heal()
   const { id } = allocationOf(await cluster.outcome(submit))
@@ -163,12 +164,12 @@ t.test(
     const cluster = new GatewayCluster()
     const { networkId } = await cluster.begin()
     const leader = await cluster.leader()
-    const [heir, follower] = cluster.followersOf(leader)
-    if (heir === undefined || follower === undefined) throw new Error('three nodes')
-    // The follower does not hear of the heir, and goes on to take the old leader for the leader.
-    cluster.network.cut(heir.nodeId, follower.nodeId)
-    leader.driver.transferLeadership(heir.nodeId)
-    await cluster.clock.runUntil(() => leader.driver.status().leaderId === heir.nodeId)
+    const [successor, follower] = cluster.followersOf(leader)
+    if (successor === undefined || follower === undefined) throw new Error('three nodes')
+    // The follower hears nothing from the new leader, so it keeps forwarding to the old one.
+    cluster.network.cut(successor.nodeId, follower.nodeId)
+    leader.driver.transferLeadership(successor.nodeId)
+    await cluster.clock.runUntil(() => leader.driver.status().leaderId === successor.nodeId)
     const refusals: number[] = []
     cluster.network.onSendApplication = (from, to) => {
       if (to === follower.nodeId) refusals.push(from)
@@ -177,7 +178,7 @@ t.test(
     t.equal(follower.driver.status().leaderId, leader.nodeId)
     await cluster.clock.runUntil(() => refusals.length > 0)
     t.strictSame(refusals, [leader.nodeId])
-    t.equal(submit.ending, null, 'the caller hears nothing of it')
+    t.equal(submit.ending, null, 'the caller does not see the refusal')
     cluster.network.heal()
     await cluster.clock.runUntil(() => submit.ending !== null)
     t.match(submit.ending, { value: { ok: true } })
@@ -186,29 +187,32 @@ t.test(
   },
 )
 
-t.test('a node that was restarted takes no outcome of its earlier life for its own', async t => {
-  const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
-  const { networkId } = await cluster.begin()
-  const leader = await cluster.leader()
-  const follower = first(cluster.followersOf(leader))
-  // Applied by the leader, and by the follower only in its next life: entries 1 to 3 of the earlier one.
-  cluster.network.cut(leader.nodeId, follower.nodeId)
-  for (const name of ['a', 'b', 'c']) watch(follower.submit(allocate(networkId, `early-${name}`)))
-  await cluster.clock.runUntil(() => leader.named('early-c').length === 1)
-  await follower.crash()
-  await follower.start()
-  const hostnames = ['late-a', 'late-b', 'late-c']
-  const late = hostnames.map(hostname => follower.submit(allocate(networkId, hostname)))
-  cluster.network.heal()
-  const outcomes = await cluster.outcome(Promise.all(late))
-  t.strictSame(
-    outcomes.map(outcome => allocationOf(outcome).hostname),
-    hostnames,
-  )
-  t.equal(follower.named('early-a').length, 1)
-})
+t.test(
+  'a restarted node does not mistake outcomes from before the restart for new ones',
+  async t => {
+    const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
+    const { networkId } = await cluster.begin()
+    const leader = await cluster.leader()
+    const follower = first(cluster.followersOf(leader))
+    // The old session's commands 1 to 3: the leader applies them now, the follower only after its restart.
+    cluster.network.cut(leader.nodeId, follower.nodeId)
+    for (const name of ['a', 'b', 'c']) watch(follower.submit(allocate(networkId, `early-${name}`)))
+    await cluster.clock.runUntil(() => leader.named('early-c').length === 1)
+    await follower.crash()
+    await follower.start()
+    const hostnames = ['late-a', 'late-b', 'late-c']
+    const late = hostnames.map(hostname => follower.submit(allocate(networkId, hostname)))
+    cluster.network.heal()
+    const outcomes = await cluster.outcome(Promise.all(late))
+    t.strictSame(
+      outcomes.map(outcome => allocationOf(outcome).hostname),
+      hostnames,
+    )
+    t.equal(follower.named('early-a').length, 1)
+  },
+)
 
-t.test('commands of an earlier life that come late are applied as nothing', async t => {
+t.test('late commands from before a restart have no effect', async t => {
   const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
@@ -233,7 +237,7 @@ t.test('commands of an earlier life that come late are applied as nothing', asyn
     )
 })
 
-t.test('a refusal that was meant for an earlier life is not taken', async t => {
+t.test('a refusal meant for the session before a restart is ignored', async t => {
   const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()

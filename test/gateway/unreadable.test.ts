@@ -1,4 +1,4 @@
-// Commands that the leader cannot read, of a newer or a broken peer: they never come into the log.
+// Tests that commands the leader cannot decode, from a newer or broken peer, never enter the log.
 import t from 'tap'
 import { encodeForwardFrame } from '../../src/gateway/forward-frame.js'
 import { allocate, allocationOf, GatewayCluster, watch } from '../support/gateway-cluster.js'
@@ -9,7 +9,7 @@ const foreign: readonly { readonly what: string; readonly bytes: Uint8Array }[] 
   { what: 'a known format, damaged', bytes: Uint8Array.of(1, 0xdd, 0xff) },
 ]
 
-t.test('bytes that no node could apply stop none', async t => {
+t.test('undecodable commands stop no node', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
@@ -28,7 +28,7 @@ t.test('bytes that no node could apply stop none', async t => {
   for (const { record } of cluster.nodes) t.same(record.fatal, [])
 })
 
-t.test('who handed it over is told that nothing happened', async t => {
+t.test('the forwarding node reports that the command was not applied', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
@@ -41,7 +41,7 @@ t.test('who handed it over is told that nothing happened', async t => {
   cluster.network.cut(follower.nodeId, leader.nodeId)
   const watched = watch(follower.submit(allocate(networkId, 'newer')))
   await cluster.clock.run(20)
-  t.equal(sequence, 0, 'it was handed over, and lost')
+  t.equal(sequence, 0, 'the command was forwarded, and lost')
   const refusal = { type: 'refused', start: 1, reason: 'unreadable', sequences: [1] } as const
   follower.gateway.onFrame(leader.nodeId, encodeForwardFrame(refusal))
   await cluster.clock.run(50)

@@ -1,4 +1,4 @@
-// Nodes of different program versions: what an older one cannot apply does not come into the log.
+// Tests clusters with mixed program versions: a command that an older member cannot apply never enters the log.
 import t from 'tap'
 import { encodeForwardFrame } from '../../src/gateway/forward-frame.js'
 import { COMMAND_VERSION, type Command, commandVersionOf } from '../../src/ledger/index.js'
@@ -9,7 +9,7 @@ import { allocate, allocationOf, GatewayCluster } from '../support/gateway-clust
 /** Known from version 2 on. */
 const NEWER: Command = { type: 'effects.switch', on: false }
 
-async function begun() {
+async function startCluster() {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
@@ -19,7 +19,7 @@ async function begun() {
 }
 
 t.test('a command that not every member can apply is refused, on whatever node', async t => {
-  const { cluster, networkId, leader, follower } = await begun()
+  const { cluster, networkId, leader, follower } = await startCluster()
   t.equal(commandVersionOf(NEWER), 2)
   for (const node of cluster.nodes) node.versionLimit = 1
   const { lastIndex } = leader.driver.status()
@@ -31,7 +31,7 @@ t.test('a command that not every member can apply is refused, on whatever node',
   t.equal(follower.store.reads.cluster()?.commandVersion, undefined)
 
   for (const node of cluster.nodes) node.versionLimit = COMMAND_VERSION
-  t.ok((await cluster.outcome(follower.submit(NEWER))).ok, 'once all of them can it is taken')
+  t.ok((await cluster.outcome(follower.submit(NEWER))).ok, 'accepted once every member supports it')
   await cluster.level()
   for (const { store } of cluster.nodes)
     t.equal(store.reads.cluster()?.commandVersion, 2, 'and the state says so, on every node')
@@ -39,24 +39,30 @@ t.test('a command that not every member can apply is refused, on whatever node',
   t.equal(new Set(hashes).size, 1)
 })
 
-t.test('a newer peer hands over what nobody here knows: refused, and nobody stops', async t => {
-  const { cluster, networkId, leader, follower } = await begun()
-  const command = allocate(networkId, 'of tomorrow')
-  const origin = { actor: 'alice', clientAddress: null, userAgent: null }
-  const session = { nodeId: follower.nodeId, start: 1 }
-  const known = { version: 1, session, sequence: 90, awaitedFrom: 90, origin, command }
-  const bytes = encodeRequest({ ...known, principal: null, idempotency: null })
-  // The version is the first field of the request, after the format and the head of the list.
-  const newer = Uint8Array.from(bytes)
-  t.equal(newer[2], pack(1)[0])
-  newer[2] = COMMAND_VERSION + 1
-  const { lastIndex } = leader.driver.status()
-  const commands = [{ sequence: 90, bytes: newer }]
-  const frame = encodeForwardFrame({ type: 'forward', start: 1, commands })
-  follower.driver.sendApplication(leader.nodeId, frame)
-  await cluster.clock.run(200)
-  t.equal(leader.driver.status().lastIndex, lastIndex)
-  const [line] = leader.record.lines.filter(({ message }) => message.startsWith('a forwarded'))
-  t.match(line?.fields, { from: follower.nodeId, reason: /command version \d.* upgrade this node/ })
-  for (const { record } of cluster.nodes) t.same(record.fatal, [])
-})
+t.test(
+  'a command of an unknown version from a newer peer is refused, and no node stops',
+  async t => {
+    const { cluster, networkId, leader, follower } = await startCluster()
+    const command = allocate(networkId, 'of tomorrow')
+    const origin = { actor: 'alice', clientAddress: null, userAgent: null }
+    const session = { nodeId: follower.nodeId, start: 1 }
+    const known = { version: 1, session, sequence: 90, awaitedFrom: 90, origin, command }
+    const bytes = encodeRequest({ ...known, principal: null, idempotency: null })
+    // The version is at byte 2, after the format byte and the MessagePack array header.
+    const newer = Uint8Array.from(bytes)
+    t.equal(newer[2], pack(1)[0])
+    newer[2] = COMMAND_VERSION + 1
+    const { lastIndex } = leader.driver.status()
+    const commands = [{ sequence: 90, bytes: newer }]
+    const frame = encodeForwardFrame({ type: 'forward', start: 1, commands })
+    follower.driver.sendApplication(leader.nodeId, frame)
+    await cluster.clock.run(200)
+    t.equal(leader.driver.status().lastIndex, lastIndex)
+    const [line] = leader.record.lines.filter(({ message }) => message.startsWith('a forwarded'))
+    t.match(line?.fields, {
+      from: follower.nodeId,
+      reason: /command version \d.* upgrade this node/,
+    })
+    for (const { record } of cluster.nodes) t.same(record.fatal, [])
+  },
+)

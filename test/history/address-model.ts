@@ -1,9 +1,10 @@
-// What one network should do when its requests come one after another: the lowest free address, and no address twice.
+// The sequential specification of one network: an allocation gets the lowest free address, and no address is held
+// twice.
 import { addressOf, type NetworkRange, type Operation } from './operation.js'
 
-/** Takes back the last effect. */
+/** Reverts the last operation. */
 export type Undo = () => void
-const nothing: Undo = () => {}
+const noUndo: Undo = () => {}
 
 export class AddressModel {
   readonly #first: bigint
@@ -45,7 +46,7 @@ export class AddressModel {
     return this.#holders.has(address)
   }
 
-  /** Carries the operation out and compares what it answers. @returns null when that is not what the client was told */
+  /** Applies the operation. @returns null if the model's answer differs from the one the client got */
   apply(operation: Operation): Undo | null {
     switch (operation.op) {
       case 'allocate':
@@ -53,13 +54,13 @@ export class AddressModel {
       case 'release':
         return this.#release(operation)
       case 'read':
-        return this.#reads(operation) ? nothing : null
+        return this.#readMatches(operation) ? noUndo : null
       case 'list':
-        return this.#lists(operation) ? nothing : null
+        return this.#listMatches(operation) ? noUndo : null
     }
   }
 
-  /** An allocation that nobody heard of takes this address, which is free. */
+  /** Marks a free address as allocated. `id` is null if no client learned the allocation's id. */
   take(address: bigint, id: string | null): Undo {
     const lowest = this.#lowest
     this.#holders.set(address, id)
@@ -73,18 +74,18 @@ export class AddressModel {
 
   #allocate(operation: Operation & { op: 'allocate' }): Undo | null {
     const address = this.lowestFree()
-    if (operation.outcome === 'refused') return address === null ? nothing : null
+    if (operation.outcome === 'refused') return address === null ? noUndo : null
     if (address === null) return null
     if (operation.outcome === 'unknown') return this.take(address, null)
     const { answer } = operation
-    const right = answer !== undefined && addressOf(answer.ip) === address
-    return right && !this.#isKnown(answer.id) ? this.take(address, answer.id) : null
+    const isCorrect = answer !== undefined && addressOf(answer.ip) === address
+    return isCorrect && !this.#isKnown(answer.id) ? this.take(address, answer.id) : null
   }
 
-  /** An unknown release that would find nothing to release is as good as never made. */
+  /** A release with an unknown outcome that would have no effect is treated as never made. */
   #release({ id, outcome }: Operation & { op: 'release' }): Undo | null {
     const address = this.#active.get(id)
-    if (outcome === 'refused') return address === undefined ? nothing : null
+    if (outcome === 'refused') return address === undefined ? noUndo : null
     if (address === undefined) return null
     const lowest = this.#lowest
     this.#active.delete(id)
@@ -99,13 +100,13 @@ export class AddressModel {
     }
   }
 
-  #reads({ id, answer, outcome }: Operation & { op: 'read' }): boolean {
+  #readMatches({ id, answer, outcome }: Operation & { op: 'read' }): boolean {
     if (outcome === 'unknown') return true
     if (answer === null || answer === undefined) return !this.#isKnown(id)
     return answer.active ? this.#active.has(id) : this.#ended.has(id)
   }
 
-  #lists({ answer, outcome }: Operation & { op: 'list' }): boolean {
+  #listMatches({ answer, outcome }: Operation & { op: 'list' }): boolean {
     if (outcome === 'unknown') return true
     if (answer === undefined || answer.length !== this.#holders.size) return false
     return answer.every(({ id, ip }) => {

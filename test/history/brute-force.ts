@@ -1,4 +1,5 @@
-// Linearizability by trying every order of a tiny history, with the plainest model there is: what the search is held against.
+// Checks linearizability by trying every order of a tiny history against a minimal model. It is the reference for
+// testing the real search in linearizable.ts.
 import type { History, Operation } from './operation.js'
 
 type State = { readonly active: ReadonlyMap<string, string>; readonly ended: ReadonlySet<string> }
@@ -6,22 +7,28 @@ type State = { readonly active: ReadonlyMap<string, string>; readonly ended: Rea
 /** For one network of at most nine addresses, 10.0.0.1 to 10.0.0.N. */
 export function isLinearizableByForce({ networks, operations }: History): boolean {
   const size = Number(networks[0]?.last.split('.')[3])
-  return place(operations, { active: new Map(), ended: new Set() }, size, 0)
+  return hasValidOrder(operations, { active: new Map(), ended: new Set() }, size, 0)
 }
 
-function place(left: readonly Operation[], state: State, size: number, guess: number): boolean {
-  if (left.every(({ outcome }) => outcome === 'unknown')) return true
-  return left.some((operation, at) => {
-    const others = left.filter((_, other) => other !== at)
+/** Whether the remaining operations have a valid order. `depth` makes up ids for allocations with unknown outcomes. */
+function hasValidOrder(
+  remaining: readonly Operation[],
+  state: State,
+  size: number,
+  depth: number,
+): boolean {
+  if (remaining.every(({ outcome }) => outcome === 'unknown')) return true
+  return remaining.some((operation, at) => {
+    const others = remaining.filter((_, other) => other !== at)
     if (others.some(({ to }) => to !== null && to < operation.from)) return false
-    return outcomes(operation, state, size, guess).some(next =>
-      place(others, next, size, guess + 1),
+    return outcomes(operation, state, size, depth).some(next =>
+      hasValidOrder(others, next, size, depth + 1),
     )
   })
 }
 
-/** The states that may follow if the operation happens now and was answered as it was; none when it cannot have been. */
-function outcomes(operation: Operation, state: State, size: number, guess: number): State[] {
+/** The possible states after the operation, given its recorded answer; empty if that answer is impossible now. */
+function outcomes(operation: Operation, state: State, size: number, depth: number): State[] {
   const { active, ended } = state
   const unknown = operation.outcome === 'unknown'
   if (operation.op === 'allocate') {
@@ -30,7 +37,7 @@ function outcomes(operation: Operation, state: State, size: number, guess: numbe
     const ip = ips.find(candidate => !taken.includes(candidate))
     if (operation.outcome === 'refused') return ip === undefined ? [state] : []
     if (ip === undefined) return unknown ? [state] : []
-    const id = unknown ? `guess-${guess}` : (operation.answer?.id ?? '')
+    const id = unknown ? `guess-${depth}` : (operation.answer?.id ?? '')
     if (!unknown && (operation.answer?.ip !== ip || active.has(id) || ended.has(id))) return []
     return [{ active: new Map(active).set(id, ip), ended }]
   }
@@ -48,12 +55,12 @@ function outcomes(operation: Operation, state: State, size: number, guess: numbe
   if (operation.op === 'read') {
     if (unknown) return [state]
     const seen = active.has(id) ? 'active' : ended.has(id) ? 'ended' : 'missing'
-    const told = operation.answer ? (operation.answer.active ? 'active' : 'ended') : 'missing'
-    return seen === told ? [state] : []
+    const answered = operation.answer ? (operation.answer.active ? 'active' : 'ended') : 'missing'
+    return seen === answered ? [state] : []
   }
   if (operation.outcome === 'refused') return active.has(id) ? [] : [state]
   if (!active.has(id)) return unknown ? [state] : []
-  const rest = new Map(active)
-  rest.delete(id)
-  return [{ active: rest, ended: new Set(ended).add(id) }]
+  const stillActive = new Map(active)
+  stillActive.delete(id)
+  return [{ active: stillActive, ended: new Set(ended).add(id) }]
 }

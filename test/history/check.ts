@@ -1,4 +1,5 @@
-// Checks recorded histories, named as arguments: node dist/test/history/check.js FILE…; ends with 1 when one is wrong.
+// Checks recorded histories for linearizability, and exits with 1 if one fails or is undecided.
+// Usage: node dist/test/history/check.js FILE…
 import { checkLinearizable } from './linearizable.js'
 import { readHistory } from './operation.js'
 import { checkRevisions } from './revisions.js'

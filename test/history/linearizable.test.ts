@@ -1,4 +1,5 @@
-// The search says yes to what a true server leaves, no to planted faults, and agrees with trying every order.
+// Tests the linearizability checkers: they accept the histories of a correct server, reject planted faults, and agree
+// with brute force.
 import fc from 'fast-check'
 import t from 'tap'
 import { seededRandom } from '../support/seeded-random.js'
@@ -11,7 +12,7 @@ import { makeTrueHistory, range } from './true-history.js'
 
 const accepted = { faults: [], undecided: false }
 
-t.test('both checks accept true histories, unknown outcomes among them', async t => {
+t.test('both checks accept correct histories, including unknown outcomes', async t => {
   let unknown = 0
   for (let seed = 1; seed <= 20; seed++) {
     const history = makeTrueHistory(150, seededRandom(seed))
@@ -40,7 +41,7 @@ t.test('a search that is too large is undecided, not passed', async t => {
   t.same(checkLinearizable(history, 20), { faults: [], undecided: true })
 })
 
-t.test('networks are searched apart, and one that is not described is a fault', async t => {
+t.test('networks are searched separately, and an undeclared one is a fault', async t => {
   const history = makeTrueHistory(100, seededRandom(3))
   const second = history.operations.map(operation => ({ ...operation, network: 'net-2' }))
   const operations = [...history.operations, ...second]
@@ -49,16 +50,20 @@ t.test('networks are searched apart, and one that is not described is a fault', 
   t.same(checkLinearizable({ networks, operations }), accepted)
 })
 
-t.test('an allocation that nobody heard of may have taken the last address', async t => {
+t.test('an allocation with an unknown outcome may have taken the last address', async t => {
   const small = { network: 'net-1', first: '10.0.0.1', last: '10.0.0.2' }
-  const who = { network: 'net-1', client: 1, op: 'allocate', from: 0 } as const
+  const common = { network: 'net-1', client: 1, op: 'allocate', from: 0 } as const
   const answer = { id: 'ip-1', ip: '10.0.0.1' }
-  const told: Operation = { ...who, to: 5, outcome: 'ok', revision: 1, answer }
-  const full: Operation = { ...who, from: 10, to: 15, outcome: 'refused', revision: 3 }
-  const unheard: Operation = { ...who, to: null, outcome: 'unknown' }
+  const acknowledged: Operation = { ...common, to: 5, outcome: 'ok', revision: 1, answer }
+  const full: Operation = { ...common, from: 10, to: 15, outcome: 'refused', revision: 3 }
+  const unanswered: Operation = { ...common, to: null, outcome: 'unknown' }
   for (const check of [checkLinearizable, checkRevisions]) {
-    t.same(check({ networks: [small], operations: [told, unheard, full] }), accepted)
-    t.not(check({ networks: [small], operations: [told, full] }).faults.length, 0, 'one was free')
+    t.same(check({ networks: [small], operations: [acknowledged, unanswered, full] }), accepted)
+    t.not(
+      check({ networks: [small], operations: [acknowledged, full] }).faults.length,
+      0,
+      'one was free',
+    )
   }
 })
 
@@ -70,7 +75,7 @@ t.test('a history is the same after it was written and read', async t => {
 
 const ids = fc.constantFrom('ip-1', 'ip-2', 'ip-3')
 const listed = fc.record({ id: ids, ip: fc.constantFrom('10.0.0.1', '10.0.0.2') })
-const asked = fc.oneof(
+const request = fc.oneof(
   { weight: 3, arbitrary: fc.record({ op: fc.constant('allocate' as const), answer: listed }) },
   { weight: 2, arbitrary: fc.record({ op: fc.constant('release' as const), id: ids }) },
   fc.record({
@@ -85,7 +90,7 @@ const asked = fc.oneof(
 )
 const operation = fc
   .record({
-    asked,
+    asked: request,
     from: fc.integer({ min: 0, max: 12 }),
     length: fc.integer({ min: 0, max: 6 }),
     outcome: fc.constantFrom(
@@ -96,11 +101,11 @@ const operation = fc
       'unknown' as const,
     ),
   })
-  .map(({ asked, from, length, outcome }): Operation => {
-    const reads = asked.op === 'read' || asked.op === 'list'
+  .map(({ asked: request, from, length, outcome }): Operation => {
+    const reads = request.op === 'read' || request.op === 'list'
     const ended = reads && outcome === 'refused' ? 'ok' : outcome
     const to = ended === 'unknown' ? null : from + length
-    return { ...asked, network: range.network, client: 0, from, to, outcome: ended }
+    return { ...request, network: range.network, client: 0, from, to, outcome: ended }
   })
 
 t.test('the search agrees with trying every order', async t => {
@@ -118,17 +123,17 @@ t.test('the search agrees with trying every order', async t => {
   t.ok(verdicts.yes > 200 && verdicts.no > 200, JSON.stringify(verdicts))
 })
 
-t.test('the search agrees with trying every order where a true history was bent', async t => {
+t.test('the search agrees with brute force on correct histories with shifted times', async t => {
   const verdicts = { yes: 0, no: 0 }
   for (let seed = 1; seed <= 800; seed++) {
     const random = seededRandom(seed)
     const { operations } = makeTrueHistory(6, random, { overlap: 40, unanswered: 0.25 })
-    const bent = operations.map(operation =>
+    const shifted = operations.map(operation =>
       random() < 0.4
         ? { ...operation, from: operation.from + 80, to: operation.to && operation.to + 80 }
         : operation,
     )
-    const history: History = { networks: [{ ...range, last: '10.0.0.9' }], operations: bent }
+    const history: History = { networks: [{ ...range, last: '10.0.0.9' }], operations: shifted }
     const byForce = isLinearizableByForce(history)
     verdicts[byForce ? 'yes' : 'no']++
     if ((checkLinearizable(history).faults.length === 0) !== byForce) {

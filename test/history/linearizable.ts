@@ -1,5 +1,6 @@
-// Whether a history is linearizable: is there an order of its operations, true to real time, that one machine would answer so?
-// After Wing and Gong's search with Lowe's memoization ("Testing for linearizability", 2017), a network at a time.
+// Checks whether a history is linearizable: whether some order of its operations, consistent with real time, gives the
+// same answers on a single machine. Uses Wing and Gong's search with Lowe's memoization ("Testing for linearizability",
+// 2017), one network at a time.
 import { AddressModel, type Undo } from './address-model.js'
 import {
   describe,
@@ -9,7 +10,7 @@ import {
   type Verdict,
 } from './operation.js'
 
-/** Steps after which a search is given up; a true history of n operations takes little more than n. */
+/** The search gives up after this many steps. A correct history of n operations needs little more than n. */
 const STEPS_MAX = 2_000_000
 const SHOWN_MAX = 8
 
@@ -30,23 +31,23 @@ export function checkLinearizable(history: History, stepsMax = STEPS_MAX): Verdi
   return { faults: [...new Set(faults)], undecided }
 }
 
-/** One place in the search: what may come next, and what was tried here. */
+/** One level of the depth-first search: the operations that may come next, and the one being tried. */
 type Frame = {
   readonly candidates: readonly number[]
   next: number
   applied: { readonly position: number; readonly undo: Undo } | null
-  /** Below it everything is in the order already. */
+  /** All operations before this position are already placed in the order. */
   readonly first: number
 }
 
 class Search {
   readonly #model: AddressModel
-  /** By the time they were asked; answered ones first, then those whose outcome is unknown. */
+  /** Answered operations first, then those with an unknown outcome; each group sorted by start time. */
   readonly #operations: readonly Operation[]
   readonly #answeredCount: number
   readonly #placed: boolean[]
   #placedAnswered = 0
-  /** What unknown operations did so far, in order: with the set of placed ones it says all of the state. */
+  /** The effects assumed so far for unknown operations. With the set of placed ones, this determines the state. */
   readonly #guesses: string[] = []
   readonly #seen = new Set<string>()
   #deepest: { readonly count: number; readonly candidates: readonly number[] } = {
@@ -57,7 +58,7 @@ class Search {
   constructor(range: NetworkRange, operations: readonly Operation[]) {
     const inOrder = [...operations].sort((a, b) => a.from - b.from)
     const answered = inOrder.filter(({ outcome }) => outcome !== 'unknown')
-    // A question without an answer changes nothing and says nothing.
+    // An unanswered read has no effect and constrains nothing.
     const unknown = inOrder.filter(
       ({ outcome, op }) => outcome === 'unknown' && (op === 'allocate' || op === 'release'),
     )
@@ -108,8 +109,8 @@ class Search {
   }
 
   /**
-   * Whatever began before the first of the others had ended may come next; guesses last, for most never happened. The
-   * order of revisions is tried first: it decides nothing, and is the right one where the server tells the truth.
+   * An operation may come next if it began before any unplaced one ended. Unknown operations are tried last, since most
+   * never happened. Revision order is tried first, purely as a heuristic: it is right for a correct server.
    */
   #frame(from: number): Frame {
     let first = from
@@ -136,7 +137,7 @@ class Search {
     return { candidates: possible, next: 0, applied: null, first }
   }
 
-  /** Exact, and short: what is placed beyond the first that is not, and what was guessed. */
+  /** The memoization key: the first unplaced position, the placed ones after it, and the assumed effects. */
   #key(from: number): string {
     let first = from
     while (first < this.#answeredCount && this.#placed[first]) first++

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { parseAddress } from '../../src/ledger/index.js'
 
-/** Addresses that may be given out in a network, lowest first; it is empty when the history begins. */
+/** A network's allocatable address range. Nothing is allocated when the history begins. */
 export type NetworkRange = {
   readonly network: string
   readonly first: string
@@ -11,7 +11,7 @@ export type NetworkRange = {
 
 export type Listed = { readonly id: string; readonly ip: string }
 
-type Asked =
+type RequestAndAnswer =
   | { readonly op: 'allocate'; readonly answer?: Listed }
   | { readonly op: 'release'; readonly id: string }
   /** `answer` null: there is no such allocation. */
@@ -28,7 +28,7 @@ type Asked =
  * allocation: the network is full; for a release: the allocation is not active). `unknown`: it may have happened, and
  * may still happen.
  */
-export type Operation = Asked & {
+export type Operation = RequestAndAnswer & {
   readonly network: string
   readonly client: number
   /** Before the first attempt was sent, ms of a clock that all clients share. */
@@ -36,7 +36,7 @@ export type Operation = Asked & {
   /** After the answer had come; null when the outcome is unknown. */
   readonly to: number | null
   readonly outcome: 'ok' | 'refused' | 'unknown'
-  /** Log index at which it was decided: IPAM-Original-Revision, else IPAM-Revision; for reads the latter. */
+  /** The log index of the outcome: the IPAM-Original-Revision header if a write has it, else IPAM-Revision. */
   readonly revision?: number
 }
 
@@ -45,7 +45,7 @@ export type History = {
   readonly operations: readonly Operation[]
 }
 
-/** What is wrong with a history, in sentences; none = nothing is. `undecided`: too large a search. */
+/** `faults` describes each violation and is empty if there is none. `undecided`: the search hit its limit. */
 export type Verdict = { readonly faults: readonly string[]; readonly undecided: boolean }
 
 export function parseHistory(text: string): History {
@@ -70,7 +70,7 @@ export function formatHistory({ networks, operations }: History): string {
   return [...networks, ...operations].map(record => `${JSON.stringify(record)}\n`).join('')
 }
 
-/** @throws when the text is no address */
+/** @throws if the text is not an IP address */
 export function addressOf(text: string): bigint {
   const parsed = parseAddress(text)
   if (parsed === null) throw new Error(`${text} is no address`)

@@ -2,15 +2,15 @@
 import type { History, Operation } from './operation.js'
 import { range } from './true-history.js'
 
-const who = { network: range.network, client: 1 }
+const common = { network: range.network, client: 1 }
 const first = { id: 'ip-1', ip: '10.0.0.1' }
 const second = { id: 'ip-2', ip: '10.0.0.2' }
 
 function allocate(answer: typeof first, from: number, revision: number): Operation {
-  return { ...who, op: 'allocate', outcome: 'ok', answer, from, to: from + 5, revision }
+  return { ...common, op: 'allocate', outcome: 'ok', answer, from, to: from + 5, revision }
 }
 function release(id: string, from: number, revision: number): Operation {
-  return { ...who, op: 'release', outcome: 'ok', id, from, to: from + 5, revision }
+  return { ...common, op: 'release', outcome: 'ok', id, from, to: from + 5, revision }
 }
 function read(
   id: string,
@@ -18,10 +18,10 @@ function read(
   from: number,
   revision: number,
 ): Operation {
-  return { ...who, op: 'read', outcome: 'ok', id, answer, from, to: from + 5, revision }
+  return { ...common, op: 'read', outcome: 'ok', id, answer, from, to: from + 5, revision }
 }
 function list(answer: (typeof first)[], from: number, revision: number): Operation {
-  return { ...who, op: 'list', outcome: 'ok', answer, from, to: from + 5, revision }
+  return { ...common, op: 'list', outcome: 'ok', answer, from, to: from + 5, revision }
 }
 const history = (...operations: Operation[]): History => ({ networks: [range], operations })
 
@@ -64,7 +64,7 @@ export const plantedFaults: { readonly [name: string]: History } = {
   'an address left out, with no unknown outcome to have taken it': history(allocate(second, 0, 1)),
   'an unknown allocation cannot have taken an address before it was asked for': history(
     allocate(second, 0, 1),
-    { ...who, op: 'allocate', outcome: 'unknown', from: 10, to: null },
+    { ...common, op: 'allocate', outcome: 'unknown', from: 10, to: null },
   ),
   'a retry that was carried out twice': history(
     allocate(first, 0, 1),

@@ -1,4 +1,4 @@
-// Writes down what clients ask and are told, on one clock, for the checks of this folder.
+// Records clients' requests and responses, timed by one clock, for the linearizability checks.
 import { writeFileSync } from 'node:fs'
 import { formatHistory, type History, type NetworkRange, type Operation } from './operation.js'
 
@@ -7,7 +7,7 @@ export class HistoryRecorder {
 
   constructor(readonly range: NetworkRange) {}
 
-  /** ms, of the clock that all operations are recorded by */
+  /** The current time in ms on the clock that all operations use. */
   now(): number {
     return performance.now()
   }

@@ -1,4 +1,5 @@
-// The cheaper check: the order of revisions, which answers carry, must be true to real time and explain every answer.
+// A cheaper check than the linearizability search: the order of the revisions in the responses must be consistent with
+// real time and explain every answer.
 import { AddressModel } from './address-model.js'
 import {
   addressOf,
@@ -12,8 +13,8 @@ import {
 type Placed = Operation & { readonly revision: number; readonly to: number }
 
 /**
- * Sound for true histories; it believes an unknown outcome whenever one explains what was seen, so the search in
- * linearizable.ts may reject more.
+ * Never rejects a correct history. It assumes an unknown operation happened whenever that explains an answer, so the
+ * search in linearizable.ts may reject more.
  */
 export function checkRevisions(history: History): Verdict {
   const placed = history.operations.filter(isPlaced).sort(byRevision)
@@ -36,12 +37,12 @@ function isWrite({ op }: Operation): boolean {
   return op === 'allocate' || op === 'release'
 }
 
-/** A read at a revision saw the write at that revision. */
+/** Sorts a write before reads of the same revision, because they saw it. */
 function byRevision(a: Placed, b: Placed): number {
   return a.revision - b.revision || Number(isWrite(b)) - Number(isWrite(a))
 }
 
-/** Whoever asks after an answer has come is told no older revision, and a write a newer one. Across all networks. */
+/** A request sent after a response must not get an older revision, and a write must get a newer one, in any network. */
 function realTimeFaults(placed: readonly Placed[]): string[] {
   const faults: string[] = []
   const ended = [...placed].sort((a, b) => a.to - b.to)
@@ -73,10 +74,10 @@ function replayFaults(
   unknown: readonly Operation[],
 ): string[] {
   const model = new AddressModel(range)
-  const left = new Set(unknown)
+  const unused = new Set(unknown)
   for (const operation of placed) {
     if (model.apply(operation) !== null) continue
-    believe(model, { operation, last: addressOf(range.last) }, left)
+    assumeUnknownOperations(model, { operation, last: addressOf(range.last) }, unused)
     // One wrong answer makes the rest meaningless.
     if (model.apply(operation) === null) {
       return [`${range.network}: in the order of revisions this is wrong: ${describe(operation)}`]
@@ -85,28 +86,28 @@ function replayFaults(
   return []
 }
 
-/** Lets those unknown operations have happened that explain the answer. */
-function believe(
+/** Applies the operations with unknown outcomes that would explain the answer. */
+function assumeUnknownOperations(
   model: AddressModel,
   { operation, last }: { readonly operation: Placed; readonly last: bigint },
-  left: Set<Operation>,
+  unused: Set<Operation>,
 ): void {
-  const mayHaveHappened = [...left].filter(({ from }) => from <= operation.to)
+  const mayHaveHappened = [...unused].filter(({ from }) => from <= operation.to)
   const allocations = mayHaveHappened.filter(({ op }) => op === 'allocate')
   const takeAll = (addresses: readonly bigint[]): void => {
     if (addresses.length > allocations.length) return
     for (const address of addresses) {
       model.take(address, null)
-      left.delete(allocations.pop() as Operation)
+      unused.delete(allocations.pop() as Operation)
     }
   }
   for (const release of mayHaveHappened) {
     if (release.op === 'release' && explains(model, operation, release)) {
-      if (model.apply(release) !== null) left.delete(release)
+      if (model.apply(release) !== null) unused.delete(release)
     }
   }
   if (operation.op === 'allocate') {
-    // What was refused found the network full.
+    // A refused allocation means that the network was full.
     const end = operation.answer === undefined ? last + 1n : addressOf(operation.answer.ip)
     takeAll(model.freeBelow(end, allocations.length + 1))
   } else if (operation.op === 'list') {

@@ -1,13 +1,14 @@
-// Histories that a true server could have left: decided one after another, asked and answered around that, some never answered.
+// Generates histories that a correct server could produce: operations take effect one after another, with overlapping
+// request and response times, and some are never answered.
 import type { History, Listed, Operation } from './operation.js'
 
 export const range = { network: 'net-1', first: '10.0.0.1', last: '10.0.255.254' }
 
-export function ipOf(place: number): string {
-  return `10.0.${Math.floor(place / 256)}.${place % 256}`
+export function ipOf(offset: number): string {
+  return `10.0.${Math.floor(offset / 256)}.${offset % 256}`
 }
 
-/** The naive server: a list of holders by place, 1 the lowest. */
+/** A minimal server: allocation ids by address offset (1 is the lowest), and how many ids it has issued. */
 type Server = { readonly holders: Map<number, string>; made: number }
 
 /**
@@ -20,26 +21,26 @@ export function makeTrueHistory(
   { overlap = 80, unanswered = 0.03 } = {},
 ): History {
   const server: Server = { holders: new Map(), made: 0 }
-  const told: Listed[] = []
+  const acknowledged: Listed[] = []
   const operations: Operation[] = []
   for (let at = 1; at <= count; at++) {
     const client = Math.floor(random() * 8)
     const from = 10 * at - random() * overlap
     const to = 10 * at + random() * overlap
     const times = { network: range.network, client, from }
-    const unheard = random() < unanswered
-    const happens = !unheard || random() < 0.5
-    const decided = decide(server, told, random, { happens, from })
+    const isUnanswered = random() < unanswered
+    const happens = !isUnanswered || random() < 0.5
+    const decided = decide(server, acknowledged, random, { happens, from })
     if (decided === null) continue
-    if (unheard) {
+    if (isUnanswered) {
       if (decided.op !== 'read' && decided.op !== 'list') {
-        const asked =
+        const request =
           decided.op === 'release' ? { op: decided.op, id: decided.id } : { op: decided.op }
-        operations.push({ ...asked, ...times, to: null, outcome: 'unknown' })
+        operations.push({ ...request, ...times, to: null, outcome: 'unknown' })
       }
       continue
     }
-    if (decided.op === 'allocate' && decided.answer !== undefined) told.push(decided.answer)
+    if (decided.op === 'allocate' && decided.answer !== undefined) acknowledged.push(decided.answer)
     operations.push({ ...decided, ...times, to, revision: at })
   }
   return { networks: [range], operations }
@@ -58,27 +59,27 @@ type Decided =
 
 function decide(
   server: Server,
-  told: readonly Listed[],
+  acknowledged: readonly Listed[],
   random: () => number,
   { happens }: { happens: boolean; from: number },
 ): Decided | null {
-  const kind = random()
+  const dice = random()
   const { holders } = server
-  if (kind < 0.4 || told.length === 0) {
-    let place = 1
-    while (holders.has(place)) place++
+  if (dice < 0.4 || acknowledged.length === 0) {
+    let offset = 1
+    while (holders.has(offset)) offset++
     const id = `ip-${++server.made}`
-    if (happens) holders.set(place, id)
-    return { op: 'allocate', outcome: 'ok', answer: { id, ip: ipOf(place) } }
+    if (happens) holders.set(offset, id)
+    return { op: 'allocate', outcome: 'ok', answer: { id, ip: ipOf(offset) } }
   }
-  if (kind < 0.95) {
-    const { id } = told[Math.floor(random() * told.length)] as Listed
-    const place = [...holders].find(([, holder]) => holder === id)?.[0]
-    const active = place !== undefined
-    if (kind < 0.7) return { op: 'read', outcome: 'ok', id, answer: { active } }
-    if (happens && active) holders.delete(place)
+  if (dice < 0.95) {
+    const { id } = acknowledged[Math.floor(random() * acknowledged.length)] as Listed
+    const offset = [...holders].find(([, holder]) => holder === id)?.[0]
+    const active = offset !== undefined
+    if (dice < 0.7) return { op: 'read', outcome: 'ok', id, answer: { active } }
+    if (happens && active) holders.delete(offset)
     return { op: 'release', outcome: active ? 'ok' : 'refused', id }
   }
-  const answer = [...holders].map(([place, id]) => ({ id, ip: ipOf(place) }))
+  const answer = [...holders].map(([offset, id]) => ({ id, ip: ipOf(offset) }))
   return { op: 'list', outcome: 'ok', answer }
 }

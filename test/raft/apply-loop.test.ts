@@ -1,4 +1,5 @@
-// Committed entries reach the state machine in slices, one a turn, in order and each once.
+// Tests the apply loop: committed entries reach the state machine in order and exactly once, one slice (batch) per
+// event loop turn.
 import t from 'tap'
 import { ApplyLoop } from '../../src/raft/apply-loop.js'
 import type { Entry } from '../../src/raft/core/index.js'
@@ -47,22 +48,25 @@ function createApplyLoop(entriesMax: number) {
   return { clock, state, calls, loop }
 }
 
-t.test('a slice is applied at once, the others one a turn, and the core hears of each', async t => {
-  const { clock, state, calls, loop } = createApplyLoop(4)
-  loop.take(entries(1, 10))
-  t.same(state.slices, [4])
-  t.notOk(loop.idle)
-  await clock.step()
-  t.same(state.slices, [4, 4])
-  await clock.step()
-  t.same(state.slices, [4, 4, 2])
-  t.ok(loop.idle)
-  t.same(
-    calls.filter(call => call.startsWith('applied')),
-    ['applied 4', 'applied 8', 'applied 10'],
-  )
-  t.equal(state.applied.index, 10)
-})
+t.test(
+  'the first slice is applied at once, then one per turn, and the core is notified of each',
+  async t => {
+    const { clock, state, calls, loop } = createApplyLoop(4)
+    loop.take(entries(1, 10))
+    t.same(state.slices, [4])
+    t.notOk(loop.idle)
+    await clock.step()
+    t.same(state.slices, [4, 4])
+    await clock.step()
+    t.same(state.slices, [4, 4, 2])
+    t.ok(loop.idle)
+    t.same(
+      calls.filter(call => call.startsWith('applied')),
+      ['applied 4', 'applied 8', 'applied 10'],
+    )
+    t.equal(state.applied.index, 10)
+  },
+)
 
 t.test('slices that take long become smaller, and grow again when they are quick', async t => {
   const { clock, state, loop } = createApplyLoop(8)
@@ -97,24 +101,24 @@ t.test(
   },
 )
 
-t.test('whole nodes that apply one entry a turn lose none, whatever arrives meanwhile', async t => {
+t.test('nodes that apply one entry per turn lose none while more arrive', async t => {
   const cluster = await new RaftCluster({ driver: { applyEntriesMax: 1 } }).start()
   const leader = await cluster.leader()
   const expected = Array.from({ length: 200 }, (_, number) => `command ${number}`)
-  for (const [place, text] of expected.entries()) {
+  for (const [position, text] of expected.entries()) {
     leader.propose(text)
-    if (place % 20 === 0) await cluster.clock.run(1)
+    if (position % 20 === 0) await cluster.clock.run(1)
   }
   await cluster.applied('command 199')
   for (const node of cluster.nodes) t.same(node.state.texts, expected)
 })
 
-t.test('what is proposed while slices are being applied does not push them out', async t => {
+t.test('proposals made during an apply do not displace the remaining slices', async t => {
   const cluster = await new RaftCluster({ driver: { applyEntriesMax: 2 } }).start()
   const leader = await cluster.leader()
   const apply = leader.state.apply.bind(leader.state)
   let answers = 0
-  // As a client does that sends its next command on the answer to the one before.
+  // Like a client that sends its next command as soon as the previous one is answered.
   leader.state.apply = entries => {
     apply(entries)
     if (entries.length > 0 && answers < 20) leader.propose(`answer ${++answers}`)

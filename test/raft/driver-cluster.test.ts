@@ -2,7 +2,7 @@
 import t from 'tap'
 import { RaftCluster } from '../support/raft-cluster.js'
 
-t.test('three nodes elect one leader, and what it takes is applied everywhere', async t => {
+t.test('three nodes elect one leader, and what it accepts is applied everywhere', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   t.equal(leader.propose('first'), 'accepted')
@@ -68,9 +68,9 @@ t.test('when the leader is killed the others go on, without waiting for a timeou
   const second = await cluster.leader(first.driver.status().term)
   t.ok(cluster.clock.nowMs - killedMs < 400, 'less than the shortest election timeout')
   second.propose('after')
-  const rest = cluster.followersOf(first)
-  await cluster.applied('after', rest)
-  for (const node of rest) t.same(node.state.texts, ['before', 'after'])
+  const survivors = cluster.followersOf(first)
+  await cluster.applied('after', survivors)
+  for (const node of survivors) t.same(node.state.texts, ['before', 'after'])
 })
 
 t.test('a killed node comes back from its disk and catches up', async t => {
@@ -89,7 +89,7 @@ t.test('a killed node comes back from its disk and catches up', async t => {
   t.same(first.state.texts, ['before', 'while it was away'])
 })
 
-t.test('a cluster whose power goes keeps everything it applied', async t => {
+t.test('a cluster that loses power keeps everything it applied', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   for (let number = 0; number < 20; number++) leader.propose(`command ${number}`)
@@ -169,20 +169,23 @@ t.test('a stopped node refuses everything, keeps silent and leaves its log close
   t.doesNotThrow(() => leader.disk.open(), 'the log store was closed')
 })
 
-t.test('a listener hears of the new leader once, and no more after it left', async t => {
-  const cluster = new RaftCluster()
-  await cluster.start()
-  const node = cluster.node(1)
-  const heard: number[] = []
-  const leave = node.driver.onStatus(({ leaderId }) => {
-    if (leaderId !== 0) heard.push(leaderId)
-  })
-  const first = await cluster.leader()
-  await cluster.clock.run(100)
-  t.same(heard, [first.nodeId])
-  t.equal(node.counts.elections, 1)
-  leave()
-  first.driver.transferLeadership(cluster.followersOf(first)[0]?.nodeId ?? 0)
-  await cluster.leader(first.driver.status().term)
-  t.same(heard, [first.nodeId])
-})
+t.test(
+  'a status listener hears of the new leader once, and nothing after unsubscribing',
+  async t => {
+    const cluster = new RaftCluster()
+    await cluster.start()
+    const node = cluster.node(1)
+    const heard: number[] = []
+    const unsubscribe = node.driver.onStatus(({ leaderId }) => {
+      if (leaderId !== 0) heard.push(leaderId)
+    })
+    const first = await cluster.leader()
+    await cluster.clock.run(100)
+    t.same(heard, [first.nodeId])
+    t.equal(node.counts.elections, 1)
+    unsubscribe()
+    first.driver.transferLeadership(cluster.followersOf(first)[0]?.nodeId ?? 0)
+    await cluster.leader(first.driver.status().term)
+    t.same(heard, [first.nodeId])
+  },
+)

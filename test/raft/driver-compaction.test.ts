@@ -1,4 +1,4 @@
-// Where snapshots do not travel, the log is cut only where every member holds it, at the leader and at followers alike.
+// Tests log compaction with snapshot transfer off: leader and followers cut only entries that every member holds.
 import t from 'tap'
 import { compactionCut } from '../../src/raft/compaction.js'
 import { RaftCluster } from '../support/raft-cluster.js'
@@ -27,7 +27,7 @@ t.test('all nodes cut their logs, and keep a tail', async t => {
   }
 })
 
-t.test('what a dead member lacks stays with all the others until it is back', async t => {
+t.test('entries that a stopped member lacks are kept by all others until it is back', async t => {
   const cluster = await new RaftCluster(OPTIONS).start()
   const leader = await cluster.leader()
   await proposeMany(cluster, 3)
@@ -49,7 +49,7 @@ t.test('what a dead member lacks stays with all the others until it is back', as
   for (const node of cluster.nodes) t.ok(node.driver.status().firstIndex > 70, 'then all cut')
 })
 
-t.test('nothing is cut that a power cut could take from the state', async t => {
+t.test('the log is not cut beyond the state’s durable index', async t => {
   const cluster = new RaftCluster(OPTIONS)
   for (const node of cluster.nodes) node.state.durable = 40
   await cluster.start()
@@ -64,21 +64,24 @@ t.test('nothing is cut that a power cut could take from the state', async t => {
   for (const node of cluster.nodes) t.equal(node.state.texts.length, 100)
 })
 
-t.test('the cut keeps a tail below the least of applied, durable and held', async t => {
-  const options = { compactEntries: 10, tailEntries: 5 }
-  const facts = { bytes: 0, firstIndex: 1, applied: 100, durable: 100, held: 100 }
-  t.equal(compactionCut(facts, options), 95)
-  t.equal(compactionCut({ ...facts, held: null }, options), 95, 'nobody is waited for')
-  t.equal(compactionCut({ ...facts, applied: 50 }, options), 45)
-  t.equal(compactionCut({ ...facts, durable: 40 }, options), 35)
-  t.equal(compactionCut({ ...facts, held: 30 }, options), 25)
-  t.equal(compactionCut({ ...facts, held: 15 }, options), 10, 'just worth it')
-  t.equal(compactionCut({ ...facts, held: 14 }, options), null, 'not worth it')
-  const usual = { compactEntries: 50_000, tailEntries: 10_000 }
-  const heavy = { ...facts, bytes: 100 << 20 }
-  t.equal(compactionCut(facts, usual), null)
-  t.equal(compactionCut(heavy, usual), 66, 'of large entries a third stays')
-  t.equal(compactionCut({ ...heavy, durable: 40 }, usual), null, 'never what is not durable')
-  t.equal(compactionCut({ ...facts, held: 0 }, options), null)
-  t.equal(compactionCut({ ...facts, firstIndex: 96 }, { ...options, compactEntries: 0 }), null)
-})
+t.test(
+  'the cut keeps a tail below the lowest of applied, durable and held by all members',
+  async t => {
+    const options = { compactEntries: 10, tailEntries: 5 }
+    const facts = { bytes: 0, firstIndex: 1, applied: 100, durable: 100, held: 100 }
+    t.equal(compactionCut(facts, options), 95)
+    t.equal(compactionCut({ ...facts, held: null }, options), 95, 'nobody is waited for')
+    t.equal(compactionCut({ ...facts, applied: 50 }, options), 45)
+    t.equal(compactionCut({ ...facts, durable: 40 }, options), 35)
+    t.equal(compactionCut({ ...facts, held: 30 }, options), 25)
+    t.equal(compactionCut({ ...facts, held: 15 }, options), 10, 'just enough entries to compact')
+    t.equal(compactionCut({ ...facts, held: 14 }, options), null, 'too few entries to compact')
+    const usual = { compactEntries: 50_000, tailEntries: 10_000 }
+    const heavy = { ...facts, bytes: 100 << 20 }
+    t.equal(compactionCut(facts, usual), null)
+    t.equal(compactionCut(heavy, usual), 66, 'of large entries a third stays')
+    t.equal(compactionCut({ ...heavy, durable: 40 }, usual), null, 'never what is not durable')
+    t.equal(compactionCut({ ...facts, held: 0 }, options), null)
+    t.equal(compactionCut({ ...facts, firstIndex: 96 }, { ...options, compactEntries: 0 }), null)
+  },
+)

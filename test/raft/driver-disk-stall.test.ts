@@ -1,10 +1,10 @@
-// A disk that hangs instead of failing: who leads hands over, who follows waits for it quietly.
+// Tests a disk that hangs instead of failing: a leader transfers leadership, and a follower waits without campaigning.
 import t from 'tap'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 
 const STALL_MS = 1_000
 
-async function begun(): Promise<{ cluster: RaftCluster; leader: ClusterNode }> {
+async function startCluster(): Promise<{ cluster: RaftCluster; leader: ClusterNode }> {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('before')
@@ -13,37 +13,40 @@ async function begun(): Promise<{ cluster: RaftCluster; leader: ClusterNode }> {
   return { cluster, leader }
 }
 
-t.test('a leader whose disk hangs hands over, and leads again once it answers', async t => {
-  const { cluster, leader: hung } = await begun()
-  const { term } = hung.driver.status()
-  hung.disk.hang()
-  hung.propose('only on the others')
-  await cluster.applied('only on the others', cluster.followersOf(hung))
-  await cluster.clock.run(STALL_MS / 2)
-  t.equal(hung.driver.status().role, 'leader', 'a slow write is no reason')
-  await cluster.clock.run(STALL_MS)
-  const next = await cluster.leader(term)
-  t.not(next, hung)
-  t.equal(next.driver.status().term, term + 1, 'in one election, for it was handed over')
-  t.match(hung.driver.status(), { role: 'follower', diskStalled: true, leaderId: next.nodeId })
-  t.ok(hung.driver.status().diskWaitMs >= STALL_MS)
-  t.ok(hung.logged('the log disk is not responding'))
-  next.propose('goes on')
-  await cluster.applied('goes on', cluster.followersOf(hung))
-  t.notOk(hung.state.texts.includes('only on the others'), 'not applied without its own disk')
+t.test(
+  'a leader whose disk hangs hands over, and can lead again once the disk recovers',
+  async t => {
+    const { cluster, leader: hung } = await startCluster()
+    const { term } = hung.driver.status()
+    hung.disk.hang()
+    hung.propose('only on the others')
+    await cluster.applied('only on the others', cluster.followersOf(hung))
+    await cluster.clock.run(STALL_MS / 2)
+    t.equal(hung.driver.status().role, 'leader', 'a slow write alone is no reason to hand over')
+    await cluster.clock.run(STALL_MS)
+    const next = await cluster.leader(term)
+    t.not(next, hung)
+    t.equal(next.driver.status().term, term + 1, 'the handover takes one election')
+    t.match(hung.driver.status(), { role: 'follower', diskStalled: true, leaderId: next.nodeId })
+    t.ok(hung.driver.status().diskWaitMs >= STALL_MS)
+    t.ok(hung.logged('the log disk is not responding'))
+    next.propose('goes on')
+    await cluster.applied('goes on', cluster.followersOf(hung))
+    t.notOk(hung.state.texts.includes('only on the others'), 'not applied without its own disk')
 
-  hung.disk.answer()
-  await cluster.applied('goes on')
-  t.match(hung.driver.status(), { diskStalled: false, diskWaitMs: 0 })
-  t.ok(hung.logged('the log disk is responding again'))
-  t.equal(hung.counts.diskStalls, 1)
-  t.equal(hung.fatal.length, 0)
-  next.driver.transferLeadership(hung.nodeId)
-  t.equal(await cluster.leader(next.driver.status().term), hung)
-})
+    hung.disk.answer()
+    await cluster.applied('goes on')
+    t.match(hung.driver.status(), { diskStalled: false, diskWaitMs: 0 })
+    t.ok(hung.logged('the log disk is responding again'))
+    t.equal(hung.counts.diskStalls, 1)
+    t.equal(hung.fatal.length, 0)
+    next.driver.transferLeadership(hung.nodeId)
+    t.equal(await cluster.leader(next.driver.status().term), hung)
+  },
+)
 
 t.test('a follower whose disk hangs does not campaign when its leader is gone', async t => {
-  const { cluster, leader } = await begun()
+  const { cluster, leader } = await startCluster()
   const [hung, other] = cluster.followersOf(leader)
   if (hung === undefined || other === undefined) throw new Error('three nodes, two followers')
   hung.disk.hang()
@@ -65,7 +68,7 @@ t.test('a follower whose disk hangs does not campaign when its leader is gone', 
 })
 
 t.test('leadership stays where nobody else could be elected', async t => {
-  const { cluster, leader } = await begun()
+  const { cluster, leader } = await startCluster()
   for (const node of cluster.nodes) node.disk.hang()
   leader.propose('waits for all disks')
   await cluster.clock.run(5_000)
@@ -85,8 +88,8 @@ t.test('leadership stays where nobody else could be elected', async t => {
   await cluster.applied('of one disk', [leader, other])
 })
 
-t.test('a process that stood still does not blame its disk', async t => {
-  const { cluster, leader } = await begun()
+t.test('a paused process does not report a disk stall', async t => {
+  const { cluster, leader } = await startCluster()
   const [asleep] = cluster.followersOf(leader)
   if (asleep === undefined) throw new Error('three nodes have a follower')
   for (let nap = 0; nap < 20; nap++) {
@@ -97,11 +100,11 @@ t.test('a process that stood still does not blame its disk', async t => {
     asleep.process.resume()
     await cluster.applied(`before nap ${nap}`)
   }
-  t.ok(asleep.counts.stalls > 0, 'it did stand still')
+  t.ok(asleep.counts.stalls > 0, 'the pauses were detected')
   t.equal(asleep.counts.diskStalls, 0)
 })
 
-t.test('a cut of the log that hangs is a stall, too', async t => {
+t.test('a hanging compaction also counts as a disk stall', async t => {
   const options = { compactEntries: 10, tailEntries: 5, diskStallMs: 500 }
   const cluster = await new RaftCluster({ driver: options }).start()
   const leader = await cluster.leader()

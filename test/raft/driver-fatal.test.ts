@@ -1,4 +1,5 @@
-// A disk, a state or an assertion that fails: nothing is acknowledged any more, and it is told once.
+// Tests fatal errors of the disk, the state machine or an assertion: the node acknowledges nothing more, and reports
+// the error once.
 import t from 'tap'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 
@@ -13,15 +14,15 @@ function watchMessagesOf(cluster: RaftCluster, node: ClusterNode): string[] {
 t.test('a follower whose disk fails acknowledges nothing, and the others go on', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
-  const [broken, sound] = cluster.followersOf(leader)
-  if (broken === undefined || sound === undefined) throw new Error('three nodes, two followers')
+  const [broken, healthy] = cluster.followersOf(leader)
+  if (broken === undefined || healthy === undefined) throw new Error('three nodes, two followers')
   leader.propose('before')
   await cluster.applied('before')
   await cluster.clock.run(100)
   broken.disk.failWith(new Error('no space left on device'))
   const sent = watchMessagesOf(cluster, broken)
   leader.propose('after')
-  await cluster.applied('after', [leader, sound])
+  await cluster.applied('after', [leader, healthy])
   await cluster.clock.run(2_000)
   t.notOk(sent.includes('append-response'), 'the entry was not acknowledged')
   t.same(
@@ -35,7 +36,7 @@ t.test('a follower whose disk fails acknowledges nothing, and the others go on',
 })
 
 t.test(
-  'a leader whose disk fails leads no more: what it had taken is decided by the others',
+  'a leader whose disk fails steps down, and the others decide its pending entries',
   async t => {
     const cluster = await new RaftCluster().start()
     const broken = await cluster.leader()
@@ -57,18 +58,18 @@ t.test(
     t.notOk(broken.state.texts.includes('never synced here'), 'not applied without its own sync')
     t.equal(broken.fatal.length, 1)
     await cluster.outcome(broken.driver.stop())
-    t.equal(broken.fatal.length, 1, 'closing the broken store says nothing new')
+    t.equal(broken.fatal.length, 1, 'closing the broken store reports no second error')
   },
 )
 
 t.test('a state machine that throws stops its node before it can diverge', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
-  const [broken, sound] = cluster.followersOf(leader)
-  if (broken === undefined || sound === undefined) throw new Error('three nodes, two followers')
+  const [broken, healthy] = cluster.followersOf(leader)
+  if (broken === undefined || healthy === undefined) throw new Error('three nodes, two followers')
   broken.state.failure = new Error('a rule is broken')
   leader.propose('poison')
-  await cluster.applied('poison', [leader, sound])
+  await cluster.applied('poison', [leader, healthy])
   await cluster.clock.run(1_000)
   t.same(
     broken.fatal.map(error => error.message),
@@ -95,7 +96,7 @@ t.test(
   },
 )
 
-t.test('a message that names another sender than its link is not heard', async t => {
+t.test('a message whose sender field does not match its link is ignored', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   const [victim, other] = cluster.followersOf(leader)

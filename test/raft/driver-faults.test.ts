@@ -1,4 +1,5 @@
-// Random kills, stops, cuts and transfers under clients, from a seed: nothing acknowledged is lost, no read is stale.
+// Seeded random crashes, pauses, partitions and leadership transfers under load: no acknowledged write is lost, and no
+// read is stale.
 import t from 'tap'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 import { settle } from '../support/sim-clock.js'
@@ -8,7 +9,7 @@ const FAULTY_MS = 15_000
 const STEP_MS = 40
 
 function range(count: number): number[] {
-  return Array.from({ length: count }, (_, place) => place + 1)
+  return Array.from({ length: count }, (_, position) => position + 1)
 }
 
 class Scenario {
@@ -46,7 +47,7 @@ class Scenario {
     const { cluster } = this
     const node = this.#pick()
     const state = this.#faulty.get(node)
-    const room = this.#faulty.size < (cluster.nodes.length - 1) / 2
+    const mayFailAnother = this.#faulty.size < (cluster.nodes.length - 1) / 2
     const dice = cluster.random()
     if (state === 'dead') {
       await node.start()
@@ -54,10 +55,10 @@ class Scenario {
     } else if (state === 'paused') {
       node.process.resume()
       this.#faulty.delete(node)
-    } else if (dice < 0.25 && room) {
+    } else if (dice < 0.25 && mayFailAnother) {
       node.crash()
       this.#faulty.set(node, 'dead')
-    } else if (dice < 0.5 && room) {
+    } else if (dice < 0.5 && mayFailAnother) {
       node.process.pause()
       this.#faulty.set(node, 'paused')
     } else if (dice < 0.6) cluster.network.isolate(node.nodeId)
@@ -82,14 +83,14 @@ class Scenario {
     const read = async () => {
       const index = await driver.readIndex(true, deadlineMs)
       await driver.waitApplied(index, deadlineMs)
-      // A process that was killed meanwhile says nothing to anyone.
+      // A process that was killed meanwhile returns no response.
       if (!node.alive || node.driver !== driver) return
       this.reads += 1
       const seen = new Set(state.texts)
       for (const text of before)
         if (!seen.has(text)) this.findings.push(`node ${node.nodeId} read without ${text}`)
     }
-    // No answer in time is no wrong answer.
+    // A read that times out is not a violation.
     read().catch(() => {})
   }
 
@@ -104,17 +105,17 @@ class Scenario {
       const { commands } = node.state
       const last = commands.length - 1
       if (last < 0) continue
-      // By induction the whole list agrees, as each node's list only grows at its end.
-      for (const place of [last, last >> 1, 0]) {
-        const [one, other] = [commands[place], longest.state.commands[place]]
+      // Spot checks suffice: each list only grows at its end, and is checked at every step.
+      for (const position of [last, last >> 1, 0]) {
+        const [one, other] = [commands[position], longest.state.commands[position]]
         if (one?.text !== other?.text || one?.index !== other?.index || one?.term !== other?.term)
-          this.findings.push(`node ${node.nodeId} differs at ${place}`)
+          this.findings.push(`node ${node.nodeId} differs at ${position}`)
       }
       if (node.alive) for (const text of node.state.texts) this.#acknowledged.add(text)
     }
   }
 
-  /** All comes back; then everything acknowledged is everywhere, once, and new commands get through. */
+  /** Ends all faults. Every acknowledged command must then be on every node exactly once, and new ones must commit. */
   async #heal(): Promise<void> {
     const { cluster } = this
     cluster.network.heal()

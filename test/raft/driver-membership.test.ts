@@ -1,4 +1,4 @@
-// Membership changes through whole nodes, and what the driver tells whoever asked for one.
+// Tests membership changes on simulated nodes, and the result that the driver returns to the caller.
 import t from 'tap'
 import type { MemberChange, MembershipChange } from '../../src/raft/core/index.js'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
@@ -10,11 +10,15 @@ function change(
   return { transition, changes, context: new Uint8Array() }
 }
 
-function ask(node: ClusterNode, wanted: MembershipChange, timeoutMs = 5_000): Promise<void> {
+function requestChange(
+  node: ClusterNode,
+  wanted: MembershipChange,
+  timeoutMs = 5_000,
+): Promise<void> {
   return node.driver.changeMembership(wanted, node.process.monotonicMs() + timeoutMs)
 }
 
-async function growing(): Promise<{ cluster: RaftCluster; leader: ClusterNode }> {
+async function clusterWithSpare(): Promise<{ cluster: RaftCluster; leader: ClusterNode }> {
   const cluster = await new RaftCluster({ spareIds: [4] }).start()
   const leader = await cluster.leader()
   leader.propose('before')
@@ -23,17 +27,21 @@ async function growing(): Promise<{ cluster: RaftCluster; leader: ClusterNode }>
 }
 
 t.test('a learner is added, catches up, and becomes a voter', async t => {
-  const { cluster, leader } = await growing()
-  await cluster.outcome(ask(leader, change('auto', { type: 'learner', nodeId: 4 })))
+  const { cluster, leader } = await clusterWithSpare()
+  await cluster.outcome(requestChange(leader, change('auto', { type: 'learner', nodeId: 4 })))
   t.same(leader.driver.status().membership.learners, [4])
   await cluster.applied('before')
-  await cluster.outcome(ask(leader, change('auto', { type: 'voter', nodeId: 4 })))
+  await cluster.outcome(requestChange(leader, change('auto', { type: 'voter', nodeId: 4 })))
   t.same(leader.driver.status().membership.voters, [1, 2, 3, 4])
-  t.same(leader.state.applied.membership, leader.driver.status().membership, 'and it is kept')
+  t.same(
+    leader.state.applied.membership,
+    leader.driver.status().membership,
+    'and the state machine has it',
+  )
 })
 
 t.test('a joint replacement is done when the joint configuration was left', async t => {
-  const { cluster, leader } = await growing()
+  const { cluster, leader } = await clusterWithSpare()
   const [gone] = cluster.followersOf(leader)
   if (gone === undefined) throw new Error('three nodes have a follower')
   const replace = change(
@@ -41,7 +49,7 @@ t.test('a joint replacement is done when the joint configuration was left', asyn
     { type: 'voter', nodeId: 4 },
     { type: 'remove', nodeId: gone.nodeId },
   )
-  await cluster.outcome(ask(leader, replace))
+  await cluster.outcome(requestChange(leader, replace))
   const { membership } = leader.driver.status()
   t.same(membership.votersOutgoing, [])
   t.notOk(membership.voters.includes(gone.nodeId))
@@ -51,18 +59,18 @@ t.test('a joint replacement is done when the joint configuration was left', asyn
 })
 
 t.test('an explicit joint configuration is entered, and left by a second change', async t => {
-  const { cluster, leader } = await growing()
-  await cluster.outcome(ask(leader, change('explicit', { type: 'voter', nodeId: 4 })))
+  const { cluster, leader } = await clusterWithSpare()
+  await cluster.outcome(requestChange(leader, change('explicit', { type: 'voter', nodeId: 4 })))
   t.same(leader.driver.status().membership.votersOutgoing, [1, 2, 3])
-  await cluster.outcome(ask(leader, change('auto')))
+  await cluster.outcome(requestChange(leader, change('auto')))
   t.same(leader.driver.status().membership.votersOutgoing, [])
 })
 
 t.test('a follower refuses a change and names the leader', async t => {
-  const { cluster, leader } = await growing()
+  const { cluster, leader } = await clusterWithSpare()
   const follower = cluster.nodes.find(node => node !== leader && node.nodeId !== 4)
   if (follower === undefined) throw new Error('three nodes have a follower')
-  await t.rejects(ask(follower, change('auto', { type: 'learner', nodeId: 4 })), {
+  await t.rejects(requestChange(follower, change('auto', { type: 'learner', nodeId: 4 })), {
     code: 'change-refused',
     message: `only the leader changes members: it is node ${leader.nodeId}`,
   })
@@ -71,22 +79,28 @@ t.test('a follower refuses a change and names the leader', async t => {
 t.test(
   'a second change while one is in flight is refused, and so is an impossible one',
   async t => {
-    const { cluster, leader } = await growing()
-    const first = ask(leader, change('auto', { type: 'learner', nodeId: 4 }))
-    await t.rejects(ask(leader, change('auto', { type: 'remove', nodeId: 2 })), {
+    const { cluster, leader } = await clusterWithSpare()
+    const first = requestChange(leader, change('auto', { type: 'learner', nodeId: 4 }))
+    await t.rejects(requestChange(leader, change('auto', { type: 'remove', nodeId: 2 })), {
       code: 'change-refused',
       message: /another change/,
     })
     await cluster.outcome(first)
-    const nobody = change('auto', ...[1, 2, 3].map(nodeId => ({ type: 'remove', nodeId }) as const))
-    await t.rejects(ask(leader, nobody), { code: 'change-refused', message: /impossible/ })
+    const removeAll = change(
+      'auto',
+      ...[1, 2, 3].map(nodeId => ({ type: 'remove', nodeId }) as const),
+    )
+    await t.rejects(requestChange(leader, removeAll), {
+      code: 'change-refused',
+      message: /impossible/,
+    })
   },
 )
 
 t.test('a change that a new leader overwrote is reported as lost, not as done', async t => {
-  const { cluster, leader } = await growing()
+  const { cluster, leader } = await clusterWithSpare()
   cluster.network.isolate(leader.nodeId)
-  const lost = ask(leader, change('auto', { type: 'learner', nodeId: 4 }), 60_000)
+  const lost = requestChange(leader, change('auto', { type: 'learner', nodeId: 4 }), 60_000)
   const next = await cluster.leader(leader.driver.status().term)
   next.propose('instead')
   cluster.network.heal()
@@ -95,8 +109,8 @@ t.test('a change that a new leader overwrote is reported as lost, not as done', 
 })
 
 t.test('a change without a quorum ends at its deadline', async t => {
-  const { cluster, leader } = await growing()
+  const { cluster, leader } = await clusterWithSpare()
   for (const node of cluster.followersOf(leader)) node.crash()
-  const hopeless = ask(leader, change('auto', { type: 'learner', nodeId: 4 }), 300)
+  const hopeless = requestChange(leader, change('auto', { type: 'learner', nodeId: 4 }), 300)
   await t.rejects(cluster.outcome(hopeless), { code: 'deadline' })
 })

@@ -1,8 +1,8 @@
-// Reads at whole nodes: no stale answer from a leader that was cut off, stopped or deposed.
+// Tests linearizable reads on simulated nodes: no stale answer from a leader that was cut off, paused or deposed.
 import t from 'tap'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 
-/** A read as the gateway does it; gives what the state holds in that moment. */
+/** Reads as the gateway does. @returns the commands in the node's state at that moment */
 async function read(cluster: RaftCluster, node: ClusterNode, timeoutMs: number): Promise<string[]> {
   const deadlineMs = node.process.monotonicMs() + timeoutMs
   const state = node.driver
@@ -23,7 +23,7 @@ t.test('every node reads what was acknowledged before', async t => {
   }
 })
 
-t.test('reads of one turn share one question to the leader', async t => {
+t.test('reads of one event loop turn share one request to the leader', async t => {
   const cluster = await new RaftCluster().start()
   const [follower] = cluster.followersOf(await cluster.leader())
   if (follower === undefined) throw new Error('three nodes have a follower')
@@ -40,72 +40,75 @@ t.test('reads of one turn share one question to the leader', async t => {
 
 t.test('a leader that is cut off serves no linearizable read, and steps down', async t => {
   const cluster = await new RaftCluster().start()
-  const old = await cluster.leader()
-  old.propose('old')
+  const oldLeader = await cluster.leader()
+  oldLeader.propose('old')
   await cluster.applied('old')
-  cluster.network.isolate(old.nodeId)
-  const stale = old.readIndex(5_000)
-  const early = old.readIndex(50)
+  cluster.network.isolate(oldLeader.nodeId)
+  const stale = oldLeader.readIndex(5_000)
+  const early = oldLeader.readIndex(50)
   await t.rejects(cluster.outcome(early), { code: 'deadline' }, 'it still believes that it leads')
-  const young = await cluster.leader(old.driver.status().term)
-  young.propose('new')
-  await cluster.applied('new', cluster.followersOf(old))
+  const newLeader = await cluster.leader(oldLeader.driver.status().term)
+  newLeader.propose('new')
+  await cluster.applied('new', cluster.followersOf(oldLeader))
   await t.rejects(cluster.outcome(stale), { code: 'no-leader' })
-  t.not(old.driver.status().role, 'leader')
+  t.not(oldLeader.driver.status().role, 'leader')
   cluster.network.heal()
-  t.same(await read(cluster, old, 5_000), ['old', 'new'])
+  t.same(await read(cluster, oldLeader, 5_000), ['old', 'new'])
 })
 
 t.test('a leader stopped for ten seconds serves no stale read when it wakes', async t => {
   const cluster = await new RaftCluster().start()
-  const old = await cluster.leader()
-  old.propose('old')
+  const oldLeader = await cluster.leader()
+  oldLeader.propose('old')
   await cluster.applied('old')
-  old.process.pause()
-  const young = await cluster.leader(old.driver.status().term)
-  young.propose('new')
-  await cluster.applied('new', cluster.followersOf(old))
+  oldLeader.process.pause()
+  const newLeader = await cluster.leader(oldLeader.driver.status().term)
+  newLeader.propose('new')
+  await cluster.applied('new', cluster.followersOf(oldLeader))
   await cluster.clock.run(10_000)
-  old.process.resume()
-  // The first thing that it is asked, before it has heard anything of what happened.
-  t.equal(old.driver.status().role, 'leader')
-  const texts = await read(cluster, old, 5_000)
+  oldLeader.process.resume()
+  // The read is its first input after waking, before it has heard of the new leader.
+  t.equal(oldLeader.driver.status().role, 'leader')
+  const texts = await read(cluster, oldLeader, 5_000)
   t.same(texts, ['old', 'new'])
-  t.equal(old.counts.stalls, 1)
-  t.ok(old.logged('this process stalled'))
+  t.equal(oldLeader.counts.stalls, 1)
+  t.ok(oldLeader.logged('this process stalled'))
 })
 
-t.test('a read begun before a stop is answered from no older state than its beginning', async t => {
+t.test('reads around a pause see at least the state from when they began', async t => {
   const cluster = await new RaftCluster().start()
-  const old = await cluster.leader()
-  old.propose('old')
+  const oldLeader = await cluster.leader()
+  oldLeader.propose('old')
   await cluster.applied('old')
-  const reading = read(cluster, old, 60_000)
+  const reading = read(cluster, oldLeader, 60_000)
   await cluster.clock.run(1)
-  old.process.pause()
-  const young = await cluster.leader(old.driver.status().term)
-  young.propose('new')
-  await cluster.applied('new', cluster.followersOf(old))
-  const afterwards = old.readIndex(60_000)
-  old.process.resume()
+  oldLeader.process.pause()
+  const newLeader = await cluster.leader(oldLeader.driver.status().term)
+  newLeader.propose('new')
+  await cluster.applied('new', cluster.followersOf(oldLeader))
+  const afterwards = oldLeader.readIndex(60_000)
+  oldLeader.process.resume()
   t.ok((await reading).includes('old'))
   const index = await cluster.outcome(afterwards)
-  t.ok(index >= (young.state.commands.at(-1)?.index ?? 0), 'asked while it stood still')
+  t.ok(
+    index >= (newLeader.state.commands.at(-1)?.index ?? 0),
+    'a read begun during the pause sees the new write',
+  )
 })
 
 t.test('reads that wait through an election are answered by the new leader', async t => {
   const cluster = await new RaftCluster().start()
-  const old = await cluster.leader()
-  old.propose('old')
+  const oldLeader = await cluster.leader()
+  oldLeader.propose('old')
   await cluster.applied('old')
-  const [follower] = cluster.followersOf(old)
+  const [follower] = cluster.followersOf(oldLeader)
   if (follower === undefined) throw new Error('three nodes have a follower')
-  old.crash()
+  oldLeader.crash()
   const reading = read(cluster, follower, 10_000)
   t.same(await reading, ['old'])
 })
 
-t.test('a read whose question or answer was lost is asked again', async t => {
+t.test('a read is retried if its request was lost', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   const [follower] = cluster.followersOf(leader)
@@ -122,7 +125,7 @@ t.test('a read whose question or answer was lost is asked again', async t => {
   t.equal(contexts.size, 2, 'with a fresh context')
 })
 
-t.test('the word of the leader alone needs no round, but a leader', async t => {
+t.test('a read without a quorum check still needs a leader', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('old')

@@ -1,11 +1,12 @@
-// Time at whole nodes: stalls elect nobody, and clocks that are hours off do not move the entries' time.
+// Tests time on simulated nodes: pauses cause no elections, and clocks that are hours off do not affect entry
+// timestamps.
 import t from 'tap'
 import { RaftCluster } from '../support/raft-cluster.js'
 import { SIM_EPOCH_MS } from '../support/sim-clock.js'
 
 const HOUR_MS = 3_600_000
 
-t.test('a follower that stood still for a minute starts no election when it wakes', async t => {
+t.test('a follower paused for a minute starts no election when it wakes', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   const { term } = leader.driver.status()
@@ -28,7 +29,7 @@ t.test('a follower that stood still for a minute starts no election when it wake
   t.equal(sleeper.counts.stalls, 4)
 })
 
-t.test('when all stood still together, they go on under the leader they had', async t => {
+t.test('nodes that were all paused together keep their leader', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   const { term } = leader.driver.status()
@@ -47,7 +48,7 @@ t.test('one clock hours off, even the leader, does not move the time of entries'
       const cluster = new RaftCluster({ seed: wrong })
       cluster.node(wrong).wallOffsetMs = offsetMs
       await cluster.start()
-      for (let handed = 1; handed <= 3; handed++) {
+      for (let transfers = 1; transfers <= 3; transfers++) {
         const leader = await cluster.leader()
         leader.propose(`by ${leader.nodeId}`)
         await cluster.clock.run(200)
@@ -110,7 +111,7 @@ t.test('with one node down, one wrong clock of the other two is not followed', a
   }
 })
 
-t.test('a leader that is hours fast and alone may not carry its clock into the log', async t => {
+t.test('a leader whose clock alone is hours fast does not stamp entries with it', async t => {
   const cluster = new RaftCluster()
   for (const node of cluster.nodes) if (node.nodeId === 3) node.wallOffsetMs = 9 * HOUR_MS
   await cluster.start()
@@ -120,7 +121,7 @@ t.test('a leader that is hours fast and alone may not carry its clock into the l
     first.driver.transferLeadership(3)
     await cluster.clock.runUntil(() => three.driver.status().role === 'leader')
   }
-  // At the first moment it takes a command.
+  // Propose at the first moment the new leader accepts commands.
   for (let ms = 0; ms < 1_000 && three.propose('at once') !== 'accepted'; ms++)
     await cluster.clock.run(1)
   await cluster.applied('at once')
@@ -128,7 +129,7 @@ t.test('a leader that is hours fast and alone may not carry its clock into the l
   t.ok(Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000)
 })
 
-t.test('the leader tells how far the clocks of the voters are apart', async t => {
+t.test('the leader reports the clock skew between the voters', async t => {
   const cluster = new RaftCluster()
   cluster.node(2).wallOffsetMs = 7_000
   await cluster.start()
@@ -150,10 +151,10 @@ t.test('when all clocks jump, back or ahead, the time of entries goes on as befo
     for (const node of cluster.nodes) node.process.wallOffsetMs = jumpMs
     await cluster.clock.run(5_000)
     leader.driver.transferLeadership((leader.nodeId % 3) + 1)
-    const heir = await cluster.leader(leader.driver.status().term)
-    heir.propose('after')
+    const successor = await cluster.leader(leader.driver.status().term)
+    successor.propose('after')
     await cluster.applied('after')
-    const [before, after] = heir.state.commands
+    const [before, after] = successor.state.commands
     const passedMs = (after?.timeMs ?? 0) - (before?.timeMs ?? 0)
     t.ok(
       Math.abs(passedMs - (cluster.clock.nowMs - startedMs)) < 500,

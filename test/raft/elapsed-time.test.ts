@@ -1,10 +1,13 @@
-// How much time has passed: what the machine slept through counts, a wall clock that is set does not.
+// Tests ElapsedTime: time spent suspended counts as elapsed, but setting the wall clock does not.
 import t from 'tap'
 import { ElapsedTime } from '../../src/raft/elapsed-time.js'
 
 const HOUR_MS = 3_600_000
 
-/** A machine's three clocks. @param hasUptime as on Linux */
+/**
+ * A fake machine. `pass` advances its three clocks and returns the total elapsed time.
+ * @param hasUptime whether it has a clock that runs during suspend, as Linux does
+ */
 function machine(hasUptime = true) {
   const now = { monotonicMs: 500, uptimeMs: 9_000, wallMs: 1_800_000_000_000 }
   const elapsed = new ElapsedTime({
@@ -32,19 +35,24 @@ t.test('time awake counts once, and the wall clock may be set meanwhile', async 
   t.equal(pass({ ...together(1_000), wallMs: -100 * HOUR_MS }), 3_000)
 })
 
-t.test(
-  'what the machine slept through counts, but no more than its wall clock has moved',
-  async t => {
-    const { pass } = machine()
-    const slept = { monotonicMs: 1_000, uptimeMs: HOUR_MS + 1_000, wallMs: HOUR_MS + 1_000 }
-    t.equal(pass(slept), HOUR_MS + 1_000)
-    t.equal(pass({ ...slept, wallMs: 1_000 }), HOUR_MS + 2_000, "the uptime is another machine's")
-    t.equal(pass({ ...slept, wallMs: -HOUR_MS }), HOUR_MS + 3_000)
-    t.equal(pass({ monotonicMs: 1_000, uptimeMs: 1_900, wallMs: 1_900 }), HOUR_MS + 4_000, 'coarse')
-  },
-)
+t.test('time spent suspended counts, but no more than the wall clock has advanced', async t => {
+  const { pass } = machine()
+  const slept = { monotonicMs: 1_000, uptimeMs: HOUR_MS + 1_000, wallMs: HOUR_MS + 1_000 }
+  t.equal(pass(slept), HOUR_MS + 1_000)
+  t.equal(
+    pass({ ...slept, wallMs: 1_000 }),
+    HOUR_MS + 2_000,
+    'an uptime jump alone, as after a migration, is ignored',
+  )
+  t.equal(pass({ ...slept, wallMs: -HOUR_MS }), HOUR_MS + 3_000)
+  t.equal(
+    pass({ monotonicMs: 1_000, uptimeMs: 1_900, wallMs: 1_900 }),
+    HOUR_MS + 4_000,
+    'a gap under a second is clock granularity',
+  )
+})
 
-t.test('a paused virtual machine notices nothing, nor does one without uptime', async t => {
+t.test('nothing is added for a paused VM, or on a machine without an uptime clock', async t => {
   const paused = { monotonicMs: 1_000, uptimeMs: 1_000, wallMs: HOUR_MS }
   t.equal(machine().pass(paused), 1_000)
   t.equal(machine(false).pass({ ...paused, uptimeMs: HOUR_MS }), 1_000)

@@ -1,4 +1,5 @@
-// What counts as a leader's word, and how old the last one is.
+// Tests LeaderContact: which messages count as contact with the leader, how long ago that was, and how far the leader
+// allows the log to be compacted.
 import t from 'tap'
 import type { Message } from '../../src/raft/core/index.js'
 import { LeaderContact } from '../../src/raft/leader-contact.js'
@@ -11,12 +12,12 @@ t.test('a leader that was never heard has no age', async t => {
   const contact = new LeaderContact()
   t.equal(contact.ageMs(100), null)
   contact.heard({ type: 'timeout-now', from: 1, to: 9, term: 3 }, 10)
-  t.equal(contact.ageMs(100), null, 'only appends and heartbeats are a word of a leader')
+  t.equal(contact.ageMs(100), null, 'only appends and heartbeats count as contact')
   contact.heard(heartbeat(1, 3, 7, 4), 40)
   t.equal(contact.ageMs(100), 60)
 })
 
-t.test('a deposed leader neither renews the contact nor says what may be cut', async t => {
+t.test('a deposed leader neither renews the contact nor sets the compactable index', async t => {
   const contact = new LeaderContact()
   contact.heard(heartbeat(2, 5, 10, 6), 100)
   contact.heard(heartbeat(1, 4, 90, 80), 500)
@@ -26,15 +27,15 @@ t.test('a deposed leader neither renews the contact nor says what may be cut', a
   t.equal(contact.compactable(1, 4), 0)
 })
 
-t.test('a new leader says anew what may be cut, also less than the old one', async t => {
+t.test('a new leader resets the compactable index, even to a lower one', async t => {
   const contact = new LeaderContact()
   contact.heard(heartbeat(1, 4, 90, 80), 100)
   const at = { previousIndex: 90, previousTerm: 4 }
   const append = { ...at, entries: [], commit: 90, quiet: true } as const
   contact.heard({ type: 'append', from: 2, to: 9, term: 5, ...append }, 200)
-  t.equal(contact.compactable(2, 5), 0, 'it has not said anything yet')
+  t.equal(contact.compactable(2, 5), 0, 'the new leader has sent no heartbeat yet')
   contact.heard(heartbeat(2, 5, 91, 30), 300)
   t.equal(contact.compactable(2, 5), 30)
-  t.equal(contact.compactable(2, 6), 0, 'nor is it the word of another term')
+  t.equal(contact.compactable(2, 6), 0, 'the index does not carry over to another term')
   t.equal(contact.commit, 91)
 })

@@ -1,4 +1,4 @@
-// The fake log store keeps the contract that the real one keeps.
+// Runs the log store contract tests against the in-memory store, and tests its simulated crashes.
 import t from 'tap'
 import { testLogStore } from '../support/log-store-suite.js'
 import { MemoryDisk } from '../support/memory-log-store.js'
@@ -15,20 +15,20 @@ t.test('a crash loses the step under way and every hard state that was not synce
   const done = store.append({ hardState: { term: 1, vote: 1, commit: 0 }, entries: [], sync: true })
   steps.shift()?.()
   await done
-  const noted = store.append({
+  const unsynced = store.append({
     hardState: { term: 1, vote: 1, commit: 4 },
     entries: [],
     sync: false,
   })
   steps.shift()?.()
-  await noted
+  await unsynced
   void store.append({ hardState: { term: 2, vote: 0, commit: 4 }, entries: [], sync: true })
   disk.crash()
   for (const step of steps) step()
   t.same(disk.open().loaded.hardState, { term: 1, vote: 1, commit: 0 })
 })
 
-t.test('two steps at once are a bug of the caller', async t => {
+t.test('overlapping calls throw', async t => {
   const disk = new MemoryDisk(() => {})
   const { store } = disk.open()
   void store.read(1, 1)

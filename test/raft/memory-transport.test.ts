@@ -1,4 +1,4 @@
-// The fake network keeps the contract that the real one keeps.
+// Runs the transport contract tests against the in-memory network.
 import t from 'tap'
 import { MemoryNetwork } from '../support/memory-transport.js'
 import { SimClock, seededRandom } from '../support/sim-clock.js'

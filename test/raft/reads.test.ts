@@ -1,11 +1,11 @@
-// How callers that need a read index share questions, and when a question is asked again.
+// Tests the batching of ReadIndex requests: how concurrent callers share one request, and when it is retried.
 import t from 'tap'
 import { Reads } from '../../src/raft/reads.js'
 import { SimClock, settle } from '../support/sim-clock.js'
 
 function createReads(options: { callersMax?: number; requestsMax?: number; random?: number } = {}) {
   const clock = new SimClock()
-  const asked: { context: number; quorum: boolean }[] = []
+  const requests: { context: number; quorum: boolean }[] = []
   const reads = new Reads(
     {
       retryMs: 200,
@@ -13,51 +13,54 @@ function createReads(options: { callersMax?: number; requestsMax?: number; rando
       requestsMax: options.requestsMax ?? 2,
     },
     {
-      ask: (context, quorum) => asked.push({ context, quorum }),
+      ask: (context, quorum) => requests.push({ context, quorum }),
       clock: clock.node(),
       random: () => options.random ?? 0,
     },
   )
-  const context = (place: number) => asked.at(place)?.context ?? -1
-  return { clock, asked, reads, context }
+  const context = (position: number) => requests.at(position)?.context ?? -1
+  return { clock, requests, reads, context }
 }
 
-/** Where each promise stands, as text. */
+/** Each promise's value or error code, or 'waits' while it is pending. */
 async function states(promises: readonly Promise<unknown>[]): Promise<string[]> {
-  const found = promises.map(() => 'waits')
-  promises.forEach((promise, place) => {
+  const results = promises.map(() => 'waits')
+  promises.forEach((promise, position) => {
     promise.then(
       value => {
-        found[place] = `${value}`
+        results[position] = `${value}`
       },
       error => {
-        found[place] = error.code
+        results[position] = error.code
       },
     )
   })
   await settle()
-  return found
+  return results
 }
 
-t.test('callers gather until a leader is known, one question for each kind', async t => {
-  const { asked, reads, context } = createReads()
-  const waiting = [reads.wait(true, 1_000), reads.wait(false, 1_000), reads.wait(true, 1_000)]
-  reads.flush()
-  t.same(asked, [])
-  reads.leaderChanged(2)
-  reads.flush()
-  t.same(
-    asked.map(({ quorum }) => quorum),
-    [false, true],
-  )
-  reads.answer({ context: context(1), index: 7 })
-  t.same(await states(waiting), ['7', 'waits', '7'])
-  reads.answer({ context: context(0), index: 5 })
-  t.same(await states(waiting), ['7', '5', '7'])
-})
+t.test(
+  'callers queue until a leader is known, then share one request per kind of read',
+  async t => {
+    const { requests, reads, context } = createReads()
+    const waiting = [reads.wait(true, 1_000), reads.wait(false, 1_000), reads.wait(true, 1_000)]
+    reads.flush()
+    t.same(requests, [])
+    reads.leaderChanged(2)
+    reads.flush()
+    t.same(
+      requests.map(({ quorum }) => quorum),
+      [false, true],
+    )
+    reads.answer({ context: context(1), index: 7 })
+    t.same(await states(waiting), ['7', 'waits', '7'])
+    reads.answer({ context: context(0), index: 5 })
+    t.same(await states(waiting), ['7', '5', '7'])
+  },
+)
 
-t.test('a caller never shares a question that was asked before it came', async t => {
-  const { asked, reads, context } = createReads()
+t.test('a caller never shares a request that was sent before it arrived', async t => {
+  const { requests, reads, context } = createReads()
   reads.leaderChanged(2)
   const early = reads.wait(true, 1_000)
   reads.flush()
@@ -65,47 +68,47 @@ t.test('a caller never shares a question that was asked before it came', async t
   reads.answer({ context: context(0), index: 7 })
   t.same(await states([early, late]), ['7', 'waits'])
   reads.flush()
-  t.equal(asked.length, 2)
+  t.equal(requests.length, 2)
   reads.answer({ context: context(1), index: 9 })
   t.same(await states([early, late]), ['7', '9'])
 })
 
-t.test('a refused question is asked again after a while, not at once', async t => {
-  const { clock, asked, reads, context } = createReads()
+t.test('a refused request is retried after a delay', async t => {
+  const { clock, requests, reads, context } = createReads()
   reads.leaderChanged(2)
   const waiting = reads.wait(true, 1_000)
   reads.flush()
   reads.answer({ context: context(0), index: 0 })
   reads.flush()
-  t.equal(asked.length, 1)
+  t.equal(requests.length, 1)
   await clock.run(200)
   reads.flush()
-  t.equal(asked.length, 2)
+  t.equal(requests.length, 2)
   t.not(context(0), context(1))
   reads.answer({ context: context(1), index: 3 })
   t.same(await states([waiting]), ['3'])
 })
 
-t.test('a lost question is asked again, and the answer to the first is ignored', async t => {
-  const { clock, asked, reads, context } = createReads()
+t.test('a lost request is retried, and a late answer to the first is ignored', async t => {
+  const { clock, requests, reads, context } = createReads()
   reads.leaderChanged(2)
   const waiting = reads.wait(true, 1_000)
   reads.flush()
   await clock.run(199)
   reads.expire(199)
   reads.flush()
-  t.equal(asked.length, 1)
+  t.equal(requests.length, 1)
   reads.expire(200)
   reads.flush()
-  t.equal(asked.length, 2)
+  t.equal(requests.length, 2)
   reads.answer({ context: context(0), index: 3 })
   t.same(await states([waiting]), ['waits'])
   reads.answer({ context: context(1), index: 4 })
   t.same(await states([waiting]), ['4'])
 })
 
-t.test('a new leader is asked at once, also what the old one had refused', async t => {
-  const { asked, reads, context } = createReads()
+t.test('pending and refused requests go to a new leader at once', async t => {
+  const { requests, reads, context } = createReads()
   reads.leaderChanged(2)
   const refused = reads.wait(true, 1_000)
   reads.flush()
@@ -114,27 +117,27 @@ t.test('a new leader is asked at once, also what the old one had refused', async
   reads.flush()
   reads.leaderChanged(0)
   reads.flush()
-  t.equal(asked.length, 2, 'nobody to ask')
+  t.equal(requests.length, 2, 'there is no leader to send to')
   reads.leaderChanged(3)
   reads.flush()
-  t.equal(asked.length, 4)
+  t.equal(requests.length, 4)
   reads.answer({ context: context(2), index: 8 })
   reads.answer({ context: context(3), index: 9 })
   t.same(await states([refused, open]), ['9', '8'])
 })
 
-t.test('questions under way are bounded; later callers gather for the next', async t => {
-  const { asked, reads, context } = createReads({ requestsMax: 2 })
+t.test('requests in flight are limited, and later callers share the next', async t => {
+  const { requests, reads, context } = createReads({ requestsMax: 2 })
   reads.leaderChanged(2)
   const waiting: Promise<number>[] = []
   for (let turn = 0; turn < 5; turn++) {
     waiting.push(reads.wait(true, 1_000))
     reads.flush()
   }
-  t.equal(asked.length, 2)
+  t.equal(requests.length, 2)
   reads.answer({ context: context(0), index: 1 })
   reads.flush()
-  t.equal(asked.length, 3)
+  t.equal(requests.length, 3)
   reads.answer({ context: context(2), index: 3 })
   t.same(await states(waiting), ['1', 'waits', '3', '3', '3'])
 })
@@ -150,9 +153,9 @@ t.test('callers wait no longer than their deadlines, and are told why', async t 
   const asked = reads.wait(true, 150)
   const patient = reads.wait(true, 5_000)
   reads.flush()
-  const gathered = reads.wait(true, 150)
+  const queued = reads.wait(true, 150)
   reads.expire(150)
-  t.same(await states([asked, patient, gathered]), ['deadline', 'waits', 'deadline'])
+  t.same(await states([asked, patient, queued]), ['deadline', 'waits', 'deadline'])
 })
 
 t.test('the number of callers is bounded, and counts down however a caller ends', async t => {
@@ -175,7 +178,7 @@ t.test('the number of callers is bounded, and counts down however a caller ends'
   t.same(await states([reads.wait(true, 1_000)]), ['waits'])
 })
 
-t.test('contexts of two lives of a node differ', async t => {
+t.test('request contexts differ between restarts of a node', async t => {
   const contexts = [0.1, 0.100001, 0.9].map(random => {
     const { reads, context } = createReads({ random })
     reads.leaderChanged(2)

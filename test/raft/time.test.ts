@@ -1,4 +1,5 @@
-// Elapsed time into ticks, and many clocks into the time of an entry.
+// Tests Ticker, which turns elapsed time into Raft ticks, and EntryClock, which derives an entry's timestamp from the
+// voters' clocks.
 import fc from 'fast-check'
 import t from 'tap'
 import { EntryClock } from '../../src/raft/entry-clock.js'
@@ -38,7 +39,7 @@ t.test('ticks keep step with elapsed time, though timers come late', async t => 
   t.same(stalls, [])
 })
 
-t.test('of a stall only a few ticks are left, after what had arrived was handled', async t => {
+t.test('a stall yields only a few ticks, after pending messages are handled', async t => {
   const { clock, process, ticker, ticks, stalls, total } = createTicker()
   ticker.start()
   await clock.run(100)
@@ -82,16 +83,24 @@ t.test('entry time is the lower median of the voters, learners not counted', asy
   entryClock.heard(3, SIM_EPOCH_MS + 100)
   entryClock.heard(9, SIM_EPOCH_MS + 50)
   t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 500)
-  t.equal(entryClock.timeMs(members([1, 2])), SIM_EPOCH_MS + 500, 'of two the lower')
+  t.equal(entryClock.timeMs(members([1, 2])), SIM_EPOCH_MS + 500, 'the lower of two')
   t.equal(entryClock.timeMs(members([1], [2, 3])), SIM_EPOCH_MS + 500, 'joint: all voters')
   t.equal(entryClock.skewMs(members([1, 2, 3])), 8_900)
   await clock.run(1_000)
-  t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 1_500, 'estimates go on')
+  t.equal(
+    entryClock.timeMs(members([1, 2, 3])),
+    SIM_EPOCH_MS + 1_500,
+    'estimates advance with time',
+  )
 })
 
-t.test('voters that are not known are left out while a majority is', async t => {
+t.test('voters with unknown clocks are left out once a majority is known', async t => {
   const entryClock = new EntryClock(1, new SimClock().node(500))
-  t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 500, 'none but the own')
+  t.equal(
+    entryClock.timeMs(members([1, 2, 3])),
+    SIM_EPOCH_MS + 500,
+    'only the node’s own clock is known',
+  )
   entryClock.heard(2, SIM_EPOCH_MS + 100)
   t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 100, 'two of three')
   t.equal(
@@ -102,24 +111,39 @@ t.test('voters that are not known are left out while a majority is', async t => 
   entryClock.heard(3, 0)
   entryClock.heard(3, undefined)
   entryClock.heard(3, Number.NaN)
-  t.equal(entryClock.timeMs(members([1, 2, 3, 4, 5])), SIM_EPOCH_MS + 100, 'no clock was told')
+  t.equal(
+    entryClock.timeMs(members([1, 2, 3, 4, 5])),
+    SIM_EPOCH_MS + 100,
+    'invalid clock readings are ignored',
+  )
   entryClock.retain(members([1]))
-  t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 500, 'who left is forgotten')
+  t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 500, 'former members are forgotten')
 })
 
-t.test('who left counts until a majority of those who stay is known', async t => {
-  const clock = new SimClock()
-  const entryClock = new EntryClock(4, clock.node(3_600_000))
-  entryClock.heard(3, SIM_EPOCH_MS + 100)
-  entryClock.retain(members([2, 4]))
-  t.equal(entryClock.timeMs(members([2, 4])), SIM_EPOCH_MS + 100, 'not the own clock alone')
-  await clock.run(1_000)
-  t.equal(entryClock.timeMs(members([2, 4])), SIM_EPOCH_MS + 1_100, 'and time goes on')
-  entryClock.heard(2, SIM_EPOCH_MS + 1_200)
-  t.equal(entryClock.timeMs(members([2, 4])), SIM_EPOCH_MS + 1_200, 'then it counts no more')
-})
+t.test(
+  'a former member’s clock counts until a majority of the remaining ones is known',
+  async t => {
+    const clock = new SimClock()
+    const entryClock = new EntryClock(4, clock.node(3_600_000))
+    entryClock.heard(3, SIM_EPOCH_MS + 100)
+    entryClock.retain(members([2, 4]))
+    t.equal(
+      entryClock.timeMs(members([2, 4])),
+      SIM_EPOCH_MS + 100,
+      'the node’s own clock is not used alone',
+    )
+    await clock.run(1_000)
+    t.equal(entryClock.timeMs(members([2, 4])), SIM_EPOCH_MS + 1_100, 'and time goes on')
+    entryClock.heard(2, SIM_EPOCH_MS + 1_200)
+    t.equal(
+      entryClock.timeMs(members([2, 4])),
+      SIM_EPOCH_MS + 1_200,
+      'now the former member no longer counts',
+    )
+  },
+)
 
-t.test('a leader that votes no more does not stamp by its own clock alone', async t => {
+t.test('a leader that is no longer a voter does not rely on its own clock alone', async t => {
   const entryClock = new EntryClock(1, new SimClock().node(4_000))
   for (const id of [2, 3, 9]) entryClock.heard(id, SIM_EPOCH_MS + 10 * id)
   entryClock.retain(members([9, 7, 8]))
@@ -127,7 +151,7 @@ t.test('a leader that votes no more does not stamp by its own clock alone', asyn
   t.equal(timeMs, SIM_EPOCH_MS + 20, 'one voter of three is known: the slowest of all')
 })
 
-t.test('a learner counts as soon as it votes', async t => {
+t.test('a learner’s clock counts as soon as it becomes a voter', async t => {
   const entryClock = new EntryClock(1, new SimClock().node(4_000))
   entryClock.heard(9, SIM_EPOCH_MS + 50)
   entryClock.retain(members([1, 2]))
@@ -138,14 +162,14 @@ t.test('as long as a majority of clocks is right, entry time is within what they
   const clocks = fc.array(fc.integer({ min: -1_000, max: 1_000 }), { minLength: 3, maxLength: 7 })
   fc.assert(
     fc.property(clocks, fc.integer({ min: -1e9, max: 1e9 }), (offsets, wild) => {
-      const voters = offsets.map((_, place) => place + 1)
+      const voters = offsets.map((_, position) => position + 1)
       const wrong = Math.floor((offsets.length - 1) / 2)
-      const all = offsets.map((offset, place) => (place < wrong ? wild + place : offset))
+      const all = offsets.map((offset, position) => (position < wrong ? wild + position : offset))
       const entryClock = new EntryClock(1, new SimClock().node(all[0] ?? 0))
       for (const id of voters.slice(1)) entryClock.heard(id, SIM_EPOCH_MS + (all[id - 1] ?? 0))
       const offsetMs = entryClock.timeMs(members(voters)) - SIM_EPOCH_MS
       return offsetMs >= -1_000 && offsetMs <= 1_000
     }),
   )
-  t.pass('a minority of wild clocks, even the own, moves nothing')
+  t.pass('a minority of wrong clocks has no effect, even if it includes the node’s own')
 })

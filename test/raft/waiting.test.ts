@@ -1,4 +1,4 @@
-// Callers that wait for an applied index or a membership change.
+// Tests AppliedWaiters and PendingChanges, through which callers wait for an applied index or a membership change.
 import fc from 'fast-check'
 import t from 'tap'
 import { AppliedWaiters } from '../../src/raft/applied-waiters.js'
@@ -6,7 +6,7 @@ import type { ApplyEntry } from '../../src/raft/index.js'
 import { PendingChanges } from '../../src/raft/pending-changes.js'
 import { settle } from '../support/sim-clock.js'
 
-t.test('what is applied already is waited for by nobody', async t => {
+t.test('waiting for an index that is already applied resolves at once', async t => {
   const waiters = new AppliedWaiters({ waitersMax: 0 }, 5)
   await waiters.wait(5, 0)
   await t.rejects(waiters.wait(6, 1_000), { code: 'overloaded' })
@@ -22,20 +22,20 @@ t.test('waiters wake exactly when their index is applied, or their deadline pass
     fc.asyncProperty(fc.array(step, { maxLength: 60 }), async steps => {
       const waiters = new AppliedWaiters({ waitersMax: 1_000 }, 0)
       const model: { index: number; deadlineMs: number; expected: string }[] = []
-      const found: string[] = []
+      const actual: string[] = []
       let [applied, nowMs] = [0, 0]
       for (const each of steps) {
         if (each.type === 'wait') {
-          const place = model.length
+          const position = model.length
           const expected = each.index <= applied ? 'applied' : 'waits'
           model.push({ index: each.index, deadlineMs: each.deadlineMs, expected })
-          found.push('waits')
+          actual.push('waits')
           waiters.wait(each.index, each.deadlineMs).then(
             () => {
-              found[place] = 'applied'
+              actual[position] = 'applied'
             },
             error => {
-              found[place] = error.code
+              actual[position] = error.code
             },
           )
         } else if (each.type === 'apply') {
@@ -52,7 +52,7 @@ t.test('waiters wake exactly when their index is applied, or their deadline pass
         }
       }
       await settle()
-      return found.every((state, place) => state === model[place]?.expected)
+      return actual.every((state, position) => state === model[position]?.expected)
     }),
     { numRuns: 300 },
   )
@@ -77,7 +77,7 @@ t.test('a change is done by its own entry, or when its joint configuration is le
   changes.wait({ index: 5, term: 2 }, 1_000).then(note('simple '))
   changes.applied(applied(4, 2, false))
   await settle()
-  t.equal(done, '', 'an earlier change is another one')
+  t.equal(done, '', 'an earlier change does not resolve it')
   changes.applied(applied(5, 2, false))
   await settle()
   t.equal(done, 'simple ')

@@ -1,10 +1,10 @@
-// What one seed's world is like: its size, how bad its network and disks are, and which faults strike it. Each world has
-// some of the faults and not others, so that one kind does not hide what another would show (swarm testing).
+// The parameters that a seed's simulation draws: cluster size, network and disk quality, and which faults occur. Each
+// run gets only some of the faults, so that one kind does not mask what another would reveal (swarm testing).
 import type { RaftNodeOptions } from '../../src/raft/core/index.js'
 import type { RaftDriverOptions } from '../../src/raft/index.js'
 import type { NetworkOptions } from '../support/memory-transport.js'
 
-/** Where an install of a snapshot may be cut short: before its step of that name. */
+/** The steps of a snapshot install. A crash can be injected before each. */
 export const installSteps = ['note', 'state', 'log', 'forget', 'end'] as const
 
 export const faultKinds = [
@@ -37,8 +37,8 @@ export type Plan = {
   readonly seed: number
   readonly nodeIds: readonly number[]
   /**
-   * `raft`: any change that Raft knows, asked of the leader; `book`: the administrator's wishes, which the leader makes
-   * true by itself.
+   * How the membership changes. `raft`: arbitrary Raft configuration changes, proposed directly at the leader. `book`:
+   * an administrator edits the replicated member list, and the leader carries the changes out.
    */
   readonly members: 'fixed' | 'raft' | 'book'
   /** Nodes that may join later; no id is ever used again. */
@@ -47,15 +47,15 @@ export type Plan = {
   readonly core: Partial<RaftNodeOptions>
   readonly driver: Partial<RaftDriverOptions>
   readonly faults: readonly FaultKind[]
-  /** Of the moments in which a fault may strike, the part in which one does. */
+  /** The probability of a fault at each opportunity. */
   readonly faultRate: number
-  /** Of single addresses, given back some time. */
+  /** The number of clients that allocate single addresses and release them later. */
   readonly clients: number
-  /** Of everything. */
+  /** The number of clients that send every kind of command. */
   readonly roamers: number
-  /** Of the steps in which one may, the part in which a node is read. */
+  /** The probability that a step reads from a node. */
   readonly readRate: number
-  /** Virtual time under faults. */
+  /** How long faults are injected, in virtual time. */
   readonly faultyMs: number
 }
 
@@ -79,12 +79,12 @@ export function drawPlan(seed: number, random: () => number): Plan {
       ordered: random() < 0.7,
     },
     core: {
-      // Room for three commands or so, in some.
+      // Some runs allow only about three uncommitted commands.
       ...(random() < 0.25 ? { uncommittedBytesMax: 200 } : {}),
-      // One entry to an append, so that a log is caught up with in steps.
+      // One entry per append, so that a follower catches up in many steps.
       ...(random() < 0.4 ? { appendBytesMax: 1, inflightMessagesMax: 4 } : {}),
     },
-    // Who is away for so long, or joins, needs a snapshot.
+    // A node that misses this many entries, or joins, needs a snapshot.
     driver: { compactEntries: random() < 0.5 ? 20 : 50, tailEntries: random() < 0.5 ? 0 : 10 },
     faults: members === 'raft' ? [...faults, 'membership'] : faults,
     faultRate: 0.05 + random() * 0.2,

@@ -1,4 +1,4 @@
-// What one seed's world was like, what happened in it, and what it did that it must never do.
+// The result of one seed: its trace, its counters, and the invariant violations (`findings`).
 
 export type SeedReport = {
   readonly seed: number
@@ -6,7 +6,7 @@ export type SeedReport = {
   readonly trace: readonly string[]
   /** What happened how often, by name. */
   readonly events: Readonly<Record<string, number>>
-  /** Answers, reads and claims that were compared with what is true, by kind. */
+  /** How many answers, reads and allocations were verified, by kind. */
   readonly checks: Readonly<Record<string, number>>
   /** Faults that struck, by kind. */
   readonly faults: Readonly<Record<string, number>>
@@ -16,7 +16,7 @@ export function emptyReport(seed: number): SeedReport {
   return { seed, findings: [], trace: [], events: {}, checks: {}, faults: {} }
 }
 
-/** Sums of many worlds. */
+/** Counters summed over many runs. */
 export class Totals {
   readonly events: Record<string, number> = {}
   readonly checks: Record<string, number> = {}

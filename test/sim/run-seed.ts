@@ -1,11 +1,11 @@
-// A seed stands for three worlds: one whose disks keep what they were given, one in which disks are put back to older copies,
-// and one of leases under wrong clocks and machines that stand still.
+// Each seed runs three simulations: leases under wrong clocks and suspended machines, the main one with reliable disks,
+// and one in which disks are restored from older backups.
 import { PutBackSimulation } from './put-back/put-back-simulation.js'
 import { type SeedReport, Totals } from './report.js'
 import { Simulation } from './simulation.js'
 import { ClockSimulation } from './wrong-clocks/clock-simulation.js'
 
-/** The next world is run when the one before it has kept its promises. */
+/** Stops at the first simulation that reports a violation. */
 export async function runSeed(seed: number): Promise<SeedReport> {
   const totals = new Totals()
   const trace: string[] = []

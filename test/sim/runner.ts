@@ -1,4 +1,4 @@
-// Who runs a seed: this process, or another one, which a seed may take down with it and which runs beside others.
+// Runs seeds in a child process, so that several can run in parallel and a crash ends only one seed.
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { emptyReport, type SeedReport } from './report.js'
@@ -8,7 +8,7 @@ export type SeedRunner = {
   close(): void
 }
 
-/** A world that takes longer hangs; the slowest take a few seconds. */
+/** A seed that takes longer is considered hung. The slowest take a few seconds. */
 const SEED_MS_MAX = 180_000
 const STDERR_KEPT = 4_000
 
@@ -25,9 +25,9 @@ export class ProcessRunner implements SeedRunner {
     this.#mutation = mutation
   }
 
-  /** A process that ends in the middle of a seed has found something, too; the next seed gets another one. */
+  /** If the child exits during a seed, that counts as a finding. The next seed gets a new child. */
   run(seed: number): Promise<SeedReport> {
-    const child = this.#ensure()
+    const child = this.#ensureChild()
     return new Promise(resolve => {
       const end = (report: SeedReport): void => {
         clearTimeout(timer)
@@ -51,7 +51,7 @@ export class ProcessRunner implements SeedRunner {
     this.#process = null
   }
 
-  #ensure(): ChildProcess {
+  #ensureChild(): ChildProcess {
     if (this.#process !== null) return this.#process
     const args = this.#mutation === null ? [] : [this.#mutation]
     this.#stderr = ''

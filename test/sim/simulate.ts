@@ -1,4 +1,4 @@
-// Many seeds, some at a time, and the sum of what happened in them. What is printed comes in the order of the seeds.
+// Runs many seeds, several at a time, and sums their counters. Output is printed in seed order.
 import { type SeedReport, Totals } from './report.js'
 import type { SeedRunner } from './runner.js'
 
@@ -11,19 +11,19 @@ export type SimulateOptions = {
   /** Each runs one seed at a time. */
   readonly runners: readonly SeedRunner[]
   readonly showsTrace: boolean
-  /** What replays a seed, but for `--seed`. */
+  /** The command that replays a seed, without `--seed`. */
   readonly command: string
   readonly print: (line: string) => void
 }
 
 export type Summary = {
   readonly seeds: number
-  /** The lowest one with a finding, where the run ended. */
+  /** The lowest seed with a finding. The run stops there. */
   readonly failedSeed: number | null
   readonly totals: Totals
 }
 
-/** Of a failing seed: what came before its finding. The whole of it is what the replay prints. */
+/** How many trace lines of a failing seed are printed. A replay prints them all. */
 const TRACE_SHOWN = 60
 
 export async function simulate(options: SimulateOptions): Promise<Summary> {
@@ -36,8 +36,8 @@ export async function simulate(options: SimulateOptions): Promise<Summary> {
   let begun = 0
   let done = 0
   let failedSeed: number | null = null
-  /** What others had begun when one failed is looked at as long as it comes before that. */
-  const take = (): void => {
+  /** Processes finished reports in seed order, up to the first failure. */
+  const processReports = (): void => {
     for (let next = reports.get(done); next !== undefined; next = reports.get(done)) {
       if (failedSeed !== null) return
       reports.delete(done)
@@ -46,7 +46,7 @@ export async function simulate(options: SimulateOptions): Promise<Summary> {
       if (options.showsTrace) for (const line of next.trace) print(line)
       if (next.findings.length === 0) continue
       failedSeed = next.seed
-      tell(next, options)
+      printFailure(next, options)
     }
   }
   let isFailing = false
@@ -56,7 +56,7 @@ export async function simulate(options: SimulateOptions): Promise<Summary> {
       const report = await runner.run(from + at)
       isFailing ||= report.findings.length > 0
       reports.set(at, report)
-      take()
+      processReports()
     }
   }
   await Promise.all(runners.map(runAll))
@@ -67,7 +67,7 @@ export async function simulate(options: SimulateOptions): Promise<Summary> {
   return { seeds: done, failedSeed, totals }
 }
 
-function tell({ seed, findings, trace }: SeedReport, options: SimulateOptions): void {
+function printFailure({ seed, findings, trace }: SeedReport, options: SimulateOptions): void {
   const { print, showsTrace, command } = options
   if (!showsTrace) for (const line of trace.slice(-TRACE_SHOWN)) print(line)
   for (const finding of findings) print(`FOUND: ${finding}`)

@@ -1,4 +1,5 @@
-// Fresh seeds in every run, as many as fit in a minute. A failing one is replayed by the command that is printed.
+// Tests the simulator itself and runs it on new random seeds for up to a minute. A failing seed prints its replay
+// command.
 import t from 'tap'
 import { createNetwork } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
@@ -12,7 +13,7 @@ import { World } from './world/world.js'
 const SEEDS = 100
 const SECONDS_MAX = 60
 
-t.test('no fault breaks what a cluster promises', async t => {
+t.test('no fault violates an invariant', async t => {
   const lines: string[] = []
   const { seeds, failedSeed, totals } = await simulate({
     from: Math.floor(Math.random() * 1e9),
@@ -25,44 +26,47 @@ t.test('no fault breaks what a cluster promises', async t => {
   })
   for (const line of lines) t.comment(line)
   t.equal(failedSeed, null)
-  t.ok((totals.checks.acknowledged ?? 0) > seeds, 'the worlds are not too cruel for work')
-  t.ok((totals.events.elections ?? 0) > seeds, 'nor too kind to lose a leader')
-  t.ok((totals.events['snapshots installed'] ?? 0) > 0, 'and some fall behind the log')
+  t.ok((totals.checks.acknowledged ?? 0) > seeds, 'the faults leave room for writes to succeed')
+  t.ok((totals.events.elections ?? 0) > seeds, 'the faults cause elections')
+  t.ok(
+    (totals.events['snapshots installed'] ?? 0) > 0,
+    'some nodes fall far enough behind to need a snapshot',
+  )
 })
 
-t.test('a seed gives the same world twice', async t => {
+t.test('the same seed gives the same trace', async t => {
   const first = await new Simulation(4).run()
   const second = await new Simulation(4).run()
   t.ok(first.trace.length > 100, 'something happened')
   t.same(second.trace, first.trace)
 })
 
-t.test('a client is not kept by nodes that owe no answer', async t => {
+t.test('clients do not get stuck on nodes that are not members', async t => {
   const plan = drawPlan(1, seededRandom(1))
   const world = new World({ ...plan, members: 'book', nodeIds: [1, 2, 3], spareIds: [4, 5, 6] })
   await world.begin()
-  const stranger = world.node(4)
-  await stranger.start()
-  const asked = () => new Set(Array.from({ length: 100 }, () => world.pickAsked()?.nodeId))
+  const nonMember = world.node(4)
+  await nonMember.start()
+  const pickedIds = () => new Set(Array.from({ length: 100 }, () => world.pickAsked()?.nodeId))
   await t.rejects(
-    stranger.submit(createNetwork('10.2.0.0/24')),
+    nonMember.submit(createNetwork('10.2.0.0/24')),
     { code: 'waiting', outcome: 'known' },
-    'whom nobody has added says so at once, as the daemon does',
+    'a node that was never added refuses at once, as the daemon does',
   )
-  t.same([...asked()].sort(), [1, 2, 3, 4], 'anyone may be asked')
+  t.same([...pickedIds()].sort(), [1, 2, 3, 4], 'clients pick any running node')
   world.asksMembersOnly = true
-  t.same([...asked()].sort(), [1, 2, 3], 'in the end members are')
+  t.same([...pickedIds()].sort(), [1, 2, 3], 'with asksMembersOnly they pick only members')
   for (const node of world.living) await node.crash('log')
 })
 
-t.test('what many processes find is told in the order of the seeds', async t => {
+t.test('findings from parallel runners are reported in seed order', async t => {
   const lines: string[] = []
   const report = (seed: number): SeedReport => ({
     ...emptyReport(seed),
     events: { worlds: 1 },
     findings: seed === 5 || seed === 6 ? [`a bug in ${seed}`] : [],
   })
-  /** Seed 6 is through before seed 5 is. */
+  /** Seed 6 finishes before seed 5. */
   const run = async (seed: number) => {
     await new Promise(resolve => setTimeout(resolve, seed === 5 ? 50 : 1))
     return report(seed)

@@ -1,4 +1,5 @@
-// One seed: a world under faults and clients, then healed; what it must never do, and that it gets on in the end.
+// The main simulation of one seed: a cluster runs under faults and client load and is then healed. It must never
+// violate an invariant, and must make progress again in the end.
 
 import type { ReadContext } from '../../src/gateway/index.js'
 import { checkClaim, newClaimCounts } from '../gateway/claims.js'
@@ -15,16 +16,16 @@ import type { SimulatedNode } from './world/sim-node.js'
 import { World } from './world/world.js'
 
 const STEP_MS = 20
-/** Of the linearizable reads, the part that comes into the history. */
-const NOTED_RATE = 0.3
+/** The fraction of linearizable reads that is recorded for the linearizability check. */
+const RECORDED_RATE = 0.3
 const CHECKPOINT_RATE = 0.1
-/** Virtual time in which a healed cluster has a leader, everyone is answered, and all are level. */
+/** The virtual time a healed cluster gets to elect a leader, answer every client and bring all nodes up to date. */
 const LIVENESS_MS = 60_000
 /**
- * Who was not answered by then asks members alone. Nobody else owes an answer, and where more nodes were removed than
- * are left, a client may by its lot have met none that does.
+ * After this long, unanswered clients send to members only. Other nodes need not answer, and if most nodes were
+ * removed, a client picking at random may never have reached a member.
  */
-const ANYONE_ASKED_MS = 30_000
+const MEMBERS_ONLY_AFTER_MS = 30_000
 
 export class Simulation {
   readonly #world: World
@@ -36,7 +37,7 @@ export class Simulation {
   readonly #claimCounts = newClaimCounts()
 
   constructor(seed: number) {
-    // The plan has a generator of its own, so that a world can be changed without changing what happens in it.
+    // The plan has its own random generator, so that changing the plan does not shift the run's random numbers.
     const plan = drawPlan(seed, seededRandom(-1 - seed))
     this.#world = new World(plan)
     this.#faults = new Faults(this.#world)
@@ -62,13 +63,13 @@ export class Simulation {
     return this.#report()
   }
 
-  get #isOver(): boolean {
+  get #hasFindings(): boolean {
     return this.#world.findings.any
   }
 
   async #underFaults(): Promise<void> {
     const { clock, plan, random } = this.#world
-    for (let passedMs = 0; passedMs < plan.faultyMs && !this.#isOver; passedMs += STEP_MS) {
+    for (let passedMs = 0; passedMs < plan.faultyMs && !this.#hasFindings; passedMs += STEP_MS) {
       if (random() < plan.faultRate) await this.#faults.strike()
       for (const client of [...this.#clients, ...this.#roamers]) client.step()
       if (plan.members === 'book') await this.#administrator.step()
@@ -84,40 +85,40 @@ export class Simulation {
     await this.#faults.heal()
     for (const client of [...this.#clients, ...this.#roamers]) client.isFinishing = true
     this.#administrator.isFinishing = true
-    const isDone = () => this.#undone().length === 0
-    for (let passedMs = 0; passedMs < LIVENESS_MS && !this.#isOver; passedMs += STEP_MS) {
+    const isDone = () => this.#unmetConditions().length === 0
+    for (let passedMs = 0; passedMs < LIVENESS_MS && !this.#hasFindings; passedMs += STEP_MS) {
       if (isDone()) break
-      this.#world.asksMembersOnly = passedMs >= ANYONE_ASKED_MS
+      this.#world.asksMembersOnly = passedMs >= MEMBERS_ONLY_AFTER_MS
       for (const client of [...this.#clients, ...this.#roamers]) client.step()
       await this.#administrator.step()
       await clock.run(STEP_MS)
       this.#noteFatal()
     }
-    if (this.#isOver) return
-    for (const what of this.#undone()) findings.report(what)
+    if (this.#hasFindings) return
+    for (const what of this.#unmetConditions()) findings.report(what)
     trace.add('world', 'is looked at')
-    if (!this.#isOver) await this.#lookAtTheEnd()
+    if (!this.#hasFindings) await this.#checkFinalState()
   }
 
-  /** What a healed cluster still owes. */
-  #undone(): readonly string[] {
+  /** The liveness conditions that the healed cluster does not meet yet. */
+  #unmetConditions(): readonly string[] {
     const world = this.#world
-    const undone: string[] = []
-    if (world.leaderNow() === undefined) undone.push('the healed cluster has no leader')
+    const unmet: string[] = []
+    if (world.leaderNow() === undefined) unmet.push('the healed cluster has no leader')
     const clients = [...this.#clients, ...this.#roamers, this.#administrator]
-    if (clients.some(client => !client.isIdle)) undone.push('a client was never answered')
-    if (!world.wishesAreTrue()) undone.push('the healed cluster has not the members that it shall')
-    if (!world.isLevel()) undone.push('the healed nodes are not level')
+    if (clients.some(client => !client.isIdle)) unmet.push('a client was never answered')
+    if (!world.wishesAreTrue()) unmet.push('the healed cluster has not the members that it shall')
+    if (!world.isLevel()) unmet.push('the healed nodes are not level')
     for (const { nodeId, gateway } of world.members())
-      if (gateway.pendingCount() !== 0) undone.push(`node ${nodeId} still waits for an outcome`)
+      if (gateway.pendingCount() !== 0) unmet.push(`node ${nodeId} still waits for an outcome`)
     const leader = world.leaderNow()
-    if (undone.length > 0 || leader === undefined) return undone
+    if (unmet.length > 0 || leader === undefined) return unmet
     const { store, driver } = leader
     return world.observer.webhooks.owed(store.reads, driver.entryTimeMs())
   }
 
-  /** The states are the same and sound, and clients were told the truth. */
-  async #lookAtTheEnd(): Promise<void> {
+  /** Checks that all states are equal and consistent, and that they match what clients were told. */
+  async #checkFinalState(): Promise<void> {
     const { findings } = this.#world
     const members = this.#world.members()
     const hashes = new Set(await Promise.all(members.map(node => node.stateHash())))
@@ -144,10 +145,10 @@ export class Simulation {
     }
   }
 
-  /** A node may end because its disk failed, and for nothing else. */
+  /** Reports every node that stopped for any reason other than an injected disk error. */
   #noteFatal(): void {
     for (const node of this.#world.living) {
-      // Every disk here keeps what it was given.
+      // No disk is rolled back in this simulation, so any history conflict is a false alarm.
       for (const conflict of node.record.conflicts)
         this.#world.findings.report(`node ${node.nodeId} suspects ${JSON.stringify(conflict)}`)
       const error = node.record.fatal.at(-1)
@@ -178,21 +179,21 @@ export class Simulation {
     const { random, observer } = this.#world
     const dice = random()
     const level = dice < 0.6 ? 'linearizable' : dice < 0.8 ? 'weak' : 'none'
-    // Sometimes what anyone was shown so far, as a client's own session asks for.
-    const least = random() < 0.3 ? observer.history.shown : 0
-    watch(this.#readAndNote(node, level, least))
+    // Sometimes require the highest revision seen so far, as a read-your-writes client does.
+    const minRevision = random() < 0.3 ? observer.history.shown : 0
+    watch(this.#readAndRecord(node, level, minRevision))
   }
 
-  async #readAndNote(
+  async #readAndRecord(
     node: SimulatedNode,
     level: ReadContext['level'],
-    least: number,
+    minRevision: number,
   ): Promise<void> {
     const { clock, claims, networkId, random } = this.#world
     const from = clock.nowMs
-    const isNoted = level === 'linearizable' && random() < NOTED_RATE
-    const read = await node.readAndLook(level, least)
-    if (isNoted)
+    const isRecorded = level === 'linearizable' && random() < RECORDED_RATE
+    const read = await node.readAndLook(level, minRevision)
+    if (isRecorded)
       claims.listed(
         from,
         read.revision,
@@ -200,8 +201,8 @@ export class Simulation {
       )
   }
 
-  /** What the clients that do everything came to. */
-  #roamed(): Map<string, number> {
+  /** The summed counters of the general-purpose clients. */
+  #roamerCounts(): Map<string, number> {
     const sums = new Map<string, number>()
     for (const { counts } of this.#roamers)
       for (const [what, count] of Object.entries(counts))
@@ -223,7 +224,7 @@ export class Simulation {
         'members wished for': this.#administrator.counts.wishes,
         'members refused': this.#administrator.counts.refused,
         'nodes retired': observer.retired.size,
-        ...Object.fromEntries(this.#roamed()),
+        ...Object.fromEntries(this.#roamerCounts()),
         ...observer.ledger.tally(),
         ...observer.webhooks.counts,
         'histories undecided': this.#world.claims.counts.undecided,

@@ -2,12 +2,12 @@
 import { plant } from './mutations/plant.js'
 
 plant(process.argv[2] ?? null)
-// Only now, so that the hooks see the product's modules.
+// Imported only after `plant`, so that its loader hooks can patch the product's modules.
 const { runSeed } = await import('./run-seed.js')
 
 process.on('message', async seed => {
   const report = await runSeed(seed as number)
-  // The trace of a world that kept its promises is not worth the way.
+  // The trace is large, so it is sent only for a failed seed.
   process.send?.(report.findings.length > 0 ? report : { ...report, trace: [] })
 })
 process.on('disconnect', () => process.exit())

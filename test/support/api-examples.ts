@@ -1,4 +1,4 @@
-// The examples of the API pages in the order of /docs, and a new system on which they should all work.
+// The request examples of the OpenAPI document, in the order /docs lists them, and a fresh cluster to run them on.
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import type { Test } from 'tap'
@@ -15,7 +15,7 @@ export type ApiExample = {
   readonly path: string
   readonly operation: OpenApiOperation
   readonly contentType: string
-  /** undefined = there is none. */
+  /** undefined if the operation has no example. */
   readonly body: unknown
 }
 
@@ -40,7 +40,7 @@ export async function startNewSystem(t: Test): Promise<Daemon> {
     environment: {
       IPAM_ADMIN_PASSWORD: ADMIN.password,
       IPAM_AUTH_CORE: 'required',
-      // A test is faster than people are.
+      // A test sends requests fast enough to hit the rate limits.
       IPAM_LIMITS_ENABLED: 'false',
       IPAM_NOTIFICATIONS_REVIEW_EVERY: '100ms',
     },
@@ -52,7 +52,10 @@ export async function startNewSystem(t: Test): Promise<Daemon> {
   return daemon
 }
 
-/** Stand for the machines that examples name as new members. @returns replaces their names by addresses that are there */
+/**
+ * Starts stub servers for the hosts that the examples add as new members.
+ * @returns a function that replaces those host names in a request body with the stubs' addresses
+ */
 export async function startNewMachines(t: Test): Promise<(body: string) => string> {
   const addresses = new Map<string, string>()
   for (const name of ['node4.example.com:5004', 'node5.example.com:5005']) {

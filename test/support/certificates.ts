@@ -1,4 +1,4 @@
-// A private certificate authority for one test run: DER by hand, so that no tool and no key file is needed.
+// A private certificate authority for one test run. The DER is encoded by hand, so no tool or key file is needed.
 import { generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,6 +11,7 @@ const VERSION = 0xa0
 const EXTENSIONS = 0xa3
 const VALIDITY_MS = 24 * 3_600_000
 
+/** One DER element: tag, length, content. A length of 128 or more is written as 0x82 and two bytes. */
 function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
   const body = Buffer.concat(parts)
   if (body.length < 0x80) return Buffer.concat([Buffer.of(tag, body.length), body])
@@ -24,22 +25,23 @@ const BASIC_CONSTRAINTS = oid(0x55, 0x1d, 0x13)
 const SUBJECT_ALT_NAME = oid(0x55, 0x1d, 0x11)
 const TRUE = Buffer.of(0x01, 0x01, 0xff)
 
-function nameOf(commonName: string): Buffer {
+function encodeName(commonName: string): Buffer {
   const attribute = der(SEQUENCE, COMMON_NAME, der(0x0c, Buffer.from(commonName)))
   return der(SEQUENCE, der(SET, attribute))
 }
 
-function timeOf(ms: number): Buffer {
+/** An ASN.1 UTCTime: YYMMDDhhmmssZ. */
+function encodeTime(ms: number): Buffer {
   const text = new Date(ms).toISOString().replace(/[-:T]/g, '').slice(2, 14)
   return der(0x17, Buffer.from(`${text}Z`))
 }
 
 type Authority = { readonly name: string; readonly privateKey: KeyObject }
 
-function certificateOf(
+function issueCertificate(
   subject: { readonly name: string; readonly publicKey: KeyObject; readonly isCa: boolean },
   issuer: Authority,
-  endsMs = Date.now() + VALIDITY_MS,
+  expiresMs = Date.now() + VALIDITY_MS,
 ): string {
   const extension = subject.isCa
     ? der(SEQUENCE, BASIC_CONSTRAINTS, TRUE, der(0x04, der(SEQUENCE, TRUE)))
@@ -49,9 +51,9 @@ function certificateOf(
     der(VERSION, der(0x02, Buffer.of(2))),
     der(0x02, Buffer.concat([Buffer.of(1), randomBytes(8)])),
     ECDSA_WITH_SHA256,
-    nameOf(issuer.name),
-    der(SEQUENCE, timeOf(Date.now() - VALIDITY_MS), timeOf(endsMs)),
-    nameOf(subject.name),
+    encodeName(issuer.name),
+    der(SEQUENCE, encodeTime(Date.now() - VALIDITY_MS), encodeTime(expiresMs)),
+    encodeName(subject.name),
     subject.publicKey.export({ type: 'spki', format: 'der' }),
     der(EXTENSIONS, der(SEQUENCE, extension)),
   )
@@ -65,19 +67,19 @@ function newKeys() {
   return generateKeyPairSync('ec', { namedCurve: 'prime256v1' })
 }
 
-/** @returns a function that issues certificates of one new authority, good for 127.0.0.1, for a day unless told when they end */
-export function newAuthority(name: string): (endsMs?: number) => PeerTls {
+/** Creates a CA. @returns a function that issues certificates for 127.0.0.1, valid for a day by default */
+export function newAuthority(name: string): (expiresMs?: number) => PeerTls {
   const keys = newKeys()
   const authority = { name, privateKey: keys.privateKey }
-  const ca = certificateOf({ name, publicKey: keys.publicKey, isCa: true }, authority)
-  return endsMs => {
+  const ca = issueCertificate({ name, publicKey: keys.publicKey, isCa: true }, authority)
+  return expiresMs => {
     const { publicKey, privateKey } = newKeys()
-    const cert = certificateOf({ name: 'a node', publicKey, isCa: false }, authority, endsMs)
+    const cert = issueCertificate({ name: 'a node', publicKey, isCa: false }, authority, expiresMs)
     return { cert, key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), ca }
   }
 }
 
-/** Replaces them one after the other, as tools do. @returns their paths */
+/** Writes the files one at a time, as renewal tools do. @returns their paths */
 export function writeCertificates(directory: string, { cert, key, ca }: PeerTls) {
   const paths = {
     cert: join(directory, 'tls.pem'),

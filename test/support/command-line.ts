@@ -1,4 +1,4 @@
-// The program `ipam` run in this process, with what it writes and its exit code.
+// Runs the `ipam` command in this process and captures its output and exit code.
 import { createProgram, runProgram } from '../../src/cli/index.js'
 
 export type Run = { readonly code: number; readonly out: string; readonly err: string }
@@ -10,8 +10,8 @@ export async function ipam(
     isTerminal: false,
     columns: null,
   },
-  /** Called with each piece that it writes to standard error, as it does. */
-  onSaid: (text: string) => void = () => undefined,
+  /** Called with each chunk as the command writes it to standard error. */
+  onStderr: (text: string) => void = () => undefined,
 ): Promise<Run> {
   let out = ''
   let err = ''
@@ -22,7 +22,7 @@ export async function ipam(
     },
     stderr: (text: string) => {
       err += text
-      onSaid(text)
+      onStderr(text)
     },
     writeBytes: async (bytes: Uint8Array) => {
       out += Buffer.from(bytes).toString('latin1')

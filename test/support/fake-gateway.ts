@@ -1,5 +1,5 @@
-// "A Raft of one without a log": commands go straight into a real ledger on in-memory rows, each at the next revision.
-// Serves as gateway, store and raft status of an HTTP server under test; time is the test's.
+// A fake gateway for HTTP server tests, without Raft or a log: each command goes straight into a real ledger on
+// in-memory rows, at the next revision. It also stands in for the store. The test controls the time.
 import { createHash } from 'node:crypto'
 import {
   GatewayError,
@@ -36,7 +36,7 @@ import { MemoryRows } from './memory-rows.js'
 
 const START_MS = Date.UTC(2024, 0, 15, 10, 30, 0)
 const SCAN_ROWS = 100
-const OWN_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
+const SYSTEM_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
 
 export class FakeGateway implements GatewayView {
   readonly rows = new MemoryRows()
@@ -44,11 +44,11 @@ export class FakeGateway implements GatewayView {
   readonly addressReads = new MemoryAddressReads(this.rows, this.ledger)
   readonly finder = new MemoryFinder(this.addressReads)
   readonly store: StoreView
-  /** Entry time of the next command. */
+  /** The timestamp that the next command gets. */
   timeMs = START_MS
   /** Thrown by every submit and read while set. */
   failure: Error | null = null
-  /** What members have answered. */
+  /** What `memberFacts` returns: each member's report about itself. */
   facts: ReadonlyMap<number, NodeFacts> = new Map()
   /** What the leader knows of the members. */
   view: LeaderView = {
@@ -61,24 +61,24 @@ export class FakeGateway implements GatewayView {
     progress: [1, 2, 3].map(nodeId => ({ nodeId, state: 'replicate', match: 1, active: true })),
     clocksAheadMs: 0,
   }
-  /** Committed, but this node has not applied it: it does so when it has to know the newest. */
+  /** Commands that are committed but not yet applied here. The next write or consistent read applies them. */
   readonly unheard: Command[] = []
-  /** When this node last heard of a leader, ms ago. */
+  /** Milliseconds since this node last heard from a leader. */
   leaderHeardMs = 0
-  /** What reads asked for, newest last. */
+  /** The context of every read, newest last. */
   readonly readsAsked: ReadContext[] = []
-  /** What writes carried, newest last. */
+  /** Every submitted command with its context, newest last. */
   readonly submitsAsked: { readonly command: Command; readonly context: SubmitContext }[] = []
   /** Slows scans: awaited before each slice. */
   beforeSlice: () => Promise<void> = () => Promise.resolve()
-  /** What a copy of the state is; tests put their own in. */
+  /** Produces a snapshot of the state. Tests replace it with their own. */
   takeCopy: (leastIndex: number) => SnapshotSource | Promise<SnapshotSource> = index =>
     copyOf(index, new Uint8Array(0))
   #revision = 0
   #oldestRevision = 0
   readonly #listeners = new Set<(requests: readonly AppliedRequest[]) => void>()
 
-  /** @param version of commands that its cluster began with */
+  /** @param version the command version that the cluster was founded with */
   constructor(version = COMMAND_VERSION) {
     this.store = {
       reads: this.#reads(),
@@ -95,7 +95,7 @@ export class FakeGateway implements GatewayView {
     }
     const members = [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd-1' }]
     const context = {
-      origin: OWN_ORIGIN,
+      origin: SYSTEM_ORIGIN,
       idempotency: null,
       timeoutMs: 0,
       version,
@@ -106,14 +106,14 @@ export class FakeGateway implements GatewayView {
   async submit(command: Command, context: SubmitContext): Promise<Outcome> {
     this.submitsAsked.push({ command, context })
     if (this.failure !== null) throw this.failure
-    this.#hear()
+    this.#catchUp()
     return this.apply(command, context)
   }
 
   async read(context: ReadContext): Promise<number> {
     this.readsAsked.push(context)
     if (this.failure !== null) throw this.failure
-    if (context.level !== 'none') this.#hear()
+    if (context.level !== 'none') this.#catchUp()
     else if (this.leaderHeardMs > (context.freshnessMs ?? Number.POSITIVE_INFINITY))
       throw new GatewayError('too-stale', 'known', 'this node last heard from a leader long ago')
     return this.#revision
@@ -128,11 +128,11 @@ export class FakeGateway implements GatewayView {
     return this.facts
   }
 
-  #hear(): void {
+  #catchUp(): void {
     for (const command of this.unheard.splice(0)) this.apply(command)
   }
 
-  /** One entry of the log. */
+  /** Applies the command as the next log entry. */
   apply(command: Command, context?: SubmitContext): Outcome {
     const revision = ++this.#revision
     const session = { nodeId: 1, start: 1 }
@@ -142,7 +142,7 @@ export class FakeGateway implements GatewayView {
         session,
         sequence: revision,
         awaitedFrom: revision,
-        origin: context?.origin ?? OWN_ORIGIN,
+        origin: context?.origin ?? SYSTEM_ORIGIN,
         principal: context?.principal ?? null,
         idempotency: context?.idempotency ?? null,
         command,
@@ -200,7 +200,10 @@ export class FakeGateway implements GatewayView {
         addressReads
           .activeReservations()
           .some(
-            one => one.vrfId === vrfId && one.first === first && one.prefixLength === prefixLength,
+            reservation =>
+              reservation.vrfId === vrfId &&
+              reservation.first === first &&
+              reservation.prefixLength === prefixLength,
           ),
       reservation: id => addressReads.reservation(id),
       revisionTimeMs: revision => addressReads.revisionTimeMs(revision),
@@ -263,8 +266,8 @@ export class FakeGateway implements GatewayView {
           beforeSlice,
         ),
       allocations: (filter, signal) => slices(this.#allocations(filter), signal, beforeSlice),
-      blocks: (networkId, signal) => counted(this.#blocks(networkId), signal, beforeSlice),
-      numbers: (poolId, signal) => counted(this.#numbers(poolId), signal, beforeSlice),
+      blocks: (networkId, signal) => slicesWithTotal(this.#blocks(networkId), signal, beforeSlice),
+      numbers: (poolId, signal) => slicesWithTotal(this.#numbers(poolId), signal, beforeSlice),
       pools: signal => slices(this.ledger.poolNetworks(), signal, beforeSlice),
       numberPools: (kinds, signal) => slices(this.#numberPools(kinds), signal, beforeSlice),
       stateHash: async signal => {
@@ -310,7 +313,7 @@ function isLive({ status }: NumberClaim): boolean {
   return status === 'allocated'
 }
 
-/** A copy of a state at an index, in which bytes stand for the rows. */
+/** A fake snapshot at `index` whose content is `bytes`. */
 export function copyOf(index: number, bytes: Uint8Array): SnapshotSource {
   const membership = { voters: [1], votersOutgoing: [], learners: [], learnersNext: [] }
   const mark = { index, term: 3, timeMs: START_MS, membership: { ...membership, autoLeave: false } }
@@ -341,7 +344,11 @@ function pageBy<T>(items: readonly T[], idOf: (item: T) => number, page: PageReq
 
 const blockIdOf = (block: Allocation) => block.blockId ?? 0
 
-async function* counted<T>(items: readonly T[], signal: AbortSignal, before: () => Promise<void>) {
+async function* slicesWithTotal<T>(
+  items: readonly T[],
+  signal: AbortSignal,
+  before: () => Promise<void>,
+) {
   for await (const rows of slices(items, signal, before)) yield { total: items.length, rows }
 }
 
@@ -353,9 +360,9 @@ async function* slices<T>(items: readonly T[], signal: AbortSignal, before: () =
   }
 }
 
-/** What /ipam asks is answered by a real store only (store-gateway.ts). */
-function notFaked<Asked extends object>(): Asked {
-  return new Proxy({} as Asked, {
+/** A stub that throws on any use: these reads need the real store (store-gateway.ts). */
+function notFaked<Stubbed extends object>(): Stubbed {
+  return new Proxy({} as Stubbed, {
     get: (_, name) => {
       throw new Error(`nothing fakes ${String(name)}: store-gateway.ts has the real store`)
     },

@@ -1,4 +1,5 @@
-// Whole nodes up to the door: gateway, state in SQLite, Raft, over virtual time, network and log disks.
+// A simulated cluster of nodes that have everything below the HTTP layer: gateway, SQLite store and Raft. Time, the
+// network and the log's disks are simulated.
 
 import {
   Gateway,
@@ -24,18 +25,19 @@ import { type ClusterOptions, SimCluster, type SimWorld } from './sim-cluster.js
 
 export type GatewayClusterOptions = ClusterOptions & { readonly gateway: Partial<GatewayOptions> }
 
+/** The steps of a snapshot install: note it on disk, replace the state, cut the log, forget the note, end. */
 export type InstallStep = 'note' | 'state' | 'log' | 'forget' | 'end'
 
 const TIMEOUT_MS = 10_000
 const CACHE_BYTES = 1 << 20
-const never = new AbortController().signal
+const neverAborted = new AbortController().signal
 
 export class GatewayCluster extends SimCluster<GatewayNode> {
   constructor({ gateway = {}, ...options }: Partial<GatewayClusterOptions> = {}) {
     super(options, (world, nodeId) => new GatewayNode(world, nodeId, gateway))
   }
 
-  /** A cluster with its identity and one network, known on every node. */
+  /** Starts and initializes the cluster, creates one network, and waits until every node has applied it. */
   async begin(cidr = '10.0.0.0/24'): Promise<{ readonly networkId: number }> {
     await this.start()
     const leader = await this.leader()
@@ -71,16 +73,16 @@ export class GatewayNode {
   readonly record = new NodeRecord()
   readonly #gatewayOptions: Partial<GatewayOptions>
   wallOffsetMs = 0
-  /** Of the next start, beside the cluster's. */
+  /** Raft core options for this node's next start. They override the cluster's. */
   core: Partial<RaftNodeOptions> = {}
   alive = false
   /** Called before each step of an install; never resolves when the node dies there. */
   onInstallStep: (step: InstallStep) => Promise<void> = () => Promise.resolve()
-  /** Highest version of commands that this node takes for everybody's. */
+  /** The highest command version that this node believes every member supports. */
   versionLimit = COMMAND_VERSION
-  /** Why no snapshot is received now. */
+  /** While set, receiving a snapshot fails with this error, as on a full disk. */
   noRoom: Error | null = null
-  /** How often it has started: its session. */
+  /** How many times the node has started. Identifies its current session. */
   starts = 0
   store!: Store
   gateway!: Gateway
@@ -108,7 +110,7 @@ export class GatewayNode {
     return this.#life.driver
   }
 
-  /** Of snapshots; null when none travel. */
+  /** The streams that carry snapshots; null if snapshot transfer is off. */
   get streams() {
     return this.#life.streams
   }
@@ -143,30 +145,31 @@ export class GatewayNode {
     await this.#life.start()
   }
 
-  /** For nodes that are looked at more closely, or behave otherwise. */
+  /** Creates the Raft parts for one run of the node. Subclasses override it to observe or alter them. */
   protected newLife(options: RaftLifeOptions, dependencies: RaftLifeDependencies): RaftLife {
     return new RaftLife(options, dependencies)
   }
 
   /**
-   * As kill -9; who waits for this node is never answered.
-   * @param left 'state': the state file is as it was; 'log': the power went, too, and the log alone was synced;
-   * bytes: the state file goes back to those.
+   * Like kill -9: pending requests to this node are never answered.
+   * @param surviving 'state': the state file is intact; 'log': a power cut, which only the synced log survives; bytes:
+   * the state file reverts to them
+   * @param keep given the number of unsynced log batches, returns how many survive
    */
   async crash(
-    left: 'state' | 'log' | Uint8Array = 'state',
+    surviving: 'state' | 'log' | Uint8Array = 'state',
     keep?: (count: number) => number,
   ): Promise<void> {
     this.alive = false
     this.#life.end(keep)
-    if (left === 'state') this.#image = this.store.serialize()
-    else this.#image = left === 'log' ? undefined : left
+    if (surviving === 'state') this.#image = this.store.serialize()
+    else this.#image = surviving === 'log' ? undefined : surviving
     await this.store.close()
   }
 
   /**
-   * Log, state and identity, as a backup of the running machine takes them.
-   * @returns what puts them back: the node is dead then, and can be started
+   * Backs up log, state and identity while the node is running.
+   * @returns a function that restores the backup, leaving the node stopped and ready to start
    */
   copy(): () => Promise<void> {
     const [image, starts, putDiskBack] = [this.store.serialize(), this.starts, this.disk.copy()]
@@ -178,39 +181,39 @@ export class GatewayNode {
     }
   }
 
-  submit(command: Command, set: Partial<SubmitContext> = {}): Promise<Outcome> {
+  submit(command: Command, overrides: Partial<SubmitContext> = {}): Promise<Outcome> {
     const origin = { actor: 'alice', clientAddress: null, userAgent: null }
-    const context = { origin, idempotency: null, timeoutMs: TIMEOUT_MS, ...set }
+    const context = { origin, idempotency: null, timeoutMs: TIMEOUT_MS, ...overrides }
     return this.gateway.submit(command, context)
   }
 
-  read(set: Partial<ReadContext> = {}): Promise<number> {
-    const context = { freshnessMs: null, minRevision: 0, timeoutMs: TIMEOUT_MS, ...set }
+  read(overrides: Partial<ReadContext> = {}): Promise<number> {
+    const context = { freshnessMs: null, minRevision: 0, timeoutMs: TIMEOUT_MS, ...overrides }
     return this.gateway.read({ level: 'linearizable', ...context })
   }
 
-  /** Allocations that this node's state has under that hostname, ended ones too. */
+  /** This node's allocations with the given hostname, including ended ones. */
   named(hostname: string): readonly Allocation[] {
     return this.allocations().filter(allocation => allocation.hostname === hostname)
   }
 
-  /** All that this node's state has, ended ones too. */
+  /** All of this node's allocations, including ended ones. */
   allocations(): readonly Allocation[] {
     const page = { afterId: 0, limit: Number.MAX_SAFE_INTEGER }
     return this.store.reads.allocationPage({ networkId: null, ended: true }, page)
   }
 
   async stateHash(): Promise<string> {
-    return (await this.store.scans.stateHash(never)).hash
+    return (await this.store.scans.stateHash(neverAborted)).hash
   }
 
-  /** A snapshot has replaced the state; the log is next. */
+  /** Hook for subclasses: a snapshot has replaced the state, and the log is not cut yet. */
   protected stateInstalled(_mark: SnapshotMark): void {}
 
-  /** As the daemon does it: what is being installed is noted first, and forgotten once the log is cut. */
+  /** Installs as the daemon does: the snapshot is noted on disk first, and the note is cleared once the log is cut. */
   protected snapshots(): SnapshotStore {
     const { store, disk } = this
-    const at = (step: InstallStep) => this.onInstallStep(step)
+    const beforeStep = (step: InstallStep) => this.onInstallStep(step)
     return {
       take: leastIndex => store.take(leastIndex),
       receive: async header => {
@@ -218,17 +221,17 @@ export class GatewayNode {
         return store.receive(header)
       },
       install: async mark => {
-        await at('note')
+        await beforeStep('note')
         disk.installing = mark
-        await at('state')
+        await beforeStep('state')
         await store.install(mark)
         this.stateInstalled(mark)
-        await at('log')
+        await beforeStep('log')
       },
       installed: async () => {
-        await at('forget')
+        await beforeStep('forget')
         disk.installing = null
-        await at('end')
+        await beforeStep('end')
       },
     }
   }
@@ -247,7 +250,7 @@ export class GatewayNode {
   }
 }
 
-/** How a submit or read ended so far, without anyone waiting for it. */
+/** The result of a submit or read, for polling. `ending` is null while it is pending. */
 export type Watched<T> = { ending: null | { readonly value: T } | { readonly error: GatewayError } }
 
 export function watch<T>(promise: Promise<T>): Watched<T> {
@@ -275,7 +278,7 @@ export function createNetwork(cidr: string): Command {
   }
 }
 
-/** The lowest free address, under that hostname. */
+/** A command that allocates the lowest free address to the hostname. */
 export function allocate(networkId: number, hostname: string, description?: string): Command {
   return {
     type: 'allocation.create',

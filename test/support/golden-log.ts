@@ -1,4 +1,5 @@
-// A recorded log and what it must replay to. First line: the expectation; then one entry a line.
+// Reads and replays golden logs: recorded Raft logs that must always replay to the same result.
+// The first line of a file is the expected result; each further line is one entry.
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -8,9 +9,9 @@ import { Store } from '../../src/store/index.js'
 
 export type GoldenExpectation = {
   readonly appliedIndex: number
-  /** SHA-256 over the outcomes in log order as JSON, bigints as text, without later fields that are not set. */
+  /** SHA-256 of the outcomes as JSON, in log order, with bigints as text and unset newer fields omitted. */
   readonly outcomes: string
-  /** Of the last Change: everything that history says. */
+  /** The hash of the last history record. Records are chained, so it covers the whole history. */
   readonly chainHead: string
   readonly stateHash: string
 }
@@ -28,13 +29,16 @@ const membership: Membership = {
   autoLeave: false,
 }
 
-/** Fixtures are not built: seen from dist they are among the sources. */
+/** The build does not copy fixtures, so a path under dist is mapped back to the source tree. */
 export function goldenLogPath(number: number): string {
   const url = new URL(`../fixtures/golden-log-${number}.jsonl`, import.meta.url)
   return fileURLToPath(url).replace(/([\\/])dist[\\/](test[\\/]fixtures)/, '$1$2')
 }
 
-/** 1 is from before there were pools, 2 is about them, 3 about members, users and what offices keep, 4 about regions and one's own, 5 about time, 6 about details. */
+/**
+ * 1: before pools existed; 2: pools; 3: members, users, subnets, reservations and alerts; 4: regions and per-user data;
+ * 5: clock corrections; 6: details of VRFs, tags and numbers.
+ */
 export const goldenLogs = [1, 2, 3, 4, 5, 6] as const
 
 export function readGoldenLog(number = 1): GoldenLog {
@@ -82,23 +86,23 @@ export async function replayGoldenLog(
     store.apply(entries.slice(at, at + batchEntries))
   }
   const { hash: stateHash } = await store.scans.stateHash(new AbortController().signal)
-  const found = {
+  const actual = {
     appliedIndex: store.appliedIndex(),
     outcomes: outcomes.digest('hex'),
     chainHead: Buffer.from(store.reads.chainHead().hash).toString('hex'),
     stateHash,
   }
   await store.close()
-  return { found, codes }
+  return { found: actual, codes }
 }
 
-/** What a reservation of an address alone has said since CIDRs can be reserved. */
-function isOfAddress(reservation: Reservation, name: string): boolean {
+/** Whether the field was added for CIDR reservations and has the value that a single address implies. */
+function isImpliedField(reservation: Reservation, name: string): boolean {
   if (name === 'isHidden') return !reservation.isHidden
   return name === 'prefixLength' && isSingleAddress(reservation)
 }
 
-/** Fields that entities got after the first log was recorded. Whoever does not set them answers as before. */
+/** Fields added after the first log was recorded. They are omitted when null, so that old hashes stay valid. */
 const laterFields = new Set([
   ...['pool', 'blockId', 'owner', 'subnet', 'details'],
   ...['region', 'host', 'madeNetworkId', 'name'],
@@ -106,6 +110,6 @@ const laterFields = new Set([
 
 function asRecorded(this: object, name: string, value: unknown): unknown {
   if (value === null && laterFields.has(name)) return undefined
-  if ('holderId' in this && isOfAddress(this as Reservation, name)) return undefined
+  if ('holderId' in this && isImpliedField(this as Reservation, name)) return undefined
   return typeof value === 'bigint' ? `${value}n` : value
 }

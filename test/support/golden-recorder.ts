@@ -1,5 +1,6 @@
-// Makes the entries of a golden log: commands as three nodes would append them, with retries, keys and restarts, all by
-// seeded chance. And keeps the log: the entries once and for ever, the expectation until the schema changes.
+// Generates the entries of a golden log from a seed: commands as three nodes would append them, with retries,
+// idempotency keys and restarts. Also writes the fixture: its entries never change, and its expected result changes
+// only with the schema.
 import { existsSync, writeFileSync } from 'node:fs'
 import { type Command, commandVersionOf } from '../../src/ledger/index.js'
 import type { ApplyEntry, Membership } from '../../src/raft/index.js'
@@ -21,7 +22,7 @@ export const foundingCommand: Command = {
   })),
 }
 
-/** Of the three nodes, with others that are learning. */
+/** The membership with voters 1 to 3 and the given learners. */
 export function learning(learners: readonly number[]): Membership {
   return { voters: [1, 2, 3], votersOutgoing: [], learners, learnersNext: [], autoLeave: false }
 }
@@ -29,7 +30,7 @@ export function learning(learners: readonly number[]): Membership {
 export class GoldenRecorder {
   readonly entries: ApplyEntry[] = []
   readonly startMs = START_MS
-  /** Of the last entry. */
+  /** The timestamp of the last entry. */
   timeMs = START_MS
   readonly #random: () => number
   readonly #sequences = new Map<number, number>()
@@ -39,7 +40,7 @@ export class GoldenRecorder {
     this.#random = seededRandom(seed)
   }
 
-  /** A whole number from 0 on. */
+  /** A random integer in [0, end). */
   below(end: number): number {
     return Math.floor(this.#random() * end)
   }
@@ -82,7 +83,7 @@ export class GoldenRecorder {
     this.push('command', data)
   }
 
-  /** Every node starts again, and another is learning. */
+  /** Simulates a restart of all nodes: a new term, new sessions and a different learner. */
   restart(): void {
     this.#starts++
     this.#sequences.clear()
@@ -100,8 +101,8 @@ export class GoldenRecorder {
 }
 
 /**
- * Writes the fixture of that number. When it is there, only its expectation is computed again, and only with REWRITE=1:
- * the entries stay what they were when they were recorded. While no release has their version, RECORD=1 records them anew.
+ * Writes fixture `number`. If it exists, REWRITE=1 is required, and only the expected result is recomputed. Until its
+ * command version is released, RECORD=1 records the entries again.
  */
 export async function keepGoldenLog(
   number: number,
@@ -109,9 +110,9 @@ export async function keepGoldenLog(
   { isReleased = true }: { readonly isReleased?: boolean } = {},
 ): Promise<void> {
   const path = goldenLogPath(number)
-  const isThere = existsSync(path) && (isReleased || process.env.RECORD !== '1')
-  if (isThere && process.env.REWRITE !== '1') throw new Error(`${path} is recorded already.`)
-  const entries = isThere ? readGoldenLog(number).entries : record()
+  const keepsEntries = existsSync(path) && (isReleased || process.env.RECORD !== '1')
+  if (keepsEntries && process.env.REWRITE !== '1') throw new Error(`${path} is recorded already.`)
+  const entries = keepsEntries ? readGoldenLog(number).entries : record()
   const { found, codes } = await replayGoldenLog(entries, 64)
   writeFileSync(path, formatGoldenLog({ expected: found, entries }))
   console.log(found, Object.fromEntries([...codes].sort()))

@@ -1,5 +1,5 @@
-// Makes the entries of a golden log command by command, as three nodes would append them, with nothing left to chance.
-// A ledger decides each as it is written, so that the script can name what was made, and says itself what it expects.
+// Builds a golden log command by command, without randomness, as three nodes would append it. A ledger executes each
+// command at once, so a script can use the ids it creates and assert each outcome.
 import {
   type Alert,
   type Command,
@@ -17,21 +17,21 @@ import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { foundingCommand, learning, START_MS } from './golden-recorder.js'
 import { MemoryRows } from './memory-rows.js'
 
-/** Between two entries when nobody says otherwise. */
+/** The default time between two entries. */
 const STEP_MS = 1000
 
-/** Who asks, and under which key. */
+/** Who sends a command, and with which idempotency key. */
 export type Said = {
-  /** Of whoever has signed in. */
+  /** The signed-in caller, if any. */
   readonly principal?: Principal | null
-  /** Of whoever has not; the user's name, or `system`, if it is left out. */
+  /** The caller's name in the history. Default: the principal's username, or `system`. */
   readonly actor?: string
   readonly idempotency?: IdempotencyKey | null
 }
 
 export class GoldenScript {
   readonly entries: ApplyEntry[] = []
-  /** Of the next entry. */
+  /** The timestamp of the next entry. */
   timeMs = START_MS
   #lastMs = START_MS
   #rows = new MemoryRows()
@@ -45,22 +45,22 @@ export class GoldenScript {
     this.does(foundingCommand)
   }
 
-  /** @returns the id of what the command made or changed, the first one of many. @throws when it is refused */
-  made(command: Command, said: Said = {}): number {
-    return idOf(this.does(command, said))
+  /** Runs the command. @returns the id of the (first) entity it created or changed @throws if it is refused */
+  made(command: Command, caller: Said = {}): number {
+    return idOf(this.does(command, caller))
   }
 
-  /** @throws when it is refused */
-  does(command: Command, said: Said = {}): Result {
-    const outcome = this.ask(command, said)
+  /** Runs the command. @throws if it is refused */
+  does(command: Command, caller: Said = {}): Result {
+    const outcome = this.ask(command, caller)
     if (outcome.ok) return outcome.result
-    throw this.#surprise(command, outcome)
+    throw this.#unexpectedOutcome(command, outcome)
   }
 
-  /** @throws unless it is refused like that */
-  refused(code: Refusal['code'], command: Command, said: Said = {}): void {
-    const outcome = this.ask(command, said)
-    if (outcome.ok || outcome.refusal.code !== code) throw this.#surprise(command, outcome)
+  /** Runs the command. @throws unless it is refused with `code` */
+  refused(code: Refusal['code'], command: Command, caller: Said = {}): void {
+    const outcome = this.ask(command, caller)
+    if (outcome.ok || outcome.refusal.code !== code) throw this.#unexpectedOutcome(command, outcome)
   }
 
   ask(command: Command, { principal = null, actor, idempotency = null }: Said = {}): Outcome {
@@ -81,14 +81,14 @@ export class GoldenScript {
     return this.#execute(data)
   }
 
-  /** The command of that log index comes once more, as a node's retry does. */
+  /** Appends the command at that log index again, as a node's retry would. */
   comesAgain(index: number): Outcome {
     const entry = this.entries[index - 1]
     if (entry?.kind !== 'command') throw new Error(`entry ${index} is no command`)
     return this.#execute(entry.data)
   }
 
-  /** The next entry comes so much later. */
+  /** Delays the next entry by `ms`. */
   wait(ms: number): void {
     this.timeMs += ms
   }
@@ -99,7 +99,7 @@ export class GoldenScript {
     this.timeMs = timeMs
   }
 
-  /** Every node starts again, and another is learning. */
+  /** Simulates a restart of all nodes: a new term, new sessions and a different learner. */
   restart(): void {
     this.#starts++
     this.#sequences.clear()
@@ -113,13 +113,13 @@ export class GoldenScript {
     return this.#ledger.identities().user(id)
   }
 
-  /** With an access token of now. */
+  /** The user as a caller with a currently valid access token. */
   signedIn(userId: number, permission: Permission = 'read', tokenId = `jti-${userId}`): Said {
     const epoch = this.user(userId)?.epoch ?? 0
     return { principal: { kind: 'access', tokenId, epoch, userId, permission } }
   }
 
-  /** The first that was raised of those that are open about a network or allocation. */
+  /** The oldest open alert about a network or an allocation. */
   openAlert(subject: { networkId: number } | { allocationId: number }): Alert | null {
     return this.#rows.openAlertsAbout(subject)[0] ?? null
   }
@@ -140,9 +140,9 @@ export class GoldenScript {
     this.timeMs = timeMs + STEP_MS
   }
 
-  #surprise(command: Command, outcome: Outcome): Error {
-    const said = outcome.ok ? outcome.result.type : JSON.stringify(outcome.refusal)
-    return new Error(`Entry ${this.entries.length}, ${command.type}, was answered with ${said}.`)
+  #unexpectedOutcome(command: Command, outcome: Outcome): Error {
+    const answer = outcome.ok ? outcome.result.type : JSON.stringify(outcome.refusal)
+    return new Error(`Entry ${this.entries.length}, ${command.type}, was answered with ${answer}.`)
   }
 }
 

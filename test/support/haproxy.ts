@@ -1,10 +1,10 @@
-// Debian's HAProxy as a process of its own, with the configuration that is shipped.
+// Runs Debian's HAProxy as a child process, with the configuration shipped in deploy/.
 import { spawn, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { freePorts, projectRoot } from './processes.js'
 
-const LOOK_MS = 25
+const POLL_MS = 25
 const START_MS_MAX = 20_000
 
 export type Haproxy = {
@@ -31,8 +31,8 @@ export async function startHaproxy(urls: readonly string[]): Promise<Haproxy> {
   }
   const url = `http://127.0.0.1:${port}`
   const deadline = Date.now() + START_MS_MAX
-  while (!(await isOpen(url))) {
-    if (Date.now() < deadline) await sleep(LOOK_MS)
+  while (!(await isReady(url))) {
+    if (Date.now() < deadline) await sleep(POLL_MS)
     else {
       await stop()
       throw new Error('HAProxy let nothing through')
@@ -41,7 +41,7 @@ export async function startHaproxy(urls: readonly string[]): Promise<Haproxy> {
   return { url, stop }
 }
 
-async function isOpen(url: string): Promise<boolean> {
+async function isReady(url: string): Promise<boolean> {
   return fetch(`${url}/readyz`).then(
     response => response.ok,
     () => false,

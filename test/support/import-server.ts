@@ -1,4 +1,4 @@
-// The API with a leader that goes on with imports, as a test talks to it.
+// An HTTP API server with the leader's import job running, and helpers for calling the import endpoints.
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { ImportJob } from '../../src/effects/index.js'
@@ -6,16 +6,16 @@ import { systemClock } from '../../src/raft/index.js'
 import { Harness, type Reply } from '../http/harness.js'
 import { StoreGateway } from './store-gateway.js'
 
-/** @param gateway a state that is there already */
+/** @param gateway existing state to start from; default: empty */
 export async function startImports(t: Test, gateway?: StoreGateway) {
-  const own = gateway ?? (await StoreGateway.open())
-  const harness = await new Harness<StoreGateway>(own).start()
+  const storeGateway = gateway ?? (await StoreGateway.open())
+  const harness = await new Harness<StoreGateway>(storeGateway).start()
   const job = new ImportJob(
     { pollMs: 10 },
     {
-      gateway: own,
+      gateway: storeGateway,
       isLeader: () => true,
-      runningImports: limit => own.store.reads.imports.underWay(limit),
+      runningImports: limit => storeGateway.store.reads.imports.underWay(limit),
       clock: systemClock,
       log: { warn: (_, message) => t.comment(message) },
     },
@@ -39,5 +39,5 @@ export async function startImports(t: Test, gateway?: StoreGateway) {
       await wait(10)
     }
   }
-  return { harness, gateway: own, job, ask, finished }
+  return { harness, gateway: storeGateway, job, ask, finished }
 }

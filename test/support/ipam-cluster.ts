@@ -1,4 +1,4 @@
-// The program that an administrator changes the members with.
+// Runs `ipam cluster`, the command with which an administrator changes the cluster's members.
 import { spawn } from 'node:child_process'
 import { ipamProgram } from './processes.js'
 

@@ -1,4 +1,4 @@
-// What every implementation of AlertRows must give: open ones are found by what they are about, and old ones go.
+// Contract tests for every implementation of AlertRows: open alerts are found by subject, and old ones are deleted.
 import type { Alert } from '../../src/ledger/index.js'
 import { ids, MANY, type WithRows } from './ledger-rows-samples.js'
 
@@ -40,7 +40,7 @@ export function testAlertRows(withRows: WithRows): void {
     t.strictSame(rows.alerts.byKey(1), replaced)
   })
 
-  withRows('those about a network are not those about what is in it', (t, { rows }) => {
+  withRows('a network’s alerts exclude those of its allocations', (t, { rows }) => {
     rows.alerts.save(alertRow({ id: 3, kind: 'expiry', allocationId: 1 }))
     rows.alerts.save(alertRow({ id: 2, kind: 'conflict', allocationId: 1, networkId: 2 }))
     rows.alerts.save(alertRow({ id: 1 }))
@@ -50,7 +50,7 @@ export function testAlertRows(withRows: WithRows): void {
     t.strictSame(rows.openAlertsAbout({ allocationId: 2 }), [])
   })
 
-  withRows('a resolved one is open no more, and another may follow it', (t, { rows }) => {
+  withRows('a resolved alert is no longer open, and another may follow', (t, { rows }) => {
     rows.alerts.save(alertRow({ id: 1 }))
     rows.alerts.save(alertRow({ id: 1, resolvedMs: 5, revision: 8 }))
     t.strictSame(rows.openAlertsAbout({ networkId: 1 }), [])
@@ -59,7 +59,7 @@ export function testAlertRows(withRows: WithRows): void {
     t.strictSame(rows.alerts.byKey(1), alertRow({ id: 1, resolvedMs: 5, revision: 8 }))
   })
 
-  withRows('those that were resolved long ago are forgotten by (time, id)', (t, { rows }) => {
+  withRows('old resolved alerts are deleted in (time, id) order', (t, { rows }) => {
     for (const [id, resolvedMs] of [
       [1, 30],
       [2, 10],
@@ -70,7 +70,7 @@ export function testAlertRows(withRows: WithRows): void {
       rows.alerts.save(alertRow({ id, networkId: id, resolvedMs }))
     }
     const left = () => [1, 2, 3, 4, 5].filter(id => rows.alerts.byKey(id) !== null)
-    t.equal(rows.forgetAlerts(10, MANY), 0, 'that very time is not before it')
+    t.equal(rows.forgetAlerts(10, MANY), 0, 'the cutoff is exclusive')
     t.equal(rows.forgetAlerts(30, 1), 1)
     t.strictSame(left(), [1, 3, 4, 5])
     t.equal(rows.forgetAlerts(30, 1), 1)

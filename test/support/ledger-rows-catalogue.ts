@@ -1,4 +1,4 @@
-// What every implementation of CatalogueRows must give: rows are replaced by their key, and read again as they were.
+// Contract tests for every implementation of CatalogueRows: saving replaces a row by key, and rows read back unchanged.
 import { type CustomField, defaultSettings, type Tag } from '../../src/ledger/index.js'
 import type { WithRows } from './ledger-rows-samples.js'
 
@@ -31,7 +31,7 @@ export function customFieldRow(set: Partial<CustomField> = {}): CustomField {
 }
 
 export function testCatalogueRows(withRows: WithRows): void {
-  withRows('tags are replaced by id, read in its order, and deleted', (t, { rows, image }) => {
+  withRows('tags are replaced by id, read in id order, and deleted', (t, { rows, image }) => {
     rows.tags.save(tagRow({ id: 2, name: 'Production', color: null, description: '生产\n环境' }))
     rows.tags.save(tagRow())
     rows.tags.save(tagRow({ name: 'env=prod', revision: 9 }))
@@ -46,7 +46,7 @@ export function testCatalogueRows(withRows: WithRows): void {
     )
   })
 
-  withRows('custom fields too, of every type, with and without options', (t, { rows, image }) => {
+  withRows('custom fields of every type are saved and deleted', (t, { rows, image }) => {
     const fields = (['number', 'date', 'boolean', 'text'] as const).map((fieldType, n) =>
       customFieldRow({ id: n + 2, fieldType, fieldName: fieldType, isRequired: n % 2 === 0 }),
     )
@@ -61,7 +61,7 @@ export function testCatalogueRows(withRows: WithRows): void {
     t.strictSame(image().catalogue.customFields, [select])
   })
 
-  withRows('settings are none at first, and then the ones saved last', (t, { rows, image }) => {
+  withRows('settings start as null, and the last save wins', (t, { rows, image }) => {
     t.strictSame(image().catalogue, { tags: [], customFields: [], settings: null })
     rows.saveSettings({ ...defaultSettings, smtpHost: 'a', revision: 3 })
     t.strictSame(image().catalogue.settings, { ...defaultSettings, smtpHost: 'a', revision: 3 })

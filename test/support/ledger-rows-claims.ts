@@ -1,4 +1,5 @@
-// The contract of LedgerRows about allocations: claims by range, by due time, and savepoints around them.
+// Contract tests for allocations in LedgerRows: lookup by range and by due time, and savepoints. A claim is an
+// allocation that occupies its addresses: live, or released but on hold. The image is what a ledger loads at startup.
 import type { LedgerRows } from '../../src/ledger/index.js'
 import {
   allocationRow,
@@ -38,8 +39,8 @@ export function testAllocations(withRows: WithRows): void {
     t.equal(rows.allocation(3), null)
   })
 
-  withRows('an allocation keeps its details, empty ones too, whatever becomes of it', (t, made) => {
-    const { rows } = made
+  withRows('an allocation keeps its details, even empty ones, after it ends', (t, fixture) => {
+    const { rows } = fixture
     const full = detailsOf({
       mac: 'aa:bb:cc:00:11:22',
       formerMacs: ['aa:bb:cc:00:11:33', 'aa:bb:cc:00:11:44'],
@@ -52,18 +53,18 @@ export function testAllocations(withRows: WithRows): void {
     for (const [at, details] of [full, detailsOf(), detailsOf({ mac: 'a' }), null].entries()) {
       const row = allocationRow({ id: at + 1, first: BigInt(at), details })
       const block = { ...row, id: at + 11, kind: 'block', prefixLength: 32, blockId: 5 } as const
-      for (const made of [row, { ...block, first: row.first + 10n, last: row.last + 10n }]) {
-        rows.insertAllocation(made)
-        t.strictSame(rows.allocation(made.id), made)
+      for (const stored of [row, { ...block, first: row.first + 10n, last: row.last + 10n }]) {
+        rows.insertAllocation(stored)
+        t.strictSame(rows.allocation(stored.id), stored)
         for (const end of [ended(900), ended(null)]) {
-          rows.updateAllocation({ ...made, ...end })
-          t.strictSame(rows.allocation(made.id), { ...made, ...end })
+          rows.updateAllocation({ ...stored, ...end })
+          t.strictSame(rows.allocation(stored.id), { ...stored, ...end })
         }
       }
     }
   })
 
-  withRows('one that is over is a claim again', (t, { rows }) => {
+  withRows('an ended allocation can be restored', (t, { rows }) => {
     const live = allocationRow({ id: 1, first: 9n, hostname: 'web', details: detailsOf() })
     rows.insertAllocation(live)
     for (const end of [ended(null), ended(900)]) {
@@ -76,7 +77,7 @@ export function testAllocations(withRows: WithRows): void {
     }
   })
 
-  withRows('details come later, change and go', (t, { rows }) => {
+  withRows('details can be added, changed and removed', (t, { rows }) => {
     const plain = allocationRow({ id: 1, first: 9n })
     rows.insertAllocation(plain)
     for (const details of [detailsOf({ mac: 'a', formerMacs: ['b'] }), detailsOf(), null]) {
@@ -114,10 +115,10 @@ export function testClaims(withRows: WithRows): void {
         [0n, 0xffffffffn, 2, [2, 3]],
         [11n, 0xffffffffn, 1, [2]],
       ]
-      for (const [first, last, limit, wanted] of cases) {
+      for (const [first, last, limit, expected] of cases) {
         t.strictSame(
           ids(rows.claimsIn(1, first, last, limit)),
-          wanted,
+          expected,
           `${first}..${last}, ${limit}`,
         )
       }
@@ -182,7 +183,7 @@ export function testClaims(withRows: WithRows): void {
   })
 
   withRows(
-    'the image gives claims in (network, address) order with what a tree needs',
+    'the image gives claims in (network, address) order with the fields needed at startup',
     (t, { rows, image }) => {
       rows.insertAllocation(allocationRow({ id: 1, first: 10n, networkId: 11 }))
       rows.insertAllocation(allocationRow({ id: 2, first: 9n, networkId: 2, ...ended(900) }))
@@ -256,7 +257,7 @@ export function testSavepoint(withRows: WithRows): void {
     return id
   }
 
-  withRows('a savepoint that ends well keeps what was written', (t, { rows, changes }) => {
+  withRows('a committed savepoint keeps what was written', (t, { rows, changes }) => {
     rows.atomically(() => {
       writeSome(rows)
       t.equal(rows.allocation(1)?.id, 1, 'reads inside see writes inside')
@@ -268,7 +269,7 @@ export function testSavepoint(withRows: WithRows): void {
   })
 
   withRows(
-    'a savepoint that ends badly leaves no trace, sequences included',
+    'a rolled-back savepoint leaves no trace, sequences included',
     (t, { rows, image, changes }) => {
       writeSome(rows)
       rows.insertAllocation(
@@ -290,7 +291,7 @@ export function testSavepoint(withRows: WithRows): void {
       t.equal(changes().length, 1)
       t.equal(rows.changeCount(), 1)
       t.equal(rows.nextId('allocation'), 3)
-      t.equal(writeSome(rows), 4, 'and what follows is written as ever')
+      t.equal(writeSome(rows), 4, 'later writes work normally')
       t.equal(changes().length, 2)
     },
   )

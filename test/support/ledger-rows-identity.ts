@@ -1,4 +1,4 @@
-// What every implementation of IdentityRows must give: rows are replaced by their key, and read again as they were.
+// Contract tests for every implementation of IdentityRows: saving replaces a row by key, and rows read back unchanged.
 import type { ApiToken, User } from '../../src/ledger/index.js'
 import type { WithRows } from './ledger-rows-samples.js'
 
@@ -38,32 +38,35 @@ export function apiTokenRow(set: Partial<ApiToken> = {}): ApiToken {
 }
 
 export function testIdentityRows(withRows: WithRows): void {
-  withRows('users and API tokens are replaced by id, read in its order, and deleted', (t, made) => {
-    const { rows } = made
-    rows.users.save(userRow({ id: 2, username: 'berta', lastLoginMs: 5, lockedUntilMs: 9 }))
-    rows.users.save(userRow())
-    rows.users.save(userRow({ isActive: false, role: 'user', theme: 'light', failedLogins: 4 }))
-    rows.apiTokens.save(apiTokenRow({ id: 4, expiresMs: 77, description: 'CI' }))
-    rows.apiTokens.save(apiTokenRow({ id: 3, addresses: [] }))
-    const { users, apiTokens } = made.image().identity
-    t.strictSame(users, [
-      userRow({ isActive: false, role: 'user', theme: 'light', failedLogins: 4 }),
-      userRow({ id: 2, username: 'berta', lastLoginMs: 5, lockedUntilMs: 9 }),
-    ])
-    t.strictSame(apiTokens, [
-      apiTokenRow({ id: 3, addresses: [] }),
-      apiTokenRow({ id: 4, expiresMs: 77, description: 'CI' }),
-    ])
-    rows.users.delete(1)
-    rows.apiTokens.delete(4)
-    t.strictSame(
-      [made.image().identity.users.length, made.image().identity.apiTokens.length],
-      [1, 1],
-    )
-  })
+  withRows(
+    'users and API tokens are replaced by id, read in id order, and deleted',
+    (t, fixture) => {
+      const { rows } = fixture
+      rows.users.save(userRow({ id: 2, username: 'berta', lastLoginMs: 5, lockedUntilMs: 9 }))
+      rows.users.save(userRow())
+      rows.users.save(userRow({ isActive: false, role: 'user', theme: 'light', failedLogins: 4 }))
+      rows.apiTokens.save(apiTokenRow({ id: 4, expiresMs: 77, description: 'CI' }))
+      rows.apiTokens.save(apiTokenRow({ id: 3, addresses: [] }))
+      const { users, apiTokens } = fixture.image().identity
+      t.strictSame(users, [
+        userRow({ isActive: false, role: 'user', theme: 'light', failedLogins: 4 }),
+        userRow({ id: 2, username: 'berta', lastLoginMs: 5, lockedUntilMs: 9 }),
+      ])
+      t.strictSame(apiTokens, [
+        apiTokenRow({ id: 3, addresses: [] }),
+        apiTokenRow({ id: 4, expiresMs: 77, description: 'CI' }),
+      ])
+      rows.users.delete(1)
+      rows.apiTokens.delete(4)
+      t.strictSame(
+        [fixture.image().identity.users.length, fixture.image().identity.apiTokens.length],
+        [1, 1],
+      )
+    },
+  )
 
-  withRows('keys, revocations and failed logins are replaced and deleted by theirs', (t, made) => {
-    const { rows } = made
+  withRows('keys, revocations and failed logins are replaced and deleted by key', (t, fixture) => {
+    const { rows } = fixture
     const key = { id: 'k1', secret: 's', createdMs: 1, retiresMs: null }
     rows.signingKeys.save(key)
     rows.signingKeys.save({ ...key, retiresMs: 50 })
@@ -71,7 +74,7 @@ export function testIdentityRows(withRows: WithRows): void {
     rows.revocations.save({ tokenId: 'a', expiresMs: 6 })
     rows.loginFailures.save({ key: 'x', count: 1, sinceMs: 1 })
     rows.loginFailures.save({ key: 'x', count: 2, sinceMs: 1 })
-    const { signingKeys, revocations, loginFailures } = made.image().identity
+    const { signingKeys, revocations, loginFailures } = fixture.image().identity
     t.strictSame(signingKeys, [{ ...key, retiresMs: 50 }])
     t.strictSame(revocations, [
       { tokenId: 'a', expiresMs: 6 },
@@ -81,7 +84,7 @@ export function testIdentityRows(withRows: WithRows): void {
     rows.signingKeys.delete('k1')
     rows.revocations.delete('a')
     rows.loginFailures.delete('x')
-    t.strictSame(made.image().identity, {
+    t.strictSame(fixture.image().identity, {
       users: [],
       apiTokens: [],
       signingKeys: [],

@@ -1,4 +1,4 @@
-// What every implementation of ImportRows must give.
+// Contract tests for every implementation of ImportRows.
 import { type Import, partId } from '../../src/ledger/index.js'
 import type { WithRows } from './ledger-rows-samples.js'
 
@@ -25,7 +25,7 @@ export function testImportRows(withRows: WithRows): void {
     t.equal(imports.count(), 4)
   })
 
-  withRows('parts go with their import, and no others', (t, { rows }) => {
+  withRows('deleting the parts of one import leaves the others', (t, { rows }) => {
     const { parts } = rows.imports
     const part = (uid: string, at: number) => ({
       ...{ id: partId(uid, at), rows: 'r', steps: '[]', done: '[]', news: '{}' },

@@ -1,4 +1,5 @@
-// What every implementation of PersonalRows must give: what one has comes back, is counted by user, and is tidied away in slices.
+// Contract tests for every implementation of PersonalRows: per-user rows read back unchanged, are counted by user, and
+// are cleaned up in limited batches.
 import type {
   Crossing,
   LedgerRows,
@@ -65,9 +66,11 @@ export function ruleRow(set: Partial<NotificationRule> & { id: number }): Notifi
   }
 }
 
+/** Records that a resource has crossed a rule's threshold, so that the rule notifies only once. */
 const crossing = (ruleId: number, resourceId = 3): Crossing => ({
   ...{ ruleId, resourceType: 'region', resourceId },
 })
+/** Cutoff times at which nothing is old enough to delete. */
 const NEVER = { notificationsMs: 0, sharesMs: 0, deliveriesMs: 0, jobsMs: 0 }
 
 export function testPersonalRows(withRows: WithRows): void {
@@ -79,7 +82,7 @@ export function testPersonalRows(withRows: WithRows): void {
 }
 
 function testShares(withRows: WithRows): void {
-  withRows('a share comes back by id and token, as it was replaced, and goes', (t, { rows }) => {
+  withRows('a share is found by id and token, replaced and deleted', (t, { rows }) => {
     const { personal } = rows
     const full = shareRow({
       id: 2 ** 40,
@@ -108,7 +111,7 @@ function testShares(withRows: WithRows): void {
 }
 
 function testPreferences(withRows: WithRows): void {
-  withRows('preferences are one row a user, the last one saved', (t, { rows }) => {
+  withRows('preferences are one row per user, and the last save wins', (t, { rows }) => {
     t.equal(rows.preferences.byKey(1), null)
     const first = { userId: 1, document: '{}', updatedMs: 5, revision: 6 }
     rows.preferences.save(first)
@@ -119,8 +122,8 @@ function testPreferences(withRows: WithRows): void {
     t.strictSame(rows.preferences.byKey(2), { ...first, userId: 2 })
   })
 
-  withRows('saved filters are listed by user, the oldest first, within the limit', (t, made) => {
-    const { personal } = made.rows
+  withRows('saved filters are listed by user, the oldest first, within the limit', (t, fixture) => {
+    const { personal } = fixture.rows
     for (const id of [3, 1, 2]) personal.filters.save(filterRow({ id, name: `“${id}”` }))
     personal.filters.save(filterRow({ id: 4, userId: 2 }))
     t.strictSame(personal.filters.byKey(2), filterRow({ id: 2, name: '“2”' }))
@@ -133,33 +136,36 @@ function testPreferences(withRows: WithRows): void {
 }
 
 function testNotifications(withRows: WithRows): void {
-  withRows('notifications come back, are counted by user, and the oldest is found', (t, made) => {
-    const { personal } = made.rows
-    const read = notificationRow({
-      id: 2,
-      severity: 'critical',
-      readMs: 4,
-      resourceType: 'country',
-    })
-    personal.notifications.save(notificationRow({ id: 2 }))
-    personal.notifications.save(read)
-    personal.notifications.save(notificationRow({ id: 1, severity: 'info' }))
-    personal.notifications.save(notificationRow({ id: 3, userId: 2 }))
-    t.strictSame(personal.notifications.byKey(2), read)
-    t.strictSame(
-      [1, 2, 3].map(user => personal.notifications.count(user)),
-      [2, 1, 0],
-    )
-    t.equal(personal.notifications.oldest(1)?.id, 1)
-    personal.notifications.delete(1)
-    t.equal(personal.notifications.byKey(1), null)
-    t.equal(personal.notifications.oldest(1)?.id, 2)
-    t.equal(personal.notifications.oldest(3), null)
-  })
+  withRows(
+    'notifications come back, are counted by user, and the oldest is found',
+    (t, fixture) => {
+      const { personal } = fixture.rows
+      const read = notificationRow({
+        id: 2,
+        severity: 'critical',
+        readMs: 4,
+        resourceType: 'country',
+      })
+      personal.notifications.save(notificationRow({ id: 2 }))
+      personal.notifications.save(read)
+      personal.notifications.save(notificationRow({ id: 1, severity: 'info' }))
+      personal.notifications.save(notificationRow({ id: 3, userId: 2 }))
+      t.strictSame(personal.notifications.byKey(2), read)
+      t.strictSame(
+        [1, 2, 3].map(user => personal.notifications.count(user)),
+        [2, 1, 0],
+      )
+      t.equal(personal.notifications.oldest(1)?.id, 1)
+      personal.notifications.delete(1)
+      t.equal(personal.notifications.byKey(1), null)
+      t.equal(personal.notifications.oldest(1)?.id, 2)
+      t.equal(personal.notifications.oldest(3), null)
+    },
+  )
 }
 
 function testRules(withRows: WithRows): void {
-  withRows('a rule comes back as it was written, as it was replaced, and goes', (t, { rows }) => {
+  withRows('a rule is saved, replaced and deleted', (t, { rows }) => {
     const { personal } = rows
     const full = ruleRow({
       id: 1,
@@ -184,7 +190,7 @@ function testRules(withRows: WithRows): void {
     t.equal(personal.rules.count(1), 0)
   })
 
-  withRows('what a rule has told of is kept by rule, kind and id', (t, { rows }) => {
+  withRows('crossings are keyed by rule, resource type and id', (t, { rows }) => {
     const { personal } = rows
     const country: Crossing = { ruleId: 1, resourceType: 'country', resourceId: 3 }
     const has = () =>
@@ -203,7 +209,7 @@ function testRules(withRows: WithRows): void {
 }
 
 function testTidy(withRows: WithRows): void {
-  withRows('old notifications and shares go by age, within the limit', (t, { rows }) => {
+  withRows('old notifications and shares are deleted by age, within the limit', (t, { rows }) => {
     const { personal } = rows
     rows.users.save(userRow(1))
     for (const [id, ms] of [
@@ -230,19 +236,19 @@ function testTidy(withRows: WithRows): void {
     t.strictSame(left(), [[1], []])
   })
 
-  withRows('what is left of users that are gone goes, a slice at a time', (t, { rows }) => {
+  withRows('rows of deleted users are removed in batches', (t, { rows }) => {
     for (const id of [1, 2, 3]) rows.users.save(userRow(id))
-    for (const userId of [1, 2, 3]) giveAll(rows, userId)
+    for (const userId of [1, 2, 3]) saveOneOfEach(rows, userId)
     rows.users.delete(2)
     t.equal(rows.personal.tidyPersonal(NEVER, 2), 2)
     t.equal(rows.personal.tidyPersonal(NEVER, MANY), 4)
-    t.strictSame(kept(rows, 1), [true, true, true, true, true, true])
-    t.strictSame(kept(rows, 2), [false, false, false, false, false, false])
-    t.strictSame(kept(rows, 3), [true, true, true, true, true, true])
+    t.strictSame(whichRowsExist(rows, 1), [true, true, true, true, true, true])
+    t.strictSame(whichRowsExist(rows, 2), [false, false, false, false, false, false])
+    t.strictSame(whichRowsExist(rows, 3), [true, true, true, true, true, true])
     t.equal(rows.personal.tidyPersonal(NEVER, MANY), 0)
   })
 
-  withRows('what a rule that is gone has told of goes', (t, { rows }) => {
+  withRows('the crossings of a deleted rule are removed', (t, { rows }) => {
     const { personal } = rows
     rows.users.save(userRow(1))
     for (const id of [1, 2]) personal.rules.save(ruleRow({ id }))
@@ -257,7 +263,7 @@ function testTidy(withRows: WithRows): void {
     t.ok(personal.crossings.has(crossing(2)))
   })
 
-  withRows('attempts and jobs go in what is left of the slice', (t, { rows }) => {
+  withRows('attempts and jobs are deleted with the rest of the limit', (t, { rows }) => {
     rows.users.save(userRow(1))
     rows.personal.shares.save(shareRow({ id: 1, expiresMs: 5 }))
     rows.webhooks.insertAttempt(attemptRow({ id: 1, webhookId: 9, attemptedMs: 5 }))
@@ -270,8 +276,8 @@ function testTidy(withRows: WithRows): void {
   })
 }
 
-/** One of each kind, with the user's id. */
-function giveAll({ personal, preferences }: LedgerRows, userId: number): void {
+/** Saves one row of each kind for the user, with the user's id as its id. */
+function saveOneOfEach({ personal, preferences }: LedgerRows, userId: number): void {
   personal.shares.save(shareRow({ id: userId, userId }))
   preferences.save({ userId, document: '{}', updatedMs: 5, revision: 6 })
   personal.filters.save(filterRow({ id: userId, userId }))
@@ -280,7 +286,7 @@ function giveAll({ personal, preferences }: LedgerRows, userId: number): void {
   personal.crossings.add(crossing(userId))
 }
 
-function kept({ personal, preferences }: LedgerRows, userId: number): boolean[] {
+function whichRowsExist({ personal, preferences }: LedgerRows, userId: number): boolean[] {
   const things = [
     personal.shares.byKey(userId),
     preferences.byKey(userId),

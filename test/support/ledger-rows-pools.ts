@@ -1,4 +1,5 @@
-// The contract of LedgerRows about pools: blocks, claims that ended, number pools and their claims, deletions.
+// Contract tests for pools in LedgerRows: blocks, ended allocations, number pools and their numbers, pending deletions.
+// The image is what a ledger loads at startup.
 import type { Deletion, LedgerImage, LedgerRows } from '../../src/ledger/index.js'
 import {
   allocationRow,
@@ -42,13 +43,13 @@ export function testBlocks(withRows: WithRows): void {
     },
   )
 
-  withRows('a block that ended or is held back is live no more', (t, { rows }) => {
+  withRows('a block that ended or is on hold is no longer live', (t, { rows }) => {
     for (const id of [1, 2, 3]) rows.insertAllocation(block(id, id, BigInt(id * 4)))
     rows.updateAllocation({ ...block(1, 1, 4n), ...ended(null) })
     rows.updateAllocation({ ...block(3, 3, 12n), ...ended(900) })
     t.strictSame(ids(rows.liveBlocks(1, MANY)), [2])
     rows.updateAllocation(block(2, 12, 8n))
-    t.strictSame(rows.liveBlocks(1, MANY), [block(2, 12, 8n)], 'a blockId that came later')
+    t.strictSame(rows.liveBlocks(1, MANY), [block(2, 12, 8n)], 'the blockId can be updated')
   })
 
   withRows('the blocks of a deleted network are still found', (t, { rows, image }) => {
@@ -65,7 +66,7 @@ export function testBlocks(withRows: WithRows): void {
 
 export function testEndedClaims(withRows: WithRows): void {
   withRows(
-    'claims that ended come by (revision, id), with what a choice needs',
+    'ended claims are listed in (revision, id) order, with their ranges',
     (t, { rows, image }) => {
       const past = (id: number, revision: number, first: bigint) =>
         allocationRow({ id, first, last: first + 1n, kind: 'run', revision, ...ended(null) })
@@ -90,13 +91,16 @@ export function testEndedClaims(withRows: WithRows): void {
     },
   )
 
-  withRows('a hold that is over has ended at the revision of its end', (t, { rows, image }) => {
-    rows.insertAllocation(allocationRow({ id: 1, first: 1n, revision: 4 }))
-    rows.updateAllocation(allocationRow({ id: 1, first: 1n, revision: 6, ...ended(900) }))
-    t.strictSame(endedIds(image(), 1, 0), [])
-    rows.updateAllocation(allocationRow({ id: 1, first: 1n, revision: 8, ...ended(null) }))
-    t.strictSame(endedIds(image(), 1, 8), [1])
-  })
+  withRows(
+    'a held claim counts as ended from the revision that ends the hold',
+    (t, { rows, image }) => {
+      rows.insertAllocation(allocationRow({ id: 1, first: 1n, revision: 4 }))
+      rows.updateAllocation(allocationRow({ id: 1, first: 1n, revision: 6, ...ended(900) }))
+      t.strictSame(endedIds(image(), 1, 0), [])
+      rows.updateAllocation(allocationRow({ id: 1, first: 1n, revision: 8, ...ended(null) }))
+      t.strictSame(endedIds(image(), 1, 8), [1])
+    },
+  )
 }
 
 export function testNumbers(withRows: WithRows): void {
@@ -144,9 +148,9 @@ export function testNumbers(withRows: WithRows): void {
     t.strictSame(ids(rows.numberClaims(1, 2)), [1, 2])
     t.strictSame(rows.numberClaims(2, MANY), [numberRow({ id: 6, value: 2, poolId: 2 })])
     t.strictSame(rows.numberClaims(3, MANY), [])
-    const wanted = ['2: 1 7', '4: 1 8', '1: 1 50', '6: 2 2', '5: 11 1']
-    t.strictSame(numberTexts(image()), wanted, 'the image gives them by (pool, value)')
-    t.strictSame(numberTexts(image()), wanted, 'and can be read again')
+    const expected = ['2: 1 7', '4: 1 8', '1: 1 50', '6: 2 2', '5: 11 1']
+    t.strictSame(numberTexts(image()), expected, 'the image gives them by (pool, value)')
+    t.strictSame(numberTexts(image()), expected, 'and can be read again')
   })
 
   withRows('the numbers of a deleted pool are still found', (t, { rows, image }) => {
@@ -159,15 +163,20 @@ export function testNumbers(withRows: WithRows): void {
 }
 
 export function testDeletions(withRows: WithRows): void {
-  const ofNetwork = (networkId: number, revision: number): Deletion => {
+  const networkDeletion = (networkId: number, revision: number): Deletion => {
     return { kind: 'network', networkId, timeMs: 50, revision }
   }
-  const ofNumbers = (id: number, revision: number): Deletion => {
+  const numberPoolDeletion = (id: number, revision: number): Deletion => {
     return { kind: 'number-pool', pool: numberPoolRow({ id }), timeMs: 60, revision }
   }
 
   withRows('deletions come by (revision, kind, id) until they end', (t, { rows, image }) => {
-    const [a, b, c, d] = [ofNetwork(9, 4), ofNetwork(10, 4), ofNumbers(2, 4), ofNetwork(2, 5)]
+    const [a, b, c, d] = [
+      networkDeletion(9, 4),
+      networkDeletion(10, 4),
+      numberPoolDeletion(2, 4),
+      networkDeletion(2, 5),
+    ]
     for (const deletion of [d, c, b, a]) rows.saveDeletion(deletion)
     t.strictSame(rows.deletions(MANY), [a, b, c, d])
     t.strictSame(rows.deletions(2), [a, b])
@@ -182,31 +191,31 @@ export function testDeletions(withRows: WithRows): void {
     rows.networks.save(networkRow({ id, first: BigInt(id) << 24n, pool: poolFacet({ id }) }))
     rows.numberPools.save(numberPoolRow({ id }))
     rows.insertNumberClaim(numberRow({ id, value: id, poolId: id }))
-    rows.saveDeletion(ofNetwork(id, id))
+    rows.saveDeletion(networkDeletion(id, id))
     for (const sequence of ['pool', 'block', 'number-pool', 'number'] as const) {
       rows.nextId(sequence)
     }
   }
 
-  withRows('a savepoint that ends badly takes pools and numbers back too', (t, { rows, image }) => {
+  withRows('a rolled-back savepoint also restores pools and numbers', (t, { rows, image }) => {
     writeAll(rows, 1)
-    const before = () => {
+    const currentState = () => {
       const { networks, numberPools, deletions } = image()
       return [networks, numberPools, deletions, numberTexts(image())]
     }
-    const wanted = before()
+    const expected = currentState()
     rows.atomically(() => {
       writeAll(rows, 2)
       rows.updateNumberClaim(numberRow({ id: 1, value: 1, status: 'released', releasedMs: 3 }))
       rows.networks.save(networkRow({ id: 1, first: 1n << 24n }))
       rows.numberPools.delete(1)
-      rows.endDeletion(ofNetwork(1, 1))
+      rows.endDeletion(networkDeletion(1, 1))
       t.equal(rows.numberClaim(1, 1), null)
       return false
     })
-    t.strictSame(before(), wanted)
+    t.strictSame(currentState(), expected)
     t.strictSame(rows.numberClaim(1, 1), numberRow({ id: 1, value: 1 }))
-    t.strictSame(rows.deletions(MANY), [ofNetwork(1, 1)])
+    t.strictSame(rows.deletions(MANY), [networkDeletion(1, 1)])
     t.strictSame([rows.nextId('pool'), rows.nextId('block')], [2, 2])
     t.strictSame([rows.nextId('number-pool'), rows.nextId('number')], [2, 2])
   })

@@ -1,4 +1,5 @@
-// What every implementation of RegionRows must give, and rows of networks and claims about regions and hosts.
+// Contract tests for every implementation of RegionRows, and for the region and host fields of networks and
+// allocations.
 import type { Comment, Country, HostFacts, RegionFacet } from '../../src/ledger/index.js'
 import {
   allocationRow,
@@ -58,7 +59,7 @@ export const hostFacts: HostFacts = {
 }
 
 export function testRegionRows(withRows: WithRows): void {
-  withRows('countries are none while no number of theirs was given', (t, { rows, image }) => {
+  withRows('countries are null until the first country id is issued', (t, { rows, image }) => {
     t.equal(image().countries, null)
     const id = rows.nextId('country')
     rows.countries.save(countryRow({ id }))
@@ -67,7 +68,7 @@ export function testRegionRows(withRows: WithRows): void {
     t.strictSame(image().countries, [])
   })
 
-  withRows('countries are replaced by id and read in its order', (t, { rows, image }) => {
+  withRows('countries are replaced by id and read in id order', (t, { rows, image }) => {
     const [first, second] = [rows.nextId('country'), rows.nextId('country')]
     rows.countries.save(countryRow({ id: second, code: 'DE', xFirst: 0, xLast: 0 }))
     rows.countries.save(countryRow({ id: first }))
@@ -87,7 +88,7 @@ export function testRegionRows(withRows: WithRows): void {
     t.equal(regions.commentCount('region', 6), 0)
   })
 
-  withRows('names of hosts are those of live addresses and runs', (t, { rows }) => {
+  withRows('host names come from live addresses and ranges only', (t, { rows }) => {
     const row = (id: number, set: object) =>
       rows.insertAllocation(allocationRow({ id, first: 0x0a000000n + BigInt(100 - id), ...set }))
     row(1, { hostname: 'Web', networkId: 4 })
@@ -121,7 +122,7 @@ export function testRegionRows(withRows: WithRows): void {
     t.equal(image().networks[0]?.region, null)
   })
 
-  withRows('what is said of a host comes back with its allocation', (t, { rows }) => {
+  withRows('host details come back with their allocation', (t, { rows }) => {
     const live = allocationRow({ id: 1, first: 1n, details: detailsOf({ host: hostFacts }) })
     rows.insertAllocation(live)
     t.strictSame(rows.allocation(1), live)

@@ -1,5 +1,5 @@
-// What every implementation of ReservationRows must give: those that are active are found by address and by time, those that
-// are over by their id alone.
+// Contract tests for every implementation of ReservationRows: active reservations are found by address and by expiry
+// time, ended ones only by id.
 import type { LedgerImage, LedgerRows, Reservation } from '../../src/ledger/index.js'
 import { IPV6_LAST, ids, MANY, type WithRows } from './ledger-rows-samples.js'
 
@@ -28,7 +28,7 @@ export function reservationRow(
   }
 }
 
-type Site = Parameters<LedgerRows['reservationsOutside']>[0]
+type AddressScope = Parameters<LedgerRows['reservationsOutside']>[0]
 
 const ended = (status: Reservation['status']) =>
   ({ status, endedMs: 1_700_000_000_500, revision: 8 }) as const
@@ -62,7 +62,7 @@ export function testReservationRows(withRows: WithRows): void {
     t.equal(rows.reservation(2), null)
   })
 
-  withRows('active ones are found by address, up to the limit', (t, { rows }) => {
+  withRows('active reservations are found by address, up to the limit', (t, { rows }) => {
     for (const [id, first, networkId] of [
       [1, 30n, 1],
       [2, 10n, 1],
@@ -71,7 +71,7 @@ export function testReservationRows(withRows: WithRows): void {
     ] as const) {
       rows.insertReservation(reservationRow({ id, first, networkId }))
     }
-    for (const [first, last, limit, wanted] of [
+    for (const [first, last, limit, expected] of [
       [0n, 9n, MANY, []],
       [0n, 10n, MANY, [2]],
       [11n, 29n, MANY, [3]],
@@ -80,14 +80,14 @@ export function testReservationRows(withRows: WithRows): void {
       [31n, IPV6_LAST, MANY, []],
     ] as const) {
       const found = rows.reservationsIn(1, first, last, limit)
-      t.strictSame(ids(found), wanted, `${first}..${last}, ${limit}`)
+      t.strictSame(ids(found), expected, `${first}..${last}, ${limit}`)
     }
     t.strictSame(rows.reservationsIn(2, 0n, 99n, MANY), [rows.reservation(4)])
     t.strictSame(rows.reservationsIn(3, 0n, 99n, MANY), [])
   })
 
-  withRows('a CIDR is found by whatever overlaps it, before the addresses in it', (t, made) => {
-    const { rows } = made
+  withRows('a CIDR is found by whatever overlaps it, before the addresses in it', (t, fixture) => {
+    const { rows } = fixture
     const put = (id: number, first: bigint, prefixLength = 32, networkId = 1) =>
       rows.insertReservation(reservationRow({ id, first, prefixLength, networkId }))
     put(2, 16n)
@@ -99,7 +99,7 @@ export function testReservationRows(withRows: WithRows): void {
     put(9, 0n, 24, 3)
     put(6, 12n, 30, 2)
     put(7, 48n, 29)
-    for (const [first, last, limit, wanted] of [
+    for (const [first, last, limit, expected] of [
       [16n, 16n, MANY, [1, 2]],
       [17n, 17n, MANY, [1]],
       [31n, 31n, MANY, [1, 3]],
@@ -116,37 +116,44 @@ export function testReservationRows(withRows: WithRows): void {
       [56n, IPV6_LAST, MANY, []],
     ] as const) {
       const found = rows.reservationsIn(1, first, last, limit)
-      t.strictSame(ids(found), wanted, `${first}..${last}, ${limit}`)
+      t.strictSame(ids(found), expected, `${first}..${last}, ${limit}`)
     }
     t.strictSame(ids(rows.reservationsIn(3, 0n, 0n, 1)), [9], 'whichever was made first')
   })
 
-  withRows('those in no network are found by space and address', (t, { rows, image }) => {
-    const put = (id: number, set: Partial<Reservation> & { first: bigint }) =>
-      rows.insertReservation(reservationRow({ id, networkId: null, ...set }))
-    put(1, { first: 16n, prefixLength: 28 })
-    put(2, { first: 16n })
-    put(3, { first: 0n, prefixLength: 8, vrfId: 2 })
-    put(4, { first: 0n, prefixLength: 120, family: 6 })
-    put(5, { first: 20n, networkId: 9 })
-    put(6, { first: 24n, vrfId: 2 })
-    const found = (first: bigint, last: bigint, set: Partial<Site> = {}, limit = MANY) =>
-      ids(rows.reservationsOutside({ vrfId: 1, family: 4, first, last, ...set }, limit))
-    t.strictSame(found(20n, 30n), [1])
-    t.strictSame(found(0n, IPV6_LAST), [1, 2])
-    t.strictSame(found(0n, IPV6_LAST, {}, 1), [1])
-    t.strictSame(found(32n, 99n), [])
-    t.strictSame(found(20n, 30n, { vrfId: 2 }), [3, 6])
-    t.strictSame(found(20n, 30n, { family: 6 }), [4])
-    t.strictSame(found(20n, 30n, { vrfId: 3 }), [])
-    t.strictSame(keysOf(image()), [{ id: 5, networkId: 9, first: 20n }], 'a load takes no others')
-    const moved = reservationRow({ id: 1, first: 16n, prefixLength: 28, networkId: 9 })
-    rows.updateReservation(moved)
-    t.strictSame(found(0n, 99n), [2])
-    t.strictSame(rows.reservationsIn(9, 17n, 17n, MANY), [moved])
-  })
+  withRows(
+    'reservations outside any network are found by VRF and address',
+    (t, { rows, image }) => {
+      const put = (id: number, set: Partial<Reservation> & { first: bigint }) =>
+        rows.insertReservation(reservationRow({ id, networkId: null, ...set }))
+      put(1, { first: 16n, prefixLength: 28 })
+      put(2, { first: 16n })
+      put(3, { first: 0n, prefixLength: 8, vrfId: 2 })
+      put(4, { first: 0n, prefixLength: 120, family: 6 })
+      put(5, { first: 20n, networkId: 9 })
+      put(6, { first: 24n, vrfId: 2 })
+      const found = (first: bigint, last: bigint, set: Partial<AddressScope> = {}, limit = MANY) =>
+        ids(rows.reservationsOutside({ vrfId: 1, family: 4, first, last, ...set }, limit))
+      t.strictSame(found(20n, 30n), [1])
+      t.strictSame(found(0n, IPV6_LAST), [1, 2])
+      t.strictSame(found(0n, IPV6_LAST, {}, 1), [1])
+      t.strictSame(found(32n, 99n), [])
+      t.strictSame(found(20n, 30n, { vrfId: 2 }), [3, 6])
+      t.strictSame(found(20n, 30n, { family: 6 }), [4])
+      t.strictSame(found(20n, 30n, { vrfId: 3 }), [])
+      t.strictSame(
+        keysOf(image()),
+        [{ id: 5, networkId: 9, first: 20n }],
+        'the image has only reservations inside a network',
+      )
+      const moved = reservationRow({ id: 1, first: 16n, prefixLength: 28, networkId: 9 })
+      rows.updateReservation(moved)
+      t.strictSame(found(0n, 99n), [2])
+      t.strictSame(rows.reservationsIn(9, 17n, 17n, MANY), [moved])
+    },
+  )
 
-  withRows('they keep address order in the whole of IPv6', (t, { rows }) => {
+  withRows('address order holds across the whole IPv6 range', (t, { rows }) => {
     const firsts = [IPV6_LAST, 0n, 1n << 127n, 1n << 64n, 255n, 256n]
     firsts.forEach((first, at) => {
       rows.insertReservation(reservationRow({ id: at + 1, family: 6, first }))
@@ -154,7 +161,7 @@ export function testReservationRows(withRows: WithRows): void {
     t.strictSame(ids(rows.reservationsIn(1, 0n, IPV6_LAST, MANY)), [2, 5, 6, 4, 3, 1])
   })
 
-  withRows('one that moved is found in its new network only', (t, { rows, image }) => {
+  withRows('a moved reservation is found in its new network only', (t, { rows, image }) => {
     rows.insertReservation(reservationRow({ id: 1, first: 10n }))
     rows.updateReservation(reservationRow({ id: 1, first: 10n, networkId: 2, revision: 9 }))
     t.strictSame(ids(rows.reservationsIn(1, 0n, 99n, MANY)), [])
@@ -164,8 +171,8 @@ export function testReservationRows(withRows: WithRows): void {
     t.strictSame(keysOf(image()), [{ id: 1, networkId: 2, first: 10n }])
   })
 
-  withRows('one that is over is history: found by its id, and nowhere else', (t, made) => {
-    const { rows, image } = made
+  withRows('an ended reservation is found only by its id', (t, fixture) => {
+    const { rows, image } = fixture
     const ends = {
       2: ended('expired'),
       3: { ...ended('converted'), allocationId: 77, madeNetworkId: 78 },
@@ -190,7 +197,7 @@ export function testReservationRows(withRows: WithRows): void {
     )
   })
 
-  withRows('one that is over may be hidden', (t, { rows }) => {
+  withRows('an ended reservation may be hidden', (t, { rows }) => {
     const row = reservationRow({ id: 1, first: 0n, prefixLength: 24, networkId: null })
     rows.insertReservation(row)
     const over = { ...row, ...ended('converted'), madeNetworkId: 5 }
@@ -200,7 +207,7 @@ export function testReservationRows(withRows: WithRows): void {
     t.strictSame(ids(rows.dueReservations(Number.MAX_SAFE_INTEGER, MANY)), [])
   })
 
-  withRows('what has no row is not replaced', (t, { rows }) => {
+  withRows('updating a missing reservation throws', (t, { rows }) => {
     t.throws(() => rows.updateReservation(reservationRow({ id: 1, first: 1n })))
     t.throws(() =>
       rows.updateReservation(reservationRow({ id: 1, first: 1n, ...ended('expired') })),
@@ -208,7 +215,7 @@ export function testReservationRows(withRows: WithRows): void {
     t.equal(rows.reservation(1), null)
   })
 
-  withRows('those that are due come by (time, id), up to the limit', (t, { rows }) => {
+  withRows('due reservations are listed in (time, id) order, up to the limit', (t, { rows }) => {
     for (const [id, expiresMs] of [
       [1, 30],
       [2, 10],
@@ -225,7 +232,7 @@ export function testReservationRows(withRows: WithRows): void {
     t.strictSame(ids(rows.dueReservations(99, MANY)), [3, 1, 5, 2])
   })
 
-  withRows('an image has the active ones in id order', (t, { rows, image }) => {
+  withRows('the startup image has the active reservations in id order', (t, { rows, image }) => {
     t.strictSame(keysOf(image()), [])
     const range = { id: 4, family: 6, first: 1n << 64n, prefixLength: 64, networkId: 4 } as const
     rows.insertReservation(reservationRow(range))
@@ -241,7 +248,7 @@ export function testReservationRows(withRows: WithRows): void {
     ])
   })
 
-  withRows('what a savepoint undoes was never there', (t, { rows, image }) => {
+  withRows('a rolled-back savepoint leaves no trace', (t, { rows, image }) => {
     rows.insertReservation(reservationRow({ id: rows.nextId('reservation'), first: 1n }))
     rows.atomically(() => {
       rows.updateReservation(reservationRow({ id: 1, first: 1n, ...ended('cancelled') }))

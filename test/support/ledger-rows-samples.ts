@@ -1,4 +1,4 @@
-// What the suites of LedgerRows share: the factory's type and rows to write.
+// Types and sample rows shared by the LedgerRows contract tests.
 import type { Test } from 'tap'
 import type {
   Allocation,
@@ -18,7 +18,7 @@ export type RowsUnderTest = {
   readonly rows: LedgerRows
   /** What a ledger that opens now would load, read from the rows afresh. */
   image(): LedgerImage
-  /** The kept history, oldest first, in the ledger's own terms (no hashes, no anchor). */
+  /** The retained history, oldest first, as the ledger wrote it (without the store's hash chain). */
   changes(): readonly Change[]
   close(): void | Promise<void>
 }
@@ -27,19 +27,20 @@ export type RowsUnderTest = {
 export type RowsFactory = () => RowsUnderTest | Promise<RowsUnderTest>
 
 /** Runs a named test on fresh rows. */
-export type WithRows = (name: string, body: (t: Test, made: RowsUnderTest) => void) => unknown
+export type WithRows = (name: string, body: (t: Test, fixture: RowsUnderTest) => void) => unknown
 
 export const IPV6_LAST = (1n << 128n) - 1n
+/** A limit higher than any test's row count. */
 export const MANY = 1000
 
 export function allocationRow(
-  set: Partial<Allocation> & { id: number; first: bigint },
+  overrides: Partial<Allocation> & { id: number; first: bigint },
 ): Allocation {
   return {
     networkId: 1,
     vrfId: 1,
     family: 4,
-    last: set.first,
+    last: overrides.first,
     kind: 'address',
     prefixLength: null,
     blockId: null,
@@ -54,14 +55,14 @@ export function allocationRow(
     releasedMs: null,
     heldUntilMs: null,
     revision: 7,
-    ...set,
+    ...overrides,
   }
 }
 
 export const ended = (heldUntilMs: number | null) =>
   ({ status: 'released', releasedMs: 1_700_000_000_500, heldUntilMs }) as const
 
-export function networkRow(set: Partial<Network> & { id: number }): Network {
+export function networkRow(overrides: Partial<Network> & { id: number }): Network {
   return {
     vrfId: 1,
     family: 4,
@@ -76,26 +77,33 @@ export function networkRow(set: Partial<Network> & { id: number }): Network {
     createdMs: 1_700_000_000_000,
     updatedMs: 1_700_000_000_001,
     revision: 3,
-    ...set,
+    ...overrides,
   }
 }
 
-export function poolFacet(set: Partial<PoolFacet> & { id: number }): PoolFacet {
+export function poolFacet(overrides: Partial<PoolFacet> & { id: number }): PoolFacet {
   return {
-    name: `pool ${set.id}`,
+    name: `pool ${overrides.id}`,
     description: null,
     strategy: 'first',
     strategyRevision: 3,
     createdMs: 1_700_000_000_002,
-    ...set,
+    ...overrides,
   }
 }
 
-export function subnetFacet(set: Partial<SubnetFacet> = {}): SubnetFacet {
-  return { gateway: null, vlanId: null, location: null, customFields: {}, createdBy: null, ...set }
+export function subnetFacet(overrides: Partial<SubnetFacet> = {}): SubnetFacet {
+  return {
+    gateway: null,
+    vlanId: null,
+    location: null,
+    customFields: {},
+    createdBy: null,
+    ...overrides,
+  }
 }
 
-export function detailsOf(set: Partial<AllocationDetails> = {}): AllocationDetails {
+export function detailsOf(overrides: Partial<AllocationDetails> = {}): AllocationDetails {
   return {
     mac: null,
     formerMacs: [],
@@ -105,13 +113,13 @@ export function detailsOf(set: Partial<AllocationDetails> = {}): AllocationDetai
     allocatedBy: null,
     releaseReason: null,
     host: null,
-    ...set,
+    ...overrides,
   }
 }
 
-export function numberPoolRow(set: Partial<NumberPool> & { id: number }): NumberPool {
+export function numberPoolRow(overrides: Partial<NumberPool> & { id: number }): NumberPool {
   return {
-    name: `numbers ${set.id}`,
+    name: `numbers ${overrides.id}`,
     description: null,
     kind: 'rt',
     format: 0,
@@ -122,11 +130,13 @@ export function numberPoolRow(set: Partial<NumberPool> & { id: number }): Number
     updatedMs: 1_700_000_000_001,
     revision: 4,
     details: null,
-    ...set,
+    ...overrides,
   }
 }
 
-export function numberRow(set: Partial<NumberClaim> & { id: number; value: number }): NumberClaim {
+export function numberRow(
+  overrides: Partial<NumberClaim> & { id: number; value: number },
+): NumberClaim {
   return {
     poolId: 1,
     description: null,
@@ -137,7 +147,7 @@ export function numberRow(set: Partial<NumberClaim> & { id: number; value: numbe
     releasedMs: null,
     revision: 5,
     details: null,
-    ...set,
+    ...overrides,
   }
 }
 
@@ -150,7 +160,7 @@ export function granted(revision: number, allocation: Allocation): Outcome {
   }
 }
 
-export function changeRow(set: { revision: number; n: number; timeMs: number }): Change {
+export function changeRow(overrides: { revision: number; n: number; timeMs: number }): Change {
   return {
     origin: { actor: 'alice', clientAddress: '192.0.2.1', userAgent: null },
     action: 'allocation.updated',
@@ -158,7 +168,7 @@ export function changeRow(set: { revision: number; n: number; timeMs: number }):
     entityId: 5,
     before: { id: 5, hostname: null, tags: [], shared: true },
     after: { id: 5, hostname: 'web “1” \u{1f310}', tags: ['a', 'b=c'], shared: false },
-    ...set,
+    ...overrides,
   }
 }
 

@@ -28,17 +28,17 @@ import { testJobRows, testWebhookRows } from './ledger-rows-webhooks.js'
 export type { RowsFactory, RowsUnderTest } from './ledger-rows-samples.js'
 
 export function testLedgerRows(t: Test, factory: RowsFactory): void {
-  const withRows = (name: string, body: (t: Test, made: RowsUnderTest) => void) =>
+  const withRows = (name: string, body: (t: Test, fixture: RowsUnderTest) => void) =>
     t.test(name, async t => {
-      const made = await factory()
+      const fixture = await factory()
       try {
-        body(t, made)
+        body(t, fixture)
       } finally {
-        await made.close()
+        await fixture.close()
       }
     })
 
-  testNouns(withRows)
+  testEntities(withRows)
   testAllocations(withRows)
   testClaims(withRows)
   testDueClaims(withRows)
@@ -61,8 +61,8 @@ export function testLedgerRows(t: Test, factory: RowsFactory): void {
   testSavepoint(withRows)
 }
 
-function testNouns(withRows: WithRows): void {
-  withRows('every sequence counts from 1 by itself', (t, { rows }) => {
+function testEntities(withRows: WithRows): void {
+  withRows('each id sequence counts from 1, independently', (t, { rows }) => {
     t.strictSame([rows.nextId('vrf'), rows.nextId('network'), rows.nextId('network')], [1, 1, 2])
     t.strictSame([rows.nextId('allocation'), rows.nextId('vrf'), rows.nextId('network')], [1, 2, 3])
     const others = [
@@ -72,21 +72,21 @@ function testNouns(withRows: WithRows): void {
       ...(['country', 'comment'] as const),
       ...(['share', 'filter', 'notification', 'rule'] as const),
     ]
-    for (const wanted of [1, 2]) {
+    for (const expected of [1, 2]) {
       t.strictSame(
         others.map(sequence => rows.nextId(sequence)),
-        others.map(() => wanted),
+        others.map(() => expected),
       )
     }
   })
 
-  withRows('a number is not given again when its entity is deleted', (t, { rows }) => {
+  withRows('an id is not reused after its entity is deleted', (t, { rows }) => {
     rows.networks.save(networkRow({ id: rows.nextId('network') }))
     rows.networks.delete(1)
     t.equal(rows.nextId('network'), 2)
   })
 
-  withRows('an empty image knows no cluster and nothing else', (t, { image }) => {
+  withRows('the startup image of empty rows is empty', (t, { image }) => {
     const { cluster, vrfs, networks, sessions, numberPools, deletions } = image()
     t.strictSame(
       { cluster, vrfs, networks, sessions, numberPools, deletions },
@@ -98,7 +98,7 @@ function testNouns(withRows: WithRows): void {
     t.strictSame([...image().reservations()], [])
   })
 
-  withRows('the cluster identity is kept whole, the last one saved', (t, { rows, image }) => {
+  withRows('the cluster identity is stored whole, and the last save wins', (t, { rows, image }) => {
     const member = { nodeId: 1, raftAddress: '[::1]:5001', apiAddress: 'a:8080', dataUuid: 'd-1' }
     rows.saveCluster({ clusterId: 100, clusterUuid: 'u-1', members: [] })
     const identity = {
@@ -154,24 +154,21 @@ function testNouns(withRows: WithRows): void {
     },
   )
 
-  withRows(
-    'a network keeps its pool, a new one in its place, and none again',
-    (t, { rows, image }) => {
-      const found = () => image().networks.map(network => network.pool)
-      const plain = networkRow({ id: 1 })
-      const first = poolFacet({ id: 7, name: 'Büro “a”/%\u{1f310}' })
-      rows.networks.save({ ...plain, pool: first })
-      t.strictSame(found(), [first])
-      const second = poolFacet({ id: 8, description: '', strategy: 'least_recently_released' })
-      rows.networks.save({ ...plain, pool: { ...second, strategyRevision: 2 ** 40 } })
-      t.strictSame(found(), [{ ...second, strategyRevision: 2 ** 40 }])
-      rows.networks.save(plain)
-      t.strictSame(image().networks, [plain])
-    },
-  )
+  withRows('a network’s pool can be set, replaced and removed', (t, { rows, image }) => {
+    const found = () => image().networks.map(network => network.pool)
+    const plain = networkRow({ id: 1 })
+    const first = poolFacet({ id: 7, name: 'Büro “a”/%\u{1f310}' })
+    rows.networks.save({ ...plain, pool: first })
+    t.strictSame(found(), [first])
+    const second = poolFacet({ id: 8, description: '', strategy: 'least_recently_released' })
+    rows.networks.save({ ...plain, pool: { ...second, strategyRevision: 2 ** 40 } })
+    t.strictSame(found(), [{ ...second, strategyRevision: 2 ** 40 }])
+    rows.networks.save(plain)
+    t.strictSame(image().networks, [plain])
+  })
 
-  withRows('a network keeps its subnet, an empty one too, and none again', (t, made) => {
-    const { rows, image } = made
+  withRows('a network’s subnet fields can be set, emptied and removed', (t, fixture) => {
+    const { rows, image } = fixture
     const plain = networkRow({ id: 1, family: 6, first: 0n, prefixLength: 0 })
     const full = subnetFacet({
       gateway: IPV6_LAST,
@@ -190,60 +187,73 @@ function testNouns(withRows: WithRows): void {
 }
 
 function testHistory(withRows: WithRows): void {
-  withRows('Changes are kept in order with their images', (t, { rows, changes }) => {
-    const written: Change[] = [
-      { ...changeRow({ revision: 1, n: 0, timeMs: 10 }), before: null },
-      changeRow({ revision: 1, n: 1, timeMs: 10 }),
-      { ...changeRow({ revision: 4, n: 0, timeMs: 20 }), after: null, entity: 'network' },
-    ]
-    for (const change of written) rows.addChange(change)
-    t.strictSame(changes(), written)
-  })
+  withRows(
+    'Changes are kept in order with their before and after values',
+    (t, { rows, changes }) => {
+      const written: Change[] = [
+        { ...changeRow({ revision: 1, n: 0, timeMs: 10 }), before: null },
+        changeRow({ revision: 1, n: 1, timeMs: 10 }),
+        { ...changeRow({ revision: 4, n: 0, timeMs: 20 }), after: null, entity: 'network' },
+      ]
+      for (const change of written) rows.addChange(change)
+      t.strictSame(changes(), written)
+    },
+  )
 
-  withRows('pruning takes the oldest Changes first and says how many', (t, { rows, changes }) => {
-    for (let at = 1; at <= 5; at += 1) {
-      rows.addChange(changeRow({ revision: at, n: 0, timeMs: at * 10 }))
-      rows.addChange(changeRow({ revision: at, n: 1, timeMs: at * 10 }))
-    }
-    const left = () => changes().map(change => [change.revision, change.n])
-    const prune = (beforeMs: number, limit = MANY) =>
-      rows.pruneChanges({ beforeMs, excess: 0, limit })
-    t.equal(prune(10), 0, 'a Change of that very time is not older')
-    t.equal(prune(31, 3), 3)
-    t.strictSame(left()[0], [2, 1])
-    t.equal(prune(31), 3)
-    t.strictSame(left(), [
-      [4, 0],
-      [4, 1],
-      [5, 0],
-      [5, 1],
-    ])
-    rows.addChange(changeRow({ revision: 6, n: 0, timeMs: 60 }))
-    t.equal(prune(1000), 5)
-    t.strictSame(left(), [])
-    t.equal(rows.changeCount(), 0)
-    rows.addChange(changeRow({ revision: 7, n: 0, timeMs: 70 }))
-    t.strictSame(left(), [[7, 0]])
-    t.equal(rows.changeCount(), 1)
-  })
+  withRows(
+    'pruning takes the oldest Changes first and returns the count',
+    (t, { rows, changes }) => {
+      for (let at = 1; at <= 5; at += 1) {
+        rows.addChange(changeRow({ revision: at, n: 0, timeMs: at * 10 }))
+        rows.addChange(changeRow({ revision: at, n: 1, timeMs: at * 10 }))
+      }
+      const left = () => changes().map(change => [change.revision, change.n])
+      const prune = (beforeMs: number, limit = MANY) =>
+        rows.pruneChanges({ beforeMs, excess: 0, limit })
+      t.equal(prune(10), 0, 'the cutoff is exclusive')
+      t.equal(prune(31, 3), 3)
+      t.strictSame(left()[0], [2, 1])
+      t.equal(prune(31), 3)
+      t.strictSame(left(), [
+        [4, 0],
+        [4, 1],
+        [5, 0],
+        [5, 1],
+      ])
+      rows.addChange(changeRow({ revision: 6, n: 0, timeMs: 60 }))
+      t.equal(prune(1000), 5)
+      t.strictSame(left(), [])
+      t.equal(rows.changeCount(), 0)
+      rows.addChange(changeRow({ revision: 7, n: 0, timeMs: 70 }))
+      t.strictSame(left(), [[7, 0]])
+      t.equal(rows.changeCount(), 1)
+    },
+  )
 
-  withRows('what is in excess goes whatever its age, within the limit', (t, { rows, changes }) => {
-    for (let at = 1; at <= 8; at += 1) {
-      rows.addChange(changeRow({ revision: at, n: 0, timeMs: at * 10 }))
-    }
-    const oldest = () => changes()[0]?.revision
-    t.equal(rows.pruneChanges({ beforeMs: 0, excess: 2, limit: MANY }), 2)
-    t.equal(oldest(), 3)
-    t.equal(
-      rows.pruneChanges({ beforeMs: 51, excess: 1, limit: MANY }),
-      3,
-      'the older ones are more',
-    )
-    t.equal(rows.pruneChanges({ beforeMs: 61, excess: 2, limit: 1 }), 1)
-    t.equal(oldest(), 7)
-    t.equal(rows.pruneChanges({ beforeMs: 0, excess: 9, limit: MANY }), 2, 'no more than there are')
-    t.equal(rows.changeCount(), 0)
-  })
+  withRows(
+    'excess Changes are pruned regardless of age, within the limit',
+    (t, { rows, changes }) => {
+      for (let at = 1; at <= 8; at += 1) {
+        rows.addChange(changeRow({ revision: at, n: 0, timeMs: at * 10 }))
+      }
+      const oldest = () => changes()[0]?.revision
+      t.equal(rows.pruneChanges({ beforeMs: 0, excess: 2, limit: MANY }), 2)
+      t.equal(oldest(), 3)
+      t.equal(
+        rows.pruneChanges({ beforeMs: 51, excess: 1, limit: MANY }),
+        3,
+        'more are too old than are in excess',
+      )
+      t.equal(rows.pruneChanges({ beforeMs: 61, excess: 2, limit: 1 }), 1)
+      t.equal(oldest(), 7)
+      t.equal(
+        rows.pruneChanges({ beforeMs: 0, excess: 9, limit: MANY }),
+        2,
+        'no more than there are',
+      )
+      t.equal(rows.changeCount(), 0)
+    },
+  )
 }
 
 function testSessions(withRows: WithRows): void {
@@ -269,7 +279,7 @@ function testSessions(withRows: WithRows): void {
       },
     },
   }
-  const kept = (image: LedgerImage) =>
+  const sessionsOf = (image: LedgerImage) =>
     [...image.sessions]
       .sort((a, b) => a.nodeId - b.nodeId)
       .map(({ nodeId, start, awaitedFrom, outcomes }) => {
@@ -282,7 +292,7 @@ function testSessions(withRows: WithRows): void {
     rows.saveOutcome(1, 1, 0, answer(5))
     rows.saveOutcome(1, 1, 4, refused)
     rows.saveOutcome(2, 7, 3, answer(6))
-    t.strictSame(kept(image()), [
+    t.strictSame(sessionsOf(image()), [
       {
         nodeId: 1,
         start: 1,
@@ -297,14 +307,14 @@ function testSessions(withRows: WithRows): void {
   })
 
   withRows(
-    'outcomes below the mark go; a newer start drops the older session',
+    'outcomes below awaitedFrom are deleted; a newer start drops the older session',
     (t, { rows, image }) => {
       rows.saveSession(1, 1, 0)
       rows.saveSession(2, 1, 0)
       for (const sequence of [0, 1, 2, 5]) rows.saveOutcome(1, 1, sequence, answer(sequence + 1))
       rows.saveOutcome(2, 1, 0, answer(20))
       rows.saveSession(1, 1, 2)
-      t.strictSame(kept(image())[0], {
+      t.strictSame(sessionsOf(image())[0], {
         nodeId: 1,
         start: 1,
         awaitedFrom: 2,
@@ -315,7 +325,7 @@ function testSessions(withRows: WithRows): void {
       })
       rows.saveSession(1, 2, 0)
       rows.saveOutcome(1, 2, 0, answer(30))
-      t.strictSame(kept(image()), [
+      t.strictSame(sessionsOf(image()), [
         { nodeId: 1, start: 2, awaitedFrom: 0, outcomes: [[0, answer(30)]] },
         { nodeId: 2, start: 1, awaitedFrom: 0, outcomes: [[0, answer(20)]] },
       ])
@@ -358,18 +368,22 @@ function testIdempotency(withRows: WithRows): void {
     t.equal(rows.idempotencyCount(), 1)
   })
 
-  withRows('records in excess go whatever their age, within the limit', (t, { rows }) => {
+  withRows('excess records are pruned regardless of age, within the limit', (t, { rows }) => {
     for (const [at, scope] of ['f', 'a', 'e', 'b', 'd', 'c'].entries()) {
       rows.saveIdempotencyRecord(record(scope, at < 2 ? 10 : at * 10))
     }
     const left = () =>
       ['a', 'b', 'c', 'd', 'e', 'f'].filter(scope => rows.idempotencyRecord(scope) !== null)
     t.equal(rows.pruneIdempotency({ beforeMs: 0, excess: 1, limit: MANY }), 1)
-    t.strictSame(left(), ['b', 'c', 'd', 'e', 'f'], 'the same time, the lower scope')
+    t.strictSame(
+      left(),
+      ['b', 'c', 'd', 'e', 'f'],
+      'at equal times the lower scope is pruned first',
+    )
     t.equal(
       rows.pruneIdempotency({ beforeMs: 21, excess: 1, limit: MANY }),
       2,
-      'older ones are more',
+      'more are too old than are in excess',
     )
     t.equal(rows.pruneIdempotency({ beforeMs: 31, excess: 3, limit: 2 }), 2)
     t.strictSame(left(), ['c'])

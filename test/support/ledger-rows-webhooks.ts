@@ -1,4 +1,4 @@
-// What every implementation of WebhookRows and JobRows must give.
+// Contract tests for every implementation of WebhookRows and JobRows.
 import type {
   DeliveryAttempt,
   LedgerRows,
@@ -83,7 +83,7 @@ export function userRow(id: number): User {
   }
 }
 
-/** All that there is of the kind that `personal.tidy` takes of webhooks and jobs. */
+/** Runs the cleanup with cutoffs for deliveries and jobs only. @returns how many rows it deleted */
 function tidy(rows: LedgerRows, before: { deliveriesMs?: number; jobsMs?: number }, limit = MANY) {
   const none = { notificationsMs: 0, sharesMs: 0, deliveriesMs: 0, jobsMs: 0 }
   return rows.personal.tidyPersonal({ ...none, ...before }, limit)
@@ -125,7 +125,7 @@ export function testWebhookRows(withRows: WithRows): void {
     )
   })
 
-  withRows('what waits is found by its place, replaced, and ended', (t, { rows }) => {
+  withRows('a pending delivery is found by its position, replaced, and ended', (t, { rows }) => {
     const { webhooks } = rows
     const [first, second] = [pendingRow(1, 2 ** 38, 4094), pendingRow(1, 9, 1)]
     for (const one of [first, second, pendingRow(2, 9, 1)]) webhooks.savePendingDelivery(one)
@@ -143,47 +143,44 @@ export function testWebhookRows(withRows: WithRows): void {
     t.equal(webhooks.pendingCount(2), 1)
     webhooks.saveWebhook(webhookRow({ id: 2 }))
     webhooks.deleteWebhook(2)
-    t.equal(webhooks.pendingCount(2), 0, 'it goes with its webhook')
+    t.equal(webhooks.pendingCount(2), 0, 'deleted along with the webhook')
   })
 
-  withRows('an attempt is made once', (t, { rows }) => {
+  withRows('an attempt cannot be inserted twice', (t, { rows }) => {
     rows.webhooks.insertAttempt(attemptRow({ id: 1 }))
     t.throws(() => rows.webhooks.insertAttempt(attemptRow({ id: 1 })))
   })
 
-  withRows(
-    'attempts go by age, the oldest first, those of webhooks that are gone before',
-    (t, made) => {
-      const { rows } = made
-      const { webhooks } = rows
-      rows.users.save(userRow(1))
-      webhooks.saveWebhook(webhookRow({ id: 1 }))
-      for (const [id, webhookId, attemptedMs] of [
-        [1, 1, 30],
-        [2, 1, 10],
-        [3, 2, 99],
-        [4, 1, 20],
-        [5, 3, 5],
-      ] as const)
-        webhooks.insertAttempt(attemptRow({ id, webhookId, attemptedMs }))
-      const isThere = (id: number) => {
-        try {
-          webhooks.insertAttempt(attemptRow({ id }))
-        } catch {
-          return true
-        }
-        return false
+  withRows('attempts of deleted webhooks are removed first, then the oldest', (t, fixture) => {
+    const { rows } = fixture
+    const { webhooks } = rows
+    rows.users.save(userRow(1))
+    webhooks.saveWebhook(webhookRow({ id: 1 }))
+    for (const [id, webhookId, attemptedMs] of [
+      [1, 1, 30],
+      [2, 1, 10],
+      [3, 2, 99],
+      [4, 1, 20],
+      [5, 3, 5],
+    ] as const)
+      webhooks.insertAttempt(attemptRow({ id, webhookId, attemptedMs }))
+    const isThere = (id: number) => {
+      try {
+        webhooks.insertAttempt(attemptRow({ id }))
+      } catch {
+        return true
       }
-      t.equal(tidy(rows, { deliveriesMs: 10 }, 1), 1)
-      t.equal(tidy(rows, { deliveriesMs: 10 }), 1, 'that very time is not before it')
-      t.strictSame([3, 5].map(isThere), [false, false])
-      t.equal(tidy(rows, { deliveriesMs: 30 }, 1), 1)
-      t.equal(isThere(2), false)
-      t.equal(isThere(4), true)
-    },
-  )
+      return false
+    }
+    t.equal(tidy(rows, { deliveriesMs: 10 }, 1), 1)
+    t.equal(tidy(rows, { deliveriesMs: 10 }), 1, 'the cutoff is exclusive')
+    t.strictSame([3, 5].map(isThere), [false, false])
+    t.equal(tidy(rows, { deliveriesMs: 30 }, 1), 1)
+    t.equal(isThere(2), false)
+    t.equal(isThere(4), true)
+  })
 
-  withRows('webhooks and jobs of users that are gone go, a slice at a time', (t, { rows }) => {
+  withRows('webhooks and jobs of deleted users are removed in batches', (t, { rows }) => {
     const { webhooks, jobs } = rows
     rows.users.save(userRow(2))
     for (const [id, userId] of [
@@ -248,7 +245,7 @@ export function testJobRows(withRows: WithRows): void {
     )
   })
 
-  withRows('jobs go when they have been over for long, the oldest first', (t, { rows }) => {
+  withRows('jobs that finished long ago are deleted, oldest first', (t, { rows }) => {
     const { jobs } = rows
     rows.users.save(userRow(1))
     for (const [id, completedMs] of [
@@ -259,7 +256,7 @@ export function testJobRows(withRows: WithRows): void {
     ] as const)
       jobs.save(jobRow({ id, completedMs }))
     const left = () => [1, 2, 3, 4].filter(id => jobs.byKey(id) !== null)
-    t.equal(tidy(rows, { jobsMs: 10 }), 0, 'that very time is not before it')
+    t.equal(tidy(rows, { jobsMs: 10 }), 0, 'the cutoff is exclusive')
     t.equal(tidy(rows, { jobsMs: 30 }, 1), 1)
     t.strictSame(left(), [1, 3, 4])
     t.equal(tidy(rows, { jobsMs: 99 }), 2)

@@ -1,4 +1,4 @@
-// What every log store must do, the real one and the fake one alike.
+// Contract tests for log stores, run against both the real and the in-memory implementation.
 import type { Test } from 'tap'
 import type { Entry, HardState } from '../../src/raft/core/index.js'
 import type { LoadedLog, LogStore } from '../../src/raft/ports.js'
@@ -6,7 +6,7 @@ import type { LoadedLog, LogStore } from '../../src/raft/ports.js'
 export type OpenedLogStore = { readonly store: LogStore; readonly loaded: LoadedLog }
 
 export type LogStoreUnderTest = {
-  /** Opens what stands on this disk; called again only after the store before it was closed. */
+  /** Opens the log on this disk. Called again only after the previous store was closed. */
   open(): Promise<OpenedLogStore>
 }
 
@@ -16,12 +16,12 @@ export function entry(index: number, term: number, text = `entry ${index} of ter
   return { index, term, kind: 'command', timeMs: 1_000 + index, data: Buffer.from(text) }
 }
 
-function run(first: number, last: number, term: number): Entry[] {
+function entryRange(first: number, last: number, term: number): Entry[] {
   return Array.from({ length: last - first + 1 }, (_, offset) => entry(first + offset, term))
 }
 
-/** Comparable whatever the kind of byte array. */
-function plain(entries: readonly Entry[]): unknown[] {
+/** Turns the data into text, so that a Buffer and a Uint8Array compare equal. */
+function comparable(entries: readonly Entry[]): unknown[] {
   return entries.map(({ index, term, kind, timeMs, data }) => ({
     index,
     term,
@@ -31,7 +31,7 @@ function plain(entries: readonly Entry[]): unknown[] {
   }))
 }
 
-/** @param factory gives one empty disk a call. */
+/** @param factory returns a new empty disk on each call */
 export function testLogStore(
   t: Test,
   factory: (t: Test) => LogStoreUnderTest | Promise<LogStoreUnderTest>,
@@ -57,23 +57,26 @@ function testWriting(t: Test, factory: Factory): void {
   t.test('what was appended is there after closing and opening again', async t => {
     const disk = await factory(t)
     const first = await disk.open()
-    await first.store.append({ hardState: HARD_STATE, entries: run(1, 3, 1), sync: true })
+    await first.store.append({ hardState: HARD_STATE, entries: entryRange(1, 3, 1), sync: true })
     await first.store.append({
       hardState: { ...HARD_STATE, commit: 3 },
-      entries: run(4, 200, 3),
+      entries: entryRange(4, 200, 3),
       sync: true,
     })
     await first.store.close()
     const { store, loaded } = await disk.open()
     t.same(loaded.hardState, { term: 3, vote: 2, commit: 3 })
-    t.same(plain(loaded.entries), plain([...run(1, 3, 1), ...run(4, 200, 3)]))
+    t.same(
+      comparable(loaded.entries),
+      comparable([...entryRange(1, 3, 1), ...entryRange(4, 200, 3)]),
+    )
     await store.close()
   })
 
   t.test('a hard state alone is kept, synced or not, when the store is closed', async t => {
     const disk = await factory(t)
     const first = await disk.open()
-    await first.store.append({ hardState: HARD_STATE, entries: run(1, 5, 1), sync: true })
+    await first.store.append({ hardState: HARD_STATE, entries: entryRange(1, 5, 1), sync: true })
     await first.store.append({
       hardState: { term: 7, vote: 1, commit: 1 },
       entries: [],
@@ -87,7 +90,7 @@ function testWriting(t: Test, factory: Factory): void {
     await first.store.close()
     const { store, loaded } = await disk.open()
     t.same(loaded.hardState, { term: 7, vote: 1, commit: 5 })
-    t.same(plain(loaded.entries), plain(run(1, 5, 1)))
+    t.same(comparable(loaded.entries), comparable(entryRange(1, 5, 1)))
     await store.close()
   })
 
@@ -101,10 +104,10 @@ function testWriting(t: Test, factory: Factory): void {
       { index: 3, term: 1, kind: 'command', timeMs: 1_767_000_000_000, data: bytes },
     ]
     await first.store.append({ hardState: HARD_STATE, entries, sync: true })
-    t.same(plain(await first.store.read(1, 3)), plain(entries), 'read at once')
+    t.same(comparable(await first.store.read(1, 3)), comparable(entries), 'read at once')
     await first.store.close()
     const { store, loaded } = await disk.open()
-    t.same(plain(loaded.entries), plain(entries), 'loaded')
+    t.same(comparable(loaded.entries), comparable(entries), 'loaded')
     await store.close()
   })
 }
@@ -114,28 +117,38 @@ function testTruncating(t: Test, factory: Factory): void {
     for (const at of [1, 2, 7, 10, 11]) {
       const disk = await factory(t)
       const first = await disk.open()
-      await first.store.append({ hardState: HARD_STATE, entries: run(1, 4, 1), sync: true })
-      await first.store.append({ hardState: HARD_STATE, entries: run(5, 10, 2), sync: true })
+      await first.store.append({ hardState: HARD_STATE, entries: entryRange(1, 4, 1), sync: true })
+      await first.store.append({ hardState: HARD_STATE, entries: entryRange(5, 10, 2), sync: true })
       const replaced = [entry(at, 9, 'the new leader'), entry(at + 1, 9, 'knows better')]
       await first.store.append({ hardState: HARD_STATE, entries: replaced, sync: true })
-      const expected = [...run(1, 4, 1), ...run(5, 10, 2)].slice(0, at - 1).concat(replaced)
-      t.same(plain(await first.store.read(1, at + 1)), plain(expected), `read, cut at ${at}`)
+      const expected = [...entryRange(1, 4, 1), ...entryRange(5, 10, 2)]
+        .slice(0, at - 1)
+        .concat(replaced)
+      t.same(
+        comparable(await first.store.read(1, at + 1)),
+        comparable(expected),
+        `read, cut at ${at}`,
+      )
       await first.store.close()
       const second = await disk.open()
-      t.same(plain(second.loaded.entries), plain(expected), `loaded, cut at ${at}`)
+      t.same(comparable(second.loaded.entries), comparable(expected), `loaded, cut at ${at}`)
       await second.store.append({
         hardState: HARD_STATE,
-        entries: run(at + 2, at + 4, 9),
+        entries: entryRange(at + 2, at + 4, 9),
         sync: true,
       })
       await second.store.close()
       const { store, loaded } = await disk.open()
-      t.same(plain(loaded.entries), plain([...expected, ...run(at + 2, at + 4, 9)]), 'goes on')
+      t.same(
+        comparable(loaded.entries),
+        comparable([...expected, ...entryRange(at + 2, at + 4, 9)]),
+        'later appends are kept',
+      )
       await store.close()
     }
   })
 
-  t.test('read gives exactly the asked range, whatever groups it was written in', async t => {
+  t.test('read returns exactly the requested range, however it was batched', async t => {
     const { store } = await (await factory(t)).open()
     for (const [first, last] of [
       [1, 1],
@@ -143,7 +156,7 @@ function testTruncating(t: Test, factory: Factory): void {
       [10, 10],
       [11, 40],
     ] as const)
-      await store.append({ hardState: HARD_STATE, entries: run(first, last, 1), sync: true })
+      await store.append({ hardState: HARD_STATE, entries: entryRange(first, last, 1), sync: true })
     for (const [first, last] of [
       [1, 40],
       [1, 1],
@@ -152,8 +165,8 @@ function testTruncating(t: Test, factory: Factory): void {
       [40, 40],
     ] as const)
       t.same(
-        plain(await store.read(first, last)),
-        plain(run(first, last, 1)),
+        comparable(await store.read(first, last)),
+        comparable(entryRange(first, last, 1)),
         `${first} to ${last}`,
       )
     await store.close()
@@ -161,36 +174,40 @@ function testTruncating(t: Test, factory: Factory): void {
 }
 
 function testCompacting(t: Test, factory: Factory): void {
-  t.test('after compaction the log begins behind the mark, and goes on', async t => {
+  t.test('after compaction the log starts after the mark, and accepts appends', async t => {
     for (const index of [1, 4, 6, 10]) {
       const disk = await factory(t)
       const first = await disk.open()
-      await first.store.append({ hardState: HARD_STATE, entries: run(1, 4, 1), sync: true })
-      await first.store.append({ hardState: HARD_STATE, entries: run(5, 10, 2), sync: true })
+      await first.store.append({ hardState: HARD_STATE, entries: entryRange(1, 4, 1), sync: true })
+      await first.store.append({ hardState: HARD_STATE, entries: entryRange(5, 10, 2), sync: true })
       const mark = { index, term: index > 4 ? 2 : 1, timeMs: 1_000 + index }
       await first.store.compact(mark)
-      await first.store.append({ hardState: HARD_STATE, entries: run(11, 12, 3), sync: true })
+      await first.store.append({
+        hardState: HARD_STATE,
+        entries: entryRange(11, 12, 3),
+        sync: true,
+      })
       await first.store.close()
       const { store, loaded } = await disk.open()
-      const whole = [...run(1, 4, 1), ...run(5, 10, 2), ...run(11, 12, 3)]
+      const whole = [...entryRange(1, 4, 1), ...entryRange(5, 10, 2), ...entryRange(11, 12, 3)]
       t.same(loaded.compacted, mark, `mark ${index}`)
-      t.same(plain(loaded.entries), plain(whole.slice(index)), `entries behind ${index}`)
+      t.same(comparable(loaded.entries), comparable(whole.slice(index)), `entries after ${index}`)
       t.same(loaded.hardState, HARD_STATE)
       await store.close()
     }
   })
 
-  t.test('a log may be compacted again, and truncated behind the mark', async t => {
+  t.test('a log may be compacted again, and truncated after the mark', async t => {
     const disk = await factory(t)
     const first = await disk.open()
-    await first.store.append({ hardState: HARD_STATE, entries: run(1, 20, 1), sync: true })
+    await first.store.append({ hardState: HARD_STATE, entries: entryRange(1, 20, 1), sync: true })
     await first.store.compact({ index: 5, term: 1, timeMs: 1_005 })
     await first.store.compact({ index: 11, term: 1, timeMs: 1_011 })
-    await first.store.append({ hardState: HARD_STATE, entries: run(12, 13, 2), sync: true })
+    await first.store.append({ hardState: HARD_STATE, entries: entryRange(12, 13, 2), sync: true })
     await first.store.close()
     const { store, loaded } = await disk.open()
     t.same(loaded.compacted, { index: 11, term: 1, timeMs: 1_011 })
-    t.same(plain(loaded.entries), plain(run(12, 13, 2)))
+    t.same(comparable(loaded.entries), comparable(entryRange(12, 13, 2)))
     await store.close()
   })
 }

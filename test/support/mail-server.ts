@@ -1,4 +1,4 @@
-// A real SMTP server on loopback that keeps what it takes, and refuses what a test wants it to.
+// A real SMTP server on loopback that records the mail it accepts. A test can make it reject mail.
 import type { AddressInfo } from 'node:net'
 import {
   SMTPServer,
@@ -13,7 +13,7 @@ export type TakenMail = {
   readonly messageId: string
   readonly subject: string
   readonly text: string
-  /** Names in small letters. */
+  /** Keyed by lowercase header name. */
   readonly headers: ReadonlyMap<string, string>
   readonly secure: boolean
   /** null: nobody had logged in. */
@@ -21,21 +21,21 @@ export type TakenMail = {
   readonly atMs: number
 }
 
-/** What it answers instead of 250. */
+/** An SMTP reply to send instead of 250. */
 export type SmtpRefusal = { readonly code: number; readonly text: string }
 
 export class MailServer {
   readonly taken: TakenMail[] = []
   connections = 0
-  /** Asked when a mail is there whole. */
+  /** Called with each complete mail. Returns a refusal, or null to accept it. */
   judge: (mail: TakenMail) => Promise<SmtpRefusal | null> | SmtpRefusal | null = () => null
-  /** Asked at RCPT. */
+  /** Called for each RCPT command. Returns a refusal, or null to accept the recipient. */
   judgeRecipient: (address: string) => SmtpRefusal | null = () => null
   readonly #options: SMTPServerOptions
   #server: SMTPServer | null = null
   #port = 0
 
-  /** @param options on top of: no login is asked for, and no STARTTLS offered */
+  /** @param options override the defaults, which require no login and offer no STARTTLS */
   constructor(options: SMTPServerOptions = {}) {
     this.#options = { authOptional: true, hideSTARTTLS: true, ...options }
   }
@@ -44,7 +44,7 @@ export class MailServer {
     return this.#port
   }
 
-  /** At the same port as before, if it was open. */
+  /** Starts listening; on the same port as before when reopened. */
   async open(): Promise<this> {
     const server = new SMTPServer({
       ...this.#options,
@@ -54,8 +54,8 @@ export class MailServer {
         done()
       },
       onRcptTo: ({ address }, _session, done) => done(asError(this.judgeRecipient(address))),
-      // A client that is killed in the middle of a mail breaks the stream: half a mail is none.
-      onData: (stream, session, done) => void this.#take(stream, session).then(done, done),
+      // A client killed in the middle of a mail breaks the stream. The partial mail is discarded.
+      onData: (stream, session, done) => void this.#receive(stream, session).then(done, done),
     })
     // Clients that are killed break their connections.
     server.on('error', () => {})
@@ -71,7 +71,7 @@ export class MailServer {
     if (server !== null) await new Promise<void>(resolve => server.close(() => resolve()))
   }
 
-  async #take(
+  async #receive(
     stream: SMTPServerDataStream,
     session: SMTPServerSession,
   ): Promise<(Error & { responseCode: number }) | null> {
@@ -79,7 +79,7 @@ export class MailServer {
     for await (const chunk of stream) chunks.push(chunk as Buffer)
     const { mailFrom, rcptTo } = session.envelope
     const mail = {
-      ...read(Buffer.concat(chunks).toString('utf8')),
+      ...parseMail(Buffer.concat(chunks).toString('utf8')),
       from: mailFrom === false ? '' : mailFrom.address,
       to: rcptTo.map(({ address }) => address),
       secure: session.secure,
@@ -97,7 +97,7 @@ function asError(refusal: SmtpRefusal | null): (Error & { responseCode: number }
   return Object.assign(new Error(refusal.text), { responseCode: refusal.code })
 }
 
-function read(raw: string): Pick<TakenMail, 'messageId' | 'subject' | 'text' | 'headers'> {
+function parseMail(raw: string): Pick<TakenMail, 'messageId' | 'subject' | 'text' | 'headers'> {
   const end = raw.indexOf('\r\n\r\n')
   const headers = new Map(
     raw
@@ -117,7 +117,7 @@ function read(raw: string): Pick<TakenMail, 'messageId' | 'subject' | 'text' | '
   }
 }
 
-/** RFC 2047. White space between two encoded words is none. */
+/** Decodes RFC 2047 encoded words. White space between two of them is dropped. */
 function decodeWords(text: string): string {
   return text
     .replace(/\?=\s+=\?/g, '?==?')

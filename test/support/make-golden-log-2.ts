@@ -1,11 +1,11 @@
-// Makes test/fixtures/golden-log-2.jsonl, once: a seeded history of pools, numbers and transactions (command version 3),
-// with deletions that `sweep` goes on with while others write.
+// Makes test/fixtures/golden-log-2.jsonl, once: a seeded history of pools, numbers and transactions (command version
+// 3), with large deletions that `sweep` continues between other writes.
 // Run: node --import tsx test/support/make-golden-log-2.ts
 import type { Command, TransactionStep } from '../../src/ledger/index.js'
 import { GoldenRecorder, keepGoldenLog } from './golden-recorder.js'
 
 const RANDOM_ENTRIES = 1500
-/** More than a deletion ends itself. */
+/** More than the delete command itself removes, so that `sweep` has to finish the job. */
 const LARGE_POOL_CLAIMS = 1200
 const STEPS_MAX = 400
 
@@ -57,7 +57,7 @@ const text = () => maybe(pick(['router-01', 'Büro “3”', '']))
 const ifRevision = () => (random(6) === 0 ? random(entries.length) : null)
 const poolName = () => (random(12) === 0 ? 'nobody’s' : pick(pools.slice(0, 6))[0])
 const numberPoolName = () => (random(12) === 0 ? 'nobody’s' : pick(numberPools.slice(0, 7)).name)
-/** As a pool of that name writes it; mostly one of its numbers. */
+/** A number in the notation of one of the pools above; a few are invalid. */
 const numberValue = () =>
   pick(['65000:3', '65000:9', '192.0.2.1:4', '4200000000:7', '7', '12', '64512', '65000:09', 'x'])
 const blockCidr = () =>
@@ -82,8 +82,8 @@ function allocateBlock(pool = poolName()): Extract<Command, { type: 'block.alloc
     pool === 'six' ? [64, 64, 56, 49] : pool === 'six hosts' ? [124, 128] : [30, 30, 32, 28]
   const prefixLength = pick(random(10) === 0 ? [8, 33, 129] : fitting)
   const ttlMs = random(6) === 0 ? random(4_000_000) : null
-  const said = { description: text(), owner: text(), ttlMs }
-  return { type: 'block.allocate', pool, prefixLength, ...said }
+  const fields = { description: text(), owner: text(), ttlMs }
+  return { type: 'block.allocate', pool, prefixLength, ...fields }
 }
 
 const releaseBlock = () =>
@@ -130,13 +130,13 @@ const createAllocation = (networkId: number): Extract<Command, { type: 'allocati
   ttlMs: null,
 })
 
-/** A pool, blocks of it, a network in one and an address there: each by what an earlier step made. */
+/** A pool, a block, a network in the block and addresses in the network. Each step refers to an earlier one. */
 function buildSite(): TransactionStep[] {
   const cidr = `10.${random(4)}.${8 + random(8)}.0/24`
-  const { ttlMs: _, ...said } = allocateBlock()
+  const { ttlMs: _, ...fields } = allocateBlock()
   return [
     { ...createPool(), name: `site ${cidr}`, cidr, strategy: pick(['first', 'last', 'best']) },
-    { ...said, pool: { step: 0 }, prefixLength: 26, ttlMs: null },
+    { ...fields, pool: { step: 0 }, prefixLength: 26, ttlMs: null },
     { ...createNetwork(''), place: { cidr: { step: 1 } } },
     { ...createAllocation(0), networkId: { step: 2 }, place: { count: 2 } },
     { ...allocateNumber(), pool: pick(['rt', 'vlans', 'asns']), value: null },
@@ -213,7 +213,7 @@ function randomCommand(): Command {
   }
 }
 
-/** One of blocks and one of numbers, so full that their deletion takes more than one command. */
+/** Fills a block pool and a number pool so that deleting either takes more than one command. */
 function fillLargePools(): void {
   const strategy = 'first'
   recorder.add({ ...createPool(), name: 'large', cidr: '172.16.0.0/16', strategy })
@@ -229,7 +229,8 @@ function fillLargePools(): void {
 function deleteLargePools(): void {
   recorder.add({ type: 'pool.delete', name: 'large', ifRevision: null })
   recorder.add({ type: 'number-pool.delete', name: 'many', ifRevision: null })
-  // What waits for its end: its addresses are free, its numbers are not, and it cannot be released any more.
+  // While the deletion is pending, the pool's addresses are free, its numbers are not, and its blocks can no longer be
+  // released.
   recorder.add({ ...createPool(), name: 'large', cidr: '172.16.0.0/16', strategy: 'last' })
   recorder.add({ ...allocateBlock('large'), prefixLength: 17 })
   recorder.add(numbers('many', { kind: 'asn', rangeStart: 100_900, rangeEnd: 101_300 }))

@@ -1,5 +1,5 @@
-// Makes test/fixtures/golden-log-3.jsonl, once: members (command versions 1 and 2), identities and the catalogue (4), subnets,
-// what is said of allocations, reservations and alerts (5), chapter by chapter and with nothing left to chance.
+// Makes test/fixtures/golden-log-3.jsonl, once, from scripted chapters without randomness: members (command versions 1
+// and 2), users, tags and settings (4), subnets, allocation details, reservations and alerts (5).
 // Run: node --import tsx test/support/make-golden-log-3.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { alerts } from './golden-chapters/alerts.js'
@@ -24,7 +24,7 @@ function record(): readonly ApplyEntry[] {
   script.comesAgain(last)
   script.restart()
   allocations(script, cast)
-  // By now its node has started again, and asked for other things.
+  // The same retry again, after the sending node has restarted and sent other commands.
   script.comesAgain(last)
   reservations(script, cast)
   script.restart()

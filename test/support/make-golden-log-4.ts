@@ -1,5 +1,5 @@
-// Makes test/fixtures/golden-log-4.jsonl, once: countries, regions and hosts, reserved CIDRs and what they become, webhooks, tags of
-// many, and what one has for oneself (command version 6), chapter by chapter and with nothing left to chance.
+// Makes test/fixtures/golden-log-4.jsonl, once: countries, regions, hosts, reserved CIDRs, webhooks, bulk tagging and
+// per-user data (command version 6), from scripted chapters without randomness.
 // Run: node --import tsx test/support/make-golden-log-4.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { identities } from './golden-chapters/identities.js'

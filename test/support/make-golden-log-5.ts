@@ -1,5 +1,5 @@
-// Makes test/fixtures/golden-log-5.jsonl, once: time that is set, sealed secrets, and what older commands can say since command
-// version 7.
+// Makes test/fixtures/golden-log-5.jsonl, once: clock corrections, encrypted secrets, and the options that command
+// version 7 added to older commands.
 // Run: node --import tsx test/support/make-golden-log-5.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { clock } from './golden-chapters/clock.js'
@@ -21,7 +21,7 @@ function record(): readonly ApplyEntry[] {
   script.restart()
   clock(script, cast)
   script.restart()
-  // What was known before, by the rules of this version.
+  // Chapters of earlier logs, run again under this version's rules.
   regions(script, cast)
   reservedRanges(script, cast)
   webhooks(script, cast)

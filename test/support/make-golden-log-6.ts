@@ -1,6 +1,6 @@
-// Makes test/fixtures/golden-log-6.jsonl: details of VRFs, tags, numbers and their pools, and tags that stand for something. Until
-// a release has command version 8 its log is recorded anew whenever the version changes:
-//   RECORD=1 node --import tsx test/support/make-golden-log-6.ts
+// Makes test/fixtures/golden-log-6.jsonl: details (title, tags, custom fields) of VRFs, tags, numbers and number pools.
+// Until command version 8 is released, record the log again whenever that version changes:
+// RECORD=1 node --import tsx test/support/make-golden-log-6.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { details } from './golden-chapters/details.js'
 import { identities } from './golden-chapters/identities.js'
@@ -17,7 +17,7 @@ function record(): readonly ApplyEntry[] {
   const cast = identities(script)
   details(script)
   script.restart()
-  // What was known before, by the rules of this version.
+  // Chapters of earlier logs, run again under this version's rules.
   saidAnew(script, cast)
   regions(script, cast)
   webhooks(script, cast)

@@ -1,4 +1,4 @@
-// Makes test/fixtures/golden-log-1.jsonl, once: a seeded history with every command of before there were pools.
+// Makes test/fixtures/golden-log-1.jsonl, once: a seeded history with every command that predates pools.
 // Run: node --import tsx test/support/make-golden-log.ts
 import type { Command } from '../../src/ledger/index.js'
 import { GoldenRecorder, keepGoldenLog } from './golden-recorder.js'
@@ -40,7 +40,7 @@ const addresses = [
 
 const tagLists = [[], [], ['a'], ['b', 'x=y'], ['a=1', 'b'], ['a=1', 'a=2']]
 const randomId = () => 1 + random(14)
-/** The further the history, the more there are. */
+/** A random allocation id, from a range that grows with the log. */
 const allocationId = () => 1 + random(10 + Math.floor(entries.length / 4))
 const text = () => maybe(pick(['web-1', 'Büro “3”', '']))
 
@@ -133,14 +133,14 @@ const claim = (networkId: number, place: ReturnType<typeof create>['place']): Co
   return { type: 'allocation.create', networkId, place, ...plain }
 }
 const network = (cidr: string): Command => {
-  const rest = { description: null, tags: [], holdHours: 0 }
-  return { type: 'network.create', vrf: 'default', place: { cidr }, ...rest }
+  const otherFields = { description: null, tags: [], holdHours: 0 }
+  return { type: 'network.create', vrf: 'default', place: { cidr }, ...otherFields }
 }
 const deletion = (id: number): Command => ({ type: 'network.delete', id, ifRevision: null })
-const ending = (id: number): Command => ({ type: 'allocation.release', id, ifRevision: null })
+const releaseOf = (id: number): Command => ({ type: 'allocation.release', id, ifRevision: null })
 
-/** What chance seldom meets. Networks 1 to 9 are the first nine CIDRs. */
-const directed: readonly Command[] = [
+/** Cases that random commands rarely hit. Networks 1 to 9 are the first nine CIDRs. */
+const handPicked: readonly Command[] = [
   claim(3, { ip: '10.1.2.1' }),
   claim(3, { ip: '10.1.2.1' }),
   claim(3, { ip: '10.1.2.0' }),
@@ -148,22 +148,22 @@ const directed: readonly Command[] = [
   claim(8, { prefixLength: 28 }),
   network('192.0.2.16/30'),
   claim(10, { count: 1 }),
-  ending(2),
+  releaseOf(2),
   network('192.0.2.0/26'),
   deletion(10),
-  ending(3),
+  releaseOf(3),
   deletion(10),
-  ending(2),
-  // Addresses of 10.0.0.0/8 that move to a network made around them, and from it.
+  releaseOf(2),
+  // Addresses of 10.0.0.0/8 that move into new inner networks, and on from there.
   claim(1, { count: 1 }),
   claim(1, { count: 3 }),
   claim(1, { ip: '10.0.0.7' }),
   network('10.0.0.0/29'),
   network('10.0.0.0/28'),
   network('10.0.0.4/30'),
-  ending(4),
+  releaseOf(4),
   claim(2, { count: 2 }),
-  ending(7),
+  releaseOf(7),
   claim(2, { ip: '10.1.0.1' }),
   deletion(2),
 ]
@@ -172,10 +172,10 @@ function record(): typeof entries {
   recorder.begin()
   for (const cidr of cidrs.slice(0, 9)) {
     const place = { cidr }
-    const rest = { description: null, tags: [], holdHours: cidr === '10.1.0.0/16' ? 1 : 0 }
-    add({ type: 'network.create', vrf: 'default', place, ...rest })
+    const otherFields = { description: null, tags: [], holdHours: cidr === '10.1.0.0/16' ? 1 : 0 }
+    add({ type: 'network.create', vrf: 'default', place, ...otherFields })
   }
-  for (const command of directed) add(command)
+  for (const command of handPicked) add(command)
   for (let at = 0; at < RANDOM_ENTRIES; at++) {
     if (at % 400 === 399) recorder.restart()
     add(randomCommand(), random(12) === 0 ? `key-${random(20)}` : null)

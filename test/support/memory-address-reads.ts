@@ -1,4 +1,4 @@
-// What is asked of addresses, networks, reservations and alerts, answered the slow, obvious way from rows in memory.
+// Queries about addresses, networks, reservations and alerts, answered the slow, obvious way from rows in memory.
 import {
   type Address,
   type AddressRange,
@@ -83,18 +83,19 @@ export class MemoryAddressReads implements AddressReads {
   utilization(networkId: number): number {
     const figures = this.ledger.statistics(networkId)
     if (figures === null || figures.total === 0n) return 0
+    // In hundredths of a percent, rounded to the nearest.
     return Number((figures.allocated * 20_000n + figures.total) / (figures.total * 2n))
   }
 
   ownAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[] {
-    return sliceOf(this.#own(networkId), skip, limit)
+    return sliceOf(this.#ownRanges(networkId), skip, limit)
   }
 
   freeAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[] {
     const network = this.ledger.network(networkId)
     if (network === null) return []
     const taken = this.occupants(networkId, network.first, lastAddress(network), ALL)
-    return sliceOf(without(this.#own(networkId), taken.map(rangeOf)), skip, limit)
+    return sliceOf(without(this.#ownRanges(networkId), taken.map(rangeOf)), skip, limit)
   }
 
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[] {
@@ -153,11 +154,11 @@ export class MemoryAddressReads implements AddressReads {
     after: { readonly expiresMs: number; readonly id: number } | null,
     limit: number,
   ): readonly Allocation[] {
-    return behind(this.rows.expiredClaims(untilMs, Number.POSITIVE_INFINITY), after, limit)
+    return pageAfter(this.rows.expiredClaims(untilMs, Number.POSITIVE_INFINITY), after, limit)
   }
 
   endingReservations(...[untilMs, after, limit]: Parameters<Reads['endingPage']>) {
-    return behind(this.rows.dueReservations(untilMs, Number.POSITIVE_INFINITY), after, limit)
+    return pageAfter(this.rows.dueReservations(untilMs, Number.POSITIVE_INFINITY), after, limit)
   }
 
   activeReservations() {
@@ -172,7 +173,7 @@ export class MemoryAddressReads implements AddressReads {
       .slice(0, limit)
   }
 
-  /** In tree order, as the memory has no other. */
+  /** The VRF's networks in tree order: each network before those inside it. */
   #networks(vrfId: number): readonly Network[] {
     return this.rows.networks
       .all()
@@ -180,13 +181,14 @@ export class MemoryAddressReads implements AddressReads {
       .sort(inTreeOrder)
   }
 
-  #own(networkId: number): AddressRange[] {
+  /** The network's usable addresses that are not in an inner network. */
+  #ownRanges(networkId: number): AddressRange[] {
     const network = this.ledger.network(networkId)
     if (network === null) return []
     return without([usableRange(network)], this.ledger.childNetworks(networkId).map(networkRange))
   }
 
-  /** In id order. @param onlyOpen else all of them */
+  /** Alerts in id order. */
   #alerts(onlyOpen: boolean): readonly Alert[] {
     const ids = this.rows.changes().flatMap(change => {
       return change.entity === 'alert' ? [change.entityId] : []
@@ -199,7 +201,7 @@ export class MemoryAddressReads implements AddressReads {
   }
 }
 
-/** The addresses that it has. */
+/** The addresses that the occupant covers. */
 export function rangeOf(occupant: Occupant): AddressRange {
   switch (occupant.kind) {
     case 'gateway':
@@ -211,16 +213,18 @@ export function rangeOf(occupant: Occupant): AddressRange {
   }
 }
 
-/** Of a CIDR, what no address in it has for itself. */
-function reservedParts(reservations: readonly Reservation[], asked: AddressRange): Occupant[] {
-  const gone = reservations.filter(isSingleAddress).map(networkRange)
+/**
+ * The reservations as occupants. A reserved CIDR is clipped to `queried` and split around addresses reserved singly.
+ */
+function reservedParts(reservations: readonly Reservation[], queried: AddressRange): Occupant[] {
+  const excluded = reservations.filter(isSingleAddress).map(networkRange)
   const outside = [
-    { first: 0n, last: asked.first - 1n },
-    { first: asked.last + 1n, last: familyLast(6) },
+    { first: 0n, last: queried.first - 1n },
+    { first: queried.last + 1n, last: familyLast(6) },
   ]
   return reservations.flatMap((reservation): Occupant[] => {
     if (isSingleAddress(reservation)) return [{ kind: 'reservation', reservation }]
-    return without([networkRange(reservation)], [...outside, ...gone]).map(part => {
+    return without([networkRange(reservation)], [...outside, ...excluded]).map(part => {
       return { kind: 'reservation', reservation, part }
     })
   })
@@ -244,10 +248,13 @@ function isSame(network: Network, cidr: Cidr): boolean {
   return network.first === cidr.first && network.prefixLength === cidr.prefixLength
 }
 
-/** What is left of the ranges; both in address order. */
-function without(ranges: readonly AddressRange[], gone: readonly AddressRange[]): AddressRange[] {
+/** `ranges` minus `excluded`; both are in address order. */
+function without(
+  ranges: readonly AddressRange[],
+  excluded: readonly AddressRange[],
+): AddressRange[] {
   let left = [...ranges]
-  for (const hole of gone)
+  for (const hole of excluded)
     left = left.flatMap(range => {
       if (!rangesOverlap(range, hole)) return [range]
       return [
@@ -274,7 +281,7 @@ function sliceOf(ranges: readonly AddressRange[], skip: bigint, limit: number): 
   return found
 }
 
-function behind<Item extends { readonly id: number; readonly expiresMs: number | null }>(
+function pageAfter<Item extends { readonly id: number; readonly expiresMs: number | null }>(
   ending: readonly Item[],
   after: Parameters<Reads['endingPage']>[1],
   limit: number,

@@ -1,4 +1,4 @@
-// The part of MemoryRows that keeps users, what describes things, and the settings.
+// The part of MemoryRows that keeps users, tokens, tags, custom fields and the settings.
 import type {
   CatalogueImage,
   CatalogueRows,

@@ -1,4 +1,4 @@
-// ExpiryRows in plain Maps: the part of MemoryRows that keeps which ends move with the time.
+// ExpiryRows in plain Maps: the part of MemoryRows that tracks which expiry times a clock correction has to shift.
 import type {
   Allocation,
   Expiry,
@@ -10,8 +10,8 @@ import type {
 
 const kinds: readonly Expiry['kind'][] = ['claim', 'reservation', 'api-token', 'share']
 
-/** What there is that may end. */
-type Others = {
+/** Access to the rows that can expire. */
+type ExpirableRows = {
   allocations(): readonly Allocation[]
   reservations(): readonly Reservation[]
   shares(): readonly Share[]
@@ -22,24 +22,24 @@ export class MemoryExpiryRows implements ExpiryRows {
     recent: new Map(),
     moving: new Map(),
   }
-  readonly #others: Others
+  readonly #rows: ExpirableRows
 
-  constructor(others: Others) {
-    this.#others = others
+  constructor(rows: ExpirableRows) {
+    this.#rows = rows
   }
 
-  add(list: ExpiryList, end: Expiry): void {
-    this.#lists[list].set(keyOf(end), end)
+  add(list: ExpiryList, expiry: Expiry): void {
+    this.#lists[list].set(keyOf(expiry), expiry)
   }
 
-  remove(list: ExpiryList, end: Expiry): void {
-    this.#lists[list].delete(keyOf(end))
+  remove(list: ExpiryList, expiry: Expiry): void {
+    this.#lists[list].delete(keyOf(expiry))
   }
 
   list(list: ExpiryList, limit: number): Expiry[] {
-    const place = ({ kind }: Expiry) => kinds.indexOf(kind)
+    const rank = ({ kind }: Expiry) => kinds.indexOf(kind)
     const all = [...this.#lists[list].values()]
-    return all.sort((a, b) => place(a) - place(b) || a.id - b.id).slice(0, limit)
+    return all.sort((a, b) => rank(a) - rank(b) || a.id - b.id).slice(0, limit)
   }
 
   clear(list: ExpiryList): void {
@@ -50,23 +50,24 @@ export class MemoryExpiryRows implements ExpiryRows {
     const isOpen = ({ status, expiresMs, heldUntilMs }: Allocation) =>
       status === 'allocated' ? expiresMs !== null : heldUntilMs !== null
     const open: Expiry[] = [
-      ...this.#others.allocations().filter(isOpen).map(endOf('claim')),
-      ...this.#others
+      ...this.#rows.allocations().filter(isOpen).map(toExpiry('claim')),
+      ...this.#rows
         .reservations()
         .filter(({ status, expiresMs }) => status === 'active' && expiresMs !== null)
-        .map(endOf('reservation')),
+        .map(toExpiry('reservation')),
     ]
-    const isRecent = (end: Expiry) => this.#lists.recent.has(keyOf(end))
+    const isRecent = (expiry: Expiry) => this.#lists.recent.has(keyOf(expiry))
     const moving = which === 'recent' ? this.#lists.recent.values() : open
-    for (const end of moving) if (which !== 'others' || !isRecent(end)) this.add('moving', end)
+    for (const expiry of moving)
+      if (which !== 'others' || !isRecent(expiry)) this.add('moving', expiry)
   }
 
   queueShares({ beforeMs, afterMs }: Parameters<ExpiryRows['queueShares']>[0]): void {
-    for (const { id, createdMs } of this.#others.shares())
+    for (const { id, createdMs } of this.#rows.shares())
       if (createdMs < beforeMs || createdMs > afterMs) this.add('moving', { kind: 'share', id })
   }
 
-  /** Returns a function that brings back what there is now. */
+  /** Returns a function that restores the current contents. */
   save(): () => void {
     const { recent, moving } = this.#lists
     const lists = { recent: new Map(recent), moving: new Map(moving) }
@@ -80,6 +81,6 @@ function keyOf({ kind, id }: Expiry): string {
   return `${kind} ${id}`
 }
 
-function endOf(kind: Expiry['kind']) {
+function toExpiry(kind: Expiry['kind']) {
   return ({ id }: { readonly id: number }): Expiry => ({ kind, id })
 }

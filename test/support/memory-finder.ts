@@ -1,4 +1,4 @@
-// The finder in memory: goes over everything at every question, as rows in memory allow it.
+// The Finder (search queries) over rows in memory. Every query scans all rows.
 import {
   type Address,
   addressBits,
@@ -28,15 +28,15 @@ const ALL = Number.POSITIVE_INFINITY
 const allFields: readonly SearchField[] = ['ip_address', 'hostname', 'mac_address', 'description']
 
 export class MemoryFinder implements Finder {
-  /** Totals are counted up to here. */
+  /** Totals are capped at this count. */
   countedMax = ALL
-  /** Thrown at every question while set. */
+  /** Thrown by every query while set. */
   failure: Error | null = null
 
   constructor(readonly reads: MemoryAddressReads) {}
 
   async addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>> {
-    this.#ask(signal)
+    this.#throwIfFailing(signal)
     const found = this.#occupants(query.networkId)
       .filter(({ kind }) => kind !== 'gateway' || !query.isClaimed)
       .filter(occupant => query.status === null || statusOf(occupant) === query.status)
@@ -46,7 +46,7 @@ export class MemoryFinder implements Finder {
   }
 
   async elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
-    this.#ask(signal)
+    this.#throwIfFailing(signal)
     return [...this.reads.ledger.vrfs()]
       .filter(({ id }) => id !== DEFAULT_VRF_ID)
       .flatMap(({ id }) => this.#occupants(query.networkId, id))
@@ -57,10 +57,10 @@ export class MemoryFinder implements Finder {
   }
 
   async changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>> {
-    this.#ask(signal)
+    this.#throwIfFailing(signal)
     const found = this.reads.rows
       .changes()
-      .filter(change => isAsked(change, query))
+      .filter(change => matchesQuery(change, query))
       .map(change => ({ ...change, hash: new Uint8Array(32) }))
     return this.#page(found.reverse(), query)
   }
@@ -69,7 +69,7 @@ export class MemoryFinder implements Finder {
     query: { readonly networkId: number | null; readonly fromDay: number; readonly toDay: number },
     signal: AbortSignal,
   ): Promise<readonly DayCount[]> {
-    this.#ask(signal)
+    this.#throwIfFailing(signal)
     const counts = new Map<string, DayCount>()
     const none = { allocated: 0, released: 0, addressesAllocated: 0, addressesReleased: 0 }
     for (const change of this.reads.rows.changes()) {
@@ -87,7 +87,7 @@ export class MemoryFinder implements Finder {
     return [...counts.values()].sort((a, b) => a.day - b.day || a.networkId - b.networkId)
   }
 
-  /** What has regions is tested over a real store (store-gateway.ts). */
+  /** Queries about regions are tested on a real store (store-gateway.ts). */
   hosts(): never {
     throw new Error('rows in memory know no regions')
   }
@@ -96,7 +96,7 @@ export class MemoryFinder implements Finder {
     throw new Error('rows in memory know no regions')
   }
 
-  #ask(signal: AbortSignal): void {
+  #throwIfFailing(signal: AbortSignal): void {
     signal.throwIfAborted()
     if (this.failure !== null) throw this.failure
   }
@@ -157,9 +157,9 @@ function hasText(
   { text, fields }: Pick<AddressQuery, 'text' | 'fields'>,
 ): boolean {
   const words = (text ?? '').toLowerCase().split(/\s+/).filter(Boolean)
-  const asked = fields.length === 0 ? allFields : fields
+  const searched = fields.length === 0 ? allFields : fields
   return words.every(word =>
-    asked.some(field => {
+    searched.some(field => {
       const value = fieldText(occupant, field).toLowerCase()
       if (field === 'mac_address') return isPartOfMac(value, word)
       return field === 'ip_address' && !word.startsWith('.')
@@ -170,10 +170,10 @@ function hasText(
 }
 
 function hasTag(occupant: Occupant, wanted: readonly string[]): boolean {
-  const borne = 'allocation' in occupant ? occupant.allocation.tags : []
+  const tags = 'allocation' in occupant ? occupant.allocation.tags : []
   return (
     wanted.length === 0 ||
-    wanted.some(tag => borne.some(own => own === tag || own.startsWith(`${tag}=`)))
+    wanted.some(tag => tags.some(candidate => candidate === tag || candidate.startsWith(`${tag}=`)))
   )
 }
 
@@ -190,7 +190,7 @@ function sorted(found: Occupant[], order: AddressOrder, descending: boolean): Oc
   })
 }
 
-function isAsked(change: Change, query: ChangeQuery): boolean {
+function matchesQuery(change: Change, query: ChangeQuery): boolean {
   const { userId, actions, entities, address, fromMs, beforeMs } = query
   if (userId !== null && change.origin.userId !== userId) return false
   if (actions !== null && !actions.includes(change.action)) return false
@@ -200,7 +200,7 @@ function isAsked(change: Change, query: ChangeQuery): boolean {
   return address === null || covers(change, address, query.vrfId ?? DEFAULT_VRF_ID)
 }
 
-/** Of claims only. */
+/** Whether the change is about an allocation or reservation that includes the address. */
 function covers(change: Change, { family, value }: Address, vrfId: number): boolean {
   const image = change.after ?? change.before
   if (image === null || (image.vrf_id ?? DEFAULT_VRF_ID) !== vrfId) return false

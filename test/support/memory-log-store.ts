@@ -1,4 +1,4 @@
-// A log on a disk that is only memory: atomic batches, and a crash loses what was not synced.
+// A log store on a simulated disk in memory. Batches are atomic, and a crash loses whatever was not synced.
 import { assert } from '../../src/lib/index.js'
 import type { Entry, HardState, Index } from '../../src/raft/core/index.js'
 import type { LoadedLog, LogBatch, LogStore } from '../../src/raft/ports.js'
@@ -11,12 +11,12 @@ export type DiskDelay = (callback: () => void) => void
 
 /** Survives its node: opened again after a close or a crash. */
 export class MemoryDisk {
-  /** The snapshot that was being installed when the node died; the identity file's word on a real disk. */
+  /** The snapshot being installed, if any. On a real disk this is recorded in the identity file. */
   installing: Pick<Mark, 'index' | 'term'> | null = null
   /** Synced appends and compactions so far, for tests that count them. */
   readonly batches: LogBatch[] = []
   #hardState: HardState = { term: 0, vote: 0, commit: 0 }
-  /** As of the last sync; null when nothing was written since. */
+  /** The disk's content at the last sync; null if nothing was written since. */
   #lastSynced: Content | null = null
   /** Written since the last sync, in order. */
   #unsynced: LogBatch[] = []
@@ -24,7 +24,7 @@ export class MemoryDisk {
   #entries: Entry[] = []
   #failure: Error | null = null
   #opened: MemoryLogStore | null = null
-  /** Steps that wait; null when the disk answers. */
+  /** Operations waiting while the disk hangs; null while it responds. */
   #hung: (() => void)[] | null = null
   readonly #delay: DiskDelay
 
@@ -32,7 +32,7 @@ export class MemoryDisk {
     this.#delay = delay
   }
 
-  /** @param delay of this node's life; the disk's own when not given. */
+  /** @param delay the disk latency for this run of the node; default: the disk's own */
   open(delay: DiskDelay = this.#delay): { readonly store: LogStore; readonly loaded: LoadedLog } {
     assert(this.#opened === null, 'a disk is opened by one node at a time')
     this.#opened = new MemoryLogStore(this, delay)
@@ -47,7 +47,7 @@ export class MemoryDisk {
     }
   }
 
-  /** As a backup of the machine takes it. @returns what puts the disk back to that; to be called while no node has it open */
+  /** Backs up the disk. @returns a function that restores the backup; call it only while the disk is not open */
   copy(): () => void {
     const { hardState, entries, compacted } = this.synced
     const [kept, installing] = [[...entries], this.installing]
@@ -61,29 +61,28 @@ export class MemoryDisk {
     }
   }
 
-  /** What would be there after a power cut now, at the least; not to be changed. */
+  /** What is guaranteed to survive a power cut now. Do not modify it. */
   get synced(): Content & { readonly compacted: Mark } {
     const content = this.#lastSynced ?? { hardState: this.#hardState, entries: this.#entries }
     return { ...content, compacted: this.#compacted }
   }
 
-  /** The entry that would be there after a power cut now. */
+  /** The term of the entry at `index` that would survive a power cut now. */
   syncedTermAt(index: Index): number | undefined {
     const { compacted, entries } = this.synced
     return index === compacted.index ? compacted.term : entries[index - compacted.index - 1]?.term
   }
 
   /**
-   * The power goes: what was not synced is gone, but for the first few of the batches that were on their way, the one
-   * under way included, if chance had them written already. A batch is never written in part: what a torn one leaves
-   * fails its checksum when the real store is opened.
-   * @param keep how many of so many stay
+   * A power cut. Unsynced batches, including the one being written, are lost, except for the first few. A batch never
+   * survives in part: in the real store a torn batch fails its checksum.
+   * @param keep given the number of unsynced batches, returns how many survive
    */
   crash(keep: (count: number) => number = () => 0): void {
     this.#hung = null
     const underWay = this.#opened?.abandon() ?? null
-    const onTheirWay = underWay === null ? this.#unsynced : [...this.#unsynced, underWay]
-    const kept = onTheirWay.slice(0, keep(onTheirWay.length))
+    const unsynced = underWay === null ? this.#unsynced : [...this.#unsynced, underWay]
+    const kept = unsynced.slice(0, keep(unsynced.length))
     const { hardState, entries } = this.synced
     this.#opened = null
     this.#failure = null
@@ -98,24 +97,24 @@ export class MemoryDisk {
     this.#allSynced()
   }
 
-  /** Every step from now on is refused, as a full or broken disk does. */
+  /** Every operation fails from now on, as on a full or broken disk. */
   failWith(error: Error): void {
     this.#failure = error
   }
 
-  /** Nothing is answered any more, neither well nor badly, until `answer`. */
+  /** Operations neither complete nor fail until `answer` is called. */
   hang(): void {
     this.#hung ??= []
   }
 
-  /** What has waited is done now, in order. */
+  /** Ends the hang and completes the waiting operations in order. */
   answer(): void {
     const waiting = this.#hung ?? []
     this.#hung = null
     for (const step of waiting) step()
   }
 
-  /** @param step what the disk is to do as soon as it answers. */
+  /** Runs `step` now, or as soon as the disk stops hanging. */
   whenAnswering(step: () => void): void {
     if (this.#hung === null) step()
     else this.#hung.push(step)
@@ -139,9 +138,9 @@ export class MemoryDisk {
     this.#throwIfBroken()
     const cut = mark.index - this.#compacted.index
     if (cut <= 0) return
-    // Another entry there, or none: the mark is a snapshot's and replaces the log.
-    const isHeld = this.#entries[cut - 1]?.term === mark.term
-    this.#entries.splice(0, isHeld ? cut : this.#entries.length)
+    // If the log has a different entry at the mark, or none, the mark comes from a snapshot and replaces the log.
+    const hasMarkedEntry = this.#entries[cut - 1]?.term === mark.term
+    this.#entries.splice(0, hasMarkedEntry ? cut : this.#entries.length)
     this.#compacted = mark
     // The mark is synced, and with it everything before it.
     this.#allSynced()
@@ -175,7 +174,7 @@ export class MemoryDisk {
   }
 }
 
-/** One node's hold on the disk, until it closes or crashes. */
+/** One node's handle on the disk, valid until the node closes it or crashes. */
 export class MemoryLogStore implements LogStore {
   readonly #disk: MemoryDisk
   readonly #delay: DiskDelay
@@ -212,7 +211,7 @@ export class MemoryLogStore implements LogStore {
     })
   }
 
-  /** The node is dead: nothing it asked for happens any more, and nobody is told. @returns what it was writing */
+  /** The node has died: its pending operation never runs or settles. @returns the batch it was writing */
   abandon(): LogBatch | null {
     this.#gone = true
     return this.#underWay

@@ -1,4 +1,4 @@
-// PersonalRows in plain Maps: the part of MemoryRows that keeps what one has for oneself.
+// PersonalRows in plain Maps: the part of MemoryRows that keeps per-user shares, filters, notifications and rules.
 import type {
   Crossing,
   Notification,
@@ -10,9 +10,9 @@ import type {
 } from '../../src/ledger/index.js'
 import { MemoryOwnRows, type MemoryRecordRows } from './memory-record-rows.js'
 
-type Before = Parameters<PersonalRows['tidyPersonal']>[0]
+type Cutoffs = Parameters<PersonalRows['tidyPersonal']>[0]
 
-/** Whose old rows go too. */
+/** The other tables that `tidyPersonal` reads or cleans up. */
 type Others = {
   hasUser(id: number): boolean
   readonly preferences: MemoryRecordRows<Preferences>
@@ -70,27 +70,27 @@ export class MemoryPersonalRows implements PersonalRows {
     this.#others = others
   }
 
-  tidyPersonal(before: Before, limit: number): number {
+  tidyPersonal(before: Cutoffs, limit: number): number {
     const { notificationsMs, sharesMs, deliveriesMs, jobsMs } = before
     let left = limit
-    /** @param age what goes first, from the most important number on; null: it stays */
+    /** @param age a row's sort key, most significant number first; the lowest is deleted first, null keeps the row */
     const drop = <Key, Row>(rows: Map<Key, Row>, age: (row: Row) => readonly number[] | null) => {
-      const over = [...rows].flatMap(([key, row]) => ({ key, age: age(row) ?? [] }))
-      const gone = over.filter(({ age }) => age.length > 0).sort((a, b) => compare(a.age, b.age))
+      const ranked = [...rows].flatMap(([key, row]) => ({ key, age: age(row) ?? [] }))
+      const gone = ranked.filter(({ age }) => age.length > 0).sort((a, b) => compare(a.age, b.age))
       for (const { key } of gone.slice(0, left)) rows.delete(key)
       left -= Math.min(left, gone.length)
     }
-    const dropNobodys = <Row extends { userId: number; id?: number }>(rows: Map<number, Row>) =>
+    const dropOrphans = <Row extends { userId: number; id?: number }>(rows: Map<number, Row>) =>
       drop(rows, ({ userId, id = 0 }) => (this.#others.hasUser(userId) ? null : [userId, id]))
     drop(this.notifications.map, ({ createdMs: ms, id }) =>
       ms < notificationsMs ? [ms, id] : null,
     )
     drop(this.shares.map, ({ expiresMs: ms, id }) => (ms < sharesMs ? [ms, id] : null))
-    dropNobodys(this.shares.map)
-    dropNobodys<Preferences & { id?: number }>(this.#others.preferences.map)
-    dropNobodys(this.filters.map)
-    dropNobodys(this.notifications.map)
-    dropNobodys(this.rules.map)
+    dropOrphans(this.shares.map)
+    dropOrphans<Preferences & { id?: number }>(this.#others.preferences.map)
+    dropOrphans(this.filters.map)
+    dropOrphans(this.notifications.map)
+    dropOrphans(this.rules.map)
     drop(this.crossings.map, ({ ruleId, resourceType, resourceId }) =>
       this.rules.map.has(ruleId) ? null : [ruleId, resourceType === 'country' ? 0 : 1, resourceId],
     )

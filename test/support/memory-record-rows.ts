@@ -1,4 +1,4 @@
-// RecordRows in plain Maps: one for each plain kind of thing, and more for those that are asked for more.
+// RecordRows in plain Maps: a generic table by key, and the base classes of tables that need more queries.
 import { type PlainRows, plainKinds, type RecordRows } from '../../src/ledger/index.js'
 
 export class MemoryRecordRows<Value, Key extends number | string = number>
@@ -34,11 +34,11 @@ type MemoryPlain = {
     ? MemoryRecordRows<Value, Key & (number | string)>
     : never
 } & {
-  /** @returns how to come back to what there is now */
+  /** @returns a function that restores the current contents */
   savePlain(): () => void
 }
 
-/** `rows.tags` and the like, by the first field of each. */
+/** Has one table per entry of `plainKinds` (`rows.tags` and so on), keyed by the record's first field. */
 export const MemoryPlainRows = class {
   readonly #all: MemoryRecordRows<unknown>[] = []
 
@@ -59,7 +59,7 @@ export const MemoryPlainRows = class {
   }
 } as unknown as new () => MemoryPlain
 
-/** Rows of things that belong to a user each. */
+/** A table whose rows each belong to a user. */
 export class MemoryOwnRows<
   Value extends { readonly id: number; readonly userId: number },
 > extends MemoryRecordRows<Value> {

@@ -50,7 +50,7 @@ export class MemoryReservationRows extends MemoryAlertRows implements Reservatio
       .slice(0, limit)
   }
 
-  /** Those that are over, the lowest revisions first. @returns how many went */
+  /** Deletes ended reservations, lowest revision first. @returns how many were deleted */
   protected forgetReservations(beforeRevision: number, limit: number): number {
     const past = this.reservations()
       .filter(one => one.status !== 'active' && one.revision < beforeRevision)
@@ -69,7 +69,7 @@ export class MemoryReservationRows extends MemoryAlertRows implements Reservatio
     return this.reservations().filter(one => one.status === 'active')
   }
 
-  /** @returns how to come back to what there is now. */
+  /** @returns a function that restores the current contents */
   protected saveReservations(): () => void {
     const reservations = new Map(this.#reservations)
     return () => {
@@ -78,7 +78,7 @@ export class MemoryReservationRows extends MemoryAlertRows implements Reservatio
   }
 }
 
-/** What covers an address before the address. */
+/** In address order, a CIDR before the addresses inside it. */
 function overlapping(reservations: readonly Reservation[], range: AddressRange): Reservation[] {
   return reservations
     .filter(one => rangesOverlap(networkRange(one), range))

@@ -1,4 +1,4 @@
-// The in-memory rows keep the contract that the store keeps.
+// Runs the LedgerRows contract tests, which the SQLite store also passes, against the in-memory rows.
 import t from 'tap'
 import { testLedgerRows } from './ledger-rows-suite.js'
 import { MemoryRows } from './memory-rows.js'

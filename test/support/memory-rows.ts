@@ -199,14 +199,14 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   }
 
   pruneChanges(slice: PruneSlice): number {
-    return this.tables.changes.splice(0, countOf(this.tables.changes, slice)).length
+    return this.tables.changes.splice(0, countToPrune(this.tables.changes, slice)).length
   }
 
   pruneIdempotency(slice: PruneSlice): number {
     const records = [...this.tables.idempotency.values()].sort(
       (a, b) => a.timeMs - b.timeMs || (a.scopeHash < b.scopeHash ? -1 : 1),
     )
-    const old = records.slice(0, countOf(records, slice))
+    const old = records.slice(0, countToPrune(records, slice))
     for (const record of old) this.tables.idempotency.delete(record.scopeHash)
     return old.length
   }
@@ -260,7 +260,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     restoreEnds()
   }
 
-  /** Of idempotency records; null when there is none. */
+  /** The time of the oldest idempotency record; null if there is none. */
   oldestKeyMs(): number | null {
     const times = [...this.tables.idempotency.values()].map(record => record.timeMs)
     return times.length === 0 ? null : Math.min(...times)
@@ -379,7 +379,7 @@ function copyIndex<Row>(index: Map<number, Map<number, Row>>): Map<number, Map<n
   return new Map([...index].map(([id, rows]) => [id, new Map(rows)]))
 }
 
-/** Of one that lies in a network. */
+/** The reservation's key as a one-element list, or an empty list if it is in no network. */
 function keyOfReservation({ id, networkId, family, first, prefixLength }: Reservation) {
   return networkId === null ? [] : [{ id, networkId, family, first, prefixLength }]
 }
@@ -403,8 +403,11 @@ function sessionState([nodeId, session]: [number, Session]): SessionState {
   return { nodeId, start, awaitedFrom, outcomes: new Map(session.outcomes) }
 }
 
-/** How many of the oldest first the slice takes. */
-function countOf(oldestFirst: readonly { readonly timeMs: number }[], slice: PruneSlice): number {
+/** How many of the oldest rows the prune request removes. */
+function countToPrune(
+  oldestFirst: readonly { readonly timeMs: number }[],
+  slice: PruneSlice,
+): number {
   const { beforeMs, excess, limit } = slice
   const older = oldestFirst.filter(({ timeMs }) => timeMs < beforeMs).length
   return Math.min(limit, Math.max(older, Math.min(excess, oldestFirst.length)))

@@ -1,4 +1,4 @@
-// A state that is only a list of what was applied; a power cut takes it back to where it was last durable.
+// A state machine that only lists the commands applied to it. A power cut reverts it to its last durable index.
 import { createHash } from 'node:crypto'
 import { assert } from '../../src/lib/index.js'
 import type { Membership, SnapshotMark } from '../../src/raft/core/index.js'
@@ -12,10 +12,11 @@ export type AppliedCommand = {
 }
 
 export class MemoryStateMachine implements StateMachine {
-  /** How far applied entries survive a power cut; by default a power cut takes nothing. */
+  /** The highest index that survives a power cut. By default everything does. */
   durable: 'all' | number = 'all'
   /** Set to make the next apply throw. */
   failure: Error | null = null
+  /** The number of entries in each `apply` call. */
   readonly slices: number[] = []
   commands: AppliedCommand[] = []
   /** Every membership and the index where it was decided. */
@@ -53,7 +54,7 @@ export class MemoryStateMachine implements StateMachine {
     }
   }
 
-  /** As the store's: entries that change nothing leave no trace in it. */
+  /** A hash of the commands up to `index`. As in the real store, entries that change nothing do not affect it. */
   historyAt(index: number): Uint8Array | null {
     if (index > this.#applied.index) return null
     const hash = createHash('sha256')
@@ -68,7 +69,7 @@ export class MemoryStateMachine implements StateMachine {
       : Math.min(this.durable, this.#applied.index)
   }
 
-  /** @returns what puts the state back to how it is now */
+  /** @returns a function that restores the current state */
   copy(): () => void {
     const { commands, memberships } = this
     const applied = this.#applied
@@ -79,7 +80,7 @@ export class MemoryStateMachine implements StateMachine {
     }
   }
 
-  /** The power went: what was not durable is gone. */
+  /** Simulates a power cut: drops everything that was not durable. */
   fallBack(): void {
     const durable = this.durableIndex()
     this.#applied = this.#marks.get(durable) ?? { index: 0, term: 0, timeMs: 0 }

@@ -1,13 +1,13 @@
-// Streams for snapshots over the network in memory: frames in order, and a stream from which one was lost is broken.
+// Snapshot streams over the in-memory network. Frames arrive in order, and losing one breaks the stream.
 import { type Deferred, deferred } from '../../src/lib/index.js'
 import type { NodeId, PeerStream, SnapshotStreams } from '../../src/raft/index.js'
 import type { MemoryNetwork } from './memory-transport.js'
 import type { SimNode } from './sim-clock.js'
 
-/** Whoever listens on a network, in its present life. */
+/** For each network, the current listener of each node. */
 const listeners = new WeakMap<MemoryNetwork, Map<NodeId, MemoryStreams>>()
 
-/** What a stream hands over in place of a frame: as it is, unless a test meddles with the bytes. */
+/** Maps a received frame to the frames delivered instead, so a test can drop, duplicate or corrupt it. */
 export type Meddle = (frame: Uint8Array) => readonly Uint8Array[]
 
 /** How soon both ends of a stream know that a frame of it was lost. */
@@ -15,7 +15,7 @@ const BREAK_MS = 20
 
 export class MemoryStreams implements SnapshotStreams {
   onStream: SnapshotStreams['onStream'] = (_, stream) => stream.close()
-  /** Of what arrives here. */
+  /** Applied to every frame that arrives at this node. */
   meddle: Meddle = frame => [frame]
   readonly #ends = new Set<StreamEnd>()
   #opened = 0
@@ -43,7 +43,7 @@ export class MemoryStreams implements SnapshotStreams {
     return here
   }
 
-  /** As when a cable is pulled and a socket's time is over. */
+  /** Breaks all streams, as when a cable is pulled and the sockets time out. */
   breakAll(): void {
     for (const end of [...this.#ends]) end.lost()
   }
@@ -77,7 +77,7 @@ class StreamEnd implements PeerStream {
     return this.#streams.process
   }
 
-  /** Behind what was sent before on this stream. */
+  /** Delivers to the other end, after everything sent earlier on this stream. */
   carry(deliver: () => void): void {
     const { network, nodeId } = this.#streams
     const to = this.other.#streams.nodeId
@@ -93,7 +93,7 @@ class StreamEnd implements PeerStream {
 
   arrive(number: number, frame: Uint8Array): void {
     if (this.process.dead) return
-    // What was sent over a link that was cut never came, and this one comes after it.
+    // A gap in the numbers means that an earlier frame was sent while the link was cut.
     if (number !== this.#arrived) this.break(new Error('a frame was lost'))
     else {
       this.#arrived += 1
@@ -102,7 +102,7 @@ class StreamEnd implements PeerStream {
     }
   }
 
-  /** The connection is gone, and both sides are told a moment later. */
+  /** The connection is lost. Both ends notice a moment later. */
   lost(): void {
     for (const end of [this, this.other])
       end.process.after(BREAK_MS, () => end.break(new Error('the connection was lost')))

@@ -8,11 +8,11 @@ export type NetworkOptions = {
   readonly random: () => number
   readonly delayMinMs: number
   readonly delayMaxMs: number
-  /** Of all frames, the part that is lost. */
+  /** The fraction of all frames that is lost. */
   readonly dropRate: number
-  /** Of the frames with messages, the part that comes twice. */
+  /** The fraction of Raft message frames that is delivered twice. */
   readonly duplicateRate: number
-  /** Of the gateway's frames: as many as the port allows is none. */
+  /** The fraction of gateway frames that is delivered twice. A real transport never duplicates them. */
   readonly applicationDuplicateRate: number
   /** False: frames of one link overtake one another, as over reconnections. */
   readonly ordered: boolean
@@ -23,12 +23,12 @@ type Deliver = (handlers: TransportHandlers) => void
 export class MemoryNetwork {
   /** What was sent, before any loss; for tests that look at the wire. */
   onSend: (from: NodeId, to: NodeId, messages: readonly Message[]) => void = () => {}
-  /** The same for the gateway's frames. */
+  /** Like `onSend`, for the gateway's frames. */
   onSendApplication: (from: NodeId, to: NodeId, frame: Uint8Array) => void = () => {}
-  /** And for what nodes tell each other of their histories. */
+  /** Like `onSend`, for the reports with which nodes compare their histories. */
   onSendReport: (from: NodeId, to: NodeId, frame: Uint8Array) => void = () => {}
   options: NetworkOptions
-  /** Frames so far that met this fate by chance. */
+  /** How many frames were randomly lost or duplicated so far. */
   readonly counts = { lost: 0, doubled: 0 }
   readonly #transports = new Map<NodeId, MemoryTransport>()
   readonly #cuts = new Set<string>()
@@ -53,18 +53,18 @@ export class MemoryNetwork {
     return transport
   }
 
-  /** Nothing passes from one to the other; nobody is told, as when a cable is pulled. */
+  /** Silently drops all traffic in one direction, as when a cable is pulled. */
   cut(from: NodeId, to: NodeId): void {
     this.#cuts.add(link(from, to))
   }
 
-  /** Whether both hear each other. */
+  /** Whether traffic passes in both directions. */
   connects(one: NodeId, other: NodeId): boolean {
     const ways = [link(one, other), link(other, one)]
     return ways.every(way => this.#links.has(way) && !this.#cuts.has(way))
   }
 
-  /** Neither side of the node hears the other. */
+  /** Cuts all links to and from the node. */
   isolate(nodeId: NodeId): void {
     for (const other of this.#transports.keys()) {
       if (other === nodeId) continue
@@ -77,13 +77,13 @@ export class MemoryNetwork {
     this.#cuts.clear()
   }
 
-  /** The process died: its sockets break, as the kernel does it. */
+  /** The process died, so the kernel closes its sockets. */
   vanish(nodeId: NodeId): void {
     this.#transports.delete(nodeId)
     this.refresh()
   }
 
-  /** Puts a process back in the place that another has had since. Links with it come with the next `refresh`. */
+  /** Reinstates a transport that another one with the same node id had replaced. The next `refresh` reconnects it. */
   putBack(transport: MemoryTransport): void {
     this.vanish(transport.nodeId)
     this.#transports.set(transport.nodeId, transport)
@@ -119,8 +119,9 @@ export class MemoryNetwork {
   }
 
   /**
-   * A frame of one stream, behind the one before it whatever the links do.
-   * @param lane names the stream's direction @param lost what comes instead when chance has the frame lost
+   * Carries a stream's frame, in order even if the network otherwise reorders frames.
+   * @param lane identifies the stream and its direction
+   * @param lost called instead of `deliver` if the frame is randomly dropped
    */
   carryInOrder(from: NodeId, to: NodeId, lane: string, deliver: Deliver, lost: () => void): void {
     if (!this.#links.has(link(from, to))) return

@@ -1,4 +1,4 @@
-// WebhookRows in plain Maps: the part of MemoryRows that keeps webhooks, what waits for them, and what was tried.
+// WebhookRows in plain Maps: the part of MemoryRows that keeps webhooks, pending deliveries and delivery attempts.
 import {
   comparePositions,
   type DeliveryAttempt,
@@ -94,7 +94,7 @@ export class MemoryWebhookRows implements WebhookRows {
       .sort((a, b) => comparePositions(a.position, b.position))
   }
 
-  /** Of all webhooks, in the order in which they were made. */
+  /** The delivery attempts of all webhooks, oldest first. */
   attempts(): DeliveryAttempt[] {
     return [...this.#attempts.values()].sort((a, b) => a.id - b.id)
   }

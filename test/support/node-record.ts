@@ -1,4 +1,4 @@
-// What a simulated node said and counted over all its lives, for tests that look into it.
+// The log lines, errors and metrics of a simulated node across all its restarts, for tests to inspect.
 import type { HistoryConflict, Log, RaftMetrics } from '../../src/raft/index.js'
 
 export type LogLine = { readonly level: string; readonly fields: object; readonly message: string }
@@ -6,7 +6,7 @@ export type LogLine = { readonly level: string; readonly fields: object; readonl
 export class NodeRecord {
   readonly lines: LogLine[] = []
   readonly fatal: Error[] = []
-  /** Why this node has stopped taking part, in any of its lives. */
+  /** The history conflicts that made this node stop taking part, across all restarts. */
   readonly conflicts: HistoryConflict[] = []
   readonly counts = { elections: 0, stalls: 0, diskStalls: 0 }
 

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 
-/** Where package.json lies, from wherever this file was built to. */
+/** The directory of package.json, whether this file runs from the sources or from dist. */
 export function projectRoot(): string {
   let directory = dirname(fileURLToPath(import.meta.url))
   while (!existsSync(join(directory, 'package.json'))) directory = dirname(directory)
@@ -19,17 +19,17 @@ export function ipamProgram(): string {
 }
 
 /**
- * Below what systems give to outgoing connections (Linux: from 32768): a port from there may be somebody's, for a moment,
- * when the daemon comes to listen.
+ * Below the ephemeral range (Linux: from 32768), where an outgoing connection could take a port just before the daemon
+ * listens on it.
  */
 const PORTS = { first: 10_000, last: 32_000 }
-/** IPAM_TEST_PORTS=21000-21999: no others, where several checkouts share a machine. */
-const [ownFirst, ownLast] = (process.env.IPAM_TEST_PORTS ?? '').split('-').map(Number)
+/** IPAM_TEST_PORTS=21000-21999 restricts the range, for several checkouts on one machine. */
+const [envFirst, envLast] = (process.env.IPAM_TEST_PORTS ?? '').split('-').map(Number)
 const PORT_TRIES_MAX = 1_000
 
-/** Ports that were free a moment ago, all different, chosen by lot: other tests choose at the same time. */
+/** Distinct ports that were free a moment ago. They are chosen at random because other tests run concurrently. */
 export async function freePorts(count: number, range = PORTS): Promise<number[]> {
-  const { first, last } = ownFirst && ownLast ? { first: ownFirst, last: ownLast } : range
+  const { first, last } = envFirst && envLast ? { first: envFirst, last: envLast } : range
   const found = new Map<number, Server>()
   for (let tries = 0; found.size < count; tries++) {
     if (tries === PORT_TRIES_MAX) throw new Error(`no ${count} ports are free`)
@@ -41,7 +41,7 @@ export async function freePorts(count: number, range = PORTS): Promise<number[]>
   return [...found.keys()]
 }
 
-/** null when it is taken. */
+/** Resolves to null if the port is taken. */
 function listenAt(port: number): Promise<Server | null> {
   const server = createServer()
   return new Promise(resolve => {
@@ -59,7 +59,7 @@ export type DaemonOptions = {
   readonly outputFile?: string
   readonly nodeArgs?: readonly string[]
   readonly environment?: { readonly [name: string]: string }
-  /** Another one than this checkout's. */
+  /** The program to run instead of this checkout's build. */
   readonly program?: string
 }
 
@@ -152,9 +152,9 @@ export type ClusterOptions = {
   readonly nodes: number
   readonly nodeArgs?: readonly string[]
   readonly environment?: { readonly [name: string]: string }
-  /** Another one than this checkout's. */
+  /** The program to run instead of this checkout's build. */
   readonly program?: string
-  /** Where they listen, of all that is free. */
+  /** The range from which free ports are picked. */
   readonly ports?: typeof PORTS
 }
 

@@ -1,4 +1,4 @@
-// Whole nodes in one process: real drivers and real cores over virtual time, network and disks.
+// A simulated cluster for Raft tests: real drivers and cores in one process, with simulated time, network and disks.
 import { MemoryDisk } from './memory-log-store.js'
 import { MemoryStateMachine } from './memory-state-machine.js'
 import { NodeRecord } from './node-record.js'
@@ -71,14 +71,14 @@ export class ClusterNode {
     await this.#life.start()
   }
 
-  /** As kill -9, and the power with it: what was not synced is lost. */
+  /** Like a power cut: whatever was not synced is lost. */
   crash(): void {
     this.alive = false
     this.#life.end()
     this.state.fallBack()
   }
 
-  /** As a backup of the machine, taken while it runs. @returns what puts it back: the node is dead, and can be started */
+  /** Backs up the running node. @returns a function that restores the backup, leaving the node stopped */
   copy(): () => void {
     const putBack = [this.disk.copy(), this.state.copy()]
     return () => {
@@ -88,8 +88,8 @@ export class ClusterNode {
   }
 
   /**
-   * As a snapshot of a virtual machine with its memory: this process stands still, and its twin goes on with the same
-   * disk. @returns what ends the twin and lets this one go on, as if nothing had happened meanwhile
+   * Like a VM snapshot that includes memory: this process is frozen while a twin runs on with a copy of its disk.
+   * @returns a function that kills the twin and resumes this process, unaware of what happened meanwhile
    */
   async snapshot(): Promise<() => Promise<void>> {
     const { world, process, transport } = this

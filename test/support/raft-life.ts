@@ -1,4 +1,4 @@
-// Raft in one life of a simulated node: a real driver and a real core, from a start to a crash.
+// One run ("life") of a simulated node, from start to crash, with a real Raft driver and core.
 import { RaftNode, type RaftNodeOptions } from '../../src/raft/core/index.js'
 import {
   type HistoryConflict,
@@ -18,10 +18,10 @@ import type { SimWorld } from './sim-cluster.js'
 export type RaftLifeOptions = {
   readonly nodeId: NodeId
   readonly wallOffsetMs: number
-  /** Beside those of the cluster. */
+  /** Overrides the cluster's core options. */
   readonly core: Partial<RaftNodeOptions>
   readonly driver?: Partial<RaftDriverOptions>
-  /** How long a step of the log's disk takes; the cluster's by default. */
+  /** The latency of one log disk operation; default: the cluster's. */
   readonly diskMs?: () => number
 }
 
@@ -30,10 +30,10 @@ export type RaftLifeDependencies = {
   readonly disk: MemoryDisk
   readonly stateMachine: StateMachine
   readonly record: NodeRecord
-  /** Without them no snapshot travels. */
+  /** If absent, the node neither sends nor receives snapshots. */
   readonly snapshots?: SnapshotStore
   readonly onApplication?: (from: NodeId, frame: Uint8Array) => void
-  /** For who wants to look at what the core is asked and gives. */
+  /** Lets a test substitute a core that records its inputs and outputs. */
   readonly newCore?: (...parts: ConstructorParameters<typeof RaftNode>) => RaftNode
 }
 
@@ -42,7 +42,7 @@ export class RaftLife {
   readonly transport: MemoryTransport
   readonly core: RaftNode
   readonly driver: RaftDriver
-  /** Of snapshots; null when none travel. */
+  /** The streams that carry snapshots; null if snapshot transfer is off. */
   readonly streams: MemoryStreams | null
   readonly #nodeId: NodeId
   readonly #dependencies: RaftLifeDependencies
@@ -95,7 +95,7 @@ export class RaftLife {
     this.transport.setPeers(others.map(nodeId => ({ nodeId, raftAddress: `${nodeId}` })))
   }
 
-  /** As kill -9, and the power with it: what was not synced is lost, but for what `keep` says. */
+  /** Like a power cut. @param keep given the number of unsynced log batches, returns how many survive */
   end(keep?: (count: number) => number): void {
     const { world, disk } = this.#dependencies
     this.process.kill()
@@ -104,7 +104,7 @@ export class RaftLife {
   }
 }
 
-/** A crash fell between the state's install and the log's cut: as verifyLogAtStartup finds it on a real disk. */
+/** Completes an install that crashed after replacing the state but before cutting the log, as real startup does. */
 function finishInstall(disk: MemoryDisk, { applied }: StateMachine): void {
   const { index, term, timeMs } = applied
   const isAhead = disk.installing?.index === index && disk.installing.term === term

@@ -1,4 +1,4 @@
-// Any value of a described kind of thing, for tests of what is derived from descriptions.
+// Builds fast-check generators from record descriptions, to test the code that is derived from those descriptions.
 import * as fc from 'fast-check'
 import {
   allocationFacts,
@@ -12,9 +12,10 @@ import {
   texts,
 } from '../../src/ledger/index.js'
 
+/** The last millisecond of the year 9999. */
 const TIME_MS_MAX = 253_402_300_799_999
 
-const nothing: RecordDescription<unknown> = { fields: [] }
+const emptyRecord: RecordDescription<unknown> = { fields: [] }
 const customValue = fc.oneof(
   fc.string(),
   fc.boolean(),
@@ -47,16 +48,16 @@ function place(name: 'cidr' | 'country', form: 'text'): fc.Arbitrary<unknown> {
   return arbitraryOf({ fields: [[name, field(form)]] })
 }
 
-/** @param keys which are always there; without it all but optional ones */
+/** @param keys which keys are always present; default: all that are not optional */
 export function arbitraryOf<Value>(
   { fields }: RecordDescription<Value, unknown>,
   keys: { readonly requiredKeys?: [] } = {},
 ): fc.Arbitrary<Value> {
-  const wanted = fields.filter(([, { isOptional }]) => !isOptional).map(([name]) => name)
+  const mandatory = fields.filter(([, { isOptional }]) => !isOptional).map(([name]) => name)
   const arbitraries = fields.map(([name, field]) => [name, arbitraryOfField(name, field)])
   const values = fc.record(Object.fromEntries(arbitraries), {
     noNullPrototype: true,
-    requiredKeys: (keys.requiredKeys ?? wanted) as never[],
+    requiredKeys: (keys.requiredKeys ?? mandatory) as never[],
   })
   return values as unknown as fc.Arbitrary<Value>
 }
@@ -100,11 +101,11 @@ function arbitraryOfForm(
       return fc.array(fc.maxSafeNat(), { maxLength: 3 })
     case 'spread':
     case 'part':
-      return arbitraryOf(of ?? nothing)
+      return arbitraryOf(of ?? emptyRecord)
     case 'list':
-      return fc.array(arbitraryOf(of ?? nothing), { maxLength: 3 })
+      return fc.array(arbitraryOf(of ?? emptyRecord), { maxLength: 3 })
     case 'changes':
-      return arbitraryOf(of ?? nothing, { requiredKeys: [] })
+      return arbitraryOf(of ?? emptyRecord, { requiredKeys: [] })
     case 'network-place':
       return fc.oneof(place('cidr', 'text'), fc.constant({ parentId: 7, prefixLength: 24 }))
     case 'region-place':

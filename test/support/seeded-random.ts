@@ -1,4 +1,4 @@
-// Chance that can be repeated: mulberry32, a 32-bit generator of public domain (Tommy Ettinger, 2017).
+// A seeded random number generator: mulberry32, public domain (Tommy Ettinger, 2017).
 
 /** @returns a function that gives numbers in [0, 1), the same for the same seed. */
 export function seededRandom(seed: number): () => number {

@@ -13,7 +13,7 @@ type SimEvent = {
   callback: (() => void) | null
 }
 
-/** Of a sum of floating-point numbers. */
+/** Tolerance for rounding errors in sums of floating-point times. */
 const TIMER_ERROR_MS = 0.001
 
 /** Wall clock at the beginning of every simulation: 2026-01-01. */
@@ -42,7 +42,7 @@ export class SimClock {
     return event
   }
 
-  /** Something that belongs to no process: a fault, a check. */
+  /** Schedules an event that belongs to no process, such as a fault or a check. */
   at(delayMs: number, callback: () => void): void {
     this.schedule(delayMs, PHASE.timer, null, callback)
   }
@@ -83,7 +83,7 @@ export class SimClock {
     while (place > 0) {
       const parent = (place - 1) >> 1
       const above = heap[parent]
-      if (above === undefined || !before(event, above)) break
+      if (above === undefined || !runsBefore(event, above)) break
       heap[place] = above
       place = parent
     }
@@ -100,9 +100,9 @@ export class SimClock {
       let child = 2 * place + 1
       const [left, right] = [heap[child], heap[child + 1]]
       if (left === undefined) break
-      if (right !== undefined && before(right, left)) child += 1
-      const below = right !== undefined && before(right, left) ? right : left
-      if (!before(below, last)) break
+      if (right !== undefined && runsBefore(right, left)) child += 1
+      const below = right !== undefined && runsBefore(right, left) ? right : left
+      if (!runsBefore(below, last)) break
       heap[place] = below
       place = child
     }
@@ -114,7 +114,7 @@ export class SimClock {
 /** One process: it can be stopped as by SIGSTOP, and it can die. */
 export class SimNode implements Clock {
   dead = false
-  /** Since the machine was switched on, whether it slept or not. */
+  /** Time since boot, including time spent suspended. */
   readonly uptimeMs = (): number => this.clock.nowMs
   #paused = false
   #sleptMs = 0
@@ -140,7 +140,7 @@ export class SimNode implements Clock {
     const dueMs = this.monotonicMs() + delayMs
     const arm = (waitMs: number): void => {
       event = this.clock.schedule(waitMs, PHASE.timer, this, () => {
-        // What the machine slept through has not passed for it.
+        // Time spent suspended does not count towards a timer.
         const leftMs = dueMs - this.monotonicMs()
         if (leftMs > TIMER_ERROR_MS) arm(leftMs)
         else callback()
@@ -166,7 +166,7 @@ export class SimNode implements Clock {
     this.#paused = true
   }
 
-  /** The whole machine stands still, as when it is suspended: its monotonic clock does so, too, and its wall clock goes on. */
+  /** Suspends the machine: its monotonic clock stops while its wall clock keeps running. */
   suspend(): void {
     this.#asleepFromMs = this.clock.nowMs
     this.pause()
@@ -194,13 +194,13 @@ export class SimNode implements Clock {
   }
 }
 
-function before(one: SimEvent, other: SimEvent): boolean {
+function runsBefore(one: SimEvent, other: SimEvent): boolean {
   if (one.atMs !== other.atMs) return one.atMs < other.atMs
   if (one.phase !== other.phase) return one.phase < other.phase
   return one.sequence < other.sequence
 }
 
-/** All promises that can go on have gone on. */
+/** Resolves once all pending promise callbacks have run. */
 export function settle(): Promise<void> {
   return new Promise(resolve => setImmediate(resolve))
 }

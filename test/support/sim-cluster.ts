@@ -1,4 +1,4 @@
-// A cluster in one process: virtual time, a network in memory, chance from a seed, and nodes of whatever kind.
+// A cluster in one process, with virtual time, an in-memory network and seeded randomness. Generic in the node type.
 import type { RaftNodeOptions } from '../../src/raft/core/index.js'
 import type { RaftDriver, RaftDriverOptions } from '../../src/raft/index.js'
 import { MemoryNetwork, type NetworkOptions } from './memory-transport.js'
@@ -13,9 +13,9 @@ export type ClusterOptions = {
   readonly driver: Partial<RaftDriverOptions>
   readonly core: Partial<RaftNodeOptions>
   readonly network: Partial<NetworkOptions>
-  /** Whether snapshots travel, where nodes can make them. */
+  /** Whether nodes that can make snapshots send them to each other. */
   readonly snapshots: boolean
-  /** Whether the program of that node is new enough to tell others how far it is. */
+  /** Whether the node runs a version new enough to send history reports to its peers. */
   readonly reports: (nodeId: number) => boolean
 }
 
@@ -75,7 +75,7 @@ export class SimCluster<Member extends SimMember> implements SimWorld {
     return node
   }
 
-  /** Waits for a leader, of a later term than `afterTerm`, whom a majority of living nodes follows. */
+  /** Waits for a leader with a term above `afterTerm` that a majority of the nodes follows. */
   async leader(afterTerm = 0): Promise<Member> {
     let found: Member | undefined
     await this.clock.runUntil(() => {

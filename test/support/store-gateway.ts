@@ -1,5 +1,5 @@
-// "A Raft of one without a log" over the real store, in memory: for surfaces that ask more of the state than FakeGateway has. Time is
-// the test's.
+// A gateway without Raft or a log that applies commands straight to the real SQLite store, for API tests that need more
+// queries than FakeGateway supports. The test controls the time.
 import type {
   GatewayView,
   LeaderView,
@@ -16,7 +16,7 @@ import {
 import { encodeRequest, Store, type StoreView } from '../../src/store/index.js'
 
 const START_MS = Date.UTC(2025, 10, 12, 10, 0, 0)
-const OWN_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
+const SYSTEM_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
 const membership = {
   voters: [1, 2, 3],
   votersOutgoing: [],
@@ -27,7 +27,7 @@ const membership = {
 const quiet = () => {}
 
 export class StoreGateway implements GatewayView {
-  /** Entry time of the next command. */
+  /** The timestamp that the next command gets. */
   timeMs = START_MS
   /** Thrown by every submit and read while set. */
   failure: Error | null = null
@@ -36,17 +36,17 @@ export class StoreGateway implements GatewayView {
   /** What requests submitted, newest last. */
   readonly submitsAsked: { readonly command: Command; readonly context: SubmitContext }[] = []
   #sequence: number
-  #decided: Outcome | null = null
+  #lastOutcome: Outcome | null = null
 
   private constructor(readonly store: StoreView & Pick<Store, 'apply' | 'close'>) {
-    // No number is used twice, also in a state that is opened again.
+    // Sequence numbers must not repeat when an existing state is reopened.
     this.#sequence = store.appliedIndex()
     store.onApplied(requests => {
-      this.#decided = requests.at(-1)?.outcome ?? null
+      this.#lastOutcome = requests.at(-1)?.outcome ?? null
     })
     const members = [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd-1' }]
     const context = {
-      origin: OWN_ORIGIN,
+      origin: SYSTEM_ORIGIN,
       idempotency: null,
       timeoutMs: 0,
       version: COMMAND_VERSION,
@@ -55,7 +55,7 @@ export class StoreGateway implements GatewayView {
     this.apply({ type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members }, context)
   }
 
-  /** @param directory an empty one, or that of an earlier life; absent: in memory */
+  /** @param directory empty, or holding the state of an earlier run; default: in memory */
   static async open(directory = ':memory:'): Promise<StoreGateway> {
     const options = { directory, cachePagesBytes: 4 << 20 }
     const log = { debug: quiet, info: quiet, warn: quiet, error: quiet }
@@ -87,7 +87,7 @@ export class StoreGateway implements GatewayView {
     return new Map()
   }
 
-  /** One entry of the log. */
+  /** Applies the command as the next log entry. */
   apply(command: Command, context?: SubmitContext): Outcome {
     const sequence = ++this.#sequence
     const data = encodeRequest({
@@ -95,7 +95,7 @@ export class StoreGateway implements GatewayView {
       session: { nodeId: 1, start: 1 },
       sequence,
       awaitedFrom: sequence,
-      origin: context?.origin ?? OWN_ORIGIN,
+      origin: context?.origin ?? SYSTEM_ORIGIN,
       principal: context?.principal ?? null,
       idempotency: context?.idempotency ?? null,
       command,
@@ -103,7 +103,7 @@ export class StoreGateway implements GatewayView {
     const index = this.store.appliedIndex() + 1
     const entry = { index, term: 1, kind: 'command', timeMs: this.timeMs, data } as const
     this.store.apply([{ ...entry, membership: null }])
-    if (this.#decided === null) throw new Error('the store decided nothing')
-    return this.#decided
+    if (this.#lastOutcome === null) throw new Error('the store decided nothing')
+    return this.#lastOutcome
   }
 }

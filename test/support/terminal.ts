@@ -15,7 +15,9 @@ export async function runPiped(
   environment: Environment,
   input: string | null,
 ): Promise<Ended> {
-  const child = spawn(process.execPath, [ipamProgram(), ...args], { env: cleanWith(environment) })
+  const child = spawn(process.execPath, [ipamProgram(), ...args], {
+    env: isolatedEnvironment(environment),
+  })
   const collected = collect(child)
   child.stdin?.end(input ?? '')
   return collected.ended
@@ -26,7 +28,7 @@ export type TerminalOptions = {
   readonly columns?: number
 }
 
-/** Python's pty module gives the terminal: Node has none of its own, and the build needs Python anyway. */
+/** Python's pty module provides the terminal: Node has none, and the build needs Python anyway. */
 const PTY = 'import os,pty,sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))'
 
 export class Terminal {
@@ -36,7 +38,7 @@ export class Terminal {
   constructor(args: readonly string[], { environment, columns = 200 }: TerminalOptions) {
     const start = `stty cols ${columns}; exec "$@"`
     const command = ['sh', '-c', start, 'sh', process.execPath, ipamProgram(), ...args]
-    const env = { TERM: 'xterm-256color', ...cleanWith(environment) }
+    const env = { TERM: 'xterm-256color', ...isolatedEnvironment(environment) }
     this.#child = spawn('python3', ['-c', PTY, ...command], { env })
     this.#collected = collect(this.#child)
   }
@@ -53,8 +55,8 @@ export class Terminal {
   }
 }
 
-/** Nothing of the machine that runs the test but where programs are. */
-function cleanWith(environment: Environment): Record<string, string> {
+/** The given variables plus PATH. Nothing else is inherited from the test's environment. */
+function isolatedEnvironment(environment: Environment): Record<string, string> {
   return { PATH: process.env.PATH ?? '', ...environment }
 }
 
@@ -64,7 +66,7 @@ function collect(child: ChildProcess) {
   const waiting = new Set<() => void>()
   child.stdout?.on('data', (bytes: Buffer) => {
     out += bytes.toString()
-    for (const look of waiting) look()
+    for (const check of waiting) check()
   })
   child.stderr?.on('data', (bytes: Buffer) => {
     err += bytes.toString()
@@ -74,13 +76,13 @@ function collect(child: ChildProcess) {
   })
   const seen = (text: string) =>
     new Promise<void>((resolve, reject) => {
-      const look = () => {
+      const check = () => {
         if (!out.includes(text)) return
-        waiting.delete(look)
+        waiting.delete(check)
         resolve()
       }
-      waiting.add(look)
-      look()
+      waiting.add(check)
+      check()
       ended.then(() => reject(new Error(`the program ended without saying ${text}: ${out}`)))
     })
   return { ended, seen }

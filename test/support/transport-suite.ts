@@ -1,4 +1,4 @@
-// What every transport must do, the real one and the fake one alike.
+// Contract tests for Raft transports, run against both the real and the in-memory implementation.
 import type { Test } from 'tap'
 import type { Message, NodeId } from '../../src/raft/core/index.js'
 import type { PeerAddress, Transport } from '../../src/raft/ports.js'
@@ -13,36 +13,38 @@ export type TransportsUnderTest = {
   until(condition: () => boolean): Promise<void>
 }
 
-type Heard = {
+type RecordingNode = {
   readonly transport: Transport
   readonly messages: { readonly from: NodeId; readonly message: Message }[]
   readonly frames: { readonly from: NodeId; readonly frame: Uint8Array }[]
   readonly peers: Map<NodeId, 'connected' | 'disconnected'>
 }
 
-async function startNode(network: TransportsUnderTest, nodeId: NodeId): Promise<Heard> {
+async function startNode(network: TransportsUnderTest, nodeId: NodeId): Promise<RecordingNode> {
   const transport = network.create(nodeId)
-  const heard: Heard = { transport, messages: [], frames: [], peers: new Map() }
+  const node: RecordingNode = { transport, messages: [], frames: [], peers: new Map() }
   transport.handlers = {
     onMessages: (from, messages) => {
-      for (const message of messages) heard.messages.push({ from, message })
+      for (const message of messages) node.messages.push({ from, message })
     },
-    onApplication: (from, frame) => heard.frames.push({ from, frame }),
-    onPeer: (peer, state) => heard.peers.set(peer, state),
+    onApplication: (from, frame) => node.frames.push({ from, frame }),
+    onPeer: (peer, state) => node.peers.set(peer, state),
   }
   await transport.start()
   transport.setPeers(network.peers.filter(peer => peer.nodeId !== nodeId))
-  return heard
+  return node
 }
 
-async function startPair(network: TransportsUnderTest): Promise<readonly [Heard, Heard]> {
+async function startPair(
+  network: TransportsUnderTest,
+): Promise<readonly [RecordingNode, RecordingNode]> {
   const one = await startNode(network, 1)
   const two = await startNode(network, 2)
   await network.until(() => connected(one, 2) && connected(two, 1))
   return [one, two]
 }
 
-function connected(node: Heard, peer: NodeId): boolean {
+function connected(node: RecordingNode, peer: NodeId): boolean {
   return node.peers.get(peer) === 'connected'
 }
 
@@ -50,12 +52,12 @@ function heartbeat(from: NodeId, to: NodeId, commit: number): Message {
   return { type: 'heartbeat', from, to, term: 1, commit, round: 0, compactable: 0 }
 }
 
-function commits(node: Heard): number[] {
+function commits(node: RecordingNode): number[] {
   return node.messages.map(({ message }) => (message.type === 'heartbeat' ? message.commit : -1))
 }
 
 /** Byte arrays of any kind become text, so that what was sent and what came can be compared. */
-function plain(value: unknown): unknown {
+function comparable(value: unknown): unknown {
   return JSON.parse(
     JSON.stringify(value, (_, item) =>
       item?.type === 'Buffer'
@@ -69,7 +71,7 @@ function plain(value: unknown): unknown {
 
 const VOTERS = { voters: [1, 2], votersOutgoing: [3], learners: [], learnersNext: [3] }
 
-/** One of every kind, with every field set to something telling. */
+/** One message of every type, with distinctive values in all fields. */
 export const MESSAGES: readonly Message[] = [
   { type: 'vote', from: 1, to: 2, term: 7, pre: true, force: false, lastIndex: 9, lastTerm: 6 },
   { type: 'vote', from: 1, to: 2, term: 7, pre: false, force: true, lastIndex: 9, lastTerm: 6 },
@@ -149,7 +151,7 @@ export const MESSAGES: readonly Message[] = [
   { type: 'transfer', from: 1, to: 2, term: 7, target: 3 },
 ]
 
-/** @param factory gives a network of three nodes, none of them started, a call. */
+/** @param factory returns a new network of three nodes, none started, on each call */
 export function testTransport(
   t: Test,
   factory: (t: Test) => TransportsUnderTest | Promise<TransportsUnderTest>,
@@ -166,11 +168,12 @@ function testSending(t: Test, factory: Factory): void {
     const [one, two] = await startPair(network)
     one.transport.send(2, MESSAGES)
     await network.until(() => two.messages.length === MESSAGES.length)
-    for (const [place, { from, message }] of two.messages.entries()) {
+    for (const [position, { from, message }] of two.messages.entries()) {
       t.equal(from, 1)
-      t.same(plain(message), plain(MESSAGES[place]), `${message.type} is unchanged`)
+      t.same(comparable(message), comparable(MESSAGES[position]), `${message.type} is unchanged`)
       if (message.type === 'append')
-        for (const { data } of message.entries) t.ok(data instanceof Uint8Array, 'bytes are bytes')
+        for (const { data } of message.entries)
+          t.ok(data instanceof Uint8Array, 'entry data is a Uint8Array')
     }
     await one.transport.close()
     await two.transport.close()
@@ -214,7 +217,7 @@ function testSending(t: Test, factory: Factory): void {
     await two.transport.close()
   })
 
-  t.test('application frames pass unread, beside the messages', async t => {
+  t.test('application frames pass through unchanged, alongside Raft messages', async t => {
     const network = await factory(t)
     const [one, two] = await startPair(network)
     const frames = [Uint8Array.of(), Uint8Array.of(1, 2, 255), new Uint8Array(70_000).fill(9)]
@@ -222,9 +225,9 @@ function testSending(t: Test, factory: Factory): void {
     two.transport.send(1, [heartbeat(2, 1, 1)])
     await network.until(() => two.frames.length === frames.length && one.messages.length === 1)
     t.same(two.messages, [])
-    for (const [place, { from, frame }] of two.frames.entries()) {
+    for (const [position, { from, frame }] of two.frames.entries()) {
       t.equal(from, 1)
-      t.equal(Buffer.compare(frame, frames[place] ?? Uint8Array.of(0)), 0, `frame ${place}`)
+      t.equal(Buffer.compare(frame, frames[position] ?? Uint8Array.of(0)), 0, `frame ${position}`)
     }
     await one.transport.close()
     await two.transport.close()
@@ -274,14 +277,16 @@ function testPeers(t: Test, factory: Factory): void {
     const pairs = [1, 2, 3].flatMap(from =>
       [1, 2, 3].filter(to => to !== from).map(to => [from, to] as const),
     )
-    await network.until(() => pairs.every(([from, to]) => connected(nodes[from - 1] as Heard, to)))
+    await network.until(() =>
+      pairs.every(([from, to]) => connected(nodes[from - 1] as RecordingNode, to)),
+    )
     for (const [from, to] of pairs)
       nodes[from - 1]?.transport.send(to, [heartbeat(from, to, from * 10 + to)])
     await network.until(() => nodes.every(node => node.messages.length === 2))
-    for (const [place, node] of nodes.entries()) {
+    for (const [position, node] of nodes.entries()) {
       const expected = [1, 2, 3]
-        .filter(from => from !== place + 1)
-        .map(from => from * 10 + place + 1)
+        .filter(from => from !== position + 1)
+        .map(from => from * 10 + position + 1)
       t.same(commits(node).sort(), expected)
     }
     for (const node of nodes) await node.transport.close()
@@ -300,7 +305,7 @@ function testPeers(t: Test, factory: Factory): void {
     for (const node of [one, two, three]) await node.transport.close()
   })
 
-  t.test('a closed transport takes what is sent and says nothing', async t => {
+  t.test('a closed transport silently drops what is sent', async t => {
     const network = await factory(t)
     const [one, two] = await startPair(network)
     await one.transport.close()

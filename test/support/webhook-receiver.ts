@@ -1,5 +1,5 @@
-// A real HTTP server on loopback that webhooks are sent to: it checks signatures as the ipam surface does, fails as often as a test wants, and
-// can be taken down and put up again at the same port.
+// A real HTTP server on loopback that receives webhooks. It verifies their signatures, fails as often as a test wants,
+// and can be stopped and restarted on the same port.
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -17,9 +17,9 @@ export type ReceivedEvent = {
 
 export class WebhookReceiver {
   readonly received: ReceivedEvent[] = []
-  /** By path; an event to a path without one is badly signed. */
+  /** Signing secrets by path. An event sent to a path without a secret counts as badly signed. */
   readonly secrets = new Map<string, string>()
-  /** What it answers to the nth that it receives. */
+  /** The HTTP status for the nth request, counted from 0. */
   statusOf: (nth: number) => number = () => 200
   #server: Server | null = null
   #port = 0
@@ -28,9 +28,9 @@ export class WebhookReceiver {
     return `http://127.0.0.1:${this.#port}`
   }
 
-  /** At the same port as before, if it was open. */
+  /** Starts listening; on the same port as before when reopened. */
   async open(): Promise<this> {
-    const server = createServer((request, response) => this.#take(request, response))
+    const server = createServer((request, response) => this.#receive(request, response))
     await new Promise<void>((ready, failed) => {
       server.once('error', failed)
       server.listen(this.#port, '127.0.0.1', ready)
@@ -40,7 +40,7 @@ export class WebhookReceiver {
     return this
   }
 
-  /** What is under way is broken off. */
+  /** Aborts requests in progress. */
   async close(): Promise<void> {
     const server = this.#server
     if (server === null) return
@@ -51,10 +51,10 @@ export class WebhookReceiver {
     })
   }
 
-  #take(request: IncomingMessage, response: ServerResponse): void {
+  #receive(request: IncomingMessage, response: ServerResponse): void {
     const chunks: Buffer[] = []
     request.on('data', (chunk: Buffer) => chunks.push(chunk))
-    // A leader that is killed breaks its connections: half an event is none.
+    // A killed leader breaks its connections. A partly received event is discarded.
     request.on('error', () => {})
     request.on('end', () => {
       const status = this.statusOf(this.received.length)
@@ -70,15 +70,19 @@ export class WebhookReceiver {
       attempt: Number(headers['x-ipam-attempt']),
       event: String(headers['x-ipam-event']),
       body: body.toString(),
-      signatureIsGood: isGood(body, String(headers['x-ipam-signature']), this.secrets.get(path)),
+      signatureIsGood: hasValidSignature(
+        body,
+        String(headers['x-ipam-signature']),
+        this.secrets.get(path),
+      ),
       status,
     }
   }
 }
 
-function isGood(body: Buffer, signature: string, secret: string | undefined): boolean {
+function hasValidSignature(body: Buffer, signature: string, secret: string | undefined): boolean {
   if (secret === undefined) return false
   const expected = Buffer.from(`sha256=${createHmac('sha256', secret).update(body).digest('hex')}`)
-  const given = Buffer.from(signature)
-  return expected.length === given.length && timingSafeEqual(expected, given)
+  const actual = Buffer.from(signature)
+  return expected.length === actual.length && timingSafeEqual(expected, actual)
 }

@@ -1,4 +1,5 @@
-// Nodes that begin a cluster without sockets: handshakes run step by step, disks are records that can be wiped.
+// Test nodes that bootstrap ("begin") a cluster without sockets. Handshakes run step by step, and a disk is a field
+// that can be wiped.
 import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
 import { createPeerPolicy } from '../../../src/raft/beginning/cluster-policy.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
@@ -23,7 +24,7 @@ export class BeginningNode {
   recorded: readonly BootstrapMember[] | null = null
   beginning!: ClusterBootstrap
   policy!: PeerPolicy
-  /** Finishes the write under way. */
+  /** Completes the pending write of the founding member list; null if there is none. */
   finishRecord: (() => void) | null = null
   readonly #listed: readonly NodeId[]
 
@@ -40,12 +41,13 @@ export class BeginningNode {
   /** A new process on the disk as it is; what was not written yet is lost. */
   start(): void {
     this.finishRecord = null
+    // A token for this run of the process: a write started before a restart must not complete after it.
     const life = {}
     this.#life = life
     const listed = listOf(...this.#listed)
-    const line = listOf(this.nodeId)[0]
-    if (line === undefined) throw new Error('every node has a line')
-    const own = { ...line, dataUuid: this.dataUuid, logEmpty: true, beginning: this.recorded }
+    const listEntry = listOf(this.nodeId)[0]
+    if (listEntry === undefined) throw new Error('every node has a line')
+    const own = { ...listEntry, dataUuid: this.dataUuid, logEmpty: true, beginning: this.recorded }
     const record = (members: readonly BootstrapMember[]) =>
       new Promise<void>(resolve => {
         this.finishRecord = () => {
@@ -78,7 +80,7 @@ export class BeginningNode {
   }
 }
 
-/** One whole dial. @returns whether the two accepted one another */
+/** Runs a complete handshake. @returns whether the two accepted each other */
 export function dial(dialer: BeginningNode, acceptor: BeginningNode): boolean {
   const client = new DialerHandshake(
     { key: KEY, policy: dialer.policy },
@@ -99,11 +101,11 @@ export function dial(dialer: BeginningNode, acceptor: BeginningNode): boolean {
     else [receiver, policy] = [client, dialer.policy]
     if (step.type === 'refused' && step.by === 'them') break
   }
-  for (const tell of accepted) tell()
+  for (const notify of accepted) notify()
   return accepted.length === 2
 }
 
-/** An announcement on a link that stands: the other side judges anew. */
+/** `from` announces its identity over an existing link, and `to` accepts or refuses it again. */
 export function announce(from: BeginningNode, to: BeginningNode): void {
   const identity: NodeIdentity = from.policy.self()
   const refusal = to.policy.judge(identity)
@@ -111,7 +113,7 @@ export function announce(from: BeginningNode, to: BeginningNode): void {
   else to.policy.refused(identity, refusal, 'us')
 }
 
-/** Lets what a finished write resolves run. */
+/** Runs the promise callbacks that follow a completed write. */
 export async function settle(): Promise<void> {
   for (let turn = 0; turn < 5; turn++) await Promise.resolve()
 }

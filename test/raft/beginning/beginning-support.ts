@@ -1,4 +1,4 @@
-// Identities and lists for the tests of how a cluster begins.
+// Node identities and member lists for the tests of cluster bootstrap.
 import type { NodeId } from '../../../src/raft/core/index.js'
 import type { BootstrapMember } from '../../../src/raft/data-directory/identity.js'
 import type { ListedNode, NodeIdentity } from '../../../src/raft/ws-transport/identity.js'

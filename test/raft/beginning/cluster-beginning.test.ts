@@ -1,4 +1,5 @@
-// Nodes on their way to a cluster: handshakes, restarts, wiped disks, in order and in any order.
+// Tests cluster bootstrap ("beginning") with handshakes, restarts and wiped disks, in fixed and random order. A node
+// becomes a member by recording the founding member list on its disk.
 import fc from 'fast-check'
 import t from 'tap'
 import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
@@ -7,18 +8,18 @@ import { begunPeer, dataOf, emptyPeer, listOf, membersOf } from './beginning-sup
 
 const LOG = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} }
 
-function ownOf(nodeId: number) {
-  const [line] = listOf(nodeId)
-  if (line === undefined) throw new Error('every node has a line')
-  return { ...line, dataUuid: dataOf(nodeId), logEmpty: true, beginning: null }
+function ownDataOf(nodeId: number) {
+  const [listEntry] = listOf(nodeId)
+  if (listEntry === undefined) throw new Error('every node has a line')
+  return { ...listEntry, dataUuid: dataOf(nodeId), logEmpty: true, beginning: null }
 }
 
 function nodes(...listed: number[]): readonly [BeginningNode, BeginningNode, BeginningNode] {
   return [new BeginningNode(1, listed), new BeginningNode(2, listed), new BeginningNode(3, listed)]
 }
 
-async function finish(...several: readonly BeginningNode[]): Promise<void> {
-  for (const node of several) node.finishRecord?.()
+async function finish(...group: readonly BeginningNode[]): Promise<void> {
+  for (const node of group) node.finishRecord?.()
   await settle()
 }
 
@@ -38,14 +39,14 @@ t.test('three empty nodes that meet become members with the same list', async t 
 })
 
 t.test('a node is a member only once its record is on disk', async t => {
-  const [one, two, three] = nodes(1, 2, 3)
-  dial(one, two)
-  dial(one, three)
-  t.equal(one.beginning.state().type, 'gathering')
-  t.not(one.finishRecord, null, 'the record is under way')
-  t.same(one.beginning.own().beginning?.length, 3, 'and peers no longer count it as empty')
-  await finish(one)
-  t.equal(one.beginning.state().type, 'member')
+  const [next, two, three] = nodes(1, 2, 3)
+  dial(next, two)
+  dial(next, three)
+  t.equal(next.beginning.state().type, 'gathering')
+  t.not(next.finishRecord, null, 'the record is under way')
+  t.same(next.beginning.own().beginning?.length, 3, 'and peers no longer count it as empty')
+  await finish(next)
+  t.equal(next.beginning.state().type, 'member')
 })
 
 t.test('a founder that dies before its record is on disk starts over', async t => {
@@ -68,7 +69,7 @@ t.test('a node that was away while the others began comes back as a member', asy
   three.start()
   dial(two, one)
   await finish(two)
-  t.ok(dial(three, two), 'the second knows the third by its data')
+  t.ok(dial(three, two), 'node 2 recognizes node 3 by its data UUID')
   await finish(three)
   t.same(three.recorded, one.recorded)
 })
@@ -81,18 +82,18 @@ t.test('a node that comes back with a new disk is refused and never a member', a
   three.wipe()
   t.notOk(dial(three, one), 'refused as it dials')
   t.notOk(dial(one, three), 'refused as it is dialed')
-  t.ok(dial(two, three), 'a node that has not begun cannot tell')
+  t.ok(dial(two, three), 'a node that has not bootstrapped cannot detect the new disk')
   dial(one, two)
   await finish(one, two, three)
-  t.equal(two.beginning.state().type, 'member', 'the second has no need of the third')
-  t.notOk(dial(two, three), 'and now it can tell')
+  t.equal(two.beginning.state().type, 'member', 'node 2 does not need node 3')
+  t.notOk(dial(two, three), 'now node 2 detects the new disk')
   t.equal(three.beginning.state().type, 'waiting')
   t.equal(three.beginning.refusal()?.code, 'other-data')
   t.equal(three.recorded, null)
 })
 
-t.test('a joiner keeps how its cluster began once a member has accepted it', async t => {
-  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownOf(4), {
+t.test('a joining node records the founding members once a member has accepted it', async t => {
+  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownDataOf(4), {
     record: async () => {},
     log: LOG,
   })
@@ -104,8 +105,8 @@ t.test('a joiner keeps how its cluster began once a member has accepted it', asy
   t.equal(beginning.state().type, 'member')
 })
 
-t.test('whoever found a joiner becomes one of its peers', async t => {
-  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownOf(4), {
+t.test('a node that connects to a joining node becomes its peer', async t => {
+  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownDataOf(4), {
     record: () => new Promise(() => {}),
     log: LOG,
   })
@@ -116,10 +117,10 @@ t.test('whoever found a joiner becomes one of its peers', async t => {
   t.same(seen.at(-1), [{ nodeId: 9, raftAddress: 'node9:5000' }])
 })
 
-t.test('once begun, a node’s own word about its address is younger than the record', async t => {
+t.test('after bootstrap, the address a peer announces overrides the recorded one', async t => {
   const [one, two] = membersOf([1, 2], { 1: 'data-1', 2: 'data-2' }) as [object, object]
   const recorded = [one, { ...two, raftAddress: '' }] as never
-  const own = { ...ownOf(1), logEmpty: false, beginning: recorded }
+  const own = { ...ownDataOf(1), logEmpty: false, beginning: recorded }
   const config = { listed: listOf(1), join: false }
   const beginning = new ClusterBootstrap(config, own, { record: async () => {}, log: LOG })
   beginning.start()
@@ -127,16 +128,16 @@ t.test('once begun, a node’s own word about its address is younger than the re
   beginning.onPeer(begunPeer(2, { listed: [], raftAddress: 'node2:6000' }))
   t.same(beginning.peers(), [{ nodeId: 2, raftAddress: 'node2:6000' }])
   t.match(beginning.met(), [{ nodeId: 2, named: false }])
-  const line = { nodeId: 2, raftAddress: 'node2:7000', apiAddress: 'node2:8080' }
-  beginning.onPeer(begunPeer(2, { listed: [line], raftAddress: 'node2:7000' }))
+  const listEntry = { nodeId: 2, raftAddress: 'node2:7000', apiAddress: 'node2:8080' }
+  beginning.onPeer(begunPeer(2, { listed: [listEntry], raftAddress: 'node2:7000' }))
   t.same(beginning.peers(), [{ nodeId: 2, raftAddress: 'node2:7000' }])
   t.match(beginning.met(), [{ nodeId: 2, named: true }])
   beginning.onPeerLost(2)
-  t.same(beginning.met(), [], 'who is not connected says nothing')
+  t.same(beginning.met(), [], 'a disconnected peer is not listed')
 })
 
-t.test('who answers where another was expected stays whom we know', async t => {
-  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownOf(4), {
+t.test('a known peer stays known after a wrong-node refusal', async t => {
+  const beginning = new ClusterBootstrap({ listed: [], join: true }, ownDataOf(4), {
     record: async () => {},
     log: LOG,
   })
@@ -151,8 +152,8 @@ t.test('who answers where another was expected stays whom we know', async t => {
   t.match(beginning.met(), [{ nodeId: 2 }])
 })
 
-t.test('a stale word of a begun peer does not make it empty again', async t => {
-  const disk = { ...ownOf(1), dataUuid: 'new-disk' }
+t.test('a stale announcement does not make a bootstrapped peer count as empty', async t => {
+  const disk = { ...ownDataOf(1), dataUuid: 'new-disk' }
   const config = { listed: listOf(1, 2, 3), join: false }
   const beginning = new ClusterBootstrap(config, disk, { record: async () => {}, log: LOG })
   beginning.start()
@@ -164,10 +165,10 @@ t.test('a stale word of a begun peer does not make it empty again', async t => {
   t.equal(beginning.state().type, 'waiting')
 })
 
-t.test('a record that fails is the end of it', async t => {
+t.test('a failure to write the record ends the bootstrap', async t => {
   const config = { listed: listOf(1), join: false }
   const record = () => Promise.reject(new Error('the disk is full'))
-  const beginning = new ClusterBootstrap(config, ownOf(1), { record, log: LOG })
+  const beginning = new ClusterBootstrap(config, ownDataOf(1), { record, log: LOG })
   beginning.start()
   await t.rejects(beginning.begun, new Error('the disk is full'))
   t.not(beginning.state().type, 'member')
@@ -177,21 +178,21 @@ type Step =
   | { readonly type: 'dial' | 'announce' | 'lose'; readonly from: number; readonly to: number }
   | { readonly type: 'finish' | 'restart'; readonly node: number }
 
-const place = fc.integer({ min: 0, max: 2 })
+const nodeIndex = fc.integer({ min: 0, max: 2 })
 const step: fc.Arbitrary<Step> = fc.oneof(
   {
     weight: 5,
     arbitrary: fc.record({
       type: fc.constantFrom('dial' as const, 'announce' as const, 'lose' as const),
-      from: place,
-      to: place,
+      from: nodeIndex,
+      to: nodeIndex,
     }),
   },
   {
     weight: 3,
     arbitrary: fc.record({
       type: fc.constantFrom('finish' as const, 'restart' as const),
-      node: place,
+      node: nodeIndex,
     }),
   },
 )
@@ -203,17 +204,17 @@ const FOUNDING: readonly Step[] = [
   { type: 'finish', node: 0 },
 ]
 
-async function run(several: readonly BeginningNode[], steps: readonly Step[], links: Set<string>) {
+async function run(group: readonly BeginningNode[], steps: readonly Step[], links: Set<string>) {
   for (const one of steps) {
     if ('node' in one) {
-      const node = several[one.node]
+      const node = group[one.node]
       if (one.type === 'finish') node?.finishRecord?.()
       else {
         node?.start()
         for (const link of [...links]) if (link.includes(String(one.node))) links.delete(link)
       }
     } else {
-      const [from, to] = [several[one.from], several[one.to]]
+      const [from, to] = [group[one.from], group[one.to]]
       if (from === undefined || to === undefined || from === to) continue
       const link = `${one.from}-${one.to}`
       if (one.type === 'dial' && dial(from, to)) links.add(link)
@@ -227,22 +228,22 @@ async function run(several: readonly BeginningNode[], steps: readonly Step[], li
   }
 }
 
-function recordedLists(several: readonly BeginningNode[]): string[] {
-  return several.flatMap(node => (node.recorded === null ? [] : [JSON.stringify(node.recorded)]))
+function recordedLists(group: readonly BeginningNode[]): string[] {
+  return group.flatMap(node => (node.recorded === null ? [] : [JSON.stringify(node.recorded)]))
 }
 
 t.test('in any order, one list is recorded and all become members when all can meet', async t => {
   const property = fc.asyncProperty(fc.array(step, { maxLength: 40 }), async steps => {
-    const several = nodes(1, 2, 3)
-    await run(several, steps, new Set())
+    const group = nodes(1, 2, 3)
+    await run(group, steps, new Set())
     for (let round = 0; round < 3; round++)
-      for (const from of several)
-        for (const to of several)
+      for (const from of group)
+        for (const to of group)
           if (from !== to) {
             dial(from, to)
-            await finish(...several)
+            await finish(...group)
           }
-    const lists = recordedLists(several)
+    const lists = recordedLists(group)
     return lists.length === 3 && new Set(lists).size === 1
   })
   await fc.assert(property, { numRuns: 150 })
@@ -252,19 +253,19 @@ t.test('in any order, one list is recorded and all become members when all can m
 t.test('one wiped disk never makes a second list once a majority has the first', async t => {
   let majorities = 0
   const steps = fc.array(step, { maxLength: 25 })
-  const property = fc.asyncProperty(steps, place, steps, async (before, wiped, after) => {
-    const several = nodes(1, 2, 3)
+  const property = fc.asyncProperty(steps, nodeIndex, steps, async (before, wiped, after) => {
+    const group = nodes(1, 2, 3)
     const links = new Set<string>()
-    await run(several, [...FOUNDING, ...before], links)
-    const lists = recordedLists(several)
+    await run(group, [...FOUNDING, ...before], links)
+    const lists = recordedLists(group)
     const majority = lists.length >= 2 ? lists[0] : undefined
-    several[wiped]?.wipe()
+    group[wiped]?.wipe()
     for (const link of [...links]) if (link.includes(String(wiped))) links.delete(link)
-    await run(several, after, links)
+    await run(group, after, links)
     if (majority === undefined) return true
     majorities += 1
-    const bound = several[wiped]?.recorded === null
-    return bound && recordedLists(several).every(list => list === majority)
+    const staysOutside = group[wiped]?.recorded === null
+    return staysOutside && recordedLists(group).every(list => list === majority)
   })
   await fc.assert(property, { numRuns: 300 })
   t.ok(majorities > 10, `${majorities} of the histories had a majority`)

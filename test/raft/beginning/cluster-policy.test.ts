@@ -1,4 +1,4 @@
-// Whom a node talks to, by what it knows of its cluster.
+// Tests which peers a node accepts, given the founding members and the current member list (the "address book").
 import t from 'tap'
 import { judgePeer } from '../../../src/raft/beginning/cluster-policy.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
@@ -10,7 +10,7 @@ type Row = {
   readonly begun?: boolean
   readonly book?: readonly { nodeId: NodeId; dataUuid: string | null }[]
   readonly removed?: NodeId
-  /** Of commands, to which the state was brought. */
+  /** The command version that the cluster's state has reached. */
   readonly version?: number
   readonly peer: NodeIdentity
   readonly code: string | null
@@ -19,7 +19,7 @@ type Row = {
 const BOOK = [1, 2, 4].map(nodeId => ({ nodeId, dataUuid: dataOf(nodeId) }))
 
 const ROWS: readonly Row[] = [
-  { title: 'before a beginning anybody is heard', begun: false, peer: emptyPeer(9), code: null },
+  { title: 'before bootstrap any peer is accepted', begun: false, peer: emptyPeer(9), code: null },
   { title: 'a founder with its data is known', peer: emptyPeer(2), code: null },
   {
     title: 'a founder with a new disk is refused',
@@ -33,7 +33,7 @@ const ROWS: readonly Row[] = [
     code: 'unknown-node',
   },
   {
-    title: 'the state’s address book comes before the beginning: a node added since is known',
+    title: 'the member list overrides the founding members: a node added since is accepted',
     book: BOOK,
     peer: begunPeer(4),
     code: null,
@@ -58,7 +58,7 @@ const ROWS: readonly Row[] = [
     code: 'removed',
   },
   {
-    title: 'a member that our state has not heard of yet is heard, or we would never catch up',
+    title: 'a member missing from our state is accepted, or we could never catch up',
     book: BOOK,
     peer: begunPeer(6),
     code: null,
@@ -71,7 +71,7 @@ const ROWS: readonly Row[] = [
     code: 'program-too-old',
   },
   {
-    title: 'one that can is not',
+    title: 'a program that can apply what the state holds is accepted',
     book: BOOK,
     peer: { ...begunPeer(2), commandVersion: 2 },
     version: 2,

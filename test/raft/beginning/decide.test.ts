@@ -1,4 +1,5 @@
-// The whole table of how a cluster may begin, and when it must not.
+// Table tests for the bootstrap decision: when a node founds or joins a cluster ("begins"), and when it must wait. A
+// decision of 'gathering' waits for the listed nodes; 'record' writes the founding member list to disk.
 import t from 'tap'
 import {
   type BootstrapConfig,
@@ -49,24 +50,24 @@ function misses(...missing: readonly NodeId[]): Check {
 
 function says(pattern: RegExp): Check {
   return (decision, message) => {
-    const words =
+    const explanation =
       decision.type === 'waiting'
         ? decision.reason
         : decision.type === 'gathering'
           ? decision.problems.join('; ')
           : ''
-    t.match(words, pattern, message)
+    t.match(explanation, pattern, message)
   }
 }
 
 const ROWS: readonly Row[] = [
   {
-    title: 'a node that has met nobody gathers',
+    title: 'a node that has met no peer waits for all listed nodes',
     type: 'gathering',
     check: misses(2, 3),
   },
   {
-    title: 'a majority is not all',
+    title: 'a majority of the listed nodes is not enough',
     met: [accepted(emptyPeer(2))],
     type: 'gathering',
     check: misses(3),
@@ -97,13 +98,13 @@ const ROWS: readonly Row[] = [
     check: misses(3),
   },
   {
-    title: 'a node that is its whole list begins at once',
+    title: 'a node that lists only itself begins at once',
     config: { listed: listOf(1) },
     type: 'record',
     check: records([1]),
   },
   {
-    title: 'a begun member’s list is taken over by a node that it names with its data',
+    title: 'a node adopts a member’s founding list that names it with its data UUID',
     nodeId: 3,
     met: [accepted(begunPeer(1))],
     type: 'record',
@@ -117,7 +118,7 @@ const ROWS: readonly Row[] = [
     check: records([1, 2, 3]),
   },
   {
-    title: 'even the lowest id takes the list over when it forgot before it was on disk',
+    title: 'even the lowest id adopts the list if it crashed before writing it',
     met: [accepted(begunPeer(2)), accepted(emptyPeer(3))],
     type: 'record',
     check: records([1, 2, 3]),
@@ -154,13 +155,13 @@ const ROWS: readonly Row[] = [
     check: says(/another data directory/),
   },
   {
-    title: 'a begun peer that is gone still counts: it has not become empty by that',
+    title: 'a bootstrapped peer still counts after it disconnects',
     own: { dataUuid: 'new-disk' },
     met: [accepted(emptyPeer(2)), lost(begunPeer(3))],
     type: 'waiting',
   },
   {
-    title: 'a peer with data and no beginning is a cluster that exists',
+    title: 'a peer with data but no founding list means that a cluster exists',
     met: [accepted(emptyPeer(2)), accepted(emptyPeer(3, { logEmpty: false }))],
     type: 'waiting',
     check: says(/node 3 has data.*ipam cluster add/),
@@ -205,7 +206,7 @@ const ROWS: readonly Row[] = [
     type: 'waiting',
   },
   {
-    title: 'a node that joins and is accepted by a member keeps how that cluster began',
+    title: 'a joining node accepted by a member records the founding list',
     nodeId: 4,
     config: { listed: [], join: true },
     met: [accepted(begunPeer(1))],
@@ -220,13 +221,13 @@ const ROWS: readonly Row[] = [
     type: 'waiting',
   },
   {
-    title: 'a recorded beginning is membership, whoever says what',
+    title: 'a node with a recorded founding list is a member, whatever peers say',
     own: { beginning: membersOf([1, 2, 3]), logEmpty: false },
     met: [accepted(emptyPeer(2, { logEmpty: false })), refused(begunPeer(3), 'them', 'removed')],
     type: 'member',
   },
   {
-    title: 'a recorded beginning is membership though nothing was ever written',
+    title: 'a node with a recorded founding list is a member even with an empty log',
     own: { beginning: membersOf([1, 2, 3]) },
     type: 'member',
   },
@@ -244,13 +245,13 @@ const ROWS: readonly Row[] = [
     check: says(/node 4 is not on the nodes list/),
   },
   {
-    title: 'lists with different nodes are named',
+    title: 'lists with different nodes are reported',
     met: [accepted(emptyPeer(2, { listed: listOf(1, 2, 4) })), accepted(emptyPeer(3))],
     type: 'gathering',
     check: says(/^node 1 lists node 3, node 2 does not; node 2 lists node 4, node 1 does not$/),
   },
   {
-    title: 'lists with different addresses are named',
+    title: 'lists with different addresses are reported',
     met: [
       accepted(emptyPeer(2)),
       accepted(
@@ -265,13 +266,13 @@ const ROWS: readonly Row[] = [
     check: says(/^raft_addr of node 2 is node2:5000 for node 1 and node2:6000 for node 3$/),
   },
   {
-    title: 'a listed node that was started to join is named',
+    title: 'a listed node that was started to join is reported',
     met: [accepted(emptyPeer(2)), accepted(emptyPeer(3, { listed: [] }))],
     type: 'gathering',
     check: says(/node 3 has no nodes list/),
   },
   {
-    title: 'a copied data directory is named and begins nothing',
+    title: 'a copied data directory is reported and prevents bootstrap',
     met: [accepted(emptyPeer(2)), accepted(emptyPeer(3, { dataUuid: dataOf(2) }))],
     type: 'gathering',
     check: says(/nodes 2 and 3 have the same data directory/),

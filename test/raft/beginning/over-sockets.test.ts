@@ -1,4 +1,4 @@
-// Whole beginnings over real sockets: three transports, their policies, and data that survives or does not.
+// Tests cluster bootstrap ("beginning") over real sockets, with intact and wiped disks.
 import t, { type Test } from 'tap'
 import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
 import { type AddressBook, createPeerPolicy } from '../../../src/raft/beginning/cluster-policy.js'
@@ -69,10 +69,10 @@ async function start(
 
 async function newList(): Promise<ListedNode[]> {
   const ports = [await freePort(), await freePort(), await freePort()]
-  return ports.map((port, place) => ({
-    nodeId: place + 1,
+  return ports.map((port, position) => ({
+    nodeId: position + 1,
     raftAddress: `${HOST}:${port}`,
-    apiAddress: `${HOST}:${8081 + place}`,
+    apiAddress: `${HOST}:${8081 + position}`,
   }))
 }
 
@@ -106,7 +106,7 @@ t.test('two of three wait for the third, and then all begin with the same list',
 })
 
 t.test(
-  'lists that differ are named on every node that sees them, and corrected they begin',
+  'differing node lists are logged on every node, and bootstrap succeeds once corrected',
   async t => {
     const list = await newList()
     const [first, second, third] = list as [ListedNode, ListedNode, ListedNode]
@@ -152,25 +152,28 @@ t.test(
     await again.transport.close()
     const back = await start(t, third, list, disks[2])
     await until(() => back.transport.links.every(link => link.outgoing && link.incoming))
-    t.ok(isMember(back), 'the old disk is welcome')
+    t.ok(isMember(back), 'the node is accepted with its old disk')
   },
 )
 
-t.test('a joiner is refused until it is added, and then keeps how the cluster began', async t => {
-  const list = await newList()
-  const [first, second] = list as [ListedNode, ListedNode, ListedNode]
-  const book = [{ nodeId: 1, dataUuid: 'a' as string | null }]
-  const disk = newDisk('b')
-  const one = await start(t, first, [first], newDisk('a'), () => book)
-  const joiner = await start(t, second, [], disk)
-  await until(() => isMember(one))
-  t.equal(joiner.beginning.state().type, 'waiting')
-  one.transport.setPeers([second])
-  await until(() => one.lines.some(line => /unknown-node/.test(JSON.stringify(line.fields))))
-  t.equal(joiner.beginning.state().type, 'waiting')
-  book.push({ nodeId: 2, dataUuid: null })
-  await until(() => isMember(joiner))
-  t.match(disk.recorded, [{ nodeId: 1, dataUuid: 'a' }])
-  await until(() => joiner.transport.links.some(link => link.nodeId === 1 && link.outgoing))
-  t.pass('and it holds a link to who found it')
-})
+t.test(
+  'a joining node is refused until it is added, and then records the founding members',
+  async t => {
+    const list = await newList()
+    const [first, second] = list as [ListedNode, ListedNode, ListedNode]
+    const memberList = [{ nodeId: 1, dataUuid: 'a' as string | null }]
+    const disk = newDisk('b')
+    const one = await start(t, first, [first], newDisk('a'), () => memberList)
+    const joiner = await start(t, second, [], disk)
+    await until(() => isMember(one))
+    t.equal(joiner.beginning.state().type, 'waiting')
+    one.transport.setPeers([second])
+    await until(() => one.lines.some(line => /unknown-node/.test(JSON.stringify(line.fields))))
+    t.equal(joiner.beginning.state().type, 'waiting')
+    memberList.push({ nodeId: 2, dataUuid: null })
+    await until(() => isMember(joiner))
+    t.match(disk.recorded, [{ nodeId: 1, dataUuid: 'a' }])
+    await until(() => joiner.transport.links.some(link => link.nodeId === 1 && link.outgoing))
+    t.pass('and it connects back to the member that found it')
+  },
+)

@@ -1,4 +1,5 @@
-// When an entry counts as committed, and what must be on disk before anyone is told: Raft §5.4.2, thesis 10.2.1.
+// Tests when an entry counts as committed, and what must be on disk before a message is sent. Numbers in titles are
+// sections of the Raft paper (with §) or of Ongaro's thesis.
 import t from 'tap'
 import { bytesOf, CoreCluster } from './core-cluster.js'
 import { emptyDisk, membershipOf } from './core-node.js'
@@ -93,28 +94,31 @@ t.test('an acknowledgement of an older term counts for nothing', async t => {
   t.match(node.core.status(), { commit: 1, progress: [{}, { nodeId: 2, match: 0 }, {}] })
 })
 
-t.test('an entry is given out only when it is committed and on the own disk', async t => {
-  const node = nodeWithLog([])
-  electAlone(node, [2, 3])
-  const firstWrite = node.write
-  t.equal(firstWrite, null)
-  node.core.propose([bytesOf('a')], 0)
-  node.take()
-  for (const from of [2, 3]) node.core.step(accepted(from, 1, 2))
-  t.equal(node.core.status().commit, 2, 'committed by the others')
-  t.same(
-    node.take().committed.map(entry => entry.index),
-    [1],
-  )
-  node.persist()
-  t.same(
-    node.take().committed.map(entry => entry.index),
-    [2],
-  )
-})
+t.test(
+  'an entry is handed out to apply only when it is committed and on the local disk',
+  async t => {
+    const node = nodeWithLog([])
+    electAlone(node, [2, 3])
+    const firstWrite = node.write
+    t.equal(firstWrite, null)
+    node.core.propose([bytesOf('a')], 0)
+    node.take()
+    for (const from of [2, 3]) node.core.step(accepted(from, 1, 2))
+    t.equal(node.core.status().commit, 2, 'committed by the others')
+    t.same(
+      node.take().committed.map(entry => entry.index),
+      [1],
+    )
+    node.persist()
+    t.same(
+      node.take().committed.map(entry => entry.index),
+      [2],
+    )
+  },
+)
 
 t.test(
-  'appends are acknowledged when they are on disk, all that gathered meanwhile with one write',
+  'appends are acknowledged once on disk, and those that queue up share one write',
   async t => {
     const node = nodeWithLog([])
     node.core.step(append({ from: 2, term: 1, entries: entriesOf([1]) }))
@@ -155,21 +159,18 @@ t.test('votes are answered, and asked for, when term and vote are on disk', asyn
   })
 })
 
-t.test(
-  'a commit index alone owes no write; one that comes with a promise owes no fsync',
-  async t => {
-    const node = nodeWithLog([1, 1])
-    node.core.step(append({ from: 2, term: 1, previousIndex: 2, previousTerm: 1 }))
-    drain(node)
-    node.core.step(heartbeat({ from: 2, term: 1, commit: 1 }))
-    t.equal(node.take().write, null)
-    node.core.step(append({ from: 2, term: 1, previousIndex: 2, previousTerm: 1, commit: 2 }))
-    t.match(node.take().write, { mustSync: false, entries: [], hardState: { commit: 2 } })
-  },
-)
+t.test('a new commit index alone needs no write, and with an acknowledgment no fsync', async t => {
+  const node = nodeWithLog([1, 1])
+  node.core.step(append({ from: 2, term: 1, previousIndex: 2, previousTerm: 1 }))
+  drain(node)
+  node.core.step(heartbeat({ from: 2, term: 1, commit: 1 }))
+  t.equal(node.take().write, null)
+  node.core.step(append({ from: 2, term: 1, previousIndex: 2, previousTerm: 1, commit: 2 }))
+  t.match(node.take().write, { mustSync: false, entries: [], hardState: { commit: 2 } })
+})
 
 t.test(
-  'promises of an older term are void: the entries may be gone before they were on disk',
+  'pending acknowledgments of an older term are dropped, as their entries may be gone',
   async t => {
     const node = nodeWithLog([])
     node.core.step(append({ from: 2, term: 1, entries: entriesOf([1, 1]) }))
@@ -207,7 +208,7 @@ t.test('a write is acknowledged in its turn and once', async t => {
   t.throws(() => node.core.persisted(write), /in flight/)
 })
 
-t.test('committed entries are given out in slices of bounded size', async t => {
+t.test('committed entries are handed out in slices of bounded size', async t => {
   const disk = nodeWithLog([1, 1, 1, 1], { commit: 4 }).disk
   const cluster = new CoreCluster([1], { applyBytesMax: 70 }, { 1: disk })
   const sizes: number[] = []
@@ -217,7 +218,7 @@ t.test('committed entries are given out in slices of bounded size', async t => {
   t.same(sizes, [2, 2])
 })
 
-t.test('a restart gives out again what was committed and not applied', async t => {
+t.test('a restart hands out again what was committed but not applied', async t => {
   const node = nodeWithLog([1, 1, 1], { commit: 2 })
   t.same(
     node.take().committed.map(entry => entry.index),
@@ -225,7 +226,7 @@ t.test('a restart gives out again what was committed and not applied', async t =
   )
 })
 
-t.test('what cannot be is a lost or damaged log, and stops the node', async t => {
+t.test('an impossible state means a lost or damaged log, and stops the node', async t => {
   t.throws(() => nodeWithLog([1, 1], { commit: 3 }), /3 was committed, but the log ends at 2/)
   t.throws(() => nodeWithLog([1, 2], { term: 1 }), /term on disk is not behind/)
   t.throws(() => nodeWithLog([2, 1], { term: 2 }), /terms of a log do not decrease/)

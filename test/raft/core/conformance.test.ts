@@ -1,4 +1,4 @@
-// etcd's own cases, replayed as tests where the data is at hand.
+// Runs the test data of etcd's Raft library against our core. Skipped if the data is not available.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -29,15 +29,15 @@ t.test("membership changes answer all of etcd's cases, error texts included", { 
 
 for (const suite of interactionSuites) {
   const inFolder = join(folder ?? '', suite)
-  const without = skip || (existsSync(inFolder) ? false : `there is no folder ${suite}`)
-  t.test(`${suite} cases end as etcd's do`, { skip: without }, async t => {
+  const skipReason = skip || (existsSync(inFolder) ? false : `there is no folder ${suite}`)
+  t.test(`${suite} cases end as etcd's do`, { skip: skipReason }, async t => {
     const results = runInteractionCases(folder ?? '', suite)
     for (const { place, actual, expected } of results) t.equal(actual, expected, place)
     t.equal(results.length, readdirSync(inFolder).length)
   })
 }
 
-t.test('an interaction case that expects something else is not passed', { skip }, async t => {
+t.test('an interaction case with an altered expectation fails', { skip }, async t => {
   const alterations = [
     ['probe_and_replicate.txt', '6/20 EntryNormal "prop_6_20"\n\n', '6/20 EntryNormal "other"\n\n'],
     ['probe_and_replicate.txt', 'HardState Term:8 Commit:21', 'HardState Term:8 Commit:20'],

@@ -1,4 +1,4 @@
-// Several cores on an obedient network: messages arrive in order and at once, except what a test holds back.
+// Several Raft cores on an ideal network: messages arrive at once and in order, unless a test drops them.
 import type { Message } from '../../../src/raft/core/index.js'
 import { CoreNode, type CoreNodeOptions, type Disk, emptyDisk, membershipOf } from './core-node.js'
 
@@ -17,7 +17,7 @@ export class CoreCluster {
   ) {
     const membership = membershipOf([...ids])
     for (const id of ids) {
-      // Timeouts differ as ids do, so that tests that only tick elect node 1.
+      // Election timeouts grow with the node id, so a test that only ticks elects node 1.
       const random = (): number => (id - 1) / 10
       this.nodes.set(id, new CoreNode(id, disks[id] ?? emptyDisk(membership), options, random))
     }
@@ -101,7 +101,7 @@ export function bytesOf(text: string): Uint8Array {
   return new TextEncoder().encode(text)
 }
 
-/** The commands among the entries, as text. */
+/** The commands that the node has applied, as text. */
 export function commandsOf(node: CoreNode): string[] {
   const commands = node.applied.filter(entry => entry.kind === 'command')
   return commands.map(entry => new TextDecoder().decode(entry.data))

@@ -1,4 +1,5 @@
-// One core with what a driver would give it: a disk that knows what is synced, and a state that is only a position.
+// One Raft core with a minimal driver for tests: a disk that tracks what is synced, and a state that is only a log
+// position.
 import {
   type Entry,
   type HardState,
@@ -35,9 +36,9 @@ const defaults: Omit<RaftNodeOptions, 'nodeId'> = {
   mayVote: true,
 }
 
-export function membershipOf(voters: number[], rest: Partial<Membership> = {}): Membership {
+export function membershipOf(voters: number[], overrides: Partial<Membership> = {}): Membership {
   const none = { votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false }
-  return { voters, ...none, ...rest }
+  return { voters, ...none, ...overrides }
 }
 
 export function emptyDisk(membership: Membership): Disk {
@@ -53,7 +54,7 @@ export class CoreNode {
   core: RaftNode
   /** The Write taken and not yet on disk. */
   write: Write | null = null
-  /** Everything given out to be applied since the last start. */
+  /** Every entry applied since the last start. */
   applied: Entry[] = []
   readStates: ReadState[] = []
   /** State as of now; ahead of `disk.applied`. */
@@ -78,7 +79,7 @@ export class CoreNode {
     return index === compacted.index ? compacted.term : entries[index - compacted.index - 1]?.term
   }
 
-  /** Takes what the core wants done; committed entries are applied at once. @returns it, for the messages */
+  /** Takes the core's pending output and applies its committed entries. @returns that output */
   take(want = { write: true, apply: true }): Ready {
     const ready = this.takeUnapplied(want)
     this.applyBatch(ready.committed)
@@ -99,7 +100,7 @@ export class CoreNode {
     if (last !== undefined) this.core.applied(last.index)
   }
 
-  /** The Write in flight reaches the disk. @returns the promises that may go now */
+  /** Completes the pending Write. @returns the messages that were waiting for it */
   persist(): readonly Message[] {
     const { write } = this
     if (write === null) return []
@@ -109,7 +110,7 @@ export class CoreNode {
     return write.messages
   }
 
-  /** What was not synced is lost, and so is what the state had not written back. */
+  /** Crashes and restarts the node. Unsynced writes and the state since the last checkpoint are lost. */
   crash(): void {
     this.write = null
     this.applied = []
@@ -122,7 +123,7 @@ export class CoreNode {
     this.disk.applied = this.state
   }
 
-  /** Cuts the log below what the state has written back. */
+  /** Compacts the log up to `index`, but not past the state's last checkpoint. */
   compact(index: number): void {
     const mark = this.core.compact(Math.min(index, this.disk.applied.index))
     const { compacted, entries } = this.disk
@@ -145,7 +146,7 @@ export class CoreNode {
   }
 
   #putOnDisk(write: Write): void {
-    // The worst disk: what owes no sync is never written at all.
+    // The worst case: a write that needs no sync never reaches the disk.
     if (!write.mustSync) return
     const { disk } = this
     disk.hardState = write.hardState

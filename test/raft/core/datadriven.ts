@@ -1,12 +1,12 @@
-// Reads test cases in the text format of cockroachdb/datadriven, in which etcd-io/raft keeps its own.
+// Parses test cases in the text format of cockroachdb/datadriven, which etcd-io/raft uses for its test data.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 export type Directive = {
-  /** Where it stands, for messages: file name and line. */
+  /** File name and line, for error messages. */
   readonly place: string
   readonly command: string
-  /** Arguments that are no key=value, in order. */
+  /** The positional arguments, in order. */
   readonly words: readonly string[]
   /** The values of key=value and key=(a,b); a key alone has none. */
   readonly args: ReadonlyMap<string, readonly string[]>
@@ -54,6 +54,7 @@ export function parseDirectives(name: string, text: string): Directive[] {
 
 function parseArgs(text: string): Map<string, string[]> {
   const args = new Map<string, string[]>()
+  // Matches `key`, `key=value` and `key=(a,b)`.
   for (const [, key = '', list, value] of text.matchAll(/([\w-]+)(?:=(?:\(([^)]*)\)|(\S+)))?/g)) {
     const values = list?.split(',').map(item => item.trim()) ?? (value === undefined ? [] : [value])
     args.set(key, values)

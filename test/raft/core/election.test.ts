@@ -1,4 +1,4 @@
-// Elections: Raft §5.2 and §5.4.1.
+// Tests leader election: §5.2 and §5.4.1 of the Raft paper.
 import t from 'tap'
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
@@ -17,21 +17,24 @@ t.test('§5.2: a node that hears nobody for its timeout is elected and leads', a
   t.match(cluster.core(3).status(), { term: 1, leaderId: 1, role: 'follower' }, 'and stays')
 })
 
-t.test('§5.2: timeouts are drawn from one to just under two election times', async t => {
-  for (const [drawn, ticks] of [
-    [0, 10],
-    [0.5, 15],
-    [0.9999, 19],
-  ] as const) {
-    const node = new CoreNode(1, emptyDisk(membershipOf([1, 2])), {}, () => drawn)
-    for (let tick = 1; tick < ticks; tick++) node.core.tick()
-    t.equal(node.core.status().role, 'follower', `drawn ${drawn}, after ${ticks - 1} ticks`)
-    node.core.tick()
-    t.equal(node.core.status().role, 'pre-candidate', `drawn ${drawn}, after ${ticks} ticks`)
-  }
-})
+t.test(
+  '§5.2: the random timeout is between one and just under two times electionTicks',
+  async t => {
+    for (const [drawn, ticks] of [
+      [0, 10],
+      [0.5, 15],
+      [0.9999, 19],
+    ] as const) {
+      const node = new CoreNode(1, emptyDisk(membershipOf([1, 2])), {}, () => drawn)
+      for (let tick = 1; tick < ticks; tick++) node.core.tick()
+      t.equal(node.core.status().role, 'follower', `drawn ${drawn}, after ${ticks - 1} ticks`)
+      node.core.tick()
+      t.equal(node.core.status().role, 'pre-candidate', `drawn ${drawn}, after ${ticks} ticks`)
+    }
+  },
+)
 
-t.test('§5.2: a voter alone elects itself once its vote is on disk', async t => {
+t.test('§5.2: a sole voter elects itself once its vote is on disk', async t => {
   const node = nodeWithLog([], { voters: [1] })
   node.core.campaign()
   const { write } = node.take()
@@ -41,7 +44,7 @@ t.test('§5.2: a voter alone elects itself once its vote is on disk', async t =>
   t.equal(node.core.status().role, 'leader')
 })
 
-t.test('§5.2: a vote is given to one candidate a term, and to that one again', async t => {
+t.test('§5.2: a node votes for one candidate per term, and may repeat that vote', async t => {
   const node = nodeWithLog([])
   node.core.step(vote({ from: 2, term: 1 }))
   t.equal(granted(drain(node)), true, 'first to ask')
@@ -97,7 +100,7 @@ t.test('§5.2: a candidate that a majority refuses becomes a follower', async t 
   t.match(node.core.status(), { role: 'follower', term: 0 })
 })
 
-t.test('an answer that comes twice counts once, and none from strangers', async t => {
+t.test('a duplicate vote counts once, and a non-member’s vote not at all', async t => {
   const node = nodeWithLog([], { voters: [1, 2, 3, 4, 5] })
   node.core.campaign()
   drain(node)
@@ -169,7 +172,7 @@ t.test(
   },
 )
 
-t.test('role, term and leader are told when they change, and only then', async t => {
+t.test('role, term and leader are reported only when they change', async t => {
   const cluster = new CoreCluster([1, 2, 3])
   cluster.core(2).campaign()
   t.same(cluster.node(2).take().status, { role: 'pre-candidate', term: 0, leaderId: 0 })

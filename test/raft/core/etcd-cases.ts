@@ -1,4 +1,5 @@
-// Runs etcd-io/raft's cases for quorum arithmetic and membership changes against our functions, and compares to the letter.
+// Runs etcd-io/raft's test cases for quorum arithmetic and membership changes against our functions, and compares the
+// output exactly.
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -21,7 +22,7 @@ export type CaseResult = {
   readonly expected: string
 }
 
-/** The folder of etcd's data: named, or ETCD_RAFT_TESTDATA, or beside the checkout; null when there is none. */
+/** The folder of etcd's test data: `named`, else ETCD_RAFT_TESTDATA, else next to the checkout; null if absent. */
 export function findEtcdCases(named: string | undefined): string | null {
   let root = dirname(fileURLToPath(import.meta.url))
   while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root)
@@ -41,7 +42,7 @@ export function runQuorumCases(folder: string): CaseResult[] {
     directives.map(directive => ({
       place: directive.place,
       actual: runQuorum(directive),
-      // The chart above the figure is for the eye.
+      // Only the last line is the result. The lines above it are a chart for human readers.
       expected: (directive.expected.at(-1) ?? '').replace('<empty majority quorum>', ''),
     })),
   )
@@ -65,14 +66,14 @@ function runQuorum({ command, args }: Directive): string {
     votersOutgoing: outgoing[0] === 'zero' ? [] : outgoing.map(Number),
   }
   const ids = [...new Set([...voters.voters, ...voters.votersOutgoing])]
-  const given = (key: string): Map<number, string> => {
+  const valuesByVoter = (key: string): Map<number, string> => {
     const values = args.get(key) ?? []
     if (values.length !== ids.length)
       throw new Error(`${ids.length} voters, ${values.length} ${key}`)
     return new Map(ids.map((id, at) => [id, values[at] ?? '_']))
   }
   if (command === 'committed') {
-    const known = given('idx')
+    const known = valuesByVoter('idx')
     const index = jointCommitted(voters, id => {
       const value = known.get(id)
       return value === undefined || value === '_' ? 0 : Number(value)
@@ -80,7 +81,7 @@ function runQuorum({ command, args }: Directive): string {
     return index === Number.POSITIVE_INFINITY ? '∞' : String(index)
   }
   if (command === 'vote') {
-    const known = given('votes')
+    const known = valuesByVoter('votes')
     const words = { pending: 'VotePending', won: 'VoteWon', lost: 'VoteLost' }
     const answers = new Map([
       ['y', true],
@@ -91,7 +92,7 @@ function runQuorum({ command, args }: Directive): string {
   throw new Error(`unknown command ${command}`)
 }
 
-/** One file's cases share a membership and its progress; the log grows by an entry with each. */
+/** The cases of one file share a membership and its progress. Each case adds one entry to the log. */
 function confchangeRunner(): (directive: Directive) => string {
   const peers = new Peers({ messagesMax: 10, bytesMax: Number.POSITIVE_INFINITY })
   let membership = emptyMembership
@@ -118,6 +119,7 @@ function changeBy({ command, args, input }: Directive, membership: Membership): 
   throw new Error(`unknown command ${command}`)
 }
 
+/** Parses etcd's shorthand: v2, l2, r2 and u2 make node 2 a voter or a learner, remove it, or update it. */
 export function parseChange(word: string): MemberChange {
   const types = { v: 'voter', l: 'learner', r: 'remove', u: 'update' } as const
   const letter = word[0]

@@ -1,4 +1,4 @@
-// Runs etcd-io/raft's interaction cases against our core and compares by outcome: what each node is, has and has applied.
+// Runs etcd-io/raft's interaction test cases against our core, and compares each node's state, log and applied entries.
 import type { Directive } from './datadriven.js'
 import { type CaseResult, describeMembership, readSuite } from './etcd-cases.js'
 import { commands, scopeOf } from './interaction-commands.js'
@@ -6,17 +6,17 @@ import { type ExpectedNode, ExpectedNodes, isSilent } from './interaction-expect
 import { describeEntry, readEntry, readProgress, roleNames } from './interaction-text.js'
 import { World, type WorldNode } from './interaction-world.js'
 
-// Messages and their number are not compared, for ours differ by design: a pre-vote always, several proposals in one
-// append, quiet commit notices and the commit index in answers to votes. Where such a difference would
-// change an outcome, the replay makes up for it, and each result lists what that was (`interaction-on-purpose.ts`).
+// Messages are not compared, because ours differ by design: always a pre-vote, several proposals per append, commit
+// notices that need no response, and the commit index in vote responses. Where such a difference would change an
+// outcome, the replay compensates, and the result says so (see interaction-on-purpose.ts).
 
-/** How a case of etcd's went, and in what ours differs on purpose. */
+/** The result of a case, with the deliberate differences from etcd that it ran into. */
 export type InteractionResult = CaseResult & { readonly onPurpose: readonly string[] }
 
 /** etcd's later cases are kept apart, as its earlier versions do not pass them. */
 export const interactionSuites = ['interaction', 'interaction-later'] as const
 
-/** One result a file; differences are listed with their places. A folder without cases gives none. */
+/** One result per file, listing each difference with its line. Empty if the folder has no cases. */
 export function runInteractionCases(
   folder: string,
   suite: (typeof interactionSuites)[number],
@@ -44,7 +44,7 @@ export function runInteraction(directives: readonly Directive[]): {
   }
   for (const directive of directives) {
     const { place, command, words } = directive
-    if (command === 'raft-state' && leadsUnseated(directive)) {
+    if (command === 'raft-state' && expectsRemovedLeader(directive)) {
       world.onPurpose.note('steps-down')
       break
     }
@@ -72,8 +72,8 @@ export function runInteraction(directives: readonly Directive[]): {
   return { differences, compared, onPurpose: world.onPurpose.sentences }
 }
 
-/** etcd's leader leads on after its removal, unless it is told to step down. */
-function leadsUnseated({ expected }: Directive): boolean {
+/** Whether etcd expects a removed leader to keep leading, as it does unless configured to step down. */
+function expectsRemovedLeader({ expected }: Directive): boolean {
   return expected.some(line => line.includes('StateLeader (Non-Voter)'))
 }
 
@@ -83,7 +83,7 @@ function printedByEtcd({ command, expected }: Directive): string {
   return expected.map(line => readEntry(line) ?? line).join('\n')
 }
 
-/** @returns whether it knows of more commits than etcd's node, as an answer to its vote has told it */
+/** @returns whether our node's commit index is ahead of etcd's, because a vote response told it more */
 function compareNode(
   world: WorldNode,
   expected: ExpectedNode,

@@ -6,7 +6,7 @@ import { parseChange } from './etcd-cases.js'
 import { describeEntry, describeProgress, describeState } from './interaction-text.js'
 import { ELECTION_TICKS, type World, type WorldNode } from './interaction-world.js'
 
-/** What a command printed, where that is compared; null where only what it led to is. */
+/** A command's output to compare with etcd's; null if only its effects are compared. */
 export type Printed = readonly string[] | null
 type Command = (world: World, directive: Directive) => Printed
 
@@ -24,7 +24,7 @@ const turnsMax = 10_000
 export const commands: { readonly [name: string]: Command | undefined } = {
   'add-nodes': addNodes,
   campaign: (world, { words, expected }) => {
-    const node = first(world, words)
+    const node = firstNode(world, words)
     node.node.core.campaign()
     world.touched(node)
     const { role } = node.node.core.status()
@@ -32,7 +32,7 @@ export const commands: { readonly [name: string]: Command | undefined } = {
     return refused && role !== 'follower' ? [`campaigned as ${role}`] : null
   },
   compact: (world, { words }) => {
-    const { node } = first(world, words)
+    const { node } = firstNode(world, words)
     node.checkpoint()
     node.compact(Number(words[1]))
     return node.disk.entries.map(describeEntry)
@@ -48,12 +48,13 @@ export const commands: { readonly [name: string]: Command | undefined } = {
   'forget-leader': forgetLeader,
   'log-level': () => null,
   'process-append-thread': (world, { words }) =>
-    each(world, words, node => world.processAppend(node)),
+    forEachNamedNode(world, words, node => world.processAppend(node)),
   'process-apply-thread': (world, { words }) =>
-    each(world, words, node => world.processApply(node)),
-  'process-ready': (world, { words }) => each(world, words, node => world.processReady(node)),
+    forEachNamedNode(world, words, node => world.processApply(node)),
+  'process-ready': (world, { words }) =>
+    forEachNamedNode(world, words, node => world.processReady(node)),
   propose: (world, { words, expected }) => {
-    const node = world.leaderFor(first(world, words))
+    const node = world.leaderFor(firstNode(world, words))
     const result = node.node.core.propose([bytesOf(words[1] ?? '')], 0)
     world.touched(node)
     const dropped = expected.some(line => line.includes('proposal dropped'))
@@ -61,7 +62,7 @@ export const commands: { readonly [name: string]: Command | undefined } = {
   },
   'propose-conf-change': proposeConfChange,
   'raft-log': (world, { words }) => {
-    const { entries, compacted } = first(world, words).node.disk
+    const { entries, compacted } = firstNode(world, words).node.disk
     if (entries.length > 0) return entries.map(describeEntry)
     return [`log is empty: first index=${compacted.index + 1}, last index=${compacted.index}`]
   },
@@ -69,24 +70,24 @@ export const commands: { readonly [name: string]: Command | undefined } = {
     return [...world.nodes.values()].map(node => describeState(node.status()))
   },
   'report-unreachable': (world, { words }) => {
-    const node = first(world, words)
+    const node = firstNode(world, words)
     node.node.core.peerUnreachable(Number(words[1]))
     world.touched(node)
     return null
   },
   'send-snapshot': (world, { words }) => {
-    world.sendSnapshot(first(world, words), Number(words[1]))
+    world.sendSnapshot(firstNode(world, words), Number(words[1]))
     return null
   },
   'set-randomized-election-timeout': (world, { words, args }) => {
     const timeout = Number(args.get('timeout')?.[0])
     if (!(timeout >= ELECTION_TICKS && timeout < 2 * ELECTION_TICKS))
       throw new Error(`no election timeout is ${timeout} ticks`)
-    first(world, words).electionTimeout = timeout
+    firstNode(world, words).electionTimeout = timeout
     return null
   },
   stabilize,
-  status: (world, { words }) => describeProgress(first(world, words).node.core.status()),
+  status: (world, { words }) => describeProgress(firstNode(world, words).node.core.status()),
   'tick-election': (world, { words }) => ticks(world, words, ELECTION_TICKS),
   'tick-heartbeat': (world, { words }) => ticks(world, words, 1),
   'transfer-leadership': (world, { args }) => {
@@ -102,17 +103,21 @@ export function scopeOf(world: World, words: readonly string[]): WorldNode[] {
   return words.length === 0 ? [...world.nodes.values()] : words.map(id => world.node(Number(id)))
 }
 
-function first(world: World, words: readonly string[]): WorldNode {
+function firstNode(world: World, words: readonly string[]): WorldNode {
   return world.node(Number(words[0]))
 }
 
-function each(world: World, words: readonly string[], act: (node: WorldNode) => void): null {
+function forEachNamedNode(
+  world: World,
+  words: readonly string[],
+  act: (node: WorldNode) => void,
+): null {
   for (const id of words) act(world.node(Number(id)))
   return null
 }
 
 function ticks(world: World, words: readonly string[], count: number): null {
-  const node = first(world, words)
+  const node = firstNode(world, words)
   for (let tick = 0; tick < count; tick++) {
     node.tick()
     world.touched(node)
@@ -143,9 +148,12 @@ function addNodes(world: World, { words, args }: Directive): null {
   return null
 }
 
-/** Where etcd turns a change down it appends an empty entry in its place, ours appends none: the case's indexes want one. */
+/**
+ * etcd appends an empty entry in place of a refused change. Our core does not, so one is proposed here to keep the
+ * indexes aligned.
+ */
 function proposeConfChange(world: World, { words, args, input, expected }: Directive): Printed {
-  const node = world.leaderFor(first(world, words))
+  const node = world.leaderFor(firstNode(world, words))
   const change: MembershipChange = {
     transition: transitionOf(args.get('transition')?.[0]),
     changes: input
@@ -167,9 +175,9 @@ function proposeConfChange(world: World, { words, args, input, expected }: Direc
   return null
 }
 
-/** Ours has no such call: what it would do to the node is remembered beside the core, and seen in `raft-state`. */
+/** Our core has no such call. Its effect is tracked outside the core and shows up in `raft-state`. */
 function forgetLeader(world: World, { words, expected }: Directive): Printed {
-  const node = first(world, words)
+  const node = firstNode(world, words)
   const { role, leaderId } = node.status()
   const forgets = role === 'follower' && leaderId !== 0
   if (forgets) {
@@ -187,19 +195,19 @@ function transitionOf(word = 'auto'): MembershipChange['transition'] {
   throw new Error(`unknown transition ${word}`)
 }
 
-/** Until nothing happens any more among these nodes; no time passes. */
+/** Runs the nodes until they are idle. No time passes. */
 function stabilize(world: World, { words }: Directive): null {
   const nodes = scopeOf(world, words)
   for (let turn = 0; turn < turnsMax; turn++) {
-    const before = nodes.filter(node => world.hasReady(node))
-    for (const node of before) world.processReady(node)
+    const withReady = nodes.filter(node => world.hasReady(node))
+    for (const node of withReady) world.processReady(node)
     const receiving = nodes.filter(node => world.hasMessagesFor(node.nodeId))
     for (const node of receiving) world.deliver(node.nodeId, false)
     const appending = nodes.filter(({ node, options }) => options.async && node.write !== null)
     for (const node of appending) world.processAppend(node)
     const applying = nodes.filter(node => node.applying.length > 0)
     for (const node of applying) world.processApply(node)
-    if (before.length + receiving.length + appending.length + applying.length === 0) return null
+    if (withReady.length + receiving.length + appending.length + applying.length === 0) return null
   }
   throw new Error('the nodes do not come to rest')
 }

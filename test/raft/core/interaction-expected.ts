@@ -1,8 +1,8 @@
-// Follows etcd's printed output of a case and remembers what it says of each node, so that it can be compared by outcome.
+// Parses the output that etcd printed for a test case, and tracks the state it implies for each node.
 import type { Directive } from './datadriven.js'
 import { indexOf, readEntry } from './interaction-text.js'
 
-/** What etcd's node is known to be; undefined = not printed since output was last switched off. */
+/** The known state of an etcd node. A field is undefined if it was not printed since output was last off. */
 export type ExpectedNode = {
   role?: string | undefined
   leaderId?: number | undefined
@@ -49,7 +49,7 @@ export class ExpectedNodes {
     this.#readLines(directive)
   }
 
-  /** Whatever happens unseen may change everything but what was committed. */
+  /** While output is off, anything but the committed entries may change. */
   #forget(): void {
     for (const [nodeId, { committed }] of this.#nodes) this.#nodes.set(nodeId, { committed })
   }

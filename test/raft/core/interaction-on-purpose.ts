@@ -1,5 +1,5 @@
-// Where our core differs from etcd-io/raft on purpose: the replay makes up for it, so that the rest of a case can be
-// compared, and says so here.
+// The deliberate differences between our core and etcd-io/raft. The replay of etcd's test cases compensates for each,
+// so that the rest of a case can be compared, and reports it.
 
 const reasons = {
   'pre-vote':

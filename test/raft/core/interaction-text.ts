@@ -1,4 +1,4 @@
-// What a node is said to be, in etcd-io/raft's words: entries, states and progress, written and read.
+// Formats and parses entries, node states and follower progress in etcd-io/raft's text notation.
 import type { Entry, RaftNodeStatus } from '../../../src/raft/core/index.js'
 import { isVoter } from '../../../src/raft/core/membership.js'
 import { decodeMembershipChange } from '../../../src/raft/core/membership-codec.js'
@@ -18,7 +18,7 @@ const progressNames = {
   snapshot: 'StateSnapshot',
 } as const
 
-/** term/index, kind and content; etcd's two formats of a membership change are one to us. */
+/** term/index, kind and content. etcd's two membership change formats are treated as one. */
 export function describeEntry({ term, index, kind, data }: Entry): string {
   const place = `${term}/${index}`
   if (kind !== 'membership') return `${place} EntryNormal "${new TextDecoder().decode(data)}"`
@@ -27,7 +27,7 @@ export function describeEntry({ term, index, kind, data }: Entry): string {
   return `${place} EntryConfChange${words.join('')}`
 }
 
-/** An entry as etcd prints it, in the form of `describeEntry`; null when the line is none. */
+/** Converts an entry printed by etcd to the form of `describeEntry`; null if the line is not an entry. */
 export function readEntry(line: string): string | null {
   const text = line.trim()
   if (!/^\d+\/\d+ Entry/.test(text)) return null
@@ -44,14 +44,14 @@ export function describeState(status: RaftNodeStatus): string {
   return `${nodeId}: ${roleNames[role]} (${part}) Term:${term} Lead:${leaderId}`
 }
 
-/** How far each follower is, and how it is sent to. */
+/** Each follower's replication state, match index and next index. */
 export function describeProgress({ progress }: RaftNodeStatus): string[] {
   return progress.map(({ nodeId, state, match, next, learner }) => {
     return `${nodeId}: ${progressNames[state]} match=${match} next=${next}${learner ? ' learner' : ''}`
   })
 }
 
-/** Windows and silences are not told by our core; what they lead to is seen in match and next. */
+/** Strips the flags that our core does not report. Their effects show in match and next. */
 export function readProgress(line: string): string {
   return line.replace(/ (paused|inactive|pendingSnap=\d+|inflight=\d+(\[full\])?)/g, '')
 }

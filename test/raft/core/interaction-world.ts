@@ -1,4 +1,5 @@
-// Cores on a network that delivers only when a case says so: what etcd-io/raft's interaction harness is to its own nodes.
+// Raft cores on a network that delivers only when a test case says so: our counterpart of etcd-io/raft's interaction
+// harness.
 import type {
   Entry,
   MembershipChange,
@@ -17,12 +18,12 @@ export type WorldNodeOptions = {
   readonly inflight: number | undefined
 }
 
-/** Of the shortest election timeout; the longest is one tick less than twice as long. */
+/** The shortest election timeout. The longest is one tick less than twice this. */
 export const ELECTION_TICKS = 3
 
 export class WorldNode {
   readonly node: CoreNode
-  /** Asynchronous storage: committed entries given out and not applied, a batch each. */
+  /** With asynchronous storage: batches of committed entries that wait to be applied. */
   readonly applying: (readonly Entry[])[] = []
   /** To be sent with the next Ready. */
   outbox: Message[] = []
@@ -30,11 +31,11 @@ export class WorldNode {
   writeOwed = false
   /** Membership changes that were refused until an entry of the leader's term is committed. */
   readonly deferred: MembershipChange[] = []
-  /** Highest commit index that answers to votes have told. */
+  /** The highest commit index learned from vote responses. */
   learned = 0
-  /** The leader that a case made it forget; 0 = none. Our core goes on naming it until another is heard of. */
+  /** The leader that `forget-leader` made this node forget; 0 if none. Our core keeps reporting it. */
   forgottenLeader = 0
-  /** When a case says that it campaigns, in ticks without a leader; null = as the core has drawn it. */
+  /** The election timeout in ticks that the case has set; null leaves it to the core. */
   electionTimeout: number | null = null
   #ticksWithoutLeader = 0
 
@@ -44,7 +45,7 @@ export class WorldNode {
     readonly options: WorldNodeOptions,
   ) {
     const { inflight } = options
-    // Timeouts are drawn as late as they may be, so that no case is ended by one that it does not name.
+    // The core gets the longest random timeout, so that none fires unless the case asks for it.
     const core = {
       electionTicks: ELECTION_TICKS,
       heartbeatTicks: 1,
@@ -54,7 +55,7 @@ export class WorldNode {
     this.node = new CoreNode(nodeId, disk, { ...core, ...window }, () => 0.99)
   }
 
-  /** The core draws its timeout itself, as long as possible here, so an earlier end is brought about from outside. */
+  /** The core's own timeout is the longest possible, so a shorter one is simulated by calling `campaign`. */
   tick(): void {
     const { core } = this.node
     core.tick()
@@ -65,13 +66,13 @@ export class WorldNode {
     core.campaign()
   }
 
-  /** As the core tells it, but for a leader that a case made it forget. */
+  /** The core's status, with a forgotten leader hidden. */
   status(): RaftNodeStatus {
     const status = this.node.core.status()
     return status.leaderId === this.forgottenLeader ? { ...status, leaderId: 0 } : status
   }
 
-  /** Its leader has spoken: the election timeout begins anew. */
+  /** A message from the leader restarts the election timeout. */
   heardLeader(): void {
     this.#ticksWithoutLeader = 0
     this.forgottenLeader = 0
@@ -91,7 +92,9 @@ export class World {
     return node
   }
 
-  /** Nodes that start from a snapshot at `index`, or empty. Its term is 0 here: ours would take 1 for a term they were in. */
+  /**
+   * Adds nodes that start empty or from a snapshot at `index`. Its term is 0: with 1, our nodes would start in term 1.
+   */
   add(
     count: number,
     start: { index: number; voters: number[]; learners: number[] },
@@ -109,9 +112,9 @@ export class World {
   }
 
   /**
-   * Something happened to the node: what it wants sent is taken up, and goes with its next Ready. Each proposal and
-   * message is a turn of its own, as in etcd, where our driver would take several together. In a case without PreVote,
-   * which our core always asks, every pre-vote is granted here.
+   * Call after any input to the node: queues its outgoing messages for its next Ready. Each proposal and message is
+   * processed separately, as in etcd, though our driver would batch them. Our core always asks for pre-votes, so in a
+   * case without PreVote they are all granted here.
    */
   touched(node: WorldNode): void {
     const { messages } = node.node.take({ write: false, apply: false })
@@ -139,7 +142,7 @@ export class World {
   processReady(node: WorldNode): void {
     this.#inFlight.push(...node.outbox)
     node.outbox = []
-    if (node.options.async) this.#handOver(node)
+    if (node.options.async) this.#startAsyncWork(node)
     else this.#inFlight.push(...node.node.take().messages, ...node.node.persist())
     this.touched(node)
     this.#proposeDeferred(node)
@@ -185,7 +188,7 @@ export class World {
     if (lose || node === undefined) return
     for (const message of due) {
       if (message.type === 'vote-response') node.learned = Math.max(node.learned, message.commit)
-      node.node.core.step(this.#asMeant(message, node))
+      node.node.core.step(this.#withEtcdVoteRules(message, node))
       if (FROM_LEADER.has(message.type)) node.heardLeader()
       this.touched(node)
     }
@@ -215,15 +218,17 @@ export class World {
     return this.node(leaderId)
   }
 
-  /** Only with CheckQuorum do etcd's nodes turn down votes while they hear a leader; ours always do, unless forced. */
-  #asMeant(message: Message, node: WorldNode): Message {
+  /**
+   * etcd's nodes refuse votes while they hear a leader only with CheckQuorum. Ours always do, unless `force` is set.
+   */
+  #withEtcdVoteRules(message: Message, node: WorldNode): Message {
     if (message.type !== 'vote' || message.force) return message
     if (node.options.checkQuorum && node.forgottenLeader === 0) return message
     if (node.status().leaderId !== 0) this.onPurpose.note('leader-protected')
     return { ...message, force: true }
   }
 
-  #handOver(node: WorldNode): void {
+  #startAsyncWork(node: WorldNode): void {
     const busy = node.node.write !== null
     const ready = node.node.takeUnapplied()
     if (busy) node.writeOwed = true
@@ -232,7 +237,7 @@ export class World {
   }
 }
 
-/** The asked node says yes: its answer is made up here. */
+/** Feeds the node a fabricated response that grants its pre-vote. */
 function grant({ from, to, term }: Message, { node }: WorldNode): void {
   const answer = { type: 'vote-response', pre: true, granted: true } as const
   node.core.step({ ...answer, from: to, to: from, term, commit: 0, commitTerm: 0 })

@@ -24,16 +24,16 @@ export type ObservedNode = {
   durableTermAt(index: number): number | undefined
 }
 
-type Known = { readonly text: string; readonly previousTerm: number }
+type SeenEntry = { readonly text: string; readonly previousTerm: number }
 
 export class Invariants {
   readonly #leaders = new Map<number, number>()
   /** node:term → whom it voted for. */
   readonly #votes = new Map<string, number>()
-  /** index:term → the one entry that may stand there. */
-  readonly #entries = new Map<string, Known>()
+  /** index:term → the only entry allowed there. */
+  readonly #entries = new Map<string, SeenEntry>()
   readonly #committed = new Map<number, Entry>()
-  /** Highest index that any node has given out as committed. */
+  /** The highest index that any node has reported as committed. */
   committedIndex = 0
 
   constructor(
@@ -48,7 +48,7 @@ export class Invariants {
     if (ready.status?.role !== 'leader') return
     const { term } = ready.status
     this.#leadsAlone(node.nodeId, term)
-    this.#isComplete(node, node.write)
+    this.#checkLeaderCompleteness(node, node.write)
   }
 
   /** No message promises more than the sender's disk keeps. */
@@ -77,7 +77,7 @@ export class Invariants {
     }
   }
 
-  /** Position order within each node. */
+  /** Within a node: applied ≤ commit ≤ last index, compacted ≤ durable, and match < next for each peer. */
   afterStep(node: ObservedNode): void {
     const { commit, applied, lastIndex, progress } = node.core.status()
     const { compacted, applied: durable } = node.disk
@@ -101,7 +101,7 @@ export class Invariants {
     this.#votes.set(key, candidate)
   }
 
-  /** Log matching: an entry is known by index and term, with all that comes before it. */
+  /** Log matching: index and term determine an entry and everything before it. */
   #logMatches(node: ObservedNode, write: Write): void {
     let previousTerm: number | undefined
     for (const entry of write.entries) {
@@ -124,7 +124,7 @@ export class Invariants {
     check(node.durableTermAt(index) === term, `${node.nodeId} applies ${index}, not on its disk`)
     const known = this.#committed.get(index)
     if (known === undefined) {
-      if (this.fixedMembership) this.#isOnQuorum(node, entry)
+      if (this.fixedMembership) this.#checkOnQuorum(node, entry)
       check(index === this.committedIndex + 1, `${index} is committed after ${this.committedIndex}`)
       this.committedIndex = index
       this.#committed.set(index, entry)
@@ -134,7 +134,7 @@ export class Invariants {
     }
   }
 
-  #isOnQuorum(node: ObservedNode, { index, term }: Entry): void {
+  #checkOnQuorum(node: ObservedNode, { index, term }: Entry): void {
     const { voters } = node.core.status().membership
     const holders = voters.filter(id => {
       const voter = this.nodes.get(id)
@@ -144,7 +144,7 @@ export class Invariants {
     check(holders.length * 2 > voters.length, `${index} is committed, but on ${holders} only`)
   }
 
-  #isComplete(node: ObservedNode, write: Write | null): void {
+  #checkLeaderCompleteness(node: ObservedNode, write: Write | null): void {
     const terms = new Map(write?.entries.map(entry => [entry.index, entry.term]))
     const first = write?.entries[0]?.index ?? Number.POSITIVE_INFINITY
     for (const { index, term } of this.#committed.values()) {

@@ -1,4 +1,4 @@
-// Properties of membership changes, after etcd-io/raft's quick tests, and the form they have in the log.
+// Property tests of membership changes, modeled on etcd-io/raft's, and tests of their encoding in the log.
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -26,7 +26,7 @@ const changeArb: fc.Arbitrary<MemberChange> = fc.record({
 })
 const changesArb = fc.array(changeArb, { maxLength: 6 })
 
-/** A membership that a random past of simple changes has led to. */
+/** A membership produced by a random sequence of simple changes. */
 const membershipArb = fc.array(changesArb, { maxLength: 8 }).map(past =>
   past.reduce<Membership>(
     (membership, changes) => {
@@ -37,17 +37,20 @@ const membershipArb = fc.array(changesArb, { maxLength: 8 }).map(past =>
   ),
 )
 
-t.test('what a simple change does, a joint one does too once it is left', async () => {
-  fc.assert(
-    fc.property(membershipArb, changesArb, fc.boolean(), (membership, changes, autoLeave) => {
-      const direct = simple(membership, changes)
-      if (!direct.ok) return true
-      const joint = enterJoint(membership, autoLeave, changes)
-      const left = joint.ok ? leaveJoint(joint.membership) : joint
-      return left.ok && JSON.stringify(left.membership) === JSON.stringify(direct.membership)
-    }),
-  )
-})
+t.test(
+  'entering and leaving a joint configuration gives the same result as a simple change',
+  async () => {
+    fc.assert(
+      fc.property(membershipArb, changesArb, fc.boolean(), (membership, changes, autoLeave) => {
+        const direct = simple(membership, changes)
+        if (!direct.ok) return true
+        const joint = enterJoint(membership, autoLeave, changes)
+        const left = joint.ok ? leaveJoint(joint.membership) : joint
+        return left.ok && JSON.stringify(left.membership) === JSON.stringify(direct.membership)
+      }),
+    )
+  },
+)
 
 t.test(
   'every membership is sound, has a voter, and shares one majority with the one before it',
@@ -67,7 +70,7 @@ t.test(
   },
 )
 
-t.test('a refused change leaves the membership that was given as it was', async () => {
+t.test('a change never mutates the membership passed in', async () => {
   fc.assert(
     fc.property(membershipArb, changesArb, (membership, changes) => {
       const before = JSON.stringify(membership)
@@ -79,7 +82,7 @@ t.test('a refused change leaves the membership that was given as it was', async 
 })
 
 t.test(
-  'auto goes the simple way for one voter and any learners, the joint way for more',
+  'auto uses a simple change for one voter and any learners, and a joint one for more',
   async t => {
     const voter = (nodeId: number): MemberChange => ({ type: 'voter', nodeId })
     const learner = (nodeId: number): MemberChange => ({ type: 'learner', nodeId })
@@ -144,7 +147,7 @@ t.test('a change comes out of the log as it went in', async () => {
   )
 })
 
-t.test('its form in the log never changes', async t => {
+t.test('the encoding of a change is stable', async t => {
   const bytes = encodeMembershipChange({
     transition: 'implicit',
     changes: [
@@ -159,7 +162,7 @@ t.test('its form in the log never changes', async t => {
   )
 })
 
-t.test('what is no change stops the node that finds it in its log', async t => {
+t.test('decoding a malformed change throws', async t => {
   const good = encodeMembershipChange({
     transition: 'auto',
     changes: [{ type: 'voter', nodeId: 4 }],

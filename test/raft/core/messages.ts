@@ -1,4 +1,4 @@
-// Messages as a test wants them: only what matters is said, the rest is plain.
+// Helpers for Raft core tests: message builders with defaults, addressed to node 1, and nodes with a prepared log.
 import type {
   AppendMessage,
   Entry,
@@ -9,24 +9,24 @@ import type {
 } from '../../../src/raft/core/types.js'
 import { CoreNode, type CoreNodeOptions, emptyDisk, membershipOf } from './core-node.js'
 
-type Said<M extends Message> = Partial<M> & Pick<M, 'from' | 'term'>
+type Fields<M extends Message> = Partial<M> & Pick<M, 'from' | 'term'>
 
-export function vote(said: Said<VoteMessage>): VoteMessage {
-  return { type: 'vote', to: 1, pre: false, force: false, lastIndex: 0, lastTerm: 0, ...said }
+export function vote(fields: Fields<VoteMessage>): VoteMessage {
+  return { type: 'vote', to: 1, pre: false, force: false, lastIndex: 0, lastTerm: 0, ...fields }
 }
 
-export function voteResponse(said: Said<VoteResponseMessage>): VoteResponseMessage {
-  const knowing = { commit: 0, commitTerm: 0 }
-  return { type: 'vote-response', to: 1, pre: false, granted: true, ...knowing, ...said }
+export function voteResponse(fields: Fields<VoteResponseMessage>): VoteResponseMessage {
+  const commitInfo = { commit: 0, commitTerm: 0 }
+  return { type: 'vote-response', to: 1, pre: false, granted: true, ...commitInfo, ...fields }
 }
 
-export function append(said: Said<AppendMessage>): AppendMessage {
+export function append(fields: Fields<AppendMessage>): AppendMessage {
   const start = { previousIndex: 0, previousTerm: 0, entries: [], commit: 0, quiet: false }
-  return { type: 'append', to: 1, ...start, ...said }
+  return { type: 'append', to: 1, ...start, ...fields }
 }
 
-export function heartbeat(said: Said<HeartbeatMessage>): HeartbeatMessage {
-  return { type: 'heartbeat', to: 1, commit: 0, round: 0, compactable: 0, ...said }
+export function heartbeat(fields: Fields<HeartbeatMessage>): HeartbeatMessage {
+  return { type: 'heartbeat', to: 1, commit: 0, round: 0, compactable: 0, ...fields }
 }
 
 /** Entries of the given terms, from index `first` on. */
@@ -67,9 +67,9 @@ export function electAlone(node: CoreNode, voters: readonly number[]): Message[]
   drain(node)
   for (const pre of [true, false]) {
     const { term, role } = node.core.status()
-    const asked = role === 'pre-candidate' ? term + 1 : term
+    const electionTerm = role === 'pre-candidate' ? term + 1 : term
     for (const from of voters) {
-      node.core.step(voteResponse({ from, term: asked, pre }))
+      node.core.step(voteResponse({ from, term: electionTerm, pre }))
     }
     if (pre) drain(node)
   }

@@ -1,4 +1,5 @@
-// Disturbances that healthy clusters must not feel: thesis 9.6 (pre-vote), 6.2 (check quorum), 4.2.3 (leader stickiness).
+// Tests that disruptive nodes do not disturb a healthy cluster. Numbers are sections of Ongaro's thesis: 9.6
+// (pre-vote), 6.2 (check quorum), 4.2.3 (leader stickiness).
 import t from 'tap'
 import { encodeMembershipChange } from '../../../src/raft/core/membership-codec.js'
 import { CoreCluster } from './core-cluster.js'
@@ -30,7 +31,7 @@ t.test('9.6: a node that was cut off returns without unseating the leader', asyn
 })
 
 t.test(
-  '4.2.3: who hears a leader ignores votes of later terms, unless the leader itself hands over',
+  '4.2.3: a node that hears its leader ignores vote requests, except in a transfer',
   async t => {
     const node = nodeWithLog([])
     node.core.step(heartbeat({ from: 2, term: 1 }))
@@ -44,21 +45,24 @@ t.test(
   },
 )
 
-t.test('4.2.3: a leader that was silent for an election time protects nobody', async t => {
-  const node = nodeWithLog([], { options: { electionTicks: 10 } })
-  node.core.step(heartbeat({ from: 2, term: 1 }))
-  for (let tick = 0; tick < 9; tick++) node.core.tick()
-  node.core.step(vote({ from: 3, term: 2, pre: true }))
-  t.same(
-    drain(node).filter(message => message.type === 'vote-response'),
-    [],
-  )
-  node.core.step(heartbeat({ from: 2, term: 1 }))
-  for (let tick = 0; tick < 10; tick++) node.core.tick()
-  drain(node)
-  node.core.step(vote({ from: 3, term: 2, pre: true }))
-  t.match(drain(node), [{ granted: true }])
-})
+t.test(
+  '4.2.3: votes are granted again once the leader is silent for an election timeout',
+  async t => {
+    const node = nodeWithLog([], { options: { electionTicks: 10 } })
+    node.core.step(heartbeat({ from: 2, term: 1 }))
+    for (let tick = 0; tick < 9; tick++) node.core.tick()
+    node.core.step(vote({ from: 3, term: 2, pre: true }))
+    t.same(
+      drain(node).filter(message => message.type === 'vote-response'),
+      [],
+    )
+    node.core.step(heartbeat({ from: 2, term: 1 }))
+    for (let tick = 0; tick < 10; tick++) node.core.tick()
+    drain(node)
+    node.core.step(vote({ from: 3, term: 2, pre: true }))
+    t.match(drain(node), [{ granted: true }])
+  },
+)
 
 t.test('followers whose links to the leader broke elect another without waiting', async t => {
   for (const [first, second] of [
@@ -141,7 +145,7 @@ t.test('6.2: learners do not keep a leader in office', async t => {
 })
 
 t.test(
-  'a follower at a higher term is freed: the leader learns of it and is elected above it',
+  'a follower stuck at a higher term rejoins after an election in a still higher one',
   async t => {
     const cluster = new CoreCluster([1, 2, 3]).elect(1)
     cluster.isolate(3)
@@ -157,7 +161,7 @@ t.test(
   },
 )
 
-t.test('an append of an older term is answered with this one, and so is a pre-vote', async t => {
+t.test('a heartbeat or pre-vote of an older term is answered with the current term', async t => {
   const node = nodeWithLog([], { term: 5 })
   node.core.step(heartbeat({ from: 2, term: 3 }))
   t.match(drain(node), [{ type: 'append-response', accepted: false, term: 5 }])
@@ -168,7 +172,7 @@ t.test('an append of an older term is answered with this one, and so is a pre-vo
 })
 
 t.test(
-  'who is asked for a vote says what is committed, granting or not, also to an older term',
+  'every vote response carries the commit index, even a refusal or one to an older term',
   async t => {
     const node = nodeWithLog([1, 2, 2], { commit: 2 })
     node.core.step(vote({ from: 2, term: 3, pre: true, lastIndex: 3, lastTerm: 2 }))
@@ -180,40 +184,44 @@ t.test(
   },
 )
 
-t.test('an answer to a vote commits what this node holds, and nothing else', async t => {
-  const learned = (commit: number, commitTerm: number) => {
-    const node = nodeWithLog([1, 2, 2], { commit: 1 })
-    node.core.campaign()
-    node.core.step(
-      voteResponse({ from: 2, term: 1, pre: true, granted: false, commit, commitTerm }),
-    )
-    return node.core.status().commit
-  }
-  t.equal(learned(3, 2), 3)
-  t.equal(learned(2, 1), 1, 'another entry stands there')
-  t.equal(learned(4, 2), 1, 'it is not here yet')
-  t.equal(learned(0, 0), 1)
-})
-
 t.test(
-  'the last voter gets on though whoever led it out of a joint membership is gone',
+  'a vote response advances the commit index only to an entry that this node holds',
   async t => {
-    const joint = membershipOf([1], { votersOutgoing: [1, 2, 3], autoLeave: true })
-    const disk = emptyDisk(joint)
-    const leave = { transition: 'auto', changes: [], context: new Uint8Array() } as const
-    disk.entries = [
-      { index: 1, term: 2, kind: 'membership', timeMs: 0, data: encodeMembershipChange(leave) },
-    ]
-    disk.hardState = { term: 2, vote: 3, commit: 0 }
-    const node = new CoreNode(1, disk, {}, () => 0.5)
-    node.core.campaign()
-    const refused = { term: 2, pre: true, granted: false, commit: 1, commitTerm: 2 }
-    node.core.step(voteResponse({ from: 2, ...refused }))
-    t.equal(node.core.status().role, 'follower', 'votes are not counted by what is about to change')
-    drain(node)
-    t.same(node.core.status().membership.votersOutgoing, [])
-    node.core.campaign()
-    drain(node)
-    t.equal(node.core.status().role, 'leader')
+    const learned = (commit: number, commitTerm: number) => {
+      const node = nodeWithLog([1, 2, 2], { commit: 1 })
+      node.core.campaign()
+      node.core.step(
+        voteResponse({ from: 2, term: 1, pre: true, granted: false, commit, commitTerm }),
+      )
+      return node.core.status().commit
+    }
+    t.equal(learned(3, 2), 3)
+    t.equal(learned(2, 1), 1, 'a different entry is at that index')
+    t.equal(learned(4, 2), 1, 'the entry is not in this log yet')
+    t.equal(learned(0, 0), 1)
   },
 )
+
+t.test('the last voter leaves a joint membership even though the old leader is gone', async t => {
+  const joint = membershipOf([1], { votersOutgoing: [1, 2, 3], autoLeave: true })
+  const disk = emptyDisk(joint)
+  const leave = { transition: 'auto', changes: [], context: new Uint8Array() } as const
+  disk.entries = [
+    { index: 1, term: 2, kind: 'membership', timeMs: 0, data: encodeMembershipChange(leave) },
+  ]
+  disk.hardState = { term: 2, vote: 3, commit: 0 }
+  const node = new CoreNode(1, disk, {}, () => 0.5)
+  node.core.campaign()
+  const refused = { term: 2, pre: true, granted: false, commit: 1, commitTerm: 2 }
+  node.core.step(voteResponse({ from: 2, ...refused }))
+  t.equal(
+    node.core.status().role,
+    'follower',
+    'it stops campaigning until the committed change is applied',
+  )
+  drain(node)
+  t.same(node.core.status().membership.votersOutgoing, [])
+  node.core.campaign()
+  drain(node)
+  t.equal(node.core.status().role, 'leader')
+})

@@ -1,4 +1,4 @@
-// The leader's view of one follower, and the window of what is under way to it.
+// Tests the leader's progress record for one follower, and its window of in-flight appends.
 import t from 'tap'
 import { Inflights } from '../../../src/raft/core/inflights.js'
 import { Progress } from '../../../src/raft/core/progress.js'
@@ -30,7 +30,7 @@ t.test('a window is full by messages or by bytes, and freed from its oldest end'
   t.match({ count: inflights.messageCount, bytes: inflights.bytes }, { count: 0, bytes: 0 })
 })
 
-t.test('a window that is used for long keeps only what is under way', async t => {
+t.test('a long-lived window keeps only what is in flight', async t => {
   const inflights = new Inflights({ messagesMax: 4, bytesMax: 1000 })
   for (let index = 1; index <= 1000; index++) {
     inflights.add(index, 1)
@@ -39,28 +39,25 @@ t.test('a window that is used for long keeps only what is under way', async t =>
   t.match({ count: inflights.messageCount, bytes: inflights.bytes }, { count: 3, bytes: 3 })
 })
 
-t.test(
-  'a refusal moves a probe back, never below what matches, and old ones move nothing',
-  async t => {
-    const rows = [
-      { state: 'probe', rejected: 5, hint: 4, next: 5, news: true },
-      { state: 'probe', rejected: 5, hint: 9, next: 5, news: true },
-      { state: 'probe', rejected: 5, hint: 0, next: 4, news: true },
-      { state: 'probe', rejected: 4, hint: 3, next: 6, news: false },
-      { state: 'replicate', rejected: 3, hint: 3, next: 6, news: false },
-      { state: 'replicate', rejected: 5, hint: 4, next: 4, news: true },
-    ] as const
-    for (const { state, rejected, hint, next, news } of rows) {
-      const peer = progress(state)
-      t.equal(peer.reject(rejected, hint), news, `${state} ${rejected} ${hint}`)
-      t.match(peer, { match: 3, next }, `${state} ${rejected} ${hint}`)
-    }
-  },
-)
+t.test('a rejection moves next back, never below match, and a stale one is ignored', async t => {
+  const rows = [
+    { state: 'probe', rejected: 5, hint: 4, next: 5, news: true },
+    { state: 'probe', rejected: 5, hint: 9, next: 5, news: true },
+    { state: 'probe', rejected: 5, hint: 0, next: 4, news: true },
+    { state: 'probe', rejected: 4, hint: 3, next: 6, news: false },
+    { state: 'replicate', rejected: 3, hint: 3, next: 6, news: false },
+    { state: 'replicate', rejected: 5, hint: 4, next: 4, news: true },
+  ] as const
+  for (const { state, rejected, hint, next, news } of rows) {
+    const peer = progress(state)
+    t.equal(peer.reject(rejected, hint), news, `${state} ${rejected} ${hint}`)
+    t.match(peer, { match: 3, next }, `${state} ${rejected} ${hint}`)
+  }
+})
 
 t.test('an acknowledgement moves match forward, and next along when it was behind', async t => {
   const peer = progress('replicate')
-  t.notOk(peer.acknowledge(3), 'no news')
+  t.notOk(peer.acknowledge(3), 'already acknowledged')
   t.ok(peer.acknowledge(4))
   t.match(peer, { match: 4, next: 6 })
   t.ok(peer.acknowledge(8))
@@ -81,7 +78,7 @@ t.test('replicating runs ahead until the window is full; probing waits after eac
 })
 
 t.test(
-  'a snapshot ends in a probe: behind it when it was sent, where it was when it failed',
+  'after a snapshot the leader probes past it, or at the old position if it failed',
   async t => {
     const sent = progress('replicate')
     sent.becomeSnapshot(20)
@@ -95,17 +92,17 @@ t.test(
   },
 )
 
-t.test('the commit index is told only where it can move', async t => {
+t.test('the commit index is sent only if the follower’s can advance', async t => {
   const peer = progress('replicate', 3, 6)
   t.ok(peer.canAdvanceCommit(4))
   peer.sent(0, 0, 4)
-  t.notOk(peer.canAdvanceCommit(4), 'told already')
+  t.notOk(peer.canAdvanceCommit(4), 'already sent')
   t.ok(peer.canAdvanceCommit(9))
   peer.sent(0, 0, 9)
   t.notOk(peer.canAdvanceCommit(12), 'all it holds is committed')
 })
 
-t.test('a peer counts as recently heard through one count of the quorum, not two', async t => {
+t.test('a peer counts as recently active for one quorum check, not two', async t => {
   const peer = progress('replicate')
   peer.forgetActive()
   t.equal(peer.active, false)

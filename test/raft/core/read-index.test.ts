@@ -1,4 +1,4 @@
-// Linearizable reads: thesis 6.4.
+// Tests linearizable reads with ReadIndex (Ongaro's thesis, 6.4). A read answered with index 0 was refused.
 import t from 'tap'
 import type { Message } from '../../../src/raft/core/index.js'
 import { CoreCluster } from './core-cluster.js'
@@ -13,7 +13,7 @@ function leader(options = {}): ReturnType<typeof nodeWithLog> {
   return node
 }
 
-function answered(from: number, round: number, term = 1): Message {
+function heartbeatResponse(from: number, round: number, term = 1): Message {
   return { type: 'heartbeat-response', from, to: 1, term, round, clockMs: 0 }
 }
 
@@ -26,7 +26,7 @@ t.test('a read is answered when a majority has answered a heartbeat sent after i
   node.core.readIndex(7, true)
   t.same(roundsOf(drain(node)), [1])
   t.same(node.readStates, [])
-  node.core.step(answered(2, 1))
+  node.core.step(heartbeatResponse(2, 1))
   drain(node)
   t.same(node.readStates, [{ context: 7, index: 1 }])
 })
@@ -37,16 +37,16 @@ t.test('reads that wait share a round; those that come during one share the next
   t.same(roundsOf(drain(node)), [1])
   for (const context of [3, 4]) node.core.readIndex(context, true)
   t.same(roundsOf(drain(node)), [])
-  node.core.step(answered(3, 1))
+  node.core.step(heartbeatResponse(3, 1))
   t.same(roundsOf(drain(node)), [2])
   t.same(
     node.readStates.map(state => state.context),
     [1, 2],
   )
-  node.core.step(answered(3, 1))
+  node.core.step(heartbeatResponse(3, 1))
   drain(node)
   t.equal(node.readStates.length, 2, 'an old answer proves nothing for the new round')
-  node.core.step(answered(2, 2))
+  node.core.step(heartbeatResponse(2, 2))
   drain(node)
   t.equal(node.readStates.length, 4)
 })
@@ -67,13 +67,13 @@ t.test('heartbeats carry no round when no read waits', async t => {
   t.match(drain(node), [{ type: 'heartbeat-response', round: 9 }], 'and followers echo them')
 })
 
-t.test('answers of learners and strangers do not make a majority', async t => {
+t.test('responses from non-members or for other rounds do not make a majority', async t => {
   const node = leader()
   node.core.readIndex(1, true)
   drain(node)
-  node.core.step(answered(9, 1))
-  node.core.step(answered(2, 0))
-  node.core.step(answered(2, 5))
+  node.core.step(heartbeatResponse(9, 1))
+  node.core.step(heartbeatResponse(2, 0))
+  node.core.step(heartbeatResponse(2, 5))
   drain(node)
   t.same(node.readStates, [])
 })
@@ -85,18 +85,18 @@ t.test('a new leader answers no read before it has committed an entry of its ter
   t.same(roundsOf(drain(node)), [])
   node.core.step(accepted(2, 2, 3))
   t.same(roundsOf(drain(node)), [1])
-  node.core.step(answered(2, 1, 2))
+  node.core.step(heartbeatResponse(2, 1, 2))
   drain(node)
   t.same(node.readStates, [{ context: 1, index: 3 }])
 })
 
-t.test('a voter alone answers by itself', async t => {
+t.test('a sole voter answers by itself', async t => {
   const cluster = new CoreCluster([1]).elect(1)
   cluster.core(1).readIndex(5, true)
   t.same(cluster.node(1).take().readStates, [{ context: 5, index: 1 }])
 })
 
-t.test("the leader's own word is given at once", async t => {
+t.test('a read without a quorum check is answered at once', async t => {
   const node = leader()
   node.core.readIndex(1, false)
   t.same(node.take().readStates, [{ context: 1, index: 1 }])
@@ -119,7 +119,7 @@ t.test('a node that knows no leader refuses', async t => {
   t.same(node.take().readStates, [{ context: 1, index: 0 }])
 })
 
-t.test('a node asked by mistake refuses', async t => {
+t.test('a node that is not the leader refuses a forwarded read', async t => {
   const node = nodeWithLog([], { term: 3 })
   const asked = { type: 'read-index', from: 2, to: 1, context: 4, quorum: true } as const
   for (const term of [2, 3]) {
@@ -128,7 +128,7 @@ t.test('a node asked by mistake refuses', async t => {
   }
 })
 
-t.test('reads are refused when leadership is lost, at home and abroad', async t => {
+t.test('local and forwarded reads are refused when leadership is lost', async t => {
   const node = leader()
   node.core.readIndex(1, true)
   drain(node)
@@ -184,11 +184,11 @@ t.test(
     } as const
     silent.core.step(late)
     drain(silent)
-    t.same(silent.readStates, refused, 'which comes too late, after all')
+    t.same(silent.readStates, refused, 'a late answer is ignored')
   },
 )
 
-t.test('an answer outlives the term it was given in', async t => {
+t.test('an answer from a different term is still accepted', async t => {
   const node = nodeWithLog([])
   node.core.step(heartbeat({ from: 2, term: 1 }))
   node.core.readIndex(1, true)
@@ -198,7 +198,7 @@ t.test('an answer outlives the term it was given in', async t => {
   t.same(node.readStates, [{ context: 1, index: 6 }])
 })
 
-t.test('only so many reads may wait', async t => {
+t.test('at most pendingReadsMax reads may wait', async t => {
   const node = leader({ pendingReadsMax: 2 })
   for (const context of [1, 2, 3]) node.core.readIndex(context, true)
   drain(node)

@@ -1,4 +1,5 @@
-// Log replication: Raft §5.3, with pipelining and windows as etcd-io/raft has them.
+// Tests log replication (Raft paper, §5.3), with pipelining and in-flight windows as in etcd-io/raft. A "quiet" append
+// is one that needs no response if it is accepted.
 import t from 'tap'
 import type { Message } from '../../../src/raft/core/index.js'
 import { bytesOf, CoreCluster, commandsOf } from './core-cluster.js'
@@ -26,30 +27,24 @@ t.test('only the leader takes commands', async t => {
   t.equal(cluster.propose(2, 'x'), 'not-leader')
 })
 
-t.test(
-  'entries that came together travel together, and the commit index rides with the next',
-  async t => {
-    const node = nodeWithLog([])
-    electAlone(node, [2])
-    node.core.step(accepted(2, 1, 1))
-    drain(node)
-    for (const text of ['a', 'b', 'c']) node.core.propose([bytesOf(text)], 0)
-    const sent = appendsTo(2, node.take().messages)
-    t.match(sent, [{ previousIndex: 1, commit: 1, entries: { length: 3 } }])
-  },
-)
+t.test('entries proposed together are sent in one append, with the commit index', async t => {
+  const node = nodeWithLog([])
+  electAlone(node, [2])
+  node.core.step(accepted(2, 1, 1))
+  drain(node)
+  for (const text of ['a', 'b', 'c']) node.core.propose([bytesOf(text)], 0)
+  const sent = appendsTo(2, node.take().messages)
+  t.match(sent, [{ previousIndex: 1, commit: 1, entries: { length: 3 } }])
+})
 
-t.test(
-  'a commit index that moved is told at once, with an empty append that wants no answer',
-  async t => {
-    const node = nodeWithLog([])
-    electAlone(node, [2])
-    node.core.step(accepted(2, 1, 1))
-    t.match(appendsTo(2, drain(node)), [{ commit: 1, entries: { length: 0 }, quiet: true }])
-  },
-)
+t.test('a new commit index is sent at once, in an empty quiet append', async t => {
+  const node = nodeWithLog([])
+  electAlone(node, [2])
+  node.core.step(accepted(2, 1, 1))
+  t.match(appendsTo(2, drain(node)), [{ commit: 1, entries: { length: 0 }, quiet: true }])
+})
 
-t.test('what finds out about a follower wants an answer', async t => {
+t.test('a probe is not quiet', async t => {
   const node = nodeWithLog([1, 1], { voters: [1, 2] })
   const probes = appendsTo(2, electAlone(node, [2]))
   t.match(probes, [{ quiet: false }])
@@ -60,14 +55,14 @@ t.test('what finds out about a follower wants an answer', async t => {
   t.match(appendsTo(2, drain(node)), [{ entries: { length: 0 }, quiet: false }])
 })
 
-t.test('a quiet append is followed without a word, and refused aloud', async t => {
+t.test('a quiet append is answered only if it is rejected', async t => {
   const node = nodeWithLog([1, 1, 1], { commit: 1 })
   const quiet = { from: 2, term: 1, quiet: true }
   node.core.step(append({ ...quiet, previousIndex: 3, previousTerm: 1, commit: 3 }))
   t.same(drain(node), [])
   t.equal(node.core.status().commit, 3)
   node.core.step(append({ ...quiet, previousIndex: 2, previousTerm: 1, commit: 2 }))
-  t.same(drain(node), [], 'a late one')
+  t.same(drain(node), [], 'a late duplicate')
   node.core.step(append({ ...quiet, previousIndex: 9, previousTerm: 1, commit: 9 }))
   t.match(drain(node), [{ type: 'append-response', accepted: false, rejectedIndex: 9 }])
 })
@@ -114,33 +109,33 @@ t.test('§5.3: what conflicts is deleted with all that follows; what matches sta
   }
 })
 
-t.test('§5.3: what an append does not vouch for is not committed', async t => {
+t.test('§5.3: a follower commits no further than the append has verified', async t => {
   const node = nodeWithLog([1, 1, 1], { term: 2 })
   const entries = entriesOf([1], 2)
   node.core.step(
     append({ from: 2, term: 2, previousIndex: 1, previousTerm: 1, entries, commit: 3 }),
   )
-  t.equal(node.core.status().commit, 2, 'entry 3 may be of another log than the leader has')
+  t.equal(node.core.status().commit, 2, 'entry 3 may differ from the leader’s')
 })
 
 t.test(
-  'a late duplicate of an append below the commit index is answered with its own end',
+  'a late duplicate below the commit index is acknowledged up to its own last entry',
   async t => {
     const node = nodeWithLog([1, 1, 1], { commit: 3 })
     node.core.step(append({ from: 2, term: 1, previousIndex: 1, previousTerm: 1 }))
-    t.match(drain(node), [{ accepted: true, matchIndex: 1 }], 'it has compared no more than that')
+    t.match(drain(node), [{ accepted: true, matchIndex: 1 }], 'only that much was verified')
     const entries = entriesOf([1, 1, 1], 2)
     node.core.step(append({ from: 2, term: 1, previousIndex: 1, previousTerm: 1, entries }))
-    t.match(drain(node), [{ accepted: true, matchIndex: 4 }], 'what is new in it is taken')
+    t.match(drain(node), [{ accepted: true, matchIndex: 4 }], 'its new entries are appended')
     t.same(termsOf(node), [1, 1, 1, 1])
   },
 )
 
 t.test('a leader that contradicts what is committed is not answered', async t => {
   const rows = [
-    { previousTerm: 1, entries: entriesOf([3], 3), why: 'a committed entry is another one' },
-    { previousTerm: 2, entries: [], why: 'the place before them is' },
-    { previousTerm: 1, entries: entriesOf([1, 3], 3), why: 'a later one is' },
+    { previousTerm: 1, entries: entriesOf([3], 3), why: 'a committed entry differs' },
+    { previousTerm: 2, entries: [], why: 'the previous term differs' },
+    { previousTerm: 1, entries: entriesOf([1, 3], 3), why: 'a later committed entry differs' },
   ]
   for (const { previousTerm, entries, why } of rows) {
     const node = nodeWithLog([1, 1, 1, 2], { term: 3, commit: 4 })
@@ -149,30 +144,30 @@ t.test('a leader that contradicts what is committed is not answered', async t =>
     t.ok((node.core.contradictedAt ?? 0) >= 2, why)
     t.same(termsOf(node), [1, 1, 1, 2], why)
   }
-  const level = nodeWithLog([1, 1, 2], { term: 3, commit: 3 })
-  level.core.step(append({ from: 2, term: 3, previousIndex: 3, previousTerm: 1 }))
-  t.same([drain(level), level.core.contradictedAt], [[], 3], 'at the commit index itself')
+  const atCommit = nodeWithLog([1, 1, 2], { term: 3, commit: 3 })
+  atCommit.core.step(append({ from: 2, term: 3, previousIndex: 3, previousTerm: 1 }))
+  t.same([drain(atCommit), atCommit.core.contradictedAt], [[], 3], 'at the commit index itself')
 })
 
-t.test('below a cut no entry can be of a later term than the last that was cut', async t => {
-  const cut = () => {
+t.test('a compacted entry cannot have a later term than the compaction point', async t => {
+  const compactedNode = () => {
     const node = nodeWithLog([1, 1, 2, 2], { term: 3, commit: 4 })
     drain(node)
     node.checkpoint()
     node.compact(3)
     return node
   }
-  const sound = cut()
+  const sound = compactedNode()
   const entries = entriesOf([1, 2, 2, 3], 2)
   sound.core.step(append({ from: 2, term: 3, previousIndex: 1, previousTerm: 1, entries }))
   t.match(drain(sound), [{ accepted: true, matchIndex: 5 }])
-  const other = cut()
+  const other = compactedNode()
   const late = entriesOf([3, 3], 2)
   other.core.step(append({ from: 2, term: 3, previousIndex: 1, previousTerm: 1, entries: late }))
   t.same([drain(other), other.core.contradictedAt], [[], 2])
 })
 
-t.test('figure 7: a new leader brings every kind of diverged log level with its own', async t => {
+t.test('figure 7: a new leader repairs every kind of diverged log', async t => {
   const leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
   const followers = {
     a: [1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -197,7 +192,7 @@ t.test('figure 7: a new leader brings every kind of diverged log level with its 
   }
 })
 
-t.test('a diverged log of thousands of entries is found in one probe a term', async t => {
+t.test('a diverged log of thousands of entries takes one probe per term', async t => {
   const long = Array.from({ length: 3000 }, () => 2)
   const disk = (terms: number[]) => nodeWithLog(terms, { term: 3 }).disk
   const leader = [1, ...Array.from({ length: 3000 }, () => 3)]
@@ -299,7 +294,7 @@ t.test('heartbeats carry no commit index beyond what the follower is known to ho
   t.equal(cluster.core(3).status().commit, 1)
 })
 
-t.test('level followers are sent the very same array of entries', async t => {
+t.test('up-to-date followers are sent the same array of entries', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.propose(1, 'a')
   const { messages } = cluster.node(1).take()
@@ -330,7 +325,7 @@ t.test('nothing that a peer could send makes a node throw', async t => {
   )
   t.equal(node.core.status().lastIndex, 1, 'a gap')
   node.core.step(append({ from: 2, term: 2, entries: entriesOf([5]) }))
-  t.equal(node.core.status().lastIndex, 1, 'an entry of the future')
+  t.equal(node.core.status().lastIndex, 1, 'an entry with a term above the message’s')
 })
 
 t.test('entry times never fall behind the entry before', async t => {

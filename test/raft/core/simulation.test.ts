@@ -1,4 +1,4 @@
-// Hundreds of small worlds, each from its seed. A seed that fails is printed and can be run alone: SEED=n; more: SEEDS=n.
+// Runs the Raft core's randomized simulation on 150 seeds. SEED=n runs one seed; SEEDS=n sets their number.
 import t from 'tap'
 import { Simulation } from './simulation.js'
 
@@ -21,10 +21,10 @@ function runSeeds(t: { fail: (message: string) => void }, changeMembership: bool
   return committed / seeds.length
 }
 
-t.test('no fault of network, disk or node breaks what a fixed cluster promises', async t => {
-  t.ok(runSeeds(t, false) > 40, 'the worlds are not too cruel for anything to happen')
+t.test('no network, disk or node fault violates an invariant with fixed members', async t => {
+  t.ok(runSeeds(t, false) > 40, 'enough entries are committed despite the faults')
 })
 
-t.test('neither do members that come and go', async t => {
-  t.ok(runSeeds(t, true) > 40, 'the worlds are not too cruel for anything to happen')
+t.test('no fault violates an invariant while the membership changes', async t => {
+  t.ok(runSeeds(t, true) > 40, 'enough entries are committed despite the faults')
 })

@@ -1,5 +1,5 @@
-// A cluster of cores in a hostile world drawn from one seed: messages are late, lost, doubled and out of order, nodes
-// crash and forget what was not synced, and all the while clients write, read, transfer and change the membership.
+// A seeded simulation of Raft cores. Messages are delayed, lost, duplicated and reordered, and nodes crash and lose
+// unsynced writes, while clients write, read, transfer leadership and change the membership.
 import type { MemberChange, Message } from '../../../src/raft/core/index.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { bytesOf } from './core-cluster.js'
@@ -19,14 +19,14 @@ export class Simulation {
   readonly nodes = new Map<number, CoreNode>()
   readonly random: () => number
   readonly invariants: Invariants
-  /** Context of a read → commit index known somewhere as it was asked. */
-  readonly #asked = new Map<number, number>()
+  /** Read context → the highest commit index on any node when the read began. */
+  readonly #commitAtRead = new Map<number, number>()
   readonly #founders: number[]
   #messages: Message[] = []
   #cut = new Set<number>()
   #nextContext = 1
   #nextCommand = 1
-  /** How cruel this seed is; 0 while the world heals. */
+  /** This seed's fault rates. Message faults drop to 0 when the cluster is healed. */
   #dropRate: number
   #duplicateRate: number
   #crashRate: number
@@ -47,13 +47,13 @@ export class Simulation {
     this.invariants.committedIndex = 1
   }
 
-  /** @throws Error when an invariant breaks, or when the healed cluster does not get on */
+  /** @throws if an invariant is violated, or the healed cluster makes no progress */
   run(): void {
     for (let step = 0; step < this.options.steps; step++) this.#step()
     this.#heal()
   }
 
-  /** Founders start behind a first snapshot, so that whoever joins later needs one. */
+  /** Founding nodes start from a snapshot, so that any node that joins later needs one. */
   #foundingDisk(): Disk {
     const mark = { index: 1, term: 1, timeMs: 0 }
     return {
@@ -91,13 +91,13 @@ export class Simulation {
 
   #take(node: CoreNode): void {
     const want = { write: this.random() < 0.8, apply: this.random() < 0.8 }
-    const may = node.core.hasReady({ ...want, write: want.write && node.write === null })
+    const predictsWork = node.core.hasReady({ ...want, write: want.write && node.write === null })
     const ready = node.take(want)
-    const has =
+    const hasWork =
       ready.messages.length + ready.committed.length + ready.readStates.length > 0 ||
       ready.write !== null ||
       ready.status !== null
-    check(has === may, `hasReady says ${may}, ready gives ${has}`)
+    check(hasWork === predictsWork, `hasReady says ${predictsWork}, ready gives ${hasWork}`)
     this.invariants.afterTake(node, ready)
     this.#send(ready.messages)
     this.#checkReads(node)
@@ -118,7 +118,7 @@ export class Simulation {
     for (const message of overdue) this.#reportSnapshot(message, 'failed')
   }
 
-  /** The driver's duty: how the bytes of an announced snapshot fared. */
+  /** Tells the sender whether its snapshot arrived, as a driver would. */
   #reportSnapshot(message: Message, result: 'sent' | 'failed'): void {
     if (message.type !== 'snapshot') return
     this.nodes.get(message.from)?.core.snapshotReported(message.to, result)
@@ -151,7 +151,7 @@ export class Simulation {
     } else if (dice < 0.75) {
       const context = this.#nextContext++
       const commits = [...this.nodes.values()].map(each => each.core.status().commit)
-      this.#asked.set(context, Math.max(...commits))
+      this.#commitAtRead.set(context, Math.max(...commits))
       node.core.readIndex(context, true)
     } else if (dice < 0.9) {
       node.checkpoint()
@@ -191,15 +191,18 @@ export class Simulation {
   /** A read never gets an index below what was committed when it was asked. */
   #checkReads(node: CoreNode): void {
     for (const { context, index } of node.readStates) {
-      const least = this.#asked.get(context)
-      check(least !== undefined, `read ${context} is answered twice`)
-      check(index === 0 || index >= (least ?? 0), `read ${context} got ${index}, after ${least}`)
-      this.#asked.delete(context)
+      const minIndex = this.#commitAtRead.get(context)
+      check(minIndex !== undefined, `read ${context} is answered twice`)
+      check(
+        index === 0 || index >= (minIndex ?? 0),
+        `read ${context} got ${index}, after ${minIndex}`,
+      )
+      this.#commitAtRead.delete(context)
     }
     node.readStates = []
   }
 
-  /** All faults end: the cluster must elect a leader, take a command, and bring every member level with it. */
+  /** Ends all faults. The cluster must elect a leader, commit a command, and bring every member up to date. */
   #heal(): void {
     this.#cut = new Set()
     this.#dropRate = 0
@@ -215,7 +218,7 @@ export class Simulation {
       this.#quiesce()
       leader.core.tick()
       this.#quiesce()
-      if (this.#isLevel(leader)) return
+      if (this.#allCaughtUp(leader)) return
     }
     check(false, `the healed cluster does not get on: ${this.describe()}`)
   }
@@ -239,7 +242,7 @@ export class Simulation {
     check(false, `the healed cluster does not come to rest: ${this.describe()}`)
   }
 
-  #isLevel(leader: CoreNode): boolean {
+  #allCaughtUp(leader: CoreNode): boolean {
     const { membership, commit, lastIndex } = leader.core.status()
     if (commit !== lastIndex) return false
     const members = [...membership.voters, ...membership.learners]

@@ -1,4 +1,4 @@
-// Followers that are too far behind, and compaction: Raft §7.
+// Tests log compaction, and snapshots for followers that are too far behind (Raft paper, §7).
 import t from 'tap'
 import type { Message, SnapshotMark } from '../../../src/raft/core/index.js'
 import { CoreCluster, commandsOf } from './core-cluster.js'
@@ -16,30 +16,30 @@ function snapshotOf(snapshot: SnapshotMark): Message {
   return { type: 'snapshot', from: 2, to: 1, term: 3, snapshot }
 }
 
-function compactAll(on: CoreCluster, nodeId: number): void {
-  const node = on.node(nodeId)
+function compactAll(cluster: CoreCluster, nodeId: number): void {
+  const node = cluster.node(nodeId)
   node.checkpoint()
   node.compact(node.state.index)
 }
 
 t.test(
-  'a follower that missed what was compacted is brought level by a snapshot, then by entries',
+  'a follower that missed compacted entries catches up by a snapshot, then by entries',
   async t => {
-    const on = new CoreCluster([1, 2, 3]).elect(1)
-    on.isolate(3)
-    on.propose(1, 'a', 'b')
-    on.settle()
-    compactAll(on, 1)
-    on.propose(1, 'c')
-    on.heal()
-    on.tick(2)
+    const cluster = new CoreCluster([1, 2, 3]).elect(1)
+    cluster.isolate(3)
+    cluster.propose(1, 'a', 'b')
+    cluster.settle()
+    compactAll(cluster, 1)
+    cluster.propose(1, 'c')
+    cluster.heal()
+    cluster.tick(2)
     t.match(
-      on.sent.find(message => message.type === 'snapshot'),
+      cluster.sent.find(message => message.type === 'snapshot'),
       { to: 3, snapshot: { index: 3, term: 1, membership: membershipOf([1, 2, 3]) } },
     )
-    t.same(commandsOf(on.node(3)), ['c'], 'the rest came with the state')
-    t.match(on.core(3).status(), { commit: 4, firstIndex: 4 })
-    t.match(on.core(1).status().progress[2], { state: 'replicate', match: 4 })
+    t.same(commandsOf(cluster.node(3)), ['c'], 'the rest came with the state')
+    t.match(cluster.core(3).status(), { commit: 4, firstIndex: 4 })
+    t.match(cluster.core(1).status().progress[2], { state: 'replicate', match: 4 })
   },
 )
 
@@ -76,42 +76,46 @@ t.test('nothing is sent to a follower while a snapshot is on its way to it', asy
 })
 
 t.test('a snapshot that could not be sent is tried again once the follower is heard', async t => {
-  const on = new CoreCluster([1, 2, 3]).elect(1)
-  on.isolate(3)
-  on.propose(1, 'a')
-  on.settle()
-  compactAll(on, 1)
-  on.drop = message => message.type === 'snapshot'
-  on.tick(2)
-  t.equal(on.core(1).status().progress[2]?.state, 'snapshot')
-  on.heal()
-  on.tick(5)
-  t.equal(on.core(1).status().progress[2]?.state, 'snapshot', 'it may take its time')
-  on.core(1).snapshotReported(3, 'failed')
-  t.match(on.core(1).status().progress[2], { state: 'probe', match: 1, next: 2 })
-  on.tick(2)
-  t.match(on.core(1).status().progress[2], { state: 'replicate', match: 2 })
+  const cluster = new CoreCluster([1, 2, 3]).elect(1)
+  cluster.isolate(3)
+  cluster.propose(1, 'a')
+  cluster.settle()
+  compactAll(cluster, 1)
+  cluster.drop = message => message.type === 'snapshot'
+  cluster.tick(2)
+  t.equal(cluster.core(1).status().progress[2]?.state, 'snapshot')
+  cluster.heal()
+  cluster.tick(5)
+  t.equal(cluster.core(1).status().progress[2]?.state, 'snapshot', 'a snapshot has no timeout')
+  cluster.core(1).snapshotReported(3, 'failed')
+  t.match(cluster.core(1).status().progress[2], { state: 'probe', match: 1, next: 2 })
+  cluster.tick(2)
+  t.match(cluster.core(1).status().progress[2], { state: 'replicate', match: 2 })
 })
 
-t.test('one that was sent is taken for installed until the follower says otherwise', async t => {
-  const on = new CoreCluster([1, 2, 3]).elect(1)
-  on.isolate(3)
-  on.propose(1, 'a')
-  on.settle()
-  compactAll(on, 1)
-  on.drop = ({ from, type }) => from === 3 && type === 'append-response' && commitOf(on, 3) === 2
-  on.tick(3)
-  t.equal(commitOf(on, 3), 2)
-  t.equal(on.core(1).status().progress[2]?.state, 'snapshot', 'its answer was lost')
-  on.heal()
-  on.core(1).snapshotReported(3, 'sent')
-  t.match(on.core(1).status().progress[2], { state: 'probe', next: 3 })
-  on.tick(1)
-  t.match(on.core(1).status().progress[2], { state: 'replicate', match: 2 })
-})
+t.test(
+  'a snapshot that was sent counts as installed until the follower says otherwise',
+  async t => {
+    const cluster = new CoreCluster([1, 2, 3]).elect(1)
+    cluster.isolate(3)
+    cluster.propose(1, 'a')
+    cluster.settle()
+    compactAll(cluster, 1)
+    cluster.drop = ({ from, type }) =>
+      from === 3 && type === 'append-response' && commitOf(cluster, 3) === 2
+    cluster.tick(3)
+    t.equal(commitOf(cluster, 3), 2)
+    t.equal(cluster.core(1).status().progress[2]?.state, 'snapshot', 'its answer was lost')
+    cluster.heal()
+    cluster.core(1).snapshotReported(3, 'sent')
+    t.match(cluster.core(1).status().progress[2], { state: 'probe', next: 3 })
+    cluster.tick(1)
+    t.match(cluster.core(1).status().progress[2], { state: 'replicate', match: 2 })
+  },
+)
 
-function commitOf(on: CoreCluster, nodeId: number): number {
-  return on.core(nodeId).status().commit
+function commitOf(cluster: CoreCluster, nodeId: number): number {
+  return cluster.core(nodeId).status().commit
 }
 
 t.test('a snapshot replaces the whole log, conflicting entry included, with one write', async t => {
@@ -126,7 +130,7 @@ t.test('a snapshot replaces the whole log, conflicting entry included, with one 
   t.match(
     node.core.status(),
     { membership: membershipOf([1, 2, 3]), applied: 1 },
-    'until it is there',
+    'unchanged until the snapshot is on disk',
   )
   node.persist()
   t.match(node.core.status(), {
@@ -138,31 +142,28 @@ t.test('a snapshot replaces the whole log, conflicting entry included, with one 
   })
 })
 
-t.test(
-  'while one is being installed nothing is accepted, and the node does not campaign',
-  async t => {
-    const node = nodeWithLog([1], { term: 3 })
-    node.core.step(snapshotOf(markAt(5, 3)))
-    const entries = entriesOf([3], 6)
-    const next = append({ from: 2, term: 3, previousIndex: 5, previousTerm: 3, entries })
-    node.core.step(next)
-    node.core.step(snapshotOf(markAt(9, 3)))
-    t.match(node.take().write, { snapshot: { index: 5 }, messages: [{ matchIndex: 5 }] })
-    node.core.campaign()
-    for (let tick = 0; tick < 40; tick++) node.core.tick()
-    t.equal(node.core.status().role, 'follower')
-    t.same(
-      node.core.compact(0),
-      { index: 0, term: 0, timeMs: 0 },
-      'the log on disk is still the old one',
-    )
-    node.persist()
-    node.core.step(next)
-    t.match(drain(node), [{ accepted: true, matchIndex: 6 }])
-  },
-)
+t.test('while a snapshot is installed the node accepts nothing and does not campaign', async t => {
+  const node = nodeWithLog([1], { term: 3 })
+  node.core.step(snapshotOf(markAt(5, 3)))
+  const entries = entriesOf([3], 6)
+  const next = append({ from: 2, term: 3, previousIndex: 5, previousTerm: 3, entries })
+  node.core.step(next)
+  node.core.step(snapshotOf(markAt(9, 3)))
+  t.match(node.take().write, { snapshot: { index: 5 }, messages: [{ matchIndex: 5 }] })
+  node.core.campaign()
+  for (let tick = 0; tick < 40; tick++) node.core.tick()
+  t.equal(node.core.status().role, 'follower')
+  t.same(
+    node.core.compact(0),
+    { index: 0, term: 0, timeMs: 0 },
+    'the log on disk is still the old one',
+  )
+  node.persist()
+  node.core.step(next)
+  t.match(drain(node), [{ accepted: true, matchIndex: 6 }])
+})
 
-t.test('it votes by the log that the snapshot stands for', async t => {
+t.test('a node votes according to the snapshot’s index and term', async t => {
   const node = nodeWithLog([1], { term: 3 })
   node.core.step(snapshotOf(markAt(5, 3)))
   drain(node)
@@ -186,21 +187,21 @@ t.test('a snapshot of a cluster that this node has no part in is not taken', asy
   node.core.step(snapshotOf(markAt(5, 3, [2, 3])))
   t.match(drain(node), [{ matchIndex: 0 }])
   node.core.step(snapshotOf({ ...markAt(5, 3), membership: membershipOf([3, 1]) }))
-  t.same(drain(node), [], 'nor an unsound one')
+  t.same(drain(node), [], 'nor is one with an invalid membership')
 })
 
 t.test('a node that is cut off is not sent a snapshot', async t => {
-  const on = new CoreCluster([1, 2, 3]).elect(1)
-  on.isolate(3)
-  on.propose(1, 'a')
-  on.tick(25)
-  compactAll(on, 1)
-  on.core(1).peerUnreachable(3)
-  on.tick(5)
-  t.notOk(on.sent.some(message => message.type === 'snapshot'))
+  const cluster = new CoreCluster([1, 2, 3]).elect(1)
+  cluster.isolate(3)
+  cluster.propose(1, 'a')
+  cluster.tick(25)
+  compactAll(cluster, 1)
+  cluster.core(1).peerUnreachable(3)
+  cluster.tick(5)
+  t.notOk(cluster.sent.some(message => message.type === 'snapshot'))
 })
 
-t.test('the log is cut where it was applied, and knows the term of the cut', async t => {
+t.test('only applied entries can be compacted, and the term at the cut is kept', async t => {
   const node = nodeWithLog([1, 1, 2], { commit: 3 })
   t.throws(() => node.core.compact(1), /below what was applied/)
   drain(node)

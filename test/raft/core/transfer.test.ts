@@ -1,27 +1,24 @@
-// Handing leadership over: thesis 3.10.
+// Tests leadership transfer (Ongaro's thesis, 3.10).
 import t from 'tap'
 import { CoreCluster } from './core-cluster.js'
 import { accepted, drain, electAlone, nodeWithLog } from './messages.js'
 
-t.test(
-  'leadership goes to a follower that is level at once, in one election and without waiting',
-  async t => {
-    const cluster = new CoreCluster([1, 2, 3]).elect(1)
-    cluster.core(1).transferLeadership(2)
-    cluster.settle()
-    t.match(cluster.core(2).status(), { role: 'leader', term: 2 })
-    t.match(cluster.core(1).status(), { role: 'follower', leaderId: 2 })
-  },
-)
+t.test('leadership passes to an up-to-date follower at once, in one election', async t => {
+  const cluster = new CoreCluster([1, 2, 3]).elect(1)
+  cluster.core(1).transferLeadership(2)
+  cluster.settle()
+  t.match(cluster.core(2).status(), { role: 'leader', term: 2 })
+  t.match(cluster.core(1).status(), { role: 'follower', leaderId: 2 })
+})
 
-t.test('a follower passes the wish on to its leader', async t => {
+t.test('a follower forwards a transfer request to its leader', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.core(3).transferLeadership(2)
   cluster.settle()
   t.equal(cluster.core(2).status().role, 'leader')
 })
 
-t.test('one that is behind is caught up first', async t => {
+t.test('a target that is behind is caught up first', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.isolate(2)
   cluster.propose(1, 'a', 'b')
@@ -32,7 +29,7 @@ t.test('one that is behind is caught up first', async t => {
   t.match(cluster.core(2).status(), { role: 'leader', term: 2, commit: 4 })
 })
 
-t.test('meanwhile nothing is accepted, so that there is an end to catching up', async t => {
+t.test('proposals are refused during a transfer, so that the target can catch up', async t => {
   const node = nodeWithLog([])
   electAlone(node, [2])
   node.core.step(accepted(2, 1, 1))
@@ -52,7 +49,7 @@ t.test('meanwhile nothing is accepted, so that there is an end to catching up', 
   )
 })
 
-t.test('it is given up after an election time, and the leader leads on', async t => {
+t.test('a transfer is abandoned after an election timeout, and the leader continues', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.isolate(2)
   cluster.core(1).transferLeadership(2)
@@ -63,7 +60,7 @@ t.test('it is given up after an election time, and the leader leads on', async t
   t.equal(cluster.core(1).status().term, 1)
 })
 
-t.test('a later wish replaces an earlier one', async t => {
+t.test('a later transfer request replaces an earlier one', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.isolate(2)
   cluster.core(1).transferLeadership(2)
@@ -73,13 +70,13 @@ t.test('a later wish replaces an earlier one', async t => {
   t.equal(cluster.core(3).status().role, 'leader')
 })
 
-t.test('learners, strangers and the leader itself are no heirs', async t => {
+t.test('a transfer to a non-member or to the leader itself is ignored', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   for (const target of [1, 9]) cluster.core(1).transferLeadership(target)
   t.equal(cluster.propose(1, 'a'), 'accepted')
 })
 
-t.test('the heir does not campaign over a membership change that it has not applied', async t => {
+t.test('the target does not campaign while it has an unapplied membership change', async t => {
   const node = nodeWithLog([])
   const change = { transition: 'auto', changes: [{ type: 'learner', nodeId: 4 }] } as const
   electAlone(node, [2])
@@ -88,11 +85,11 @@ t.test('the heir does not campaign over a membership change that it has not appl
   node.core.proposeChange({ ...change, context: new Uint8Array() }, 0)
   node.take({ write: true, apply: false })
   node.persist()
-  const heir = nodeWithLog([], { term: 1 })
+  const target = nodeWithLog([], { term: 1 })
   const [, entry] = node.disk.entries
   if (entry === undefined) throw new Error('the change is in the log')
   const entries = [...node.disk.entries]
-  heir.core.step({
+  target.core.step({
     type: 'append',
     from: 2,
     to: 1,
@@ -103,13 +100,13 @@ t.test('the heir does not campaign over a membership change that it has not appl
     entries,
     commit: 2,
   })
-  heir.take({ write: true, apply: false })
-  heir.persist()
-  heir.core.step({ type: 'timeout-now', from: 2, to: 1, term: 1 })
-  t.equal(heir.core.status().role, 'follower')
-  heir.core.campaign()
-  t.match(heir.core.status(), { role: 'follower', leaderId: 0 }, 'nor when its link breaks')
-  drain(heir)
-  heir.core.step({ type: 'timeout-now', from: 2, to: 1, term: 1 })
-  t.equal(heir.core.status().role, 'candidate')
+  target.take({ write: true, apply: false })
+  target.persist()
+  target.core.step({ type: 'timeout-now', from: 2, to: 1, term: 1 })
+  t.equal(target.core.status().role, 'follower')
+  target.core.campaign()
+  t.match(target.core.status(), { role: 'follower', leaderId: 0 }, 'nor when its link breaks')
+  drain(target)
+  target.core.step({ type: 'timeout-now', from: 2, to: 1, term: 1 })
+  t.equal(target.core.status().role, 'candidate')
 })

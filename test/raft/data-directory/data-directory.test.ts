@@ -1,4 +1,5 @@
-// The data directory: made once, counted at each start, refused when it is another's or damaged.
+// Tests the data directory and its identity file: created once, counting each start, and refused if it is damaged or
+// belongs to another node.
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import t from 'tap'
@@ -54,7 +55,7 @@ t.test('what was recorded is there at the next start', async t => {
   await second.close()
 })
 
-t.test('records that are made at once are all kept', async t => {
+t.test('concurrent records are all kept', async t => {
   const path = await temporaryDirectory(t)
   const directory = await DataDirectory.open(path, { nodeId: 1 })
   await Promise.all([
@@ -82,7 +83,7 @@ t.test('what is already recorded is not written again', async t => {
   await directory.close()
 })
 
-t.test('what a node may never do is refused and not written', async t => {
+t.test('updates that break Raft’s rules are refused and not written', async t => {
   const path = await temporaryDirectory(t)
   const directory = await DataDirectory.open(path, { nodeId: 1 })
   await directory.recordVote({ term: 5, vote: 2 })
@@ -92,7 +93,7 @@ t.test('what a node may never do is refused and not written', async t => {
   await t.rejects(directory.recordVote({ term: 4, vote: 2 }), bug, 'a falling term')
   await t.rejects(directory.recordVote({ term: 5, vote: 3 }), bug, 'a second vote')
   await t.rejects(directory.recordVote({ term: 5, vote: 0 }), bug, 'a vote taken back')
-  await t.rejects(directory.recordBootstrap(MEMBERS.slice(1)), bug, 'a second beginning')
+  await t.rejects(directory.recordBootstrap(MEMBERS.slice(1)), bug, 'a second bootstrap')
   const foreign = { name: 'DataDirectoryError', code: 'another-cluster', message: /c-1.*c-2/ }
   await t.rejects(directory.recordCluster('c-2'), foreign)
   await directory.recordVote({ term: 6, vote: 3 })
@@ -114,7 +115,7 @@ t.test("another node's directory is refused with both ids, and not counted", asy
   await again.close()
 })
 
-t.test('a directory is held once, and free after close', async t => {
+t.test('a directory is locked while it is open', async t => {
   const path = await temporaryDirectory(t)
   const directory = await DataDirectory.open(path, { nodeId: 1 })
   await t.rejects(DataDirectory.open(path, { nodeId: 1 }), DirectoryInUseError)
@@ -125,7 +126,7 @@ t.test('a directory is held once, and free after close', async t => {
   await t.rejects(again.recordVote({ term: 1, vote: 1 }), { message: /is closed/ })
 })
 
-t.test('only a damaged folder of the lock is to be deleted', async t => {
+t.test('a damaged lock folder is reported, and deleting it fixes the start', async t => {
   const directory = await temporaryDirectory(t)
   await (await DataDirectory.open(directory, { nodeId: 1 })).close()
   const folder = join(directory, 'lock')
@@ -143,10 +144,10 @@ t.test('a damaged identity is refused, whichever byte it is', async t => {
   await directory.recordVote({ term: 5, vote: 2 })
   await directory.close()
   const file = join(path, 'identity.json')
-  const sound = await readFile(file)
+  const intact = await readFile(file)
   const { identity } = directory
-  for (let position = 0; position < sound.byteLength; position++) {
-    const bytes = Buffer.from(sound)
+  for (let position = 0; position < intact.byteLength; position++) {
+    const bytes = Buffer.from(intact)
     bytes[position] = (bytes[position] ?? 0) ^ 1
     const read = decodeIdentity(bytes.toString('utf8'))
     if (read === null || read === 'unknown-format') continue
@@ -154,8 +155,8 @@ t.test('a damaged identity is refused, whichever byte it is', async t => {
   }
   for (const [what, bytes] of [
     ['empty', Buffer.of()],
-    ['cut', sound.subarray(0, 200)],
-    ['edited', Buffer.from(sound.toString().replace('"term": 5', '"term": 4'))],
+    ['cut', intact.subarray(0, 200)],
+    ['edited', Buffer.from(intact.toString().replace('"term": 5', '"term": 4'))],
   ] as const) {
     await writeFile(file, bytes)
     const expected = { code: 'identity-damaged', message: /add it again under a new id/ }
@@ -192,14 +193,14 @@ t.test('a first start that broke off before the identity was there begins again'
   await directory.close()
 })
 
-t.test('a record that cannot be written ends recording, and the old content stands', async t => {
+t.test('after a failed write every later one is refused, and the old content remains', async t => {
   const path = await temporaryDirectory(t)
   const directory = await DataDirectory.open(path, { nodeId: 1 })
   await directory.recordVote({ term: 1, vote: 1 })
-  const mend = await breakIdentityWrites(path)
+  const repair = await breakIdentityWrites(path)
   const expected = { message: /Writing identity.json in .* failed/ }
   await t.rejects(directory.recordVote({ term: 2, vote: 3 }), expected)
-  await mend()
+  await repair()
   await t.rejects(directory.recordVote({ term: 2, vote: 3 }), expected, 'never tried again')
   t.match(directory.identity, { term: 1, vote: 1 })
   await directory.close()

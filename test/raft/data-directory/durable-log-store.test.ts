@@ -1,4 +1,5 @@
-// Term and vote on disk twice: which order a crash may break, and what the next start makes of it.
+// Term and vote are stored twice: in the log, then as a copy in identity.json. Tests crashes between the two writes,
+// and that the copy exposes a lost or rolled-back log at the next start.
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -35,7 +36,7 @@ function vote(term: number, vote: number): { hardState: HardState; entries: []; 
   return { hardState: { term, vote, commit: 0 }, entries: [], sync: true }
 }
 
-// Without the marks: the suite has no state machine, and writes terms that no core would.
+// Skips the startup verification: the suite has no state machine, and writes terms that no core would.
 testLogStore(t, async (t: Test) => {
   const path = await temporaryDirectory(t)
   return {
@@ -58,33 +59,36 @@ testLogStore(t, async (t: Test) => {
   }
 })
 
-t.test('a vote is in both when the write resolves, and a commit costs no second write', async t => {
-  const path = await temporaryDirectory(t)
-  const { log, loaded, close } = await start(path)
-  t.same(loaded.entries, [])
-  await log.append(vote(3, 2))
-  t.match(await readIdentity(path), { term: 3, vote: 2 })
-  await breakIdentityWrites(path)
-  await log.append({ hardState: { term: 3, vote: 2, commit: 0 }, entries: [], sync: false })
-  await t.rejects(log.append(vote(4, 0)), 'the file would have been written')
-  await close()
-})
+t.test(
+  'a vote is in log and copy when the write resolves, and a commit skips the copy',
+  async t => {
+    const path = await temporaryDirectory(t)
+    const { log, loaded, close } = await start(path)
+    t.same(loaded.entries, [])
+    await log.append(vote(3, 2))
+    t.match(await readIdentity(path), { term: 3, vote: 2 })
+    await breakIdentityWrites(path)
+    await log.append({ hardState: { term: 3, vote: 2, commit: 0 }, entries: [], sync: false })
+    await t.rejects(log.append(vote(4, 0)), 'the file would have been written')
+    await close()
+  },
+)
 
 t.test('a crash between the log and the copy leaves a node that starts', async t => {
   const path = await temporaryDirectory(t)
   const first = await start(path)
   await first.log.append(vote(3, 2))
-  const mend = await breakIdentityWrites(path)
+  const repair = await breakIdentityWrites(path)
   await t.rejects(first.log.append(vote(5, 1)), /Writing identity.json/)
   await t.rejects(first.log.append(vote(5, 1)), /Writing identity.json/, 'no further write')
   await t.rejects(first.log.compact({ index: 1, term: 1, timeMs: 1 }), /Writing identity.json/)
   await first.close()
-  await mend()
+  await repair()
   t.match(await readIdentity(path), { term: 3, vote: 2 }, 'the copy is behind')
 
   const second = await start(path)
   t.same(second.loaded.hardState, { term: 5, vote: 1, commit: 0 })
-  t.match(await readIdentity(path), { term: 5, vote: 1 }, 'the copy is raised before any answer')
+  t.match(await readIdentity(path), { term: 5, vote: 1 }, 'the copy is updated at startup')
   await second.close()
 })
 
@@ -100,16 +104,19 @@ t.test('a log that was lost whole is refused at every start', async t => {
   }
 })
 
-t.test('a log that was put back from an old copy is refused by the data it voted on', async t => {
-  const path = await temporaryDirectory(t)
-  const first = await start(path)
-  await first.log.append(vote(3, 2))
-  await first.close()
-  await cp(join(path, 'raft'), join(path, 'old'), { recursive: true })
-  const second = await start(path)
-  await second.log.append(vote(4, 1))
-  await second.close()
-  await rm(join(path, 'raft'), { recursive: true })
-  await cp(join(path, 'old'), join(path, 'raft'), { recursive: true })
-  await t.rejects(start(path), { name: 'RefusalToVote', code: 'term-behind' })
-})
+t.test(
+  'a log restored from an old backup is refused, because the copy has a later term',
+  async t => {
+    const path = await temporaryDirectory(t)
+    const first = await start(path)
+    await first.log.append(vote(3, 2))
+    await first.close()
+    await cp(join(path, 'raft'), join(path, 'old'), { recursive: true })
+    const second = await start(path)
+    await second.log.append(vote(4, 1))
+    await second.close()
+    await rm(join(path, 'raft'), { recursive: true })
+    await cp(join(path, 'old'), join(path, 'raft'), { recursive: true })
+    await t.rejects(start(path), { name: 'RefusalToVote', code: 'term-behind' })
+  },
+)

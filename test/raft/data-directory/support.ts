@@ -10,7 +10,7 @@ export async function temporaryDirectory(t: Test): Promise<string> {
   return join(directory, 'node')
 }
 
-/** The file that is written first cannot be opened while a directory has its name. @returns what ends it */
+/** Makes identity writes fail by creating a directory with the temporary file's name. @returns the undo function */
 export async function breakIdentityWrites(directory: string): Promise<() => Promise<void>> {
   const obstacle = join(directory, 'identity.json.new')
   await mkdir(obstacle)

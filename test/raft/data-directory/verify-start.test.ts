@@ -1,4 +1,5 @@
-// The log against the marks outside: each way in which it can have forgotten something, and each in which it has not.
+// Tests the startup check of the log against the identity file (which has a copy of term and vote) and the applied
+// state: every way the log can have lost data, and the cases that are fine.
 import t from 'tap'
 import type { Entry } from '../../../src/raft/core/index.js'
 import type { Identity } from '../../../src/raft/data-directory/identity.js'
@@ -32,14 +33,14 @@ const EMPTY: LoadedLog = {
   compacted: { index: 0, term: 0, timeMs: 0 },
   entries: [],
 }
-/** Cut at 10 (term 2), then 11 and 12 of term 2, 13 and 14 of term 4; voted for node 2 in term 4. */
+/** Compacted up to 10 (term 2), then 11 and 12 of term 2, 13 and 14 of term 4; voted for node 2 in term 4. */
 const LOG: LoadedLog = {
   hardState: { term: 4, vote: 2, commit: 12 },
   compacted: { index: 10, term: 2, timeMs: 10 },
   entries: [entry(11, 2), entry(12, 2), entry(13, 4), entry(14, 4)],
 }
 
-function marks(change: Partial<StartupState>): StartupState {
+function startupState(change: Partial<StartupState>): StartupState {
   const applied = { index: 12, term: 2 }
   return { loaded: LOG, identity: KNOWN, applied, clusterUuid: 'c-1', ...change }
 }
@@ -78,7 +79,8 @@ t.test('a log that holds all it promised may vote', async t => {
       },
     ],
   ]
-  for (const [what, change] of cases) t.equal(verifyLogAtStartup(marks(change)), 'sound', what)
+  for (const [what, change] of cases)
+    t.equal(verifyLogAtStartup(startupState(change)), 'sound', what)
 })
 
 t.test('a log that has forgotten something must not vote, and says what to do', async t => {
@@ -110,7 +112,7 @@ t.test('a log that has forgotten something must not vote, and says what to do', 
   for (const [what, code, change] of cases) {
     let error: unknown = null
     try {
-      verifyLogAtStartup(marks(change))
+      verifyLogAtStartup(startupState(change))
     } catch (thrown) {
       error = thrown
     }
@@ -121,20 +123,20 @@ t.test('a log that has forgotten something must not vote, and says what to do', 
   }
 })
 
-t.test('a snapshot whose install broke off before the log followed is finished', async t => {
+t.test('a snapshot install that was interrupted before the log was cut is finished', async t => {
   const cases: [string, { index: number; term: number }][] = [
     ['beyond the log', { index: 30, term: 4 }],
     ['where the log holds another entry', { index: 12, term: 4 }],
   ]
   for (const [what, applied] of cases) {
     const change = { identity: { ...KNOWN, installing: applied }, applied }
-    t.equal(verifyLogAtStartup(marks(change)), 'finish-install', what)
+    t.equal(verifyLogAtStartup(startupState(change)), 'finish-install', what)
     const above = loadedAbove(LOG, { ...applied, timeMs: 77 })
     t.same(above.compacted, { ...applied, timeMs: 77 }, what)
     t.same(above.entries, [], what)
   }
   const identity = { ...KNOWN, installing: { index: 12, term: 2 } }
-  t.equal(verifyLogAtStartup(marks({ identity })), 'sound', 'a log that agrees')
+  t.equal(verifyLogAtStartup(startupState({ identity })), 'sound', 'a log that agrees')
   const mark = { index: 12, term: 2, timeMs: 12 }
   const expected = { ...LOG, compacted: mark, entries: LOG.entries.slice(2) }
   t.same(loadedAbove(LOG, mark), expected, 'keeps what is above')

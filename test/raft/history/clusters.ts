@@ -1,8 +1,10 @@
-// Clusters that are written to while disks go back, and who of them has stopped.
+// Helpers for the tests of disks restored from older backups: start a cluster, write to it, and list the nodes that
+// stopped because of a history conflict.
 import type { HistoryConflict } from '../../../src/raft/index.js'
 import { type ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
 import type { ClusterOptions } from '../../support/sim-cluster.js'
 
+/** Long enough for every node to send its history report, which it does once a second. */
 export const A_SECOND_AND_MORE = 1_500
 
 export async function clusterOf(
@@ -15,7 +17,7 @@ export async function clusterOf(
   return cluster
 }
 
-/** Written through whoever leads, and applied on all that live and take part. */
+/** Proposes each text at the leader, and waits until every running node without a conflict has applied it. */
 export async function write(cluster: RaftCluster, ...texts: string[]): Promise<void> {
   for (const text of texts) {
     const takes = (node: ClusterNode) =>
@@ -30,7 +32,7 @@ export async function write(cluster: RaftCluster, ...texts: string[]): Promise<v
   }
 }
 
-/** Of all lives, as text; empty where nobody stopped. */
+/** The history conflicts by node id, across restarts; empty if no node stopped. */
 export function conflictsOf(cluster: RaftCluster): Record<number, HistoryConflict[]> {
   const stopped = cluster.nodes.filter(({ record }) => record.conflicts.length > 0)
   return Object.fromEntries(stopped.map(({ nodeId, record }) => [nodeId, record.conflicts]))

@@ -1,4 +1,4 @@
-// What a report of another node's history shows, case by case.
+// Tests how a node judges a peer's history report: all is well, its own disk has lost data, or their histories differ.
 import t from 'tap'
 import { judge, type OwnHistory } from '../../../src/raft/history/judge.js'
 import {
@@ -25,7 +25,7 @@ const report: HistoryReport = {
   forgot: false,
 }
 
-/** Its log has entries 51 to 120, of term 5; what it applied up to `index` is hashed as that number. */
+/** This node: entries 51 to 120, all of term 5. Its history hash at `index` is `hash(index)`. */
 const own: OwnHistory = {
   term: 5,
   applied: 110,
@@ -35,23 +35,30 @@ const own: OwnHistory = {
   historyAt: index => (index <= 50 ? null : hash(index)),
 }
 
-t.test('a node that holds less than it has said has forgotten it', async t => {
-  const told = (term: number, index: number, of = 5) => ({ term, applied: at(index, of) })
+t.test('a node that holds less than it once reported has lost data', async t => {
+  const remembered = (term: number, index: number, entryTerm = 5) => ({
+    term,
+    applied: at(index, entryTerm),
+  })
   const rows: [string, Partial<HistoryReport>, unknown][] = [
-    ['nothing was told', {}, 'sound'],
-    ['all of it is there', { remembered: told(5, 110) }, 'sound'],
-    ['it was in a later term', { remembered: told(6, 110) }, { forgot: { what: 'term', term: 6 } }],
+    ['the peer remembers nothing', {}, 'sound'],
+    ['all of it is there', { remembered: remembered(5, 110) }, 'sound'],
+    [
+      'it was in a later term',
+      { remembered: remembered(6, 110) },
+      { forgot: { what: 'term', term: 6 } },
+    ],
     [
       'its log ends earlier',
-      { remembered: told(5, 121) },
+      { remembered: remembered(5, 121) },
       { forgot: { what: 'applied', index: 121 } },
     ],
     [
       'the entry there is another one',
-      { remembered: told(5, 110, 4) },
+      { remembered: remembered(5, 110, 4) },
       { forgot: { what: 'applied', index: 110 } },
     ],
-    ['what was cut away counts as there', { remembered: told(5, 30, 2) }, 'sound'],
+    ['what was cut away counts as there', { remembered: remembered(5, 30, 2) }, 'sound'],
     [
       'it has acknowledged more to this leader',
       { acknowledged: at(121, 5) },
@@ -69,7 +76,8 @@ t.test('a node that holds less than it has said has forgotten it', async t => {
       'sound',
     ],
   ]
-  for (const [why, set, finding] of rows) t.same(judge({ ...report, ...set }, own), finding, why)
+  for (const [why, overrides, finding] of rows)
+    t.same(judge({ ...report, ...overrides }, own), finding, why)
 })
 
 t.test('histories are compared where both are known', async t => {
@@ -77,26 +85,27 @@ t.test('histories are compared where both are known', async t => {
   const rows: [string, Partial<HistoryReport>, unknown][] = [
     ['the same', {}, 'sound'],
     ['another one', { history: other }, 'another-history'],
-    ['further than here', { applied: at(111, 5), history: other }, 'sound'],
+    ['the peer is ahead', { applied: at(111, 5), history: other }, 'sound'],
     ['pruned here', { applied: at(40, 5), history: other }, 'sound'],
   ]
-  for (const [why, set, finding] of rows) t.equal(judge({ ...report, ...set }, own), finding, why)
+  for (const [why, overrides, finding] of rows)
+    t.equal(judge({ ...report, ...overrides }, own), finding, why)
 })
 
 t.test('a leader has everything that is committed', async t => {
   const behind = { leads: true, lastIndex: 105 }
   t.equal(judge({ ...report, ...behind }, own), 'another-history')
   t.equal(judge({ ...report, ...behind, leads: false }, own), 'sound', 'others may lack some')
-  t.equal(judge({ ...report, ...behind, term: 4 }, own), 'sound', 'it was deposed')
+  t.equal(judge({ ...report, ...behind, term: 4 }, own), 'sound', 'that leader was deposed')
   const late = { ...own, leaderCommit: 110 }
   t.equal(
     judge({ ...report, ...behind }, late),
     'sound',
-    'it has said more since, and this is late',
+    'a late report: the leader has sent a higher commit index since',
   )
 })
 
-t.test('a report is the same on the other side, and no other frame is taken for one', async t => {
+t.test('a report survives encoding, and no other frame is mistaken for one', async t => {
   const full = {
     ...report,
     remembered: { term: 4, applied: at(9, 3) },

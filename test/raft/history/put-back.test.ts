@@ -1,9 +1,10 @@
-// Disks that are put back to older copies under whole clusters: who stops, who goes on, and that nobody honest is suspected.
+// Tests clusters in which disks are restored from older backups ("put back"): which nodes stop, which continue, and
+// that intact nodes are never suspected.
 import t from 'tap'
 import type { ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
 import { A_SECOND_AND_MORE, clusterOf, conflictsOf, write } from './clusters.js'
 
-/** What that node promises from now on: votes, and acknowledged entries. */
+/** Records the votes and append acknowledgments that the node sends from now on. */
 function promisesOf(cluster: RaftCluster, nodeId: number): string[] {
   const promises: string[] = []
   cluster.network.onSend = (from, _to, messages) => {
@@ -39,14 +40,14 @@ t.test('a node restored from last night stops before it votes or acknowledges', 
       [node.nodeId]: [{ type: 'forgot', forgot: { what: 'applied', index: applied } }],
     })
     t.same(promises, [])
-    t.same(node.state.texts, ['a'], 'what it has is left as it is')
+    t.same(node.state.texts, ['a'], 'its state is left untouched')
     for (const other of others(cluster, node)) {
       t.same(other.state.texts, ['a', 'b', 'c', 'd'])
       t.same(other.driver.status().conflicts, new Map([[node.nodeId, 'forgot']]))
       const named = other.lines.filter(({ message }) =>
         message.startsWith(`node ${node.nodeId} has stopped: its disk was rolled back`),
       )
-      t.equal(named.length, 1, 'the others say why it is silent, once')
+      t.equal(named.length, 1, 'the others log once why it is silent')
     }
   }
 })
@@ -71,7 +72,7 @@ t.test('every member remembers every other: the leader may have changed, or be d
 })
 
 t.test(
-  'nobody remembers a node once all others have restarted: it follows, and is whole again',
+  'once all others have restarted the rollback goes unnoticed, and the node catches up',
   async t => {
     const cluster = await clusterOf(3)
     await write(cluster, 'a')
@@ -89,7 +90,7 @@ t.test(
   },
 )
 
-/** Copies of nodes 1, 2 and 3, each behind one more write than the one before it. */
+/** Backs up nodes 1, 2 and 3, with one more write before each backup. */
 async function copiesOneAfterAnother(cluster: RaftCluster): Promise<(() => void)[]> {
   const copies: (() => void)[] = []
   for (const node of cluster.nodes) {
@@ -101,7 +102,7 @@ async function copiesOneAfterAnother(cluster: RaftCluster): Promise<(() => void)
 }
 
 t.test(
-  'of disks of different moments the newest leads, if it is there when they elect',
+  'with backups of different ages the newest wins, if it takes part in the election',
   async t => {
     const cluster = await clusterOf(3)
     const copies = await copiesOneAfterAnother(cluster)
@@ -115,7 +116,7 @@ t.test(
   },
 )
 
-t.test('the newest disk stops where the older ones have begun without it', async t => {
+t.test('the node with the newest backup stops if the others have moved on without it', async t => {
   const cluster = await clusterOf(3)
   const copies = await copiesOneAfterAnother(cluster)
   for (const putBack of copies) putBack()
@@ -146,7 +147,7 @@ t.test('the newest disk stops where the older ones have begun without it', async
   t.equal(
     one.state.texts.at(-1),
     'again',
-    'what only the newest had does not keep them from electing',
+    'entries that only the stopped node had do not block an election',
   )
 })
 
@@ -178,24 +179,24 @@ t.test('histories are told apart where index and term are equal', async t => {
   t.match(conflictsOf(cluster), { [first.nodeId]: [{ type: 'another-history' }] })
 })
 
-t.test('two of three that were put back stop, and the third keeps all there is', async t => {
+t.test('two restored nodes of three stop, and the third keeps all the data', async t => {
   const cluster = await clusterOf(3)
   await write(cluster, 'a')
-  const third = await cluster.leader()
-  const copies = others(cluster, third).map(node => node.copy())
+  const intact = await cluster.leader()
+  const copies = others(cluster, intact).map(node => node.copy())
   await write(cluster, 'b')
   await cluster.clock.run(A_SECOND_AND_MORE)
   for (const putBack of copies) putBack()
-  for (const node of others(cluster, third)) await node.start()
+  for (const node of others(cluster, intact)) await node.start()
   await cluster.clock.run(5_000)
-  const ids = others(cluster, third).map(({ nodeId }) => `${nodeId}`)
+  const ids = others(cluster, intact).map(({ nodeId }) => `${nodeId}`)
   t.same(Object.keys(conflictsOf(cluster)), ids)
-  t.same([...(third.driver.status().conflicts?.keys() ?? [])].map(String).sort(), ids)
-  t.not(third.driver.status().role, 'leader')
-  t.same(third.state.texts, ['a', 'b'])
+  t.same([...(intact.driver.status().conflicts?.keys() ?? [])].map(String).sort(), ids)
+  t.not(intact.driver.status().role, 'leader')
+  t.same(intact.state.texts, ['a', 'b'])
 })
 
-t.test('with another node off, who was put back stops; the two others go on together', async t => {
+t.test('a restored node stops while another is down, and the two intact ones continue', async t => {
   const cluster = await clusterOf(3)
   await write(cluster, 'a')
   const leader = await cluster.leader()
@@ -234,7 +235,7 @@ t.test('a node that was removed since its copy was taken stops, too', async t =>
   t.same(promises, [])
 })
 
-t.test('two of five that were put back stop, and three go on', async t => {
+t.test('two restored nodes of five stop, and three continue', async t => {
   const cluster = await clusterOf(5)
   await write(cluster, 'a')
   const [one, two] = cluster.followersOf(await cluster.leader()) as [ClusterNode, ClusterNode]
@@ -254,13 +255,13 @@ t.test('a leader remembers what was acknowledged since the last report', async t
   const leader = await cluster.leader()
   const node = cluster.followersOf(leader)[0] as ClusterNode
   await cluster.clock.run(A_SECOND_AND_MORE)
-  const told = new Set<number>()
-  cluster.network.onSendReport = from => void told.add(from)
-  await cluster.clock.runUntil(() => told.has(node.nodeId))
+  const reporters = new Set<number>()
+  cluster.network.onSendReport = from => void reporters.add(from)
+  await cluster.clock.runUntil(() => reporters.has(node.nodeId))
   const putBack = node.copy()
-  told.clear()
+  reporters.clear()
   await write(cluster, 'b')
-  t.notOk(told.has(node.nodeId), 'it has said nothing of itself meanwhile')
+  t.notOk(reporters.has(node.nodeId), 'the node has sent no report since')
   putBack()
   await node.start()
   await cluster.clock.run(A_SECOND_AND_MORE)
@@ -274,7 +275,7 @@ t.test('restarts and power cuts are no reason for suspicion', async t => {
   for (let round = 0; round < 9; round++) {
     await write(cluster, `${round}`)
     const node = cluster.node((round % 3) + 1)
-    // The state falls back behind what was told of it; the log does not.
+    // The state falls back below what the node has reported; the log does not.
     node.state.durable = Math.floor(node.state.applied.index / 2)
     node.crash()
     await write(cluster, `without ${round}`)
@@ -315,7 +316,7 @@ t.test('a report is the first frame on each link, in both directions', async t =
     if (from !== node.nodeId && to !== node.nodeId) return
     if (!first.has(`${from}>${to}`)) first.set(`${from}>${to}`, what)
   }
-  // What is sent to a node that is off is on no link.
+  // Ignore frames sent while the node is down: they never reach a link.
   cluster.network.onSend = (from, to) => node.alive && note(from, to, 'messages')
   cluster.network.onSendReport = (from, to) => node.alive && note(from, to, 'a report')
   await node.start()
@@ -329,7 +330,7 @@ t.test('a report is the first frame on each link, in both directions', async t =
 })
 
 t.test(
-  'a node that meets only followers is a stranger to them until the leader speaks',
+  'a diverged node that reaches only followers waits until it hears from the leader',
   async t => {
     const cluster = await clusterOf(3)
     const copies = await copiesOneAfterAnother(cluster)
@@ -359,19 +360,19 @@ t.test(
 )
 
 t.test(
-  'in a rolling upgrade only new programs tell each other, and old ones are heard as before',
+  'in a rolling upgrade only new versions exchange reports, and old ones keep working',
   async t => {
     const cluster = await clusterOf(3, { reports: nodeId => nodeId !== 2 })
-    const told: string[] = []
-    cluster.network.onSendReport = (from, to) => void told.push(`${from}>${to}`)
+    const reportLinks: string[] = []
+    cluster.network.onSendReport = (from, to) => void reportLinks.push(`${from}>${to}`)
     await write(cluster, 'a')
     await cluster.clock.run(A_SECOND_AND_MORE)
     await write(cluster, 'b')
     t.notOk(
-      told.some(link => link.endsWith('>2')),
+      reportLinks.some(link => link.endsWith('>2')),
       'the old one is sent nothing that it cannot read',
     )
-    t.ok(told.includes('1>3') && told.includes('3>1'))
+    t.ok(reportLinks.includes('1>3') && reportLinks.includes('3>1'))
     t.same(conflictsOf(cluster), {})
   },
 )

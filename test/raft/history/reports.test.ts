@@ -1,9 +1,10 @@
-// What nodes find out by telling each other how far they are, beside disks that were put back.
+// Tests the history reports that nodes exchange: what they detect besides restored disks, and that they raise no false
+// alarms.
 import t from 'tap'
 import type { ClusterNode } from '../../support/raft-cluster.js'
 import { A_SECOND_AND_MORE, clusterOf, conflictsOf, write } from './clusters.js'
 
-t.test('a link that comes back begins with reports, though both processes live on', async t => {
+t.test('a reconnected link starts with reports, even without a restart', async t => {
   const cluster = await clusterOf(3)
   const { transport, nodeId } = cluster.followersOf(await cluster.leader())[0] as ClusterNode
   await transport.close()
@@ -23,7 +24,7 @@ t.test('a link that comes back begins with reports, though both processes live o
   t.same(conflictsOf(cluster), {})
 })
 
-t.test('a machine put back with its memory, process included, stops', async t => {
+t.test('a machine restored from a snapshot that includes memory stops', async t => {
   for (const role of ['follower', 'leader'] as const) {
     const cluster = await clusterOf(3)
     await write(cluster, 'a')
@@ -77,7 +78,7 @@ t.test(
   },
 )
 
-t.test('a state that went wrong by itself stops its node within seconds', async t => {
+t.test('a corrupted state stops its node within seconds', async t => {
   const cluster = await clusterOf(3)
   await write(cluster, 'a', 'b')
   const node = cluster.followersOf(await cluster.leader())[0] as ClusterNode
@@ -88,7 +89,7 @@ t.test('a state that went wrong by itself stops its node within seconds', async 
   t.equal(Object.keys(conflictsOf(cluster)).length, 1)
 })
 
-t.test('nobody can tell a node alone that its disk went back', async t => {
+t.test('a single node cannot detect that its disk was rolled back', async t => {
   const cluster = await clusterOf(1)
   await write(cluster, 'a')
   const [node] = cluster.nodes as [ClusterNode]

@@ -1,4 +1,4 @@
-// Another process, for what only another process can show: `hold` keeps a log open, `fill` writes until the disk refuses.
+// A child process for the log store's failure tests. `hold` keeps a log open; `fill` writes until the disk refuses.
 import { DirectoryInUseError } from '../../../src/raft/data-directory/directory-lock.js'
 import { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import { DATA_UUID, entry } from './support.js'

@@ -1,4 +1,5 @@
-// Compaction and snapshots at their edges: what stays in between, and what a crash leaves.
+// Tests edge cases of compaction in the LevelDB log store, which keeps entries in groups of one key each. The "mark" is
+// the last compacted entry.
 import { Level } from 'level'
 import t from 'tap'
 import { entries, HARD_STATE, openLog, temporaryDirectory } from './support.js'
@@ -9,12 +10,13 @@ function openDatabase(directory: string): Level<Uint8Array, Uint8Array> {
 
 async function groupCount(directory: string): Promise<number> {
   const database = openDatabase(directory)
+  // The keys of groups start with the byte 2.
   const keys = await database.keys({ gte: Uint8Array.of(2), lt: Uint8Array.of(3) }).all()
   await database.close()
   return keys.length
 }
 
-t.test('groups below the mark that a crash left are passed over, then deleted', async t => {
+t.test('groups that a crash left below the mark are skipped, then deleted', async t => {
   const directory = await temporaryDirectory(t)
   const first = await openLog(directory, { groupEntriesMax: 4 })
   await first.store.append({ hardState: HARD_STATE, entries: entries(1, 20, 1), sync: true })
@@ -39,7 +41,7 @@ t.test('groups below the mark that a crash left are passed over, then deleted', 
   t.equal(await groupCount(directory), 2)
 })
 
-t.test('more groups than one batch deletes are deleted', async t => {
+t.test('compaction deletes more groups than fit in one batch', async t => {
   const directory = await temporaryDirectory(t)
   const { store } = await openLog(directory, { groupEntriesMax: 1 })
   await store.append({ hardState: HARD_STATE, entries: entries(1, 1300, 1), sync: true })

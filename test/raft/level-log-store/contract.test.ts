@@ -1,4 +1,4 @@
-// LevelDB keeps the contract of every log store.
+// Runs the log store contract tests against the LevelDB store.
 import t from 'tap'
 import { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import { testLogStore } from '../../support/log-store-suite.js'

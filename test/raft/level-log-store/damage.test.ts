@@ -1,4 +1,4 @@
-// The four experiments in which LevelDB opens as if nothing had happened: each ends in a clear refusal here.
+// Tests that damage to the log's files is refused with a clear error, including damage that LevelDB itself ignores.
 import { mkdir, open, readFile, rm, truncate, writeFile } from 'node:fs/promises'
 import { Level } from 'level'
 import t, { type Test } from 'tap'
@@ -13,7 +13,7 @@ const ENTRY_COUNT = 2000
 const TERM = 9
 const WRITTEN = entries(1, ENTRY_COUNT, TERM)
 
-/** What the files beside the log remember after all of it was written and applied. */
+/** The identity file's content after all entries were written and applied. */
 const IDENTITY: Identity = {
   nodeId: 1,
   dataUuid: DATA_UUID,
@@ -70,7 +70,7 @@ async function intoTable(directory: string): Promise<string> {
   return onlyFile(directory, '.ldb')
 }
 
-/** Opens as a node does: the log itself, then the marks outside. */
+/** Opens the log as a node does, and verifies it against the identity file and the applied index. */
 async function start(directory: string, identity: Identity, applied: number): Promise<LoadedLog> {
   const { store, loaded } = await openLog(directory)
   await store.close()
@@ -109,7 +109,10 @@ t.test('a .log cut to half is refused by the applied index', async t => {
     )
   }
   const { loaded, store } = await openLog(directory)
-  t.ok(loaded.entries.length > 0 && loaded.entries.length < ENTRY_COUNT, 'LevelDB was content')
+  t.ok(
+    loaded.entries.length > 0 && loaded.entries.length < ENTRY_COUNT,
+    'LevelDB itself opens the truncated log',
+  )
   await store.close()
 })
 
@@ -125,8 +128,8 @@ t.test('a deleted .log is refused by the term, before anything was applied', asy
 t.test('a flipped byte in an uncompressed .ldb is refused with the entry named', async t => {
   const directory = await writtenLog(t, 1)
   const file = await intoTable(directory)
-  const sound = await readFile(file)
-  const middle = sound.indexOf(Buffer.from('entry 1000 of term'))
+  const intact = await readFile(file)
+  const middle = intact.indexOf(Buffer.from('entry 1000 of term'))
   t.ok(middle > 0, 'the data is there uncompressed')
   await flipBit(file, middle + 7)
   const error = await openLog(directory).catch(error => error)
@@ -144,14 +147,14 @@ t.test('an entry that is damaged after the start is refused when it is read', as
   const handle = await open(file, 'r+')
   await handle.write('E', position)
   await handle.close()
-  t.strictSame(await store.read(1, 900), WRITTEN.slice(0, 900), 'what is sound is read')
+  t.strictSame(await store.read(1, 900), WRITTEN.slice(0, 900), 'undamaged entries can be read')
   await t.rejects(store.read(990, 1010), { code: 'group-damaged', index: 951 })
   const next = { hardState: { term: TERM, vote: 2, commit: 0 }, entries: [], sync: true }
   await t.rejects(store.append(next), { code: 'group-damaged' }, 'and nothing is written any more')
   await store.close()
 })
 
-t.test('random flips in any file are refused, or the log is whole', async t => {
+t.test('after a random bit flip in any file the log is refused or intact', async t => {
   const seed = 20_251
   const random = seededRandom(seed)
   const outcomes = { refused: 0, whole: 0 }
@@ -198,7 +201,8 @@ async function restore(
   for (const [file, bytes] of files) await writeFile(file.replace(directory, copy), bytes)
 }
 
-t.test('whatever is taken out of the database, the open says what is missing', async t => {
+t.test('opening reports each kind of missing or misplaced record', async t => {
+  // A group's key is the byte 2 and its first index. The head record's key is the byte 1.
   const key = (first: number) => {
     const bytes = new Uint8Array(9)
     new DataView(bytes.buffer).setUint8(0, 2)
@@ -242,7 +246,7 @@ t.test('whatever is taken out of the database, the open says what is missing', a
   }
 })
 
-t.test('groups of another history are refused by the chain', async t => {
+t.test('a group from another log is refused by the checksum chain', async t => {
   const [ours, other] = [await temporaryDirectory(t), await temporaryDirectory(t)]
   for (const [directory, text] of [
     [ours, 'one'],

@@ -1,4 +1,4 @@
-// Entries as bytes: what goes in comes out, and nothing else is taken for entries.
+// Tests the binary encoding of log entries, entry groups and the log's head record: round trips and corrupt input.
 import { deepStrictEqual, ok } from 'node:assert/strict'
 import fc from 'fast-check'
 import t from 'tap'
@@ -36,7 +36,7 @@ const contiguous = fc
     })
   })
 
-t.test('entries come back as they were, and take the bytes that were foretold', async () => {
+t.test('entries survive a round trip, and have the predicted size', async () => {
   fc.assert(
     fc.property(contiguous, written => {
       const encoded = encodeEntries(written)
@@ -66,7 +66,7 @@ t.test('bytes that are cut anywhere are refused, or give the entries before the 
   }
 })
 
-t.test('whatever bytes a peer sends, they are entries or an EntryFormatError', async () => {
+t.test('arbitrary bytes decode to entries or throw an EntryFormatError', async () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), received => {
       try {
@@ -115,7 +115,7 @@ t.test('a group comes back as it was, and no single flipped bit goes unseen', as
   t.same(unseen, [], 'bits whose flip was not seen')
 })
 
-t.test('the chain of a group is that of its entries, however they were grouped', async t => {
+t.test('the checksum chain does not depend on how entries are grouped', async t => {
   const written = entries(1, 9, 1)
   const whole = encodeGroup(written, 0)
   const first = encodeGroup(written.slice(0, 4), 0)

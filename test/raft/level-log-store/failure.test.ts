@@ -1,4 +1,4 @@
-// What happens when the disk refuses, a call is wrong, or another process is in the directory.
+// Tests the LevelDB log store when a write fails, a call is invalid, or another process holds the directory.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
@@ -12,13 +12,13 @@ import { entries, HARD_STATE, openLog, temporaryDirectory } from './support.js'
 /** Files of the child grow to 200 blocks of 512 bytes; node ignores the signal, so that the write fails with EFBIG. */
 const FILE_BLOCKS_MAX = 200
 
-function start(t: Test, shellPrefix: string, ...words: readonly string[]): ChildProcess {
+function start(t: Test, shellPrefix: string, ...args: readonly string[]): ChildProcess {
   const fromSource = import.meta.url.endsWith('.ts')
   const script = fileURLToPath(new URL(fromSource ? './child.ts' : './child.js', import.meta.url))
   // The test runner puts its loaders into NODE_OPTIONS, and what they write would count against the limit.
   const command = `${shellPrefix} exec env -u NODE_OPTIONS "$0" "$@"`
   const loader = fromSource ? ['--import', 'tsx'] : []
-  const node = [process.execPath, ...loader, script, ...words]
+  const node = [process.execPath, ...loader, script, ...args]
   const child = spawn('sh', ['-c', command, ...node], { stdio: ['pipe', 'pipe', 'inherit'] })
   t.teardown(() => child.kill('SIGKILL'))
   return child
@@ -56,22 +56,19 @@ t.test('a second open in the same process is refused', async t => {
   await again.close()
 })
 
-t.test(
-  'a write that the disk refuses ends the store, and nothing acknowledged is lost',
-  async t => {
-    const directory = await temporaryDirectory(t)
-    const report = await reportOf(start(t, `ulimit -f ${FILE_BLOCKS_MAX};`, 'fill', directory))
-    t.equal(report.state, 'failed')
-    if (report.state !== 'failed') return
-    t.ok(report.acknowledged > 10, `${report.acknowledged} were written before`)
-    t.match(report.errors[0], /LogStoreFailedError: .*could not be written: .*File too large/)
-    t.equal(report.errors.length, 5)
-    for (const error of report.errors) t.equal(error, report.errors[0], 'the same error for each')
-    const { store, loaded } = await openLog(directory)
-    t.ok(loaded.entries.length >= report.acknowledged, 'all that was acknowledged is there')
-    await store.close()
-  },
-)
+t.test('a failed write disables the store, and nothing acknowledged is lost', async t => {
+  const directory = await temporaryDirectory(t)
+  const report = await reportOf(start(t, `ulimit -f ${FILE_BLOCKS_MAX};`, 'fill', directory))
+  t.equal(report.state, 'failed')
+  if (report.state !== 'failed') return
+  t.ok(report.acknowledged > 10, `${report.acknowledged} were written before`)
+  t.match(report.errors[0], /LogStoreFailedError: .*could not be written: .*File too large/)
+  t.equal(report.errors.length, 5)
+  for (const error of report.errors) t.equal(error, report.errors[0], 'the same error for each')
+  const { store, loaded } = await openLog(directory)
+  t.ok(loaded.entries.length >= report.acknowledged, 'all that was acknowledged is there')
+  await store.close()
+})
 
 t.test('after close every call rejects', async t => {
   const { store } = await openLog(await temporaryDirectory(t))
@@ -83,7 +80,7 @@ t.test('after close every call rejects', async t => {
   await t.rejects(store.read(1, 1), expected)
 })
 
-t.test('calls that no correct driver makes are refused, and end the store', async t => {
+t.test('calls that no correct driver makes are refused, and disable the store', async t => {
   const commit = { ...HARD_STATE, commit: 1 }
   const cases: [string, (store: LevelLogStore) => Promise<unknown>][] = [
     ['a gap', s => s.append({ hardState: HARD_STATE, entries: entries(12, 13, 9), sync: true })],

@@ -14,23 +14,23 @@ import {
 } from './support.js'
 
 /** Names and contents of everything in a directory. */
-async function pictureOf(directory: string): Promise<Record<string, string>> {
-  const picture: Record<string, string> = {}
+async function fingerprintOf(directory: string): Promise<Record<string, string>> {
+  const hashes: Record<string, string> = {}
   for (const name of (await readdir(directory)).sort()) {
     const bytes = await readFile(join(directory, name))
-    picture[name] = createHash('sha256').update(bytes).digest('hex')
+    hashes[name] = createHash('sha256').update(bytes).digest('hex')
   }
-  return picture
+  return hashes
 }
 
-t.test('a sound log is counted, and nothing on disk changes', async t => {
+t.test('an intact log is summarized, and nothing on disk changes', async t => {
   const directory = await temporaryDirectory(t)
   const { store } = await openLog(directory)
   await store.append({ hardState: HARD_STATE, entries: entries(1, 10, 2), sync: true })
   await store.append({ hardState: HARD_STATE, entries: entries(11, 12, 5), sync: true })
   await store.compact({ index: 4, term: 2, timeMs: 1_004 })
   await store.close()
-  const before = await pictureOf(directory)
+  const before = await fingerprintOf(directory)
   const report = await inspectLog(directory)
   t.match(report, {
     state: 'sound',
@@ -47,8 +47,8 @@ t.test('a sound log is counted, and nothing on disk changes', async t => {
     droppedBytes: 0,
   })
   t.same(await inspectLog(directory), report, 'the same again')
-  t.same(await pictureOf(directory), before)
-  t.same(await readdir(dirname(directory)), ['raft'], 'the copy is gone')
+  t.same(await fingerprintOf(directory), before)
+  t.same(await readdir(dirname(directory)), ['raft'], 'the temporary copy was removed')
 })
 
 t.test('equal logs have equal chain heads, different logs different ones', async t => {
@@ -69,7 +69,7 @@ t.test('equal logs have equal chain heads, different logs different ones', async
   t.not(heads[1], heads[2])
 })
 
-t.test('damage is a report that names the place, and the evidence stays', async t => {
+t.test('damage is reported with its index, and the files stay untouched', async t => {
   const directory = await temporaryDirectory(t)
   const { store } = await openLog(directory)
   for (let first = 1; first <= 600; first += 1)
@@ -79,14 +79,14 @@ t.test('damage is a report that names the place, and the evidence stays', async 
   const bytes = await readFile(file)
   bytes[40_000] = (bytes[40_000] ?? 0) ^ 1
   await writeFile(file, bytes)
-  const before = await pictureOf(directory)
+  const before = await fingerprintOf(directory)
   const report = await inspectLog(directory)
   t.equal(report.state, 'damaged')
   if (report.state !== 'damaged') return
   t.equal(report.damage.code, 'entries-missing')
   t.equal(report.damage.directory, directory, 'the log and not its copy is named')
   t.ok((report.damage.index ?? 0) > 1)
-  t.same(await pictureOf(directory), before)
+  t.same(await fingerprintOf(directory), before)
 })
 
 t.test('a lost tail is seen as bytes that LevelDB drops', async t => {

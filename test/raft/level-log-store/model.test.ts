@@ -1,4 +1,4 @@
-// The log on disk against a slow, obvious log: an array. Any sequence of steps, reopened at any moment.
+// Property test of the LevelDB log store against a plain array, for any sequence of operations and reopenings.
 import { deepStrictEqual } from 'node:assert/strict'
 import fc from 'fast-check'
 import t from 'tap'
@@ -54,7 +54,7 @@ class Model {
   }
 }
 
-async function take(step: Step, term: number, model: Model, store: LevelLogStore) {
+async function applyStep(step: Step, term: number, model: Model, store: LevelLogStore) {
   switch (step.type) {
     case 'append': {
       const first = Math.max(model.lastIndex + 1 - step.back, model.compacted.index + 1)
@@ -83,10 +83,10 @@ async function take(step: Step, term: number, model: Model, store: LevelLogStore
     case 'read': {
       const positions = [step.from, step.to].map(share => Math.floor(share * model.entries.length))
       const [from = 0, to = 0] = positions.sort((left, right) => left - right)
-      const wanted = model.entries.slice(from, to + 1)
-      const [first, last] = [wanted[0], wanted.at(-1)]
+      const expected = model.entries.slice(from, to + 1)
+      const [first, last] = [expected[0], expected.at(-1)]
       if (first === undefined || last === undefined) return
-      deepStrictEqual(await store.read(first.index, last.index), wanted)
+      deepStrictEqual(await store.read(first.index, last.index), expected)
       return
     }
     case 'commit':
@@ -112,7 +112,7 @@ t.test('any sequence of steps leaves the log that an array would hold', async t 
         let term = 0
         for (const step of [...steps, { type: 'reopen' } as const]) {
           term += 1
-          await take(step, term, model, opened.store)
+          await applyStep(step, term, model, opened.store)
           if (step.type !== 'reopen') continue
           await opened.store.close()
           opened = await openLog(directory, groups)

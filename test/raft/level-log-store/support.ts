@@ -13,7 +13,7 @@ import {
 export const DATA_UUID = '0b5c1f6e-92aa-4d9e-8c07-5d1e3f7a9b21'
 export const HARD_STATE: HardState = { term: 9, vote: 2, commit: 0 }
 
-/** A directory that goes with the test. */
+/** A temporary directory that is removed when the test ends. */
 export async function temporaryDirectory(t: Test): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'ipam-log-'))
   t.teardown(() => rm(directory, { recursive: true, force: true }))

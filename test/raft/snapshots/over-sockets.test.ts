@@ -1,4 +1,5 @@
-// A snapshot over real sockets: whole, bounded in memory, gone on with after a break, and never taken when it is not right.
+// Tests snapshot transfer over real sockets: it arrives complete, uses bounded memory, resumes after a break, and is
+// refused if it is corrupt.
 import { createHash } from 'node:crypto'
 import t, { type Test } from 'tap'
 import type { SnapshotMessage } from '../../../src/raft/core/index.js'
@@ -45,7 +46,7 @@ function hashOf(bytes: Uint8Array): string {
   return createHash('sha256').update(bytes).digest('hex')
 }
 
-/** Keeps what it was given from stream to stream. */
+/** A receiver that keeps its bytes between streams, so that a transfer can resume. */
 class MemoryReceiver implements Pick<SnapshotStore, 'receive'> {
   bytes = new Uint8Array(0)
   delivered = 0
@@ -72,10 +73,10 @@ class MemoryReceiver implements Pick<SnapshotStore, 'receive'> {
   }
 
   run(stream: PeerStream): Promise<void> {
-    const never = () => Promise.reject(new Error('not used'))
+    const unused = () => Promise.reject(new Error('not used'))
     return receiveSnapshot(1, stream, {
       nodeId: 2,
-      store: { take: never, install: never, installed: never, receive: h => this.receive(h) },
+      store: { take: unused, install: unused, installed: unused, receive: h => this.receive(h) },
       clock: systemClock,
       isNeeded: () => this.isNeeded,
       deliver: async () => {
@@ -102,23 +103,23 @@ async function streamsOf(t: Test) {
         .finally(() => stream.close()),
     )
   }
-  return { from, receiver, ends, breakIt: () => accepted?.close() }
+  return { from, receiver, ends, breakStream: () => accepted?.close() }
 }
 
-const MANY = new Uint8Array(10 * CHUNK_BYTES + 77).map((_, at) => at % 251)
+const PAYLOAD = new Uint8Array(10 * CHUNK_BYTES + 77).map((_, at) => at % 251)
 
-t.test('it arrives whole, and is sent when it is installed', async t => {
+t.test('a snapshot arrives complete, and the send resolves once it is delivered', async t => {
   const { from, receiver } = await streamsOf(t)
   const stream = await from.open(2)
-  await sendSnapshot(stream, sourceOf(MANY).source, message)
-  t.equal(hashOf(receiver.bytes), hashOf(MANY))
+  await sendSnapshot(stream, sourceOf(PAYLOAD).source, message)
+  t.equal(hashOf(receiver.bytes), hashOf(PAYLOAD))
   t.equal(receiver.delivered, 1)
   stream.close()
 })
 
-t.test('a receiver that is slow makes the sender wait, not hoard', async t => {
+t.test('a slow receiver makes the sender wait instead of buffering', async t => {
   const { from, receiver } = await streamsOf(t)
-  const { source, reads } = sourceOf(MANY)
+  const { source, reads } = sourceOf(PAYLOAD)
   let ahead = 0
   receiver.beforeWrite = async () => {
     await new Promise(resolve => setTimeout(resolve, 5))
@@ -127,43 +128,43 @@ t.test('a receiver that is slow makes the sender wait, not hoard', async t => {
   const stream = await from.open(2)
   await sendSnapshot(stream, source, message)
   t.ok(ahead <= WINDOW_CHUNKS + 1, `at most the window was ahead (${ahead})`)
-  t.equal(hashOf(receiver.bytes), hashOf(MANY))
+  t.equal(hashOf(receiver.bytes), hashOf(PAYLOAD))
   stream.close()
 })
 
-t.test('after a break it goes on where it was', async t => {
-  const { from, receiver, ends, breakIt } = await streamsOf(t)
+t.test('a broken transfer resumes where it stopped', async t => {
+  const { from, receiver, ends, breakStream } = await streamsOf(t)
   receiver.beforeWrite = async () => {
-    if (receiver.bytes.length === 3 * CHUNK_BYTES) breakIt()
+    if (receiver.bytes.length === 3 * CHUNK_BYTES) breakStream()
   }
   const first = await from.open(2)
-  await t.rejects(sendSnapshot(first, sourceOf(MANY).source, message))
+  await t.rejects(sendSnapshot(first, sourceOf(PAYLOAD).source, message))
   await Promise.all(ends)
-  const had = receiver.bytes.length
-  t.ok(had >= 3 * CHUNK_BYTES && had < MANY.length)
+  const receivedBytes = receiver.bytes.length
+  t.ok(receivedBytes >= 3 * CHUNK_BYTES && receivedBytes < PAYLOAD.length)
   receiver.beforeWrite = () => Promise.resolve()
-  const { source, reads } = sourceOf(MANY)
+  const { source, reads } = sourceOf(PAYLOAD)
   const second = await from.open(2)
   await sendSnapshot(second, source, message)
-  t.equal(reads[0], had)
-  t.equal(hashOf(receiver.bytes), hashOf(MANY))
+  t.equal(reads[0], receivedBytes)
+  t.equal(hashOf(receiver.bytes), hashOf(PAYLOAD))
   second.close()
 })
 
-t.test('what is not needed is not sent', async t => {
+t.test('a snapshot that the receiver does not need is not transferred', async t => {
   const { from, receiver } = await streamsOf(t)
   receiver.isNeeded = false
-  const { source, reads } = sourceOf(MANY)
+  const { source, reads } = sourceOf(PAYLOAD)
   const stream = await from.open(2)
   await sendSnapshot(stream, source, message)
   t.same(reads, [])
-  t.equal(receiver.delivered, 1, 'the core is told of the mark all the same')
+  t.equal(receiver.delivered, 1, 'the core still gets the snapshot message')
   stream.close()
 })
 
 t.test('a snapshot that is not what was offered is refused, and the sender is told', async t => {
   const { from, receiver } = await streamsOf(t)
-  const { source } = sourceOf(MANY)
+  const { source } = sourceOf(PAYLOAD)
   const header = { ...source.header, sha256: '0'.repeat(64) }
   const stream = await from.open(2)
   await t.rejects(sendSnapshot(stream, { ...source, header }, message), /refused it: it is damaged/)
@@ -189,7 +190,7 @@ function headerOf(): SnapshotHeader {
   return { mark, bytes: 100, sha256: '0'.repeat(64) }
 }
 
-t.test('whatever else comes ends the stream', async t => {
+t.test('a malformed or unexpected frame ends the stream', async t => {
   for (const { what, frames } of malformed) {
     const { from, receiver, ends } = await streamsOf(t)
     const stream = await from.open(2)
@@ -201,7 +202,7 @@ t.test('whatever else comes ends the stream', async t => {
   }
 })
 
-t.test('silence ends a stream', async t => {
+t.test('a receive times out on a silent stream', async t => {
   const { from } = await streamsOf(t)
   const stream = await from.open(2)
   await t.rejects(stream.receive(20), /nothing came for 20 ms/)

@@ -1,4 +1,4 @@
-// The WebSocket transport keeps the contract that every transport keeps.
+// Runs the transport contract tests against the WebSocket transport.
 import t from 'tap'
 import { testTransport } from '../../support/transport-suite.js'
 import { freePort, HOST, makeNode, until } from './link-support.js'

@@ -1,4 +1,5 @@
-// The handshake frame by frame: who is refused, what a forger can do with what it has heard, and who learns what.
+// Tests the peer handshake frame by frame: which peers are refused, replayed and forged frames, and what an
+// unauthenticated peer can learn.
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -43,8 +44,8 @@ function sent(step: HandshakeStep): string {
   return step.send
 }
 
-/** Lets both talk to the end. @returns the last step of each */
-function talk(client: DialerHandshake, server: AcceptorHandshake) {
+/** Runs the handshake to its end. @returns the last step of each side */
+function runHandshake(client: DialerHandshake, server: AcceptorHandshake) {
   let clientStep: HandshakeStep = client.receive(server.challenge)
   let serverStep: HandshakeStep | null = null
   while (clientStep.send !== null && serverStep?.type !== 'refused') {
@@ -62,7 +63,7 @@ function codeOf(step: HandshakeStep | null): string {
 t.test('two nodes of one cluster learn one another’s identity', async t => {
   const one = identityOf(1, { listed: [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2' }] })
   const two = identityOf(2, { clusterUuid: 'a-b-c', logEmpty: false })
-  const last = talk(dialer(one), new AcceptorHandshake(context(two)))
+  const last = runHandshake(dialer(one), new AcceptorHandshake(context(two)))
   t.ok(last.client.type === 'done' && last.server?.type === 'done')
   if (last.client.type === 'done') t.same(last.client.peer, two)
   if (last.server?.type === 'done') {
@@ -82,13 +83,13 @@ const REFUSALS: readonly {
   readonly server: string
 }[] = [
   {
-    title: 'another label',
+    title: 'another cluster id',
     two: { clusterId: 200 },
     client: 'them wrong-cluster',
     server: 'us wrong-cluster',
   },
   {
-    title: 'another cluster UUID under the same label',
+    title: 'another cluster UUID under the same cluster id',
     one: { clusterUuid: 'first' },
     two: { clusterUuid: 'second' },
     client: 'them wrong-cluster',
@@ -134,7 +135,7 @@ for (const row of REFUSALS)
       expected: row.expected ?? 2,
       ...(row.judgeOne ? { judge: row.judgeOne } : {}),
     })
-    const last = talk(client, new AcceptorHandshake(context(two, row.judgeTwo)))
+    const last = runHandshake(client, new AcceptorHandshake(context(two, row.judgeTwo)))
     t.equal(codeOf(last.client), row.client)
     t.equal(codeOf(last.server), row.server)
     if (last.client.type === 'refused' && last.server?.type === 'refused') {
@@ -144,7 +145,7 @@ for (const row of REFUSALS)
     }
   })
 
-t.test('what changed between answer and ready is judged again', async t => {
+t.test('the acceptor checks its policy again at the ready frame', async t => {
   let refusal: Refusal | null = null
   const server = new AcceptorHandshake(context(identityOf(2), () => refusal))
   const client = dialer(identityOf(1))
@@ -155,7 +156,7 @@ t.test('what changed between answer and ready is judged again', async t => {
 
 t.test('a dialer with another secret learns nothing but a nonce', async t => {
   const server = new AcceptorHandshake(context(identityOf(2, { clusterUuid: 'kept-private' })))
-  const last = talk(dialer(identityOf(1), { secret: Buffer.from('a guess') }), server)
+  const last = runHandshake(dialer(identityOf(1), { secret: Buffer.from('a guess') }), server)
   t.equal(codeOf(last.server), 'us wrong-secret')
   t.equal(codeOf(last.client), 'them wrong-secret')
   const heard = server.challenge + (last.server?.send ?? '')
@@ -175,7 +176,7 @@ t.test('an acceptor with another secret is found out by the dialer', async t => 
   t.equal(codeOf(client.receive(forged)), 'us wrong-secret')
 })
 
-t.test('a hello that was heard once is worth nothing the second time', async t => {
+t.test('a replayed hello is refused', async t => {
   const first = new AcceptorHandshake(context(identityOf(2)))
   const hello = sent(dialer(identityOf(1)).receive(first.challenge))
   t.equal(first.receive(hello).type, 'continue')
@@ -183,7 +184,7 @@ t.test('a hello that was heard once is worth nothing the second time', async t =
   t.equal(codeOf(second.receive(hello)), 'us wrong-secret')
 })
 
-t.test('an answer that was heard once is worth nothing to another dialer', async t => {
+t.test('an answer replayed to another dialer is refused', async t => {
   const server = new AcceptorHandshake(context(identityOf(2)))
   const hello = sent(dialer(identityOf(1)).receive(server.challenge))
   const answer = sent(server.receive(hello))
@@ -192,7 +193,7 @@ t.test('an answer that was heard once is worth nothing to another dialer', async
   t.equal(codeOf(victim.receive(answer)), 'us wrong-secret')
 })
 
-t.test('a dialer’s own proof reflected to it is no answer', async t => {
+t.test('a dialer refuses its own proof reflected as the answer', async t => {
   const client = dialer(identityOf(1))
   const { challenge } = new AcceptorHandshake(context(identityOf(2)))
   const hello = JSON.parse(sent(client.receive(challenge)))
@@ -200,14 +201,14 @@ t.test('a dialer’s own proof reflected to it is no answer', async t => {
   t.equal(codeOf(client.receive(JSON.stringify(reflected))), 'us wrong-secret')
 })
 
-t.test('a node’s hello led back to its own door is refused as itself', async t => {
+t.test('a hello routed back to its sender is refused as a self-connection', async t => {
   const own = identityOf(1)
-  const door = new AcceptorHandshake(context(own))
-  const hello = sent(dialer(own).receive(door.challenge))
-  t.equal(codeOf(door.receive(hello)), 'us self-connection')
+  const acceptor = new AcceptorHandshake(context(own))
+  const hello = sent(dialer(own).receive(acceptor.challenge))
+  t.equal(codeOf(acceptor.receive(hello)), 'us self-connection')
 })
 
-t.test('a hello meant for one node does not open another', async t => {
+t.test('a hello meant for one node is refused by another', async t => {
   const three = new AcceptorHandshake(context(identityOf(3)))
   const hello = sent(dialer(identityOf(1), { expected: 2 }).receive(three.challenge))
   t.equal(codeOf(three.receive(hello)), 'us wrong-node')
@@ -220,7 +221,7 @@ t.test('a changed identity breaks the proof', async t => {
   t.equal(codeOf(server.receive(JSON.stringify(hello))), 'us wrong-secret')
 })
 
-t.test('versions that do not meet are refused before any secret is looked at', async t => {
+t.test('incompatible protocol versions are refused before the secret is checked', async t => {
   const future = { type: 'challenge', lowest: 7, highest: 9, nonce: 'x' }
   const step = dialer(identityOf(1)).receive(JSON.stringify(future))
   t.equal(codeOf(step), 'us protocol-version')
@@ -231,7 +232,7 @@ t.test('versions that do not meet are refused before any secret is looked at', a
   t.equal(codeOf(server.receive(hello)), 'us protocol-version')
 })
 
-t.test('a range of versions that includes ours is spoken to', async t => {
+t.test('a version range that includes ours is accepted', async t => {
   const challenge = { type: 'challenge', lowest: 1, highest: 9, nonce: 'x' }
   t.equal(dialer(identityOf(1)).receive(JSON.stringify(challenge)).type, 'continue')
 })
@@ -301,7 +302,7 @@ t.test('an identity is taken only when every field is in range', async t => {
   ]
   for (const change of bad)
     t.equal(readIdentity({ ...good, ...change }), null, JSON.stringify(change).slice(0, 60))
-  // A program of before these were said is the first of its kind.
+  // An older peer that sends neither field gets the defaults.
   const { program: _program, commandVersion: _version, ...older } = good
   t.match(readIdentity(older), { nodeId: 1, program: '', commandVersion: 1 })
   for (const change of [{ program: 7 }, { program: 'x'.repeat(101) }, { commandVersion: -1 }])
@@ -312,7 +313,7 @@ t.test('an identity is taken only when every field is in range', async t => {
   }
 })
 
-t.test('an announcement may change anything but node and data', async t => {
+t.test('an announcement may change anything but the node id and the data UUID', async t => {
   const known = identityOf(1)
   const changed = identityOf(1, { logEmpty: false, clusterUuid: 'minted' })
   t.same(readAnnouncement(writeAnnouncement(changed), known), changed)

@@ -1,4 +1,5 @@
-// Whoever can reach the port: garbage, floods, silence, and peers that know the secret and break the rules.
+// Tests the peer port against garbage, floods and silence from unauthenticated clients ("strangers"), and against
+// authenticated peers that violate the protocol.
 import { connect, type Socket } from 'node:net'
 import fc from 'fast-check'
 import t, { type Test } from 'tap'
@@ -35,8 +36,8 @@ async function stranger(t: Test, node: TestNode): Promise<WebSocket> {
   return socket
 }
 
-/** The node still does its work. */
-async function servesPeers(t: Test, node: TestNode): Promise<void> {
+/** Asserts that the node still accepts a real peer and its messages. */
+async function assertServesPeers(t: Test, node: TestNode): Promise<void> {
   const peer = await startNode(t, { nodeId: 7 })
   peer.meet(node)
   await until(() => isConnected(peer, node.nodeId))
@@ -66,7 +67,7 @@ t.test('garbage on the port harms nobody', async t => {
     { numRuns: 150 },
   )
   t.same(node.accepted, [])
-  await servesPeers(t, node)
+  await assertServesPeers(t, node)
 })
 
 t.test('garbage in place of handshake frames is refused', async t => {
@@ -98,7 +99,7 @@ t.test('a stranger may not send more than a handshake', async t => {
   t.equal(node.transport.counters.strangersClosed, 1)
 })
 
-t.test('a stranger that says nothing is shown the door, at every stage', async t => {
+t.test('a silent stranger is disconnected, at every stage', async t => {
   const node = await startNode(t, { nodeId: 1, limits: { handshakeMs: 1_000 } })
   const silent = await openSocket(t, node)
   const half = await openSocket(t, node)
@@ -108,12 +109,12 @@ t.test('a stranger that says nothing is shown the door, at every stage', async t
   t.equal(node.transport.counters.strangersClosed, 3)
 })
 
-t.test('a flood of strangers pushes out its own oldest, and peers still get in', async t => {
+t.test('a flood of strangers evicts the oldest of them, and peers still get in', async t => {
   const node = await startNode(t, { nodeId: 1, limits: { unauthenticatedMax: 4 } })
   const flood: Socket[] = []
   for (let count = 0; count < 20; count++) flood.push(await openSocket(t, node))
   await until(() => node.transport.counters.strangersClosed === 16)
-  await servesPeers(t, node)
+  await assertServesPeers(t, node)
 })
 
 t.test('a dialer that meets silence gives up and tries again', async t => {
@@ -165,7 +166,7 @@ t.test('another cluster: refused on both sides with its reason', async t => {
   )
 })
 
-t.test('the address of another node: whoever answers is not taken for it', async t => {
+t.test('a different node at the expected address is refused', async t => {
   const [one, three] = [await startNode(t, { nodeId: 1 }), await startNode(t, { nodeId: 3 })]
   one.transport.setPeers([{ nodeId: 2, raftAddress: `${HOST}:${three.port()}` }])
   await until(() => one.refused.length > 0)
@@ -173,7 +174,7 @@ t.test('the address of another node: whoever answers is not taken for it', async
   t.same(one.events, [])
 })
 
-t.test('its own address: a node knows itself', async t => {
+t.test('a node detects a connection to itself', async t => {
   const one = await startNode(t, { nodeId: 1 })
   one.transport.setPeers([{ nodeId: 2, raftAddress: `${HOST}:${one.port()}` }])
   await until(() => one.refused.length > 0)
@@ -181,9 +182,9 @@ t.test('its own address: a node knows itself', async t => {
 })
 
 for (const [title, frame] of [
-  ['bytes that are no frame', Buffer.of(1, 2, 3)],
-  ['a message that is none', Buffer.of(0x91, 0x91, 0x63)],
-  ['text that is no announcement', 'hello'],
+  ['an invalid frame', Buffer.of(1, 2, 3)],
+  ['an invalid message', Buffer.of(0x91, 0x91, 0x63)],
+  ['an invalid announcement', 'hello'],
   ['another node’s announcement', '{"type":"identity","identity":{"nodeId":3}}'],
 ] as const)
   t.test(`a peer that sends ${title} is cut off and counted`, async t => {
@@ -193,7 +194,7 @@ for (const [title, frame] of [
     await closed(socket)
     t.equal(node.transport.counters.framesMalformed, 1)
     t.same(node.messages, [])
-    await servesPeers(t, node)
+    await assertServesPeers(t, node)
   })
 
 t.test('a peer that sends more than a frame may hold is cut off and counted', async t => {
@@ -202,10 +203,10 @@ t.test('a peer that sends more than a frame may hold is cut off and counted', as
   socket.send(Buffer.alloc(100_001))
   await closed(socket)
   t.equal(node.transport.counters.framesMalformed, 1)
-  await servesPeers(t, node)
+  await assertServesPeers(t, node)
 })
 
-t.test('nothing behind a malformed frame is read', async t => {
+t.test('nothing after a malformed frame is read', async t => {
   const node = await startNode(t, { nodeId: 1 })
   const socket = await dialRaw(t, node, 2)
   socket.send(Buffer.of(1))
@@ -215,14 +216,14 @@ t.test('nothing behind a malformed frame is read', async t => {
   t.equal(node.transport.counters.framesMalformed, 1)
 })
 
-t.test('an HTTP client is told what this is', async t => {
+t.test('an HTTP client is told that this is the peer port', async t => {
   const node = await startNode(t, { nodeId: 1 })
   const response = await fetch(`http://${HOST}:${node.port()}/`)
   t.equal(response.status, 426)
   t.match(await response.text(), /peer port/)
 })
 
-t.test('closing leaves nothing open, whoever hangs on', async t => {
+t.test('closing ends all connections, including unfinished handshakes', async t => {
   const [one] = await startPair(t)
   const silent = await openSocket(t, one)
   const greeted = await stranger(t, one)

@@ -1,4 +1,4 @@
-// Real transports on loopback for the tests of this folder: identities, a policy that records, a log that is kept.
+// Test helpers for real WebSocket transports on loopback, with a peer policy and a logger that record their calls.
 import { createServer } from 'node:net'
 import type { Test } from 'tap'
 import type { Message, NodeId } from '../../../src/raft/core/index.js'
@@ -68,6 +68,7 @@ export type TestNode = {
   /** Every onPeer event, as `2 connected`. */
   readonly events: string[]
   readonly port: () => number
+  /** Sets these nodes as this node's peers, so that it dials them. */
   readonly meet: (...others: readonly TestNode[]) => void
 }
 
@@ -121,7 +122,7 @@ export function makeNode(setup: NodeSetup): TestNode {
   return node
 }
 
-/** Makes, starts, and closes at the end of the test. */
+/** Creates and starts a node, and closes it when the test ends. */
 export async function startNode(t: Test, setup: NodeSetup): Promise<TestNode> {
   const node = makeNode(setup)
   t.teardown(() => node.transport.close())

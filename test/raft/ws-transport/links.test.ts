@@ -1,4 +1,4 @@
-// Links between real transports on loopback: order, loss, return, bounds.
+// Tests links between real transports on loopback: ordering, disconnects, reconnects and limits.
 import t from 'tap'
 import type { WebSocket } from 'ws'
 import type { Message } from '../../../src/raft/core/index.js'
@@ -30,11 +30,15 @@ t.test('10,000 messages each way arrive once and in order', async t => {
   t.equal(one.transport.counters.itemsDropped, 0)
 })
 
-t.test('what is sent together goes at once, as one frame with what has waited', async t => {
+t.test('a send flushes at once, in one frame with queued application frames', async t => {
   const [one, two] = await startPair(t)
   const before = one.transport.counters.framesSent
   one.transport.sendApplication(2, Uint8Array.of(1))
-  t.equal(one.transport.counters.framesSent, before, 'the turn may bring more')
+  t.equal(
+    one.transport.counters.framesSent,
+    before,
+    'an application frame waits for the end of the event loop turn',
+  )
   const messages = Array.from({ length: 50 }, (_, commit) => heartbeat(1, 2, commit))
   one.transport.send(2, messages)
   t.equal(one.transport.counters.framesSent, before + 1)
@@ -43,7 +47,7 @@ t.test('what is sent together goes at once, as one frame with what has waited', 
   t.equal(one.transport.counters.framesSent, before + 1)
 })
 
-t.test('handlers that come later hear the links that stand, and who is connected', async t => {
+t.test('handlers set later are told of connected peers, and get their traffic', async t => {
   const [one, two] = await startPair(t)
   await until(() => two.transport.links.every(link => link.incoming))
   const heard: string[] = []
@@ -52,7 +56,7 @@ t.test('handlers that come later hear the links that stand, and who is connected
     onApplication: (from, frame) => void heard.push(`${from} sent ${frame.length} bytes`),
     onPeer: (nodeId, state) => void heard.push(`${nodeId} ${state}`),
   }
-  t.same(heard, [], 'not before whoever sets them is ready')
+  t.same(heard, [], 'not called synchronously')
   await until(() => heard.length === 1)
   one.transport.send(2, [heartbeat(1, 2, 1)])
   one.transport.sendApplication(2, new Uint8Array(5))
@@ -113,7 +117,7 @@ t.test('a peer that dials us is dialed at once, without waiting for the backoff'
   t.pass('connected long before ten minutes have passed')
 })
 
-t.test('when only the peer’s own link breaks, ours is asked and proves alive', async t => {
+t.test('when only the incoming link breaks, the outgoing one is probed and kept', async t => {
   const [sockets, one] = [[] as WebSocket[], await startNode(t, { nodeId: 1 })]
   const port = await listenRaw(t, 2, socket => void sockets.push(socket))
   one.transport.setPeers([{ nodeId: 2, raftAddress: `${HOST}:${port}` }])
@@ -168,14 +172,14 @@ t.test('an accepted link that stays silent is dead', async t => {
   t.pass('closed')
 })
 
-t.test('links that nobody writes on live on pings alone', async t => {
+t.test('idle links are kept alive by pings', async t => {
   const [one, two] = await startPair(t, { limits: { pingMs: 5, pingsMissedMax: 40 } })
   await new Promise(resolve => setTimeout(resolve, 400))
   t.same(one.events, ['2 connected'])
   t.same(two.events, ['1 connected'])
 })
 
-t.test('what is larger than a frame is dropped and named, and the link stays', async t => {
+t.test('an item larger than a frame is dropped and logged, and the link stays up', async t => {
   const [one, two] = await startPair(t, { limits: { frameBytesMax: 10_000 } })
   one.transport.sendApplication(2, new Uint8Array(10_000))
   const data = new Uint8Array(10_000)
@@ -199,7 +203,7 @@ t.test('what is larger than a frame is dropped and named, and the link stays', a
   t.same(one.events, ['2 connected'])
 })
 
-t.test('many that fit one by one are split into frames that fit', async t => {
+t.test('many small items are split into frames within the limit', async t => {
   const [one, two] = await startPair(t, { limits: { frameBytesMax: 10_000 } })
   for (let size = 0; size < 40; size++)
     one.transport.sendApplication(2, new Uint8Array(3_000 + size))
@@ -222,7 +226,7 @@ t.test('a peer at a new address is dialed there', async t => {
   t.same(commits(moved), [1])
 })
 
-t.test('an address that is none is retried like one that does not answer', async t => {
+t.test('an invalid address is retried like an unreachable one', async t => {
   const [one, two] = [await startNode(t, { nodeId: 1 }), await startNode(t, { nodeId: 2 })]
   one.transport.setPeers([{ nodeId: 2, raftAddress: 'not an address at all' }])
   one.meet(two)
@@ -230,7 +234,7 @@ t.test('an address that is none is retried like one that does not answer', async
   t.pass('connected once the address was corrected')
 })
 
-t.test('a change of identity is announced, and judged anew', async t => {
+t.test('a change of identity is announced, and checked again by the peer', async t => {
   const [one, two] = await startPair(t, {
     judge: peer =>
       peer.clusterUuid === 'bad' ? { code: 'unknown-node', message: 'not wanted' } : null,
@@ -247,7 +251,7 @@ t.test('a change of identity is announced, and judged anew', async t => {
   await until(() => !isConnected(one, 2))
 })
 
-t.test('one’s own change of mind closes what was accepted before', async t => {
+t.test('a policy change closes a connection that was accepted before', async t => {
   let wanted = true
   const judge = () => (wanted ? null : ({ code: 'removed', message: 'it was removed' } as const))
   const one = await startNode(t, { nodeId: 1, judge })
@@ -259,7 +263,7 @@ t.test('one’s own change of mind closes what was accepted before', async t => 
   t.match(one.refused, [{ by: 'us', refusal: { code: 'removed' } }])
 })
 
-t.test('a stream is a connection of its own, both ways, and ends without the link', async t => {
+t.test('a stream is a separate two-way connection, and closing it leaves the link up', async t => {
   const [one, two] = await startPair(t)
   const heard: string[] = []
   two.transport.onStream = (peer, channel, socket) => {
@@ -277,7 +281,7 @@ t.test('a stream is a connection of its own, both ways, and ends without the lin
   await t.rejects(one.transport.openStream(9, 'snapshot'), /no address is known for node 9/)
 })
 
-t.test('a stream that nobody takes is closed, and one to a dead peer fails', async t => {
+t.test('a stream without a handler is closed, and one to a dead peer fails', async t => {
   const [one, two] = await startPair(t)
   const stream = await one.transport.openStream(2, 'snapshot')
   await new Promise(resolve => stream.once('close', resolve))
@@ -290,7 +294,7 @@ t.test('an address in use fails the start with its reason', async t => {
   await t.rejects(startNode(t, { nodeId: 2, port: one.port() }), { code: 'EADDRINUSE' })
 })
 
-t.test('what each peer was sent is counted, across links, until it is no peer', async t => {
+t.test('traffic is counted per peer across links, until the peer is removed', async t => {
   const [one, two] = await startPair(t)
   for (let commit = 0; commit < 10; commit++) {
     one.transport.send(2, [heartbeat(1, 2, commit)])
@@ -305,7 +309,11 @@ t.test('what each peer was sent is counted, across links, until it is no peer', 
   t.type(received?.heardMs, 'number')
   const elsewhere = { nodeId: 2, raftAddress: `${HOST}:1` }
   one.transport.setPeers([elsewhere])
-  t.match(one.transport.traffic, [{ framesSent: 10, connected: false }], 'kept when it has moved')
+  t.match(
+    one.transport.traffic,
+    [{ framesSent: 10, connected: false }],
+    'kept after an address change',
+  )
   one.transport.setPeers([])
   t.same(one.transport.traffic, [])
   one.transport.setPeers([elsewhere])

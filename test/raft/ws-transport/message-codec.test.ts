@@ -1,4 +1,4 @@
-// Messages as they travel: every kind comes back as it was, and nothing else gets through.
+// Tests the wire encoding of Raft messages: every type survives a round trip, and malformed input is refused.
 import fc from 'fast-check'
 import { Packr } from 'msgpackr'
 import t from 'tap'
@@ -50,9 +50,9 @@ const entries = fc
   })
   .map(({ previousIndex, previousTerm, steps, laterTerms, ...rest }): Message => {
     let term = previousTerm
-    const list: Entry[] = steps.map(({ termStep, kind, timeMs, data }, place) => {
+    const list: Entry[] = steps.map(({ termStep, kind, timeMs, data }, position) => {
       term += termStep
-      return { index: previousIndex + 1 + place, term, kind, timeMs, data }
+      return { index: previousIndex + 1 + position, term, kind, timeMs, data }
     })
     const head = { type: 'append', ...SIDES, term: term + laterTerms } as const
     return { ...head, previousIndex, previousTerm, entries: list, ...rest }
@@ -108,7 +108,7 @@ const KINDS: Readonly<Record<string, fc.Arbitrary<Message>>> = {
 }
 
 /** Bytes of any kind as plain arrays, for comparing. */
-function plain(value: unknown): string {
+function comparable(value: unknown): string {
   return JSON.stringify(value, (_, item) => (ArrayBuffer.isView(item) ? bytesOf(item) : item))
 }
 
@@ -138,7 +138,7 @@ for (const [kind, arbitrary] of Object.entries(KINDS))
         const [part] = parts
         if (part?.type !== 'messages' || part.messages.length !== 1) return false
         const back = part.messages.map(withoutBuffers)
-        return plain(back[0]) === plain(sortKeysLike(back[0], withoutBuffers(original)))
+        return comparable(back[0]) === comparable(sortKeysLike(back[0], withoutBuffers(original)))
       }),
       { numRuns: 100 },
     )
@@ -148,7 +148,7 @@ for (const [kind, arbitrary] of Object.entries(KINDS))
 /** The same fields in the order that `like` has them; fields that only one has stay visible. */
 function sortKeysLike(like: unknown, value: unknown): unknown {
   if (Array.isArray(like) && Array.isArray(value))
-    return value.map((item, place) => sortKeysLike(like[place], item))
+    return value.map((item, position) => sortKeysLike(like[position], item))
   if (!isPlain(like) || !isPlain(value)) return value
   const keys = [...Object.keys(like), ...Object.keys(value).filter(key => !(key in like))]
   return Object.fromEntries(
@@ -188,6 +188,9 @@ function append(changes: object) {
   return encodeMessage({ type: 'append', ...SIDES, ...body, ...changes })
 }
 
+/**
+ * A message on the wire is [type, term, ...fields]. Types: 1 vote, 3 append, 8 snapshot, 9 timeout-now, 12 transfer.
+ */
 const MALFORMED: readonly (readonly [string, unknown])[] = [
   ['no array', { type: 'vote' }],
   ['an empty message', []],
@@ -203,7 +206,7 @@ const MALFORMED: readonly (readonly [string, unknown])[] = [
   ['a number for a boolean', [1, 1, 1, false, 0, 0]],
   ['node 0 as target', [12, 1, 0]],
   ['text for entries', [3, 1, 0, 0, 0, 'entries']],
-  ['entries that are none', [3, 1, 0, 0, 0, Uint8Array.of(1, 2, 3)]],
+  ['bytes that are not entries', [3, 1, 0, 0, 0, Uint8Array.of(1, 2, 3)]],
   ['entries that leave a gap', append({ previousIndex: 3 })],
   ['entries older than what they follow', append({ previousTerm: 4, term: 4 })],
   ['entries newer than their message', append({ term: 2 })],
@@ -239,8 +242,8 @@ t.test('garbage is refused as malformed and nothing else is thrown', async t => 
       .chain(([kind, at, flip]) =>
         kind.map(one => {
           const frame = Uint8Array.from(encodeFrame([encodeMessage(one)]))
-          const place = at % frame.length
-          frame[place] = (frame[place] ?? 0) ^ flip
+          const position = at % frame.length
+          frame[position] = (frame[position] ?? 0) ^ flip
           return frame
         }),
       ),

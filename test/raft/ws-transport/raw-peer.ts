@@ -1,4 +1,4 @@
-// Peers that know the secret and then misbehave: the handshake by hand on a bare WebSocket.
+// Peers on a bare WebSocket that complete the handshake, so that a test can then make them misbehave.
 import type { Test } from 'tap'
 import { WebSocket, WebSocketServer } from 'ws'
 import {
@@ -44,7 +44,7 @@ export async function dialRaw(t: Test, node: TestNode, nodeId: number): Promise<
   return socket
 }
 
-/** Listens as node `nodeId`; each authenticated connection is handed over. */
+/** Listens as node `nodeId` and passes each authenticated socket to `onPeer`. @returns the port */
 export async function listenRaw(
   t: Test,
   nodeId: number,

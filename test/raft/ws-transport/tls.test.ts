@@ -1,4 +1,4 @@
-// The peer link inside TLS: both sides show a certificate of the same authority, or nothing is said at all.
+// Tests the peer link over mutual TLS: both sides need a certificate from the same authority.
 import t from 'tap'
 import { newAuthority } from '../../support/certificates.js'
 import { commits, heartbeat, isConnected, startNode, startPair, until } from './link-support.js'
@@ -20,22 +20,19 @@ t.test('nodes with certificates of one authority talk', async t => {
   await until(() => !isConnected(one, 2))
 })
 
-t.test(
-  'another authority’s certificate is no way in, and the secret does not make up for it',
-  async t => {
-    const one = await startNode(t, { nodeId: 1, tls: issue() })
-    const two = await startNode(t, { nodeId: 2, tls: { ...issueElsewhere(), ca: issue().ca } })
-    const three = await startNode(t, { nodeId: 3, tls: issue() })
-    two.meet(one)
-    one.meet(two)
-    await until(() => one.lines.some(line => line.message === 'peer failed the TLS handshake'))
-    three.meet(one)
-    await until(() => isConnected(three, 1) && one.accepted.length > 0)
-    t.same(one.events, [])
-    t.same(two.events, [])
-    t.same(new Set(one.accepted.map(peer => peer.nodeId)), new Set([3]))
-  },
-)
+t.test('another authority’s certificate is refused, even with the right secret', async t => {
+  const one = await startNode(t, { nodeId: 1, tls: issue() })
+  const two = await startNode(t, { nodeId: 2, tls: { ...issueElsewhere(), ca: issue().ca } })
+  const three = await startNode(t, { nodeId: 3, tls: issue() })
+  two.meet(one)
+  one.meet(two)
+  await until(() => one.lines.some(line => line.message === 'peer failed the TLS handshake'))
+  three.meet(one)
+  await until(() => isConnected(three, 1) && one.accepted.length > 0)
+  t.same(one.events, [])
+  t.same(two.events, [])
+  t.same(new Set(one.accepted.map(peer => peer.nodeId)), new Set([3]))
+})
 
 t.test('a node without TLS and one with it do not talk', async t => {
   const one = await startNode(t, { nodeId: 1, tls: issue() })
@@ -49,7 +46,7 @@ t.test('a node without TLS and one with it do not talk', async t => {
   t.same(plain.accepted, [])
 })
 
-t.test('silence inside TLS has a deadline too', async t => {
+t.test('a silent TLS connection times out too', async t => {
   const { connect } = await import('node:tls')
   const one = await startNode(t, { nodeId: 1, tls: issue(), limits: { handshakeMs: 1_000 } })
   const { cert, key, ca } = issue()

@@ -1,14 +1,15 @@
-// The administrator: wishes for members, said to any node as `ipam cluster` says them; the leader makes them true.
+// A simulated administrator. It sends membership requests ("wishes") to any node, as `ipam cluster` does, and the
+// leader carries them out.
 import type { Command } from '../../../src/ledger/index.js'
 import { raftAddress } from '../world/jobs.js'
 import type { World } from '../world/world.js'
 import { Errand } from './errand.js'
 
-/** Of the steps in which there is nothing to wait for, the part in which something is wished for. */
-const WISH_RATE = 0.08
+/** The probability that an idle step starts a new request. */
+const REQUEST_RATE = 0.08
 
 export class Administrator {
-  /** Whether it wishes for nothing new any more. */
+  /** When set, no new requests are started. */
   isFinishing = false
   readonly counts = { wishes: 0, refused: 0 }
   readonly #world: World
@@ -23,8 +24,8 @@ export class Administrator {
   }
 
   async step(): Promise<void> {
-    if (this.#errand === null && !this.isFinishing && this.#world.random() < WISH_RATE)
-      await this.#wish()
+    if (this.#errand === null && !this.isFinishing && this.#world.random() < REQUEST_RATE)
+      await this.#startRequest()
     const ending = this.#errand?.step() ?? null
     if (ending === null || ending === 'failed') return
     if (!ending.ok) {
@@ -34,13 +35,13 @@ export class Administrator {
     this.#errand = null
   }
 
-  async #wish(): Promise<void> {
+  async #startRequest(): Promise<void> {
     const { random, pick, trace } = this.#world
     const command = this.#draw()
     if (command === null) return
     if (command.type === 'member.add') {
       const node = this.#world.node(command.nodeId)
-      // It waits for its cluster, as with --join; one that was removed stays as it is.
+      // A new node starts and waits for the cluster, as with --join. A removed node is not restarted.
       if (node.starts === 0) await node.start()
     }
     this.counts.wishes += 1
@@ -51,11 +52,11 @@ export class Administrator {
 
   #draw(): Command | null {
     const { random, pick, nodes, observer } = this.#world
-    const { book, removed } = observer.ledger
+    const { book: memberList, removed } = observer.ledger
     const fresh = nodes.find(node => node.starts === 0)?.nodeId
-    const member = pick(book)?.nodeId
-    const newcomer = pick(book.filter(({ dataUuid }) => dataUuid === null))?.nodeId
-    const leaving = pick(book.filter(each => each.leaving === true))?.nodeId
+    const member = pick(memberList)?.nodeId
+    const newcomer = pick(memberList.filter(({ dataUuid }) => dataUuid === null))?.nodeId
+    const leaving = pick(memberList.filter(each => each.leaving === true))?.nodeId
     const dice = random()
     if (dice < 0.35) return fresh === undefined ? null : add(fresh, null)
     if (dice < 0.5) return fresh === undefined ? null : add(fresh, member ?? null)
@@ -63,12 +64,12 @@ export class Administrator {
     if (dice < 0.66) return newcomer === undefined ? null : remove(newcomer)
     if (dice < 0.72) return leaving === undefined ? null : { type: 'member.keep', nodeId: leaving }
     if (dice < 0.84) {
-      // An id that is used up, or in use: it has to be refused.
+      // A node id that is or was in use, which must be refused.
       const known = pick([...removed]) ?? member
       return known === undefined ? null : add(known, null)
     }
-    const stay = book.filter(({ leaving }) => leaving !== true).length
-    if (member === undefined || stay < 3 || (stay === 3 && dice < 0.95)) return null
+    const stayingCount = memberList.filter(({ leaving }) => leaving !== true).length
+    if (member === undefined || stayingCount < 3 || (stayingCount === 3 && dice < 0.95)) return null
     const forced = random() < 0.2 ? ({ forced: true } as const) : {}
     return { ...remove(member), ...forced }
   }
@@ -79,11 +80,11 @@ function add(nodeId: number, replaces: number | null): Command {
   return { type: 'member.add', nodeId, raftAddress: address, apiAddress: '', replaces }
 }
 
-/** Where the other one listened, as after a lost disk. */
+/** Adds a node at the address of the node it replaces, as after a lost disk. */
 function addInPlace(nodeId: number, replaces: number): Command {
   const address = raftAddress(replaces)
-  const sought = { raftAddress: address, apiAddress: '', replaces }
-  return { type: 'member.add', nodeId, ...sought, inPlace: true }
+  const placement = { raftAddress: address, apiAddress: '', replaces }
+  return { type: 'member.add', nodeId, ...placement, inPlace: true }
 }
 
 function remove(nodeId: number) {

@@ -1,4 +1,5 @@
-// Who asks: most have not signed in; of the users that there are some are deactivated by the time their request is decided.
+// Picks the caller of a simulated request. Most callers are anonymous, and some signed-in users are deactivated before
+// their request is applied.
 import type { SubmitContext } from '../../../src/gateway/index.js'
 import type { Command, Permission, Reservation, User } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
@@ -6,30 +7,30 @@ import type { World } from '../world/world.js'
 export type Asker = Required<Pick<SubmitContext, 'origin' | 'principal'>>
 
 const SIGNED_IN_RATE = 0.35
-/** Of those who ask for what only users have. */
-const NOBODY_RATE = 0.1
-/** Of those who were signed out once, the part that does not know. */
+/** The fraction of anonymous callers for commands that require a user. */
+const ANONYMOUS_RATE = 0.1
+/** For users who were signed out at some point, the fraction of requests that still use the old token. */
 const STALE_RATE = 0.3
 
 export function drawAsker({ random, pick, observer }: World, command: Command): Asker {
-  const rate = isOfUsers(command) ? 1 - NOBODY_RATE : SIGNED_IN_RATE
+  const rate = requiresUser(command) ? 1 - ANONYMOUS_RATE : SIGNED_IN_RATE
   const user = random() < rate ? pick(observer.ledger.users) : undefined
-  if (user === undefined) return nobody(random() < 0.8 ? 'alice' : 'bob')
+  if (user === undefined) return anonymous(random() < 0.8 ? 'alice' : 'bob')
   const isStale = user.epoch > 1 && random() < STALE_RATE
   return signedIn(user, isStale ? user.epoch - 1 : user.epoch, permissionFor(command))
 }
 
-/** Whoever holds it; one whose user is gone is nobody's. */
+/** The reservation's holder as a caller; anonymous if that user no longer exists. */
 export function holderOf(
   { observer }: World,
   { holder, holderId }: Reservation,
   command: Command,
 ): Asker {
   const user = observer.ledger.users.find(({ id }) => id === holderId)
-  return user === undefined ? nobody(holder) : signedIn(user, user.epoch, permissionFor(command))
+  return user === undefined ? anonymous(holder) : signedIn(user, user.epoch, permissionFor(command))
 }
 
-function nobody(actor: string): Asker {
+function anonymous(actor: string): Asker {
   return { origin: { actor, clientAddress: null, userAgent: null }, principal: null }
 }
 
@@ -40,11 +41,11 @@ export function signedIn(
 ): Asker {
   const token = { kind: 'access', tokenId: `token-${userId}-${epoch}`, epoch } as const
   const principal = { ...token, userId, permission }
-  return { ...nobody(username), principal }
+  return { ...anonymous(username), principal }
 }
 
-/** Others are refused. */
-function isOfUsers({ type }: Command): boolean {
+/** Whether the command is refused to anonymous callers. */
+function requiresUser({ type }: Command): boolean {
   return ['tags.apply', 'job.create', 'share.create', 'rule.create'].includes(type)
 }
 

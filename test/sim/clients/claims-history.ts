@@ -1,4 +1,5 @@
-// What the clients of the first network were told, and what was read of it, as a history for the checks of test/history.
+// Records the allocations, releases and reads of one small network as a history for the linearizability checks in
+// test/history.
 import type { Allocation, Outcome } from '../../../src/ledger/index.js'
 import { formatAddress } from '../../../src/ledger/index.js'
 import type { Claim, ClientRequest } from '../../gateway/clients.js'
@@ -6,17 +7,17 @@ import { checkLinearizable } from '../../history/linearizable.js'
 import type { Operation } from '../../history/operation.js'
 import { checkRevisions } from '../../history/revisions.js'
 
-/** Usable addresses of World's network of that name. */
+/** The network that the single-address clients allocate from. */
 export const CLAIMS_CIDR = '10.0.0.0/28'
 const range = { network: CLAIMS_CIDR, first: '10.0.0.1', last: '10.0.0.14' }
-/** A true history takes as many steps as it has operations; a search among many unknown outcomes is given up. */
+/** The search limit. A valid history takes one step per operation, unless many outcomes are unknown. */
 const STEPS_MAX = 2_000
 
 export class ClaimsHistory {
   readonly counts = { linearized: 0, undecided: 0 }
   readonly #nowMs: () => number
   readonly #operations: Operation[] = []
-  /** Until the client comes back with its key, if it has one. */
+  /** Requests with an unknown outcome. A retry with the same idempotency key may still resolve them. */
   readonly #unknown = new Map<ClientRequest, Operation>()
   readonly #begun = new Map<ClientRequest, number>()
 
@@ -24,29 +25,29 @@ export class ClaimsHistory {
     this.#nowMs = nowMs
   }
 
-  readonly begins = (wish: ClientRequest): void => {
-    this.#begun.set(wish, this.#nowMs())
+  readonly begins = (request: ClientRequest): void => {
+    this.#begun.set(request, this.#nowMs())
   }
 
   /** @param outcome null: it is not known */
-  readonly ended = (wish: ClientRequest, claim: Claim, outcome: Outcome | null): void => {
+  readonly ended = (request: ClientRequest, claim: Claim, outcome: Outcome | null): void => {
     const { allocation } = claim
-    const asked =
-      wish === claim.release
+    const operation =
+      request === claim.release
         ? ({ op: 'release', id: `${allocation?.id}` } as const)
         : ({ op: 'allocate', ...answerOf(outcome) } as const)
-    const from = this.#begun.get(wish) ?? 0
-    const common = { ...asked, network: CLAIMS_CIDR, client: 0, from }
-    this.#unknown.delete(wish)
-    if (outcome === null) this.#unknown.set(wish, { ...common, to: null, outcome: 'unknown' })
+    const from = this.#begun.get(request) ?? 0
+    const common = { ...operation, network: CLAIMS_CIDR, client: 0, from }
+    this.#unknown.delete(request)
+    if (outcome === null) this.#unknown.set(request, { ...common, to: null, outcome: 'unknown' })
     else {
-      const told = outcome.ok ? 'ok' : 'refused'
+      const result = outcome.ok ? 'ok' : 'refused'
       const revision = outcome.originalRevision
-      this.#operations.push({ ...common, to: this.#nowMs(), outcome: told, revision })
+      this.#operations.push({ ...common, to: this.#nowMs(), outcome: result, revision })
     }
   }
 
-  /** A linearizable read. @param claims live ones of the first network */
+  /** Records a linearizable read. @param claims the network's live allocations */
   listed(from: number, revision: number, claims: readonly Allocation[]): void {
     this.#operations.push({
       op: 'list',

@@ -1,4 +1,4 @@
-// One command, asked of one node after the other under one key until it is answered.
+// One client request, retried on random nodes with the same idempotency key until it is answered.
 import type { Command, Outcome } from '../../../src/ledger/index.js'
 import { type GatewayNode, type Watched, watch } from '../../support/gateway-cluster.js'
 import type { Asker } from './askers.js'
@@ -17,6 +17,7 @@ export type ClientRequest = {
 
 type Attempt = {
   readonly node: GatewayNode
+  /** The node's start count when the attempt was sent, to detect a restart. */
   readonly life: number
   readonly watched: Watched<Outcome>
 }
@@ -24,12 +25,12 @@ type Attempt = {
 const TIMEOUTS_MS = [100, 400, 1_500, 6_000]
 
 export class Errand {
-  /** Whether an attempt ended so that it may have happened, or may happen yet. */
+  /** Whether a failed attempt may have taken effect, or still may. */
   maybe = false
   readonly #dependencies: ErrandDependencies
   #attempt: Attempt | null = null
 
-  /** @param key null: it is not safe to ask again after an attempt that may have happened */
+  /** @param key the idempotency key; if null, retrying after an unknown outcome is unsafe */
   constructor(
     readonly wish: ClientRequest,
     readonly key: string | null,
@@ -38,22 +39,22 @@ export class Errand {
     this.#dependencies = dependencies
   }
 
-  /** Asks, or looks at what came of it. @returns null while there is nothing to tell; then it may be called again */
+  /** Sends an attempt, or polls the current one. @returns null while pending; after 'failed', the next call retries */
   step(): Outcome | 'failed' | null {
     if (this.#attempt === null) {
-      this.#ask()
+      this.#send()
       return null
     }
     const { node, life, watched } = this.#attempt
-    const broke = !node.alive || node.starts !== life
-    if (watched.ending === null && !broke) return null
+    const hasNodeDied = !node.alive || node.starts !== life
+    if (watched.ending === null && !hasNodeDied) return null
     this.#attempt = null
     if (watched.ending !== null && 'value' in watched.ending) return watched.ending.value
     if (watched.ending === null || watched.ending.error.outcome === 'unknown') this.maybe = true
     return 'failed'
   }
 
-  #ask(): void {
+  #send(): void {
     const { random, pick } = this.#dependencies
     const node = pick()
     if (node === undefined) return

@@ -1,16 +1,16 @@
-// What people ask for who think in countries, regions and hosts, in and around the network of the roamers: regions with hosts, reserved
-// CIDRs and what becomes of them, tags of many, rules and shares.
+// Draws random commands of the /ipam API for the general-purpose clients (roamer.ts): regions and hosts, reserved CIDRs
+// and their conversion, bulk tagging, rules and shares.
 import { type Command, isSingleAddress, type Network } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
 import { drawAsker, holderOf } from './askers.js'
 import type { ClientRequest } from './errand.js'
 import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
 
-/** The first is around the network of the roamers; none is around that of the others. */
+/** The first contains the general-purpose clients' network. None contains that of the single-address clients. */
 const REGIONS = ['10.1.0.0/24', '10.1.1.0/24', '10.1.2.0/24'] as const
 /** Reserved before its region exists, so that the region has to adopt it. */
 const INSIDE_LAST_REGION = '10.1.2.16/28'
-/** With as many nobody asks for the next one of a country. */
+/** With this many regions, clients stop asking for a country's next free region. */
 const REGIONS_MAX = 4
 const RESERVED_MS_MAX = 3_000
 const plain = { description: null, tags: [] }
@@ -26,7 +26,7 @@ export class Ipam {
     this.#world = world
   }
 
-  /** @param key names what is made. @returns null when there is nothing of the kind */
+  /** @param key used as the name of whatever is created @returns null if there is nothing to act on */
   draw(key: string): ClientRequest | null {
     const dice = this.#world.random()
     if (dice < 0.2) return this.#convert(key)
@@ -47,10 +47,10 @@ export class Ipam {
     if (dice < 0.83) return this.#updateHost(key)
     if (dice < 0.93) return this.#tag()
     if (dice < 0.95) return this.#country()
-    return this.#ofOneself(key)
+    return this.#shareOrRule(key)
   }
 
-  /** By whoever holds it, or by another. */
+  /** Converts or dismisses a reservation, as its holder or as someone else. */
   #convert(key: string): ClientRequest | null {
     const { random, pick } = this.#world
     const reservation = pick(activeReservations(this.#world))
@@ -68,7 +68,7 @@ export class Ipam {
     return { command, asker }
   }
 
-  /** A region, a part of a network, or an address of something that is reserved. */
+  /** Reserves a whole region, part of a network, or one address inside an existing reservation. */
   #reserve(uid: string): Command | null {
     const { random, pick } = this.#world
     const ttlMs = random() < 0.3 ? null : 1 + Math.floor(random() * RESERVED_MS_MAX)
@@ -109,7 +109,7 @@ export class Ipam {
     return { type: 'region.retire', id: region.id, ifRevision: null, cascade, reason: 'moved' }
   }
 
-  /** At times with a name that is another's, whatever the case of its letters. */
+  /** Creates two hosts. Sometimes one name duplicates an existing host's, ignoring case. */
   #hosts(key: string): Command | null {
     const { random, pick } = this.#world
     const region = pick(this.#regions())
@@ -126,15 +126,17 @@ export class Ipam {
     return { type: 'host.update', id: claim.id, ifRevision: this.#ifRevision(claim), set }
   }
 
-  /** At once or as a job; what is named may be gone, or none of the kind. */
+  /** Tags several items, immediately or as a job. An item may be gone or of the wrong type. */
   #tag(): Command | null {
     const { random, pick } = this.#world
     const isHost = random() < 0.6
-    const among: readonly { readonly id: number }[] = isHost
+    const candidates: readonly { readonly id: number }[] = isHost
       ? otherLiveClaims(this.#world)
       : this.#regions()
-    const found = [pick(among), pick(among), pick(among)].map(one => one?.id ?? 0)
-    const items = [...new Set(found)].map(id => ({ key: `key ${id}`, id }))
+    const pickedIds = [pick(candidates), pick(candidates), pick(candidates)].map(
+      one => one?.id ?? 0,
+    )
+    const items = [...new Set(pickedIds)].map(id => ({ key: `key ${id}`, id }))
     const work = {
       resourceType: isHost ? 'host' : 'region',
       operation: pick(['add', 'remove', 'replace'] as const) ?? 'add',
@@ -143,24 +145,24 @@ export class Ipam {
     return { type: random() < 0.5 ? 'tags.apply' : 'job.create', items, ...work }
   }
 
-  /** The one of all regions here loses some of its X, or gets them back. */
+  /** Shrinks or restores the range of second octets (the X in 10.X.Y.0/24) of the country that has the regions. */
   #country(): Command {
     const xLast = this.#world.random() < 0.5 ? 30 : 31
     return { type: 'country.update', code: 'US', ifRevision: null, set: { xLast } }
   }
 
-  #ofOneself(key: string): Command | null {
+  #shareOrRule(key: string): Command | null {
     const { random, pick } = this.#world
     const region = pick(this.#regions())
     if (region === undefined) return null
     const { id: resourceId } = region
     if (random() < 0.5) {
-      const about = { resourceType: 'region', resourceId, description: null } as const
-      return { type: 'share.create', token: `of-a-share-${key}`, ...about, ttlMs: 1_000 }
+      const resource = { resourceType: 'region', resourceId, description: null } as const
+      return { type: 'share.create', token: `of-a-share-${key}`, ...resource, ttlMs: 1_000 }
     }
     const watched = { resourceType: 'region', resourceIds: [resourceId] } as const
-    const told = { channels: ['in_app'], severity: 'warning' } as const
-    return { type: 'rule.create', name: key, threshold: 300, ...watched, ...told }
+    const notification = { channels: ['in_app'], severity: 'warning' } as const
+    return { type: 'rule.create', name: key, threshold: 300, ...watched, ...notification }
   }
 
   #ifRevision({ revision }: { readonly revision: number }): number | null {

@@ -1,5 +1,5 @@
-// What people of an office ask for in the network of the roamers: subnets with gateways, reservations, what is said of an
-// allocation besides, users.
+// Draws random commands of the /api endpoints (office network management) for the general-purpose clients (roamer.ts):
+// subnets with gateways, reservations, allocation details and users.
 import {
   type AllocationFacts,
   type Command,
@@ -25,15 +25,15 @@ export class Office {
     this.#world = world
   }
 
-  /** @param key names what is made. @returns null when there is nothing of the kind */
+  /** @param key used as the name of whatever is created @returns null if there is nothing to act on */
   draw(key: string): ClientRequest | null {
     const dice = this.#world.random()
-    if (dice < 0.13) return this.#reservationsEnd(key)
+    if (dice < 0.13) return this.#endReservation(key)
     const command = this.#command(dice, key)
     return command === null ? null : { command, asker: drawAsker(this.#world, command) }
   }
 
-  /** What a client says of an allocation besides; null = nothing. */
+  /** Random optional details for an allocation, or null for none. */
   facts(): { readonly facts: AllocationFacts } | null {
     const { random } = this.#world
     if (random() < 0.7) return null
@@ -51,18 +51,18 @@ export class Office {
     return this.#updateUser()
   }
 
-  /** Converted or cancelled, by whoever holds it or by another. */
-  #reservationsEnd(hostname: string): ClientRequest | null {
+  /** Allocates or cancels a reservation, as its holder or as someone else. */
+  #endReservation(hostname: string): ClientRequest | null {
     const { random, pick } = this.#world
     const reservation = pick(activeReservations(this.#world))
     if (reservation === undefined) return null
     const { id, networkId, family, first } = reservation
     if (networkId === null) return null
-    const rest = { description: null, tags: [], ttlMs: random() < 0.5 ? 1_000 : null }
+    const otherFields = { description: null, tags: [], ttlMs: random() < 0.5 ? 1_000 : null }
     const place = { ip: formatAddress(family, first) }
     const command: Command =
       random() < 0.6
-        ? { type: 'allocation.create', networkId, place, hostname, ...rest, ...this.facts() }
+        ? { type: 'allocation.create', networkId, place, hostname, ...otherFields, ...this.facts() }
         : { type: 'reservation.cancel', id, ifRevision: null, reason: 'not needed' }
     const isHolder = random() < 0.7
     const asker = isHolder
@@ -71,7 +71,7 @@ export class Office {
     return { command, asker }
   }
 
-  /** At times for ever, at times for less than no time. */
+  /** Reserves an address: sometimes without expiry, sometimes with an expiry in the past. */
   #reserve(uid: string): Command | null {
     const { random, clock } = this.#world
     const network = this.#network()
@@ -82,7 +82,7 @@ export class Office {
     return { type: 'reservation.create', uid, vrf: 'default', ip, reason: null, expiresMs }
   }
 
-  /** A part of a network, or one that is there; at times around the gateway of that, and with the same. */
+  /** Makes a subnet of a network or of part of it, sometimes with that network's own gateway. */
   #subnet(): Command | null {
     const { random } = this.#world
     const network = this.#network()
@@ -95,15 +95,16 @@ export class Office {
     const start = first + (BigInt(Math.floor(random() * parts)) << bits)
     const part = { family, first: start, prefixLength }
     const dice = random()
-    const around = network.subnet?.gateway ?? null
-    const own = dice < 0.3 ? null : addressIn(this.#world, part)
-    const gateway = dice < 0.6 || around === null ? own : formatAddress(family, around)
+    const parentGateway = network.subnet?.gateway ?? null
+    const newGateway = dice < 0.3 ? null : addressIn(this.#world, part)
+    const gateway =
+      dice < 0.6 || parentGateway === null ? newGateway : formatAddress(family, parentGateway)
     const subnet = { gateway, vlanId: 7, location: null, customFields: { floor: 2 } }
     const described = { description: null, tags: ['office'] }
     return { type: 'subnet.create', vrf: 'default', cidr: formatCidr(part), ...described, subnet }
   }
 
-  /** Another gateway: often an address that somebody has. */
+  /** Changes the gateway, often to an address that is allocated. */
   #updateSubnet(): Command | null {
     const { random, pick } = this.#world
     const network = this.#network()
@@ -139,8 +140,11 @@ export class Office {
   #user(username: string): Command {
     const { random, pick } = this.#world
     const role = pick(roles) ?? 'manager'
-    const rest = { theme: 'light', passwordHash: `hash-${Math.floor(random() * 100)}` } as const
-    return { type: 'user.create', username, email: 'ann@example.com', role, ...rest }
+    const otherFields = {
+      theme: 'light',
+      passwordHash: `hash-${Math.floor(random() * 100)}`,
+    } as const
+    return { type: 'user.create', username, email: 'ann@example.com', role, ...otherFields }
   }
 
   #updateUser(): Command | null {

@@ -1,4 +1,5 @@
-// What is there beside the network of the roamers, for those who ask for something of it.
+// Lists what the general-purpose clients may act on: everything outside the network of the single-address clients
+// (`World.networkId`).
 import {
   type Allocation,
   type Cidr,
@@ -21,7 +22,7 @@ export function activeReservations({ observer }: World): readonly Reservation[] 
   return observer.ledger.space.reservations.filter(({ status }) => status === 'active')
 }
 
-/** Any of an IPv4 CIDR, edges too. */
+/** A random address of an IPv4 CIDR, including the first and the last. */
 export function addressIn({ random }: World, { family, first, prefixLength }: Cidr): string {
   const size = 2 ** (32 - prefixLength)
   return formatAddress(family, first + BigInt(Math.floor(random() * size)))

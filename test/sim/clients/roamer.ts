@@ -1,6 +1,6 @@
-// A client that does everything the ledger knows, in a network of its own: addresses, runs and blocks with leases, bulks,
-// networks in networks, deletes, and what an office (office.ts) and people of regions ask for (ipam.ts); under keys, with retries through any node. The slow
-// model says what it must be answered.
+// A general-purpose simulated client ("roamer") with a network of its own. It sends every kind of command: addresses,
+// ranges, blocks, leases, bulk commands, nested networks, deletes, and those drawn in office.ts and ipam.ts. It uses
+// idempotency keys and retries through any node. The observer checks its answers against a reference model.
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Allocation,
@@ -20,17 +20,17 @@ import { Office } from './office.js'
 type Place = CreateAllocationCommand['place']
 
 const GIVE_UP_RATE = 0.2
-const AGAIN_RATE = 0.15
-/** Without a key nothing is asked again that may have happened. */
+const RESEND_RATE = 0.15
+/** The fraction of requests without an idempotency key. They are not retried after an unknown outcome. */
 const KEYLESS_RATE = 0.2
 const OFFICE_RATE = 0.2
 const IPAM_RATE = 0.25
 const TTL_MS_MAX = 3_000
-/** Its lease is about to end, and to be told of, within seconds. */
+/** A lease that triggers an "expires soon" alert within seconds. */
 const LONG_LEASE_MS = ENDS_SOON_MS + 1_000
 
 export class Roamer {
-  /** Whether it wants nothing new any more, and gives nothing up. */
+  /** When set, the client starts no new requests and abandons none. */
   isFinishing = false
   readonly counts = { answered: 0, refused: 0, 'signed out': 0, 'asked again': 0, 'given up': 0 }
   readonly #name: string
@@ -39,9 +39,9 @@ export class Roamer {
   readonly #ipam: Ipam
   #errands = 0
   #errand: Errand | null = null
-  /** The errand is one that was answered already, so. */
-  #before: Outcome | null = null
-  /** Of errands that were given up and certainly did not happen. */
+  /** The first outcome, while a request that was already answered is being sent again. */
+  #firstOutcome: Outcome | null = null
+  /** The keys of abandoned requests that definitely did not take effect. */
   readonly #neverHappened: string[] = []
 
   constructor(name: string, world: World) {
@@ -63,7 +63,7 @@ export class Roamer {
     else this.#answered(this.#errand, ending)
   }
 
-  /** @returns what was done although it was said not to be */
+  /** @returns the requests that were applied although the client was told they had failed */
   findings(): readonly string[] {
     const { keys } = this.#world.observer.ledger
     return this.#neverHappened
@@ -74,37 +74,37 @@ export class Roamer {
   #begin(): void {
     const { random } = this.#world
     const key = `${this.#name}-${++this.#errands}`
-    const wish = this.#drawAny(key)
-    this.#before = null
-    if (wish !== null) this.#go(wish, random() < KEYLESS_RATE ? null : key)
+    const request = this.#drawAny(key)
+    this.#firstOutcome = null
+    if (request !== null) this.#send(request, random() < KEYLESS_RATE ? null : key)
   }
 
-  #go(wish: ClientRequest, key: string | null): void {
+  #send(request: ClientRequest, key: string | null): void {
     const { random, pickAsked } = this.#world
-    this.#errand = new Errand(wish, key, { random, pick: pickAsked })
+    this.#errand = new Errand(request, key, { random, pick: pickAsked })
   }
 
   #failed(errand: Errand): void {
-    const mayAsk = errand.key !== null || !errand.maybe
-    if (mayAsk && (this.isFinishing || this.#world.random() > GIVE_UP_RATE)) return
+    const mayRetry = errand.key !== null || !errand.maybe
+    if (mayRetry && (this.isFinishing || this.#world.random() > GIVE_UP_RATE)) return
     this.counts['given up'] += 1
-    if (!errand.maybe && errand.key !== null && this.#before === null)
+    if (!errand.maybe && errand.key !== null && this.#firstOutcome === null)
       this.#neverHappened.push(errand.key)
     this.#errand = null
   }
 
-  #answered({ wish, key }: Errand, outcome: Outcome): void {
+  #answered({ wish: request, key }: Errand, outcome: Outcome): void {
     const { random, findings } = this.#world
     this.counts[outcome.ok ? 'answered' : 'refused'] += 1
-    if (isOfTheAsker(outcome)) this.counts['signed out'] += 1
-    const before = this.#before
+    if (isAuthRefusal(outcome)) this.counts['signed out'] += 1
+    const firstOutcome = this.#firstOutcome
     this.#errand = null
-    this.#before = outcome
-    if (before !== null && !isSameAnswer(before, outcome))
+    this.#firstOutcome = outcome
+    if (firstOutcome !== null && !isSameAnswer(firstOutcome, outcome))
       findings.report(`${key} was answered otherwise the second time`)
-    if (key === null || before !== null || this.isFinishing || random() > AGAIN_RATE) return
+    if (key === null || firstOutcome !== null || this.isFinishing || random() > RESEND_RATE) return
     this.counts['asked again'] += 1
-    this.#go(wish, key)
+    this.#send(request, key)
   }
 
   #drawAny(key: string): ClientRequest | null {
@@ -215,13 +215,13 @@ export class Roamer {
   }
 }
 
-/** Whether he may not ask, whatever it was. */
-function isOfTheAsker(outcome: Outcome): boolean {
+/** Whether the caller was refused for lack of authentication or permission. */
+function isAuthRefusal(outcome: Outcome): boolean {
   return !outcome.ok && ['not-signed-in', 'not-permitted'].includes(outcome.refusal.code)
 }
 
-/** All but the revision, which is that of the answer's own entry; who may ask is asked each time. */
+/** Compares outcomes except for the revision, which is the retry's own. Authorization is checked anew each time. */
 function isSameAnswer(one: Outcome, other: Outcome): boolean {
-  if (isOfTheAsker(one) || isOfTheAsker(other)) return true
+  if (isAuthRefusal(one) || isAuthRefusal(other)) return true
   return isDeepStrictEqual({ ...one, revision: 0 }, { ...other, revision: 0 })
 }

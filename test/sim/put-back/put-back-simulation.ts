@@ -1,5 +1,5 @@
-// One seed of another kind: disks are put back to older copies of themselves, a few of them or all, under writers. No rule can
-// keep what no disk has any more; what must hold all the same is judged here.
+// A simulation in which some or all disks are restored from older backups ("put back") while clients write. Data that
+// no disk has any more cannot be saved; judge.ts checks what must hold regardless.
 import {
   allocate,
   GatewayCluster,
@@ -12,8 +12,8 @@ import { WorldTrace } from '../watch/trace.js'
 import { judge } from './judge.js'
 
 /**
- * Who is put back: nobody, fewer than half, anybody; or all in the end, from copies taken one after the other, and started
- * at once, or the newest only when the others have gone on without it.
+ * Which disks are restored: none, fewer than half, or any. The last two kinds restore all disks at the end, from
+ * backups taken one after another. The nodes then start together, or the newest starts after the others have moved on.
  */
 export type Kind = 'nobody' | 'minority' | 'anybody' | 'all-at-once' | 'newest-last'
 
@@ -31,43 +31,43 @@ const kinds: readonly Kind[] = [
 const FAULTY_MS = 6_000
 const STEP_MS = 40
 const SETTLED_MS = 8_000
-/** Copies of a node that are kept; the oldest gives way. */
+/** How many backups are kept. The oldest is dropped first. */
 const COPIES_MAX = 4
 
 export class PutBackSimulation {
   readonly kind: Kind
   readonly cluster: GatewayCluster
   readonly trace: WorldTrace
-  /** Hostnames of what was acknowledged. */
+  /** The hostnames of acknowledged allocations. */
   readonly acknowledged: string[] = []
   /** Nodes whose disk was put back at any time. */
   readonly putBack = new Set<GatewayNode>()
-  /** As they were when all were put back together; else empty. */
+  /** The backups from which all nodes were restored together; otherwise empty. */
   together: readonly Copy[] = []
   readonly #seed: number
   readonly #counts: Record<string, number> = {}
   readonly #copies: Copy[] = []
-  /** Conflicts of a node before its disk was last put back, and with it the note that it had stopped. */
-  readonly #forgiven = new Map<GatewayNode, number>()
+  /** How many conflicts a node had at its last restore. A restore also erases the on-disk note that it stopped. */
+  readonly #conflictsAtRestore = new Map<GatewayNode, number>()
   #networkId = 0
   #written = 0
 
   constructor(seed: number) {
     this.#seed = seed
     this.kind = kinds[seed % kinds.length] as Kind
-    const cuts = seed % 3 === 0
+    const compacts = seed % 3 === 0
     this.cluster = new GatewayCluster({
       seed,
       nodeIds: seed % 5 === 0 ? [1, 2, 3, 4, 5] : [1, 2, 3],
-      snapshots: cuts,
-      driver: cuts ? { compactEntries: 20, tailEntries: 5 } : {},
+      snapshots: compacts,
+      driver: compacts ? { compactEntries: 20, tailEntries: 5 } : {},
     })
     this.trace = new WorldTrace(() => this.cluster.clock.nowMs)
   }
 
-  /** It has found that it must not take part, and its disk says so: no daemon starts there. */
+  /** Whether the node found a history conflict and noted it on disk, so that a daemon would refuse to start. */
   hasStopped(node: GatewayNode): boolean {
-    return node.record.conflicts.length > (this.#forgiven.get(node) ?? 0)
+    return node.record.conflicts.length > (this.#conflictsAtRestore.get(node) ?? 0)
   }
 
   async run(): Promise<SeedReport> {
@@ -97,20 +97,24 @@ export class PutBackSimulation {
 
   #events(): Record<string, number> {
     const conflicts = this.cluster.nodes.flatMap(({ record }) => record.conflicts)
-    const of = (type: string) => conflicts.filter(conflict => conflict.type === type).length
-    return { 'nodes that forgot': of('forgot'), 'other histories': of('another-history') }
+    const countOfType = (type: string) =>
+      conflicts.filter(conflict => conflict.type === type).length
+    return {
+      'nodes that forgot': countOfType('forgot'),
+      'other histories': countOfType('another-history'),
+    }
   }
 
   async #underFaults(): Promise<void> {
     const { clock, random } = this.cluster
     for (let passedMs = 0; passedMs < FAULTY_MS; passedMs += STEP_MS) {
-      if (random() < 0.2) await this.#strike()
+      if (random() < 0.2) await this.#injectFault()
       if (random() < 0.5) this.#write()
       await clock.run(STEP_MS)
     }
   }
 
-  async #strike(): Promise<void> {
+  async #injectFault(): Promise<void> {
     const { network, nodes, random } = this.cluster
     const node = this.#pick(nodes)
     const dice = random()
@@ -148,7 +152,7 @@ export class PutBackSimulation {
     this.#count('disk put back', node)
     this.putBack.add(node)
     await putBack()
-    this.#forgiven.set(node, node.record.conflicts.length)
+    this.#conflictsAtRestore.set(node, node.record.conflicts.length)
   }
 
   #mayPutBack(node: GatewayNode): boolean {
@@ -157,7 +161,7 @@ export class PutBackSimulation {
     return this.kind === 'minority' && this.putBack.size < most
   }
 
-  /** As backups of machines are taken, one a night and all in turn; and then they are all restored, and started together. */
+  /** Backs up the nodes one after another, as nightly backups do, then restores and starts them all. */
   async #putAllBack(): Promise<void> {
     const { clock, network, nodes } = this.cluster
     network.heal()
@@ -165,7 +169,7 @@ export class PutBackSimulation {
     await this.cluster.level()
     const copies: Copy[] = []
     for (const node of nodes) {
-      // The others will use the number of its term a second time.
+      // The last backup gets a newer term, whose number the other nodes will reuse after the restore.
       if (node === nodes.at(-1)) await this.#changeLeader()
       for (let count = 0; count < 3; count++) this.#write()
       await clock.run(100)
@@ -175,7 +179,7 @@ export class PutBackSimulation {
     this.together = copies
     for (const copy of copies) await this.#restore(copy)
     for (const node of nodes) {
-      if (node === nodes.at(-1) && this.kind === 'newest-last') await this.#goOn()
+      if (node === nodes.at(-1) && this.kind === 'newest-last') await this.#writeMore()
       await this.#start(node)
     }
   }
@@ -187,7 +191,7 @@ export class PutBackSimulation {
     await this.cluster.leader(leader.driver.status().term)
   }
 
-  async #goOn(): Promise<void> {
+  async #writeMore(): Promise<void> {
     await this.cluster.leader()
     for (let count = 0; count < 20; count++) {
       this.#write()
@@ -203,7 +207,7 @@ export class PutBackSimulation {
     await clock.run(SETTLED_MS)
   }
 
-  /** Through a node that leads, as far as it knows. */
+  /** Tries a write through a node that believes it is the leader. */
   async #takesWrites(): Promise<boolean> {
     const { clock, nodes } = this.cluster
     const leader = nodes.find(({ driver }) => driver.roleStatus().role === 'leader')

@@ -1,25 +1,27 @@
-// The time that entries carry: it never goes back, and no single clock that is off carries it away.
+// Checks the timestamps of log entries: they never go back, and a single wrong clock cannot pull them ahead.
 import type { ApplyEntry } from '../../../src/raft/index.js'
 import { check } from '../../raft/core/invariants.js'
 
 export type ClockWatchOptions = {
   /** True time, ms since 1970. */
   readonly nowMs: () => number
-  /** By how much a node's clock was ahead of it at most. */
+  /** The most that a node's clock has ever been ahead of true time. */
   readonly aheadMs: (nodeId: number) => number
 }
 
 export class ClockWatch {
   readonly #options: ClockWatchOptions
   #lastMs = 0
-  /** Time may be drawn so far ahead, and then goes on from there, whoever votes by then. */
+  /** How far ahead log time may be. It never shrinks: time continues from there even if the voters change. */
   #mayBeAheadMs = 0
 
   constructor(options: ClockWatchOptions) {
     this.#options = options
   }
 
-  /** @param voters of each membership by which it may have been stamped. @throws when its time cannot be */
+  /**
+   * @param voters the voters of each membership that may have timestamped the entry @throws if the time is impossible
+   */
   applied({ index, timeMs }: ApplyEntry, voters: readonly (readonly number[])[]): void {
     check(timeMs >= this.#lastMs, `entry ${index} is older than the one before it`)
     this.#lastMs = timeMs
@@ -31,7 +33,7 @@ export class ClockWatch {
     check(aheadMs <= 0, `entry ${index} is ${aheadMs} ms ahead of all clocks but one`)
   }
 
-  /** Of one voter alone its own. */
+  /** How far the second-fastest voter's clock is ahead; with a single voter, that voter's. */
   #secondFastest(voters: readonly number[]): number {
     const [fastest = 0, second = fastest] = voters.map(this.#options.aheadMs).sort((a, b) => b - a)
     return second

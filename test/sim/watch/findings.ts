@@ -1,4 +1,4 @@
-// What a simulated world did that it must never do; the first finding ends it.
+// Collects the invariant violations of a simulation. The first one ends the run.
 
 export class Findings {
   readonly list: string[] = []
@@ -14,7 +14,7 @@ export class Findings {
     this.onFinding(finding)
   }
 
-  /** What a check throws is a finding, and the node that was looked at goes on as if nobody had looked. */
+  /** Runs a check and records what it throws, so that the exception does not disturb the observed node. */
   guard(check: () => void): void {
     try {
       check()

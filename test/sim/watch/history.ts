@@ -1,20 +1,20 @@
-// What clients were told against real time: what ended before something began is before it in the log, and reads see it.
-// Histories for the linearizability checker are kept in the same place.
+// Checks responses against real time: a write that ended before a request began is earlier in the log, and a
+// linearizable read sees it.
 import { check } from '../../raft/core/invariants.js'
 
 export class History {
-  /** Highest revision that anyone was shown: what begins now must not fall behind it. */
+  /** The highest revision returned to any client so far. Requests that begin now must not see an older one. */
   shown = 0
   readonly counts = { writes: 0, linearizable: 0, weak: 0, none: 0, failed: 0 }
 
-  /** @param began `shown` when the request was made. @throws when the answer is from before that */
+  /** @param began the value of `shown` when the request began @throws unless the write's revision is higher */
   written(began: number, revision: number): void {
     this.counts.writes += 1
     check(revision > began, `a write was decided at ${revision}, behind ${began}, which had ended`)
     this.shown = Math.max(this.shown, revision)
   }
 
-  /** @param least what the reader had asked to see. @throws when it does not see that */
+  /** @param at `shown` when the read began, and the minimum revision it requested @throws if the read is too old */
   read(
     level: 'linearizable' | 'weak' | 'none',
     at: { readonly began: number; readonly least: number },

@@ -1,5 +1,5 @@
-// Every entry that any node applies in any of its lives, against the slow model of the ledger and against what the other
-// nodes made of it.
+// Checks every entry that any node applies, across restarts, against the ledger's simple reference model and against
+// the other nodes' outcomes.
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Allocation,
@@ -20,9 +20,9 @@ import { checkConversions, spaceLines, spaceOf } from './space-watch.js'
 
 type Applied = { readonly entry: ApplyEntry; readonly outcome: Outcome | null }
 
-/** States and spaces are compared at the multiples of this. */
+/** State hashes and address usage are compared at every index that is a multiple of this. */
 export const LOOK_EVERY = 25
-/** How much history there is, what is seen of alerts and told of, what one has for oneself: that the nodes agree is enough. */
+/** Commands that the model does not implement. For these it is enough that the nodes agree. */
 const notModelled: ReadonlySet<Command['type']> = new Set<Command['type']>([
   'prune',
   'alerts.review',
@@ -35,19 +35,19 @@ const notModelled: ReadonlySet<Command['type']> = new Set<Command['type']>([
   'rules.review',
   'personal.tidy',
 ])
-const all = { afterId: 0, limit: Number.MAX_SAFE_INTEGER }
+const singlePage = { afterId: 0, limit: Number.MAX_SAFE_INTEGER }
 
 export class LedgerWatch {
   readonly #model = new Model()
   /** By index, from 1 on. */
   readonly #applied: Applied[] = []
-  /** Live claims as of each index; [0] is before the first. */
+  /** The live allocations at each index, as text; [0] is before the first entry. */
   readonly #claims: string[] = ['']
   readonly #hashes = new Map<number, string>()
   readonly #spaces = new Map<number, readonly string[]>()
-  readonly #asked = new Map<Command['type'], number>()
+  readonly #commandCounts = new Map<Command['type'], number>()
 
-  /** The address book as of the newest applied entry. */
+  /** The cluster's member list as of the newest applied entry. */
   get book(): readonly Member[] {
     return [...(this.#model.members.book?.values() ?? [])]
   }
@@ -65,7 +65,7 @@ export class LedgerWatch {
     return this.#model.users.users
   }
 
-  /** Ids that are used up. */
+  /** The ids of removed nodes, which are never reused. */
   get removed(): ReadonlySet<number> {
     return this.#model.members.removed
   }
@@ -75,72 +75,72 @@ export class LedgerWatch {
     return this.#applied.length
   }
 
-  /** @param outcome null for entries that are no commands. @throws when it is not what it must be */
+  /** @param outcome null for entries that are not commands @throws if it differs from the model or another node */
   applied(nodeId: number, entry: ApplyEntry, outcome: Outcome | null): void {
     const known = this.#applied[entry.index - 1]
     if (known === undefined) {
       check(entry.index === this.index + 1, `node ${nodeId} applies ${entry.index} too early`)
       this.#applied.push({ entry, outcome })
-      this.#decide(entry, outcome)
+      this.#checkAgainstModel(entry, outcome)
       return
     }
     check(known.entry.term === entry.term, `node ${nodeId} applies another entry ${entry.index}`)
     check(
       isDeepStrictEqual(known.outcome, outcome),
-      `node ${nodeId} decided ${entry.index} otherwise: ${text(outcome)}, not ${text(known.outcome)}`,
+      `node ${nodeId} decided ${entry.index} otherwise: ${outcomeText(outcome)}, not ${outcomeText(known.outcome)}`,
     )
   }
 
-  /** @throws when nobody has applied that far: a snapshot is of what was committed */
+  /** Checks an installed snapshot. @throws if no node has applied that far, since a snapshot holds committed state */
   installed(nodeId: number, index: number): void {
     check(index <= this.index, `node ${nodeId} installs a state of ${index}, which nobody applied`)
   }
 
-  /** @throws when another node, or this one in another life, had another state at that index */
+  /** @throws if another node, or this one before a restart, had a different state at that index */
   hashed(nodeId: number, index: number, hash: string): void {
     const known = this.#hashes.get(index) ?? hash
     check(known === hash, `the state of node ${nodeId} at ${index} is not that of the others`)
     this.#hashes.set(index, hash)
   }
 
-  /** A client was told so. @throws unless it was decided so */
+  /** Checks a client's response. @throws unless it is the outcome applied at that revision */
   answered(outcome: Outcome): void {
     const decided = this.#applied[outcome.revision - 1]?.outcome
     check(
       isDeepStrictEqual(decided, outcome),
-      `a client was answered ${text(outcome)}, and ${text(decided)} was decided there`,
+      `a client was answered ${outcomeText(outcome)}, and ${outcomeText(decided)} was decided there`,
     )
   }
 
-  /** A node's live claims were read as of that index. @throws unless the model had the same */
+  /** Checks a node's live allocations at that index. @throws unless the model had the same */
   read(nodeId: number, index: number, claims: readonly Allocation[]): void {
     const expected = this.#claims[index]
-    const found = claimsText(claims)
-    check(found === expected, `node ${nodeId} shows ${found} at ${index}, not ${expected}`)
+    const actual = claimsText(claims)
+    check(actual === expected, `node ${nodeId} shows ${actual} at ${index}, not ${expected}`)
   }
 
-  /** @throws when addresses are not whose they are in the model at that index, or two have one */
+  /** @throws if the node's address usage differs from the model's at that index, or an address is used twice */
   sees(nodeId: number, index: number, reads: Reads): void {
     const isNewest = index === this.index
     const expected = this.#spaces.get(index) ?? (isNewest ? spaceLines(this.space) : null)
     if (expected === null) return
-    const found = spaceOf(reads)
-    const count = Math.max(found.length, expected.length)
+    const actual = spaceOf(reads)
+    const count = Math.max(actual.length, expected.length)
     for (let at = 0; at < count; at += 1)
       check(
-        found[at] === expected[at],
-        `node ${nodeId} has at ${index} ${found[at]}, not ${expected[at]}`,
+        actual[at] === expected[at],
+        `node ${nodeId} has at ${index} ${actual[at]}, not ${expected[at]}`,
       )
   }
 
-  /** What was ever acknowledged, in every particular. @throws when a node that is level has anything else */
+  /** Compares an up-to-date node with the model, field by field. @throws on any difference */
   hasAll(nodeId: number, reads: Reads): void {
     const { networks, allocations, reservations } = this.space
     const { jobs } = this.#model.tags
     const { countries } = this.#model.countries
-    const found = {
-      networks: reads.networkPage(DEFAULT_VRF_ID, all),
-      allocations: reads.allocationPage({ networkId: null, ended: true }, all),
+    const actual = {
+      networks: reads.networkPage(DEFAULT_VRF_ID, singlePage),
+      allocations: reads.allocationPage({ networkId: null, ended: true }, singlePage),
       reservations: reservations.map(({ id }) => reads.reservation(id)),
       users: reads.identities().users(),
       countries: reads.regions.countries(),
@@ -149,20 +149,20 @@ export class LedgerWatch {
     const expected = { networks, allocations, reservations, users: this.users, countries, jobs }
     for (const [what, rows] of Object.entries(expected))
       check(
-        isDeepStrictEqual(found[what as keyof typeof found], rows),
+        isDeepStrictEqual(actual[what as keyof typeof actual], rows),
         `the ${what} of node ${nodeId} are not those of the model`,
       )
-    checkConversions(reservations, found.allocations)
+    checkConversions(reservations, actual.allocations)
   }
 
-  /** What became of reservations, by status; users, gateways, and what the leader asked about alerts. */
+  /** Counters for the report: reservations by status, users, gateways, alert commands and so on. */
   tally(): Readonly<Record<string, number>> {
     const sums: Record<string, number> = {
       users: this.users.length,
       gateways: this.space.networks.filter(({ subnet }) => subnet?.gateway != null).length,
-      'reviews of alerts': this.#asked.get('alerts.review') ?? 0,
-      'alerts mailed': this.#asked.get('alert.mailed') ?? 0,
-      'regions retired': this.#asked.get('region.retire') ?? 0,
+      'reviews of alerts': this.#commandCounts.get('alerts.review') ?? 0,
+      'alerts mailed': this.#commandCounts.get('alert.mailed') ?? 0,
+      'regions retired': this.#commandCounts.get('region.retire') ?? 0,
       regions: this.space.networks.filter(({ region }) => region !== null).length,
       'tag jobs': this.#model.tags.jobs.length,
     }
@@ -171,18 +171,18 @@ export class LedgerWatch {
     return sums
   }
 
-  #decide(entry: ApplyEntry, outcome: Outcome | null): void {
+  #checkAgainstModel(entry: ApplyEntry, outcome: Outcome | null): void {
     const request = entry.kind === 'command' ? decodeRequest(entry.data) : null
     if (request !== null && request.idempotency !== null)
       this.keys.add(request.idempotency.scopeHash)
     const type = request?.command.type
-    if (type !== undefined) this.#asked.set(type, (this.#asked.get(type) ?? 0) + 1)
+    if (type !== undefined) this.#commandCounts.set(type, (this.#commandCounts.get(type) ?? 0) + 1)
     if (request !== null) {
-      const told = notModelled.has(request.command.type) ? outcome : null
-      const expected = this.#model.execute(request, entry.index, entry.timeMs, told)
+      const unmodelledOutcome = notModelled.has(request.command.type) ? outcome : null
+      const expected = this.#model.execute(request, entry.index, entry.timeMs, unmodelledOutcome)
       check(
         isDeepStrictEqual(expected, outcome),
-        `entry ${entry.index} was decided ${text(outcome)}, not ${text(expected)}`,
+        `entry ${entry.index} was decided ${outcomeText(outcome)}, not ${outcomeText(expected)}`,
       )
     }
     const live = this.#model.space.allocations.filter(({ status }) => status === 'allocated')
@@ -198,7 +198,7 @@ function claimsText(claims: readonly Allocation[]): string {
     .join(' ')
 }
 
-function text(outcome: Outcome | null | undefined): string {
+function outcomeText(outcome: Outcome | null | undefined): string {
   if (outcome === undefined || outcome === null) return 'nothing'
   const { revision, originalRevision } = outcome
   const what = outcome.ok ? resultText(outcome.result) : outcome.refusal.code

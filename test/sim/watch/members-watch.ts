@@ -1,11 +1,11 @@
-// Which memberships took force, and whether each entry was committed by a quorum of the one that counts: on synced disks
-// of voters, in both halves while joint, learners and removed nodes left out.
+// Tracks which memberships took effect, and checks that each committed entry is on the synced disks of a quorum of
+// voters: of both halves in a joint configuration, not counting learners or removed nodes.
 import { isDeepStrictEqual } from 'node:util'
 import type { Membership } from '../../../src/raft/core/index.js'
 import type { ApplyEntry } from '../../../src/raft/index.js'
 import { check, type ObservedNode } from '../../raft/core/invariants.js'
 
-/** What the leader may have appended between looking at a learner and asking for its promotion. */
+/** How many entries the leader may append between checking a learner's lag and proposing its promotion. */
 const PROPOSED_MEANWHILE = 20
 
 export class MembersWatch {
@@ -32,7 +32,7 @@ export class MembersWatch {
     return last.membership
   }
 
-  /** Of the memberships by one of which the newest entries came about. */
+  /** The voters of the last three memberships, one of which produced the newest entries. */
   get recentVoters(): readonly (readonly number[])[] {
     return this.#memberships
       .slice(-3)
@@ -43,7 +43,7 @@ export class MembersWatch {
     return this.#memberships.length - 1
   }
 
-  /** @throws when the entry is not where a quorum keeps it, or its membership is not what it must be */
+  /** @throws if the entry is not on a quorum of disks, or its membership is unsafe or differs between nodes */
   applied(nodeId: number, { index, term, membership }: ApplyEntry): void {
     if (index <= this.#lastIndex) {
       const known = this.#memberships.find(each => each.index === index)?.membership ?? null
@@ -54,18 +54,18 @@ export class MembersWatch {
       return
     }
     this.#lastIndex = index
-    this.#isKept(index, term, membership)
+    this.#checkOnQuorum(index, term, membership)
     if (membership === null) return
     check(
       quorumsMeet(this.membership, membership),
       `at ${index} a quorum of ${text(this.membership)} need not meet one of ${text(membership)}`,
     )
-    this.#wasClose(index, membership)
+    this.#checkLearnerLag(index, membership)
     this.#memberships.push({ index, membership })
   }
 
-  /** Whoever is promoted by the leader itself has nearly all of the log on its disk. */
-  #wasClose(index: number, { voters }: Membership): void {
+  /** A learner that the leader promotes automatically must have nearly the whole log on disk. */
+  #checkLearnerLag(index: number, { voters }: Membership): void {
     if (this.#lagMax === null) return
     for (const nodeId of voters) {
       if (!this.membership.learners.includes(nodeId)) continue
@@ -78,18 +78,19 @@ export class MembersWatch {
   }
 
   /**
-   * A leader counts by the membership that it has applied: the last one before the entry, or the one before that. Only
-   * what leaves a joint configuration is always counted by it, or the new half could begin without what the old one has.
+   * A leader counts by the membership it has applied: the last one before the entry, or the one before that. Only the
+   * entry that leaves a joint configuration must always be counted by that configuration; otherwise the new half could
+   * start without entries that the old half has.
    */
-  #isKept(index: number, term: number, membership: Membership | null): void {
+  #checkOnQuorum(index: number, term: number, membership: Membership | null): void {
     const holders = (ids: readonly number[]) =>
       ids.filter(id => this.#holds(this.#nodes.get(id), index, term))
     const isQuorum = ({ voters, votersOutgoing }: Membership) =>
       [voters, votersOutgoing].every(
         half => half.length === 0 || holders(half).length * 2 > half.length,
       )
-    const leaves = this.membership.votersOutgoing.length > 0 && membership !== null
-    const counted = this.#memberships.slice(leaves ? -1 : -2).map(each => each.membership)
+    const leavesJoint = this.membership.votersOutgoing.length > 0 && membership !== null
+    const counted = this.#memberships.slice(leavesJoint ? -1 : -2).map(each => each.membership)
     check(
       counted.some(isQuorum),
       `entry ${index} of term ${term} is committed, and only ${holders([...this.#nodes.keys()]).join(', ')} of ${text(this.membership)} keep it`,
@@ -106,7 +107,7 @@ export function membersOf({ voters, votersOutgoing, learners }: Membership): rea
   return [...new Set([...voters, ...votersOutgoing, ...learners])]
 }
 
-/** Tried out over all sets of nodes: there are few. */
+/** Whether every quorum of `before` overlaps every quorum of `after`, by brute force over all subsets of nodes. */
 function quorumsMeet(before: Membership, after: Membership): boolean {
   const ids = [...new Set([...membersOf(before), ...membersOf(after)])]
   const sets = Array.from({ length: 2 ** ids.length }, (_, bits) =>
@@ -115,15 +116,15 @@ function quorumsMeet(before: Membership, after: Membership): boolean {
   // Two quorums miss each other exactly when one lies in what the other leaves out.
   return !sets.some(
     set =>
-      decides(before, set) &&
-      decides(
+      containsQuorum(before, set) &&
+      containsQuorum(
         after,
         ids.filter(id => !set.includes(id)),
       ),
   )
 }
 
-function decides({ voters, votersOutgoing }: Membership, set: readonly number[]): boolean {
+function containsQuorum({ voters, votersOutgoing }: Membership, set: readonly number[]): boolean {
   return [voters, votersOutgoing].every(
     half => half.length === 0 || half.filter(id => set.includes(id)).length * 2 > half.length,
   )

@@ -1,4 +1,4 @@
-// One life of a node as the invariants see it, and the core that lets itself be looked at.
+// Exposes a running node's Raft core and disk to the invariant checks.
 import { RaftNode, type Ready, type Wanted, type Write } from '../../../src/raft/core/index.js'
 import type { ObservedNode } from '../../raft/core/invariants.js'
 import type { MemoryDisk } from '../../support/memory-log-store.js'
@@ -10,7 +10,7 @@ export type NodeViewDependencies = {
   readonly onReady: (view: NodeView, ready: Ready) => void
 }
 
-/** The production core; whoever made it is shown each Ready. */
+/** The production core, extended to show each Ready (its batch of output) to the view. */
 export class ObservedCore extends RaftNode {
   view: NodeView | null = null
 
@@ -54,7 +54,7 @@ export class NodeView implements ObservedNode {
     return this.#dependencies.log.syncedTermAt(index)
   }
 
-  /** Written or being written; undefined when it is neither, or cut off. */
+  /** The term of an entry that is on disk or being written; undefined if it is neither, or was truncated. */
   termAt(index: number): number | undefined {
     const first = this.write?.entries[0]
     if (first === undefined || index < first.index) return this.durableTermAt(index)

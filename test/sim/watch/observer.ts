@@ -1,5 +1,4 @@
-// Everything that looks at a simulated world and says when it breaks a promise. README.md lists what is
-// watched, and where.
+// Runs all invariant checks on a simulated cluster. test/sim/README.md lists them.
 import type {
   Membership,
   Message,
@@ -19,12 +18,12 @@ import type { NodeView } from './node-view.js'
 import type { Trace } from './trace.js'
 import { WebhookWatch } from './webhook-watch.js'
 
-/** How a node's core stood when it was last looked at. */
+/** A node's role, term and commit index when it was last checked. */
 type Committed = Pick<RaftNodeStatus, 'role' | 'term' | 'commit'> & { readonly view: NodeView }
 
 export type ObserverOptions = {
   readonly founders: Membership
-  /** How far behind a learner may be that is promoted; null = it is not asked. */
+  /** The most that a learner may lag when it is promoted; null turns the check off. */
   readonly lagMax: number | null
   readonly clocks: ClockWatchOptions
 }
@@ -37,9 +36,9 @@ export class Observer {
   readonly members: MembersWatch
   /** Terms that had a leader. */
   readonly led = new Set<number>()
-  /** Nodes that know in their present life that they were removed. */
+  /** Nodes that have learned, since their last start, that they were removed. */
   readonly retired = new Set<NodeId>()
-  /** Votes that wait for the disk: a node that learns meanwhile that it was removed still sends them, which does no harm. */
+  /** Votes waiting for the disk. A node that learns of its removal meanwhile still sends them, which is harmless. */
   readonly #votesUnderWay = new Set<string>()
   readonly #clocks: ClockWatch
   readonly #raft: Invariants
@@ -54,12 +53,12 @@ export class Observer {
     this.#findings = findings
     this.#trace = trace
     this.#clocks = new ClockWatch(clocks)
-    // Whether an entry is on a quorum is `members`' to say, which knows that memberships change.
+    // The quorum check is turned off here and left to `members`, which follows membership changes.
     this.#raft = new Invariants(this.views, false)
     this.members = new MembersWatch(founders, this.views, lagMax)
   }
 
-  /** 8 and 9: what it had promised on its disk, it knows. */
+  /** A restarted node must remember the term, vote and commit index on its disk. */
   started(view: NodeView): void {
     this.retired.delete(view.nodeId)
     this.#findings.guard(() => {
@@ -78,10 +77,11 @@ export class Observer {
     })
   }
 
+  /** Called with each Ready that a node's driver takes from its core. */
   took(view: NodeView, ready: Ready): void {
     if (!this.retired.has(view.nodeId))
       for (const message of ready.write?.messages ?? [])
-        if (isVote(message)) this.#votesUnderWay.add(nameOf(message))
+        if (isVote(message)) this.#votesUnderWay.add(keyOf(message))
     this.#findings.guard(() => {
       this.#raft.afterTake(view, ready)
       this.#raft.afterStep(view)
@@ -123,15 +123,15 @@ export class Observer {
     })
   }
 
-  /** 12: a removed node that knows it neither asks for votes nor gives any. */
+  /** A node that knows it was removed neither requests nor grants votes. */
   #staysQuiet(message: Message): void {
     const { from } = message
     if (!this.retired.has(from) || !isVote(message)) return
-    const wasUnderWay = this.#votesUnderWay.has(nameOf(message))
+    const wasUnderWay = this.#votesUnderWay.has(keyOf(message))
     check(wasUnderWay, `removed node ${from} takes part in an election`)
   }
 
-  /** 13: what a leader counts on is on that node's disk, unless a later term has overwritten it. */
+  /** A leader's match index for a peer is on that peer's disk, unless a later term has overwritten it. */
   #matchesAreKept(view: NodeView): void {
     const { role, term, progress } = view.core.status()
     if (role !== 'leader') return
@@ -145,21 +145,21 @@ export class Observer {
     }
   }
 
-  /** 5, and Raft §5.4.2: a leader's commit index moves to entries of its own term, and takes older ones with it. */
+  /** Raft §5.4.2: a leader only advances its commit index to entries of its own term. */
   #commitsOwnTerm(view: NodeView): void {
     const { role, term, commit } = view.core.status()
     const before = this.#commits.get(view.nodeId)
     this.#commits.set(view.nodeId, { view, role, term, commit })
     if (role !== 'leader' || before?.view !== view || before.role !== 'leader') return
     if (before.term !== term || before.commit === commit) return
-    const at = view.termAt(commit)
+    const entryTerm = view.termAt(commit)
     check(
-      at === undefined || at === term,
-      `leader ${view.nodeId} of ${term} commits up to ${commit}, which is of ${at}`,
+      entryTerm === undefined || entryTerm === term,
+      `leader ${view.nodeId} of ${term} commits up to ${commit}, which is of ${entryTerm}`,
     )
   }
 
-  /** 10: a leader begins no change before the last one is applied. */
+  /** A leader starts no membership change before the previous one is applied. */
   #onePendingChange(view: NodeView, { write }: Ready): void {
     const { role, term, applied } = view.core.status()
     if (role !== 'leader' || write === null) return
@@ -170,11 +170,11 @@ export class Observer {
   }
 }
 
-/** It asks for a vote, or gives one. */
+/** Whether the message requests or grants a vote. */
 function isVote(message: Message): boolean {
   return message.type === 'vote' || (message.type === 'vote-response' && message.granted)
 }
 
-function nameOf({ type, from, to, term }: Message): string {
+function keyOf({ type, from, to, term }: Message): string {
   return `${type} ${from} ${to} ${term}`
 }

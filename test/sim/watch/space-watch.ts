@@ -1,5 +1,5 @@
-// Whose the addresses are in a node's state, in rows and in memory, against the slow model: reservations and gateways
-// beside claims, and the figures of every network.
+// Compares who occupies each address in a node's state (rows and in-memory structures) with the reference model:
+// allocations, reservations, gateways, and the statistics of every network.
 import {
   type Allocation,
   DEFAULT_VRF_ID,
@@ -23,7 +23,7 @@ type Taken = {
   readonly isBlock: boolean
 }
 
-/** What the model has, one line for each network. */
+/** The model's address usage, one line per network. */
 export function spaceLines(space: ModelSpace): readonly string[] {
   return [...space.networks].sort(byId).map(network => {
     const cells = space.cells(network)
@@ -34,18 +34,20 @@ export function spaceLines(space: ModelSpace): readonly string[] {
   })
 }
 
-/** The same of a node. @throws when two have one address */
+/** A node's address usage, in the format of `spaceLines`. @throws if an address is used twice */
 export function spaceOf(reads: Reads): readonly string[] {
   const networks = [...reads.networksInTreeOrder(DEFAULT_VRF_ID)].sort(byId)
   const occupants = networks.map(network => occupantsOf(reads, network))
-  const taken = occupants.map(some => some.filter(one => !isNested(one, some)).map(takenBy))
-  for (const some of taken) checkTakenOnce(some)
-  // Networks in a block give its addresses away once more; nothing else does.
+  const taken = occupants.map(ofNetwork =>
+    ofNetwork.filter(one => !isNested(one, ofNetwork)).map(takenBy),
+  )
+  for (const ofNetwork of taken) checkTakenOnce(ofNetwork)
+  // Only blocks may overlap across networks: a network inside a block hands out its addresses again.
   checkTakenOnce(taken.flat().filter(({ isBlock }) => !isBlock))
   return networks.map((network, at) => {
     const statistics = reads.statistics(network.id)
     if (statistics === null) throw new Error(`network ${network.id} has no figures`)
-    const kept = new Map((occupants[at] ?? []).flatMap(keptBy))
+    const kept = new Map((occupants[at] ?? []).flatMap(reservedAddresses))
     const inOrder = [...kept].sort(([one], [other]) => (one < other ? -1 : 1))
     return lineOf(
       network,
@@ -55,7 +57,10 @@ export function spaceOf(reads: Reads): readonly string[] {
   })
 }
 
-/** Each that was converted became a region or one allocation, there and then, and no other did. @throws otherwise */
+/**
+ * Every converted reservation, and no other, became a region or one allocation of that address at that time. @throws
+ * otherwise
+ */
 export function checkConversions(
   reservations: readonly Reservation[],
   allocations: readonly Allocation[],
@@ -70,9 +75,9 @@ export function checkConversions(
     check(!known.has(allocationId), `allocation ${allocationId} comes of two reservations`)
     known.add(allocationId)
     const found = allocations.find(each => each.id === allocationId)
-    const isThat = found?.first === first && found.last === first && found.allocatedMs === endedMs
+    const isMatch = found?.first === first && found.last === first && found.allocatedMs === endedMs
     check(
-      isThat,
+      isMatch,
       `reservation ${id} became ${allocationId}, which is not that address, or not then`,
     )
   }
@@ -84,20 +89,21 @@ function occupantsOf(reads: Reads, network: Network): readonly Occupant[] {
   return reads.occupants(network.id, network.first, lastAddress(network), 1_000)
 }
 
-/** An address in a CIDR of the same holder: the one nesting of reservations. */
+/** Whether this is a reserved address inside a reserved CIDR of the same holder, the only overlap allowed. */
 function isNested(occupant: Occupant, others: readonly Occupant[]): boolean {
   if (occupant.kind !== 'reservation' || !isSingleAddress(occupant.reservation)) return false
   const { first, holder, holderId } = occupant.reservation
   return others.some(other => {
     if (other.kind !== 'reservation' || isSingleAddress(other.reservation)) return false
     const range = networkRange(other.reservation)
-    const isHis = other.reservation.holder === holder && other.reservation.holderId === holderId
-    return isHis && range.first <= first && first <= range.last
+    const hasSameHolder =
+      other.reservation.holder === holder && other.reservation.holderId === holderId
+    return hasSameHolder && range.first <= first && first <= range.last
   })
 }
 
-/** Of what is no claim: its addresses; one that is reserved itself is its own reservation's. What covers others comes before them. */
-function keptBy(occupant: Occupant): readonly (readonly [bigint, Reservation | null])[] {
+/** The addresses of a gateway or reservation. CIDRs come first, so a nested single address overrides its entry. */
+function reservedAddresses(occupant: Occupant): readonly (readonly [bigint, Reservation | null])[] {
   if (occupant.kind === 'gateway') return [[occupant.address, null]]
   if (occupant.kind !== 'reservation') return []
   const { first, last } = rangeOfOccupant(occupant)

@@ -1,10 +1,10 @@
-// `ipam check` on a state as it would stand on a disk.
+// Writes a serialized state to a temporary file and runs the checks of `ipam check` on it.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { checkStateFile } from '../../../src/store/index.js'
 
-/** @returns what it finds */
+/** @returns the problems found */
 export function checkImage(image: Uint8Array): readonly string[] {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-simulated-'))
   try {

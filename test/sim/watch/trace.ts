@@ -1,7 +1,7 @@
 // What happened in one simulated world, in words, in the order of virtual time.
 
 export type Trace = {
-  /** @param who a node's number, or what else acts */
+  /** @param who a node id, or the name of another actor */
   add(who: number | string, what: string): void
 }
 

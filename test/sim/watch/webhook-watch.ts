@@ -1,5 +1,5 @@
-// What webhooks are told, against the Changes of every entry: each event was delivered, or given up after its attempts, in their order,
-// and no attempt counts twice.
+// Checks webhook deliveries against the history of changes: every event is delivered in order or given up after the
+// maximum number of attempts, and no attempt is counted twice.
 import {
   ATTEMPTS_MAX,
   type DeliveryAttempt,
@@ -14,20 +14,20 @@ import {
 import type { Reads } from '../../../src/store/index.js'
 import { check } from '../../raft/core/invariants.js'
 
-type Happened = HistoryPosition & { readonly events: readonly WebhookPayload[] }
-/** One of them, as one webhook is to hear of it. */
-type Told = HistoryPosition & { readonly event: WebhookEvent }
+type ChangeEvents = HistoryPosition & { readonly events: readonly WebhookPayload[] }
+/** A change, with the event that a particular webhook should receive for it. */
+type SubscribedEvent = HistoryPosition & { readonly event: WebhookEvent }
 
-const all = { skip: 0, limit: Number.MAX_SAFE_INTEGER }
+const singlePage = { skip: 0, limit: Number.MAX_SAFE_INTEGER }
 
 export class WebhookWatch {
-  /** Of every entry that was applied, in order. */
-  readonly #events: Happened[] = []
+  /** The events of all applied entries, in order. */
+  readonly #events: ChangeEvents[] = []
   #appliedTo = 0
-  /** The last entry at which a webhook's owner could not sign in: what happened until then may never be told. */
+  /** By webhook id: the last entry at which its owner could not sign in. Events up to there may never be sent. */
   readonly #mutedTo = new Map<number, number>()
 
-  /** @param reads of the node that is first to apply the entry, right then */
+  /** @param reads the state of the first node to apply the entry, right after it did */
   applied(index: number, reads: Reads): void {
     if (index <= this.#appliedTo) return
     const from = endOfEntry(this.#appliedTo)
@@ -42,18 +42,18 @@ export class WebhookWatch {
   }
 
   /**
-   * What is still to be told, as far as anybody tells it: not to those whose owner may not sign in, nor what history has forgotten, nor what
-   * is not due, since clocks that were turned back keep it waiting for up to an hour.
-   * @param nowMs by the cluster's clock
+   * The deliveries still outstanding. Excludes webhooks whose owner cannot sign in, events pruned from the history, and
+   * retries that are not due: a clock that was set back can delay those by up to an hour.
+   * @param nowMs the cluster's time
    */
   owed(reads: Reads, nowMs: number): readonly string[] {
-    const told = reads.webhooks.activeWebhooks().filter(({ isMuted }) => !isMuted)
-    return told.flatMap(({ webhook }) => {
+    const unmuted = reads.webhooks.activeWebhooks().filter(({ isMuted }) => !isMuted)
+    return unmuted.flatMap(({ webhook }) => {
       const attempts = attemptsOf(reads, webhook)
-      const later = reads.webhooks
+      const notDue = reads.webhooks
         .pendingDeliveries(webhook.id)
         .filter(({ dueMs }) => dueMs > nowMs)
-      const waits = new Set(later.map(({ position }) => textOf(position)))
+      const waits = new Set(notDue.map(({ position }) => textOf(position)))
       const mutedTo = this.#mutedTo.get(webhook.id) ?? 0
       return this.#eventsOf(webhook)
         .filter(({ revision }) => revision > mutedTo)
@@ -63,7 +63,7 @@ export class WebhookWatch {
     })
   }
 
-  /** @throws when something was told twice, out of order, or of no event */
+  /** @throws if an event was delivered twice or out of order, or an attempt has no event */
   inOrder(reads: Reads, webhookIds: readonly number[]): void {
     for (const id of webhookIds) {
       const webhook = reads.webhooks.webhook(id)
@@ -78,26 +78,26 @@ export class WebhookWatch {
 
   #checkAttempts(webhook: Webhook, attempts: readonly DeliveryAttempt[]): void {
     const events = new Map(this.#eventsOf(webhook).map(each => [textOf(each), each.event]))
-    const made = new Map<string, DeliveryAttempt[]>()
-    let lastFirst = { revision: 0, n: 0 }
+    const attemptsByEvent = new Map<string, DeliveryAttempt[]>()
+    let lastStarted = { revision: 0, n: 0 }
     for (const attempt of attempts) {
       const { position, event } = attempt
       const name = textOf(position)
-      const before = made.get(name) ?? []
+      const before = attemptsByEvent.get(name) ?? []
       const what = `attempt ${attempt.attempt} of ${name} for webhook ${webhook.id}`
       check(events.get(name) === event, `${what} is of no event`)
       check(attempt.attempt === before.length + 1, `${what} follows ${before.length}`)
       check(!before.some(isDelivered), `${what} follows a delivery`)
       if (attempt.attempt === 1) {
-        check(isBefore(lastFirst, position), `${what} follows ${textOf(lastFirst)}`)
-        lastFirst = position
+        check(isBefore(lastStarted, position), `${what} follows ${textOf(lastStarted)}`)
+        lastStarted = position
       }
-      made.set(name, [...before, attempt])
+      attemptsByEvent.set(name, [...before, attempt])
     }
   }
 
-  /** Nobody changes a webhook in these worlds: its revision is that of its making. */
-  #eventsOf({ events, revision }: Webhook): readonly Told[] {
+  /** The simulation never edits a webhook, so its revision is the one at which it was created. */
+  #eventsOf({ events, revision }: Webhook): readonly SubscribedEvent[] {
     return this.#events.flatMap(happened => {
       const event = subscribedEvent(happened.events, events)?.event
       return event === undefined || happened.revision <= revision ? [] : [{ ...happened, event }]
@@ -107,12 +107,12 @@ export class WebhookWatch {
 
 /** In the order in which they were recorded. */
 function attemptsOf(reads: Reads, { id }: Webhook): readonly DeliveryAttempt[] {
-  return [...reads.webhooks.attemptPage(id, all).rows].sort((a, b) => a.id - b.id)
+  return [...reads.webhooks.attemptPage(id, singlePage).rows].sort((a, b) => a.id - b.id)
 }
 
-function isSettled(event: Told, attempts: readonly DeliveryAttempt[]): boolean {
-  const made = attempts.filter(({ position }) => textOf(position) === textOf(event))
-  return made.some(isDelivered) || made.length === ATTEMPTS_MAX
+function isSettled(event: SubscribedEvent, attempts: readonly DeliveryAttempt[]): boolean {
+  const eventAttempts = attempts.filter(({ position }) => textOf(position) === textOf(event))
+  return eventAttempts.some(isDelivered) || eventAttempts.length === ATTEMPTS_MAX
 }
 
 function isDelivered({ statusCode }: DeliveryAttempt): boolean {

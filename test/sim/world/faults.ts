@@ -1,4 +1,4 @@
-// The fault menu: what can go wrong in a world, how it begins, and how it ends.
+// Injects faults into a simulated cluster, and ends them.
 
 import { encodeForwardFrame } from '../../../src/gateway/forward-frame.js'
 import type { Message } from '../../../src/raft/core/index.js'
@@ -8,27 +8,28 @@ import { changeMembership } from './membership.js'
 import type { SimulatedNode } from './sim-node.js'
 import type { World } from './world.js'
 
-/** What a node has that does not end by itself. */
-type Ailment = 'dead' | 'paused'
+/** A node's fault that lasts until it is explicitly ended. */
+type NodeFault = 'dead' | 'paused'
 
 const SLOW_DISK_MS = 80
 const CLOCK_OFF_MS = 10_000
 const HOUR_MS = 3_600_000
-/** Of the frames of snapshots, the largest part that is meddled with. */
+/** The highest fraction of snapshot frames that is tampered with. */
 const MEDDLED_MAX = 0.3
+/** The fraction of snapshot offers that announce a wrong index. */
 const MISANNOUNCED_RATE = 0.4
 
 export class Faults {
-  /** By kind: how often each struck. */
+  /** How often each kind of fault was injected. */
   readonly counts = new Map<FaultKind, number>()
   readonly #world: World
-  readonly #ailing = new Map<SimulatedNode, Ailment>()
-  /** Armed: the next message of this type takes its sender down. */
+  readonly #faulty = new Map<SimulatedNode, NodeFault>()
+  /** When set, the next node to send a vote or append message (respectively) crashes. */
   #trap: 'crash-while-voting' | 'crash-while-writing' | null = null
-  /** Armed: the next install that comes to this step takes its node down. */
+  /** The next node whose snapshot install reaches one of these steps crashes. */
   readonly #installTraps = new Set<InstallStep>()
   readonly #stops = new Set<Promise<void>>()
-  /** They fail when they are next written to; a restart finds them whole. */
+  /** Nodes whose disk fails on the next write. A restart repairs the disk. */
   readonly #brokenDisks = new Set<SimulatedNode>()
 
   constructor(world: World) {
@@ -37,19 +38,19 @@ export class Faults {
     const { onSend } = network
     network.onSend = (from, to, messages) => {
       onSend(from, to, messages)
-      this.#spring(from, messages)
+      this.#fireTrap(from, messages)
     }
     for (const node of world.nodes) node.onInstallStep = step => this.#atInstallStep(node, step)
   }
 
-  /** Mostly something begins, sometimes something ends. */
+  /** Usually starts a fault, and sometimes ends one. */
   async strike(): Promise<void> {
     const world = this.#world
     this.#endFailed()
     const node = world.pick(world.nodes.filter(each => each.starts > 0))
     if (node === undefined) return
-    if (this.#ailing.has(node)) {
-      await this.#cure(node)
+    if (this.#faulty.has(node)) {
+      await this.#recover(node)
       return
     }
     if (world.random() < 0.2) this.#healNetwork()
@@ -70,10 +71,10 @@ export class Faults {
       node.diskMs = 1
       node.streamFaults.rate = 0
       node.streamFaults.offerRate = 0
-      // Else a frame that was lost is waited for half a minute, as sometimes it shall be.
+      // Otherwise a lost frame costs a 30 s timeout, which some runs should still exercise.
       if (node.alive && random() < 0.8) node.streams?.breakAll()
     }
-    for (const node of [...this.#ailing.keys()]) await this.#cure(node)
+    for (const node of [...this.#faulty.keys()]) await this.#recover(node)
   }
 
   #healNetwork(): void {
@@ -108,10 +109,10 @@ export class Faults {
         this.#trap = kind
         return false
       case 'pause':
-        // By turns the process alone, and its whole machine.
+        // Alternates between pausing the process and suspending its whole machine.
         if (this.#countOf(kind) % 2 === 0) node.process.pause()
         else node.process.suspend()
-        this.#ailing.set(node, 'paused')
+        this.#faulty.set(node, 'paused')
         return true
       case 'isolate':
         network.isolate(node.nodeId)
@@ -130,7 +131,7 @@ export class Faults {
         leader.driver.transferLeadership(node.nodeId)
         return true
       case 'clock':
-        this.#turnClocks(node)
+        this.#skewClocks(node)
         return true
       case 'slow-disk':
         node.diskMs = 1 + Math.floor(random() * SLOW_DISK_MS)
@@ -159,8 +160,8 @@ export class Faults {
     }
   }
 
-  /** By turns on one node, on two, and on all, as when they follow the same wrong time server. */
-  #turnClocks(node: SimulatedNode): void {
+  /** Cycles through one, two and all nodes, as when they share a wrong time server. */
+  #skewClocks(node: SimulatedNode): void {
     const { random, nodes } = this.#world
     const spanMs = random() < 0.2 ? HOUR_MS : CLOCK_OFF_MS
     const offsetMs = Math.floor((random() - 0.5) * 2 * spanMs)
@@ -169,18 +170,18 @@ export class Faults {
     for (const each of [node, ...others.slice(0, count)]) each.turnClock(offsetMs)
   }
 
-  /** What was written and not synced stays in part, as chance has it. */
+  /** Stops the node. A random number of its unsynced writes survives. */
   #stop(node: SimulatedNode, how: 'crash' | 'power-cut'): void {
     const { random } = this.#world
     this.#brokenDisks.delete(node)
     const keep = (count: number) => Math.floor(random() * (count + 1))
-    this.#ailing.set(node, 'dead')
+    this.#faulty.set(node, 'dead')
     const stopped = node.stop(how === 'crash' ? 'kill' : 'power-cut', keep)
     this.#stops.add(stopped)
   }
 
-  /** Whoever asked for this lies in the middle of its work: the crash comes with the next event. */
-  #spring(from: number, messages: readonly Message[]): void {
+  /** Fires an armed trap. The sender is in the middle of its work, so the crash is scheduled as the next event. */
+  #fireTrap(from: number, messages: readonly Message[]): void {
     const trap = this.#trap
     if (trap === null) return
     const types =
@@ -203,16 +204,16 @@ export class Faults {
     await new Promise(() => {})
   }
 
-  /** A node whose disk failed has ended: its process goes, and is started again later. */
+  /** Stops the nodes that hit a fatal disk error. They are restarted later. */
   #endFailed(): void {
     for (const node of this.#world.living) if (node.failed) this.#stop(node, 'crash')
   }
 
-  async #cure(node: SimulatedNode): Promise<void> {
+  async #recover(node: SimulatedNode): Promise<void> {
     const { trace, findings } = this.#world
-    const ailment = this.#ailing.get(node)
-    this.#ailing.delete(node)
-    if (ailment === 'paused' && node.alive) {
+    const fault = this.#faulty.get(node)
+    this.#faulty.delete(node)
+    if (fault === 'paused' && node.alive) {
       trace.add(node.nodeId, 'goes on')
       node.process.resume()
     } else if (!node.alive) {
@@ -228,7 +229,7 @@ export class Faults {
   }
 }
 
-/** A gateway of a later program hands over a command in a format that nobody here can read. */
+/** Forwards a command in an unknown format to the leader, as a newer program version might. */
 function sendForeignCommand(node: SimulatedNode, leader: SimulatedNode | undefined): boolean {
   if (leader === undefined || leader === node || !node.alive) return false
   const commands = [{ sequence: 0, bytes: Uint8Array.of(99, 1, 2, 3) }]

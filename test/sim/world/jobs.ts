@@ -1,10 +1,11 @@
-// What a node does by itself, as the daemon has it: the leader's jobs, the care for the members, the word of removal.
+// Starts a simulated node's background jobs as the daemon does: the leader's jobs, membership changes, and noticing its
+// own removal.
 import { type ConnectedNode, LeaderJobs, MemberJob } from '../../../src/effects/index.js'
 import { startOfficeJobs } from './office-jobs.js'
 import type { SimulatedNode } from './sim-node.js'
 import { startWebhookJob } from './webhook-job.js'
 
-/** Shorter than the daemon's, as a world lives for seconds. */
+/** Shorter than the daemon's, because a simulation covers only seconds. */
 export const memberJobOptions = { everyMs: 50, stableMs: 300, lagMax: 20 } as const
 
 const retention = { keptMs: 86_400_000, rowsMax: 1_000_000 }
@@ -19,14 +20,15 @@ const leaderJobsOptions = {
 }
 const REMOVAL_EVERY_MS = 100
 
+/** What a node's jobs need to know about the rest of the cluster. */
 export type Company = {
-  /** Whether members follow the address book. */
+  /** Whether the leader changes the Raft membership to match the replicated member list. */
   readonly followsBook: boolean
   readonly nodes: () => readonly SimulatedNode[]
   readonly onRetired: (node: SimulatedNode) => void
 }
 
-/** To be called at each start of a node; a crash ends them with its timers. */
+/** Call at each start of a node. A crash ends the jobs along with the node's timers. */
 export function startJobs(node: SimulatedNode, company: Company): void {
   const { gateway, driver, process: clock, record, store } = node
   const { log } = record
@@ -40,7 +42,7 @@ export function startJobs(node: SimulatedNode, company: Company): void {
     hasDataToTidy: before => store.reads.personal.tidyWaits(before),
     kept: () => store.reads.kept(),
     past: {
-      // In the end every claim that was acknowledged is looked for.
+      // Ended allocations are kept, because the final check looks for every acknowledged one.
       canDelete: () => false,
       oldestRevision: () => store.reads.oldestRevision(),
       search: (range, limit) => store.reads.searchPast(range, limit),
@@ -57,24 +59,24 @@ export function startJobs(node: SimulatedNode, company: Company): void {
     gateway,
     raft: driver,
     addressBook: () => store.reads.cluster()?.members ?? null,
-    connected: () => company.nodes().flatMap(metAs),
+    connected: () => company.nodes().flatMap(asConnectedNode),
     clock,
     log,
   })
-  heedRemoval(node, company)
+  watchForRemoval(node, company)
 }
 
 export function raftAddress(nodeId: number): string {
   return `node-${nodeId}:7000`
 }
 
-function metAs({ nodeId, alive }: SimulatedNode): readonly ConnectedNode[] {
+function asConnectedNode({ nodeId, alive }: SimulatedNode): readonly ConnectedNode[] {
   const addresses = { raftAddress: raftAddress(nodeId), apiAddress: `node-${nodeId}:8000` }
   return alive ? [{ nodeId, dataUuid: `data-${nodeId}`, ...addresses, named: true }] : []
 }
 
-/** It reads so in its own state, or is told by a peer that it can reach. */
-function heedRemoval(node: SimulatedNode, { nodes, onRetired }: Company): void {
+/** Retires the node once its own state, or that of a reachable peer, says it was removed. */
+function watchForRemoval(node: SimulatedNode, { nodes, onRetired }: Company): void {
   const { nodeId, gateway, driver, process, world } = node
   const isRemoved = () =>
     nodes().some(
@@ -83,14 +85,14 @@ function heedRemoval(node: SimulatedNode, { nodes, onRetired }: Company): void {
         (other === node || world.network.connects(nodeId, other.nodeId)) &&
         other.store.reads.cluster()?.removed?.includes(nodeId),
     )
-  const look = (): void => {
+  const poll = (): void => {
     if (!isRemoved()) {
-      process.after(REMOVAL_EVERY_MS, look)
+      process.after(REMOVAL_EVERY_MS, poll)
       return
     }
     gateway.setAvailability('removed')
     driver.retire()
     onRetired(node)
   }
-  look()
+  poll()
 }

@@ -1,4 +1,4 @@
-// Who joins, is promoted or demoted, leaves and is replaced: one change at a time, asked of whoever leads.
+// Random Raft membership changes, proposed to the leader one at a time: add, promote, demote, remove and replace.
 import type { MembershipChange } from '../../../src/raft/core/index.js'
 import { RaftError } from '../../../src/raft/index.js'
 import type { World } from './world.js'
@@ -7,14 +7,14 @@ type Wanted = Pick<MembershipChange, 'transition' | 'changes'>
 
 const CHANGE_MS = 3_000
 
-/** Asks for one change that chance names; what becomes of it, the observer sees. @returns whether one was asked for */
+/** Proposes one random change; the observer checks the result. @returns whether a change was proposed */
 export async function changeMembership(world: World): Promise<boolean> {
   const leader = world.leaderNow()
   const wanted = drawChange(world)
   if (leader === undefined || wanted === null) return false
   for (const { type, nodeId } of wanted.changes) {
     const node = world.node(nodeId)
-    // Whoever has crashed comes back by itself.
+    // Only new nodes are started here. The fault injector restarts crashed ones.
     if (type !== 'remove' && node.starts === 0) await node.start()
   }
   const what = wanted.changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join(', ')
@@ -31,15 +31,15 @@ export async function changeMembership(world: World): Promise<boolean> {
 
 function drawChange(world: World): Wanted | null {
   const { voters, learners } = world.observer.members.membership
-  const strangers = world.nodes.filter(({ starts }) => starts === 0).map(({ nodeId }) => nodeId)
-  const [voter, learner, stranger] = [voters, learners, strangers].map(ids => world.pick(ids))
+  const newNodes = world.nodes.filter(({ starts }) => starts === 0).map(({ nodeId }) => nodeId)
+  const [voter, learner, newNode] = [voters, learners, newNodes].map(ids => world.pick(ids))
   const dice = world.random()
-  if (stranger !== undefined && dice < 0.35)
-    return { transition: 'auto', changes: [{ type: 'learner', nodeId: stranger }] }
+  if (newNode !== undefined && dice < 0.35)
+    return { transition: 'auto', changes: [{ type: 'learner', nodeId: newNode }] }
   if (learner !== undefined && dice < 0.6)
     return { transition: 'auto', changes: [{ type: 'voter', nodeId: learner }] }
   if (voter === undefined) return null
-  if (dice < 0.85) return replacement(world, voters, [...learners, ...strangers])
+  if (dice < 0.85) return replacement(world, voters, [...learners, ...newNodes])
   if (voters.length <= 3) return null
   return {
     transition: 'auto',
@@ -55,13 +55,13 @@ function replacement(
 ): Wanted | null {
   const count = Math.min(1 + Math.floor(world.random() * 3), others.length, voters.length)
   if (count === 0) return null
-  const come = shuffled(world, others).slice(0, count)
-  const go = shuffled(world, voters).slice(0, count)
+  const joining = shuffled(world, others).slice(0, count)
+  const leaving = shuffled(world, voters).slice(0, count)
   return {
     transition: 'implicit',
     changes: [
-      ...come.map(nodeId => ({ type: 'voter', nodeId }) as const),
-      ...go.map(nodeId => ({ type: 'remove', nodeId }) as const),
+      ...joining.map(nodeId => ({ type: 'voter', nodeId }) as const),
+      ...leaving.map(nodeId => ({ type: 'remove', nodeId }) as const),
     ],
   }
 }

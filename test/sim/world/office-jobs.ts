@@ -1,21 +1,21 @@
-// What the leader does for the office, as the daemon has it: it reviews alerts, and mails them to a server that takes everything.
+// Starts the leader's alert and mail jobs as the daemon does, with a fake mailer that accepts everything.
 
 import { AlertJob, MailJob } from '../../../src/effects/index.js'
 import type { Command } from '../../../src/ledger/index.js'
 import type { SimulatedNode } from './sim-node.js'
 
-/** Shorter than the daemon's, as a world lives for seconds. */
+/** Shorter than the daemon's, because a simulation covers only seconds. */
 const alertJobOptions = { everyMs: 400, pollMs: 100 } as const
 const mailJobOptions = { everyMs: 200, settleMs: 200, stopMs: 0, locale: 'en' } as const
 
-/** With these somebody is to be mailed to. */
+/** Settings that turn on alert mails. */
 export const mailSettings: Command<'settings.update'> = {
   type: 'settings.update',
   ifRevision: null,
   set: { smtpHost: 'mail.example.com', alertEmail: 'ann@example.com' },
 }
 
-/** To be called at each start of a node; a crash ends them with its timers. */
+/** Call at each start of a node. A crash ends the jobs along with the node's timers. */
 export function startOfficeJobs({
   gateway,
   driver,

@@ -1,5 +1,5 @@
-// A whole node that is watched: its core, what it applies, and what its clients are told. Its state file has checkpoints,
-// and its disk can be slow or break.
+// A simulated node whose Raft core, applied entries and client responses are all checked by the observer. Its state
+// file has checkpoints, and its disk can be slow or fail.
 
 import { GatewayError, type ReadContext, type SubmitContext } from '../../../src/gateway/index.js'
 import type { Allocation, Command, Outcome } from '../../../src/ledger/index.js'
@@ -35,7 +35,7 @@ export type SimNodeDependencies = {
 
 /** A state is some twenty pages of 4 KiB: many chunks, so that streams break in the middle. */
 const CHUNK_BYTES = 8 * 1024
-const never = new AbortController().signal
+const neverAborted = new AbortController().signal
 
 export class SimulatedNode extends GatewayNode {
   diskMs = 1
@@ -43,7 +43,7 @@ export class SimulatedNode extends GatewayNode {
   wallOffsetMaxMs = 0
   /** Snapshots that have replaced this node's state. */
   installs = 0
-  /** Stream by stream: what arrives of snapshots. */
+  /** Faults injected into the snapshot streams that this node receives. */
   readonly streamFaults: StreamFaults
   /** What a power cut leaves of the state file. */
   #durable: { readonly index: number; readonly image: Uint8Array | 'log' } = {
@@ -64,7 +64,7 @@ export class SimulatedNode extends GatewayNode {
     })
   }
 
-  /** The disk or an assertion failed in this life: the process ends. */
+  /** Whether a disk error or a failed assertion has been fatal since the last start. */
   get failed(): boolean {
     return this.alive && this.record.fatal.length > this.#fatalBefore
   }
@@ -77,7 +77,7 @@ export class SimulatedNode extends GatewayNode {
     startJobs(this, this.#dependencies.company)
   }
 
-  /** As the worker's: from now on the state up to here survives a power cut, and the log may be cut below it. */
+  /** Like a real checkpoint: the state so far now survives a power cut, and the log may be compacted up to it. */
   checkpoint(): void {
     this.#durable = { index: this.store.appliedIndex(), image: this.store.serialize() }
   }
@@ -87,14 +87,17 @@ export class SimulatedNode extends GatewayNode {
     await this.crash(how === 'kill' ? 'state' : this.#durable.image, keep)
   }
 
-  override async submit(command: Command, set: Partial<SubmitContext> = {}): Promise<Outcome> {
+  override async submit(
+    command: Command,
+    overrides: Partial<SubmitContext> = {},
+  ): Promise<Outcome> {
     const { observer, findings, trace } = this.#dependencies
     const began = observer.history.shown
-    const name = nameOf(command)
+    const name = describeCommand(command)
     trace.add(this.nodeId, `is asked: ${name}`)
     try {
       if (command.type !== 'genesis') this.#assertFounded()
-      const outcome = await super.submit(command, set)
+      const outcome = await super.submit(command, overrides)
       trace.add(this.nodeId, `answers: ${name} at ${outcome.revision}`)
       findings.guard(() => {
         observer.history.written(began, outcome.revision)
@@ -114,42 +117,42 @@ export class SimulatedNode extends GatewayNode {
     this.wallOffsetMaxMs = Math.max(this.wallOffsetMaxMs, offsetMs)
   }
 
-  /** Reads at a level, and looks at what the state shows in that moment. @returns the revision, and the live claims */
+  /** Reads at the given consistency level and checks the result. @returns the revision and the live allocations */
   async readAndLook(
     level: ReadContext['level'],
-    least: number,
+    minRevision: number,
   ): Promise<{ readonly revision: number; readonly claims: readonly Allocation[] }> {
     const { observer, findings } = this.#dependencies
     this.#assertFounded()
     const began = observer.history.shown
-    const revision = await super.read({ level, minRevision: least, timeoutMs: 1_000 })
-    // Its process ended in that very moment, and nobody hears the answer.
+    const revision = await super.read({ level, minRevision, timeoutMs: 1_000 })
+    // The process died at that very moment, so no client gets the response.
     if (!this.alive) throw new GatewayError('stopping', 'known', 'this node has stopped')
     const claims = this.#claims()
     findings.guard(() => {
-      observer.history.read(level, { began, least }, revision)
+      observer.history.read(level, { began, least: minRevision }, revision)
       observer.ledger.read(this.nodeId, this.store.appliedIndex(), claims)
     })
     return { revision, claims }
   }
 
   /**
-   * As the daemon's waiting room: whoever knows of no cluster says so at once. Else each request would wait here until its
-   * deadline, as nobody may ever add this node.
+   * Like the daemon, a node without a cluster refuses at once. Otherwise every request would wait until its deadline,
+   * since the node may never be added.
    */
   #assertFounded(): void {
     if (this.store.reads.cluster() !== null) return
     throw new GatewayError('waiting', 'known', 'this node waits to be added to a cluster')
   }
 
-  /** @throws when the claims are not those of the model at this node's index, or addresses are another's */
+  /** @throws if the allocations or the address usage differ from the model's at this node's index */
   look(): void {
     const { ledger } = this.#dependencies.observer
     ledger.read(this.nodeId, this.store.appliedIndex(), this.#claims())
-    this.#lookAtSpace()
+    this.#checkAddressUsage()
   }
 
-  #lookAtSpace(): void {
+  #checkAddressUsage(): void {
     const { ledger } = this.#dependencies.observer
     ledger.sees(this.nodeId, this.store.appliedIndex(), this.store.reads)
   }
@@ -183,7 +186,7 @@ export class SimulatedNode extends GatewayNode {
     )
   }
 
-  /** In small chunks, read as slowly as the disk is. */
+  /** Snapshots are read in small chunks, each with the disk's latency. */
   protected override snapshots(): SnapshotStore {
     const store = super.snapshots()
     return {
@@ -199,7 +202,7 @@ export class SimulatedNode extends GatewayNode {
     }
   }
 
-  /** It survives a power cut from now on. */
+  /** An installed snapshot is durable, so it counts as a checkpoint. */
   protected override stateInstalled({ index }: SnapshotMark): void {
     const { findings, observer, trace } = this.#dependencies
     if (!this.alive) return
@@ -213,7 +216,7 @@ export class SimulatedNode extends GatewayNode {
     })
   }
 
-  /** The store, applied up to where hashes are compared, one slice after the other. */
+  /** The store as a state machine that stops at every LOOK_EVERY-th index to have its state checked. */
   #watchedState(): StateMachine {
     const { store } = this
     let decided: readonly AppliedRequest[] = []
@@ -230,7 +233,7 @@ export class SimulatedNode extends GatewayNode {
       observer.webhooks.applied(store.appliedIndex(), store.reads)
       if (store.appliedIndex() % LOOK_EVERY !== 0) return
       this.hashState()
-      this.#dependencies.findings.guard(() => this.#lookAtSpace())
+      this.#dependencies.findings.guard(() => this.#checkAddressUsage())
     }
     return {
       get applied() {
@@ -244,18 +247,18 @@ export class SimulatedNode extends GatewayNode {
     }
   }
 
-  /** The hash is taken at once; that it differs from another's is told a moment later. */
+  /** The hash is taken at once; a mismatch with another node is reported asynchronously. */
   hashState(): void {
     const { observer, findings } = this.#dependencies
     void this.store.scans
-      .stateHash(never)
+      .stateHash(neverAborted)
       .then(({ appliedIndex, hash }) =>
         findings.guard(() => observer.ledger.hashed(this.nodeId, appliedIndex, hash)),
       )
   }
 }
 
-function nameOf(command: Command): string {
+function describeCommand(command: Command): string {
   if (command.type === 'allocation.create') return `an address for ${command.hostname}`
   if (command.type === 'allocation.release') return `release of ${command.id}`
   return command.type

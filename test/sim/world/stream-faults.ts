@@ -1,6 +1,6 @@
-// What goes wrong with a snapshot on its way: frames lost, doubled, swapped, damaged, of an earlier stream, or about another
-// state than the one they bring; streams that break in the middle. The connection itself would hide most of it; the
-// receiver must not have to rely on that.
+// Faults in snapshot transfers: frames that are lost, duplicated, swapped, corrupted or left over from an earlier
+// stream, offers that announce the wrong index, and streams that break. A real connection would prevent most of these,
+// but the receiver must not rely on that.
 import { Packr } from 'msgpackr'
 import { decodeOffer, encodeOffer } from '../../../src/raft/snapshots/frames.js'
 import type { Meddle } from '../../support/memory-streams.js'
@@ -17,16 +17,16 @@ export const meddlings = [
 
 export type Meddling = (typeof meddlings)[number]
 
-/** First elements of the frames: see `raft/snapshots/frames.ts`. */
+/** Frame types, the first element of each frame (see src/raft/snapshots/frames.ts). */
 const OFFER = 1
 const CHUNK = 2
 const packr = new Packr({ useRecords: false })
 
-/** What arrives at one node, in all its lives. */
+/** Tampers with the frames that one node receives, across its restarts. */
 export class StreamFaults {
-  /** Of all frames, the part that is meddled with. */
+  /** The fraction of frames that is tampered with. */
   rate = 0
-  /** The same for offers, which are too few to be hit at that rate. */
+  /** The rate for offers, which are too rare to be hit at `rate`. */
   offerRate = 0
   readonly #random: () => number
   readonly #onMeddle: (what: Meddling) => void
@@ -37,11 +37,11 @@ export class StreamFaults {
 
   constructor(
     random: () => number,
-    does: { readonly onMeddle: (what: Meddling) => void; readonly breakStreams: () => void },
+    hooks: { readonly onMeddle: (what: Meddling) => void; readonly breakStreams: () => void },
   ) {
     this.#random = random
-    this.#onMeddle = does.onMeddle
-    this.#breakStreams = does.breakStreams
+    this.#onMeddle = hooks.onMeddle
+    this.#breakStreams = hooks.breakStreams
   }
 
   readonly meddle: Meddle = frame => {
@@ -49,17 +49,17 @@ export class StreamFaults {
     this.#heldBack = null
     if (typeOf(frame) === OFFER) this.#isSpared = false
     const rate = typeOf(frame) === OFFER ? this.offerRate : this.rate
-    const strikes = !this.#isSpared && this.#random() < rate
-    const frames = strikes ? this.#changed(frame) : [frame]
+    const isHit = !this.#isSpared && this.#random() < rate
+    const frames = isHit ? this.#changed(frame) : [frame]
     if (typeOf(frame) === CHUNK && this.#random() < 0.3) this.#earlier = frame
     return held === null ? frames : [...frames, held]
   }
 
   #changed(frame: Uint8Array): readonly Uint8Array[] {
     const drawn = meddlings[Math.floor(this.#random() * meddlings.length)] ?? 'lost'
-    // There is one offer to many chunks.
+    // Offers are rare, so they always get the one fault that applies to them.
     const what = typeOf(frame) === OFFER ? 'misannounced' : drawn
-    // What is announced wrongly comes whole, so that it would be installed.
+    // The rest of a misannounced snapshot is left intact, so that only the wrong index can stop the install.
     this.#isSpared = what === 'misannounced'
     const changed = this.#change(what, frame)
     if (changed === null) return [frame]
@@ -67,7 +67,7 @@ export class StreamFaults {
     return changed
   }
 
-  /** null where it makes no sense: answers are few, and what is lost of them is waited for half a minute. */
+  /** null if the fault does not apply. Replies are spared: they are rare, and losing one costs a 30 s timeout. */
   #change(what: Meddling, frame: Uint8Array): readonly Uint8Array[] | null {
     if (typeOf(frame) === OFFER) return [misannounced(frame)]
     if (typeOf(frame) !== CHUNK) return null
@@ -106,9 +106,9 @@ function typeOf(frame: Uint8Array): unknown {
   return Array.isArray(values) ? values[0] : null
 }
 
-/** Says that the state stands one entry later than it does. */
+/** Rewrites an offer to announce an index one too high. */
 function misannounced(frame: Uint8Array): Uint8Array {
-  // Who it is from and to is the stream's, and not in the frame.
+  // Sender and receiver are not in the frame, so any ids will do.
   const { message, bytes, sha256 } = decodeOffer(frame, { from: 1, to: 2 })
   const mark = { ...message.snapshot, index: message.snapshot.index + 1 }
   return encodeOffer(message, { mark, bytes, sha256 })

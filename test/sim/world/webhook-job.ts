@@ -1,20 +1,20 @@
-// What the leader tells webhooks, as the daemon does, to receivers in memory that take what they are sent or refuse it, as chance has it.
+// Starts the leader's webhook job as the daemon does, with in-memory receivers that accept or refuse at random.
 import { WebhookJob, webhookJobDefaults } from '../../../src/effects/index.js'
 import { type Command, webhookEvents } from '../../../src/ledger/index.js'
 import type { SimulatedNode } from './sim-node.js'
 
-/** Shorter than the daemon's, as a world lives for seconds. */
+/** Shorter than the daemon's, because a simulation covers only seconds. */
 const webhookJobOptions = {
   ...webhookJobDefaults,
   ...{ everyMs: 20, syncMs: 100, settleMs: 100, batchMs: 5, stopMs: 0, retryMs: 100 },
   ...{ concurrency: 8, perHour: 100_000 },
 } as const
 
-/** Of the attempts, the part that comes to nothing. */
+/** The fraction of delivery attempts that fails. */
 const REFUSAL_RATE = 0.3
 const ANSWER_MS_MAX = 30
 
-/** Of whoever made the cluster: one that is told everything, and one of regions alone. */
+/** The first user's webhooks: one for all events, one for region events only. */
 export const webhookCommands: readonly Command<'webhook.create'>[] = [
   webhook('https://all.example.com', webhookEvents),
   webhook('https://regions.example.com', ['region.created', 'region.updated', 'region.retired']),
@@ -27,12 +27,12 @@ function webhook(
   return { type: 'webhook.create', url, secret: 'a secret', events, description: null }
 }
 
-/** To be called at each start of a node; a crash ends it with its timers. */
+/** Call at each start of a node. A crash ends the job along with the node's timers. */
 export function startWebhookJob(node: SimulatedNode): void {
   const { gateway, driver, process, record, store, world } = node
   const { random } = world
   const post = async () => {
-    // Who dies meanwhile never learns of it: what was sent is sent again.
+    // A node that dies during this delay never sees the response, so the event is sent again.
     await new Promise<void>(resolve => process.after(random() * ANSWER_MS_MAX, resolve))
     return random() < REFUSAL_RATE
       ? { statusCode: 503, error: 'answered with status 503' }

@@ -17,9 +17,9 @@ import { SimulatedNode } from './sim-node.js'
 import type { Meddling } from './stream-faults.js'
 import { webhookCommands } from './webhook-job.js'
 
-/** Small, so that addresses are given again and again, and run out. */
+/** The general-purpose clients' network. Small, so that addresses are reused and run out. */
 const ROAMING_CIDR = '10.1.0.0/26'
-const BEGINNING_MS = 20_000
+const SETUP_TIMEOUT_MS = 20_000
 /** The first user. */
 const asRoot: Asker = signedIn({ id: 1, username: 'root' }, 1, 'update')
 
@@ -27,14 +27,15 @@ export class World extends SimCluster<SimulatedNode> {
   readonly trace: WorldTrace
   readonly findings: Findings
   readonly observer: Observer
-  /** Of what was meddled with on the streams of snapshots, by kind. */
+  /** How often snapshot streams were tampered with, by kind of fault. */
   readonly meddled: ReadonlyMap<Meddling, number>
-  /** Of single addresses without an end; their history is searched for an order. */
+  /** The history of the single-address clients, which is checked for linearizability. */
   readonly claims = new ClaimsHistory(() => this.clock.nowMs)
-  /** Whether clients turn to members alone. */
+  /** Whether clients send requests only to members. */
   asksMembersOnly = false
+  /** The network of the single-address clients. */
   networkId = 0
-  /** Where everything else is asked for. */
+  /** The network of the general-purpose clients ("roamers"). */
   roamingId = 0
 
   constructor(readonly plan: Plan) {
@@ -76,7 +77,7 @@ export class World extends SimCluster<SimulatedNode> {
     this.network.onSend = (_from, _to, messages) => observer.sent(messages)
   }
 
-  /** Founders start, and make the cluster and its network, before anything goes wrong. */
+  /** Starts the founding nodes and sets up the cluster and its networks, before any fault is injected. */
   async begin(): Promise<void> {
     for (const node of this.nodes) if (this.plan.nodeIds.includes(node.nodeId)) await node.start()
     const leader = await this.leader()
@@ -88,14 +89,14 @@ export class World extends SimCluster<SimulatedNode> {
     }))
     const clusterUuid = 'b5c0c2f4-0000-4000-8000-000000000001'
     const genesis = { type: 'genesis', clusterId: 1, clusterUuid, members } as const
-    // As the daemon's: a new cluster goes by the newest rules.
+    // As in the daemon, a new cluster starts at the newest command version.
     const founded = leader.submit(genesis, { version: COMMAND_VERSION })
-    await this.outcome(founded, BEGINNING_MS)
+    await this.outcome(founded, SETUP_TIMEOUT_MS)
     const admin = { username: 'root', email: 'root@example.com', passwordHash: 'hash' }
-    await this.outcome(leader.submit({ type: 'user.bootstrap', ...admin }), BEGINNING_MS)
-    await this.outcome(leader.submit(mailSettings), BEGINNING_MS)
+    await this.outcome(leader.submit({ type: 'user.bootstrap', ...admin }), SETUP_TIMEOUT_MS)
+    await this.outcome(leader.submit(mailSettings), SETUP_TIMEOUT_MS)
     for (const command of webhookCommands)
-      await this.outcome(leader.submit(command, asRoot), BEGINNING_MS)
+      await this.outcome(leader.submit(command, asRoot), SETUP_TIMEOUT_MS)
     this.networkId = await this.#makeNetwork(leader, CLAIMS_CIDR)
     this.roamingId = await this.#makeNetwork(leader, ROAMING_CIDR)
     const { network } = this
@@ -103,7 +104,7 @@ export class World extends SimCluster<SimulatedNode> {
   }
 
   async #makeNetwork(leader: SimulatedNode, cidr: string): Promise<number> {
-    const outcome = await this.outcome(leader.submit(createNetwork(cidr)), BEGINNING_MS)
+    const outcome = await this.outcome(leader.submit(createNetwork(cidr)), SETUP_TIMEOUT_MS)
     if (outcome.ok && outcome.result.type === 'network') return outcome.result.network.id
     throw new Error('no network was made')
   }
@@ -112,7 +113,7 @@ export class World extends SimCluster<SimulatedNode> {
     return this.nodes.filter(node => node.alive)
   }
 
-  /** Whoever leads the newest term now. */
+  /** The current leader with the highest term. */
   leaderNow(): SimulatedNode | undefined {
     const leaders = this.living.filter(node => node.driver.roleStatus().role === 'leader')
     const term = (node: SimulatedNode) => node.driver.roleStatus().term
@@ -124,12 +125,13 @@ export class World extends SimCluster<SimulatedNode> {
     return membersOf(this.observer.members.membership).map(nodeId => this.node(nodeId))
   }
 
-  /** Whoever a client asks next, as chance has it; undefined when all are dead. */
+  /** A random running node for a client's next request; undefined if all are down. */
   readonly pickAsked = (): SimulatedNode | undefined => {
     const nodes = this.asksMembersOnly ? this.members() : this.nodes
     return this.pick(nodes.filter(({ alive }) => alive))
   }
 
+  /** Whether every member is running and has applied the whole log. */
   isLevel(): boolean {
     const members = this.members()
     if (members.some(node => !node.alive)) return false
@@ -137,7 +139,7 @@ export class World extends SimCluster<SimulatedNode> {
     return members.every(node => node.store.appliedIndex() === last)
   }
 
-  /** Configuration and address book are the same, and nobody is on its way in or out. */
+  /** Whether the Raft membership matches the replicated member list, with no node joining or leaving. */
   wishesAreTrue(): boolean {
     if (this.plan.members !== 'book') return true
     const { book } = this.observer.ledger

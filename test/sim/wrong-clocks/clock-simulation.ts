@@ -1,5 +1,5 @@
-// One seed of a third kind: clocks leap forward and back, on one node, on two or on all, processes are stopped and machines
-// suspended, for minutes or hours. Leases must last as long as they were given for, whatever the clocks say.
+// A simulation of wrong clocks: they jump forward and back on one, two or all nodes, and processes are paused or
+// machines suspended for minutes. Leases must last as long as requested regardless.
 import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from '../../effects/clock-world.js'
 import type { GatewayNode } from '../../support/gateway-cluster.js'
 import { seededRandom } from '../../support/sim-clock.js'
@@ -8,7 +8,7 @@ import { WorldTrace } from '../watch/trace.js'
 import { ERROR_MS, LeaseWatch } from './lease-watch.js'
 
 const ROUNDS = 8
-/** Until a leader is there again, and time has followed clocks that stay wrong. */
+/** Long enough for a new leader to be elected and for the cluster's time to follow clocks that stay wrong. */
 const SETTLED_MS = 3 * MINUTE_MS
 const LEASE_MIN_MS = 10 * MINUTE_MS
 const leaps = [MINUTE_MS, 9 * MINUTE_MS, 3 * HOUR_MS, 30 * DAY_MS] as const
@@ -18,7 +18,7 @@ export class ClockSimulation {
   readonly #random: () => number
   readonly #counts: Record<string, number> = {}
   readonly #trace: WorldTrace
-  #mostWereRight = true
+  #atMostOneWasWrong = true
   #world!: ClockWorld
   #leases!: LeaseWatch
 
@@ -56,22 +56,22 @@ export class ClockSimulation {
     const leaseMs = LEASE_MIN_MS * (1 + Math.floor(this.#random() * 3))
     await this.#leases.give(leaseMs)
     if (this.#random() < 0.5) this.#leap()
-    else await this.#standStill()
+    else await this.#freezeNodes()
     await this.#leases.run(SETTLED_MS)
-    await this.#lookAtTheTime()
+    await this.#checkClusterTime()
   }
 
-  /** One clock alone carries it nowhere. */
-  async #lookAtTheTime(): Promise<void> {
+  /** A single wrong clock must not move the cluster's time. */
+  async #checkClusterTime(): Promise<void> {
     const { nodes } = this.#world.cluster
-    this.#mostWereRight &&= nodes.filter(({ wallOffsetMs }) => wallOffsetMs !== 0).length <= 1
+    this.#atMostOneWasWrong &&= nodes.filter(({ wallOffsetMs }) => wallOffsetMs !== 0).length <= 1
     const errorMs = await this.#world.errorMs()
-    if (this.#mostWereRight && Math.abs(errorMs) > ERROR_MS)
+    if (this.#atMostOneWasWrong && Math.abs(errorMs) > ERROR_MS)
       this.#leases.findings.push(`time is ${errorMs / MINUTE_MS} min off, and one clock is`)
   }
 
   #leap(): void {
-    const nodes = this.#some()
+    const nodes = this.#pickNodes()
     const size = leaps[Math.floor(this.#random() * leaps.length)] ?? 0
     const leapMs = this.#random() < 0.5 ? size : -size
     const ids = nodes.map(({ nodeId }) => nodeId)
@@ -79,8 +79,8 @@ export class ClockSimulation {
     this.#count(`clocks off on ${ids.length} nodes`, `${ids}: ${leapMs / MINUTE_MS} min`)
   }
 
-  async #standStill(): Promise<void> {
-    const nodes = this.#some()
+  async #freezeNodes(): Promise<void> {
+    const nodes = this.#pickNodes()
     const isSuspended = this.#random() < 0.5
     const ids = nodes.map(({ nodeId }) => nodeId)
     const forMs = Math.ceil(this.#random() * 20) * MINUTE_MS
@@ -89,8 +89,8 @@ export class ClockSimulation {
     await this.#leases.standStill(nodes, forMs, isSuspended)
   }
 
-  /** One, two or all. */
-  #some(): readonly GatewayNode[] {
+  /** Picks one, two or all nodes at random. */
+  #pickNodes(): readonly GatewayNode[] {
     const { nodes } = this.#world.cluster
     const first = Math.floor(this.#random() * nodes.length)
     const count = 1 + Math.floor(this.#random() * nodes.length)

@@ -5,9 +5,9 @@ import type { GatewayNode } from '../../support/gateway-cluster.js'
 type Lease = { readonly id: number; readonly fromMs: number; readonly forMs: number }
 
 const STEP_MS = 20_000
-/** Time is drawn to the clocks by a hundredth, and a node that stood still may be behind by one quiet minute. */
+/** The tolerated error: cluster time converges on the clocks at 1 %, and a paused node may lag by one idle minute. */
 export const ERROR_MS = 2 * MINUTE_MS
-/** An election, and the leader's next look for what has ended. */
+/** How late a lease may end: the time for an election and the leader's next expiry scan. */
 const LATE_MS = 2 * MINUTE_MS
 
 export class LeaseWatch {
@@ -33,11 +33,11 @@ export class LeaseWatch {
   async run(durationMs: number): Promise<void> {
     for (let passedMs = 0; passedMs < durationMs; passedMs += STEP_MS) {
       await this.#world.run(STEP_MS)
-      this.#look()
+      this.#checkLeases()
     }
   }
 
-  /** If all stood still at once nobody has missed a leader, and there is no election. */
+  /** Pauses or suspends the nodes. If all are frozen together, none misses the leader, so there must be no election. */
   async standStill(
     nodes: readonly GatewayNode[],
     forMs: number,
@@ -53,16 +53,16 @@ export class LeaseWatch {
     const after = (await cluster.leader()).driver.status().term
     if (nodes.length === cluster.nodes.length && after !== term)
       this.findings.push(`all stood still for ${forMs / MINUTE_MS} min, and elected a leader anew`)
-    this.#look()
+    this.#checkLeases()
   }
 
-  /** Until all have ended. */
+  /** Runs until every lease should have ended. */
   async settle(): Promise<void> {
     const lastMs = Math.max(...this.#open.map(({ fromMs, forMs }) => fromMs + forMs))
     await this.run(lastMs + ERROR_MS + LATE_MS + STEP_MS - this.#world.trueMs)
   }
 
-  #look(): void {
+  #checkLeases(): void {
     const { cluster, trueMs } = this.#world
     const leader = cluster.nodes.find(({ driver }) => driver.roleStatus().role === 'leader')
     if (leader === undefined) return

@@ -1,4 +1,5 @@
-// Alerts: raised where the leader says to look, worse and better again at their levels, mailed, resolved and forgotten (command version 5).
+// Golden log commands for alerts (command version 5): raised by the leader's reviews, escalated and lowered at their
+// thresholds, mailed, resolved and finally deleted.
 import type { AlertSeverity, Command } from '../../../src/ledger/index.js'
 import { subnet, updateSubnet } from '../../ledger/office.js'
 import { allocate, deleteNetwork, expire, network, release } from '../../ledger/world.js'
@@ -37,22 +38,31 @@ export function alerts(script: GoldenScript, cast: Cast): void {
   script.does(review([9999], [9999]))
 }
 
-/** Looks at the network, and at what there is to see. */
-function sees(script: GoldenScript, networkId: number, severity: AlertSeverity | null): void {
+/** Reviews the network and checks the severity of its open alert (null: no alert). */
+function expectNetworkAlert(
+  script: GoldenScript,
+  networkId: number,
+  severity: AlertSeverity | null,
+): void {
   script.does(review([networkId]))
   expect(script.openAlert({ networkId })?.severity ?? null, severity, script)
 }
 
-function seesOf(script: GoldenScript, allocationId: number, severity: AlertSeverity | null): void {
+function expectAllocationAlert(
+  script: GoldenScript,
+  allocationId: number,
+  severity: AlertSeverity | null,
+): void {
   script.does(review([], [allocationId]))
   expect(script.openAlert({ allocationId })?.severity ?? null, severity, script)
 }
 
-function expect(found: unknown, wanted: unknown, { entries }: GoldenScript): void {
-  if (found !== wanted) throw new Error(`Entry ${entries.length}: ${found}, and not ${wanted}.`)
+function expect(actual: unknown, expected: unknown, { entries }: GoldenScript): void {
+  if (actual !== expected)
+    throw new Error(`Entry ${entries.length}: ${actual}, and not ${expected}.`)
 }
 
-/** In a network with twenty addresses of its own, one of which is its gateway: every level is met exactly. */
+/** Uses a network with twenty usable addresses, including its gateway, so that every threshold is hit exactly. */
 function utilization(script: GoldenScript, { admin }: Cast): void {
   const gateway = '10.50.0.30'
   const id = script.made(subnet('10.50.0.0/27', { gateway, customFields: SINCE }))
@@ -79,38 +89,38 @@ function utilization(script: GoldenScript, { admin }: Cast): void {
   ]
   for (const [allocated, severity] of levels) {
     fill(allocated)
-    sees(script, id, severity)
+    expectNetworkAlert(script, id, severity)
   }
   script.does(settings({ alertEmail: 'noc@example.net' }), script.signedIn(admin, 'admin'))
   fill(19)
-  sees(script, id, 'critical')
-  sees(script, id, 'critical')
+  expectNetworkAlert(script, id, 'critical')
+  expectNetworkAlert(script, id, 'critical')
   script.does(updateSubnet(id, { gateway: null }))
-  sees(script, id, 'critical')
+  expectNetworkAlert(script, id, 'critical')
 }
 
 function otherNetworks(script: GoldenScript): void {
   const large = script.made(network('10.55.0.0/24'))
   script.does(allocate(large, { count: 190 }))
-  const rest = script.made(allocate(large, { count: 14 }))
-  sees(script, large, 'medium')
-  script.does(release(rest))
-  // At 74.8 %, just below where it is over.
-  sees(script, large, null)
+  const remainder = script.made(allocate(large, { count: 14 }))
+  expectNetworkAlert(script, large, 'medium')
+  script.does(release(remainder))
+  // 74.8 %, just below the level at which the alert is resolved.
+  expectNetworkAlert(script, large, null)
   const other = script.made({ ...network('10.51.0.0/31', { vrf: 'lab' }) })
   script.does(allocate(other, { count: 2 }))
-  sees(script, other, null)
-  const six = script.made(network('2001:db8:50::/124'))
-  script.does(allocate(six, { count: 12 }))
-  sees(script, six, 'medium')
+  expectNetworkAlert(script, other, null)
+  const ipv6 = script.made(network('2001:db8:50::/124'))
+  script.does(allocate(ipv6, { count: 12 }))
+  expectNetworkAlert(script, ipv6, 'medium')
   script.does(network('2001:db8:50::e/127'))
-  sees(script, six, 'high')
+  expectNetworkAlert(script, ipv6, 'high')
   const gone = script.made(network('10.51.0.0/30'))
   const claims = [script.made(allocate(gone)), script.made(allocate(gone))]
-  sees(script, gone, 'critical')
+  expectNetworkAlert(script, gone, 'critical')
   for (const claim of claims) script.does(release(claim))
   script.does(deleteNetwork(gone))
-  sees(script, gone, null)
+  expectNetworkAlert(script, gone, null)
 }
 
 function leases(script: GoldenScript): void {
@@ -118,65 +128,65 @@ function leases(script: GoldenScript): void {
   const lease = (days: number, ms = 0) =>
     script.made(allocate(id, { count: 1 }, { ttlMs: days * DAY_MS + ms }))
   const short = lease(7)
-  seesOf(script, short, null)
+  expectAllocationAlert(script, short, null)
   const endsMs = script.timeMs + 10 * DAY_MS
   const long = lease(10)
-  seesOf(script, long, null)
-  const barely = lease(7, 1)
+  expectAllocationAlert(script, long, null)
+  const justOverAWeek = lease(7, 1)
   script.wait(60_000)
-  script.does(review([], [short, long, barely]))
+  script.does(review([], [short, long, justOverAWeek]))
   script.until(endsMs - 7 * DAY_MS - 1)
-  seesOf(script, long, null)
+  expectAllocationAlert(script, long, null)
   script.until(endsMs - 7 * DAY_MS)
-  seesOf(script, long, 'medium')
+  expectAllocationAlert(script, long, 'medium')
   script.until(endsMs - DAY_MS - 1)
-  seesOf(script, long, 'medium')
+  expectAllocationAlert(script, long, 'medium')
   script.until(endsMs - DAY_MS)
-  seesOf(script, long, 'high')
+  expectAllocationAlert(script, long, 'high')
   script.does({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 3 * DAY_MS })
-  seesOf(script, long, 'medium')
+  expectAllocationAlert(script, long, 'medium')
   script.does({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 30 * DAY_MS })
-  seesOf(script, long, null)
+  expectAllocationAlert(script, long, null)
   script.does({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 2 * DAY_MS })
-  seesOf(script, long, 'medium')
-  // A network around it: the alert follows.
+  expectAllocationAlert(script, long, 'medium')
+  // A new inner network takes over the lease, and the alert follows it.
   script.does(network('10.52.0.0/29'))
-  seesOf(script, long, 'medium')
+  expectAllocationAlert(script, long, 'medium')
   script.wait(2 * DAY_MS)
   script.does(expire())
-  script.does(review([], [short, long, barely]))
+  script.does(review([], [short, long, justOverAWeek]))
 }
 
 function conflicts(script: GoldenScript): void {
   const id = script.made(network('10.53.0.0/24'))
-  const one = script.made(told(id, { mac: '02:00:00:00:53:01' }))
-  seesOf(script, one, null)
-  script.does(update(one, { mac: '02:00:00:00:53:02' }))
-  seesOf(script, one, 'high')
-  script.does(update(one, { mac: '02:00:00:00:53:03' }))
-  seesOf(script, one, 'high')
-  script.does(update(one, { mac: '02:00:00:00:53:03' }))
-  seesOf(script, one, null)
+  const allocationId = script.made(told(id, { mac: '02:00:00:00:53:01' }))
+  expectAllocationAlert(script, allocationId, null)
+  script.does(update(allocationId, { mac: '02:00:00:00:53:02' }))
+  expectAllocationAlert(script, allocationId, 'high')
+  script.does(update(allocationId, { mac: '02:00:00:00:53:03' }))
+  expectAllocationAlert(script, allocationId, 'high')
+  script.does(update(allocationId, { mac: '02:00:00:00:53:03' }))
+  expectAllocationAlert(script, allocationId, null)
   const run = script.made(told(id, { mac: '02:00:00:00:53:04' }, { count: 3 }, 8 * DAY_MS))
   script.does(update(run, { mac: '02:00:00:00:53:05' }))
   script.wait(2 * DAY_MS)
-  seesOf(script, run, 'medium')
+  expectAllocationAlert(script, run, 'medium')
   script.does({ ...release(run), reason: 'two devices' })
-  seesOf(script, run, null)
+  expectAllocationAlert(script, run, null)
 }
 
 function mails(script: GoldenScript): void {
   const id = script.made(network('10.54.0.0/28'))
   script.does(allocate(id, { count: 12 }))
-  sees(script, id, 'medium')
+  expectNetworkAlert(script, id, 'medium')
   const alert = script.openAlert({ networkId: id })?.id ?? 0
   for (const number of [0, 2]) script.refused('invalid', mailed(alert, number))
   script.does(mailed(alert, 1))
   script.does(mailed(alert, 1))
   script.does(allocate(id))
-  sees(script, id, 'high')
+  expectNetworkAlert(script, id, 'high')
   script.does(allocate(id))
-  sees(script, id, 'critical')
+  expectNetworkAlert(script, id, 'critical')
   script.does(mailed(alert, 3))
   script.does(mailed(alert, 2))
   script.does(mailed(9999, 1))

@@ -1,5 +1,5 @@
-// What is said of allocations besides: devices and their MAC addresses, custom fields, why they were released; alone, in
-// bulk and in transactions (command version 5).
+// Golden log commands for the optional details of allocations (command version 5): devices, MAC addresses, custom
+// fields and release reasons, in single commands, bulk commands and transactions.
 import type {
   AllocationFacts,
   Command,
@@ -20,6 +20,7 @@ import type { Cast } from './identities.js'
 
 type UpdateSet = Extract<Command, { type: 'allocation.update' }>['set']
 
+/** An allocate command that carries details (`facts`). */
 export function told(
   networkId: number,
   facts: AllocationFacts,
@@ -33,6 +34,7 @@ export function update(id: number, set: UpdateSet, ifRevision: number | null = n
   return { type: 'allocation.update', id, ifRevision, set }
 }
 
+/** A release command with a reason. */
 export function because(id: number, reason: string) {
   return { ...release(id), reason }
 }
@@ -40,7 +42,7 @@ export function because(id: number, reason: string) {
 const mac = (n: number) => `02:00:00:00:00:${n.toString(16).padStart(2, '0')}`
 
 export function allocations(script: GoldenScript, { manager, reader }: Cast): void {
-  const said = script.signedIn(manager, 'allocate')
+  const asManager = script.signedIn(manager, 'allocate')
   const id = script.made(network('10.30.0.0/24', { holdHours: 2 }))
   refusedFacts(script, id)
   const allocation = script.made(
@@ -51,10 +53,10 @@ export function allocations(script: GoldenScript, { manager, reader }: Cast): vo
       customFields: { asset: 'own', Seriennummer: 0, free: '' },
       owner: 'mona',
     }),
-    said,
+    asManager,
   )
   for (const spelling of ['0200.00aa.bb02', '020000AABB03', '02:00:00:aa:bb:04', '020000-aabb05'])
-    script.does(told(id, { mac: spelling }), said)
+    script.does(told(id, { mac: spelling }), asManager)
   script.does(told(id, {}))
   script.refused('not-permitted', told(id, {}), script.signedIn(reader, 'allocate'))
   updates(script, id, allocation)
@@ -100,13 +102,13 @@ function updates(script: GoldenScript, id: number, allocation: number): void {
 }
 
 function releases(script: GoldenScript, id: number): void {
-  const made = (facts: AllocationFacts) => script.made(told(id, facts))
-  const first = made({ mac: mac(20) })
+  const allocateWith = (facts: AllocationFacts) => script.made(told(id, facts))
+  const first = allocateWith({ mac: mac(20) })
   script.refused('invalid', because(first, 'r'.repeat(501)))
   script.does(because(first, 'broken, “really”'))
   script.refused('allocation-ended', because(first, 'again'))
   script.refused('allocation-ended', update(first, { mac: mac(21) }))
-  script.does(release(made({ deviceType: 'phone' })))
+  script.does(release(allocateWith({ deviceType: 'phone' })))
   script.does(because(script.made(allocate(id)), ''))
   const lease = script.made(told(id, { mac: mac(22) }, { count: 1 }, HOUR_MS))
   script.does({ type: 'allocation.renew', id: lease, ifRevision: null, ttlMs: 2 * HOUR_MS })
@@ -134,7 +136,7 @@ function bulks(script: GoldenScript, id: number): void {
   script.refused('invalid', { type: 'bulk', steps: [] })
 }
 
-/** A site of a pool, a block, a network in it and an address there; the last is given up again. */
+/** Builds a site in one transaction: a pool, a block, a network in it and addresses, one of which is released again. */
 function transactions(script: GoldenScript): void {
   const facts = { mac: mac(40), customFields: { asset: 'own', floor: 3 }, owner: 'mona' }
   const block = { type: 'block.allocate', description: null, owner: 'dc', ttlMs: null } as const

@@ -1,9 +1,9 @@
-// Who may ask: users, logins, tokens, the keys that sign them, and what is refused to whom (command version 4).
+// Golden log commands for users, logins, tokens, signing keys and permission checks (command version 4).
 import type { Command, Refusal } from '../../../src/ledger/index.js'
 import { expire, HOUR_MS } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 
-/** Ids of users who are there until the end. */
+/** Ids of the users that later chapters act as. */
 export type Cast = { readonly admin: number; readonly manager: number; readonly reader: number }
 
 type CreateUser = Extract<Command, { type: 'user.create' }>
@@ -12,7 +12,7 @@ type UserSet = Extract<Command, { type: 'user.update' }>['set']
 
 const MINUTE_MS = 60_000
 const SIGNING_KEYS_MAX = 16
-/** As a node makes it, with salt and hash as fixed as everything here. */
+/** A password hash in the real format, with a fixed salt so that the log is reproducible. */
 const HASH =
   '$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$Zml4ZWQgaGFzaCBvZiBhIHBhc3N3b3Jk'
 
@@ -67,50 +67,50 @@ function users(script: GoldenScript): Cast {
   script.refused('user-not-found', updateUser(1, { theme: 'dark' }))
   const admin = script.made({ type: 'user.bootstrap', username: 'root', ...bootstrap })
   script.does({ type: 'user.bootstrap', username: 'other', ...bootstrap })
-  const said = script.signedIn(admin, 'admin')
-  const manager = script.made(user('mona', { role: 'manager' }), said)
-  const reader = script.made(user('Ülkü.K', { theme: 'dark' }), said)
-  script.refused('user-exists', user('MONA'), said)
+  const asAdmin = script.signedIn(admin, 'admin')
+  const manager = script.made(user('mona', { role: 'manager' }), asAdmin)
+  const reader = script.made(user('Ülkü.K', { theme: 'dark' }), asAdmin)
+  script.refused('user-exists', user('MONA'), asAdmin)
   for (const name of ['', '-mona', 'System', 'mona lisa', 'm'.repeat(65)])
-    script.refused('invalid', user(name), said)
+    script.refused('invalid', user(name), asAdmin)
   for (const email of ['', 'nobody', 'a b@example.net', '@example.net'])
-    script.refused('invalid', user('nina', { email }), said)
-  script.refused('invalid', updateUser(manager, { email: 'nobody' }), said)
-  script.refused('revision-mismatch', updateUser(manager, { theme: 'dark' }, 1), said)
-  script.does(updateUser(manager, { email: 'mona@example.org', theme: 'dark' }), said)
+    script.refused('invalid', user('nina', { email }), asAdmin)
+  script.refused('invalid', updateUser(manager, { email: 'nobody' }), asAdmin)
+  script.refused('revision-mismatch', updateUser(manager, { theme: 'dark' }, 1), asAdmin)
+  script.does(updateUser(manager, { email: 'mona@example.org', theme: 'dark' }), asAdmin)
   for (const set of [{ isActive: false }, { role: 'manager' }] as const)
-    script.refused('last-admin', updateUser(admin, set), said)
-  script.refused('last-admin', deleteUser(admin), said)
+    script.refused('last-admin', updateUser(admin, set), asAdmin)
+  script.refused('last-admin', deleteUser(admin), asAdmin)
   return { admin, manager, reader }
 }
 
-/** What a right password changes, and that a name given again is somebody else. */
+/** The effects of a successful login, and that a reused username is a different user. */
 function logins(script: GoldenScript, { admin, manager }: Cast): void {
-  const said = script.signedIn(admin, 'admin')
+  const asAdmin = script.signedIn(admin, 'admin')
   script.does(login(manager))
   script.does(login(manager, `${HASH} renewed`))
   script.refused('user-not-found', login(99))
-  const leaving = script.made(user('leo', { role: 'admin' }), said)
-  const hisOwn = script.signedIn(leaving, 'admin')
-  const hisToken = script.made(token(leaving), hisOwn)
-  script.does(updateUser(leaving, { isActive: false }), said)
+  const leaving = script.made(user('leo', { role: 'admin' }), asAdmin)
+  const asLeo = script.signedIn(leaving, 'admin')
+  const leosToken = script.made(token(leaving), asLeo)
+  script.does(updateUser(leaving, { isActive: false }), asAdmin)
   script.refused('not-signed-in', login(leaving))
-  script.refused('not-signed-in', user('nina'), hisOwn)
-  script.does(updateUser(leaving, { isActive: true }), said)
-  script.refused('not-signed-in', user('nina'), hisOwn)
-  script.refused('revision-mismatch', deleteUser(leaving, 3), said)
-  script.does(deleteUser(leaving), said)
-  script.refused('api-token-not-found', { type: 'api-token.revoke', id: hisToken }, said)
-  script.refused('user-not-found', deleteUser(leaving), said)
-  const again = script.made(user('leo'), said)
-  script.does(deleteUser(again), said)
+  script.refused('not-signed-in', user('nina'), asLeo)
+  script.does(updateUser(leaving, { isActive: true }), asAdmin)
+  script.refused('not-signed-in', user('nina'), asLeo)
+  script.refused('revision-mismatch', deleteUser(leaving, 3), asAdmin)
+  script.does(deleteUser(leaving), asAdmin)
+  script.refused('api-token-not-found', { type: 'api-token.revoke', id: leosToken }, asAdmin)
+  script.refused('user-not-found', deleteUser(leaving), asAdmin)
+  const again = script.made(user('leo'), asAdmin)
+  script.does(deleteUser(again), asAdmin)
 }
 
 function lockouts(script: GoldenScript, { admin, reader }: Cast): void {
   for (let times = 0; times < 4; times++) script.does(failure(reader))
   script.does(failure(null))
   script.wait(2 * MINUTE_MS)
-  // The window is over, and the lock is not.
+  // The window for counting failures has passed, but the account is still locked.
   script.does(failure(reader))
   script.wait(14 * MINUTE_MS)
   script.does(failure(reader))
@@ -129,22 +129,22 @@ function apiTokens(script: GoldenScript, { admin, manager, reader }: Cast): void
   const facts = { description: 'Büro “3”', addresses: ['10.0.0.0/8', '2001:db8::/32'] }
   const kept = script.made(token(manager, { ...facts, hash: 'h1' }))
   const short = script.made(token(manager, { ttlMs: MINUTE_MS, hash: 'h2' }))
-  const by = (
+  const withApiToken = (
     apiTokenId: number,
     userId = manager,
     permission: 'allocate' | 'admin' = 'allocate',
   ) => ({ principal: { kind: 'api', apiTokenId, userId, permission } }) as const
-  script.does(expire(), by(kept))
-  script.does(expire(), by(short))
-  script.refused('not-permitted', expire(), by(kept, manager, 'admin'))
-  script.refused('not-signed-in', expire(), by(kept, reader))
-  script.refused('not-signed-in', expire(), by(99))
+  script.does(expire(), withApiToken(kept))
+  script.does(expire(), withApiToken(short))
+  script.refused('not-permitted', expire(), withApiToken(kept, manager, 'admin'))
+  script.refused('not-signed-in', expire(), withApiToken(kept, reader))
+  script.refused('not-signed-in', expire(), withApiToken(99))
   script.wait(MINUTE_MS)
-  script.refused('not-signed-in', expire(), by(short))
-  const said = script.signedIn(admin, 'admin')
-  script.does({ type: 'api-token.revoke', id: kept }, said)
-  script.refused('api-token-not-found', { type: 'api-token.revoke', id: kept }, said)
-  script.refused('not-signed-in', expire(), by(kept))
+  script.refused('not-signed-in', expire(), withApiToken(short))
+  const asAdmin = script.signedIn(admin, 'admin')
+  script.does({ type: 'api-token.revoke', id: kept }, asAdmin)
+  script.refused('api-token-not-found', { type: 'api-token.revoke', id: kept }, asAdmin)
+  script.refused('not-signed-in', expire(), withApiToken(kept))
 }
 
 function accessTokens(script: GoldenScript, { admin, manager, reader }: Cast): void {
@@ -164,15 +164,15 @@ function accessTokens(script: GoldenScript, { admin, manager, reader }: Cast): v
   script.refused('not-permitted', expire(), script.signedIn(reader, 'allocate'))
   const keyed = { idempotency: { scopeHash: 'password', requestHash: 'r1' } }
   const password = updateUser(manager, { passwordHash: `${HASH} new` })
-  const said = script.signedIn(admin, 'admin')
-  script.does(password, { ...said, ...keyed })
+  const asAdmin = script.signedIn(admin, 'admin')
+  script.does(password, { ...asAdmin, ...keyed })
   script.refused('not-signed-in', expire(), second)
-  script.does(password, { ...said, ...keyed })
+  script.does(password, { ...asAdmin, ...keyed })
   script.refused('idempotency-key-reused', password, {
-    ...said,
+    ...asAdmin,
     idempotency: { scopeHash: 'password', requestHash: 'r2' },
   })
-  // What was decided is not for whoever may not ask now.
+  // A stored idempotent response is not replayed to a caller who is no longer signed in.
   script.refused('not-signed-in', password, { ...second, ...keyed })
 }
 

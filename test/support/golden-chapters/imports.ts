@@ -1,4 +1,5 @@
-// Imports that are applied and taken back, networks in use that become others, and numbers with a name (command version 7).
+// Golden log commands for applying and undoing imports, for splitting, merging, resizing and moving networks in use,
+// and for named numbers (command version 7).
 import { type Command, type ImportCommand, PART_STEPS_MAX } from '../../../src/ledger/index.js'
 import { subnet } from '../../ledger/office.js'
 import { allocate, network, number, numberPool, release } from '../../ledger/world.js'
@@ -15,14 +16,14 @@ export function imports(script: GoldenScript, { admin }: Cast): void {
     },
     ...{ hostname: `host-${at}`, facts: { owner: 'ann' } },
   })
-  const made = subnet('10.57.0.0/22', { gateway: '10.57.3.1' }) as ImportCommand
+  const createSubnet = subnet('10.57.0.0/22', { gateway: '10.57.3.1' }) as ImportCommand
   const hosts = Array.from({ length: PART_STEPS_MAX + 20 }, (_, at) => host(at))
   const steps = (commands: readonly ImportCommand[], from: number) =>
     JSON.stringify(commands.map((command, at) => ({ row: from + at, command })))
   const asAdmin = script.signedIn(admin, 'update')
-  const about = { uid, name: 'plan.csv', about: '{}', partCount: 2, stepCount: hosts.length + 2 }
-  const first = { rows: 'a', steps: steps([made, ...hosts], 0) }
-  script.does({ type: 'import.create', ...about, ...first }, asAdmin)
+  const header = { uid, name: 'plan.csv', about: '{}', partCount: 2, stepCount: hosts.length + 2 }
+  const first = { rows: 'a', steps: steps([createSubnet, ...hosts], 0) }
+  script.does({ type: 'import.create', ...header, ...first }, asAdmin)
   script.refused('import-state', { type: 'import.apply', uid }, asAdmin)
   script.does(
     { type: 'import.fill', uid, part: 1, rows: 'b', steps: steps([host(0)], 900) },
@@ -45,39 +46,39 @@ export function imports(script: GoldenScript, { admin }: Cast): void {
 
 /** Command version 8: a pool with a block, somebody's reserved CIDR, and a link-local gateway. */
 export function importedPrefixes(script: GoldenScript): void {
-  const [uid, vrf, around] = ['6a1d2b3c4d5e', 'default', '2001:db8:59::/48']
+  const [uid, vrf, poolCidr] = ['6a1d2b3c4d5e', 'default', '2001:db8:59::/48']
   const commands: readonly ImportCommand[] = [
-    { ...subnet(around), pool: { name: 'imported', strategy: 'sparse', description: null } },
-    { type: 'block.place', vrf, network: around, cidr: '2001:db8:59::/56' },
-    { type: 'block.place', vrf, network: around, cidr: '2001:db8:59::/60' },
+    { ...subnet(poolCidr), pool: { name: 'imported', strategy: 'sparse', description: null } },
+    { type: 'block.place', vrf, network: poolCidr, cidr: '2001:db8:59::/56' },
+    { type: 'block.place', vrf, network: poolCidr, cidr: '2001:db8:59::/60' },
     subnet('2001:db8:59:1::/64', { gateway: 'fe80::1' }),
     { type: 'reservation.add', vrf, uid, cidr: '2001:db8:59:100::/56', holder: 'left' },
   ]
   const steps = JSON.stringify(commands.map((command, row) => ({ row, command })))
-  const about = { uid, name: null, about: '{}', partCount: 1, stepCount: commands.length }
-  script.does({ type: 'import.create', ...about, rows: '', steps })
+  const header = { uid, name: null, about: '{}', partCount: 1, stepCount: commands.length }
+  script.does({ type: 'import.create', ...header, rows: '', steps })
   script.does({ type: 'import.apply', uid })
   script.does({ type: 'import.advance', uid, part: 0, step: 0 })
   script.restart()
 }
 
 export function networkForms(script: GoldenScript): void {
-  const one = { ifRevision: null }
+  const anyRevision = { ifRevision: null }
   const id = script.made(subnet('10.58.0.0/24', { gateway: '10.58.0.1', vlanId: 30 }))
-  const beside = script.made(network('10.58.1.0/24'))
+  const neighbor = script.made(network('10.58.1.0/24'))
   script.does(allocate(id, { ip: '10.58.0.200' }))
   const inside = script.made(allocate(id, { first: '10.58.0.120', last: '10.58.0.130' }))
-  const form = (command: object) => ({ ...one, ...command }) as Command
-  script.refused('left-outside', form({ type: 'network.split', id, prefixLength: 25 }))
+  const reshape = (command: object) => ({ ...anyRevision, ...command }) as Command
+  script.refused('left-outside', reshape({ type: 'network.split', id, prefixLength: 25 }))
   script.does(release(inside))
-  script.does(form({ type: 'network.split', id, prefixLength: 25 }))
-  const other = script.made(allocate(beside, { ip: '10.58.1.9' }))
-  script.does(form({ type: 'network.merge', id, others: [beside] }))
-  script.refused('left-outside', form({ type: 'network.resize', id, cidr: '10.58.0.0/24' }))
+  script.does(reshape({ type: 'network.split', id, prefixLength: 25 }))
+  const other = script.made(allocate(neighbor, { ip: '10.58.1.9' }))
+  script.does(reshape({ type: 'network.merge', id, others: [neighbor] }))
+  script.refused('left-outside', reshape({ type: 'network.resize', id, cidr: '10.58.0.0/24' }))
   script.does(release(other))
-  script.does(form({ type: 'network.resize', id, cidr: '10.58.0.0/24' }))
+  script.does(reshape({ type: 'network.resize', id, cidr: '10.58.0.0/24' }))
   script.does({ type: 'vrf.create', name: 'moved', description: null })
-  script.does(form({ type: 'network.move', id, vrf: 'moved' }))
+  script.does(reshape({ type: 'network.move', id, vrf: 'moved' }))
 }
 
 export function namedNumbers(script: GoldenScript): void {

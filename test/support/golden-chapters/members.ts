@@ -1,4 +1,5 @@
-// The address book of the cluster, and whether it acts by itself: in no log before (command versions 1 and 2).
+// Golden log commands for the cluster's member list, and for switching automatic effects such as expiry and mail on and
+// off (command versions 1 and 2).
 import type { Command } from '../../../src/ledger/index.js'
 import type { GoldenScript } from '../golden-script.js'
 
@@ -13,7 +14,7 @@ const keep = (nodeId: number): Command => ({ type: 'member.keep', nodeId })
 const forget = (nodeId: number): Command => ({ type: 'member.forget', nodeId })
 const effects = (on: boolean): Command => ({ type: 'effects.switch', on })
 
-/** Afterwards the members are as they were. */
+/** Leaves the member list as it was. */
 export function members(script: GoldenScript): void {
   script.refused('invalid', add(0))
   script.refused('invalid', add(4, null, ''))

@@ -1,4 +1,5 @@
-// What one has for oneself: shares, preferences, filters, rules and what they tell (command version 6).
+// Golden log commands for per-user data: shares, preferences, saved filters, rules and the notifications that rules
+// raise (command version 6).
 import type { Command, Crossing } from '../../../src/ledger/index.js'
 import { merge, rule, share, TOKEN } from '../../ledger/personal.js'
 import { hosts, region, retire } from '../../ledger/regions-world.js'
@@ -14,32 +15,36 @@ export function personal(script: GoldenScript, cast: Cast): void {
   preferences(script, cast)
   filters(script, cast)
   rules(script, id, cast)
-  told(script, id, cast)
-  forgotten(script, id, cast)
+  notifications(script, id, cast)
+  cleanup(script, id, cast)
 }
 
 function shares(script: GoldenScript, regionId: number, { admin, manager, reader }: Cast): void {
   const mona = script.signedIn(manager)
   const asReader = script.signedIn(reader)
-  const of = (set: Parameters<typeof share>[0] = {}) => share({ resourceId: regionId, ...set })
-  script.refused('not-signed-in', of())
-  script.refused('invalid', of({ token: 'short' }), mona)
-  script.refused('invalid', of({ ttlMs: 0 }), mona)
-  script.refused('invalid', of({ ttlMs: 91 * DAY_MS }), mona)
-  script.refused('invalid', of({ description: 'd'.repeat(501) }), mona)
+  const createShare = (set: Parameters<typeof share>[0] = {}) =>
+    share({ resourceId: regionId, ...set })
+  script.refused('not-signed-in', createShare())
+  script.refused('invalid', createShare({ token: 'short' }), mona)
+  script.refused('invalid', createShare({ ttlMs: 0 }), mona)
+  script.refused('invalid', createShare({ ttlMs: 91 * DAY_MS }), mona)
+  script.refused('invalid', createShare({ description: 'd'.repeat(501) }), mona)
   for (const resourceType of ['country', 'region', 'host'] as const)
-    script.refused('resource-not-found', of({ resourceType, resourceId: 9999 }), mona)
-  const hers = script.made(of({ description: 'for “Süd”' }), mona)
-  script.refused('invalid', of(), mona)
-  const his = script.made(
-    of({ token: `${TOKEN}2`, resourceType: 'country', resourceId: 5 }),
+    script.refused('resource-not-found', createShare({ resourceType, resourceId: 9999 }), mona)
+  const monasShare = script.made(createShare({ description: 'for “Süd”' }), mona)
+  script.refused('invalid', createShare(), mona)
+  const readersShare = script.made(
+    createShare({ token: `${TOKEN}2`, resourceType: 'country', resourceId: 5 }),
     asReader,
   )
-  script.does({ type: 'shares.viewed', views: [hers, his, 9999].map(id => ({ id, count: 3 })) })
-  script.refused('invalid', { type: 'shares.viewed', views: [{ id: hers, count: 0 }] })
-  script.refused('personal-not-found', { type: 'share.revoke', id: his }, mona)
-  script.does({ type: 'share.revoke', id: his }, script.signedIn(admin, 'admin'))
-  script.does(of({ token: `${TOKEN}3`, ttlMs: 1000 }), mona)
+  script.does({
+    type: 'shares.viewed',
+    views: [monasShare, readersShare, 9999].map(id => ({ id, count: 3 })),
+  })
+  script.refused('invalid', { type: 'shares.viewed', views: [{ id: monasShare, count: 0 }] })
+  script.refused('personal-not-found', { type: 'share.revoke', id: readersShare }, mona)
+  script.does({ type: 'share.revoke', id: readersShare }, script.signedIn(admin, 'admin'))
+  script.does(createShare({ token: `${TOKEN}3`, ttlMs: 1000 }), mona)
 }
 
 function preferences(script: GoldenScript, { manager, reader }: Cast): void {
@@ -66,7 +71,7 @@ function filters(script: GoldenScript, { manager, reader }: Cast): void {
     { type: 'filter.delete', id: first },
     script.signedIn(reader),
   )
-  // With the fifty-first the oldest goes.
+  // The 51st filter evicts the oldest.
   for (let at = 1; at <= 50; at++) script.does(filter(`filter ${at}`), mona)
   script.refused('personal-not-found', { type: 'filter.delete', id: first }, mona)
   script.does({ type: 'filter.delete', id: first + 1 }, mona)
@@ -88,16 +93,16 @@ function rules(script: GoldenScript, regionId: number, { manager, reader }: Cast
   script.does({ type: 'rule.delete', id: gone }, mona)
 }
 
-/** Once a crossing, and again when it was below meanwhile. */
-function told(script: GoldenScript, regionId: number, { manager, reader }: Cast): void {
+/** A rule notifies once when its threshold is crossed, and again only after usage has dropped below it. */
+function notifications(script: GoldenScript, regionId: number, { manager, reader }: Cast): void {
   const mona = script.signedIn(manager)
   const general = script.made(rule({ threshold: 1 }), mona)
   const silent = script.made(rule({ threshold: 1 }), script.signedIn(reader))
-  const looks: Crossing[] = [1, general, silent, 9999].flatMap(ruleId => [
+  const candidates: Crossing[] = [1, general, silent, 9999].flatMap(ruleId => [
     { ruleId, resourceType: 'region', resourceId: regionId },
     { ruleId, resourceType: 'country', resourceId: 5 },
   ])
-  const review: Command = { type: 'rules.review', crossings: looks }
+  const review: Command = { type: 'rules.review', crossings: candidates }
   script.does(review)
   script.does(hosts(regionId, ['a', 'b', 'c']))
   script.does(review)
@@ -122,12 +127,12 @@ function told(script: GoldenScript, regionId: number, { manager, reader }: Cast)
   script.does(review)
   script.does({ type: 'notification.delete', id: 2 }, mona)
   script.refused('personal-not-found', { type: 'notification.delete', id: 2 }, mona)
-  const crossings = Array.from({ length: 101 }, () => looks[0] as Crossing)
+  const crossings = Array.from({ length: 101 }, () => candidates[0] as Crossing)
   script.refused('too-many-rows', { type: 'rules.review', crossings })
 }
 
-function forgotten(script: GoldenScript, regionId: number, { admin, reader }: Cast): void {
-  const before = (ms: number, rowsMax: number): Command => ({
+function cleanup(script: GoldenScript, regionId: number, { admin, reader }: Cast): void {
+  const tidyBefore = (ms: number, rowsMax: number): Command => ({
     type: 'personal.tidy',
     notificationsBeforeMs: ms,
     sharesBeforeMs: ms,
@@ -135,11 +140,11 @@ function forgotten(script: GoldenScript, regionId: number, { admin, reader }: Ca
     jobsBeforeMs: ms,
     rowsMax,
   })
-  script.refused('invalid', before(0, 0))
-  script.does(before(0, 100))
+  script.refused('invalid', tidyBefore(0, 0))
+  script.does(tidyBefore(0, 100))
   script.does(retire(regionId, true))
   const root = script.signedIn(admin, 'admin')
   script.does({ type: 'user.delete', id: reader, ifRevision: null }, root)
-  script.does(before(script.timeMs, 1))
-  script.does(before(script.timeMs, 1000))
+  script.does(tidyBefore(script.timeMs, 1))
+  script.does(tidyBefore(script.timeMs, 1000))
 }

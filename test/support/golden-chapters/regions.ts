@@ -1,4 +1,4 @@
-// Countries, regions, hosts and what is said of them (command version 6).
+// Golden log commands for countries, regions, hosts and comments (command version 6).
 import type { Command } from '../../../src/ledger/index.js'
 import { placed } from '../../ledger/office.js'
 import { region, retire, updateHost, updateRegion } from '../../ledger/regions-world.js'
@@ -16,10 +16,10 @@ export function regions(script: GoldenScript, { admin, manager }: Cast): void {
   const first = script.made(region('US', { tags: ['site=north', 'bare'] }), mona)
   editedCountries(script, script.signedIn(admin, 'admin'))
   regionsOfCountries(script, mona)
-  facetOfNetwork(script, mona)
-  hostsOf(script, first, mona)
+  networkBecomesRegion(script, mona)
+  hostsInRegion(script, first, mona)
   reservedRegion(script, mona)
-  said(script, first, mona)
+  comments(script, first, mona)
   retired(script, first, mona)
 }
 
@@ -33,11 +33,11 @@ function country(code: string, name: string, xFirst: number, xLast = xFirst): Co
 
 function hosts(regionId: number, hostnames: readonly string[], set: Partial<CreateHosts> = {}) {
   const facts = { osType: 'Linux', application: 'Büro “3”', costCenter: '42' }
-  const about = { facts: { host: facts }, description: null, tags: [] }
-  return { type: 'hosts.create', regionId, hostnames, ...about, ...set } as const
+  const common = { facts: { host: facts }, description: null, tags: [] }
+  return { type: 'hosts.create', regionId, hostnames, ...common, ...set } as const
 }
 
-/** Nothing that was refused has given them rows. */
+/** Only refused commands, which must not cause the built-in countries to be stored as rows. */
 function defaultCountries(script: GoldenScript): void {
   script.refused('country-exists', country('US', 'Elsewhere', 230))
   script.refused('country-range-taken', country('IS', 'Iceland', 227, 230))
@@ -66,7 +66,7 @@ function regionsOfCountries(script: GoldenScript, mona: Said): void {
   script.refused('region-exists', region('10.1.0.0/24', { name: 'again' }), mona)
   script.refused('region-name-taken', region('10.31.0.0/24', { name: 'US' }), mona)
   script.does(region('10.32.0.0/24', { name: 'US' }), mona)
-  // Whole but for the last one, which nobody gets twice.
+  // Reserves all of the country's range except the last /24, which can be handed out only once.
   for (const length of [17, 18, 19, 20, 21, 22, 23, 24]) {
     script.does(placed(`10.230.${256 - 2 ** (25 - length)}.0/${length}`), mona)
   }
@@ -74,8 +74,8 @@ function regionsOfCountries(script: GoldenScript, mona: Said): void {
   script.refused('country-exhausted', region('IS', { name: 'more' }), mona)
 }
 
-/** What is there already becomes a region, and stays what it was beside that. */
-function facetOfNetwork(script: GoldenScript, mona: Said): void {
+/** An existing network becomes a region and keeps its other properties. */
+function networkBecomesRegion(script: GoldenScript, mona: Said): void {
   const id = script.made(network('10.33.0.0/24', { description: 'old', tags: ['kept'] }))
   script.does(allocate(id, { count: 3 }))
   script.does(region('10.33.0.0/24', { name: 'Toronto' }), mona)
@@ -87,7 +87,7 @@ function facetOfNetwork(script: GoldenScript, mona: Said): void {
   script.refused('network-in-use', retire(id), mona)
 }
 
-function hostsOf(script: GoldenScript, id: number, mona: Said): void {
+function hostsInRegion(script: GoldenScript, id: number, mona: Said): void {
   script.does(hosts(id, ['web-1', 'WEB-2.Example.net', 'web-3']), mona)
   script.refused('hostname-taken', hosts(id, ['web-4', 'Web-1']), mona)
   script.refused('hostname-taken', hosts(id, ['web-4', 'web-4']), mona)
@@ -120,7 +120,7 @@ function hostsOf(script: GoldenScript, id: number, mona: Said): void {
   )
 }
 
-/** It allocates nothing to anybody, in networks inside it neither. */
+/** A reserved region refuses all allocations, including those in networks inside it. */
 function reservedRegion(script: GoldenScript, mona: Said): void {
   const id = script.made(region('10.34.0.0/24', { name: 'Kept' }), mona)
   const inner = script.made(network('10.34.0.64/28'))
@@ -138,7 +138,7 @@ function reservedRegion(script: GoldenScript, mona: Said): void {
   script.does(allocate(inner), mona)
 }
 
-function said(script: GoldenScript, regionId: number, mona: Said): void {
+function comments(script: GoldenScript, regionId: number, mona: Said): void {
   const comment = (resourceType: 'region' | 'host', resourceId: number, text = 'gut “so”') =>
     ({ type: 'comment.create', resourceType, resourceId, text }) as const
   script.does(comment('region', regionId), mona)

@@ -1,4 +1,5 @@
-// Reservations: made, moved with their address, converted by whoever holds them, cancelled and expired (command version 5).
+// Golden log commands for reservations: created, moved between networks, converted to allocations by their holder,
+// cancelled and expired (command version 5).
 import type { Command, TransactionStep } from '../../../src/ledger/index.js'
 import { cancel, reserve, subnet, updateSubnet } from '../../ledger/office.js'
 import {
@@ -22,7 +23,7 @@ export function reservations(script: GoldenScript, cast: Cast): void {
   holders(script, id, cast)
   moves(script, id, cast)
   inManySteps(script, id, cast)
-  ends(script, id, cast)
+  expiry(script, id, cast)
   inTheWay(script)
 }
 
@@ -48,7 +49,7 @@ function refusals(script: GoldenScript, id: number): void {
   script.refused('address-taken', reserve('10.40.0.2'))
 }
 
-/** Nobody but the holder is given it. */
+/** Only the holder can allocate a reserved address. */
 function holders(script: GoldenScript, id: number, { admin, manager, reader }: Cast): void {
   const mona = script.signedIn(manager, 'allocate')
   const first = script.made(reserve('10.40.0.3', { reason: 'Drucker “3”' }), mona)
@@ -56,30 +57,30 @@ function holders(script: GoldenScript, id: number, { admin, manager, reader }: C
   script.refused('address-taken', updateSubnet(id, { gateway: '10.40.0.3' }), mona)
   const taking = allocate(id, { ip: '10.40.0.3' })
   script.refused('address-taken', taking, script.signedIn(admin, 'allocate'))
-  // Who has her name has not signed in as her.
+  // Using mona's name as the actor is not the same as being signed in as mona.
   script.refused('address-taken', taking, { actor: 'mona' })
   script.does(allocate(id))
   script.does(told(id, { owner: 'mona' }, { ip: '10.40.0.3' }), mona)
   script.refused('reservation-ended', cancel(first), mona)
-  const unsigned = script.made(reserve('10.40.0.6'), { actor: 'carol' })
+  const anonymous = script.made(reserve('10.40.0.6'), { actor: 'carol' })
   script.refused('address-taken', allocate(id, { ip: '10.40.0.6' }), { actor: 'dave' })
   script.does(allocate(id, { ip: '10.40.0.6' }), { actor: 'carol' })
-  script.refused('reservation-ended', cancel(unsigned), { actor: 'carol' })
-  const hers = script.made(reserve('10.40.0.7'), mona)
+  script.refused('reservation-ended', cancel(anonymous), { actor: 'carol' })
+  const monasReservation = script.made(reserve('10.40.0.7'), mona)
   const asReader = script.signedIn(reader)
-  script.refused('reservation-not-yours', cancel(hers), asReader)
-  script.refused('reservation-not-yours', cancel(hers), { actor: 'mona' })
-  script.refused('revision-mismatch', cancel(hers, null, 1), mona)
-  script.refused('invalid', cancel(hers, 'r'.repeat(1001)), mona)
-  script.does(cancel(hers, 'not needed'), mona)
-  script.refused('reservation-ended', cancel(hers), mona)
+  script.refused('reservation-not-yours', cancel(monasReservation), asReader)
+  script.refused('reservation-not-yours', cancel(monasReservation), { actor: 'mona' })
+  script.refused('revision-mismatch', cancel(monasReservation, null, 1), mona)
+  script.refused('invalid', cancel(monasReservation, 'r'.repeat(1001)), mona)
+  script.does(cancel(monasReservation, 'not needed'), mona)
+  script.refused('reservation-ended', cancel(monasReservation), mona)
   script.refused('reservation-not-found', cancel(99), mona)
-  const his = script.made(reserve('10.40.0.7'), asReader)
-  script.does(cancel(his), script.signedIn(admin, 'admin'))
+  const readersReservation = script.made(reserve('10.40.0.7'), asReader)
+  script.does(cancel(readersReservation), script.signedIn(admin, 'admin'))
   script.does(allocate(id))
 }
 
-/** To the network that is made around them, and back when it goes. */
+/** Reservations move into a new inner network that covers them, and back when it is deleted. */
 function moves(script: GoldenScript, id: number, { manager }: Cast): void {
   const mona = script.signedIn(manager, 'allocate')
   script.does(reserve('10.40.0.33', { expiresMs: script.timeMs + HOUR_MS }), mona)
@@ -112,13 +113,13 @@ function inManySteps(script: GoldenScript, id: number, { manager }: Cast): void 
   script.refused('step-refused', { type: 'bulk', steps: [...steps, late] }, mona)
   script.refused('step-refused', { type: 'bulk', steps }, { actor: 'mona' })
   script.does({ type: 'bulk', steps }, mona)
-  const mine: readonly TransactionStep[] = [
+  const validSteps: readonly TransactionStep[] = [
     told(id, { owner: 'mona' }, { ip: '10.40.0.91' }),
     { ...because(0, 'tried out'), id: { step: 0 } },
   ]
   const wrong = childOf(9999)
-  script.refused('step-refused', { type: 'transaction', steps: [...mine, wrong] }, mona)
-  script.does({ type: 'transaction', steps: mine }, mona)
+  script.refused('step-refused', { type: 'transaction', steps: [...validSteps, wrong] }, mona)
+  script.does({ type: 'transaction', steps: validSteps }, mona)
   script.refused('address-taken', reserve('10.40.0.91'), mona)
 }
 
@@ -127,8 +128,8 @@ function childOf(parentId: number): TransactionStep {
   return { type: 'network.create', place: { parentId, prefixLength: 28 }, ...plain }
 }
 
-/** By time: leases first, then holds, then reservations. */
-function ends(script: GoldenScript, id: number, { manager, reader }: Cast): void {
+/** Expiry order: leases first, then holds, then reservations. */
+function expiry(script: GoldenScript, id: number, { manager, reader }: Cast): void {
   const mona = script.signedIn(manager, 'allocate')
   const past = script.made(reserve('10.40.0.120', { expiresMs: 0 }), mona)
   const expiresMs = script.timeMs + HOUR_MS
@@ -148,7 +149,7 @@ function ends(script: GoldenScript, id: number, { manager, reader }: Cast): void
   script.does(expire())
 }
 
-/** What only a network with them directly in it knows of. */
+/** Reservations block allocations in, and the deletion of, the network that directly contains them. */
 function inTheWay(script: GoldenScript): void {
   const id = script.made(network('10.41.0.0/29'))
   const kept = script.made(reserve('10.41.0.1', { expiresMs: script.timeMs + HOUR_MS }))
@@ -158,9 +159,9 @@ function inTheWay(script: GoldenScript): void {
   script.refused('address-taken', reserve('10.41.0.3'))
   script.does(cancel(kept, 'moved'))
   script.refused('network-in-use', deleteNetwork(id))
-  const six = script.made(network('2001:db8:41::/64'))
+  const ipv6 = script.made(network('2001:db8:41::/64'))
   script.does(reserve('2001:DB8:41:0::7', { expiresMs: script.timeMs + HOUR_MS }))
   script.refused('reservation-in-the-way', network('2001:db8:41::7/128'))
   script.does(network('2001:db8:41::/126'))
-  script.does(allocate(six))
+  script.does(allocate(ipv6))
 }

@@ -1,4 +1,5 @@
-// Reserved CIDRs: what is in their way, in whose way they are, and what they become (command version 6).
+// Golden log commands for reserved CIDRs: what blocks them, what they block, and their conversion to regions and hosts
+// (command version 6).
 import { cancel, dismiss, placed, reserve, toHost, toRegion } from '../../ledger/office.js'
 import { region, retire, updateRegion } from '../../ledger/regions-world.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release } from '../../ledger/world.js'
@@ -9,9 +10,9 @@ export function reservedRanges(script: GoldenScript, cast: Cast): void {
   placing(script, cast)
   inTheWay(script, cast)
   nested(script, cast)
-  regionsOfThem(script, cast)
-  hostsOfThem(script, cast)
-  ends(script, cast)
+  conversionToRegions(script, cast)
+  conversionToHosts(script, cast)
+  expiry(script, cast)
 }
 
 function placing(script: GoldenScript, { manager }: Cast): void {
@@ -24,7 +25,7 @@ function placing(script: GoldenScript, { manager }: Cast): void {
   script.refused('range-taken', placed('10.60.0.0/23'), mona)
   script.refused('range-taken', placed('10.60.0.128/25'), mona)
   script.does(placed('2001:db8:60::/64', { ttlMs: 2 * HOUR_MS }), mona)
-  // Moved into what is made around it, back out, and in again.
+  // A network created around the reservation takes it over, and cannot be deleted until it is cancelled.
   const around = script.made(network('10.60.0.0/16'))
   script.refused('network-in-use', deleteNetwork(around))
   script.does(cancel(waiting, 'not yet'), mona)
@@ -75,7 +76,7 @@ function nested(script: GoldenScript, { admin, manager, reader }: Cast): void {
   }
 }
 
-function regionsOfThem(script: GoldenScript, { manager, reader }: Cast): void {
+function conversionToRegions(script: GoldenScript, { manager, reader }: Cast): void {
   const mona = script.signedIn(manager, 'allocate')
   const id = script.made(placed('10.64.1.0/24'), mona)
   const inside = script.made(placed('10.64.1.7/32'), mona)
@@ -94,10 +95,10 @@ function regionsOfThem(script: GoldenScript, { manager, reader }: Cast): void {
   script.refused('reservation-not-found', dismiss(9999), mona)
 }
 
-function hostsOfThem(script: GoldenScript, { manager }: Cast): void {
+function conversionToHosts(script: GoldenScript, { manager }: Cast): void {
   const mona = script.signedIn(manager, 'allocate')
-  const lonely = script.made(placed('10.67.0.9/32'), mona)
-  script.refused('address-in-no-network', toHost(lonely), mona)
+  const outsideNetworks = script.made(placed('10.67.0.9/32'), mona)
+  script.refused('address-in-no-network', toHost(outsideNetworks), mona)
   const id = script.made(region('10.66.0.0/24', { name: 'six' }), mona)
   const kept = script.made(placed('10.66.0.9/32'), mona)
   script.does(updateRegion(id, { status: 'Reserved' }), mona)
@@ -111,7 +112,7 @@ function hostsOfThem(script: GoldenScript, { manager }: Cast): void {
   script.does(retire(id, true, 'gone'), mona)
 }
 
-function ends(script: GoldenScript, { manager }: Cast): void {
+function expiry(script: GoldenScript, { manager }: Cast): void {
   const mona = script.signedIn(manager, 'allocate')
   const short = script.made(placed('10.68.0.0/24', { ttlMs: HOUR_MS }), mona)
   script.does(placed('10.68.0.1/32'), mona)

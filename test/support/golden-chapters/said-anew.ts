@@ -1,4 +1,5 @@
-// What older commands can say since command version 7, and secrets that are sealed where they are.
+// Golden log commands for the options that command version 7 added to older commands, and for encrypting ("sealing")
+// stored secrets in place.
 import type { Command } from '../../../src/ledger/index.js'
 import { subnet, updateSubnet } from '../../ledger/office.js'
 import { allocate, expire, HOUR_MS, network, release, restore } from '../../ledger/world.js'
@@ -9,10 +10,10 @@ const SEALED = `sealed.1.${'n'.repeat(16)}.${'c'.repeat(64)}`
 
 export function saidAnew(script: GoldenScript, cast: Cast): void {
   replacedInPlace(script)
-  tokensToADate(script, cast)
+  tokensWithExpiryDate(script, cast)
   fieldsTakenAway(script)
   sealedSecrets(script, cast)
-  pastForgotten(script)
+  endedAllocationsPruned(script)
   releasesUndone(script)
   rangesPlaced(script)
   reservedTogether(script)
@@ -21,8 +22,8 @@ export function saidAnew(script: GoldenScript, cast: Cast): void {
 function reservedTogether(script: GoldenScript): void {
   const networkId = script.made(network('10.55.0.0/24'))
   const add = (at: number) => {
-    const said = { uid: `together-${at}`, reason: null, expiresMs: script.timeMs + HOUR_MS }
-    return { type: 'reservation.add', networkId, ip: `10.55.0.${at}`, ...said } as const
+    const fields = { uid: `together-${at}`, reason: null, expiresMs: script.timeMs + HOUR_MS }
+    return { type: 'reservation.add', networkId, ip: `10.55.0.${at}`, ...fields } as const
   }
   const drop = (ip: string) => ({ type: 'reservation.drop', networkId: null, ip }) as const
   script.does({ type: 'transaction', steps: [add(7), add(8), add(9), drop('10.55.0.8')] })
@@ -50,8 +51,8 @@ function rangesPlaced(script: GoldenScript): void {
 
 function releasesUndone(script: GoldenScript): void {
   const id = script.made(network('10.54.0.0/24', { holdHours: 1 }))
-  const made = [1, 2, 3].map(count => script.made(allocate(id, { count }, { ttlMs: HOUR_MS })))
-  const [one = 0, two = 0, three = 0] = made
+  const leaseIds = [1, 2, 3].map(count => script.made(allocate(id, { count }, { ttlMs: HOUR_MS })))
+  const [one = 0, two = 0, three = 0] = leaseIds
   script.does({ ...release(one), hold: false })
   script.does(release(two))
   script.does({ type: 'transaction', steps: [restore(one), restore(two, { ttlMs: null })] })
@@ -63,7 +64,7 @@ function releasesUndone(script: GoldenScript): void {
   script.does(release(three))
 }
 
-/** Node 4 in the place of node 3, which comes back. */
+/** Node 4 replaces node 3 at the same address. The change is then called off, so node 3 stays. */
 function replacedInPlace(script: GoldenScript): void {
   const add = (nodeId: number, replaces: number | null, port: number): Command => {
     const where = { raftAddress: `[::1]:500${port}`, apiAddress: '', replaces }
@@ -76,7 +77,7 @@ function replacedInPlace(script: GoldenScript): void {
   script.does({ type: 'member.forget', nodeId: 4 })
 }
 
-function tokensToADate(script: GoldenScript, { manager }: Cast): void {
+function tokensWithExpiryDate(script: GoldenScript, { manager }: Cast): void {
   const facts = { description: null, hint: 'ipam_abcd', addresses: [] }
   const token = (hash: string, expiresMs: number): Command => {
     return { type: 'api-token.create', userId: manager, hash, ...facts, ttlMs: HOUR_MS, expiresMs }
@@ -89,11 +90,11 @@ function fieldsTakenAway(script: GoldenScript): void {
   const id = script.made(network('10.51.0.0/24'))
   const customFields = { size: 3, colour: 'blue' }
   const claim = script.made({ ...allocate(id), facts: { customFields } })
-  const without = { customFields: { size: null, floor: 2 } }
-  script.does({ type: 'allocation.update', id: claim, ifRevision: null, set: without })
-  script.does({ type: 'allocation.update', id: claim, ifRevision: null, set: without })
+  const removeSize = { customFields: { size: null, floor: 2 } }
+  script.does({ type: 'allocation.update', id: claim, ifRevision: null, set: removeSize })
+  script.does({ type: 'allocation.update', id: claim, ifRevision: null, set: removeSize })
   const office = script.made(subnet('10.52.0.0/24', { customFields }))
-  script.does(updateSubnet(office, without))
+  script.does(updateSubnet(office, removeSize))
   script.does({ ...allocate(id), facts: { customFields: { size: null } } })
 }
 
@@ -102,9 +103,9 @@ function sealedSecrets(script: GoldenScript, { manager }: Cast): void {
     return { type: 'secret.seal', what, id, sealed: SEALED }
   }
   const where = { url: 'https://hooks.example.net/ipam', secret: 'clear' }
-  const said = { ...where, events: ['host.allocated'], description: null } as const
+  const fields = { ...where, events: ['host.allocated'], description: null } as const
   const hook = script.made(
-    { type: 'webhook.create', ...said },
+    { type: 'webhook.create', ...fields },
     script.signedIn(manager, 'update', 'for hooks'),
   )
   script.does({ type: 'settings.update', ifRevision: null, set: { smtpPassword: 'clear' } })
@@ -116,8 +117,8 @@ function sealedSecrets(script: GoldenScript, { manager }: Cast): void {
   for (const what of ['webhook', 'signing-key'] as const) script.does(seal(what, '99'))
 }
 
-/** What is over goes with the history that speaks of it. */
-function pastForgotten(script: GoldenScript): void {
+/** Ended allocations are deleted once the history that mentions them has been pruned. */
+function endedAllocationsPruned(script: GoldenScript): void {
   const id = script.made(network('10.53.0.0/24'))
   for (let at = 0; at < 4; at++) script.does(release(script.made(allocate(id))))
   const prune = { type: 'prune', changesBeforeMs: 0, idempotencyBeforeMs: 0 } as const
@@ -126,7 +127,7 @@ function pastForgotten(script: GoldenScript): void {
     return { ...prune, changesMax: null, idempotencyMax: null, rowsMax, past }
   }
   const before = script.entries.length
-  // No Change from before is left that could speak of what goes.
+  // First prune every older history record that could mention those allocations.
   for (let slice = 0; slice < 2; slice++)
     script.does({ ...prune, changesMax: 1, idempotencyMax: null, rowsMax: 1000 })
   script.does(forget(before, 1))

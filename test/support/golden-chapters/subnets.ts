@@ -1,4 +1,5 @@
-// Subnets and their gateways, which wait under claims, move to children and are in nobody's way (command version 5).
+// Golden log commands for subnets and their gateways (command version 5): a gateway whose address is still allocated or
+// on hold, gateways that move to inner networks, and gateways in pools.
 
 import { subnet, updateSubnet } from '../../ledger/office.js'
 import {
@@ -14,12 +15,12 @@ import {
 import type { GoldenScript } from '../golden-script.js'
 import type { Cast } from './identities.js'
 
-/** What every subnet must have since `catalogue`. */
+/** The custom field that the chapter in catalogue.ts makes mandatory for subnets. */
 export const SINCE = { since: '2024-02-29' }
 
 export function subnets(script: GoldenScript, cast: Cast): void {
   refusedFacts(script)
-  const office = facets(script, cast)
+  const office = subnetFields(script, cast)
   gatewaysUnderClaims(script)
   gatewaysOfChildren(script, office)
   gatewaysOfPools(script)
@@ -57,26 +58,26 @@ function refusedFacts(script: GoldenScript): void {
     script.refused('address-not-usable', subnet('10.20.0.0/24', { gateway, customFields }))
 }
 
-/** @returns 10.20.0.0/24 with the gateway .1 */
-function facets(script: GoldenScript, { manager }: Cast): number {
-  const said = script.signedIn(manager, 'update')
+/** @returns the id of subnet 10.20.0.0/24, whose gateway is .1 */
+function subnetFields(script: GoldenScript, { manager }: Cast): number {
+  const asManager = script.signedIn(manager, 'update')
   const facts = { gateway: '10.20.0.1', vlanId: 4094, location: 'Köln', description: 'Büro' }
   const customFields = { ...SINCE, free: 'anything', on: true, floor: -3.25, 7: 'seven' }
-  const office = script.made(subnet('10.20.0.0/24', { ...facts, customFields }), said)
-  script.refused('subnet-exists', subnet('10.20.0.0/24', { customFields: SINCE }), said)
+  const office = script.made(subnet('10.20.0.0/24', { ...facts, customFields }), asManager)
+  script.refused('subnet-exists', subnet('10.20.0.0/24', { customFields: SINCE }), asManager)
   script.does(allocate(office))
   script.refused('address-taken', allocate(office, { ip: '10.20.0.1' }))
-  script.does(updateSubnet(office, { vlanId: 1, location: null, description: null }), said)
-  script.refused('invalid', updateSubnet(office, { customFields: {} }), said)
-  script.refused('revision-mismatch', updateSubnet(office, { vlanId: 2 }, 1), said)
-  script.refused('network-not-found', updateSubnet(99, { vlanId: 2 }), said)
+  script.does(updateSubnet(office, { vlanId: 1, location: null, description: null }), asManager)
+  script.refused('invalid', updateSubnet(office, { customFields: {} }), asManager)
+  script.refused('revision-mismatch', updateSubnet(office, { vlanId: 2 }, 1), asManager)
+  script.refused('network-not-found', updateSubnet(99, { vlanId: 2 }), asManager)
   for (const gateway of ['10.20.0.255', '10.21.0.1', 'x'])
-    script.ask(updateSubnet(office, { gateway }), said)
-  script.does(updateSubnet(office, { tags: ['env=', 'site=cgn'], customFields: SINCE }), said)
-  // Networks that were there before: one is created as a subnet, and one is edited as one.
+    script.ask(updateSubnet(office, { gateway }), asManager)
+  script.does(updateSubnet(office, { tags: ['env=', 'site=cgn'], customFields: SINCE }), asManager)
+  // Two existing networks become subnets: one by subnet.create, the other by subnet.update.
   const plain = script.made(network('10.21.0.0/24', { description: 'old', holdHours: 1 }))
-  script.does(subnet('10.21.0.0/24', { gateway: '10.21.0.254', customFields: SINCE }), said)
-  script.does(updateSubnet(plain, { gateway: null }), said)
+  script.does(subnet('10.21.0.0/24', { gateway: '10.21.0.254', customFields: SINCE }), asManager)
+  script.does(updateSubnet(plain, { gateway: null }), asManager)
   const other = script.made(network('10.22.0.0/29'))
   script.does(updateSubnet(other, { vlanId: 12 }))
   script.refused('subnet-exists', subnet('10.22.0.0/29', { customFields: SINCE }))
@@ -94,7 +95,7 @@ function gatewaysUnderClaims(script: GoldenScript): void {
   script.does(allocate(id))
   script.wait(HOUR_MS)
   script.does(expire())
-  // By now it is the gateway's.
+  // The hold has ended, so the address now belongs to the gateway.
   script.refused('address-taken', allocate(id, { ip: '10.23.0.1' }))
   script.does(updateSubnet(id, { gateway: '10.23.0.2' }))
   const again = script.made(allocate(id, { ip: '10.23.0.1' }, { ttlMs: 1000 }))
@@ -134,34 +135,34 @@ function gatewaysOfPools(script: GoldenScript): void {
   const id = script.made(pool('links', '10.24.0.0/29'))
   script.does(subnet('10.24.0.0/29', { gateway: '10.24.0.1', customFields: SINCE }))
   const block = { type: 'block.allocate', pool: 'links', ttlMs: null } as const
-  const said = { description: null, owner: 'rt-1' }
-  script.does({ ...block, ...said, prefixLength: 31 })
-  script.refused('pool-exhausted', { ...block, ...said, prefixLength: 29 })
-  script.does({ ...block, ...said, prefixLength: 30 })
-  script.refused('pool-exhausted', { ...block, ...said, prefixLength: 31 })
-  script.does({ ...block, ...said, prefixLength: 32 })
+  const blockFields = { description: null, owner: 'rt-1' }
+  script.does({ ...block, ...blockFields, prefixLength: 31 })
+  script.refused('pool-exhausted', { ...block, ...blockFields, prefixLength: 29 })
+  script.does({ ...block, ...blockFields, prefixLength: 30 })
+  script.refused('pool-exhausted', { ...block, ...blockFields, prefixLength: 31 })
+  script.does({ ...block, ...blockFields, prefixLength: 32 })
   script.does(updateSubnet(id, { gateway: '10.24.0.5' }))
-  script.does({ ...block, ...said, prefixLength: 32 })
+  script.does({ ...block, ...blockFields, prefixLength: 32 })
   const release = { type: 'block.release', pool: 'links', ifRevision: null } as const
   script.does({ ...release, cidr: '10.24.0.4/30' })
-  script.refused('pool-exhausted', { ...block, ...said, prefixLength: 30 })
+  script.refused('pool-exhausted', { ...block, ...blockFields, prefixLength: 30 })
   script.does(deletePool('links'))
-  script.refused('pool-not-found', { ...block, ...said, prefixLength: 32 })
+  script.refused('pool-not-found', { ...block, ...blockFields, prefixLength: 32 })
   script.does(allocate(id, { count: 4 }))
 }
 
-/** Another VRF, IPv6, and the edges that are usable. */
+/** Another VRF, IPv6, and the /31 and /32, in which every address is usable. */
 function otherPlaces(script: GoldenScript): void {
   const customFields = SINCE
   script.does({ type: 'vrf.create', name: 'lab', description: null })
-  const there = { ...subnet('10.20.0.0/24', { gateway: '10.20.0.1', customFields }), vrf: 'lab' }
-  script.does(there)
-  script.refused('subnet-exists', there)
+  const inLab = { ...subnet('10.20.0.0/24', { gateway: '10.20.0.1', customFields }), vrf: 'lab' }
+  script.does(inLab)
+  script.refused('subnet-exists', inLab)
   const gateway = '2001:db8:20::1'
-  const six = script.made(subnet('2001:db8:20::/64', { gateway, customFields }))
-  script.refused('address-not-usable', updateSubnet(six, { gateway: '2001:db8:20::' }))
+  const ipv6 = script.made(subnet('2001:db8:20::/64', { gateway, customFields }))
+  script.refused('address-not-usable', updateSubnet(ipv6, { gateway: '2001:db8:20::' }))
   script.refused('gateway-in-the-way', network('2001:db8:20::/126'))
-  script.does(allocate(six, { prefixLength: 80 }))
+  script.does(allocate(ipv6, { prefixLength: 80 }))
   script.does(subnet('10.25.0.0/31', { gateway: '10.25.0.0', customFields }))
   const host = script.made(subnet('10.25.0.4/32', { gateway: '10.25.0.4', customFields }))
   script.refused('no-space', allocate(host))

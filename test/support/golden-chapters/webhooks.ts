@@ -1,4 +1,5 @@
-// Webhooks and what became of what they were told, and tags of many at once and by and by (command version 6).
+// Golden log commands for webhooks and their delivery reports, and for bulk tagging, both immediate and as a background
+// job (command version 6).
 import type { Command, ReportedAttempt } from '../../../src/ledger/index.js'
 import { hosts, region } from '../../ledger/regions-world.js'
 import type { GoldenScript, Said } from '../golden-script.js'
@@ -9,7 +10,7 @@ type Tags = Extract<Command, { type: 'tags.apply' }>
 
 export function webhooks(script: GoldenScript, { manager, reader }: Cast): void {
   const mona = script.signedIn(manager, 'update')
-  made(script, mona, script.signedIn(reader))
+  createAndEdit(script, mona, script.signedIn(reader))
   delivered(script, mona)
   switchedOff(script, mona)
 }
@@ -20,7 +21,7 @@ function webhook(set: Partial<CreateWebhook> = {}): CreateWebhook {
   return { type: 'webhook.create', ...where, events, description: null, ...set }
 }
 
-function made(script: GoldenScript, mona: Said, asReader: Said): void {
+function createAndEdit(script: GoldenScript, mona: Said, asReader: Said): void {
   script.refused('not-signed-in', webhook())
   for (const set of [
     { url: 'ftp://x' },
@@ -41,16 +42,16 @@ function made(script: GoldenScript, mona: Said, asReader: Said): void {
   script.does({ type: 'webhook.delete', id: gone }, asReader)
 }
 
-/** What was tried of the Change of that revision. */
+/** An attempt to deliver the event of the given revision; successful by default. */
 function tried(revision: number, set: Partial<ReportedAttempt> = {}): ReportedAttempt {
   const answer = { statusCode: 200, responseMs: 12, error: null, retryMs: 0 }
-  const about = { position: { revision, n: 0 }, event: 'host.allocated', attempt: 1 } as const
-  return { ...about, ...answer, ...set }
+  const delivery = { position: { revision, n: 0 }, event: 'host.allocated', attempt: 1 } as const
+  return { ...delivery, ...answer, ...set }
 }
 
 function failed(revision: number, attempt: number): ReportedAttempt {
-  const said = attempt === 2 ? { statusCode: 503 } : { statusCode: null, error: 'timed out' }
-  return tried(revision, { ...said, attempt, retryMs: attempt < 3 ? 2000 * attempt : 0 })
+  const result = attempt === 2 ? { statusCode: 503 } : { statusCode: null, error: 'timed out' }
+  return tried(revision, { ...result, attempt, retryMs: attempt < 3 ? 2000 * attempt : 0 })
 }
 
 function record(
@@ -69,7 +70,8 @@ function delivered(script: GoldenScript, mona: Said): void {
   script.does(record(at, [tried(at, { event: 'region.created' })]))
   const next = at + 1
   script.does(record(next, [failed(next, 1)]))
-  // Said again, and by a leader who is behind: each counts once, and the place in history never moves back.
+  // Duplicate reports, and reports from a leader that is behind: each attempt counts once, and the webhook's position
+  // in the history never moves back.
   script.does(record(at, [failed(next, 1)]))
   script.does(record(next, [failed(next, 3)]))
   script.does(record(next, [failed(next, 2)]))
@@ -82,7 +84,7 @@ function delivered(script: GoldenScript, mona: Said): void {
   script.refused('too-many-rows', record(next, Array(201).fill(tried(next))))
 }
 
-/** By ten events in a row that were given up. */
+/** A webhook is disabled after ten events in a row could not be delivered. */
 function switchedOff(script: GoldenScript, mona: Said): void {
   const from = script.entries.length - 12
   for (let at = 0; at < 10; at++)
