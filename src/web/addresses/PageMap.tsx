@@ -26,7 +26,7 @@ export function PageMap({ network, free, page, onShow }: Props): ReactNode {
       <div>
         {free.map((count, index) => {
           const first = start + BigInt(index) * PAGE
-          const capacity = usableCount(free, index)
+          const capacity = usableCount(version, free.length, index)
           const intensity =
             count === capacity ? 0 : INTENSITY_MIN + (1 - INTENSITY_MIN) * (1 - count / capacity)
           const name = `${formatAddress(version, first)}: ${t('nFree', { n: count })}`

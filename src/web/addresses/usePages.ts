@@ -67,13 +67,14 @@ async function findPages(network: Network, signal: AbortSignal): Promise<PageSca
   return { filled: [...filled], free: null }
 }
 
-function nonEmptyPages({ start }: Network, free: readonly number[]): bigint[] {
+function nonEmptyPages({ start, version }: Network, free: readonly number[]): bigint[] {
   return free.flatMap((count, page) =>
-    count < usableCount(free, page) ? [start + BigInt(page) * PAGE] : [],
+    count < usableCount(version, free.length, page) ? [start + BigInt(page) * PAGE] : [],
   )
 }
 
-/** Usable addresses in a page, excluding the network and broadcast addresses. */
-export function usableCount(free: readonly number[], page: number): number {
-  return Number(PAGE) - (page === 0 || page === free.length - 1 ? 1 : 0)
+/** Usable addresses in a page: all but the network's first address and, in IPv4, its broadcast address. */
+export function usableCount(version: Network['version'], pageCount: number, page: number): number {
+  const hasBroadcast = version === 4 && page === pageCount - 1
+  return Number(PAGE) - (page === 0 ? 1 : 0) - (hasBroadcast ? 1 : 0)
 }

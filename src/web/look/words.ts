@@ -110,7 +110,9 @@ export function when(time: string): string {
   if (unit === 'day' && Math.abs(offsetMs) > RELATIVE_DAYS_MAX * size)
     return formatDay(new Date(time))
   const format = new Intl.RelativeTimeFormat(locale(), { style: 'short', numeric: 'auto' })
-  return format.format(Math.round(offsetMs / size), unit)
+  const amount = Math.round(offsetMs / size)
+  // Zero seconds reads "now"; zero minutes would read "this minute".
+  return format.format(amount, amount === 0 ? 'second' : unit)
 }
 
 function formatDay(date: Date): string {
