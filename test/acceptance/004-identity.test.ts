@@ -169,7 +169,7 @@ t.test('the Python client signs in', async t => {
     () => false,
   )
   if (!hasRequests) {
-    t.pass('there is no Python with requests here')
+    t.pass('there is no Python with requests here', { skip: true })
     return
   }
   const office = await startOffice(t)

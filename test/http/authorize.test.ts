@@ -190,7 +190,7 @@ t.test('from another machine, only admins may change members or take backups', a
   const addresses = Object.values(networkInterfaces()).flatMap(list => list ?? [])
   const outer = addresses.find(({ internal, family }) => !internal && family === 'IPv4')
   if (outer === undefined) {
-    t.pass('this machine has no other address')
+    t.pass('this machine has no other address', { skip: true })
     return
   }
   const office = await startOffice(t, { listen: [{ host: '0.0.0.0', port: 0 }] })

@@ -7,7 +7,7 @@ import { countsOf, type Expected, reasonsOf, samples, samplesFolder } from './sa
 
 t.test('sample files from other programs give the expected rows', async t => {
   if (samplesFolder === null) {
-    t.pass('the sample files are not available')
+    t.pass('the sample files are not available', { skip: true })
     return
   }
   for (const [file, { kind, rows, reasons = [] }] of Object.entries(samples)) {

@@ -153,7 +153,7 @@ t.test('nothing is sent to a forbidden target, given by address or by name', asy
     [`http://2130706433:${port}/`, 'webhooks are not sent to 127.0.0.1'],
     [`http://[::ffff:127.0.0.1]:${port}/`, /not sent to ::ffff:7f00:1/],
     [`http://localhost:${port}/`, /not sent to localhost \((127\.0\.0\.1|::1)\)/],
-    ['http://169.254.169.254/latest/meta-data', 'webhooks are not sent to 169.254.169.254'],
+    // Forbidden by default. Cloud metadata addresses are in target-policy.test.ts, which opens no connection.
     [`http://0.0.0.0:${port}/`, 'webhooks are not sent to 0.0.0.0'],
     ['ftp://192.0.2.1/', /only http and https/],
     ['file:///etc/passwd', /only http and https/],
