@@ -15,7 +15,7 @@ const causes = [
   ],
   [
     /Killed signal terminated program|\bcc1(plus)?\b.*\bKilled/i,
-    'the compiler was ended for want of memory: it needs 1 GB.',
+    'the compiler ran out of memory: it needs 1 GB.',
   ],
   [
     /(make|cc|gcc|g\+\+|c\+\+|clang): (command )?not found|not found: make|find any Python|no acceptable C compiler|xcode-select/i,

@@ -102,7 +102,7 @@ t.test('a row that contradicts its history is reported', async t => {
     [
       'UPDATE api_tokens SET revision = 99',
       'counters',
-      /^A api-token has revision 99, beyond the applied index 9/,
+      /^One api-token has revision 99, beyond the applied index 9/,
     ],
   ] as const) {
     const { ok, findings } = checkAfter(t, sound, sql)

@@ -264,7 +264,7 @@ t.test('an edited row is reported', async t => {
     [
       'UPDATE alerts SET revision = 99 WHERE id = 1',
       'counters',
-      /^A alert has revision 99, beyond the applied index 21/,
+      /^One alert has revision 99, beyond the applied index 21/,
     ],
     ['UPDATE state SET last_alert_id = 1', 'counters', /^The highest alert has id 2/],
   ] as const) {

@@ -237,7 +237,7 @@ const damages: readonly Damage[] = [
   {
     sql: 'UPDATE number_claims SET revision = 99 WHERE id = 2',
     area: 'counters',
-    message: /^A number has revision 99, beyond the applied index 17/,
+    message: /^One number has revision 99, beyond the applied index 17/,
   },
 ]
 

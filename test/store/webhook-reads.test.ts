@@ -204,7 +204,7 @@ t.test('every edit changes the state hash; those that contradict history are rep
     ["UPDATE jobs SET tags = '[]' WHERE id = 1", /^job 1 has tags \[\]/],
     ['DELETE FROM jobs WHERE id = 2', /^job 2 is missing/],
     ['UPDATE state SET last_delivery_id = 0', /^The highest delivery has id 1/],
-    ['UPDATE webhooks SET revision = 99 WHERE id = 2', /^A webhook has revision 99/],
+    ['UPDATE webhooks SET revision = 99 WHERE id = 2', /^One webhook has revision 99/],
     ["UPDATE webhooks SET secret = 'x' WHERE id = 2", null],
     ['UPDATE pending_deliveries SET due_ms = 5', null],
     ['UPDATE delivery_attempts SET response_ms = 6', null],

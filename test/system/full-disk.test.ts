@@ -17,7 +17,7 @@ const ALLOCATIONS_BEFORE = 50
 const ALLOCATIONS_MAX = 20_000
 const IMPORT_ROWS = 3_000
 
-t.test('a node whose disk is full ends with a clear word, and has all it acknowledged', async t => {
+t.test('a node with a full disk exits with a clear message and loses no write', async t => {
   const started = await startOnDisk(t, DISK_BYTES)
   if (started === null) return
   const { daemon, url, disk } = started

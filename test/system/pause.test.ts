@@ -11,7 +11,7 @@ const FREEZE_MS = 5000
 const READS_WHILE_FROZEN = 32
 const READS_AFTER_RESUME = 50
 
-t.test('a leader that slept gives no stale read, steps down and catches up', async t => {
+t.test('a frozen leader serves no stale read, steps down and catches up', async t => {
   const { daemons, urls } = await startCluster(t)
   const loadNetwork = await createNetwork(urls[0] as string, '10.0.0.0/16')
   const frozen = await leaderAmong(daemons)

@@ -208,7 +208,7 @@ function checkCounters(
     if (revision > appliedIndex) {
       findings.add(
         'counters',
-        `A ${sequence} has revision ${revision}, beyond the applied index ${appliedIndex}.`,
+        `One ${sequence} has revision ${revision}, beyond the applied index ${appliedIndex}.`,
       )
     }
   }

@@ -41,7 +41,8 @@ export class ClockSimulation {
       findings.push(error instanceof Error ? (error.stack ?? error.message) : String(error))
     }
     for (const finding of findings) this.#trace.add('FINDING', finding)
-    for (const node of this.#world.cluster.nodes) await node.crash('log')
+    // There is no world if the cluster failed to start.
+    for (const node of this.#world?.cluster.nodes ?? []) await node.crash('log')
     return {
       seed: this.#seed,
       findings,
