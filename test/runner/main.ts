@@ -23,7 +23,7 @@ if (files.length === 0) {
   process.exit(2)
 }
 
-// Ends through `exit`, which ends the processes with the tests.
+// Calls `exit`, whose listeners kill the test processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1))
 
 const report = new Report(process.stdout, files.length)
@@ -40,6 +40,7 @@ async function work(): Promise<void> {
   }
 }
 
-await Promise.all(Array.from({ length: availableParallelism() }, work))
+// One more than there are processors, as tests also wait for timers and disks.
+await Promise.all(Array.from({ length: availableParallelism() + 1 }, work))
 report.end({ costs: values.costs ?? false })
 process.exitCode = report.ok ? 0 : 1

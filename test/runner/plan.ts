@@ -1,14 +1,16 @@
 // Which test files run, and which of them share a process.
 import { readdirSync } from 'node:fs'
 
-/** Long by nature: real processes that are killed, simulated years, documents worked through. */
+/** Slow by nature: simulations, tests that kill real processes, and acceptance tests of the API documents. */
 const LONG = /^(acceptance|sim|system)\/|\.long$/
+/** These take minutes, so they start first: otherwise one of them would run alone at the end. */
+const LONGEST = /^(sim\/mutations|system\/(install|prepare))/
 const FILES_PER_PROCESS_MAX = 24
 
 export type Choice = {
   readonly quick: boolean
   readonly long: boolean
-  /** Beginnings of paths, as a person types them. They choose long files too. */
+  /** Path prefixes from the command line. They select long tests too. */
   readonly paths: readonly string[]
 }
 
@@ -18,7 +20,7 @@ const nameOf = (path: string) =>
 
 export const isLong = (file: string): boolean => LONG.test(nameOf(file))
 
-/** Compiled test files, as paths from the project's root, in order. What lost its source is still in dist/, and left out. */
+/** Sorted paths of the compiled test files. Derived from test/, as dist/ may still hold deleted ones. */
 export function findTestFiles(): string[] {
   return readdirSync('test', { recursive: true, encoding: 'utf8' })
     .filter(path => path.endsWith('.test.ts'))
@@ -35,16 +37,20 @@ export function chooseFiles(files: readonly string[], { quick, long, paths }: Ch
   })
 }
 
-/** One list of files for each process. Long files run alone; quick ones share with others of their room. */
+/** One list of files for each process. Long files run alone; quick ones share with others of their top-level folder. */
 export function groupFiles(files: readonly string[]): string[][] {
-  const alone = files.filter(isLong).map(file => [file])
-  const rooms = new Map<string, string[]>()
+  const rank = (file: string) => (LONGEST.test(nameOf(file)) ? 0 : 1)
+  const alone = files
+    .filter(isLong)
+    .sort((a, b) => rank(a) - rank(b))
+    .map(file => [file])
+  const folders = new Map<string, string[]>()
   for (const file of files.filter(file => !isLong(file))) {
-    const room = nameOf(file).split('/')[0] ?? ''
-    rooms.set(room, [...(rooms.get(room) ?? []), file])
+    const folder = nameOf(file).split('/')[0] ?? ''
+    folders.set(folder, [...(folders.get(folder) ?? []), file])
   }
   // Small groups last, so that no processor waits long for the other at the end.
-  const shared = [...rooms.values()].flatMap(inEqualParts).sort((a, b) => b.length - a.length)
+  const shared = [...folders.values()].flatMap(inEqualParts).sort((a, b) => b.length - a.length)
   return [...alone, ...shared]
 }
 

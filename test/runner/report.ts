@@ -1,10 +1,10 @@
-// What a person reads of a test run: one line while it goes on, in the end each failure with its place and how to run it alone.
+// The output of a test run: a progress line, then each failure with its location and a command that reruns it.
 import type { Result } from 'tap-parser'
 
 const LOG_LINE_EVERY_MS = 30_000
 const TERMINAL_LINE_EVERY_MS = 100
 
-/** What tap says of a failed assertion; each part may be missing. */
+/** tap's diagnostics for a failed assertion. */
 type Diagnostics = {
   readonly at?: { readonly fileName?: string; readonly lineNumber?: number }
   readonly diff?: string
@@ -47,7 +47,7 @@ export class Report {
     this.costs.push({ file, ms })
   }
 
-  /** A process that broke off: whatever its files still had to say is missing. */
+  /** Records a test process that crashed, and so did not report all its results. */
   broken(files: readonly string[], why: string): void {
     this.failure(why, `  again: node dist/test/runner/run-files.js ${files.join(' ')}\n`)
   }
@@ -72,7 +72,7 @@ export class Report {
     }
   }
 
-  /** Its first line is seen at once, everything in the end. */
+  /** Prints the first line now, and the details at the end of the run. */
   private failure(what: string, more: string): void {
     this.failed += 1
     this.failures.push(`\nFAILED  ${what}\n${more}`)
@@ -92,13 +92,13 @@ export class Report {
     this.out.write(this.out.isTTY ? `\r\x1b[K${line}` : `${line}\n`)
   }
 
-  /** Text that stays, in place of the line of progress. */
+  /** Prints lasting text over the progress line. */
   private write(text: string): void {
     this.out.write(this.out.isTTY ? `\r\x1b[K${text}` : text)
   }
 }
 
-/** @returns the names of the test, and lines with its place, what it found and how to run it alone. */
+/** @returns the test's full name, and lines with its location, its diagnostics and a command that reruns it. */
 function describeFailure(fullname: string, diagnostics: Diagnostics | null): [string, string] {
   const [file = '', ...names] = fullname.split(' > ')
   const { at, diff, stack, source: _, ...more } = diagnostics ?? {}

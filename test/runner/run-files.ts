@@ -6,11 +6,11 @@ import { pathToFileURL } from 'node:url'
 import type { Test } from 'tap'
 import { current } from './current-test.js'
 
-/** Far above what any file takes, also on a busy machine: only what hangs comes to it. */
+/** Far above what any file takes, also on a busy machine: only a hanging test reaches it. */
 const FILE_MS_MAX = 1_200_000
 const CLOSING_MS_MAX = 30_000
 
-// Both before tap is loaded. It names folders after the whole command line, which would be too long with the files.
+// Both must happen before tap is loaded: tap names folders after the whole command line, which would be too long with the files.
 const files = process.argv.splice(2)
 register('./tap-hook.js', import.meta.url)
 const { t } = await import('tap')

@@ -1,3 +1,4 @@
+// The test runner: shared processes, uncaught errors, crashes, and the choice of files.
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { chooseFiles, groupFiles } from './plan.js'
@@ -38,7 +39,7 @@ t.test('each file in a shared process has its own t', async t => {
     '+ second.test.js > runs after the teardown of the first > it has run',
   ])
   t.equal(filesEnded, 2)
-  t.equal(fault, null, 'a failed assertion is no fault of the process')
+  t.equal(fault, null, 'a failed assertion is not a process failure')
 })
 
 t.test('an error that nobody catches fails the test that runs', async t => {
@@ -58,7 +59,7 @@ t.test('an error that nobody catches fails the test that runs', async t => {
   ])
 })
 
-t.test('a process that is killed is a fault, with what it said last', async t => {
+t.test('a process that is killed is a fault, reported with its last output', async t => {
   const { filesEnded, fault } = await run(t, {
     'good.test.js': "import t from 'tap'\nt.test('good', async t => { t.pass() })",
     'bad.test.js': "console.error('famous last words')\nprocess.kill(process.pid, 'SIGKILL')",
@@ -88,7 +89,11 @@ t.test('quick files share processes, long ones have their own', async t => {
     chooseFiles(files, { quick, long, paths })
   t.same(choose(true, false), files.slice(0, 3))
   t.same(choose(false, true), files.slice(3))
-  t.same(choose(true, false, 'test/system/e.test.ts'), files.slice(4), 'who names it means it')
+  t.same(
+    choose(true, false, 'test/system/e.test.ts'),
+    files.slice(4),
+    'a named file runs even if it is long',
+  )
   t.same(choose(true, false, 'ledger'), files.slice(0, 2))
   t.same(
     groupFiles(files).map(group => group.length),

@@ -1,4 +1,4 @@
-// Module hook of run-files.ts: what tap and the test files get in place of the modules they ask for.
+// Module hook of run-files.ts: substitutes two modules that tap and the test files import.
 import type { ResolveHook } from 'node:module'
 
 export const resolve: ResolveHook = (specifier, context, next) => {

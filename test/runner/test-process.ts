@@ -1,17 +1,17 @@
-// One process that runs some test files, and what it said.
+// Runs a group of test files in a child process and parses its TAP output.
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { Parser, type Result } from 'tap-parser'
 
 const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
-/** A test file is given up after 20 minutes (run-files.ts), and says so, unless it is in a loop without end. */
+/** Catches endless loops, which the 20-minute timeout per file in run-files.ts cannot interrupt. */
 const SILENT_MS_MAX = 1_500_000
 const STDERR_CHARACTERS_MAX = 4000
 /** A larger young heap means less garbage collection. */
 const NODE_FLAGS = ['--enable-source-maps', '--min-semi-space-size=32', '--max-semi-space-size=64']
 
 export type Listener = {
-  /** Each assertion, when it is known. */
+  /** Called for each assertion. */
   readonly onResult: (result: Result) => void
   readonly onFileEnd: () => void
   /** How long a file took. */
@@ -22,7 +22,7 @@ export type Listener = {
 export function runProcess(files: readonly string[], listener: Listener): Promise<string | null> {
   const child = spawn(process.execPath, [...NODE_FLAGS, program, ...files], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    // A group of its own, so that whatever its tests have started can be ended with it.
+    // Its own process group, so that anything the tests start can be killed with it.
     detached: true,
   })
   const endGroup = () => kill(child.pid)
@@ -59,7 +59,7 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
 
   return new Promise(resolve => {
     child.once('error', error => resolve(error.message))
-    // What is left of the group would hold the pipes open, and `close` would never come.
+    // Leftover processes would hold the pipes open, and `close` would never come.
     child.once('exit', endGroup)
     child.once('close', (code, signal) => {
       clearTimeout(silence)
@@ -75,7 +75,7 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
   })
 }
 
-/** Ends a whole group of processes, if there still is one. */
+/** Kills a process group, if it still exists. */
 function kill(leader: number | undefined): void {
   if (leader === undefined) return
   try {

@@ -1,5 +1,5 @@
-// The port through which a mutation comes in: hooks of Node's module loader that edit one module's source while it is
-// loaded. The product has no seam for it, and what is not mutated runs as it is shipped.
+// Node module loader hooks that apply a mutation to one module's source as it is loaded, so that the product needs no
+// test hooks of its own.
 import type { Edit, Mutation } from './mutations.js'
 
 type Loaded = { readonly format: string; readonly source?: string | ArrayBuffer | Uint8Array }
@@ -23,11 +23,11 @@ export async function load(url: string, context: object, nextLoad: NextLoad): Pr
   return { ...loaded, source: mutation.edits.reduce(edited, text) }
 }
 
-/** @throws when the product has changed, so that the mutation says nothing any more */
+/** Applies one edit. @throws unless `find` matches exactly once, as when the source has changed */
 export function edited(text: string, { find, replace }: Edit): string {
   const parts = text.split(patternOf(find))
   if (parts.length !== 2)
-    throw new Error(`"${find}" stands ${parts.length - 1} times in the module`)
+    throw new Error(`"${find}" occurs ${parts.length - 1} times in the module`)
   return parts.join(replace)
 }
 

@@ -1,4 +1,4 @@
-// The simulator is only worth what it finds: each planted bug is found within 200 seeds, in processes of its own.
+// Tests the simulator itself: it must find each planted bug within 200 seeds.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
@@ -6,13 +6,15 @@ import { edited } from './mutate.js'
 import { mutations } from './mutations.js'
 
 const SEEDS_MAX = 200
+/** Failures of the planted edit itself, or of the simulator's process. They do not count as finding the bug. */
+const BROKEN_RUN = /^its process ended|ReferenceError|SyntaxError|is not a function/
 const main = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? '../main.ts' : '../main.js', import.meta.url),
 )
 
 for (const { name, foundAt } of mutations) {
   t.test(`${name} is found`, async t => {
-    // As long as the code is what it was, the first seed finds it again; else the search goes on from there.
+    // The first seed finds the bug unless the code has changed; then the search continues from there.
     const seeds = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--jobs', '1']
     const args = [main, '--mutation', name, ...seeds]
     const { stdout, stderr } = spawnSync(process.execPath, [...process.execArgv, ...args], {
@@ -22,12 +24,17 @@ for (const { name, foundAt } of mutations) {
     const found = /^FOUND: (.*)/m.exec(stdout)?.[1]
     const seed = /^again: .* --seed (\d+)$/m.exec(stdout)?.[1]
     t.comment(`seed ${seed}: ${found}`)
-    if (!t.ok(found !== undefined && seed !== undefined, name)) t.comment(stderr)
+    t.ok(found !== undefined && seed !== undefined, name, { stderr })
+    t.notMatch(
+      found ?? '',
+      BROKEN_RUN,
+      'by a check of the simulator or an assertion of the product',
+    )
   })
 }
 
-t.test('an edit that fits nothing, or twice, is refused', async t => {
+t.test('an edit must match exactly once', async t => {
   t.equal(edited('a  (b,\n c) d', { find: 'b, c', replace: 'x' }), 'a  (x) d')
-  t.throws(() => edited('a b', { find: 'c', replace: 'x' }), /stands 0 times/)
-  t.throws(() => edited('a b a', { find: 'a', replace: 'x' }), /stands 2 times/)
+  t.throws(() => edited('a b', { find: 'c', replace: 'x' }), /occurs 0 times/)
+  t.throws(() => edited('a b a', { find: 'a', replace: 'x' }), /occurs 2 times/)
 })

@@ -1,17 +1,16 @@
-// Bugs that the simulator must find, as edits of the production source: one line each, as a tired person might write it.
-// They are made while the module is loaded (mutate.ts) and stand nowhere else.
+// Bugs that the simulator must find, as small edits to the product's source. mutate.ts applies them at load time.
 
 export type Mutation = {
   readonly name: string
-  /** A low seed that found it when it was last looked for. */
+  /** A seed known to find the bug; the search starts there. */
   readonly foundAt: number
-  /** Source file without its ending, from the project's root. */
+  /** Path of the source file from the project's root, without extension. */
   readonly module: string
   readonly edits: readonly Edit[]
 }
 
 export type Edit = {
-  /** Stands there exactly once; white space and quotes may differ, as compilers change them. */
+  /** Must match exactly once. Whitespace and quote style are ignored, as compilers change them. */
   readonly find: string
   /** JavaScript. */
   readonly replace: string
@@ -215,7 +214,7 @@ export const mutations: readonly Mutation[] = [
         replace: `{
           releaseRest(node, claim)
           this.undo.push(() => {
-            takeRest(node, claim)
+            takeFreeParts(node, claim)
             undoEnded?.()
           })
           return

@@ -2,7 +2,7 @@
 import { register } from 'node:module'
 import { mutations } from './mutations.js'
 
-/** @throws when there is none of that name */
+/** @throws if no mutation has that name */
 export function plant(name: string | null): void {
   if (name === null) return
   const mutation = mutations.find(each => each.name === name)
