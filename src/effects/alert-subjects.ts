@@ -27,7 +27,7 @@ export type AlertReads = {
   allocation(id: number): Allocation | null
   openAlertPage(page: Page): readonly Alert[]
   /** Leases that expire by `untilMs`, in (expiresMs, id) order, starting after the cursor `after`. */
-  endingPage(
+  expiringLeasePage(
     untilMs: number,
     after: { readonly expiresMs: number; readonly id: number } | null,
     limit: number,
@@ -135,7 +135,7 @@ function* expiringClaims(
       ? null
       : { expiresMs: expiriesCheckedToMs, id: Number.MAX_SAFE_INTEGER }
   for (;;) {
-    const rows = reads.endingPage(untilMs, after, PAGE_ROWS)
+    const rows = reads.expiringLeasePage(untilMs, after, PAGE_ROWS)
     yield* rows
     const last = rows.at(-1)
     if (last === undefined || rows.length < PAGE_ROWS) return

@@ -76,7 +76,7 @@ export class IdentityJob {
     this.#tasks = [
       { isDue: state => this.#isKeyMissing(state), run: state => this.#rotate(state) },
       { isDue: state => state.userCount === 0, run: () => this.#firstAdmin.create() },
-      { isDue: state => state.hasOver(this.#cutoffs()), run: () => this.#deleteExpired() },
+      { isDue: state => state.hasExpired(this.#cutoffs()), run: () => this.#deleteExpired() },
       // Runs after the tasks above, because it is blocked while any member's version lacks encrypted keys.
       { isDue: state => this.#isRotationDue(state), run: state => this.#rotate(state) },
       { isDue: () => dependencies.secretToSeal() !== null, run: () => this.#reencryptSecrets() },

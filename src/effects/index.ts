@@ -17,7 +17,7 @@ export { type Mailer, type MailServer, openMailer } from './mail-transport.js'
 export type { MemberJobDependencies, MemberJobOptions } from './member-job.js'
 export { MemberJob, memberJobDefaults } from './member-job.js'
 export type { ConnectedNode } from './member-steps.js'
-export type { Kept, Retention } from './retention.js'
+export type { Retention, StoredRows } from './retention.js'
 export type { RuleReads } from './rule-crossings.js'
 export { RuleJob, type RuleJobDependencies, type RuleJobOptions } from './rule-job.js'
 export {

@@ -9,7 +9,7 @@ import {
   TAGGED_AT_ONCE_MAX,
   type TagJob,
 } from '../ledger/index.js'
-import { exceedsRetention, type Kept, pruneTarget, type Retention } from './retention.js'
+import { exceedsRetention, pruneTarget, type Retention, type StoredRows } from './retention.js'
 import { stepContext, submitStep } from './step.js'
 
 export type LeaderJobsOptions = {
@@ -72,7 +72,7 @@ export type LeaderJobsDependencies = {
     readonly pause: () => Promise<void>
   }
   /** How much history and how many idempotency keys this node currently stores. */
-  readonly kept: () => { readonly changes: Kept; readonly idempotency: Kept }
+  readonly kept: () => { readonly changes: StoredRows; readonly idempotency: StoredRows }
   /** Defaults to true. False for a while after cluster time jumped, so that history is not pruned by age. */
   readonly mayForgetByAge?: () => boolean
   /** The time used for expiry: cluster time, minus any downtime for which leases still get a grace period. */

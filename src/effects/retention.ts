@@ -4,7 +4,7 @@
 export type Retention = { readonly keptMs: number; readonly rowsMax: number }
 
 /** What is currently stored. `oldestMs` is the entry time of the oldest row, or null if there are no rows. */
-export type Kept = { readonly count: number; readonly oldestMs: number | null }
+export type StoredRows = { readonly count: number; readonly oldestMs: number | null }
 
 /** Pruning starts 1% above the level at which it stops, so that it does not run after every write. */
 const SLACK_DIVISOR = 100
@@ -12,7 +12,7 @@ const SLACK_MS_MAX = 3_600_000
 
 /** Whether pruning is due. Rows never age out early, and the row limit is exceeded only until the next check. */
 export function exceedsRetention(
-  { count, oldestMs }: Kept,
+  { count, oldestMs }: StoredRows,
   retention: Retention,
   nowMs: number,
 ): boolean {

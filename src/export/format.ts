@@ -24,6 +24,6 @@ export type Format = {
   readonly extension: string
   readonly kinds: readonly EntryKind[]
   /** The format cannot tell VRFs apart, so it holds only one. */
-  readonly isOfOneVrf?: true
+  readonly isSingleVrf?: true
   open(context: ExportContext): Writer
 }

@@ -37,7 +37,7 @@ export class App {
   readonly cluster: ClusterFacts
   readonly checks: readonly ReadinessCheck[]
   /** Sends test webhooks and test mails. */
-  readonly trials: TrialsView
+  readonly testSender: TrialsView
   readonly log: HttpLog
   readonly clock: HttpClock
   readonly identity: IdentityTools
@@ -87,7 +87,7 @@ export class App {
     this.raft = dependencies.raft
     this.cluster = dependencies.cluster
     this.checks = dependencies.checks
-    this.trials = dependencies.trials
+    this.testSender = dependencies.testSender
     this.log = listenDependencies.log
     this.clock = listenDependencies.clock
     this.identity = dependencies.identity

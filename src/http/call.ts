@@ -88,7 +88,7 @@ export class Call {
    */
   async #awaitLeaderAfterStartup(): Promise<void> {
     const { clock, options, raft, startedMs } = this.app
-    const remainingMs = startedMs + options.tokenNewsMs - clock.monotonicMs()
+    const remainingMs = startedMs + options.startupLeaderWaitMs - clock.monotonicMs()
     if (remainingMs <= 0 || raft.status().leaderHeardMs !== null) return
     try {
       await this.awaitNewest(Math.min(remainingMs, this.timeoutMs))

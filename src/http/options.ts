@@ -93,7 +93,7 @@ export type HttpOptions = {
    * For this long after startup, a `level=none` read with a token waits to hear from the leader: the token may be
    * revoked.
    */
-  readonly tokenNewsMs: number
+  readonly startupLeaderWaitMs: number
   readonly bodyBytesMax: number
   readonly headerBytesMax: number
   /** Requests with more headers are rejected. */
@@ -158,7 +158,7 @@ export const defaultHttpOptions: HttpOptions = {
   publicUrl: null,
   tls: null,
   accessTtlSeconds: ACCESS_TTL_SECONDS,
-  tokenNewsMs: 5_000,
+  startupLeaderWaitMs: 5_000,
   bodyBytesMax: 1024 * 1024,
   headerBytesMax: 16 * 1024,
   headersMax: 100,

@@ -135,7 +135,7 @@ export type HttpDependencies = {
   readonly store: StoreView
   readonly raft: RaftView
   readonly cluster: ClusterFacts
-  readonly trials: TrialsView
+  readonly testSender: TrialsView
   /** Readiness checks. The first one that fails is reported as the reason. */
   readonly checks: readonly ReadinessCheck[]
   readonly identity: IdentityTools

@@ -4,7 +4,7 @@ import type { ApiError } from './answer/api-error.js'
 import type { Call } from './call.js'
 import type { LimitRule } from './limits/rule.js'
 import type { LimitOptions } from './options.js'
-import type { IdSpelling } from './refusals/refusal-table.js'
+import type { IdFormat } from './refusals/refusal-table.js'
 import type { StatusOverrides } from './refusals/refusals.js'
 import type { Language } from './request/language.js'
 import type { Route } from './route.js'
@@ -21,7 +21,7 @@ export type Surface = {
   /** Hot routes first: they are tried in order. */
   readonly routes: readonly Route[]
   /** Formats ids in error messages; a function if the format depends on the cluster. */
-  readonly spell: IdSpelling | ((call: Call) => IdSpelling)
+  readonly idFormat: IdFormat | ((call: Call) => IdFormat)
   /** `always` requires sign-in even with `auth.core: open`. */
   readonly signIn: 'always' | 'as-configured'
   readonly limits?: (options: LimitOptions) => readonly LimitRule[]

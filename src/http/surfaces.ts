@@ -4,7 +4,7 @@ import type { Call, RoutedRequest } from './call.js'
 import { Endpoint } from './endpoint.js'
 import type { Gate } from './limits/gate.js'
 import type { Limits } from './limits/limits.js'
-import { type Shown, shownBy } from './request/sent-back.js'
+import { resourceFromGetRoute, type Shown } from './request/sent-back.js'
 import type { Route } from './route.js'
 import { Shortcuts } from './shortcuts.js'
 import type { Surface } from './surface.js'
@@ -114,7 +114,9 @@ function representationOf({ routes }: Surface, route: Route): Shown | null {
   if (route.method !== 'PUT' && route.method !== 'PATCH') return null
   if (route.shown !== undefined) return route.shown
   const [path] = route.paths
-  return shownBy(routes.find(({ method, paths }) => method === 'GET' && paths[0] === path))
+  return resourceFromGetRoute(
+    routes.find(({ method, paths }) => method === 'GET' && paths[0] === path),
+  )
 }
 
 /** Converts a route path to a regex: `:name` matches one segment, `*name` several, and a trailing slash is optional. */

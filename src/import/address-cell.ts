@@ -7,7 +7,7 @@ import {
   parseAddress,
   parseCidr,
 } from '../ledger/index.js'
-import { short } from './fitting.js'
+import { excerptOf } from './fitting.js'
 import { type Cell, textOf } from './sheet.js'
 import { statusOf } from './status-words.js'
 import { isTotal } from './words.js'
@@ -97,7 +97,7 @@ function readOne(text: string): ParsedAddressCell {
   if (ip === null || more.length > 0) return notAnAddress(text)
   if (mask === undefined) return { kind: 'address', ip, prefixLength: null }
   const prefixLength = readMask(mask, ip)
-  if (prefixLength === null) return refusal(`'/${short(mask)}' is not a prefix length`)
+  if (prefixLength === null) return refusal(`'/${excerptOf(mask)}' is not a prefix length`)
   return asNetwork(ip, prefixLength) ?? { kind: 'address', ip, prefixLength }
 }
 
@@ -160,7 +160,7 @@ export function rangeOf(
   const from = parseAddress(first)
   const to = parseAddress(last)
   if (from === null || to === null || from.family !== to.family)
-    return refusal(`${short(first)} and ${short(last)} are not in the same address family`)
+    return refusal(`${excerptOf(first)} and ${excerptOf(last)} are not in the same address family`)
   if (to.value < from.value) return refusal(`the range ends (${last}) before it starts (${first})`)
   if (to.value === from.value) return { kind: 'address', ip: first, prefixLength }
   return { kind: 'range', first, last, prefixLength }
@@ -186,11 +186,11 @@ function readWildcard(octets: string, text: string): ParsedAddressCell {
 function notAnAddress(text: string): ParsedAddressCell {
   const bare = text.split('/')[0] ?? ''
   if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f]*:[0-9a-f:]*$/i.test(bare)) {
-    const why = explainAddress(bare) ?? `'${short(text)}' is not an address`
+    const why = explainAddress(bare) ?? `'${excerptOf(text)}' is not an address`
     return refusal(/leading zero/.test(why) ? `${why}, which some programs read as octal` : why)
   }
   const hasAddress = HAS_ADDRESS.test(text)
-  const reason = `'${short(text)}' is not an address${hasAddress ? ', although it contains one' : ''}`
+  const reason = `'${excerptOf(text)}' is not an address${hasAddress ? ', although it contains one' : ''}`
   // "DHCP (10.0.0.100+)" says that the host has no fixed address.
   const isRemark = text.startsWith('#') || statusOf(text.split(/[ (:]/, 1)[0] ?? '') === 'dhcp'
   const isMistyped = !isRemark && (hasAddress || NEARLY_ADDRESS.test(text))

@@ -11,11 +11,11 @@ import {
 import { type AddressColumn, addressColumnsOf } from './address-columns.js'
 import type { Column } from './column-uses.js'
 import { type DayOrder, readMoment } from './date-cell.js'
-import { joined, short } from './fitting.js'
+import { excerptOf, joined } from './fitting.js'
 import type { Meaning } from './header-words.js'
 import { type Columns, Line } from './line.js'
 import { readMac } from './mac-cell.js'
-import { addNetwork, describe, nameAndDescription, networkOf, tagsOf } from './other-lines.js'
+import { addNetwork, descriptionOf, nameAndDescription, networkOf, tagsOf } from './other-lines.js'
 import type { AddressItem, Fields, Rows } from './rows.js'
 import { type SheetRow, textOf } from './sheet.js'
 import { isShortAddress, readShortAddress } from './short-address.js'
@@ -113,7 +113,7 @@ class AddressLines {
   read(line: Line): void {
     for (const one of withRangeEnd(this.#parse(line), line)) {
       if (one.kind === 'unclear')
-        this.rows.skip(line.row, 'address', short(line.text('address')), one)
+        this.rows.skip(line.row, 'address', excerptOf(line.text('address')), one)
       else this.#addParsed(line, one)
     }
   }
@@ -168,7 +168,7 @@ class AddressLines {
     const fields = {
       vrf,
       description,
-      owner: line.maybe('owner'),
+      owner: line.textOrNull('owner'),
       tags: tagsOf(line),
       customFields,
     }
@@ -238,7 +238,7 @@ class AddressLines {
 
   #buildItem(line: Line, { ip, prefixLength, note: addressNote }: AddressCell) {
     const { mac, note } = readMac(line.text('mac') || line.text('clientId'))
-    const device = line.maybe('device')
+    const device = line.textOrNull('device')
     // Without a host name, the device name is used instead.
     const isNamed = this.columns.has('hostname') && line.text('hostname') !== ''
     const customFields: Fields = {
@@ -258,12 +258,12 @@ class AddressLines {
       expiresMs: null,
       isGateway: isGateway(line, ip),
       // Scanners repeat the address when they find no name.
-      hostname: line.text('hostname') === ip ? device : (line.maybe('hostname') ?? device),
+      hostname: line.text('hostname') === ip ? device : (line.textOrNull('hostname') ?? device),
       mac,
-      description: joined(describe(line), this.#label),
-      owner: line.maybe('owner'),
-      deviceType: line.maybe('deviceType'),
-      location: line.maybe('location'),
+      description: joined(descriptionOf(line), this.#label),
+      owner: line.textOrNull('owner'),
+      deviceType: line.textOrNull('deviceType'),
+      location: line.textOrNull('location'),
       tags: this.#isLeaseTable ? [] : tagsOf(line).filter(tag => !tag.startsWith('section=')),
       customFields,
     }
@@ -287,7 +287,7 @@ class AddressLines {
     if (status === 'free') return 'the file marks it as free'
     if (status !== null || !this.#hasHostDetails || line.text('status') !== '') return null
     if (this.columns.isPhpipam) return null
-    const isUsed = line.is('gateway') || hostDetails.some(meaning => line.text(meaning) !== '')
+    const isUsed = line.saysYes('gateway') || hostDetails.some(meaning => line.text(meaning) !== '')
     return isUsed ? null : 'the row has only an address, so it counts as free'
   }
 
@@ -320,7 +320,7 @@ function statusIn(line: Line): Status | null {
 
 function isGateway(line: Line, ip: string): boolean {
   if (line.text('gateway') === ip) return true
-  return line.is('gateway') || line.is('isGateway') || line.status === 'gateway'
+  return line.saysYes('gateway') || line.saysYes('isGateway') || line.status === 'gateway'
 }
 
 /** DHCP servers mark reservations in either the expiry or the status column. */

@@ -2,7 +2,7 @@
 import { readAddresses, readMask } from './address-cell.js'
 import type { ColumnUse } from './choices.js'
 import { addressLabelOf, isAboutOtherHost, macLabelOf } from './header-labels.js'
-import { type Meaning, meaningOf, simplified } from './header-words.js'
+import { type Meaning, meaningOf, normalizeHeader } from './header-words.js'
 import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
 import { isShortAddress } from './short-address.js'
 
@@ -157,7 +157,7 @@ function dropRepeatedUses(columns: readonly Candidate[]): void {
   const rank = ({ use, title, values, isChosen }: Candidate) =>
     (values.length > 0 ? 4 : 0) +
     (isChosen ? 2 : 0) +
-    (use === 'hostname' && DNS_HEADER.test(simplified(title)) ? 1 : 0)
+    (use === 'hostname' && DNS_HEADER.test(normalizeHeader(title)) ? 1 : 0)
   const taken = new Set<ColumnUse>()
   const isNetworkList = !columns.some(({ use }) => use === 'address' || use === 'first')
   const hasDevice = columns.some(({ use }) => use === 'device')

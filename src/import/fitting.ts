@@ -36,7 +36,7 @@ type TextFields = {
 }
 
 /** A copy of the item whose texts fit the stored fields, with a note for each change. */
-export function fitted<ItemType extends Item>(
+export function fitToStoredFields<ItemType extends Item>(
   item: ItemType,
 ): { readonly item: ItemType; readonly notes: string[] } {
   const notes: string[] = []
@@ -50,7 +50,9 @@ export function fitted<ItemType extends Item>(
       fit.hostname = null
       if (hostname !== '') {
         description = joined(hostname, description)
-        notes.push(`'${short(hostname)}' is not a valid host name, so it goes into the description`)
+        notes.push(
+          `'${excerptOf(hostname)}' is not a valid host name, so it goes into the description`,
+        )
       }
     }
   }
@@ -102,7 +104,7 @@ export function joined(first: string | null, second: string | null): string | nu
 }
 
 /** Shortens a text for quoting in a message. */
-export function short(text: string): string {
+export function excerptOf(text: string): string {
   const plain = cleanLine(text) ?? ''
   return plain.length > 60 ? `${plain.slice(0, 60)}…` : plain
 }

@@ -95,11 +95,11 @@ export const keyMeanings: ReadonlySet<Meaning> = new Set([
 ])
 
 export function meaningOf(header: string): Meaning | null {
-  return meanings.get(simplified(header)) ?? null
+  return meanings.get(normalizeHeader(header)) ?? null
 }
 
 /** Normalizes a header, so that `MAC-Adresse*` matches `mac_adresse`. */
-export function simplified(header: string): string {
+export function normalizeHeader(header: string): string {
   return header
     .normalize('NFKC')
     .toLowerCase()

@@ -10,7 +10,7 @@ export {
   type Holder,
   type MergeMode,
   mergeModes,
-  type Numbers,
+  type NumberPoolView,
   type PlannedRow,
   type PlanOptions,
   type RowResult,

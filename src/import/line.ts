@@ -1,6 +1,6 @@
 // One table row, with cells accessed by column meaning.
 import type { Column } from './column-uses.js'
-import { type Meaning, simplified } from './header-words.js'
+import { type Meaning, normalizeHeader } from './header-words.js'
 import type { Fields } from './rows.js'
 import { type Cell, type SheetRow, textOf } from './sheet.js'
 import { type Status, statusUnder } from './status-words.js'
@@ -47,7 +47,7 @@ export class Columns {
     this.#indexByUse = new Map(known.reverse())
     this.fields = columns.flatMap(({ use, title }, at) => (use === 'field' ? [[title, at]] : []))
     const isPhpipamStatus = ({ use, title }: Column) =>
-      use === 'status' && phpipamHeaders.has(simplified(title))
+      use === 'status' && phpipamHeaders.has(normalizeHeader(title))
     this.isPhpipam = this.has('section') || columns.some(isPhpipamStatus)
   }
 
@@ -106,12 +106,12 @@ export class Line {
   }
 
   /** Like `text`, but returns null instead of ''. */
-  maybe(meaning: Meaning): string | null {
+  textOrNull(meaning: Meaning): string | null {
     return this.text(meaning) || null
   }
 
   /** Whether the cell says yes, in any known language. */
-  is(meaning: Meaning): boolean {
+  saysYes(meaning: Meaning): boolean {
     return this.columns.has(meaning) && yesWords.has(wordOf(this.text(meaning)))
   }
 

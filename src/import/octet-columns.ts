@@ -1,5 +1,5 @@
 // Joins four columns that hold one octet each into a single address column.
-import { meaningOf, simplified } from './header-words.js'
+import { meaningOf, normalizeHeader } from './header-words.js'
 import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
 
 const HEAD_ROWS_MAX = 20
@@ -26,7 +26,7 @@ function areOctets(cells: readonly Cell[]): boolean {
 /** Either each column has its own header, or one address header is merged across all four. */
 function areOctetHeaders(cells: readonly Cell[], start: number): boolean {
   const titles = [0, 1, 2, 3].map(offset => textOf(cells[start + offset]))
-  if (titles.every(title => OCTET_HEADER.test(simplified(title)))) return true
+  if (titles.every(title => OCTET_HEADER.test(normalizeHeader(title)))) return true
   return meaningOf(titles[0] ?? '') === 'address' && titles.slice(1).every(isEmpty)
 }
 

@@ -10,7 +10,7 @@ import {
   type Unclear,
 } from './address-cell.js'
 import { cidrOf } from './cidr-cell.js'
-import { joined, short } from './fitting.js'
+import { excerptOf, joined } from './fitting.js'
 import type { Line } from './line.js'
 import type { Rows } from './rows.js'
 import { readShortAddress } from './short-address.js'
@@ -18,8 +18,8 @@ import type { Status } from './status-words.js'
 import { isTotal } from './words.js'
 
 /** The row's description and comment, joined. */
-export function describe(line: Line): string | null {
-  return joined(line.maybe('description'), line.maybe('comment'))
+export function descriptionOf(line: Line): string | null {
+  return joined(line.textOrNull('description'), line.textOrNull('comment'))
 }
 
 /** Statuses that need no tag, as they are implied by how the row is imported. */
@@ -28,9 +28,9 @@ const implied: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
 /** Values with no matching field are kept as tags, so that nothing is lost. */
 export function tagsOf(line: Line): string[] {
   const { status } = line
-  const statusTag = implied.has(status) ? null : (status ?? line.maybe('status'))
-  const role = line.maybe('role')
-  const section = line.maybe('section')
+  const statusTag = implied.has(status) ? null : (status ?? line.textOrNull('status'))
+  const role = line.textOrNull('role')
+  const section = line.textOrNull('section')
   return [
     ...line.tags,
     ...(statusTag === null ? [] : [`status=${statusTag}`]),
@@ -49,7 +49,7 @@ export function readNetworkLine(line: Line, rows: Rows): void {
   else
     for (const network of networksOf(line)) {
       if (network.kind === 'network') addNetwork(line, network, rows)
-      else rows.skip(row, 'network', short(text), network)
+      else rows.skip(row, 'network', excerptOf(text), network)
     }
 }
 
@@ -66,7 +66,7 @@ function networksOf(line: Line): (NetworkCell | Unclear)[] {
     if (parsed.prefixLength === null && mask === '')
       return refusal('the prefix length or mask is missing')
     const cidr = cidrOf(`${ip}/${parsed.prefixLength ?? readMask(mask, ip)}`)
-    if (cidr === null) return refusal(`'${short(mask)}' is not a mask or prefix length`)
+    if (cidr === null) return refusal(`'${excerptOf(mask)}' is not a mask or prefix length`)
     const note = cidr.startsWith(`${ip}/`)
       ? parsed.note
       : `${ip} is a host address; its network ${cidr} is used`
@@ -83,8 +83,8 @@ export function networkOf(line: Line): string | null {
 /** Adds a network with everything that the row says about it. */
 export function addNetwork(line: Line, { cidr, note }: NetworkCell, rows: Rows): void {
   const { vlan } = line
-  const owner = line.maybe('owner')
-  const vlanName = line.maybe('vlanName')
+  const owner = line.textOrNull('owner')
+  const vlanName = line.textOrNull('vlanName')
   const gateway = gatewayOf(line, cidr)
   const fields = {
     vrf: line.vrf,
@@ -92,7 +92,7 @@ export function addNetwork(line: Line, { cidr, note }: NetworkCell, rows: Rows):
     description: nameAndDescription(line) ?? vlanName,
     gateway: gateway.ip,
     vlanId: vlan.id,
-    location: line.maybe('location'),
+    location: line.textOrNull('location'),
     tags: [...tagsOf(line), ...(owner === null ? [] : [`owner=${owner}`])],
     customFields: { ...line.customFields, ...(vlanName === null ? {} : { vlan_name: vlanName }) },
   }
@@ -104,7 +104,7 @@ export function addNetwork(line: Line, { cidr, note }: NetworkCell, rows: Rows):
 }
 
 export function nameAndDescription(line: Line): string | null {
-  return joined(line.maybe('hostname'), describe(line))
+  return joined(line.textOrNull('hostname'), descriptionOf(line))
 }
 
 /** Of several gateways, the first in the network's address family. */
@@ -124,7 +124,7 @@ function gatewayOf(
   if (cidr.includes(':') && !text.includes(':')) return { ip: null }
   return {
     ip: null,
-    note: `the gateway '${short(text)}' is not an address in ${cidr}; it is left out`,
+    note: `the gateway '${excerptOf(text)}' is not an address in ${cidr}; it is left out`,
   }
 }
 
@@ -141,15 +141,15 @@ export function readRangeLine(line: Line, rows: Rows): void {
       range.kind === 'range' && spansWholeNetwork(network, range.first, range.last)
     if (isOnlyNetwork || listsNetworks(line))
       addNetwork(line, { kind: 'network', cidr: network }, rows)
-    else rows.network(row, { vrf, cidr: network, location: line.maybe('location') })
+    else rows.network(row, { vrf, cidr: network, location: line.textOrNull('location') })
     if (isOnlyNetwork) return
   }
   const isDhcp = /dhcp/i.test(line.columns.titleOf('first'))
   const common = {
     vrf,
     description: isDhcp && network !== null ? 'DHCP' : nameAndDescription(line),
-    owner: line.maybe('owner'),
-    location: line.maybe('location'),
+    owner: line.textOrNull('owner'),
+    location: line.textOrNull('location'),
     tags: [...tagsOf(line), ...(isDhcp ? ['status=dhcp'] : [])],
     customFields: line.customFields,
   }
@@ -159,7 +159,7 @@ export function readRangeLine(line: Line, rows: Rows): void {
   } else if (range.kind === 'address')
     rows.address(row, { ...common, ip: range.ip, prefixLength: range.prefixLength })
   else if (range.kind === 'unclear')
-    rows.skip(row, 'range', short(`${line.text('first')}-${line.text('last')}`), range)
+    rows.skip(row, 'range', excerptOf(`${line.text('first')}-${line.text('last')}`), range)
 }
 
 /** Whether the table lists networks with their DHCP ranges, not just ranges, judging by its columns. */
@@ -206,15 +206,15 @@ export function readVlanLine(line: Line, rows: Rows): void {
     rows.refuse(row, 'number', text, vlan.note ?? 'it is not a VLAN')
     return
   }
-  const name = line.maybe('hostname') ?? line.maybe('vlanName') ?? vlan.name
+  const name = line.textOrNull('hostname') ?? line.textOrNull('vlanName') ?? vlan.name
   rows.add(row, {
     type: 'number',
     kind: 'vlan',
-    pool: /^default$/i.test(line.text('domain')) ? null : line.maybe('domain'),
+    pool: /^default$/i.test(line.text('domain')) ? null : line.textOrNull('domain'),
     value: String(vlan.id),
     name,
-    description: describe(line),
-    owner: line.maybe('owner'),
+    description: descriptionOf(line),
+    owner: line.textOrNull('owner'),
   })
 }
 
@@ -228,23 +228,23 @@ export function readAsnLine(line: Line, rows: Rows): void {
   const [, high = '0', low = ''] = ASN.exec(text) ?? []
   const number = Number(high) * 2 ** 16 + Number(low)
   if (low === '' || number < 1 || number > ASN_MAX) {
-    rows.refuse(line.row, 'number', short(text), `it is not a number from 1 to ${ASN_MAX}`)
+    rows.refuse(line.row, 'number', excerptOf(text), `it is not a number from 1 to ${ASN_MAX}`)
     return
   }
   rows.add(line.row, {
     type: 'number',
     kind: 'asn',
     value: String(number),
-    name: line.maybe('hostname'),
-    description: describe(line),
-    owner: line.maybe('owner'),
+    name: line.textOrNull('hostname'),
+    description: descriptionOf(line),
+    owner: line.textOrNull('owner'),
   })
 }
 
 export function readVrfLine(line: Line, rows: Rows): void {
-  const name = line.maybe('hostname') ?? line.vrf
+  const name = line.textOrNull('hostname') ?? line.vrf
   if (name === null) return
-  const rd = line.maybe('rd')
-  const description = joined(describe(line), rd === null ? null : `RD ${rd}`)
+  const rd = line.textOrNull('rd')
+  const description = joined(descriptionOf(line), rd === null ? null : `RD ${rd}`)
   rows.add(line.row, { type: 'vrf', name, description })
 }

@@ -1,7 +1,7 @@
 // A file's rows, compressed in small batches. As objects, a million rows would take a gigabyte, and GC pauses would
 // delay the node's heartbeats.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import type { Item, ReadRow, WantedRow } from './rows.js'
+import type { Item, ItemRow, ReadRow } from './rows.js'
 
 const BATCH_ROWS = 128
 
@@ -52,7 +52,7 @@ export class PackedRows {
   }
 
   /** The rows with an item of one of these types. Batches that have none are not unpacked. */
-  *ofType(...types: Item['type'][]): Generator<readonly [at: number, row: WantedRow]> {
+  *ofType(...types: Item['type'][]): Generator<readonly [at: number, row: ItemRow]> {
     for (const [batch, { types: batchTypes }] of this.#batches.entries()) {
       if (!batchTypes.some(type => types.includes(type))) continue
       for (const [at, row] of this.#rowsOf(batch))

@@ -60,13 +60,13 @@ function requireRows({ count, notes }: Rows): void {
 }
 
 function readText(text: string, rows: Rows): string {
-  const format = textFormats.find(({ isIt }) => isIt(text))
+  const format = textFormats.find(({ recognizes }) => recognizes(text))
   if (format !== undefined) {
     format.read(text, rows)
     return format.kind
   }
   const sheet = readSeparated(text)
-  const tableFormat = tableFormats.find(({ isIt }) => isIt(sheet.rows))
+  const tableFormat = tableFormats.find(({ recognizes }) => recognizes(sheet.rows))
   if (tableFormat === undefined) readTables([sheet], rows)
   else tableFormat.read(sheet.rows, rows)
   return tableFormat?.kind ?? 'table'

@@ -6,7 +6,7 @@ import { type Choices, noChoices } from './choices.js'
 import { HEAP_MB_MAX, READING_MS_MAX } from './limits.js'
 import { PackedRows } from './packed-rows.js'
 import type { Reading } from './read-file.js'
-import type { ReadAnswer, ReadOrder } from './read-worker.js'
+import type { ReadAnswer, ReadRequest } from './read-worker.js'
 import { FileRefused, tooLarge } from './refusal.js'
 
 const ENTRY = new URL('./read-worker.js', import.meta.url)
@@ -18,7 +18,7 @@ export async function readInThread(
   choices: Choices = noChoices,
   msMax = READING_MS_MAX,
 ): Promise<Reading & { readonly rows: PackedRows }> {
-  const request: ReadOrder = { bytes, choices }
+  const request: ReadRequest = { bytes, choices }
   const worker = startWorker(ENTRY, request, { maxOldGenerationSizeMb: HEAP_MB_MAX })
   const failed = new AbortController()
   const endedEarly = new Error('The thread that reads the file ended too early.')

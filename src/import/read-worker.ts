@@ -5,7 +5,7 @@ import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type Reading, readFile } from './read-file.js'
 import { type FileFault, FileRefused } from './refusal.js'
 
-export type ReadOrder = { readonly bytes: Uint8Array; readonly choices: Choices }
+export type ReadRequest = { readonly bytes: Uint8Array; readonly choices: Choices }
 export type ReadAnswer =
   | { readonly reading: Reading; readonly batches: readonly RowBatch[] }
   | { readonly reason: FileFault; readonly message: string }
@@ -17,7 +17,7 @@ function* answers(): Generator<'ready' | ReadAnswer> {
 }
 
 function read(): ReadAnswer {
-  const { bytes, choices } = workerData as ReadOrder
+  const { bytes, choices } = workerData as ReadRequest
   const packer = new RowPacker()
   try {
     const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)

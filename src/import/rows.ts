@@ -2,7 +2,7 @@
 import type { NumberKind, PlacementStrategy } from '../ledger/index.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
-import { fitted, short } from './fitting.js'
+import { excerptOf, fitToStoredFields } from './fitting.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
 import { tooLarge } from './refusal.js'
 
@@ -132,7 +132,7 @@ export type Item =
 /** `row` is 1-based, as shown in a spreadsheet or editor. */
 export type Place = { readonly row: number; readonly sheet: string | null }
 /** A row that asks for an item to be imported, with the parser's notes on it. */
-export type Wanted = Place & { readonly item: Item; readonly notes: readonly string[] }
+export type LocatedItem = Place & { readonly item: Item; readonly notes: readonly string[] }
 /** A row that is not imported: `left-out` if that is harmless, `refused` if it is an error. */
 export type SkippedRow = Place & {
   readonly result: 'left-out' | 'refused'
@@ -142,8 +142,8 @@ export type SkippedRow = Place & {
 }
 /** The row's original cells; null if it is not from a table. */
 type OriginalCells = { cells: readonly string[] | null }
-export type WantedRow = Wanted & OriginalCells
-export type ReadRow = WantedRow | (SkippedRow & OriginalCells)
+export type ItemRow = LocatedItem & OriginalCells
+export type ReadRow = ItemRow | (SkippedRow & OriginalCells)
 
 export const emptyNetwork = {
   type: 'network',
@@ -241,7 +241,7 @@ export class Rows {
   }
 
   add(row: number, item: Item, notes: readonly string[] = []): void {
-    const fit = fitted(item)
+    const fit = fitToStoredFields(item)
     this.#push({
       row,
       sheet: this.sheet,
@@ -276,7 +276,7 @@ export class Rows {
   /** Notes that a configuration file includes another file. @param row null if unknown */
   noteInclude(row: number | null, file: string): void {
     const where = row === null ? '' : `Row ${row}: `
-    this.note(`${where}${short(file)} is an included file; import it separately.`)
+    this.note(`${where}${excerptOf(file)} is an included file; import it separately.`)
   }
 
   #push(row: ReadRow): void {

@@ -1,5 +1,5 @@
 // Finds tables that are placed side by side in a sheet, and therefore share their rows.
-import { keyMeanings, type Meaning, meaningOf, simplified } from './header-words.js'
+import { keyMeanings, type Meaning, meaningOf, normalizeHeader } from './header-words.js'
 import { type SheetRow, textOf } from './sheet.js'
 
 /** Column indexes; `end` is exclusive. */
@@ -9,7 +9,7 @@ const WHOLE: readonly Span[] = [{ start: 0, end: Number.POSITIVE_INFINITY }]
 
 /** A new table starts where the first header repeats, after an empty column or with all the same headers. */
 export function spansOf({ cells }: SheetRow): readonly Span[] {
-  const titles = cells.map(cell => simplified(textOf(cell)))
+  const titles = cells.map(cell => normalizeHeader(textOf(cell)))
   const first = titles.find(title => title !== '')
   const starts = titles.flatMap((title, at) => (title === first ? [at] : []))
   if (starts.length < 2) return WHOLE

@@ -3,7 +3,7 @@ import { readAddressLines } from './address-lines.js'
 import { type Block, blocksOf } from './blocks.js'
 import type { CellCorrection } from './choices.js'
 import type { Column } from './column-uses.js'
-import { orderIn } from './date-cell.js'
+import { inferDayOrder } from './date-cell.js'
 import { shownCells } from './file-columns.js'
 import type { Meaning } from './header-words.js'
 import { Columns, Line } from './line.js'
@@ -103,7 +103,7 @@ function readBlock(
     const expiresAt = block.columns.findIndex(({ use }) => use === 'expires')
     const dayOrder =
       rows.choices.dayOrder ??
-      (expiresAt < 0 ? null : orderIn(lines.map(({ cells }) => cells[expiresAt])))
+      (expiresAt < 0 ? null : inferDayOrder(lines.map(({ cells }) => cells[expiresAt])))
     const sheetNetwork = networkInSheetName(sheetName ?? '')
     readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
   } else {

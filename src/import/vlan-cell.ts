@@ -1,5 +1,5 @@
 // VLANs as people and other programs write them: `30`, `VLAN 30`, `web (30)`, `30 - web`.
-import { short } from './fitting.js'
+import { excerptOf } from './fitting.js'
 
 export type Vlan = {
   readonly id: number | null
@@ -19,6 +19,6 @@ export function readVlan(text: string): Vlan {
   )
   const id = Number(nameFirst?.[2] ?? idFirst?.[1] ?? Number.NaN)
   if (!(id >= 1 && id <= VLAN_MAX))
-    return { ...NONE, note: `VLAN '${short(text)}' is not a number from 1 to ${VLAN_MAX}` }
+    return { ...NONE, note: `VLAN '${excerptOf(text)}' is not a number from 1 to ${VLAN_MAX}` }
   return { id, name: nameFirst?.[1]?.trim() || idFirst?.[2] || idFirst?.[3] || null }
 }

@@ -29,7 +29,7 @@ export const detailChanges = {
   customFields: customFieldChanges,
 }
 /** The `details` field of a create command. Since command version 8. */
-export const givenDetails = changes(detailChanges)
-export type DetailChanges = ValueOf<typeof givenDetails>
+export const detailsOfCreate = changes(detailChanges)
+export type DetailChanges = ValueOf<typeof detailsOfCreate>
 
 export const NO_DETAILS: Details = { title: null, tags: [], customFields: {} as CustomFields }

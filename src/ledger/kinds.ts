@@ -12,7 +12,7 @@ import {
   SavedFilter,
   Share,
 } from './personal/nouns.js'
-import type { RecordDescription, RecordOf, ShownOf } from './records/record.js'
+import type { RecordDescription, RecordOf, WithoutSecrets } from './records/record.js'
 import type { RecordRows } from './records/rows.js'
 import { Comment, Country } from './regions/nouns.js'
 import { Reservation } from './reservations/nouns.js'
@@ -89,7 +89,7 @@ type Answers = typeof answers
 /** Excludes secrets, because results are stored for retries. */
 export type EntityResult = {
   [Type in keyof Answers]: { readonly type: Type } & {
-    readonly [Name in Answers[Type][1]]: ShownOf<Answers[Type][2]>
+    readonly [Name in Answers[Type][1]]: WithoutSecrets<Answers[Type][2]>
   }
 }[keyof Answers]
 

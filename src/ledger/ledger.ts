@@ -310,7 +310,7 @@ export class Ledger {
   }
 
   /** Whether a deleted pool still has claims for the `sweep` command to release. */
-  deletionsWait(): boolean {
+  hasPendingDeletions(): boolean {
     return this.state.deletions.size > 0
   }
 

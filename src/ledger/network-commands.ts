@@ -1,6 +1,6 @@
 // Commands for VRFs and networks.
 // `command(code, firstVersion, fields)` declares one. A network's "subnet facet" is its optional LAN attributes.
-import { detailChanges, givenDetails } from './details.js'
+import { detailChanges, detailsOfCreate } from './details.js'
 import { command } from './records/command.js'
 import {
   count,
@@ -35,7 +35,7 @@ export const networkCommands = {
   'vrf.create': command(1, 1, {
     name: text,
     description: maybe(text),
-    details: optional(givenDetails),
+    details: optional(detailsOfCreate),
   }),
   'vrf.update': command(2, 1, {
     ...target,

@@ -151,13 +151,13 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   /** Deletes idempotency records in (timeMs, scopeHash) order; returns how many. */
   pruneIdempotency(slice: PruneSlice): number
   /** Caps the timestamps of idempotency records at `latestMs`. */
-  dateIdempotency(latestMs: number): void
+  capIdempotencyTimes(latestMs: number): void
 
   /** Up to `limit` ended allocations in (revision, id) order. */
   pastAllocations(range: PastRange, limit: number): PastAllocation[]
   forgetAllocation(id: number): void
   /** Deletes ended number claims and reservations, lowest revision first. Returns the count. */
-  forgetOthers(beforeRevision: number, limit: number): number
+  forgetEndedNumbersAndReservations(beforeRevision: number, limit: number): number
 
   saveCluster(identity: ClusterIdentity): void
 

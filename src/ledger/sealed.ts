@@ -3,7 +3,7 @@
 import type { Command } from './commands.js'
 import { command } from './records/command.js'
 import { oneOf, text } from './records/field.js'
-import { sealedThings } from './records/names.js'
+import { secretKinds } from './records/names.js'
 
 /** The number is the format version. */
 export const SEALED_PREFIX = 'sealed.1.'
@@ -23,7 +23,7 @@ export const sealingCommands = {
    * node's secret. Users see no change, so it is not recorded in history.
    */
   'secret.seal': command(170, 7, {
-    what: oneOf(sealedThings),
+    what: oneOf(secretKinds),
     /** The key's or webhook's id. For the mail password, the revision at which it was set. */
     id: text,
     sealed: text,

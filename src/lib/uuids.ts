@@ -19,13 +19,13 @@ const UUID = /^([0-9a-f]{8})-([0-9a-f]{4})-(8[0-9a-f]{3})-([89ab][0-9a-f]{3})-([
 const ID_MAX = 2 ** 48 - 1
 
 /** The entity's UUID in this cluster. @param id 1 to 2^48 - 1 */
-export function uuidIn(clusterUuid: string, kind: UuidKind, id: number): string {
+export function uuidFromId(clusterUuid: string, kind: UuidKind, id: number): string {
   const digits = id.toString(16).padStart(12, '0')
   return `${digits.slice(0, 8)}-${digits.slice(8)}-${suffixOf(clusterUuid, kind)}`
 }
 
 /** The entity id in a UUID. @returns null unless the text is a UUID of this kind from this cluster */
-export function idIn(clusterUuid: string, kind: UuidKind, text: string): number | null {
+export function idFromUuid(clusterUuid: string, kind: UuidKind, text: string): number | null {
   const [, high, low, ...suffix] = UUID.exec(text.toLowerCase()) ?? []
   if (high === undefined || low === undefined) return null
   const id = Number.parseInt(high + low, 16)

@@ -21,7 +21,7 @@ import {
   WebhookJob,
   webhookJobDefaults,
 } from '../effects/index.js'
-import { type ClusterTime, NO_TIME } from '../ledger/index.js'
+import { type ClusterTime, UNCORRECTED_TIME } from '../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../raft/index.js'
 import { watchForReset } from './admin-reset.js'
 import { firstPasswordOf } from './identity.js'
@@ -88,7 +88,7 @@ function startClockJob(opened: Opened, { gateway, driver }: RunningMember): Cloc
       time: () => clusterTimeOf(opened),
       timeMs: () => driver.entryTimeMs(),
       effectsOff: () => effectsOff(opened),
-      expiredCountAt: timeMs => store.reads.endedCount(timeMs),
+      expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       clock: systemClock,
       log,
     },
@@ -103,7 +103,7 @@ function expiryTimeMs(opened: Opened, { driver }: RunningMember): number {
 /** null before the cluster's first command. */
 function clusterTimeOf({ state: { store } }: Opened): ClusterTime | null {
   const cluster = store.reads.cluster()
-  return cluster === null ? null : (cluster.time ?? NO_TIME)
+  return cluster === null ? null : (cluster.time ?? UNCORRECTED_TIME)
 }
 
 function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJob): LeaderJobs {
@@ -121,10 +121,10 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
       isLeader: () => driver.roleStatus().role === 'leader',
       effectsOff: () => store.reads.cluster()?.effects === 'off',
       nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
-      hasPendingDeletions: () => store.reads.deletionsWait(),
+      hasPendingDeletions: () => store.reads.hasPendingDeletions(),
       openJobs: limit => store.reads.jobs.openJobs(limit),
-      hasDataToTidy: before => store.reads.personal.tidyWaits(before),
-      kept: () => store.reads.kept(),
+      hasDataToTidy: before => store.reads.personal.hasRowsToTidy(before),
+      kept: () => store.reads.retentionStats(),
       mayForgetByAge: () => mayForgetByAge(clusterTimeOf(opened), driver.entryTimeMs()),
       past: {
         // Command version 7 introduced the deletion of ended allocations.
@@ -144,7 +144,7 @@ function startImportJob({ state, log }: Opened, { gateway, driver }: RunningMemb
   return new ImportJob(importJobDefaults, {
     gateway,
     isLeader: () => driver.roleStatus().role === 'leader',
-    runningImports: limit => state.store.reads.imports.underWay(limit),
+    runningImports: limit => state.store.reads.imports.running(limit),
     clock: systemClock,
     log,
   })

@@ -100,7 +100,7 @@ export function prepareJoining(
     connected: () => {
       const { nodeId, raftAddress, apiAddress } = self
       const thisNode = { nodeId, raftAddress, apiAddress, dataUuid, named: !config.join }
-      return [thisNode, ...bootstrap.met()]
+      return [thisNode, ...bootstrap.connectedPeers()]
     },
     peerVersions: () => {
       return new Map(

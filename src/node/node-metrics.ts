@@ -214,14 +214,14 @@ export function addNodeGauges(
       registry,
       `store_${name}_rows`,
       `Kept ${description}`,
-      () => store.reads.kept()[name].count,
+      () => store.reads.retentionStats()[name].count,
     )
     addGauge(
       registry,
       `store_${name}_oldest_age_seconds`,
       `Age of the oldest of the kept ${description}`,
       () => {
-        const { oldestMs } = store.reads.kept()[name]
+        const { oldestMs } = store.reads.retentionStats()[name]
         return oldestMs === null ? 0 : Math.max(0, store.appliedTimeMs() - oldestMs) / 1000
       },
     )

@@ -165,7 +165,7 @@ function httpDependencies(
       heardMs: nodeId => msSinceLastContact(joining, nodeId),
       removed: () => joining.removed() !== null,
     },
-    trials: createTestDeliveries(opened, () => driver.entryTimeMs()),
+    testSender: createTestDeliveries(opened, () => driver.entryTimeMs()),
     checks: readinessChecks({
       raft: driver,
       store,

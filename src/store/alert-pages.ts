@@ -24,8 +24,8 @@ export class AlertPages {
     this.#toMail = alerts.select(
       'INDEXED BY alerts_to_mail WHERE mailed < mails AND id > 0 ORDER BY id LIMIT ?',
     )
-    this.#openCount = alerts.counted(`${open} AND id > 0`)
-    this.#resolvedCount = alerts.counted('INDEXED BY alerts_by_end WHERE resolved_ms > -1')
+    this.#openCount = alerts.prepareCount(`${open} AND id > 0`)
+    this.#resolvedCount = alerts.prepareCount('INDEXED BY alerts_by_end WHERE resolved_ms > -1')
   }
 
   /** Returns ids below `afterId`; 0 starts from the newest. */

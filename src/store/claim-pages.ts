@@ -9,7 +9,7 @@ import { ALLOCATION_COLUMNS, type AllocationRaw, allocationOf } from './tables/a
 type Selects<Parameters extends unknown[]> = Readonly<
   Record<'all' | 'notDeleted', Statement<Parameters, AllocationRaw>>
 >
-type Cursor = Parameters<Reads['endingPage']>[1]
+type Cursor = Parameters<Reads['expiringLeasePage']>[1]
 
 const START_CURSOR: NonNullable<Cursor> = { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
 

@@ -9,7 +9,7 @@ export interface ImportReads {
   /** Each part's stored `ImportExceptions` JSON (the rows that did not go as planned), in part order. */
   news(uid: string): readonly string[]
   /** Up to `limit` imports that the leader is applying or undoing. */
-  underWay(limit: number): readonly Import[]
+  running(limit: number): readonly Import[]
   /** All, newest first. */
   newest(): readonly Import[]
 }
@@ -33,7 +33,7 @@ export class SqliteImportReads implements ImportReads {
     return this.#rows.parts.news(uid)
   }
 
-  underWay(limit: number): readonly Import[] {
+  running(limit: number): readonly Import[] {
     return this.#rows.imports.underWay(limit)
   }
 

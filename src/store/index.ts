@@ -47,7 +47,7 @@ export {
 } from './refound/refound-state.js'
 export { ScanError } from './scan/scan-slots.js'
 export type { CountedSlice, Scans } from './scan/scans.js'
-export { assertRoom, NoRoomError, roomOnDisk } from './snapshot/no-room-error.js'
+export { assertDiskSpace, NoRoomError, systemDiskSpace } from './snapshot/no-room-error.js'
 export { Store } from './store.js'
 export type {
   AppliedRequest,

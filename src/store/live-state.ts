@@ -16,7 +16,7 @@ import { MemoryScans } from './scan/memory-scans.js'
 import type { Scans } from './scan/scans.js'
 import type { StateHash } from './scan/state-hash.js'
 import { SqliteReads } from './sqlite-reads.js'
-import { timeOf } from './tables/state-row.js'
+import { clusterTimeMsOf } from './tables/state-row.js'
 import { Transaction } from './transaction.js'
 import type { AppliedRequest, OpenStoreOptions, StoreDependencies } from './types.js'
 
@@ -115,7 +115,7 @@ export class LiveState {
 
   /** Cluster time at the last applied entry. */
   get appliedTimeMs(): number {
-    return timeOf(this.#rows.state)
+    return clusterTimeMsOf(this.#rows.state)
   }
 
   get time(): StateTime {

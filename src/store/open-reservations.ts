@@ -2,7 +2,11 @@
 import type { Cidr, LedgerRows, Network, Reservation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { PageRequest, Reads } from './reads.js'
-import { type ActiveRaw, activeOf, RESERVATION_COLUMNS } from './tables/reservation-rows.js'
+import {
+  type ActiveRaw,
+  activeReservationFromRow,
+  RESERVATION_COLUMNS,
+} from './tables/reservation-rows.js'
 
 export class OpenReservations {
   readonly #byId: Statement<[number, number], ActiveRaw>
@@ -21,12 +25,16 @@ export class OpenReservations {
   }
 
   page({ afterId, limit }: PageRequest): Reservation[] {
-    return this.#byId.all(afterId, limit).map(activeOf)
+    return this.#byId.all(afterId, limit).map(activeReservationFromRow)
   }
 
-  ending(untilMs: number, after: Parameters<Reads['endingPage']>[1], limit: number): Reservation[] {
+  ending(
+    untilMs: number,
+    after: Parameters<Reads['expiringLeasePage']>[1],
+    limit: number,
+  ): Reservation[] {
     const { expiresMs, id } = after ?? { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
-    return this.#expiring.all(expiresMs, id, untilMs, limit).map(activeOf)
+    return this.#expiring.all(expiresMs, id, untilMs, limit).map(activeReservationFromRow)
   }
 }
 

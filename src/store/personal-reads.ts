@@ -48,7 +48,7 @@ export class SqlitePersonalReads implements PersonalReads {
       'INDEXED BY notifications_by_user WHERE user_id = ? ORDER BY id DESC',
     )
     this.#newestUnread = this.#notifications.select(`${unread} ORDER BY id DESC`)
-    this.unreadCount = this.#notifications.counted(unread)
+    this.unreadCount = this.#notifications.prepareCount(unread)
     this.#rulesOf = this.#rules.select(
       'INDEXED BY notification_rules_by_user WHERE user_id = ? ORDER BY id DESC',
     )
@@ -112,7 +112,7 @@ export class SqlitePersonalReads implements PersonalReads {
   }
 
   /** Whether any per-user rows are due for deletion. */
-  tidyWaits(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean {
+  hasRowsToTidy(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean {
     return this.#tidy.hasWork({
       notificationsMs: before.notificationsBeforeMs,
       sharesMs: before.sharesBeforeMs,

@@ -34,5 +34,5 @@ export interface PersonalReads {
   /** Resources at or above the rule's threshold that it has already reported. */
   crossingsOf(ruleId: number): readonly Crossing[]
   /** Whether the cleanup command, `personal.tidy`, would find anything to delete. */
-  tidyWaits(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean
+  hasRowsToTidy(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean
 }

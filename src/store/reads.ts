@@ -184,13 +184,13 @@ export interface Reads {
   /** Alerts with an unsent email, in id order. */
   alertsToMail(limit: number): readonly Alert[]
   /** Live claims that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */
-  endingPage(
+  expiringLeasePage(
     untilMs: number,
     after: { readonly expiresMs: number; readonly id: number } | null,
     limit: number,
   ): readonly Allocation[]
-  /** Active reservations, paged like `endingPage`. `activeReservations` pages them by id. */
-  endingReservations(...page: Parameters<Reads['endingPage']>): readonly Reservation[]
+  /** Active reservations, paged like `expiringLeasePage`. `activeReservations` pages them by id. */
+  expiringReservations(...page: Parameters<Reads['expiringLeasePage']>): readonly Reservation[]
   activeReservations(page: PageRequest): readonly Reservation[]
   /** Live claims that have had more than one MAC address, in id order. */
   conflictPage(page: PageRequest): readonly Allocation[]
@@ -218,7 +218,7 @@ export interface Reads {
   /** Live claims of a pool in id order. */
   numberPage(poolId: number, page: PageRequest): readonly NumberClaim[]
   /** Whether a deleted network or pool still has claims for the `sweep` command to release. */
-  deletionsWait(): boolean
+  hasPendingDeletions(): boolean
   /** Changes after a position, oldest first. */
   changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[]
   /** Changes before a position, newest first. */
@@ -226,9 +226,9 @@ export interface Reads {
   /** When the next lease or hold ends (expiresMs of live claims, heldUntilMs of held ones); null when none will. */
   nextDueMs(): number | null
   /** Counts the leases, holds and reservations that end at or before that time. */
-  endedCount(timeMs: number): number
+  expiredCountAt(timeMs: number): number
   /** Row counts and oldest timestamps, which drive pruning. */
-  kept(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats }
+  retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats }
   /** Oldest revision whose changes are still kept; 0 when nothing was ever pruned. */
   oldestRevision(): number
   /** Scans up to `limit` ended allocations for any that the `prune` command may delete. */

@@ -11,10 +11,10 @@ import type { Counted, ReservationFilter, Window } from './reads.js'
 import {
   ACTIVE_FIELDS,
   type ActiveRaw,
-  activeOf,
+  activeReservationFromRow,
   PAST_RESERVATION_COLUMNS,
   type PastRaw,
-  pastOf,
+  pastReservationFromRow,
   RESERVATION_COLUMNS,
 } from './tables/reservation-rows.js'
 
@@ -57,9 +57,9 @@ export class ReservationPages {
   /** Also finds ended and hidden reservations. */
   byUid(uid: string): Reservation | null {
     const active = this.#activeByUid.get(uid)
-    if (active !== undefined) return activeOf(active)
+    if (active !== undefined) return activeReservationFromRow(active)
     const past = this.#pastByUid.get(uid)
-    return past === undefined ? null : pastOf(past)
+    return past === undefined ? null : pastReservationFromRow(past)
   }
 
   page(filter: ReservationFilter, { skip, limit }: Window): Counted<Reservation> {
@@ -93,8 +93,8 @@ export class ReservationPages {
 /** Decodes a row from either table. Active reservations have no end time. */
 function reservationOf(raw: PastRaw): Reservation {
   return raw[ENDED_MS_COLUMN] === null
-    ? activeOf(raw.slice(0, ACTIVE_FIELDS) as ActiveRaw)
-    : pastOf(raw)
+    ? activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveRaw)
+    : pastReservationFromRow(raw)
 }
 
 type TableSelect = { readonly columns: string; readonly from: string }

@@ -248,7 +248,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   }
 
   /** Caps the timestamps of idempotency records at `latestMs`. */
-  dateIdempotency(latestMs: number): void {
+  capIdempotencyTimes(latestMs: number): void {
     this.#idempotency.capTimes(latestMs)
   }
 
@@ -261,8 +261,8 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   }
 
   /** Deletes ended numbers and reservations. @returns how many were deleted */
-  forgetOthers(beforeRevision: number, limit: number): number {
-    return this.#past.forgetOthers(beforeRevision, limit)
+  forgetEndedNumbersAndReservations(beforeRevision: number, limit: number): number {
+    return this.#past.forgetEndedNumbersAndReservations(beforeRevision, limit)
   }
 
   saveCluster(identity: ClusterIdentity): void {

@@ -47,7 +47,7 @@ import type {
 } from './reads.js'
 import { PlainTables } from './records/record-table.js'
 import { SqliteRegionReads } from './region-reads.js'
-import { changeOf, numberOf, positionOf, revisionOf } from './tables/change-line.js'
+import { changeNumberOf, parseChangeLine, positionOf, revisionOf } from './tables/change-line.js'
 import type { ChangeRaw } from './tables/change-rows.js'
 import { type DeletedPools, deletedPoolsReader, withDeletion } from './tables/deletion-rows.js'
 import type { State } from './tables/state-row.js'
@@ -74,7 +74,7 @@ export class SqliteReads implements Reads {
   readonly #firstOfRevision: Statement<[number, number], string>
   readonly #oldestPosition: Statement<[], number>
   readonly #due: Statement<[], Due>
-  readonly #endedCount: Statement<[number, number, number], number>
+  readonly #expiredCountAt: Statement<[number, number, number], number>
   readonly #oldestLine: Statement<[], string>
   readonly #oldestKeyMs: Statement<[], number | null>
 
@@ -88,7 +88,7 @@ export class SqliteReads implements Reads {
     this.personal = new SqlitePersonalReads(db)
     this.regions = new SqliteRegionReads(db, dependencies.ledger)
     this.#pages = new Pages(db)
-    this.#claimPages = new ClaimPages(db, () => this.#ledger.deletionsWait())
+    this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())
     this.#openReservations = new OpenReservations(db)
     this.#alertPages = new AlertPages(db)
     this.#deleted = deletedPoolsReader(db)
@@ -111,7 +111,7 @@ export class SqliteReads implements Reads {
               (SELECT min(held_until_ms) FROM claims WHERE held_until_ms IS NOT NULL) AS held,
               (SELECT min(expires_ms) FROM reservations WHERE expires_ms IS NOT NULL) AS reserved`,
     )
-    this.#endedCount = db
+    this.#expiredCountAt = db
       .prepare<[number, number, number], number>(
         `SELECT (SELECT count(*) FROM claims WHERE status = 0 AND expires_ms <= ?)
            + (SELECT count(*) FROM claims WHERE held_until_ms <= ?)
@@ -168,7 +168,7 @@ export class SqliteReads implements Reads {
 
   allocation(id: number): Allocation | null {
     const row = this.#ledger.rows.allocation(id)
-    if (row === null || !this.#ledger.deletionsWait()) return row
+    if (row === null || !this.#ledger.hasPendingDeletions()) return row
     return withDeletion(row, this.#deleted().networks)
   }
 
@@ -233,7 +233,7 @@ export class SqliteReads implements Reads {
   revisionTimeMs(revision: number): number | null {
     const [from, to] = [positionOf({ revision, n: 0 }), positionOf({ revision, n: Infinity })]
     const line = this.#firstOfRevision.get(from, to)
-    return line === undefined ? null : changeOf(line).timeMs
+    return line === undefined ? null : parseChangeLine(line).timeMs
   }
 
   alert(id: number): Alert | null {
@@ -256,7 +256,7 @@ export class SqliteReads implements Reads {
     return this.#alertPages.toMail(limit)
   }
 
-  endingPage(
+  expiringLeasePage(
     untilMs: number,
     after: { readonly expiresMs: number; readonly id: number } | null,
     limit: number,
@@ -264,7 +264,7 @@ export class SqliteReads implements Reads {
     return this.#claimPages.ending(untilMs, after, limit)
   }
 
-  endingReservations(...page: Parameters<Reads['endingPage']>): readonly Reservation[] {
+  expiringReservations(...page: Parameters<Reads['expiringLeasePage']>): readonly Reservation[] {
     return this.#openReservations.ending(...page)
   }
 
@@ -332,8 +332,8 @@ export class SqliteReads implements Reads {
     return this.#pages.numbers(poolId, page)
   }
 
-  deletionsWait(): boolean {
-    return this.#ledger.deletionsWait()
+  hasPendingDeletions(): boolean {
+    return this.#ledger.hasPendingDeletions()
   }
 
   changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[] {
@@ -351,17 +351,17 @@ export class SqliteReads implements Reads {
     return times.length === 0 ? null : Math.min(...times)
   }
 
-  endedCount(timeMs: number): number {
-    return this.#endedCount.get(timeMs, timeMs, timeMs) ?? 0
+  expiredCountAt(timeMs: number): number {
+    return this.#expiredCountAt.get(timeMs, timeMs, timeMs) ?? 0
   }
 
-  kept(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
+  retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
     const { changeCount, idempotencyCount } = this.#state
     const line = this.#oldestLine.get()
     return {
       changes: {
         count: changeCount,
-        oldestMs: line === undefined ? null : changeOf(line).timeMs,
+        oldestMs: line === undefined ? null : parseChangeLine(line).timeMs,
       },
       idempotency: { count: idempotencyCount, oldestMs: this.#oldestKeyMs.get() ?? null },
     }
@@ -373,7 +373,7 @@ export class SqliteReads implements Reads {
     const { anchorPosition } = this.#state
     if (anchorPosition === 0) return 0
     const oldest = this.#oldestPosition.get()
-    const isComplete = oldest !== undefined && numberOf(oldest) === 0
+    const isComplete = oldest !== undefined && changeNumberOf(oldest) === 0
     return isComplete ? revisionOf(oldest) : revisionOf(anchorPosition) + 1
   }
 
@@ -383,10 +383,10 @@ export class SqliteReads implements Reads {
 
   chainHead(): { readonly revision: number; readonly n: number; readonly hash: Uint8Array } {
     const { headPosition, headHash } = this.#state
-    return { revision: revisionOf(headPosition), n: numberOf(headPosition), hash: headHash }
+    return { revision: revisionOf(headPosition), n: changeNumberOf(headPosition), hash: headHash }
   }
 }
 
 function changeRowOf(raw: ChangeRaw): ChangeRow {
-  return { ...changeOf(raw.line), hash: raw.hash }
+  return { ...parseChangeLine(raw.line), hash: raw.hash }
 }

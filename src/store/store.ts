@@ -24,7 +24,7 @@ import type { Finder, Reads } from './reads.js'
 import type { Scans } from './scan/scans.js'
 import { FileSnapshots } from './snapshot/file-snapshots.js'
 import { MemorySnapshots } from './snapshot/memory-snapshots.js'
-import { roomOnDisk } from './snapshot/no-room-error.js'
+import { systemDiskSpace } from './snapshot/no-room-error.js'
 import { removeReplaced } from './snapshot/snapshot-files.js'
 import type { AppliedRequest, OpenStoreOptions, StoreDependencies, StoreView } from './types.js'
 import { WantedHash } from './wanted-hash.js'
@@ -57,7 +57,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
             clock: dependencies.clock ?? systemClock,
             whileReading: (work, signal) => this.#whileReading(work, signal),
             onStep: dependencies.onInstallStep ?? (() => {}),
-            room: dependencies.room ?? roomOnDisk,
+            room: dependencies.room ?? systemDiskSpace,
           })
   }
 

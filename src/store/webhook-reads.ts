@@ -4,7 +4,7 @@ import type { Database, Statement } from './open.js'
 import type { ChangePosition, ChangeRow, Counted, Window } from './reads.js'
 import { RecordReader, type Selection } from './records/record-table.js'
 import { stored, storedLinks } from './records/stored.js'
-import { changeOf, positionOf } from './tables/change-line.js'
+import { parseChangeLine, positionOf } from './tables/change-line.js'
 import type { ChangeRaw } from './tables/change-rows.js'
 import type { ActiveWebhook, WebhookReads } from './webhook-view.js'
 
@@ -36,7 +36,7 @@ export class SqliteWebhookReads implements WebhookReads {
     this.#attempts = attempts.select(
       `${ofWebhook} ORDER BY attempted_ms DESC, id DESC LIMIT ? OFFSET ?`,
     )
-    this.attemptsSince = attempts.counted(`${ofWebhook} AND attempted_ms >= ?`)
+    this.attemptsSince = attempts.prepareCount(`${ofWebhook} AND attempted_ms >= ?`)
     this.#change = db.prepare('SELECT * FROM changes WHERE position = ?')
   }
 
@@ -72,6 +72,6 @@ export class SqliteWebhookReads implements WebhookReads {
 
   changeAt(position: ChangePosition): ChangeRow | null {
     const raw = this.#change.get(positionOf(position))
-    return raw === undefined ? null : { ...changeOf(raw.line), hash: raw.hash }
+    return raw === undefined ? null : { ...parseChangeLine(raw.line), hash: raw.hash }
   }
 }

@@ -16,13 +16,13 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { createRoot } from 'react-dom/client'
 import { client } from './api/client'
 import { App } from './frame/App'
-import { currentPlace } from './look/route'
+import { currentLocation } from './look/route'
 import { theme } from './look/theme'
 import { loadLanguage, preferredLanguage } from './look/words'
 import { prefetchForest } from './networks/forest'
 
 // Prefetch the network tree for the pages that depend on it.
-if (/^(?:networks|overview|$)/.test(currentPlace().path)) void prefetchForest()
+if (/^(?:networks|overview|$)/.test(currentLocation().path)) void prefetchForest()
 await loadLanguage(preferredLanguage())
 createRoot(document.getElementById('page') as HTMLElement).render(
   // Mantine's variables are in mantine.css, because an injected style element would need a CSP exception.

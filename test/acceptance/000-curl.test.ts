@@ -4,10 +4,10 @@
 import t, { type Test } from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { haproxyFor } from '../system/haproxy.js'
-import { type CurlExample, objectionsTo, readCurlExamples } from './document-000.js'
+import { type CurlExample, differencesFrom, readCurlExamples } from './document-000.js'
 import { type CurlAnswer, runCurl } from './document-examples.js'
-import { EAGER, IpamWorld, text } from './ipam-world.js'
-import { startRealOffice } from './real-office.js'
+import { FAST_REVIEWS, IpamWorld, stringField } from './ipam-world.js'
+import { startSignedInCluster } from './signed-in-cluster.js'
 
 const REGION_PLACEHOLDER = '770e8400-e29b-41d4-a716-446655440002'
 /** Per endpoint: a placeholder id in the specification, and the response field whose value replaces it from then on. */
@@ -26,7 +26,7 @@ const createdIds: {
 }
 
 t.test('every curl example of the /ipam specification gets its documented response', async t => {
-  const { urls, admin } = await startRealOffice(t, 3, EAGER)
+  const { urls, admin } = await startSignedInCluster(t, 3, FAST_REVIEWS)
   const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
   const world = new IpamWorld(baseUrl, admin)
   const ids = new Map<string, string>()
@@ -37,7 +37,7 @@ t.test('every curl example of the /ipam specification gets its documented respon
     const answer = await run(baseUrl, admin, example, ids)
     checkResponse(t, JSON.parse(replacePlaceholders(JSON.stringify(example), ids)), answer)
     for (const [placeholder, field] of createdIds[example.endpoint] ?? [])
-      if (!ids.has(placeholder)) ids.set(placeholder, text(JSON.parse(answer.body), field))
+      if (!ids.has(placeholder)) ids.set(placeholder, stringField(JSON.parse(answer.body), field))
   }
 })
 
@@ -71,7 +71,7 @@ async function prepare(
       events: ['region.created'],
       description: 'what it is sent is no request of its own, and so refused',
     }
-    const id = text(await world.post('/ipam/webhooks', hook), 'webhook_id')
+    const id = stringField(await world.post('/ipam/webhooks', hook), 'webhook_id')
     ids.set('cc0e8400-e29b-41d4-a716-446655440007', id)
     await world.region(5, 26, 'an event')
     await world.delivery(id)
@@ -89,7 +89,7 @@ async function prepare(
     }
     ids.set(
       'ff0e8400-e29b-41d4-a716-446655440010',
-      text(await world.post('/ipam/bulk/tags', body), 'job_id'),
+      stringField(await world.post('/ipam/bulk/tags', body), 'job_id'),
     )
   }
 }
@@ -102,7 +102,7 @@ function checkResponse(
   const body: unknown = answer.body === '' ? undefined : JSON.parse(answer.body)
   const candidates = printed.filter(({ status }) => status === answer.status)
   const objections = candidates.map(one =>
-    one.body === undefined ? [] : objectionsTo(body, one.body, command),
+    one.body === undefined ? [] : differencesFrom(body, one.body, command),
   )
   const best = objections.sort((a, b) => a.length - b.length)[0]
   const name = `${heading}: ${endpoint}`

@@ -9,8 +9,8 @@ import { freePorts } from '../support/processes.js'
 import { haproxyFor } from '../system/haproxy.js'
 import { until } from '../system/until.js'
 import { readProgram } from './document-000.js'
-import { EAGER, IpamWorld } from './ipam-world.js'
-import { startRealOffice } from './real-office.js'
+import { FAST_REVIEWS, IpamWorld } from './ipam-world.js'
+import { startSignedInCluster } from './signed-in-cluster.js'
 
 const run = promisify(execFile)
 const hasPythonModule = (module: string) =>
@@ -22,7 +22,7 @@ const skip =
 
 /** Starts a new, empty cluster. */
 async function freshWorld(t: Test): Promise<IpamWorld> {
-  const { urls, admin } = await startRealOffice(t, 3, EAGER)
+  const { urls, admin } = await startSignedInCluster(t, 3, FAST_REVIEWS)
   const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
   return new IpamWorld(baseUrl, admin)
 }

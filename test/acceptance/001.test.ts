@@ -4,15 +4,21 @@ import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { until } from '../system/until.js'
 import { type IpamEndpoint, ipamEndpoints } from './ipam-endpoints.js'
-import { EAGER, IpamWorld, text } from './ipam-world.js'
-import { ADMIN_PASSWORD, ask, type RealOffice, signIn, startRealOffice } from './real-office.js'
+import { FAST_REVIEWS, IpamWorld, stringField } from './ipam-world.js'
+import {
+  ADMIN_PASSWORD,
+  ask,
+  type SignedInCluster,
+  signIn,
+  startSignedInCluster,
+} from './signed-in-cluster.js'
 
 const roles = ['nobody', 'user', 'manager', 'admin'] as const
 /** Values for the `{name}` placeholders in paths and bodies. */
 type Placeholders = ReadonlyMap<string, string>
 
 t.test('every /ipam endpoint, as every role', async t => {
-  const cluster = await startRealOffice(t, 1, EAGER)
+  const cluster = await startSignedInCluster(t, 1, FAST_REVIEWS)
   const [url = ''] = cluster.urls
   const { tokens, filling } = await prepare(cluster)
   t.comment(`${'endpoint'.padEnd(80)} ${roles.join(' ')}  fields`)
@@ -101,7 +107,7 @@ async function createPrerequisite(
 }
 
 /** Creates users and test data. @returns each caller's token and placeholder values, in the order of `roles` */
-async function prepare({ urls: [url = ''], admin }: RealOffice): Promise<{
+async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<{
   readonly tokens: readonly (string | null)[]
   readonly filling: readonly Placeholders[]
 }> {
@@ -123,11 +129,11 @@ async function prepare({ urls: [url = ''], admin }: RealOffice): Promise<{
     events: ['region.created'],
   })
   await world.region(5, 24, 'an event')
-  await world.delivery(text(hook, 'webhook_id'))
+  await world.delivery(stringField(hook, 'webhook_id'))
   const common = [
     ['region', region],
-    ['host', text(made, 'host_id')],
-    ['hook', text(hook, 'webhook_id')],
+    ['host', stringField(made, 'host_id')],
+    ['hook', stringField(hook, 'webhook_id')],
   ] as const
   const tokens = [null, await signIn(url, 'reader'), await signIn(url, 'manager'), admin]
   const filling: Placeholders[] = []

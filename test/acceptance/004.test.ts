@@ -3,12 +3,18 @@
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { type OfficeEndpoint, officeEndpoints } from './office-endpoints.js'
-import { ADMIN_PASSWORD, ask, type RealOffice, signIn, startRealOffice } from './real-office.js'
+import {
+  ADMIN_PASSWORD,
+  ask,
+  type SignedInCluster,
+  signIn,
+  startSignedInCluster,
+} from './signed-in-cluster.js'
 
 const roles = ['nobody', 'user', 'manager', 'admin'] as const
 
 t.test('every /api endpoint, as every role', async t => {
-  const cluster = await startRealOffice(t, 1)
+  const cluster = await startSignedInCluster(t, 1)
   const [url = ''] = cluster.urls
   const tokens = await prepare(cluster)
   t.comment(`${'endpoint'.padEnd(44)} ${roles.join(' ')}  fields`)
@@ -42,7 +48,7 @@ t.test('every /api endpoint, as every role', async t => {
 })
 
 /** Creates the users and data that the endpoints need. @returns tokens in the order of `roles` */
-async function prepare({ urls: [url = ''], admin }: RealOffice): Promise<(string | null)[]> {
+async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<(string | null)[]> {
   const subnet = {
     network: '192.168.1.0/24',
     gateway: '192.168.1.1',
@@ -83,7 +89,11 @@ async function prepare({ urls: [url = ''], admin }: RealOffice): Promise<(string
 /**
  * The request path for caller `n`. Sends the endpoint's `before` request, if any, and puts the new id in for `{made}`.
  */
-async function pathFor(cluster: RealOffice, endpoint: OfficeEndpoint, n: number): Promise<string> {
+async function pathFor(
+  cluster: SignedInCluster,
+  endpoint: OfficeEndpoint,
+  n: number,
+): Promise<string> {
   const path = endpoint.path?.(n) ?? endpoint.endpoint
   if (endpoint.before === undefined) return path
   const [method, to, body] = endpoint.before(n)

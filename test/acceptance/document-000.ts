@@ -64,7 +64,7 @@ export function readProgram(number: string, language: 'python' | 'javascript', n
  * Lists where a response differs from the documented one (`printed`): missing fields, wrong types, and request values
  * that come back changed. Extra fields are allowed, and null matches anything.
  */
-export function objectionsTo(answer: unknown, printed: unknown, command: string): string[] {
+export function differencesFrom(answer: unknown, printed: unknown, command: string): string[] {
   const objections: string[] = []
   const compare = (want: unknown, got: unknown, path: string): void => {
     if (want === null || got === null) return

@@ -1,12 +1,12 @@
 // Creates test data through the /ipam endpoints (regions, hosts, notification rules), and waits for notifications and
 // webhook deliveries.
 import { until } from '../system/until.js'
-import { ask } from './real-office.js'
+import { ask } from './signed-in-cluster.js'
 
 /**
  * Environment that makes the leader evaluate alerts and notifications every second, so that tests need not wait long.
  */
-export const EAGER = {
+export const FAST_REVIEWS = {
   IPAM_ALERTS_REVIEW_EVERY: '1s',
   IPAM_NOTIFICATIONS_REVIEW_EVERY: '1s',
 }
@@ -28,7 +28,7 @@ export class IpamWorld {
   /** Creates the region 10.x.y.0/24. @returns its id */
   async region(x: number, y: number, name: string): Promise<string> {
     const body = { x_octet: x, y_octet: y, region_name: name }
-    return text(await this.post('/ipam/regions', body), 'region_id')
+    return stringField(await this.post('/ipam/regions', body), 'region_id')
   }
 
   /** Creates `count` hosts in a region, in batches of 100. */
@@ -48,7 +48,7 @@ export class IpamWorld {
     return until('a notification arrives', async () => {
       const { body } = await ask(this.url, this.token, 'GET', '/ipam/notifications/unread')
       const [first] = Reflect.get(body as object, 'recent') as object[]
-      return first === undefined ? null : text(first, 'notification_id')
+      return first === undefined ? null : stringField(first, 'notification_id')
     })
   }
 
@@ -69,12 +69,12 @@ export class IpamWorld {
       notification_channels: ['in_app'],
       severity: 'warning',
     }
-    return text(await this.post('/ipam/notifications/rules', body), 'rule_id')
+    return stringField(await this.post('/ipam/notifications/rules', body), 'rule_id')
   }
 }
 
 /** A string field of a response body. @throws if it is missing */
-export function text(body: unknown, field: string): string {
+export function stringField(body: unknown, field: string): string {
   const value: unknown = Reflect.get(body as object, field)
   if (typeof value !== 'string') throw new Error(`no ${field} in ${JSON.stringify(body)}`)
   return value

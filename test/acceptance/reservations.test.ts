@@ -1,12 +1,12 @@
 // Tests that no endpoint group (/api/v1, its pools, /api, /ipam) on any node hands out reserved addresses. Only the
 // holder gets them, by converting the reservation.
 import t from 'tap'
-import { ADMIN_PASSWORD, ask, signIn, startRealOffice } from './real-office.js'
+import { ADMIN_PASSWORD, ask, signIn, startSignedInCluster } from './signed-in-cluster.js'
 
 type Body = { readonly [field: string]: unknown }
 
 t.test('no endpoint hands out reserved addresses', async t => {
-  const { urls, admin } = await startRealOffice(t, 3)
+  const { urls, admin } = await startSignedInCluster(t, 3)
   const somebody = { username: 'somebody', email: 'somebody@example.com', role: 'manager' }
   const user = { ...somebody, password: ADMIN_PASSWORD }
   t.equal((await ask(urls[0] ?? '', admin, 'POST', '/api/users', user)).status, 201)

@@ -1,12 +1,12 @@
 // Tests that the endpoint groups ("surfaces") share their data: what is written through /api/v1 ("core"), /api
 // ("office") or the pool endpoints can be read through the others, on another node.
 import t, { type Test } from 'tap'
-import { ask, startRealOffice } from './real-office.js'
+import { ask, startSignedInCluster } from './signed-in-cluster.js'
 
 type Body = { readonly [field: string]: unknown }
 
 t.test('what one endpoint group writes, the others read', async t => {
-  const { urls, admin } = await startRealOffice(t, 3)
+  const { urls, admin } = await startSignedInCluster(t, 3)
   let turn = 0
   // Sends each request to the next node in turn, and checks the status.
   const request = async (status: number, method: string, path: string, body?: unknown) => {

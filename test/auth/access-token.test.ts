@@ -9,7 +9,16 @@ import {
   verifyAccessToken,
 } from '../../src/auth/index.js'
 import { keyObject } from '../../src/auth/signing-key.js'
-import { anna, CLUSTER, issued, key, NOW_MS, seededBytes, signingKey, trust } from './identities.js'
+import {
+  anna,
+  CLUSTER,
+  issueTestToken,
+  key,
+  NOW_MS,
+  seededBytes,
+  signingKey,
+  trust,
+} from './identities.js'
 
 const HOUR_MS = 3_600_000
 
@@ -37,7 +46,7 @@ const unsigned = (header: object, payload: object) =>
   [header, payload].map(part => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
 
 t.test('a token carries its user, cluster, key id and expiry', async t => {
-  const { text, tokenId, expiresMs } = await issued({ nowMs: NOW_MS + 999 })
+  const { text, tokenId, expiresMs } = await issueTestToken({ nowMs: NOW_MS + 999 })
   t.strictSame(decodeProtectedHeader(text), { alg: 'HS256', typ: 'JWT', kid: 'key-1' })
   t.strictSame(decodeJwt(text), {
     epoch: 3,
@@ -62,7 +71,7 @@ t.test('a token carries its user, cluster, key id and expiry', async t => {
 })
 
 t.test('a token is valid until the millisecond it expires', async t => {
-  const { text, expiresMs } = await issued({ ttlSeconds: 10 })
+  const { text, expiresMs } = await issueTestToken({ ttlSeconds: 10 })
   t.notOk('code' in (await verifyAccessToken(text, trust, expiresMs - 1)))
   t.strictSame(await verifyAccessToken(text, trust, expiresMs), { code: 'expired' })
 })
@@ -70,14 +79,14 @@ t.test('a token is valid until the millisecond it expires', async t => {
 t.test(
   'a token issued up to five minutes in the future is accepted, a later one is not',
   async t => {
-    const { text } = await issued({ nowMs: NOW_MS + 300_000 })
+    const { text } = await issueTestToken({ nowMs: NOW_MS + 300_000 })
     t.notOk('code' in (await verifyAccessToken(text, trust, NOW_MS)))
     t.strictSame(await verifyAccessToken(text, trust, NOW_MS - 1_000), { code: 'from-the-future' })
   },
 )
 
 t.test('no character can be changed, dropped or doubled', async t => {
-  const { text } = await issued()
+  const { text } = await issueTestToken()
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at)
     // Flip a low bit, swap the letter case, or leave ASCII.
@@ -95,7 +104,7 @@ t.test('no character can be changed, dropped or doubled', async t => {
 })
 
 t.test('only the canonical base64url encoding of a signature is accepted', async t => {
-  const { text } = await issued()
+  const { text } = await issueTestToken()
   const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
   const accepted: string[] = []
   for (const last of digits) {
@@ -107,9 +116,9 @@ t.test('only the canonical base64url encoding of a signature is accepted', async
 
 t.test('a token of another cluster is refused, even one with the same keys', async t => {
   const restored = '00000000-0000-4000-8000-000000000000'
-  const { text } = await issued({ clusterUuid: restored })
+  const { text } = await issueTestToken({ clusterUuid: restored })
   t.strictSame(await verifyAccessToken(text, trust, NOW_MS), { code: 'other-cluster' })
-  const stranger = await issued({ clusterUuid: restored, key: signingKey('theirs') })
+  const stranger = await issueTestToken({ clusterUuid: restored, key: signingKey('theirs') })
   t.strictSame(await verifyAccessToken(stranger.text, trust, NOW_MS), { code: 'unknown-key' })
 })
 
@@ -120,15 +129,17 @@ t.test('an old key verifies until it retires, and the new one signs', async t =>
   t.equal(newestKey([], NOW_MS), null)
   t.equal(newestKey([old], NOW_MS + 4_999), old, 'the old key signs when there is no newer one')
   t.equal(newestKey([old], NOW_MS + 5_000), null)
-  const { text } = await issued({ key: signingKey('old') })
+  const { text } = await issueTestToken({ key: signingKey('old') })
   const rotated = { keys, clusterUuid: CLUSTER }
   t.notOk('code' in (await verifyAccessToken(text, rotated, NOW_MS + 4_999)))
   t.strictSame(await verifyAccessToken(text, rotated, NOW_MS + 5_000), { code: 'unknown-key' })
-  t.notOk('code' in (await verifyAccessToken((await issued()).text, rotated, NOW_MS + 5_000)))
+  t.notOk(
+    'code' in (await verifyAccessToken((await issueTestToken()).text, rotated, NOW_MS + 5_000)),
+  )
 })
 
 t.test('a key of the same id with another secret does not verify', async t => {
-  const { text } = await issued({ key: { ...key, secret: signingKey('other').secret } })
+  const { text } = await issueTestToken({ key: { ...key, secret: signingKey('other').secret } })
   t.strictSame(await verifyAccessToken(text, trust, NOW_MS), { code: 'bad-signature' })
 })
 
@@ -138,7 +149,7 @@ t.test('the algorithm is not the token’s to choose', async t => {
   const long = Buffer.from(key.secret.repeat(2)).subarray(0, 64)
   const rows: readonly (readonly [string, string])[] = [
     [`${none}.`, 'none without a signature'],
-    [`${none}.${(await issued()).text.split('.')[2]}`, 'none with one'],
+    [`${none}.${(await issueTestToken()).text.split('.')[2]}`, 'none with one'],
     [await forged({}, { alg: 'RS256' }, privateKey), 'RS256'],
     [await forged({}, { alg: 'HS512' }, long), 'HS512'],
     [`${unsigned({ typ: 'JWT', kid: key.id }, {})}.x`, 'no algorithm'],
@@ -152,7 +163,7 @@ t.test('the algorithm is not the token’s to choose', async t => {
 t.test(
   'anything that is not one of our tokens is reported as malformed, without throwing',
   async t => {
-    const { text } = await issued()
+    const { text } = await issueTestToken()
     const [header, payload, signature] = text.split('.') as [string, string, string]
     const crit = { crit: ['x'], x: 1 }
     const rows: readonly (readonly [string, string])[] = [

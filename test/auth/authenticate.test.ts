@@ -13,7 +13,7 @@ import {
   anna,
   countCrypto,
   countVerifications,
-  issued,
+  issueTestToken,
   key,
   NOW_MS,
   signingKey,
@@ -50,7 +50,7 @@ function apiToken(overrides: Partial<ApiToken> = {}): ApiToken {
 }
 
 t.test('an access token yields its user, and the principal that the ledger re-checks', async t => {
-  const { text, tokenId, expiresMs } = await issued()
+  const { text, tokenId, expiresMs } = await issueTestToken()
   t.strictSame(await authenticateWith(text), {
     user: anna,
     principal: { kind: 'access', userId: 7, tokenId, epoch: 3 },
@@ -59,7 +59,7 @@ t.test('an access token yields its user, and the principal that the ledger re-ch
 })
 
 t.test('an access token is refused after a revocation or a change to its key or user', async t => {
-  const { text, tokenId, expiresMs } = await issued()
+  const { text, tokenId, expiresMs } = await issueTestToken()
   const rows: readonly (readonly [World, object, string])[] = [
     [{ revoked: [tokenId] }, { code: 'token-revoked' }, 'logged out'],
     [{ users: [] }, { code: 'token-revoked' }, 'the user is gone'],
@@ -94,7 +94,7 @@ t.test('an access token is refused after a revocation or a change to its key or 
 })
 
 t.test('a logout takes effect at once, even for a cached token', async t => {
-  const { text, tokenId } = await issued({}, 9)
+  const { text, tokenId } = await issueTestToken({}, 9)
   const revoked: string[] = []
   t.notOk('code' in (await authenticateWith(text, { revoked })))
   revoked.push(tokenId)
@@ -116,7 +116,7 @@ t.test('a megabyte is refused before anything is hashed or looked up', async t =
   const state = viewOf()
   const [digests, signatures] = [countCrypto('createHash'), countVerifications()]
   t.teardown(() => [digests.stop(), signatures.stop()])
-  const { text } = await issued()
+  const { text } = await issueTestToken()
   const [header, , signature] = text.split('.')
   const megabyte = 'A'.repeat(1_000_000)
   for (const long of [megabyte, `ipam_${megabyte}`, `${header}.${megabyte}.${signature}`]) {
@@ -200,7 +200,7 @@ t.test(
   async t => {
     for (const id of [anna.id, 4711]) {
       const state = viewOf()
-      const { text } = await issued({
+      const { text } = await issueTestToken({
         user: { id, epoch: 3 },
         key: { ...signingKey('x'), id: key.id },
       })
@@ -212,7 +212,7 @@ t.test(
 )
 
 t.test('no failure shows the token, a key or a hash', async t => {
-  const { text } = await issued()
+  const { text } = await issueTestToken()
   const worlds: readonly World[] = [{ users: [] }, { keys: [] }, { clusterUuid: 'b' }, {}]
   for (const bearer of [text, text.slice(0, -3), newToken.text, newToken.text.slice(0, -1)]) {
     for (const world of worlds) {

@@ -74,7 +74,10 @@ export function viewOf(world: World = {}): IdentityView & { asked: number } {
 }
 
 /** Issues an access token, by default for Anna in `CLUSTER` at `NOW_MS`. */
-export function issued(overrides: Partial<Parameters<typeof issueAccessToken>[0]> = {}, seed = 1) {
+export function issueTestToken(
+  overrides: Partial<Parameters<typeof issueAccessToken>[0]> = {},
+  seed = 1,
+) {
   const request = { user: anna, key, clusterUuid: CLUSTER, nowMs: NOW_MS, ...overrides }
   return issueAccessToken(request, seededBytes(seed))
 }

@@ -1,11 +1,18 @@
 // The LRU cache of access tokens whose signature has already been verified.
 import t from 'tap'
 import { VerifiedTokens, verifyAccessToken } from '../../src/auth/index.js'
-import { CLUSTER, countVerifications, issued, NOW_MS, signingKey, trust } from './identities.js'
+import {
+  CLUSTER,
+  countVerifications,
+  issueTestToken,
+  NOW_MS,
+  signingKey,
+  trust,
+} from './identities.js'
 
 t.test('a token is verified once, and served from the cache the second time', async t => {
   const verified = new VerifiedTokens()
-  const { text } = await issued()
+  const { text } = await issueTestToken()
   const counter = countVerifications()
   t.teardown(counter.stop)
   const first = await verified.verify(text, trust, NOW_MS)
@@ -17,7 +24,7 @@ t.test('a token is verified once, and served from the cache the second time', as
 
 t.test('a cached token expires on time, and is evicted', async t => {
   const verified = new VerifiedTokens()
-  const { text, expiresMs } = await issued()
+  const { text, expiresMs } = await issueTestToken()
   t.notOk('code' in (await verified.verify(text, trust, expiresMs - 1)))
   t.strictSame(await verified.verify(text, trust, expiresMs), { code: 'expired' })
   t.equal(verified.size, 0)
@@ -25,7 +32,7 @@ t.test('a cached token expires on time, and is evicted', async t => {
 
 t.test('a cached token becomes invalid when its key goes or the cluster id changes', async t => {
   const verified = new VerifiedTokens()
-  const { text } = await issued()
+  const { text } = await issueTestToken()
   const retired = { keys: [signingKey('key-1', NOW_MS + 10)], clusterUuid: CLUSTER }
   await verified.verify(text, trust, NOW_MS)
   t.notOk('code' in (await verified.verify(text, retired, NOW_MS + 9)))
@@ -40,7 +47,7 @@ t.test('a cached token becomes invalid when its key goes or the cluster id chang
 
 t.test('an invalid token is not cached, and evicts nothing', async t => {
   const verified = new VerifiedTokens({ entriesMax: 1 })
-  const { text } = await issued()
+  const { text } = await issueTestToken()
   await verified.verify(text, trust, NOW_MS)
   const counter = countVerifications()
   t.teardown(counter.stop)
@@ -55,7 +62,9 @@ t.test('an invalid token is not cached, and evicts nothing', async t => {
 
 t.test('a full cache evicts the least recently used token', async t => {
   const verified = new VerifiedTokens({ entriesMax: 3 })
-  const texts = await Promise.all([1, 2, 3, 4].map(async seed => (await issued({}, seed)).text))
+  const texts = await Promise.all(
+    [1, 2, 3, 4].map(async seed => (await issueTestToken({}, seed)).text),
+  )
   const [a, b, c, d] = texts as [string, string, string, string]
   for (const text of [a, b, c, a, d]) await verified.verify(text, trust, NOW_MS)
   t.equal(verified.size, 3)

@@ -17,7 +17,7 @@ import {
 } from '../../src/auth/index.js'
 import { createHttpServer, defaultHttpOptions } from '../../src/http/index.js'
 import type { Allocation, Outcome } from '../../src/ledger/index.js'
-import { followerOfNone } from '../http/harness.js'
+import { leaderlessFollower } from '../http/harness.js'
 import { FakeGateway } from '../support/fake-gateway.js'
 
 type Job = {
@@ -180,7 +180,7 @@ async function ourServer(): Promise<{ port: number }> {
       memberFacts: () => fake.memberFacts(),
     },
     store: { ...fake.store, reads: { ...fake.store.reads, allocation: () => allocation } },
-    raft: { status: () => followerOfNone, transferLeadership: quiet, onStatus: () => quiet },
+    raft: { status: () => leaderlessFollower, transferLeadership: quiet, onStatus: () => quiet },
     cluster: {
       mode: 'standalone',
       nodeId: 1,
@@ -190,7 +190,7 @@ async function ourServer(): Promise<{ port: number }> {
       heardMs: () => null,
       removed: () => false,
     },
-    trials: {
+    testSender: {
       webhook: async () => ({ statusCode: 204, responseMs: 0, error: null }),
       mail: async () => null,
     },

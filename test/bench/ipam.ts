@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { defaultCountries } from '../../src/ledger/index.js'
-import { uuidIn } from '../../src/lib/index.js'
+import { uuidFromId } from '../../src/lib/index.js'
 import { Harness } from '../http/harness.js'
 import { type Office, startOffice } from '../http/office.js'
 import { StoreGateway } from '../support/store-gateway.js'
@@ -27,7 +27,7 @@ const DAY_MS = 86_400_000
 const kinds = ['web', 'db', 'mail', 'cache', 'build', 'proxy', 'queue'] as const
 const devices = ['VM', 'Container', 'Physical', 'Network'] as const
 
-const region = (id: number) => uuidIn('c-1', 'region', id)
+const region = (id: number) => uuidFromId('c-1', 'region', id)
 const tags = (logic: string, map: object) =>
   `tags=${encodeURIComponent(JSON.stringify({ logic, tags: map }))}`
 

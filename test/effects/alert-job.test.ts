@@ -18,7 +18,7 @@ function reviews(world: AlertingWorld): readonly Command<'alerts.review'>[] {
 
 t.test('a cluster in which nothing is wrong writes nothing to its log', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   const id = world.subnet('10.0.0.0/24', 100)
   world.apply(allocate(id, { count: 1 }, { ttlMs: 3 * DAY_MS }))
   world.apply(allocate(id, { count: 1 }, { ttlMs: 30 * DAY_MS }))
@@ -29,7 +29,7 @@ t.test('a cluster in which nothing is wrong writes nothing to its log', async t 
 t.test('only the leader notices a network that fills up, soon after it is elected', async t => {
   const world = new AlertingWorld()
   world.isLeader = false
-  world.review(t)
+  world.startAlertJob(t)
   const id = world.subnet('10.0.0.0/24', 230)
   world.subnet('10.0.1.0/24', 200)
   await world.run(3 * REVIEW_MS)
@@ -47,7 +47,7 @@ t.test('only the leader notices a network that fills up, soon after it is electe
 
 t.test('an alert is updated when its severity changes, until it is resolved', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   const id = world.subnet('10.0.0.0/24', 210)
   await world.run(REVIEW_MS)
   t.match(world.alerts(), [{ severity: 'medium', figure: 8268 }])
@@ -72,7 +72,7 @@ t.test(
   'a full point-to-point link raises no alert, and one from an older version is resolved',
   async t => {
     const world = new AlertingWorld(6)
-    world.review(t)
+    world.startAlertJob(t)
     world.subnet('10.0.0.0/30', 2)
     world.subnet('2001:db8::/127', 2)
     await world.run(REVIEW_MS)
@@ -90,7 +90,7 @@ t.test(
 
 t.test('the alert of a network that was deleted is resolved', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   const id = world.subnet('10.0.0.0/24', 240)
   await world.run(REVIEW_MS)
   for (const row of world.rows.allocations()) world.apply(release(row.id))
@@ -103,17 +103,17 @@ t.test(
   'an expiring long lease alerts at two severities, and renewing resolves the alert',
   async t => {
     const world = new AlertingWorld()
-    world.review(t)
+    world.startAlertJob(t)
     const networkId = world.apply(network('10.0.0.0/24'))
     const id = world.apply(allocate(networkId, { count: 1 }, { ttlMs: 10 * DAY_MS }))
     world.apply(allocate(networkId, { count: 1 }, { ttlMs: 7 * DAY_MS }))
     await world.run(REVIEW_MS)
     t.strictSame(reviews(world), [], 'more than seven days are left')
-    world.later(3 * DAY_MS)
+    world.skipTime(3 * DAY_MS)
     await world.run(REVIEW_MS)
     t.match(world.alerts(), [{ kind: 'expiry', severity: 'medium', allocationId: id }])
     t.match(reviews(world), [{ networkIds: [], allocationIds: [id] }])
-    world.later(6 * DAY_MS)
+    world.skipTime(6 * DAY_MS)
     await world.run(REVIEW_MS)
     t.match(world.alerts(), [{ severity: 'high', resolvedMs: null }])
     world.apply(renew(id, 20 * DAY_MS))
@@ -124,7 +124,7 @@ t.test(
 
 t.test('an address with two MACs is a conflict until one of them is confirmed', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/24'))
   const id = world.apply({ ...allocate(networkId), facts: { mac: '02:00:00:00:00:01' } })
   const setMac = (mac: string) =>
@@ -143,18 +143,18 @@ t.test(
   'leases seen once are not read again each time, but those changed since are found',
   async t => {
     const world = new AlertingWorld()
-    world.review(t)
+    world.startAlertJob(t)
     const networkId = world.apply(network('10.0.0.0/22'))
     for (let at = 0; at < 500; at++)
       world.apply(allocate(networkId, { count: 1 }, { ttlMs: 5 * DAY_MS + at }))
     const long = world.apply(allocate(networkId, { count: 1 }, { ttlMs: 100 * DAY_MS }))
     await world.run(2 * REVIEW_MS)
-    t.equal(world.endingsRead, 500, 'in pages, each row once')
+    t.equal(world.leaseRowsRead, 500, 'in pages, each row once')
     await world.run(10 * REVIEW_MS)
-    t.equal(world.endingsRead, 500)
-    world.later(50 * DAY_MS)
+    t.equal(world.leaseRowsRead, 500)
+    world.skipTime(50 * DAY_MS)
     world.apply(renew(long, 8 * DAY_MS))
-    world.later(2 * DAY_MS)
+    world.skipTime(2 * DAY_MS)
     await world.run(HOUR_MS + REVIEW_MS)
     t.match(world.alerts(), [{ kind: 'expiry', allocationId: long }])
   },
@@ -162,12 +162,12 @@ t.test(
 
 t.test('no review has more subjects than the ledger accepts', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/16'))
   const count = REVIEW_SUBJECTS_MAX + 50
   for (let at = 0; at < count; at++)
     world.apply(allocate(networkId, { count: 1 }, { ttlMs: 8 * DAY_MS }))
-  world.later(2 * DAY_MS)
+  world.skipTime(2 * DAY_MS)
   await world.run(REVIEW_MS)
   t.strictSame(
     reviews(world).map(({ allocationIds }) => allocationIds.length),
@@ -180,11 +180,11 @@ t.test('no review has more subjects than the ledger accepts', async t => {
 
 t.test('a deposed leader stops at the next row, and the next leader starts over', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/16'))
   for (let at = 0; at < 2 * REVIEW_SUBJECTS_MAX; at++)
     world.apply(allocate(networkId, { count: 1 }, { ttlMs: 8 * DAY_MS }))
-  world.later(2 * DAY_MS)
+  world.skipTime(2 * DAY_MS)
   const submit = world.gateway.submit.bind(world.gateway)
   world.gateway.submit = async (command, context) => {
     world.isLeader = false
@@ -202,7 +202,7 @@ t.test('a deposed leader stops at the next row, and the next leader starts over'
 t.test('with effects switched off nothing is reviewed', async t => {
   const world = new AlertingWorld()
   world.effectsOff = true
-  world.review(t)
+  world.startAlertJob(t)
   world.subnet('10.0.0.0/24', 250)
   await world.run(3 * REVIEW_MS)
   t.strictSame(world.proposed, [])
@@ -213,7 +213,7 @@ t.test('with effects switched off nothing is reviewed', async t => {
 
 t.test('a missing leader is not logged; any other failure is', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   world.subnet('10.0.0.0/24', 250)
   world.gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
   await world.run(3 * REVIEW_MS)
@@ -228,17 +228,17 @@ t.test('a missing leader is not logged; any other failure is', async t => {
 
 t.test('alerts resolved long ago are deleted, within a day', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/16'))
   for (let at = 0; at < 250; at++)
     world.apply(allocate(networkId, { count: 1 }, { ttlMs: 8 * DAY_MS }))
-  world.later(2 * DAY_MS)
+  world.skipTime(2 * DAY_MS)
   await world.run(REVIEW_MS)
   for (const { id } of world.rows.allocations()) world.apply(release(id))
   await world.run(REVIEW_MS)
   t.equal(world.alerts({ open: true }).length, 0)
   t.equal(world.alerts().length, 250)
-  world.later(91 * DAY_MS)
+  world.skipTime(91 * DAY_MS)
   const before = world.proposed.length
   world.isLeader = false
   await world.run(REVIEW_MS)
@@ -252,7 +252,7 @@ t.test('alerts resolved long ago are deleted, within a day', async t => {
 
 t.test('a short lease that is renewed again and again never raises an alert', async t => {
   const world = new AlertingWorld()
-  world.review(t)
+  world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/24'))
   const id = world.apply(allocate(networkId, { count: 1 }, { ttlMs: DAY_MS }))
   for (let day = 0; day < 10; day++) {

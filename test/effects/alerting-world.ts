@@ -22,7 +22,7 @@ export class AlertingWorld {
   /** True while the cluster's background jobs ("effects") are switched off. */
   effectsOff = false
   /** How many rows of expiring leases have been read. */
-  endingsRead = 0
+  leaseRowsRead = 0
   #startMs: number
 
   /** @param version the version of the ledger's rules to apply, until a command of a newer version arrives */
@@ -36,7 +36,7 @@ export class AlertingWorld {
   }
 
   /** Starts the alert job, which runs until the test ends. */
-  review(t: Test): AlertJob {
+  startAlertJob(t: Test): AlertJob {
     const job = new AlertJob(
       { ...alertJobDefaults, everyMs: REVIEW_MS },
       {
@@ -72,7 +72,7 @@ export class AlertingWorld {
   }
 
   /** Jumps the timestamp of log entries forward without running the jobs. */
-  later(durationMs: number): void {
+  skipTime(durationMs: number): void {
     this.#startMs += durationMs
     this.gateway.timeMs = this.timeMs()
   }
@@ -139,11 +139,11 @@ export class AlertingWorld {
       openAlertPage: page => pageOf(this.alerts({ open: true }), page),
       revisionTimeMs: revision =>
         rows.changes().find(change => change.revision === revision)?.timeMs ?? null,
-      endingPage: (untilMs, after, limit) => {
+      expiringLeasePage: (untilMs, after, limit) => {
         const page = leasesExpiringBy(live(), untilMs)
           .filter(row => after === null || byEnd(row, { ...row, ...after }) > 0)
           .slice(0, limit)
-        this.endingsRead += page.length
+        this.leaseRowsRead += page.length
         return page
       },
       conflictPage: page =>

@@ -38,13 +38,13 @@ t.test('a majority of clocks is wrong for twenty minutes while the cluster runs'
     world.setClocks(errorMs, [2, 3])
     await world.run(20 * MINUTE_MS)
     t.ok(Math.abs((await world.errorMs()) - errorMs) < MINUTE_MS, 'dates follow the clocks')
-    const moved = await world.now(lease)
+    const moved = await world.reload(lease)
     t.ok(Math.abs((moved.expiresMs ?? 0) - (lease.expiresMs ?? 0) - errorMs) < MINUTE_MS)
     const meanwhile = await world.lease(30 * MINUTE_MS)
     world.setClocks(0)
     await world.run(2 * MINUTE_MS)
     t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'and are right a minute after the clocks are')
-    t.equal((await world.now(permanent)).expiresMs, null)
+    t.equal((await world.reload(permanent)).expiresMs, null)
     t.ok(isAbout(await world.lastsMs(meanwhile), 28 * MINUTE_MS))
     t.ok(isAbout(await world.lastsMs(lease), 10 * MINUTE_MS))
     t.ok(world.warnings.some(message => message.startsWith('time was set back by')))
@@ -73,7 +73,11 @@ t.test('all nodes are off for a night or a month', async t => {
     const lasting = await world.lease(offMs + 3 * HOUR_MS)
     await world.standstill(offMs)
     t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'dates are right at once')
-    t.equal((await world.now(lasting)).expiresMs, lasting.expiresMs, 'the expiry date is unchanged')
+    t.equal(
+      (await world.reload(lasting)).expiresMs,
+      lasting.expiresMs,
+      'the expiry date is unchanged',
+    )
     t.ok(
       isAbout(await world.lastsMs(ended), HOUR_MS),
       'a lease that expired meanwhile is released an hour later',
@@ -102,7 +106,7 @@ t.test('a start with clocks ahead, corrected within the hour', async t => {
   world.setClocks(0)
   await world.run(2 * MINUTE_MS)
   t.ok(Math.abs(await world.errorMs()) < MINUTE_MS)
-  t.equal((await world.now(old)).expiresMs, old.expiresMs, 'editing left its expiry unchanged')
+  t.equal((await world.reload(old)).expiresMs, old.expiresMs, 'editing left its expiry unchanged')
   t.ok(isAbout(await world.lastsMs(granted), 4.5 * HOUR_MS))
   t.ok(isAbout(await world.lastsMs(renewed), MINUTE_MS))
   t.ok(isAbout(await world.lastsMs(old), 6 * HOUR_MS))
@@ -211,7 +215,7 @@ t.test(
           'the lease is extended by the downtime',
         )
       t.equal(
-        (await world.now(granted)).expiresMs,
+        (await world.reload(granted)).expiresMs,
         granted.expiresMs,
         'a lease granted since is unchanged',
       )
@@ -243,7 +247,7 @@ t.test('a lease until 31 January, granted while clocks were 3 days ahead', async
   t.ok(Math.abs((lease.expiresMs ?? 0) - untilMs) < MINUTE_MS)
   world.setClocks(0)
   await world.run(2 * MINUTE_MS)
-  const { expiresMs } = await world.now(lease)
+  const { expiresMs } = await world.reload(lease)
   t.ok(
     Math.abs((expiresMs ?? 0) - untilMs + 3 * DAY_MS) < MINUTE_MS,
     'it ends on the 28th, and shows it',

@@ -3,7 +3,7 @@
 import t from 'tap'
 import { ClockJob, mayForgetByAge } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
-import { type ClusterTime, type Command, NO_TIME } from '../../src/ledger/index.js'
+import { type ClusterTime, type Command, UNCORRECTED_TIME } from '../../src/ledger/index.js'
 import { SimClock } from '../support/sim-clock.js'
 
 const HOUR_MS = 3_600_000
@@ -28,7 +28,7 @@ async function leaderWithOlderMember(reading: { differenceMs: number; standstill
       leadingTerm: () => 3,
       onStatus: () => () => {},
       reading: () => ({ ...reading, isStart: false }),
-      time: () => NO_TIME,
+      time: () => UNCORRECTED_TIME,
       timeMs: () => START_MS + clock.nowMs,
       effectsOff: () => false,
       expiredCountAt: () => 2,
@@ -75,7 +75,7 @@ t.test('expiry is suspended for an hour after a standstill that could not be rec
 })
 
 t.test('history is not pruned by age for a week after expiry dates were shifted', async t => {
-  const time = (set: Partial<ClusterTime>): ClusterTime => ({ ...NO_TIME, ...set })
+  const time = (set: Partial<ClusterTime>): ClusterTime => ({ ...UNCORRECTED_TIME, ...set })
   t.ok(mayForgetByAge(null, START_MS))
   t.ok(mayForgetByAge(time({ setMs: START_MS }), START_MS), 'after a standstill')
   const moved = time({ movedMs: START_MS, addedMs: 3650 * DAY_MS })

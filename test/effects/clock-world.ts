@@ -6,7 +6,7 @@ import {
   LeaderJobs,
   leaderJobsDefaults,
 } from '../../src/effects/index.js'
-import { type Allocation, type Command, NO_TIME } from '../../src/ledger/index.js'
+import { type Allocation, type Command, UNCORRECTED_TIME } from '../../src/ledger/index.js'
 import { CLOCK_STEP_MS } from '../../src/raft/index.js'
 import { allocationOf, GatewayCluster, type GatewayNode } from '../support/gateway-cluster.js'
 import { SIM_EPOCH_MS } from '../support/sim-clock.js'
@@ -108,7 +108,7 @@ export class ClockWorld {
   }
 
   /** Reads the allocation's current state from the leader. */
-  async now({ id }: Allocation): Promise<Allocation> {
+  async reload({ id }: Allocation): Promise<Allocation> {
     const leader = await this.cluster.leader()
     const found = leader.store.reads.allocation(id)
     if (found === null) throw new Error(`allocation ${id} is gone`)
@@ -116,7 +116,7 @@ export class ClockWorld {
   }
 
   async isLive(lease: Allocation): Promise<boolean> {
-    return (await this.now(lease)).status === 'allocated'
+    return (await this.reload(lease)).status === 'allocated'
   }
 
   /** Runs until the lease is released, polling every `stepMs`, and returns how much true time that took. */
@@ -140,7 +140,7 @@ export class ClockWorld {
     const { gateway, driver, store, process: clock, record } = node
     const time = () => {
       const cluster = store.reads.cluster()
-      return cluster === null ? null : (cluster.time ?? NO_TIME)
+      return cluster === null ? null : (cluster.time ?? UNCORRECTED_TIME)
     }
     const effectsOff = () => store.reads.cluster()?.effects === 'off'
     const clockJob = new ClockJob(
@@ -152,7 +152,7 @@ export class ClockWorld {
         onStatus: listener => driver.onStatus(listener),
         reading: () => driver.clockReading(),
         timeMs: () => driver.entryTimeMs(),
-        expiredCountAt: timeMs => store.reads.endedCount(timeMs),
+        expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       },
     )
     new LeaderJobs(
@@ -162,7 +162,7 @@ export class ClockWorld {
         isLeader: () => driver.roleStatus().role === 'leader',
         nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
         ...{ hasPendingDeletions: () => false, openJobs: () => [], hasDataToTidy: () => false },
-        kept: () => store.reads.kept(),
+        kept: () => store.reads.retentionStats(),
         past: {
           ...{ canDelete: () => false, oldestRevision: () => 0, pause: () => Promise.resolve() },
           search: (range, limit) => store.reads.searchPast(range, limit),

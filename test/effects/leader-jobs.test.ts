@@ -48,13 +48,13 @@ class Leader {
         isLeader: () => this.isLeader,
         effectsOff: () => this.effectsOff,
         nextDueMs: () => this.dueMs,
-        hasPendingDeletions: () => gateway.ledger.deletionsWait(),
+        hasPendingDeletions: () => gateway.ledger.hasPendingDeletions(),
         openJobs: () => this.jobs,
         hasDataToTidy: before => {
           this.tidyChecks.push(before)
           return this.tidyRoundsLeft-- > 0
         },
-        kept: () => gateway.store.reads.kept(),
+        kept: () => gateway.store.reads.retentionStats(),
         past: {
           canDelete: () => true,
           oldestRevision: () => gateway.store.reads.oldestRevision(),
@@ -149,7 +149,7 @@ t.test('the numbers of a deleted pool are swept in slices, even with effects off
   const leader = new Leader(t)
   leader.effectsOff = true
   leader.deleteNumberPool(1500)
-  t.equal(leader.gateway.ledger.deletionsWait(), true)
+  t.equal(leader.gateway.ledger.hasPendingDeletions(), true)
   leader.isLeader = false
   await leader.run(leaderJobsDefaults.sweepEveryMs)
   t.strictSame(leader.proposed, [], 'by the leader only')
@@ -157,7 +157,7 @@ t.test('the numbers of a deleted pool are swept in slices, even with effects off
   await leader.run(leaderJobsDefaults.sweepEveryMs)
   const sweep = { type: 'sweep', rowsMax: SLICE_ROWS } as const
   t.strictSame(leader.proposed, [sweep, sweep, sweep], 'the delete command left 600 numbers')
-  t.equal(leader.gateway.ledger.deletionsWait(), false)
+  t.equal(leader.gateway.ledger.hasPendingDeletions(), false)
   await leader.run(10 * leaderJobsDefaults.sweepEveryMs)
   t.equal(leader.proposed.length, 3)
 })

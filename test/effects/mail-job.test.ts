@@ -160,7 +160,7 @@ t.test(
     world.term = 7
     await world.run(mailJobDefaults.settleMs - SECOND_MS)
     // Committed, but not applied on this node until its next linearizable read.
-    world.gateway.unheard.push({ type: 'alert.mailed', id: 1, number: 1 })
+    world.gateway.unapplied.push({ type: 'alert.mailed', id: 1, number: 1 })
     t.strictSame(world.tried, [])
     await world.run(4 * SECOND_MS)
     t.strictSame(world.sentAlertIds, [2, 3], 'and catches up with the log before sending')
@@ -315,7 +315,7 @@ t.test('losing and regaining leadership during one mail makes the job start over
     })
   await world.run(SETTLED_MS)
   world.term = 3
-  world.gateway.unheard.push({ type: 'alert.mailed', id: 2, number: 1 })
+  world.gateway.unapplied.push({ type: 'alert.mailed', id: 2, number: 1 })
   answer()
   await world.run(SETTLED_MS)
   t.strictSame(world.sentAlertIds, [1], 'the interim leader sent the other mail')

@@ -207,7 +207,7 @@ t.test('a follower fetches the replication progress from the leader', async t =>
   const leader = await cluster.leader()
   const follower = cluster.followersOf(leader).find(node => node.nodeId <= 3) as GatewayNode
   // Wait until all nodes have caught up.
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   const view = await cluster.outcome(follower.gateway.leaderView(1_000))
   t.equal(view.leaderId, leader.nodeId)
   t.same(view.voters, [1, 2, 3])

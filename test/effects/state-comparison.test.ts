@@ -95,12 +95,12 @@ for (const role of ['follower', 'leader'] as const) {
     const compared = await new ComparingCluster().begin()
     const { cluster } = compared
     await compared.write(10)
-    await cluster.level()
+    await cluster.waitUntilCaughtUp()
     const leader = await cluster.leader()
     const bad = role === 'leader' ? leader : cluster.nodes.find(node => node !== leader)
     if (bad === undefined) throw new Error('there are three nodes')
     await compared.corrupt(bad)
-    await cluster.level()
+    await cluster.waitUntilCaughtUp()
     if (role === 'leader') {
       const current = await cluster.leader()
       if (current !== bad) current.driver.transferLeadership(bad.nodeId)
@@ -117,7 +117,7 @@ t.test('during an upgrade, states with different schemas are not a mismatch', as
   const compared = await new ComparingCluster().begin()
   const { cluster } = compared
   await compared.write(10)
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   const leader = await cluster.leader()
   const [upgraded] = cluster.nodes.filter(node => node !== leader) as [GatewayNode]
   compared.schemas.set(upgraded.nodeId, 2)
@@ -133,11 +133,11 @@ t.test('without a majority a mismatch is counted, but no node is declared diverg
   const compared = await new ComparingCluster().begin()
   const { cluster } = compared
   await compared.write(10)
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   const leader = await cluster.leader()
   const [bad, gone] = cluster.nodes.filter(node => node !== leader) as [GatewayNode, GatewayNode]
   await compared.corrupt(bad)
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   await gone.crash()
   await cluster.clock.runUntil(() => compared.mismatches > 0)
   await cluster.clock.run(EVERY_MS)

@@ -33,13 +33,13 @@ export function checkClaim(
   const expect = (what: string, isTrue: boolean) => {
     if (!isTrue) findings.push(`${hostname}: ${what}, and the state has: ${statuses || '-'}`)
   }
-  for (const { maybe, ending } of release === null ? [wish] : [wish, release])
+  for (const { mayHaveApplied: maybe, ending } of release === null ? [wish] : [wish, release])
     if (maybe) counts.unknown += 1
     else if (ending === 'given-up') counts.known += 1
   expect('each wish is fulfilled once', rows.length <= 1)
   if (allocation === null) {
     if (wish.ending === 'refused') counts.full += 1
-    const isCertain = wish.ending === 'refused' || !wish.maybe
+    const isCertain = wish.ending === 'refused' || !wish.mayHaveApplied
     if (isCertain) expect('it certainly did not happen', rows.length === 0)
     return findings
   }
@@ -48,7 +48,7 @@ export function checkClaim(
   if (release?.ending === 'done') {
     counts.released += 1
     expect('its release was acknowledged', statuses === 'released')
-  } else if (release === null || !release.maybe) {
+  } else if (release === null || !release.mayHaveApplied) {
     expect('its release certainly did not happen', statuses === 'allocated')
   }
   return findings

@@ -14,7 +14,7 @@ import {
 export type ClientRequest = {
   readonly key: string
   /** Whether a failed attempt may have taken effect, or still may. */
-  maybe: boolean
+  mayHaveApplied: boolean
   attempts: number
   ending: 'open' | 'done' | 'refused' | 'given-up'
 }
@@ -94,7 +94,7 @@ export class Client {
     if (!this.#options.hasKeys) return undefined
     return this.#mine.find(({ wish, release }) => {
       const last = release ?? wish
-      return last.maybe && last.ending === 'given-up'
+      return last.mayHaveApplied && last.ending === 'given-up'
     })
   }
 
@@ -114,7 +114,7 @@ export class Client {
     )
     const toRelease = random() < RELEASE_RATE ? mine[Math.floor(random() * mine.length)] : undefined
     const key = `${name}-${++this.#count}`
-    const request: ClientRequest = { key, maybe: false, attempts: 0, ending: 'open' }
+    const request: ClientRequest = { key, mayHaveApplied: false, attempts: 0, ending: 'open' }
     this.#dependencies.onBegin?.(request)
     if (toRelease !== undefined) {
       toRelease.release = request
@@ -153,12 +153,12 @@ export class Client {
       this.#claim = null
       return
     }
-    if (ending === null || ending.error.outcome === 'unknown') request.maybe = true
-    const mayRetry = this.#options.hasKeys || !request.maybe
+    if (ending === null || ending.error.outcome === 'unknown') request.mayHaveApplied = true
+    const mayRetry = this.#options.hasKeys || !request.mayHaveApplied
     const isPatient = this.isFinishing || this.#dependencies.random() > GIVE_UP_RATE
     if (mayRetry && isPatient) return
     request.ending = 'given-up'
-    if (request.maybe) this.#dependencies.onEnd?.(request, claim, null)
+    if (request.mayHaveApplied) this.#dependencies.onEnd?.(request, claim, null)
     this.#claim = null
   }
 

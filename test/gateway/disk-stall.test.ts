@@ -48,16 +48,16 @@ t.test(
     t.same(faults(), [`a write to the log has waited ${waitedS} s for the disk`])
     t.same(readinessOf(other)(), [])
 
-    hung.disk.answer()
-    await cluster.level()
+    hung.disk.stopHanging()
+    await cluster.waitUntilCaughtUp()
     t.same(faults(), [])
     t.match(
       taken.ending,
       { value: { ok: true } },
       'the request accepted earlier is answered once the disk recovers',
     )
-    t.equal(hung.named('taken before it was noticed').length, 1)
-    t.equal(hung.named('late').length, 0, 'what was refused did not happen')
+    t.equal(hung.allocationsNamed('taken before it was noticed').length, 1)
+    t.equal(hung.allocationsNamed('late').length, 0, 'what was refused did not happen')
     allocationOf(await cluster.outcome(hung.submit(allocate(networkId, 'again'))))
   },
 )
@@ -72,7 +72,7 @@ t.test('a single node whose disk hangs accepts requests, and answers when it rec
   await cluster.clock.run(2 * STALL_MS)
   t.match(faults(), [/waited 2 s for the disk/])
   const second = node.submit(allocate(networkId, 'second'))
-  node.disk.answer()
+  node.disk.stopHanging()
   allocationOf(await cluster.outcome(slow))
   allocationOf(await cluster.outcome(second))
   t.same(faults(), [])

@@ -102,7 +102,7 @@ t.test('a retry with the same key after an unknown outcome yields one allocation
   const again = await cluster.outcome(other.submit(allocate(networkId, 'once'), { idempotency }))
   t.ok(again.originalRevision < again.revision, 'the first outcome is replayed')
   cluster.network.heal()
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes)
     t.strictSame(
       node.allocations().map(allocation => allocation.id),
@@ -168,13 +168,13 @@ t.test(
     await cluster.clock.runUntil(() => submits.every(submit => submit.ending !== null))
     cluster.network.heal()
     await leader.start()
-    await cluster.level()
+    await cluster.waitUntilCaughtUp()
     const refused = submits.map(({ ending }) => ending !== null && 'error' in ending)
     t.equal(refused.filter(isRefused => !isRefused).length, inherited)
     t.ok(inherited > 4 && inherited < 60, `${inherited} of 60 were in the log`)
     for (const [at, isRefused] of refused.entries()) {
       if (isRefused) t.match(submits[at]?.ending, { error: { outcome: 'known' } })
-      t.equal(follower.named(`host-${at}`).length, isRefused ? 0 : 1, `host-${at}`)
+      t.equal(follower.allocationsNamed(`host-${at}`).length, isRefused ? 0 : 1, `host-${at}`)
     }
   },
 )
@@ -190,7 +190,7 @@ t.test(
     await t.rejects(above, { code: 'overloaded', outcome: 'known' })
     await cluster.outcome(Promise.all(taken))
     allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'e'))))
-    await cluster.level()
+    await cluster.waitUntilCaughtUp()
     for (const node of cluster.nodes) t.strictSame(hostnames(node), ['a', 'b', 'c', 'e'])
   },
 )
@@ -230,7 +230,7 @@ t.test('an unavailable node refuses new requests and finishes those it accepted'
     follower.gateway.setAvailability(null)
   }
   allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'taken'))))
-  t.strictSame(follower.named('refused'), [])
+  t.strictSame(follower.allocationsNamed('refused'), [])
 })
 
 t.test(

@@ -20,7 +20,7 @@ async function putBackUnseen(cluster: GatewayCluster, writes: number): Promise<G
     const submitted = node.submit(allocate(networkId, `second-start-${count}`))
     allocationOf(await cluster.outcome(submitted))
   }
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   await putBack()
   const others = cluster.nodes.filter(each => each !== node)
   for (const other of others) await other.crash()
@@ -56,7 +56,7 @@ t.test('ordinary restarts are not mistaken for a rollback', async t => {
     await node.crash(start === 1 ? 'log' : 'state')
     await node.start()
   }
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   t.same(
     cluster.nodes.flatMap(({ record }) => record.conflicts),
     [],
@@ -73,7 +73,7 @@ t.test('pruned history is not mistaken for a conflict', async t => {
   const whole = node.store.historyAt(index)
   const limits = { changesBeforeMs: 0, idempotencyBeforeMs: 0, idempotencyMax: null, rowsMax: 100 }
   await cluster.outcome(node.submit({ type: 'prune', changesMax: 2, ...limits }))
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   t.equal(node.store.historyAt(2), null, 'not known any more')
   t.same(node.store.historyAt(index), whole, 'the hash chain still covers the pruned part')
   t.equal(node.store.historyAt(node.store.appliedIndex() + 1), null, 'not known yet')
@@ -121,7 +121,7 @@ t.test('a node restored to the middle of a snapshot install detects the rollback
       if (at === step) copies.push(node.copy())
     }
     await node.start()
-    await cluster.level()
+    await cluster.waitUntilCaughtUp()
     await write('with-it')
     await cluster.clock.run(2_000)
     t.same(node.record.conflicts, [], 'an install is no reason for suspicion')

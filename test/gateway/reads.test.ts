@@ -56,7 +56,7 @@ t.test('a linearizable read on an isolated leader fails', async t => {
 t.test('a linearizable read that began before the cut is answered by the new state', async t => {
   const { cluster, networkId, leader, follower } = await begin()
   cluster.network.isolate(leader.nodeId)
-  const read = leader.read({ timeoutMs: 20_000 }).then(() => leader.named('new').length)
+  const read = leader.read({ timeoutMs: 20_000 }).then(() => leader.allocationsNamed('new').length)
   await cluster.leader(leader.driver.status().term)
   await cluster.outcome(follower.submit(allocate(networkId, 'new')))
   cluster.network.heal()
@@ -133,7 +133,7 @@ t.test('min_revision waits until that revision is applied here', async t => {
   t.equal(watched.ending, null)
   cluster.network.heal()
   t.ok((await cluster.outcome(read)) >= revision)
-  t.equal(follower.named('new').length, 1)
+  t.equal(follower.allocationsNamed('new').length, 1)
   const future = follower.read({ level: 'none', minRevision: 1_000_000, timeoutMs: 500 })
   await t.rejects(cluster.outcome(future), { code: 'timeout', outcome: 'known' })
 })

@@ -49,7 +49,7 @@ export class Scenario {
       await clock.run(STEP_MS)
     }
     if (clients.some(client => !client.isIdle)) this.findings.push('a client was never answered')
-    await this.#cluster.level()
+    await this.#cluster.waitUntilCaughtUp()
     await this.#check()
   }
 

@@ -51,7 +51,7 @@ async function compactPastFollower(cluster: GatewayCluster) {
 async function assertStatesEqual(t: Test, cluster: GatewayCluster, writing: { running: boolean }) {
   writing.running = false
   await cluster.clock.run(1000)
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   const hashes = new Set(await Promise.all(cluster.nodes.map(node => node.stateHash())))
   t.equal(hashes.size, 1, 'all states are equal')
   for (const node of cluster.nodes) t.same(node.record.fatal, [])

@@ -30,7 +30,7 @@ t.test(
       t.equal(node.store.reads.allocation(id)?.hostname, hostname, 'readable immediately')
       t.ok(node.store.appliedIndex() >= outcome.revision)
     }
-    await cluster.level()
+    await cluster.waitUntilCaughtUp()
     for (const node of cluster.nodes) {
       const addresses = node.allocations().map(({ first }) => first & 0xffn)
       t.strictSame(addresses, [1n, 2n, 3n])
@@ -95,10 +95,10 @@ t.test('a write at a follower survives a crash of the leader it was forwarded to
     await leader.crash()
     const { id } = allocationOf(await cluster.outcome(submit))
     await leader.start()
-    await cluster.level()
+    await cluster.waitUntilCaughtUp()
     for (const node of cluster.nodes)
       t.strictSame(
-        node.named('survivor').map(allocation => allocation.id),
+        node.allocationsNamed('survivor').map(allocation => allocation.id),
         [id],
         `one allocation on node ${node.nodeId} after ${delayMs} ms`,
       )
@@ -114,8 +114,8 @@ t.test('a write at a deposed leader is applied under the next one', async t => {
   await cluster.leader(old.driver.status().term)
   cluster.network.heal()
   allocationOf(await cluster.outcome(submit))
-  await cluster.level()
-  for (const node of cluster.nodes) t.equal(node.named('patient').length, 1)
+  await cluster.waitUntilCaughtUp()
+  for (const node of cluster.nodes) t.equal(node.allocationsNamed('patient').length, 1)
 })
 
 t.test('frames that come twice, out of order, are applied once', async t => {
@@ -129,7 +129,7 @@ t.test('frames that come twice, out of order, are applied once', async t => {
   )
   const ids = (await cluster.outcome(Promise.all(submits))).map(outcome => allocationOf(outcome).id)
   t.equal(new Set(ids).size, 60)
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes) t.equal(node.allocations().length, 60)
 })
 
@@ -147,13 +147,13 @@ t.test('a command resent while responses are blocked is applied once', async t =
   await cluster.clock.run(5_000)
   t.ok(frames >= 3, `sent ${frames} times`)
   t.ok(frames <= 6, 'with growing delays')
-  t.equal(leader.named('again').length, 1)
+  t.equal(leader.allocationsNamed('again').length, 1)
   cluster.network.heal()
   const { id } = allocationOf(await cluster.outcome(submit))
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes)
     t.strictSame(
-      node.named('again').map(allocation => allocation.id),
+      node.allocationsNamed('again').map(allocation => allocation.id),
       [id],
     )
 })
@@ -182,8 +182,8 @@ t.test(
     cluster.network.heal()
     await cluster.clock.runUntil(() => submit.ending !== null)
     t.match(submit.ending, { value: { ok: true } })
-    await cluster.level()
-    for (const node of cluster.nodes) t.equal(node.named('refused').length, 1)
+    await cluster.waitUntilCaughtUp()
+    for (const node of cluster.nodes) t.equal(node.allocationsNamed('refused').length, 1)
   },
 )
 
@@ -197,7 +197,7 @@ t.test(
     // The old session's commands 1 to 3: the leader applies them now, the follower only after its restart.
     cluster.network.cut(leader.nodeId, follower.nodeId)
     for (const name of ['a', 'b', 'c']) watch(follower.submit(allocate(networkId, `early-${name}`)))
-    await cluster.clock.runUntil(() => leader.named('early-c').length === 1)
+    await cluster.clock.runUntil(() => leader.allocationsNamed('early-c').length === 1)
     await follower.crash()
     await follower.start()
     const hostnames = ['late-a', 'late-b', 'late-c']
@@ -208,7 +208,7 @@ t.test(
       outcomes.map(outcome => allocationOf(outcome).hostname),
       hostnames,
     )
-    t.equal(follower.named('early-a').length, 1)
+    t.equal(follower.allocationsNamed('early-a').length, 1)
   },
 )
 
@@ -229,7 +229,7 @@ t.test('late commands from before a restart have no effect', async t => {
   await cluster.outcome(follower.submit(allocate(networkId, 'second'), { timeoutMs: 30_000 }))
   leader.gateway.onFrame(follower.nodeId, early)
   await cluster.outcome(follower.submit(allocate(networkId, 'third')))
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes)
     t.strictSame(
       node.allocations().map(allocation => allocation.hostname),

@@ -32,7 +32,7 @@ t.test('a command that not every member can apply is refused, on whatever node',
 
   for (const node of cluster.nodes) node.versionLimit = COMMAND_VERSION
   t.ok((await cluster.outcome(follower.submit(NEWER))).ok, 'accepted once every member supports it')
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
   for (const { store } of cluster.nodes)
     t.equal(store.reads.cluster()?.commandVersion, 2, 'and the state says so, on every node')
   const hashes = await Promise.all(cluster.nodes.map(node => node.stateHash()))

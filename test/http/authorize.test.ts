@@ -9,8 +9,8 @@ import { coreSurface } from '../../src/http/surfaces/core/surface.js'
 import { officeSurface } from '../../src/http/surfaces/office/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
 import type { Command } from '../../src/ledger/index.js'
-import { followerOfNone } from './harness.js'
-import { type Office, refusal, rotateKey, startOffice } from './office.js'
+import { leaderlessFollower } from './harness.js'
+import { type Office, rotateKey, startOffice, statusAndCode } from './office.js'
 
 const NETWORKS = '/api/v1/networks'
 const POOLS = '/api/v1/ip-pools'
@@ -106,7 +106,7 @@ t.test('a node that has not applied a deactivation yet still refuses the user', 
       for (const [method, path, body] of requests) {
         if (kind === 'permanent' && path.endsWith('/refresh')) continue
         const token = kind === 'access' ? await office.token('manager') : permanent
-        gateway.unheard.push(deactivate(office, 'manager'))
+        gateway.unapplied.push(deactivate(office, 'manager'))
         t.equal(office.user('manager').isActive, true, 'it does not know yet')
         const { status } = await office.as(token, method, path, body)
         t.equal(status, 401, `${auth}, ${kind}: ${method} ${path}`)
@@ -124,9 +124,9 @@ t.test('a node that lags behind on a key or role catches up before it refuses', 
   const request = { user: office.user('reader'), key, clusterUuid, nowMs: gateway.timeMs }
   const { text } = await issueAccessToken(request, systemRandom)
   const { id, secret } = key
-  gateway.unheard.push({ type: 'signing-key.rotate', id, secret, keepMs: 9e6, onlyFirst: false })
+  gateway.unapplied.push({ type: 'signing-key.rotate', id, secret, keepMs: 9e6, onlyFirst: false })
   t.equal((await office.as(text, 'GET', `${NETWORKS}?level=none`)).status, 200, 'a new key')
-  gateway.unheard.push({ type: 'user.update', id: 3, ifRevision: null, set: { role: 'manager' } })
+  gateway.unapplied.push({ type: 'user.update', id: 3, ifRevision: null, set: { role: 'manager' } })
   t.equal((await office.as(text, 'POST', NETWORKS, CIDR)).status, 201, 'a new role')
   const before = gateway.readsAsked.length
   t.equal((await office.as(text, 'GET', `${NETWORKS}?level=none`)).status, 200)
@@ -157,8 +157,8 @@ t.test('a node that has just started catches up before it accepts a token', asyn
   const token = await office.token('reader')
   const { gateway } = office.h
   const localRead = `${NETWORKS}?level=none`
-  office.h.raftStatus = { ...followerOfNone, leaderHeardMs: null }
-  gateway.unheard.push({ type: 'user.update', id: 3, ifRevision: null, set: { isActive: false } })
+  office.h.raftStatus = { ...leaderlessFollower, leaderHeardMs: null }
+  gateway.unapplied.push({ type: 'user.update', id: 3, ifRevision: null, set: { isActive: false } })
   t.equal((await office.as(token, 'GET', localRead)).status, 401, 'deactivated while it was down')
 })
 
@@ -167,7 +167,7 @@ t.test('a node without a leader still serves its metrics and status', async t =>
   const token = await office.token('reader')
   office.h.gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
   for (const leaderId of [0, 2]) {
-    office.h.raftStatus = { ...followerOfNone, leaderId }
+    office.h.raftStatus = { ...leaderlessFollower, leaderId }
     for (const path of ['/metrics', '/api/v1/cluster/status'])
       t.equal((await office.as(token, 'GET', path)).status, 200, path)
     t.equal((await office.as(token, 'GET', NETWORKS)).status, 503)
@@ -181,7 +181,7 @@ t.test(
     const page = { 'sec-fetch-site': 'cross-site', origin: 'https://elsewhere.example' }
     const token = await office.token('reader')
     t.equal((await office.h.call('POST', NETWORKS, CIDR, page)).status, 403)
-    t.equal(refusal(await office.login('reader', 'x', page)), '403 FOREIGN_PAGE')
+    t.equal(statusAndCode(await office.login('reader', 'x', page)), '403 FOREIGN_PAGE')
     t.equal((await office.as(token, 'POST', NETWORKS, CIDR, page)).status, 201)
   },
 )
@@ -254,7 +254,7 @@ t.test('a token is refused once its key was dropped', async t => {
   const office = await startOffice(t)
   const token = await office.token('admin')
   rotateKey(office.h)
-  t.equal(refusal(await office.as(token, 'GET', '/api/users')), '401 TOKEN_INVALID')
+  t.equal(statusAndCode(await office.as(token, 'GET', '/api/users')), '401 TOKEN_INVALID')
 })
 
 async function until(condition: () => boolean): Promise<void> {

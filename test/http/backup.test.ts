@@ -6,12 +6,12 @@ import t from 'tap'
 import { BackupReader } from '../../src/backup/index.js'
 import { NoRoomError } from '../../src/store/index.js'
 import { copyOf } from '../support/fake-gateway.js'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
 /** Five MiB plus a partial chunk. */
 const STATE = randomBytes((5 << 20) + 77)
 
-const start = begunWith()
+const start = harnessStarter()
 
 t.test('a backup contains at least every write acknowledged before it', async t => {
   const h = await start(t)

@@ -1,6 +1,6 @@
 // Tag definitions and custom fields in the `/api` endpoints (the "office" API).
 import t from 'tap'
-import { refusal, startOffice } from './office.js'
+import { startOffice, statusAndCode } from './office.js'
 
 const TAGS = '/api/tags'
 const FIELDS = '/api/custom-fields'
@@ -37,13 +37,13 @@ t.test('a tag is created, read, updated and deleted', async t => {
   for (const method of ['PUT', 'DELETE']) {
     const body = method === 'PUT' ? update : undefined
     const answer = await office.as(manager, method, `${TAGS}/1`, body, { 'if-match': etag })
-    t.equal(refusal(answer), '412 REVISION_MISMATCH', method)
+    t.equal(statusAndCode(answer), '412 REVISION_MISMATCH', method)
   }
   const list = await office.as(manager, 'GET', TAGS)
   t.strictSame(list.json, { data: [changed.json, bare.json] })
   const gone = await office.as(manager, 'DELETE', `${TAGS}/1`)
   t.strictSame([gone.status, gone.json], [200, { message: 'The tag was deleted.' }])
-  t.equal(refusal(await office.as(manager, 'GET', `${TAGS}/1`)), '404 RESOURCE_NOT_FOUND')
+  t.equal(statusAndCode(await office.as(manager, 'GET', `${TAGS}/1`)), '404 RESOURCE_NOT_FOUND')
 })
 
 t.test('a custom field is created, filtered by entity type, updated and deleted', async t => {
@@ -64,7 +64,7 @@ t.test('a custom field is created, filtered by entity type, updated and deleted'
   t.strictSame(await idsOf('?entity_type=ip'), [1])
   t.strictSame(await idsOf('?entity_type=subnet&level=none'), [2])
   const wrong = await office.as(manager, 'GET', `${FIELDS}?entity_type=vrf`)
-  t.equal(refusal(wrong), '422 INVALID_REQUEST')
+  t.equal(statusAndCode(wrong), '422 INVALID_REQUEST')
   const changed = await office.as(manager, 'PUT', `${FIELDS}/1`, { field_name: 'unit', ...select })
   t.match(changed.json, { id: 1, entity_type: 'ip', field_name: 'unit', ...select })
   t.match((await office.as(manager, 'PUT', `${FIELDS}/1`, { field_type: 'date' })).json, {
@@ -74,7 +74,10 @@ t.test('a custom field is created, filtered by entity type, updated and deleted'
   t.equal((await office.as(manager, 'GET', `${FIELDS}/1`)).json.field_type, 'date')
   const gone = await office.as(manager, 'DELETE', `${FIELDS}/1`)
   t.strictSame([gone.status, gone.json], [200, { message: 'The custom field was deleted.' }])
-  t.equal(refusal(await office.as(manager, 'DELETE', `${FIELDS}/1`)), '404 RESOURCE_NOT_FOUND')
+  t.equal(
+    statusAndCode(await office.as(manager, 'DELETE', `${FIELDS}/1`)),
+    '404 RESOURCE_NOT_FOUND',
+  )
 })
 
 t.test(
@@ -92,7 +95,7 @@ t.test(
     ] as const) {
       for (const read of [path, `${path}/1`]) {
         t.equal((await office.as(reader, 'GET', read)).status, 200, read)
-        t.equal(refusal(await office.h.call('GET', read)), '401 UNAUTHORIZED', read)
+        t.equal(statusAndCode(await office.h.call('GET', read)), '401 UNAUTHORIZED', read)
       }
       for (const [method, target, sent] of [
         ['POST', path, body],
@@ -100,8 +103,8 @@ t.test(
         ['DELETE', `${path}/1`, undefined],
       ] as const) {
         const refused = await office.as(reader, method, target, sent)
-        t.equal(refusal(refused), '403 INSUFFICIENT_PERMISSIONS', `${method} ${target}`)
-        t.equal(refusal(await office.h.call(method, target, sent)), '401 UNAUTHORIZED')
+        t.equal(statusAndCode(refused), '403 INSUFFICIENT_PERMISSIONS', `${method} ${target}`)
+        t.equal(statusAndCode(await office.h.call(method, target, sent)), '401 UNAUTHORIZED')
       }
     }
   },
@@ -142,7 +145,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
   ] as const) {
     const answer = await office.as(manager, 'POST', path, body, zh)
     const row = JSON.stringify(body)
-    t.equal(refusal(answer), '422 INVALID_REQUEST', row)
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', row)
     t.strictSame(answer.json.error.details, { field, reason }, row)
     t.equal(answer.json.error.message, '请求参数无效', row)
   }
@@ -151,7 +154,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     [FIELDS, department, 'CUSTOM_FIELD_EXISTS', '自定义字段已存在'],
   ] as const) {
     const twice = await office.as(manager, 'POST', path, body, zh)
-    t.equal(refusal(twice), `422 ${code}`)
+    t.equal(statusAndCode(twice), `422 ${code}`)
     t.match(twice.json.error, { message: chinese, details: { existing_id: 1 } })
     for (const id of ['99', '0', 'x', 'tag-1'])
       for (const [method, update] of [
@@ -160,7 +163,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
         ['DELETE', undefined],
       ] as const) {
         const answer = await office.as(manager, method, `${path}/${id}`, update)
-        t.equal(refusal(answer), '404 RESOURCE_NOT_FOUND', `${method} ${path}/${id}`)
+        t.equal(statusAndCode(answer), '404 RESOURCE_NOT_FOUND', `${method} ${path}/${id}`)
       }
   }
 })

@@ -2,13 +2,13 @@
 // and authentication.
 import t from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
-import { begunWith, startHarness } from './harness.js'
+import { harnessStarter, startHarness } from './harness.js'
 
-const start = begunWith('10.0.0.0/24')
+const start = harnessStarter('10.0.0.0/24')
 
 t.test('every response has headers for node, leader, revision and request id', async t => {
   const h = await start(t)
-  h.leaderIs(3)
+  h.announceLeader(3)
   for (const path of ['/api/v1/networks', '/api/v1/networks/net-9', '/nope', '/livez', '/docs']) {
     const { headers } = await h.call('GET', path, undefined, { 'x-request-id': 'mine-7' })
     t.equal(headers.get('ipam-node'), '1', path)

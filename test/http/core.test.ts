@@ -1,9 +1,9 @@
 // The main `/api/v1` endpoints (the "core" API): networks, allocations, VRFs, the audit log and cluster status.
 import t from 'tap'
 import { HOLD_HOURS_MAX } from '../../src/ledger/index.js'
-import { begunWith, Harness } from './harness.js'
+import { Harness, harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 
 t.test('the basic workflow, from creating a network to deleting it', async t => {
   const h = await start(t)

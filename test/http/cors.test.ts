@@ -1,10 +1,10 @@
 // CORS: which origins may use this server from a browser, and which headers they get.
 import t from 'tap'
 import { WebSocket } from 'ws'
-import { begunWith } from './harness.js'
-import { refusal, startOffice } from './office.js'
+import { harnessStarter } from './harness.js'
+import { startOffice, statusAndCode } from './office.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const PAGE_ORIGIN = 'https://ipam.example.com'
 const OTHER_ORIGIN = 'https://elsewhere.example'
 const NETWORKS = '/api/v1/networks'
@@ -127,7 +127,7 @@ t.test('an allowed page signs in and uses its token', async t => {
   t.match([login.status, allowOrigin(login)], [200, PAGE_ORIGIN])
   t.equal(login.headers.get('vary'), 'Origin, Accept-Language')
   const elsewhere = await office.login('admin', undefined, { origin: OTHER_ORIGIN })
-  t.equal(refusal(elsewhere), '403 FOREIGN_PAGE')
+  t.equal(statusAndCode(elsewhere), '403 FOREIGN_PAGE')
   const token = login.json.access_token
   const profile = await office.as(token, 'GET', '/api/auth/profile', undefined, {
     origin: PAGE_ORIGIN,

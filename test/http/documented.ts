@@ -2,20 +2,20 @@
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js'
 import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
 
-export class Documented {
-  static readonly #cache = new Map<string, Documented>()
+export class OpenApiValidator {
+  static readonly #cache = new Map<string, OpenApiValidator>()
 
   readonly #ajv: Ajv2020
   readonly #validators = new Map<string, ValidateFunction>()
   readonly #matchers = new Map<string, RegExp>()
 
   /** Servers with the same `options` give the same document, so it is fetched and compiled once in a process. */
-  static async at(url: string, options = ''): Promise<Documented> {
+  static async at(url: string, options = ''): Promise<OpenApiValidator> {
     const key = `${new URL(url).pathname} ${options}`
     const documented =
-      Documented.#cache.get(key) ??
-      new Documented((await (await fetch(url)).json()) as OpenApiDocument)
-    Documented.#cache.set(key, documented)
+      OpenApiValidator.#cache.get(key) ??
+      new OpenApiValidator((await (await fetch(url)).json()) as OpenApiDocument)
+    OpenApiValidator.#cache.set(key, documented)
     return documented
   }
 
@@ -39,7 +39,7 @@ export class Documented {
   }
 
   /** @returns how the response differs from the document, or null. Undocumented paths are not checked. */
-  objection(method: string, path: string, status: number, type: string | null, body: string) {
+  findMismatch(method: string, path: string, status: number, type: string | null, body: string) {
     const found = this.operation(method, path)
     if (found === null) return null
     const response = found.operation.responses[status]

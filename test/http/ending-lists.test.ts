@@ -1,8 +1,8 @@
 // The lists behind a dashboard: leases and reservations that expire next, conflicts, and changes since a given time.
 import t from 'tap'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const PATH = '/api/v1/allocations'
 
 /** The URL of the next page, from the Link header. */

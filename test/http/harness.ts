@@ -23,7 +23,7 @@ import {
   type ReadinessCheck,
 } from '../../src/http/index.js'
 import { FakeGateway } from '../support/fake-gateway.js'
-import { Documented } from './documented.js'
+import { OpenApiValidator } from './documented.js'
 
 export type Reply = {
   readonly status: number
@@ -50,14 +50,14 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   readonly gateway: Gateway
   readonly checks: ReadinessCheck[] = []
   /** The test deliveries requested so far: a webhook's URL, or 'mail'. */
-  readonly tried: string[] = []
+  readonly testDeliveries: string[] = []
   /** Makes test deliveries fail with this message. */
-  trialError: string | null = null
+  testDeliveryError: string | null = null
   readonly logged: Logged[] = []
   readonly registry = new Registry()
   /** The target node of each requested leadership transfer. */
   readonly transfers: number[] = []
-  raftStatus: RaftStatusView = followerOfNone
+  raftStatus: RaftStatusView = leaderlessFollower
   mode: 'cluster' | 'standalone' = 'cluster'
   /** The software version of each node, by node id. */
   readonly programs = new Map([[1, { program: '1.0.0', commandVersion: 2 }]])
@@ -76,7 +76,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   /** How many times a password was verified against a hash. */
   verifications = 0
   /** The OpenAPI document that `call` validates every response against. */
-  documented: Documented | null = null
+  documented: OpenApiValidator | null = null
   /** The options that the OpenAPI document depends on; its cache key. */
   #documentOptions = ''
   #onStatus: (status: { leaderId: number }) => void = () => undefined
@@ -160,17 +160,17 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
         ],
       },
       checks: this.checks,
-      trials: {
+      testSender: {
         webhook: async ({ url }) => {
-          this.tried.push(url)
-          const error = this.trialError
+          this.testDeliveries.push(url)
+          const error = this.testDeliveryError
           return error === null
             ? { statusCode: 204, responseMs: 12, error }
             : { statusCode: null, responseMs: null, error }
         },
         mail: async () => {
-          this.tried.push('mail')
-          return this.trialError
+          this.testDeliveries.push('mail')
+          return this.testDeliveryError
         },
       },
       identity: {
@@ -183,7 +183,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     })
     // `fetch` does not trust a test's certificate, so such a test brings its own client.
     if (this.url.startsWith('https:')) return this
-    this.documented = await Documented.at(`${this.url}/openapi.json`, this.#documentOptions)
+    this.documented = await OpenApiValidator.at(`${this.url}/openapi.json`, this.#documentOptions)
     return this
   }
 
@@ -198,7 +198,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     }
   }
 
-  leaderIs(leaderId: number): void {
+  announceLeader(leaderId: number): void {
     this.#onStatus({ leaderId })
   }
 
@@ -223,7 +223,8 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     const type = response.headers.get('content-type')
     // Use the path as it was sent, with `.` and `..` segments resolved.
     const sent = url.pathname + url.search
-    const objection = this.documented?.objection(method, sent, response.status, type, text) ?? null
+    const objection =
+      this.documented?.findMismatch(method, sent, response.status, type, text) ?? null
     if (objection !== null) throw new Error(objection)
     return { status: response.status, headers: response.headers, text, json: parseJsonOrNull(text) }
   }
@@ -248,7 +249,7 @@ export async function startHarness(
  * Returns a `startHarness` for all tests of a file.
  * @param cidr a network to create first
  */
-export function begunWith(cidr?: string) {
+export function harnessStarter(cidr?: string) {
   return (t: Test, options: Partial<HttpOptions> = {}) => startHarness(t, options, cidr)
 }
 
@@ -266,7 +267,7 @@ function afterTimeout(delayMs: number, callback: () => void): () => void {
 }
 
 /** The Raft status of a follower that knows no leader. */
-export const followerOfNone: RaftStatusView = {
+export const leaderlessFollower: RaftStatusView = {
   role: 'follower',
   term: 0,
   leaderId: 0,

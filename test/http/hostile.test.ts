@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net'
 import t from 'tap'
 import { until } from '../system/until.js'
 import { type Harness, startHarness } from './harness.js'
-import { refusal, startIpam } from './ipam.js'
+import { startIpam, statusAndCode } from './ipam.js'
 
 const DEPTHS = [1_000, 10_000, 400_000]
 const nested = (depth: number, open: string, close: string) =>
@@ -42,7 +42,11 @@ t.test('a deeply nested value is also refused in free-form fields', async t => {
         `{"resource_type":"region","operation":"add","tags":{},"resource_ids":${value}}`,
       ],
     ] as const)
-      t.equal(refusal(await ipam.as('manager', method, path, text)), '400 validation_error', path)
+      t.equal(
+        statusAndCode(await ipam.as('manager', method, path, text)),
+        '400 validation_error',
+        path,
+      )
   }
 })
 

@@ -1,6 +1,6 @@
 // Bulk tagging of regions (/24 networks) and hosts under `/ipam`: done at once, or as a background job.
 import t from 'tap'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/bulk/tags'
 
@@ -92,11 +92,11 @@ t.test('more than a hundred become a job', async t => {
   t.strictSame(tagsOf(ipam, id), ['environment=production'])
   t.equal((await ipam.as('admin', 'GET', status_url)).status, 200)
   t.equal(
-    refusal(await ipam.as('reader', 'GET', status_url)),
+    statusAndCode(await ipam.as('reader', 'GET', status_url)),
     '404 not_found',
     "another user's job",
   )
-  t.equal(refusal(await ipam.as('manager', 'GET', '/ipam/bulk/jobs/none')), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', '/ipam/bulk/jobs/none')), '404 not_found')
 })
 
 t.test('too many, repeated or no resources are refused', async t => {
@@ -113,6 +113,10 @@ t.test('too many, repeated or no resources are refused', async t => {
     [[one], { tags: ['a'] }],
     [[one], { tags: { a: 7 } }],
   ] as const)
-    t.equal(refusal(await bulk(ipam, ids, more)), '400 validation_error', JSON.stringify(more))
-  t.equal(refusal(await bulk(ipam, [one], {}, 'reader')), '403 forbidden')
+    t.equal(
+      statusAndCode(await bulk(ipam, ids, more)),
+      '400 validation_error',
+      JSON.stringify(more),
+    )
+  t.equal(statusAndCode(await bulk(ipam, [one], {}, 'reader')), '403 forbidden')
 })

@@ -1,6 +1,6 @@
 // Saved filters under `/ipam/preferences`: the newest fifty of each user are kept.
 import t from 'tap'
-import { refusal, startIpam } from './ipam.js'
+import { startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/preferences/filters'
 const criteria = { resource_type: 'region', tags: { environment: 'production' } }
@@ -19,9 +19,13 @@ t.test('a filter is stored unchanged, and deleted by its id', async t => {
   t.strictSame(await listed('other'), [])
 
   const path = `${PATH}/${created.json.filter_id}`
-  t.equal(refusal(await ipam.as('other', 'DELETE', path)), '404 not_found', "another user's filter")
+  t.equal(
+    statusAndCode(await ipam.as('other', 'DELETE', path)),
+    '404 not_found',
+    "another user's filter",
+  )
   t.equal((await ipam.as('reader', 'DELETE', path)).status, 204)
-  t.equal(refusal(await ipam.as('reader', 'DELETE', path)), '404 not_found', 'twice')
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', path)), '404 not_found', 'twice')
   t.strictSame(await listed('reader'), [])
 })
 
@@ -48,10 +52,10 @@ t.test('an invalid filter is refused', async t => {
     { name: 'x', criteria, user_id: 1 },
   ]) {
     const reply = await ipam.as('reader', 'POST', PATH, body)
-    t.equal(refusal(reply), '400 validation_error', JSON.stringify(body).slice(0, 60))
+    t.equal(statusAndCode(reply), '400 validation_error', JSON.stringify(body).slice(0, 60))
   }
   const deep = `{"name":"x","criteria":{"a":${'['.repeat(50_000)}${']'.repeat(50_000)}}}`
-  t.equal(refusal(await ipam.as('reader', 'POST', PATH, deep)), '400 validation_error')
+  t.equal(statusAndCode(await ipam.as('reader', 'POST', PATH, deep)), '400 validation_error')
   for (const id of [
     'none',
     'filter_none',
@@ -59,7 +63,7 @@ t.test('an invalid filter is refused', async t => {
     `filter_${ipam.uuid('rule', 1)}`,
   ]) {
     const reply = await ipam.as('reader', 'DELETE', `${PATH}/${id}`)
-    t.equal(refusal(reply), '404 not_found', id)
+    t.equal(statusAndCode(reply), '404 not_found', id)
     t.equal(reply.json.message, `Filter not found: ${id}.`)
   }
 })

@@ -1,7 +1,7 @@
 // The `/ipam/hosts` endpoints. A host is an allocation in a region (a network 10.X.Y.0/24, where X identifies the
 // country), whichever API created it.
 import t from 'tap'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const NOW = '2025-11-12T10:00:00Z'
 const hostFields = {
@@ -62,7 +62,7 @@ t.test('a host gets the lowest free address, and is read by its id and its addre
     t.equal(read.headers.get('etag'), created.headers.get('etag'))
   }
   const twice = await ipam.as('manager', 'POST', '/ipam/hosts', body)
-  t.equal(refusal(twice), '409 conflict')
+  t.equal(statusAndCode(twice), '409 conflict')
   t.equal(twice.json.details.existing_id, id)
   const other = await ipam.as('manager', 'POST', '/ipam/hosts', { ...body, hostname: 'b' })
   t.equal(other.json.ip_address, '10.5.23.2')
@@ -82,11 +82,15 @@ t.test('an address or range allocated through /api/v1 is a host, but a block is 
   const range = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.2')
   t.match(range.json, { ip_address: '10.5.23.1', end_ip_address: '10.5.23.3', hostname: null })
   for (const ip of ['10.5.23.17', '10.5.23.200', '10.6.0.1', '::1'])
-    t.equal(refusal(await ipam.as('reader', 'GET', `/ipam/hosts/by-ip/${ip}`)), '404 not_found', ip)
+    t.equal(
+      statusAndCode(await ipam.as('reader', 'GET', `/ipam/hosts/by-ip/${ip}`)),
+      '404 not_found',
+      ip,
+    )
   const wrong = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.999')
-  t.equal(refusal(wrong), '400 validation_error')
+  t.equal(statusAndCode(wrong), '400 validation_error')
   t.match(wrong.json.details.ip_address, /^Octet 999 is above 255$/)
-  t.equal(refusal(await ipam.as('reader', 'GET', hostPath(ipam, 3))), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('reader', 'GET', hostPath(ipam, 3))), '404 not_found')
   const { json } = await ipam.as('reader', 'POST', '/ipam/hosts/bulk-lookup', {
     host_ids: [ipam.uuid('host', 1), ipam.uuid('host', 3), 'nobody', ipam.uuid('host', 2)],
   })
@@ -109,7 +113,10 @@ t.test('many hosts are made at once, all or none', async t => {
     { hostname: 'web-002', ip_address: '10.5.23.2' },
     { hostname: 'web-003', ip_address: '10.5.23.3' },
   ])
-  t.equal(refusal(await ipam.as('manager', 'POST', '/ipam/hosts/batch', body)), '409 conflict')
+  t.equal(
+    statusAndCode(await ipam.as('manager', 'POST', '/ipam/hosts/batch', body)),
+    '409 conflict',
+  )
   for (const count of [0, 101]) {
     const wrong = await ipam.as('manager', 'POST', '/ipam/hosts/batch', { ...body, count })
     t.strictSame(wrong.json.details, { count: 'Must be between 1 and 100' })
@@ -126,7 +133,7 @@ t.test('many hosts are made at once, all or none', async t => {
     ...full,
     hostname_prefix: 'c',
   })
-  t.equal(refusal(over), '409 conflict')
+  t.equal(statusAndCode(over), '409 conflict')
   t.match(over.json.details, { wanted: '100', free: '51' })
 })
 
@@ -144,7 +151,10 @@ t.test('a host is updated only with its current ETag', async t => {
     hostname: 'c',
     device_type: 'Container',
   })
-  t.equal(refusal(await ipam.as('manager', 'PATCH', path, update, etag)), '412 revision_mismatch')
+  t.equal(
+    statusAndCode(await ipam.as('manager', 'PATCH', path, update, etag)),
+    '412 revision_mismatch',
+  )
   const cleared = await ipam.as('manager', 'PATCH', path, { os_type: '', notes: null, tags: {} })
   t.strictSame(cleared.json, { ...changed.json, os_type: null, notes: null, tags: {} })
   const rows = [
@@ -159,7 +169,7 @@ t.test('a host is updated only with its current ETag', async t => {
   ] as const
   for (const [body, refused, field] of rows) {
     const answer = await ipam.as('manager', 'PATCH', path, body)
-    t.equal(refusal(answer), refused, JSON.stringify(body))
+    t.equal(statusAndCode(answer), refused, JSON.stringify(body))
     if (field !== undefined) t.ok(answer.json.details[field], JSON.stringify(answer.json))
   }
 })
@@ -168,8 +178,8 @@ t.test('a host is released once, and a retry gets the same response', async t =>
   const { ipam, network } = await start(t)
   const [a = 0, b = 0, c = 0] = ipam.hosts(network, 'a', 'b', 'c')
   const path = hostPath(ipam, a)
-  t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '400 validation_error')
-  t.equal(refusal(await ipam.as('reader', 'DELETE', `${path}?reason=x`)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '400 validation_error')
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${path}?reason=x`)), '403 forbidden')
   const key = { 'idempotency-key': 'release-1' }
   const gone = await ipam.as('manager', 'DELETE', `${path}?reason=old`, undefined, key)
   t.strictSame(gone.json, {
@@ -181,19 +191,19 @@ t.test('a host is released once, and a retry gets the same response', async t =>
   const again = await ipam.as('manager', 'DELETE', `${path}?reason=old`, undefined, key)
   t.strictSame([again.status, again.json], [200, gone.json])
   const late = await ipam.as('manager', 'DELETE', `${path}?reason=old`)
-  t.equal(refusal(late), '404 not_found')
+  t.equal(statusAndCode(late), '404 not_found')
   t.equal(late.json.message, `Host not found: ${ipam.uuid('host', a)}.`)
-  t.equal(refusal(await ipam.as('reader', 'GET', path)), '404 not_found')
-  t.equal(refusal(await ipam.as('manager', 'PATCH', path, { owner: 'x' })), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('reader', 'GET', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'PATCH', path, { owner: 'x' })), '404 not_found')
   const released = await ipam.as('manager', 'PATCH', hostPath(ipam, b), { status: 'Released' })
   t.match(released.json, { status: 'Released', hostname: 'b', region_name: 'Production' })
   t.equal(
-    refusal(await ipam.as('manager', 'PATCH', hostPath(ipam, b), { status: 'Released' })),
+    statusAndCode(await ipam.as('manager', 'PATCH', hostPath(ipam, b), { status: 'Released' })),
     '404 not_found',
   )
   const stale = { 'if-match': '"1"' }
   const kept = await ipam.as('manager', 'DELETE', `${hostPath(ipam, c)}?reason=x`, undefined, stale)
-  t.equal(refusal(kept), '412 revision_mismatch')
+  t.equal(statusAndCode(kept), '412 revision_mismatch')
 })
 
 t.test('many hosts are released at once, all or none', async t => {
@@ -202,17 +212,17 @@ t.test('many hosts are released at once, all or none', async t => {
   const path = '/ipam/hosts/bulk-release'
   const [a, b, c] = ids
   t.equal(
-    refusal(await ipam.as('manager', 'POST', path, { host_ids: ids })),
+    statusAndCode(await ipam.as('manager', 'POST', path, { host_ids: ids })),
     '400 validation_error',
   )
   const twice = { host_ids: [a, a], reason: 'old' }
-  t.equal(refusal(await ipam.as('manager', 'POST', path, twice)), '400 validation_error')
+  t.equal(statusAndCode(await ipam.as('manager', 'POST', path, twice)), '400 validation_error')
   const otherCase = { host_ids: [a, a?.toUpperCase()], reason: 'old' }
   const same = await ipam.as('manager', 'POST', path, otherCase)
   t.strictSame(same.json.details, { host_ids: 'Must be listed only once' })
   await ipam.as('manager', 'POST', path, { host_ids: [c], reason: 'old' })
   const late = await ipam.as('manager', 'POST', path, { host_ids: [a, c], reason: 'old' })
-  t.equal(refusal(late), '404 not_found')
+  t.equal(statusAndCode(late), '404 not_found')
   t.equal(late.json.message, `Host not found: ${c}.`)
   const done = await ipam.as('manager', 'POST', path, { host_ids: [a, b], reason: 'old' })
   t.strictSame(done.json, {
@@ -230,15 +240,15 @@ t.test('a Reserved region hands out no address', async t => {
     region_id: region,
     hostname: 'a',
   })
-  t.equal(refusal(refused), '409 conflict')
+  t.equal(statusAndCode(refused), '409 conflict')
   t.equal(refused.json.details.region_id, region)
   const next = await ipam.as('reader', 'GET', `/ipam/hosts/preview-next?region_id=${region}`)
-  t.equal(refusal(next), '409 conflict')
+  t.equal(statusAndCode(next), '409 conflict')
   const unknownRegion = await ipam.as('manager', 'POST', '/ipam/hosts', {
     region_id: 'x',
     hostname: 'a',
   })
-  t.equal(refusal(unknownRegion), '404 not_found')
+  t.equal(statusAndCode(unknownRegion), '404 not_found')
 })
 
 t.test('a host has comments', async t => {
@@ -250,10 +260,10 @@ t.test('a host has comments', async t => {
   t.strictSame((await ipam.as('reader', 'GET', path)).json.results, [comment.json])
   const unknownHostPath = `${hostPath(ipam, 99)}/comments`
   t.equal(
-    refusal(await ipam.as('manager', 'POST', unknownHostPath, { text: 'x' })),
+    statusAndCode(await ipam.as('manager', 'POST', unknownHostPath, { text: 'x' })),
     '404 not_found',
   )
-  t.equal(refusal(await ipam.as('reader', 'GET', unknownHostPath)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('reader', 'GET', unknownHostPath)), '404 not_found')
 })
 
 t.test('an address is interpreted into country, region and host, where they exist', async t => {
@@ -329,7 +339,7 @@ t.test('a host deleted with its region is a 404 that names the requested UUID', 
     ['POST', '/ipam/shares', { resource_type: 'host', resource_id: uuid }],
   ] as const) {
     const late = await ipam.as('manager', method, target, body)
-    t.equal(refusal(late), '404 not_found', target)
+    t.equal(statusAndCode(late), '404 not_found', target)
     t.equal(late.json.message, `Host not found: ${uuid}.`, `${method} ${target}`)
   }
 })

@@ -4,7 +4,7 @@ import { defaultHttpOptions, type IpamLimits } from '../../src/http/index.js'
 import { limitTable } from '../../src/http/surfaces/ipam/limits.js'
 import { ipamSurface } from '../../src/http/surfaces/ipam/surface.js'
 import type { Reply } from './harness.js'
-import { refusal, startIpam } from './ipam.js'
+import { startIpam, statusAndCode } from './ipam.js'
 
 const { limits } = defaultHttpOptions
 
@@ -71,7 +71,7 @@ t.test('over an hourly limit, the 429 names the limit and when to retry', async 
   const ask = () => ipam.as('manager', 'POST', '/ipam/webhooks', {})
   t.match(quotaLeft(await ask()), '0 of 1')
   const over = await ask()
-  t.equal(refusal(over), '429 rate_limit_exceeded')
+  t.equal(statusAndCode(over), '429 rate_limit_exceeded')
   t.equal(over.json.message, 'Too many requests. Please try again later.')
   const { retry_after, limit } = over.json.details
   t.equal(limit, '1 requests per hour')
@@ -92,8 +92,8 @@ t.test('over the per-minute limit, requests are refused rather than queued', asy
   t.match(over.json, { error: 'rate_limit_exceeded', details: { limit: '2 requests per minute' } })
   const { h } = ipam.office
   for (let n = 0; n < 2; n++) t.equal((await h.call('GET', '/ipam/nowhere')).status, 404)
-  t.equal(refusal(await h.call('GET', '/ipam/nowhere')), '429 rate_limit_exceeded')
-  t.equal(refusal(await h.call('GET', '/ipam/shares/x')), '429 rate_limit_exceeded')
+  t.equal(statusAndCode(await h.call('GET', '/ipam/nowhere')), '429 rate_limit_exceeded')
+  t.equal(statusAndCode(await h.call('GET', '/ipam/shares/x')), '429 rate_limit_exceeded')
   t.equal(
     (await ipam.as('manager', 'GET', '/ipam/quotas/me')).status,
     200,

@@ -1,6 +1,6 @@
 // The notifications that utilization rules raise: listing them, marking them as read and dismissing them.
 import t, { type Test } from 'tap'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/notifications'
 
@@ -69,7 +69,11 @@ t.test('notifications are listed newest first, by page, read state and severity'
   t.match(await list('?is_read=true'), { notifications: [], unread_count: 3 })
   t.match(await list('', 'other'), { notifications: [], unread_count: 0 })
   for (const query of ['?severity=loud', '?page_size=101', '?page=0', '?is_read=maybe', '?x=1'])
-    t.equal(refusal(await ipam.as('reader', 'GET', PATH + query)), '400 validation_error', query)
+    t.equal(
+      statusAndCode(await ipam.as('reader', 'GET', PATH + query)),
+      '400 validation_error',
+      query,
+    )
 })
 
 t.test('a notification can be marked as read, and as unread again', async t => {
@@ -98,8 +102,8 @@ t.test('a notification can be marked as read, and as unread again', async t => {
   ])
   t.strictSame((await mark(false)).json, { success: true, read_at: null })
   t.equal((await unread()).unread_count, 2)
-  t.equal(refusal(await mark('yes')), '400 validation_error')
-  t.equal(refusal(await mark(true, 'other')), '404 not_found', "another user's")
+  t.equal(statusAndCode(await mark('yes')), '400 validation_error')
+  t.equal(statusAndCode(await mark(true, 'other')), '404 not_found', "another user's")
 })
 
 t.test('the unread summary shows the newest ten', async t => {
@@ -114,12 +118,12 @@ t.test('a dismissed notification is gone', async t => {
   const { ipam } = await begin(t, 1)
   const [{ notification_id: id }] = (await ipam.as('reader', 'GET', PATH)).json.notifications
   t.equal(
-    refusal(await ipam.as('other', 'DELETE', `${PATH}/${id}`)),
+    statusAndCode(await ipam.as('other', 'DELETE', `${PATH}/${id}`)),
     '404 not_found',
     "another user's",
   )
   t.equal((await ipam.as('reader', 'DELETE', `${PATH}/${id}`)).status, 204)
-  t.equal(refusal(await ipam.as('reader', 'DELETE', `${PATH}/${id}`)), '404 not_found')
-  t.equal(refusal(await ipam.as('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${PATH}/${id}`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
   t.match((await ipam.as('reader', 'GET', PATH)).json, { notifications: [], unread_count: 0 })
 })

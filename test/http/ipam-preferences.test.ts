@@ -1,6 +1,6 @@
 // `/ipam/preferences`: a JSON document per user, merged over the defaults.
 import t from 'tap'
-import { refusal, startIpam } from './ipam.js'
+import { startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/preferences'
 const defaults = {
@@ -20,7 +20,7 @@ const defaults = {
 t.test('a user without preferences has the defaults', async t => {
   const ipam = await startIpam(t)
   t.strictSame((await ipam.as('reader', 'GET', PATH)).json, defaults)
-  t.equal(refusal(await ipam.office.h.call('GET', PATH)), '401 unauthorized')
+  t.equal(statusAndCode(await ipam.office.h.call('GET', PATH)), '401 unauthorized')
 })
 
 t.test('changes are merged into earlier ones, over the defaults', async t => {
@@ -57,7 +57,7 @@ t.test('filters are shown with the preferences, and are not set through them', a
   const { saved_filters } = (await ipam.as('reader', 'GET', PATH)).json
   t.strictSame(saved_filters, [{ ...made, criteria: filter.criteria }])
   const refused = await ipam.as('reader', 'PUT', PATH, { saved_filters: [] })
-  t.equal(refusal(refused), '400 validation_error')
+  t.equal(statusAndCode(refused), '400 validation_error')
   t.match(refused.json.details, { saved_filters: /preferences\/filters/ })
 })
 
@@ -66,9 +66,9 @@ t.test('preferences that are too large, too deep or of the wrong type are refuse
   const put = (body: unknown) => ipam.as('reader', 'PUT', PATH, body)
   const half = 'x'.repeat(26_000)
   t.equal((await put({ notes: half })).status, 200)
-  t.equal(refusal(await put({ more: half })), '400 validation_error', 'too large once merged')
+  t.equal(statusAndCode(await put({ more: half })), '400 validation_error', 'too large once merged')
   t.equal(
-    refusal(await put({ more: `${half}${half}` })),
+    statusAndCode(await put({ more: `${half}${half}` })),
     '400 validation_error',
     'too large by itself',
   )
@@ -79,9 +79,13 @@ t.test('preferences that are too large, too deep or of the wrong type are refuse
     { theme_preference: 7 },
     { mine: JSON.parse(`${'[{"a":'.repeat(20)}null${'}]'.repeat(20)}`) },
   ])
-    t.equal(refusal(await put(body)), '400 validation_error', JSON.stringify(body))
+    t.equal(statusAndCode(await put(body)), '400 validation_error', JSON.stringify(body))
   const deep = `{"mine":${'['.repeat(100_000)}${']'.repeat(100_000)}}`
-  t.equal(refusal(await put(deep)), '400 validation_error', 'deep enough to overflow the stack')
+  t.equal(
+    statusAndCode(await put(deep)),
+    '400 validation_error',
+    'deep enough to overflow the stack',
+  )
   const { json } = await ipam.as('reader', 'GET', PATH)
   t.strictSame(json, { ...defaults, notes: half }, 'nothing of it was kept')
 })

@@ -1,6 +1,6 @@
 // Countries and regions under `/ipam`. A region is a network 10.X.Y.0/24, and each country owns a range of X.
 import t from 'tap'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const NOW = '2025-11-12T10:00:00Z'
 const production = {
@@ -57,7 +57,7 @@ t.test('a region is made at the lowest free range of its country, read and chang
   const changed = await ipam.as('manager', 'PATCH', path, update, etag)
   t.strictSame(changed.json, { ...created.json, ...update })
   const late = await ipam.as('manager', 'PATCH', path, { owner: 'x' }, etag)
-  t.equal(refusal(late), '412 revision_mismatch')
+  t.equal(statusAndCode(late), '412 revision_mismatch')
   const core = await ipam.as('reader', 'GET', '/api/v1/networks')
   t.match(core.json, [{ cidr: '10.1.0.0/24', tags: ['tier=1'] }])
 })
@@ -91,7 +91,7 @@ t.test('a region is placed by country, CIDR or octets, but by only one of them',
     const body = { ...place, region_name: 'e' }
     const answer = await ipam.as('manager', 'POST', '/ipam/regions', body)
     const row = JSON.stringify(place)
-    t.equal(refusal(answer), refused, row)
+    t.equal(statusAndCode(answer), refused, row)
     t.equal(answer.json.success, false)
     for (const field of fields) t.ok(answer.json.details[field], `${row} names ${field}`)
   }
@@ -99,7 +99,7 @@ t.test('a region is placed by country, CIDR or octets, but by only one of them',
     country: 'GB',
     region_name: 'a',
   })
-  t.equal(refusal(again), '409 conflict', 'a region name is unique within its country')
+  t.equal(statusAndCode(again), '409 conflict', 'a region name is unique within its country')
   t.match(again.json.message, /already a region named a: [0-9a-f-]{36}\.$/)
 })
 
@@ -113,7 +113,7 @@ t.test('every invalid field is named, with a reason', async t => {
     colour: 'red',
   }
   const answer = await ipam.as('manager', 'POST', '/ipam/regions', body)
-  t.equal(refusal(answer), '400 validation_error')
+  t.equal(statusAndCode(answer), '400 validation_error')
   t.match(answer.json.details, {
     x_octet: 'Must be between 0 and 255',
     y_octet: 'Must be integer',
@@ -200,10 +200,10 @@ t.test('preview-next shows the next free region, and a full country is 409', asy
     y_octet: 0,
   })
   for (let y = 0; y < 256; y += 1) ipam.region(240, y)
-  t.equal(refusal(await ipam.as('reader', 'GET', `${path}Nowhere`)), '409 conflict')
-  t.equal(refusal(await ipam.as('reader', 'GET', `${path}Atlantis`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('reader', 'GET', `${path}Nowhere`)), '409 conflict')
+  t.equal(statusAndCode(await ipam.as('reader', 'GET', `${path}Atlantis`)), '404 not_found')
   t.equal(
-    refusal(await ipam.as('reader', 'GET', '/ipam/regions/preview-next')),
+    statusAndCode(await ipam.as('reader', 'GET', '/ipam/regions/preview-next')),
     '400 validation_error',
   )
   const country = await ipam.as('reader', 'GET', '/ipam/countries/XX')
@@ -229,13 +229,16 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
     host_count: 2,
     utilization_percentage: 0.8,
   })
-  t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '400 validation_error')
+  t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '400 validation_error')
   const kept = await ipam.as('manager', 'DELETE', `${path}?reason=old`)
-  t.equal(refusal(kept), '409 conflict')
+  t.equal(statusAndCode(kept), '409 conflict')
   t.strictSame(kept.json.details, { allocations: 2, reservations: 0 })
   t.match(kept.json.message, /^The region is in use .* cascade=true\.$/)
-  t.equal(refusal(await ipam.as('manager', 'DELETE', `${path}?reason=%20`)), '400 validation_error')
-  t.equal(refusal(await ipam.as('reader', 'DELETE', `${path}?reason=old`)), '403 forbidden')
+  t.equal(
+    statusAndCode(await ipam.as('manager', 'DELETE', `${path}?reason=%20`)),
+    '400 validation_error',
+  )
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${path}?reason=old`)), '403 forbidden')
   const key = { 'idempotency-key': 'retire-1' }
   const retirePath = `${path}?reason=old&cascade=true`
   const gone = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
@@ -248,7 +251,7 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
   })
   const repeated = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
   t.strictSame([repeated.status, repeated.json], [200, gone.json])
-  t.equal(refusal(await ipam.as('reader', 'GET', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('reader', 'GET', path)), '404 not_found')
   for (const [method, target, body] of [
     ['DELETE', retirePath],
     ['PATCH', path, { owner: 'x' }],
@@ -261,7 +264,7 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
     ],
   ] as const) {
     const late = await ipam.as('manager', method, target, body)
-    t.equal(refusal(late), '404 not_found', target)
+    t.equal(statusAndCode(late), '404 not_found', target)
     t.equal(late.json.message, `Region not found: ${ipam.uuid('region', network)}.`, target)
   }
 })
@@ -293,7 +296,7 @@ t.test('the id of anything but a region is a 404', async t => {
       ['DELETE', '?reason=x'],
     ] as const) {
       const answer = await ipam.as('manager', method, `/ipam/regions/${id}${path}`, body)
-      t.equal(refusal(answer), '404 not_found', `${method} ${id}${path}`)
+      t.equal(statusAndCode(answer), '404 not_found', `${method} ${id}${path}`)
       t.match(answer.json.message, /^Region not found: /)
     }
   }
@@ -314,9 +317,9 @@ t.test('a region has comments', async t => {
   const { json } = await ipam.as('reader', 'GET', path)
   t.strictSame(json.results, [second.json, first.json])
   t.equal(json.pagination.total_count, 2)
-  t.equal(refusal(await ipam.as('reader', 'POST', path, { text: 'x' })), '403 forbidden')
+  t.equal(statusAndCode(await ipam.as('reader', 'POST', path, { text: 'x' })), '403 forbidden')
   for (const text of ['', '\u0000', 'x'.repeat(2001)])
-    t.equal(refusal(await ipam.as('manager', 'POST', path, { text })), '400 validation_error')
+    t.equal(statusAndCode(await ipam.as('manager', 'POST', path, { text })), '400 validation_error')
 })
 
 t.test('the table of countries is read by everybody and edited by admins', async t => {
@@ -364,7 +367,7 @@ t.test('a country is added, changed and taken out of the table', async t => {
     x_end: 231,
   }
   const path = '/ipam/countries'
-  t.equal(refusal(await ipam.as('manager', 'POST', path, body)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.as('manager', 'POST', path, body)), '403 forbidden')
   const made = await ipam.as('admin', 'POST', path, body)
   t.equal(made.headers.get('location'), `${path}/NZ`)
   t.match(made.json, { ...body, country_code: 'NZ', total_capacity: 512 })
@@ -387,19 +390,19 @@ t.test('a country is added, changed and taken out of the table', async t => {
   ] as const
   for (const [wrong, refused, field] of rows) {
     const answer = await ipam.as('admin', 'POST', path, wrong)
-    t.equal(refusal(answer), refused, JSON.stringify(wrong))
+    t.equal(statusAndCode(answer), refused, JSON.stringify(wrong))
     if (field !== undefined) t.match(answer.json.details[field], /^Must (be|not)/, field)
     t.notMatch(answer.text, '[A-Za-z]', 'no pattern is shown')
   }
   const changed = await ipam.as('admin', 'PATCH', `${path}/new%20zealand`, { x_end: 235 }, etag)
   t.match(changed.json, { country_code: 'NZ', x_start: 230, x_end: 235 })
   t.equal(
-    refusal(await ipam.as('admin', 'DELETE', `${path}/NZ`, undefined, etag)),
+    statusAndCode(await ipam.as('admin', 'DELETE', `${path}/NZ`, undefined, etag)),
     '412 revision_mismatch',
   )
   t.equal((await ipam.as('admin', 'DELETE', `${path}/NZ`)).status, 204)
-  t.equal(refusal(await ipam.as('admin', 'GET', `${path}/NZ`)), '404 not_found')
-  t.equal(refusal(await ipam.as('admin', 'DELETE', `${path}/NZ`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('admin', 'GET', `${path}/NZ`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('admin', 'DELETE', `${path}/NZ`)), '404 not_found')
 })
 
 t.test('a region whose X belongs to no country has null country fields', async t => {

@@ -1,7 +1,7 @@
 // `/ipam/reservations`: reserving a region (a network 10.X.Y.0/24) or a host address, and converting the reservation
 // into a real region or host.
 import t from 'tap'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/reservations'
 const NOW = '2025-11-12T10:00:00Z'
@@ -62,7 +62,7 @@ t.test('a region is reserved, read, listed and converted', async t => {
   const retried = await ipam.as('manager', 'POST', `${path}/convert`, body, key)
   t.strictSame([retried.status, retried.json], [201, converted.json])
   const again = await ipam.as('manager', 'POST', `${path}/convert`, body)
-  t.equal(refusal(again), '409 conflict')
+  t.equal(statusAndCode(again), '409 conflict')
   t.match((await ipam.as('manager', 'GET', path)).json, {
     status: 'converted',
     resource_id: regionId,
@@ -125,11 +125,11 @@ t.test('every invalid field is reported', async t => {
   ] as const
   for (const [body, details] of rows) {
     const answer = await reserve(ipam, body)
-    t.equal(refusal(answer), '400 validation_error', JSON.stringify(body))
+    t.equal(statusAndCode(answer), '400 validation_error', JSON.stringify(body))
     t.strictSame(answer.json.details, details, JSON.stringify(body))
   }
   t.equal(
-    refusal(await ipam.as('manager', 'GET', `${PATH}?status=cancelled`)),
+    statusAndCode(await ipam.as('manager', 'GET', `${PATH}?status=cancelled`)),
     '400 validation_error',
   )
 })
@@ -139,28 +139,31 @@ t.test('taken addresses cannot be reserved', async t => {
   ipam.hosts(ipam.region(5, 23), 'a')
   for (const body of [regionRequest, { ...hostRequest, z_octet: 1 }]) {
     const answer = await reserve(ipam, body)
-    t.equal(refusal(answer), '409 conflict', answer.text)
+    t.equal(statusAndCode(answer), '409 conflict', answer.text)
   }
   t.equal((await reserve(ipam, { ...regionRequest, y_octet: 24 })).status, 201)
-  t.equal(refusal(await reserve(ipam, { ...regionRequest, y_octet: 24 }, 'admin')), '409 conflict')
+  t.equal(
+    statusAndCode(await reserve(ipam, { ...regionRequest, y_octet: 24 }, 'admin')),
+    '409 conflict',
+  )
   t.equal((await reserve(ipam, { ...hostRequest, y_octet: 24 })).status, 201, 'within one’s own')
   const others = await reserve(ipam, { ...hostRequest, y_octet: 24, z_octet: 7 }, 'admin')
-  t.equal(refusal(others), '409 conflict')
+  t.equal(statusAndCode(others), '409 conflict')
   t.match(others.json.details.holder, {
     ...{ kind: 'reservation', hostname: null, reserved_by: 'manager' },
     until: '2025-12-12T10:00:00Z',
   })
-  t.equal(refusal(await reserve(ipam, regionRequest, 'reader')), '403 forbidden')
+  t.equal(statusAndCode(await reserve(ipam, regionRequest, 'reader')), '403 forbidden')
 })
 
 t.test('converting a host reservation outside any region is a conflict', async t => {
   const ipam = await startIpam(t)
   const { reservation_id: id } = (await reserve(ipam, hostRequest)).json
   const refused = await ipam.as('manager', 'POST', `${PATH}/${id}/convert`, { hostname: 'a' })
-  t.equal(refusal(refused), '409 conflict')
+  t.equal(statusAndCode(refused), '409 conflict')
   await ipam.as('manager', 'POST', '/api/v1/networks', { cidr: '10.5.23.0/24' })
   const again = await ipam.as('manager', 'POST', `${PATH}/${id}/convert`, { hostname: 'a' })
-  t.equal(refusal(again), '409 conflict', 'a network alone is no region')
+  t.equal(statusAndCode(again), '409 conflict', 'a network alone is no region')
   t.match(again.json.message, /10\.5\.23\.100 is not in any region/)
   const region = { x_octet: 5, y_octet: 23, region_name: 'Production' }
   await ipam.as('manager', 'POST', '/ipam/regions', region)
@@ -174,7 +177,7 @@ t.test('a refused conversion names the missing step or field', async t => {
   const address = (await reserve(ipam, hostRequest)).json.reservation_id
   const path = `${PATH}/${address}/convert`
   const covered = await ipam.as('manager', 'POST', path, { hostname: 'a' })
-  t.equal(refusal(covered), '409 conflict')
+  t.equal(statusAndCode(covered), '409 conflict')
   t.equal(covered.json.details.reservation_id, region)
   const body = { region_name: 'Production' }
   for (const [wrong, field, expectedMessage] of [
@@ -199,18 +202,18 @@ t.test("only an admin can see another user's reservation", async t => {
   const mine = (await reserve(ipam, regionRequest)).json
   const admins = (await reserve(ipam, { ...regionRequest, y_octet: 24 }, 'admin')).json
   const path = `${PATH}/${admins.reservation_id}`
-  t.equal(refusal(await ipam.as('manager', 'GET', path)), '404 not_found')
-  t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '404 not_found')
   const convert = await ipam.as('manager', 'POST', `${path}/convert`, { region_name: 'x' })
-  t.equal(refusal(convert), '404 not_found')
+  t.equal(statusAndCode(convert), '404 not_found')
   t.strictSame((await ipam.as('manager', 'GET', PATH)).json.results, [mine])
   t.strictSame((await ipam.as('admin', 'GET', PATH)).json.results, [admins])
   t.strictSame((await ipam.as('admin', 'GET', `${PATH}?all=true`)).json.results, [admins, mine])
-  t.equal(refusal(await ipam.as('manager', 'GET', `${PATH}?all=true`)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', `${PATH}?all=true`)), '403 forbidden')
   const myPath = `${PATH}/${mine.reservation_id}`
   t.strictSame((await ipam.as('admin', 'GET', myPath)).json, mine)
   const taken = await ipam.as('admin', 'POST', `${myPath}/convert`, { region_name: 'x' })
-  t.equal(refusal(taken), '404 not_found', 'even an admin cannot convert it')
+  t.equal(statusAndCode(taken), '404 not_found', 'even an admin cannot convert it')
   t.equal((await ipam.as('admin', 'DELETE', myPath)).status, 204)
 })
 
@@ -218,21 +221,21 @@ t.test('DELETE cancels an active reservation, and only hides a converted one', a
   const ipam = await startIpam(t)
   const { json: first } = await reserve(ipam, regionRequest)
   const path = `${PATH}/${first.reservation_id}`
-  t.equal(refusal(await ipam.as('reader', 'DELETE', path)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', path)), '403 forbidden')
   const key = { 'idempotency-key': 'cancel-1' }
   t.equal((await ipam.as('manager', 'DELETE', path, undefined, key)).status, 204)
   t.equal((await ipam.as('manager', 'DELETE', path, undefined, key)).status, 204, 'a retry')
-  t.equal(refusal(await ipam.as('manager', 'GET', path)), '404 not_found')
-  t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '404 not_found')
   const { json: second } = await reserve(ipam, regionRequest)
   const convertedPath = `${PATH}/${second.reservation_id}`
   await ipam.as('manager', 'POST', `${convertedPath}/convert`, { region_name: 'Production' })
   t.equal((await ipam.as('manager', 'DELETE', convertedPath)).status, 204)
-  t.equal(refusal(await ipam.as('manager', 'GET', convertedPath)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', convertedPath)), '404 not_found')
   t.strictSame((await ipam.as('manager', 'GET', PATH)).json.results, [])
   t.equal((await ipam.as('manager', 'GET', '/ipam/regions')).json.pagination.total_count, 1)
   for (const id of ['x', ipam.uuid('region', 1), '550e8400-e29b-41d4-a716-446655440000'])
-    t.equal(refusal(await ipam.as('manager', 'GET', `${PATH}/${id}`)), '404 not_found', id)
+    t.equal(statusAndCode(await ipam.as('manager', 'GET', `${PATH}/${id}`)), '404 not_found', id)
 })
 
 t.test('a reservation made through /api is listed only if it is inside 10.0.0.0/8', async t => {

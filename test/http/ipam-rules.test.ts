@@ -1,6 +1,6 @@
 // Notification rules (utilization thresholds for regions or countries): creation, validation, updates and deletion.
 import t, { type Test } from 'tap'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/notifications/rules'
 
@@ -85,7 +85,7 @@ t.test('invalid conditions are refused', async t => {
     [{ ...threshold, resource_type: 'country', resource_ids: ['Atlantis'] }, '404 not_found'],
     [{ ...threshold, free: 7 }, '400 validation_error'],
   ] as const)
-    t.equal(refusal(await createRule(ipam, conditions)), expected, JSON.stringify(conditions))
+    t.equal(statusAndCode(await createRule(ipam, conditions)), expected, JSON.stringify(conditions))
   for (const more of [
     { notification_channels: ['email'] },
     { notification_channels: [] },
@@ -94,7 +94,7 @@ t.test('invalid conditions are refused', async t => {
     { rule_name: '  ' },
   ]) {
     const reply = await createRule(ipam, threshold, more)
-    t.equal(refusal(reply), '400 validation_error', JSON.stringify(more))
+    t.equal(statusAndCode(reply), '400 validation_error', JSON.stringify(more))
     const [field = ''] = Object.keys(more)
     t.match(Object.keys(reply.json.details).join(), field)
   }
@@ -133,13 +133,17 @@ t.test('an update keeps the fields it does not mention', async t => {
   await change({ conditions: { resource_type: null, resource_ids: null } })
   t.strictSame((await listed(ipam))[0].conditions, { utilization_threshold: 90 })
 
-  t.equal(refusal(await change({})), '400 validation_error')
+  t.equal(statusAndCode(await change({})), '400 validation_error')
   t.equal(
-    refusal(await change({ is_active: true }, 'other')),
+    statusAndCode(await change({ is_active: true }, 'other')),
     '404 not_found',
     "another user's rule",
   )
-  t.equal(refusal(await change({ is_active: true }, 'admin')), '404 not_found', 'even for an admin')
+  t.equal(
+    statusAndCode(await change({ is_active: true }, 'admin')),
+    '404 not_found',
+    'even for an admin',
+  )
 })
 
 t.test('a rule is deleted by whoever made it, or an admin', async t => {
@@ -147,10 +151,10 @@ t.test('a rule is deleted by whoever made it, or an admin', async t => {
   const conditions = { utilization_threshold: 80 }
   for (const name of ['reader', 'admin']) {
     const path = `${PATH}/${(await createRule(ipam, conditions)).json.rule_id}`
-    t.equal(refusal(await ipam.as('other', 'DELETE', path)), '404 not_found')
+    t.equal(statusAndCode(await ipam.as('other', 'DELETE', path)), '404 not_found')
     t.equal((await ipam.as(name, 'DELETE', path)).status, 204, name)
-    t.equal(refusal(await ipam.as(name, 'DELETE', path)), '404 not_found')
+    t.equal(statusAndCode(await ipam.as(name, 'DELETE', path)), '404 not_found')
   }
-  t.equal(refusal(await ipam.as('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
   t.strictSame(await listed(ipam), [])
 })

@@ -2,7 +2,7 @@
 // together.
 import t, { type Test } from 'tap'
 import { FinderBusyError } from '../../src/store/index.js'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000
 
@@ -155,7 +155,7 @@ t.test('tags combine with AND or OR, and a key may appear twice', async t => {
   t.same(await tagged('{"logic":"AND","tags":{"environment":"test","wan":""}}'), [])
   t.same(await tagged('{"tags":{"environment":["test"]}}'), ['Pre-Production', 'pool'])
   t.same(await tagged('{"tags":{}}'), everything)
-  t.equal(refusal(await search(ipam, { tags: '{' })), '400 validation_error')
+  t.equal(statusAndCode(await search(ipam, { tags: '{' })), '400 validation_error')
 })
 
 t.test('an exact match ranks above a prefix match, and that above a substring match', async t => {
@@ -304,7 +304,7 @@ t.test('regions and hosts are sorted together by sort_by', async t => {
 t.test('an invalid sort_by is refused', async t => {
   const { ipam } = await begin(t)
   const refusalFor = async (sort_by: string, more = {}) =>
-    refusal(await search(ipam, { sort_by, ...more }))
+    statusAndCode(await search(ipam, { sort_by, ...more }))
   t.equal(await refusalFor('colour:asc'), '400 validation_error')
   t.equal(await refusalFor('country:up'), '400 validation_error')
   t.equal(await refusalFor('country:asc:desc'), '400 validation_error')
@@ -376,7 +376,11 @@ t.test('values that make no sense are refused, and named', async t => {
     { colour: 'blue' },
   ]
   for (const filters of refused) {
-    t.equal(refusal(await search(ipam, filters)), '400 validation_error', JSON.stringify(filters))
+    t.equal(
+      statusAndCode(await search(ipam, filters)),
+      '400 validation_error',
+      JSON.stringify(filters),
+    )
   }
 })
 

@@ -1,7 +1,7 @@
 // Shares (public links to a country, region or host): who creates them, what they show, and how views are counted.
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000
 
@@ -98,9 +98,9 @@ t.test('what cannot be shared is refused', async t => {
       '400 validation_error',
     ],
   ] as const)
-    t.equal(refusal(await share(ipam, body)), expected, JSON.stringify(body).slice(0, 100))
+    t.equal(statusAndCode(await share(ipam, body)), expected, JSON.stringify(body).slice(0, 100))
   const nobody = await ipam.office.h.call('POST', '/ipam/shares', {})
-  t.equal(refusal(nobody), '401 unauthorized')
+  t.equal(statusAndCode(nobody), '401 unauthorized')
 })
 
 t.test('a link works until it expires, is revoked, or its resource or user is gone', async t => {
@@ -109,40 +109,48 @@ t.test('a link works until it expires, is revoked, or its resource or user is go
     (await share(ipam, { resource_type, resource_id }, name)).json
   const [revoked, other] = [await make('region', region), await make('region', region, 'other')]
   const ofHost = await make('host', host)
-  t.equal(refusal(await open(ipam, 'nothing')), '404 not_found')
+  t.equal(statusAndCode(await open(ipam, 'nothing')), '404 not_found')
   for (const { share_token } of [revoked, other, ofHost])
     t.equal((await open(ipam, share_token)).status, 200)
 
   const path = `/ipam/shares/${revoked.share_id}`
-  t.equal(refusal(await ipam.as('other', 'DELETE', path)), '404 not_found', "another user's share")
+  t.equal(
+    statusAndCode(await ipam.as('other', 'DELETE', path)),
+    '404 not_found',
+    "another user's share",
+  )
   t.equal((await ipam.as('reader', 'DELETE', path)).status, 204)
-  t.equal(refusal(await ipam.as('reader', 'DELETE', path)), '404 not_found', 'twice')
-  t.equal(refusal(await open(ipam, revoked.share_token)), '404 not_found', 'revoked')
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', path)), '404 not_found', 'twice')
+  t.equal(statusAndCode(await open(ipam, revoked.share_token)), '404 not_found', 'revoked')
 
   ipam.gateway.apply({ type: 'allocation.release', id: hostId, ifRevision: null })
-  t.equal(refusal(await open(ipam, ofHost.share_token)), '404 not_found', 'the host is gone')
+  t.equal(statusAndCode(await open(ipam, ofHost.share_token)), '404 not_found', 'the host is gone')
 
   const set = { isActive: false }
   const { id } = ipam.office.user('other')
   ipam.gateway.apply({ type: 'user.update', id, ifRevision: null, set })
-  t.equal(refusal(await open(ipam, other.share_token)), '404 not_found', 'its user is deactivated')
+  t.equal(
+    statusAndCode(await open(ipam, other.share_token)),
+    '404 not_found',
+    'its user is deactivated',
+  )
   ipam.gateway.apply({ type: 'user.update', id, ifRevision: null, set: { isActive: true } })
   t.equal((await open(ipam, other.share_token)).status, 200)
 
   const retire = { ifRevision: null, cascade: true, reason: null }
   const last = await make('region', region)
   ipam.gateway.timeMs += 8 * DAY_MS
-  t.equal(refusal(await open(ipam, last.share_token)), '404 not_found', 'expired')
+  t.equal(statusAndCode(await open(ipam, last.share_token)), '404 not_found', 'expired')
   const fresh = await make('region', region, 'admin')
   ipam.gateway.apply({ type: 'region.retire', id: regionId, ...retire })
-  t.equal(refusal(await open(ipam, fresh.share_token)), '404 not_found', 'the region is gone')
+  t.equal(statusAndCode(await open(ipam, fresh.share_token)), '404 not_found', 'the region is gone')
 })
 
 t.test('an admin may revoke what somebody else shares', async t => {
   const { ipam, region } = await begin(t)
   const { json } = await share(ipam, { resource_type: 'region', resource_id: region })
   t.equal((await ipam.as('admin', 'DELETE', `/ipam/shares/${json.share_id}`)).status, 204)
-  t.equal(refusal(await open(ipam, json.share_token)), '404 not_found')
+  t.equal(statusAndCode(await open(ipam, json.share_token)), '404 not_found')
 })
 
 t.test('users list their own shares, newest first, with view counts', async t => {
@@ -230,7 +238,11 @@ t.test('with the same Idempotency-Key it is the same link', async t => {
   t.equal(again.json.share_token, first.json.share_token)
   t.ok(again.headers.get('ipam-original-revision'))
   await ipam.as('reader', 'DELETE', `/ipam/shares/${first.json.share_id}`)
-  t.equal(refusal(await share(ipam, body, 'reader', key)), '404 not_found', 'revoked meanwhile')
+  t.equal(
+    statusAndCode(await share(ipam, body, 'reader', key)),
+    '404 not_found',
+    'revoked meanwhile',
+  )
 })
 
 t.test('a share URL uses the public URL, or the host forwarded by a trusted proxy', async t => {
@@ -282,7 +294,7 @@ t.test('an admin sees the shares of everybody, by pages', async t => {
   const second = (await ipam.as('admin', 'GET', `${path}&page_size=2&page=2`)).json
   t.match(second.shares, [{ share_id: shareIds[2], created_by: 'reader' }])
   t.equal(second.shares.length, 1)
-  t.equal(refusal(await ipam.as('manager', 'GET', path)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', path)), '403 forbidden')
   const own = (await ipam.as('admin', 'GET', '/ipam/shares?all=false')).json
   t.strictSame(own, { shares: [] }, 'one’s own list is not paged')
   const paged = await ipam.as('reader', 'GET', '/ipam/shares?page=1')

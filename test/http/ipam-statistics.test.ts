@@ -1,6 +1,6 @@
 // `/ipam/statistics`: the dashboard, forecasts and trends, over regions and hosts created on known days.
 import t, { type Test } from 'tap'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000
 /** A Thursday. */
@@ -148,13 +148,13 @@ t.test('a host, or a resource with too little history, gets no forecast', async 
 t.test('there is no forecast of what does not exist', async t => {
   const { ipam, busy, hosts } = await begin(t)
   const forecast = (path: string) => read(ipam, `forecast/${path}`)
-  t.equal(refusal(await forecast('country/XX')), '404 not_found')
-  t.equal(refusal(await forecast(`region/${ipam.uuid('host', busy)}`)), '404 not_found')
-  t.equal(refusal(await forecast('host/123')), '404 not_found')
+  t.equal(statusAndCode(await forecast('country/XX')), '404 not_found')
+  t.equal(statusAndCode(await forecast(`region/${ipam.uuid('host', busy)}`)), '404 not_found')
+  t.equal(statusAndCode(await forecast('host/123')), '404 not_found')
   const [host = 0] = hosts
   ipam.gateway.apply({ type: 'allocation.release', id: host, ifRevision: null })
-  t.equal(refusal(await forecast(`host/${ipam.uuid('host', host)}`)), '404 not_found')
-  t.equal(refusal(await forecast('subnet/1')), '400 validation_error')
+  t.equal(statusAndCode(await forecast(`host/${ipam.uuid('host', host)}`)), '404 not_found')
+  t.equal(statusAndCode(await forecast('subnet/1')), '400 validation_error')
 })
 
 t.test('trends have every day of the period, both ends included', async t => {
@@ -235,7 +235,7 @@ t.test('without a start date, trends cover the 30 days up to the end date or tod
 
 t.test('an invalid or overlong period is refused', async t => {
   const { ipam } = await begin(t)
-  const refusalFor = async (query: string) => refusal(await read(ipam, `trends?${query}`))
+  const refusalFor = async (query: string) => statusAndCode(await read(ipam, `trends?${query}`))
   t.equal(await refusalFor('start_date=2025-11-02&end_date=2025-11-01'), '400 validation_error')
   t.equal(await refusalFor('start_date=2010-01-01&end_date=2025-11-01'), '400 validation_error')
   t.equal(await refusalFor('start_date=2025-02-30'), '400 validation_error')

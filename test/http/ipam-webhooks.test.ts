@@ -1,7 +1,7 @@
 // `/ipam/webhooks`: creation (the secret is shown only once), updates, deletion, and the list of deliveries.
 import t from 'tap'
 import { WEBHOOK_SECRET } from '../../src/auth/index.js'
-import { type Ipam, refusal, startIpam } from './ipam.js'
+import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/webhooks'
 const request = {
@@ -50,7 +50,7 @@ t.test('with the same Idempotency-Key it is the same webhook with its secret', a
   t.equal((await listed(ipam)).length, 1)
   await ipam.as('manager', 'DELETE', `${PATH}/${first.json.webhook_id}`)
   t.equal(
-    refusal(await createWebhook(ipam, {}, key)),
+    statusAndCode(await createWebhook(ipam, {}, key)),
     '409 conflict',
     'it is gone, and its secret with it',
   )
@@ -72,9 +72,13 @@ t.test('an invalid URL or event list is refused', async t => {
     { events: ['region.created', 'region.created'] },
     { secret_key: 'mine' },
   ])
-    t.equal(refusal(await createWebhook(ipam, more)), '400 validation_error', JSON.stringify(more))
-  t.equal(refusal(await ipam.as('reader', 'POST', PATH, request)), '403 forbidden')
-  t.equal(refusal(await ipam.office.h.call('POST', PATH, request)), '401 unauthorized')
+    t.equal(
+      statusAndCode(await createWebhook(ipam, more)),
+      '400 validation_error',
+      JSON.stringify(more),
+    )
+  t.equal(statusAndCode(await ipam.as('reader', 'POST', PATH, request)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.office.h.call('POST', PATH, request)), '401 unauthorized')
 })
 
 t.test('a webhook can be partly updated, and switched off and on', async t => {
@@ -91,12 +95,15 @@ t.test('a webhook can be partly updated, and switched off and on', async t => {
     description: null,
     is_active: true,
   })
-  t.equal(refusal(await change({})), '400 validation_error')
-  t.equal(refusal(await change({ webhook_url: 'gopher://x' })), '400 validation_error')
-  t.equal(refusal(await change({ is_active: false }, 'reader')), '403 forbidden')
+  t.equal(statusAndCode(await change({})), '400 validation_error')
+  t.equal(statusAndCode(await change({ webhook_url: 'gopher://x' })), '400 validation_error')
+  t.equal(statusAndCode(await change({ is_active: false }, 'reader')), '403 forbidden')
   t.equal((await change({ is_active: false }, 'admin')).status, 200)
   const nowhere = `${PATH}/${ipam.uuid('webhook', 99)}`
-  t.equal(refusal(await ipam.as('manager', 'PATCH', nowhere, { is_active: true })), '404 not_found')
+  t.equal(
+    statusAndCode(await ipam.as('manager', 'PATCH', nowhere, { is_active: true })),
+    '404 not_found',
+  )
 })
 
 t.test('delivery attempts are listed newest first, for the owner and admins', async t => {
@@ -136,17 +143,21 @@ t.test('delivery attempts are listed newest first, for the owner and admins', as
     pagination: { page: 2, has_prev: true },
   })
   t.match(await listed(ipam), [{ last_delivery: '2025-11-12T10:00:02Z', failure_count: 0 }])
-  t.equal(refusal(await ipam.as('reader', 'GET', path)), '404 not_found', "another user's webhook")
-  t.equal(refusal(await ipam.as('manager', 'GET', `${PATH}/x/deliveries`)), '404 not_found')
+  t.equal(
+    statusAndCode(await ipam.as('reader', 'GET', path)),
+    '404 not_found',
+    "another user's webhook",
+  )
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', `${PATH}/x/deliveries`)), '404 not_found')
 })
 
 t.test('a deleted webhook is gone', async t => {
   const ipam = await startIpam(t)
   const path = `${PATH}/${(await createWebhook(ipam)).json.webhook_id}`
-  t.equal(refusal(await ipam.as('reader', 'DELETE', path)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', path)), '403 forbidden')
   t.equal((await ipam.as('manager', 'DELETE', path)).status, 204)
-  t.equal(refusal(await ipam.as('manager', 'DELETE', path)), '404 not_found')
-  t.equal(refusal(await ipam.as('manager', 'GET', `${path}/deliveries`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', `${path}/deliveries`)), '404 not_found')
   t.strictSame(await listed(ipam), [])
 })
 
@@ -164,7 +175,7 @@ t.test('an admin sees the webhooks of everybody, by pages and without their secr
     (await listed(ipam, 'admin')).map(({ webhook_id }: { webhook_id: string }) => webhook_id),
     [own.json.webhook_id],
   )
-  t.equal(refusal(await ipam.as('manager', 'GET', path)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.as('manager', 'GET', path)), '403 forbidden')
   const paged = await ipam.as('manager', 'GET', `${PATH}?page_size=10`)
   t.strictSame(paged.json.details, { page_size: 'It can only be used with all=true' })
 })
@@ -175,12 +186,12 @@ t.test('whoever may change a webhook can send it a test, even while it is off', 
   await ipam.as('manager', 'PATCH', `${PATH}/${id}`, { is_active: false })
   const delivered = await ipam.as('manager', 'POST', `${PATH}/${id}/test`)
   t.strictSame(delivered.json, { status_code: 204, response_time_ms: 12, error_message: null })
-  ipam.office.h.trialError = 'the connection was refused'
+  ipam.office.h.testDeliveryError = 'the connection was refused'
   t.strictSame((await ipam.as('admin', 'POST', `${PATH}/${id}/test`)).json, {
     ...{ status_code: null, response_time_ms: null },
     error_message: 'the connection was refused',
   })
-  t.strictSame(ipam.office.h.tried, [request.webhook_url, request.webhook_url])
+  t.strictSame(ipam.office.h.testDeliveries, [request.webhook_url, request.webhook_url])
   t.equal((await ipam.as('reader', 'POST', `${PATH}/${id}/test`)).status, 403)
   t.equal((await ipam.as('manager', 'POST', `${PATH}/none/test`)).status, 404)
 })

@@ -3,7 +3,7 @@
 import type { Test } from 'tap'
 import { Sealer, systemRandom } from '../../src/auth/index.js'
 import type { HttpOptions } from '../../src/http/index.js'
-import { uuidIn } from '../../src/lib/index.js'
+import { uuidFromId } from '../../src/lib/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { Harness, type Reply } from './harness.js'
 import { type Office, startOffice } from './office.js'
@@ -56,8 +56,8 @@ export class Ipam {
   }
 
   /** The public UUID for an internal id. 'c-1' is the UUID of the test cluster. */
-  uuid(kind: Parameters<typeof uuidIn>[1], id: number): string {
-    return uuidIn('c-1', kind, id)
+  uuid(kind: Parameters<typeof uuidFromId>[1], id: number): string {
+    return uuidFromId('c-1', kind, id)
   }
 
   /** Sends a request as the named user. */
@@ -81,6 +81,6 @@ export async function startIpam(t: Test, options: Partial<HttpOptions> = {}): Pr
 }
 
 /** The status and error code of an `/ipam` error response, such as "404 not_found". */
-export function refusal({ status, json }: Reply): string {
+export function statusAndCode({ status, json }: Reply): string {
   return `${status} ${json?.error}`
 }

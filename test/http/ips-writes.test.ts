@@ -1,7 +1,7 @@
 // Allocating, reserving and releasing addresses through `/api/ips` (part of the "office" API).
 import t from 'tap'
 import type { Office } from './office.js'
-import { refusal, startOffice } from './office.js'
+import { startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/ips'
 const NOW = '2024-01-15T10:30:00Z'
@@ -119,11 +119,11 @@ t.test('a taken address is not handed out again, whoever holds it', async t => {
     ['10.0.0.3', { kind: 'reservation', id: 1, hostname: null, reserved_by: 'admin' }],
   ] as const) {
     const answer = await allocate(office, manager, { ip_address }, { 'accept-language': 'zh' })
-    t.equal(refusal(answer), '422 IP_ALREADY_ALLOCATED', ip_address)
+    t.equal(statusAndCode(answer), '422 IP_ALREADY_ALLOCATED', ip_address)
     t.equal(answer.json.error.message, 'IP地址已被分配')
     t.match(answer.json.error.details, { holder }, ip_address)
     const reserved = await office.as(manager, 'PUT', `${PATH}/${ip_address}/reserve`)
-    t.equal(refusal(reserved), '422 IP_ALREADY_ALLOCATED', ip_address)
+    t.equal(statusAndCode(reserved), '422 IP_ALREADY_ALLOCATED', ip_address)
   }
   t.match((await allocate(office, manager)).json, { ip_address: '10.0.0.4' })
   const own = await allocate(office, admin, { ip_address: '10.0.0.3' })
@@ -135,7 +135,7 @@ t.test('a taken address is not handed out again, whoever holds it', async t => {
   for (const expected of ['10.0.0.5', '10.0.0.6'])
     t.equal((await allocate(office, manager)).json.ip_address, expected)
   const full = await allocate(office, manager, {}, { 'accept-language': 'zh' })
-  t.equal(refusal(full), '409 NO_FREE_IP')
+  t.equal(statusAndCode(full), '409 NO_FREE_IP')
   t.equal(full.json.error.message, '网段中没有可用的IP地址')
 })
 
@@ -169,7 +169,7 @@ t.test('an invalid allocation or reservation is refused with the field and the r
   ] as const) {
     const answer = await allocate(office, manager, body, zh)
     const row = JSON.stringify(body)
-    t.equal(refusal(answer), code, row)
+    t.equal(statusAndCode(answer), code, row)
     t.strictSame(answer.json.error.details, { field, reason }, row)
   }
   for (const [body, code] of [
@@ -179,12 +179,12 @@ t.test('an invalid allocation or reservation is refused with the field and the r
     [{ ip_address: '10.0.0.0' }, '422 IP_NOT_USABLE'],
     [{ ip_address: '10.0.0.4' }, '422 IP_IN_CHILD_SUBNET'],
   ] as const)
-    t.equal(refusal(await allocate(office, manager, body)), code, JSON.stringify(body))
+    t.equal(statusAndCode(await allocate(office, manager, body)), code, JSON.stringify(body))
   const reserve = (ip: string, body: object = {}, headers = zh) =>
     office.as(manager, 'PUT', `${PATH}/${ip}/reserve`, body, headers)
-  t.equal(refusal(await reserve('10.0.0')), '422 INVALID_IP_FORMAT')
-  t.equal(refusal(await reserve('192.0.2.1')), '404 RESOURCE_NOT_FOUND')
-  t.equal(refusal(await reserve('10.0.0.7')), '422 IP_NOT_USABLE')
+  t.equal(statusAndCode(await reserve('10.0.0')), '422 INVALID_IP_FORMAT')
+  t.equal(statusAndCode(await reserve('192.0.2.1')), '404 RESOURCE_NOT_FOUND')
+  t.equal(statusAndCode(await reserve('10.0.0.7')), '422 IP_NOT_USABLE')
   t.match(
     (await reserve('10.0.0.2', { reserved_until: '2024-13-01T00:00:00Z' })).json.error.details,
     {
@@ -199,7 +199,7 @@ t.test('an invalid allocation or reservation is refused with the field and the r
     {},
     { 'if-match': '"1"' },
   )
-  t.equal(refusal(tagged), '412 REVISION_MISMATCH', 'a free address has no entity tag')
+  t.equal(statusAndCode(tagged), '412 REVISION_MISMATCH', 'a free address has no entity tag')
 })
 
 t.test('a reservation is its holder’s until it is released', async t => {
@@ -233,7 +233,7 @@ t.test('a reservation is its holder’s until it is released', async t => {
     {},
     { 'accept-language': 'zh' },
   )
-  t.equal(refusal(theirs), '422 IP_RESERVED_BY_OTHER')
+  t.equal(statusAndCode(theirs), '422 IP_RESERVED_BY_OTHER')
   t.equal(theirs.json.error.message, '该IP地址由其他用户保留，不能释放')
   const freed = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, { reason: 'no need' })
   t.match(freed.json, {
@@ -267,7 +267,7 @@ t.test(
       office.as(manager, 'PUT', `${PATH}/${ip}/release`, { reason: '设备下线' }, headers)
     const created = await allocate(office, manager)
     const late = await release('10.0.0.2', { 'if-match': '"1"' })
-    t.equal(refusal(late), '412 REVISION_MISMATCH')
+    t.equal(statusAndCode(late), '412 REVISION_MISMATCH')
     const freed = await release('10.0.0.2', { 'if-match': String(created.headers.get('etag')) })
     t.match(freed.json, { id: null, status: 'available', hostname: null, subnet_id: 1 })
     t.match((await office.h.call('GET', '/api/v1/allocations/alloc-1')).json, {
@@ -297,7 +297,7 @@ t.test(
       ['10.0.0', '422 INVALID_IP_FORMAT', 'IP地址格式无效'],
     ] as const) {
       const answer = await release(ip, { 'accept-language': 'zh' })
-      t.equal(refusal(answer), code, ip)
+      t.equal(statusAndCode(answer), code, ip)
       t.equal(answer.json.error.message, message, ip)
     }
     t.match((await release('10.0.0.3')).json.error.details, {
@@ -318,11 +318,11 @@ t.test('each write needs its own permission, which readers lack', async t => {
   ] as const
   for (const [method, path, body, permission] of writes) {
     t.equal(
-      refusal(await office.as(reader, method, path, body)),
+      statusAndCode(await office.as(reader, method, path, body)),
       '403 INSUFFICIENT_PERMISSIONS',
       path,
     )
-    t.equal(refusal(await office.h.call(method, path, body)), '401 UNAUTHORIZED', path)
+    t.equal(statusAndCode(await office.h.call(method, path, body)), '401 UNAUTHORIZED', path)
     t.equal((await office.as(manager, method, path, body)).status, 200, path)
     t.match(office.h.gateway.submitsAsked.at(-1)?.context.principal, { permission }, path)
   }
@@ -344,9 +344,9 @@ t.test('a retry with the same idempotency key gets the same response', async t =
   }
   const other = { 'idempotency-key': 'k-2' }
   const release = () => office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, {}, other)
-  t.equal(refusal(await release()), '422 IP_NOT_ALLOCATED')
+  t.equal(statusAndCode(await release()), '422 IP_NOT_ALLOCATED')
   await allocate(office, manager, { ip_address: '10.0.0.2' })
-  t.equal(refusal(await release()), '422 IP_NOT_ALLOCATED', 'refusals are replayed too')
+  t.equal(statusAndCode(await release()), '422 IP_NOT_ALLOCATED', 'refusals are replayed too')
   t.match((await office.as(manager, 'GET', `${PATH}/10.0.0.2`)).json, { status: 'allocated' })
 })
 
@@ -356,7 +356,7 @@ t.test('a release sees the latest state, even on a node that lags behind', async
   await allocate(office, manager)
   const { gateway } = office.h
   // Committed, but not yet applied on this node.
-  gateway.unheard.push({ type: 'allocation.release', id: 1, ifRevision: null })
+  gateway.unapplied.push({ type: 'allocation.release', id: 1, ifRevision: null })
   const answer = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`)
-  t.equal(refusal(answer), '422 IP_NOT_ALLOCATED')
+  t.equal(statusAndCode(answer), '422 IP_NOT_ALLOCATED')
 })

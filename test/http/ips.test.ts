@@ -5,7 +5,7 @@ import t from 'tap'
 import { addressOrders, FinderBusyError } from '../../src/store/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
-import { type Office, refusal, startOffice } from './office.js'
+import { type Office, startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/ips'
 const NOW = '2024-01-15T10:30:00Z'
@@ -186,7 +186,7 @@ t.test('a total that hits the counting limit is flagged as a minimum', async t =
   t.match(json, { pagination: { total: 2, pages: 2 }, total_is_minimum: true })
   office.h.gateway.finder.failure = new FinderBusyError(40)
   const busy = await office.as(reader, 'GET', PATH, undefined, { 'accept-language': 'zh' })
-  t.equal(refusal(busy), '503 SEARCH_NOT_READY')
+  t.equal(statusAndCode(busy), '503 SEARCH_NOT_READY')
   t.equal(busy.json.error.message, '搜索索引正在建立，请稍后再试')
   t.equal(busy.headers.get('retry-after'), '2')
   t.equal(
@@ -373,7 +373,7 @@ t.test('invalid parameters are refused and named, in the language asked for', as
   ] as const) {
     const answer = await office.as(reader, method, path, body, { 'accept-language': 'zh' })
     const row = `${method} ${path} ${JSON.stringify(body)}`
-    t.equal(refusal(answer), code, row)
+    t.equal(statusAndCode(answer), code, row)
     t.match(answer.json.error.details, { field, ...(zh === undefined ? {} : { reason: zh }) }, row)
   }
   for (const [path, code, message] of [
@@ -384,9 +384,9 @@ t.test('invalid parameters are refused and named, in the language asked for', as
     [`${PATH}/10.0.0.15`, '404 IP_NOT_USABLE', '该IP地址不可分配'],
   ] as const) {
     const answer = await office.as(reader, 'GET', path, undefined, { 'accept-language': 'zh' })
-    t.equal(refusal(answer), code, path)
+    t.equal(statusAndCode(answer), code, path)
     t.equal(answer.json.error.message, message, path)
-    t.equal(refusal(await office.h.call('GET', path)), '401 UNAUTHORIZED', path)
+    t.equal(statusAndCode(await office.h.call('GET', path)), '401 UNAUTHORIZED', path)
   }
 })
 

@@ -1,7 +1,7 @@
 // The messages of the `/api` endpoints (the "office" API) follow Accept-Language: English or Chinese.
 import t from 'tap'
 import { languageOf } from '../../src/http/request/language.js'
-import { refusal, startOffice } from './office.js'
+import { startOffice, statusAndCode } from './office.js'
 
 t.test("the client's preferred language is chosen, otherwise the server's locale", t => {
   for (const [header, locale, language] of [
@@ -85,7 +85,10 @@ t.test('unknown paths and methods under /api get the /api error format', async t
     ['GET', '/api/users/%zz', '400 INVALID_REQUEST'],
     ['POST', '/api/auth/login', '422 INVALID_REQUEST'],
   ] as const)
-    t.equal(refusal(await office.h.call(method, path)), expected, path)
-  t.equal(refusal(await office.h.call('POST', '/api/auth/login', '{"a"')), '400 INVALID_REQUEST')
+    t.equal(statusAndCode(await office.h.call(method, path)), expected, path)
+  t.equal(
+    statusAndCode(await office.h.call('POST', '/api/auth/login', '{"a"')),
+    '400 INVALID_REQUEST',
+  )
   t.equal((await office.h.call('GET', '/api/v1/nothing')).json.code, 404, 'but not under /api/v1')
 })

@@ -4,9 +4,9 @@ import fc from 'fast-check'
 import t from 'tap'
 import { jsonErrorPosition } from '../../src/http/request/json-position.js'
 import { canonicalJson } from '../../src/http/request/request-headers.js'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith('10.0.0.0/24')
+const start = harnessStarter('10.0.0.0/24')
 
 t.test('malformed JSON is 400 and names the position', async t => {
   const h = await start(t)

@@ -3,7 +3,7 @@
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { COMMAND_VERSION, type Command } from '../../src/ledger/index.js'
-import { followerOfNone, type Harness, startHarness } from './harness.js'
+import { type Harness, leaderlessFollower, startHarness } from './harness.js'
 
 const NODES = '/api/v1/cluster/nodes'
 
@@ -93,7 +93,7 @@ t.test('a removal that would leave no live majority is refused, unless forced', 
 
 t.test('a removal that is on hold shows the reason, and can be cancelled', async t => {
   const h = await start(t)
-  h.raftStatus = { ...followerOfNone, leaderId: 1 }
+  h.raftStatus = { ...leaderlessFollower, leaderId: 1 }
   const holdReason = async (nodeId: number): Promise<string | null> => {
     const { members } = (await h.call('GET', '/cluster/status')).json
     return members.find((member: { node_id: number }) => member.node_id === nodeId).held
@@ -193,7 +193,7 @@ t.test('leadership goes to the requested node, or else to the most up-to-date vo
   const transfer = '/api/v1/cluster/transfer'
   const answer = h.call('POST', transfer, { node_id: 3 })
   while (h.transfers.length === 0) await new Promise(resolve => setTimeout(resolve, 5))
-  h.raftStatus = { ...followerOfNone, leaderId: 3 }
+  h.raftStatus = { ...leaderlessFollower, leaderId: 3 }
   t.equal((await answer).status, 204)
   const view = h.gateway.view
   h.gateway.view = {
@@ -203,7 +203,7 @@ t.test('leadership goes to the requested node, or else to the most up-to-date vo
     progress: view.progress.map(peer => ({ ...peer, match: peer.nodeId })),
   }
   t.equal((await h.call('POST', transfer, { node_id: 3 })).status, 204, 'it leads already')
-  h.raftStatus = { ...followerOfNone, leaderId: 1 }
+  h.raftStatus = { ...leaderlessFollower, leaderId: 1 }
   t.equal((await h.call('POST', transfer)).status, 204)
   t.same(h.transfers, [3, 1], 'node 2 is no voter')
   for (const [body, status] of [

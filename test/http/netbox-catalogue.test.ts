@@ -14,7 +14,7 @@ t.test('a tenant is referenced by slug, and cannot be deleted while in use', asy
   })
   const nestedTenant = { id: acme.id, url: `${url}/api/tenancy/tenants/${acme.id}/`, name: 'Acme' }
   t.match(prefix.tenant, nestedTenant)
-  const network = await netbox.elsewhere('GET', 'networks/net-1')
+  const network = await netbox.callNativeApi('GET', 'networks/net-1')
   t.match(network, { status: 200, json: { tags: ['tenant=acme'] } })
 
   const path = `tenancy/tenants/${acme.id}/`
@@ -68,7 +68,7 @@ t.test('tenants, sites, roles and RIRs store the fields that clients send', asyn
 
 t.test('tags set through /api/v1 appear as NetBox objects without being defined', async t => {
   const netbox = await startNetBox(t)
-  const created = await netbox.elsewhere('POST', 'networks', {
+  const created = await netbox.callNativeApi('POST', 'networks', {
     cidr: '10.20.0.0/24',
     tags: ['env=prod', 'tenant=Big Corp'],
   })

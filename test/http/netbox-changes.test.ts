@@ -12,7 +12,7 @@ t.test('an object of any kind can be sent back, which changes nothing', async t 
   await office.as(token, 'POST', '/api/subnets', { network: '10.0.0.0/24', vlan_id: 77 })
   const tags = ['status=odd', 'büro', 'tenant=other', 'a']
   const lease = { network_id: 'net-1', hostname: 'Web', tags, ttl_hours: 2 }
-  t.equal((await netbox.elsewhere('POST', 'allocations', lease)).status, 201)
+  t.equal((await netbox.callNativeApi('POST', 'allocations', lease)).status, 201)
   const kinds = {
     'tenancy/tenants': { name: 'Acme' },
     'dcim/sites': { name: 'HQ', tenant: 1 },
@@ -51,7 +51,7 @@ t.test('an object of any kind can be sent back, which changes nothing', async t 
 
 t.test('null for a list or a flag, and the same tags once more, change nothing', async t => {
   const netbox = await startNetBox(t)
-  await netbox.elsewhere('POST', 'networks', {
+  await netbox.callNativeApi('POST', 'networks', {
     cidr: '10.0.0.0/24',
     tags: ['status=reserved', 'a', 'b'],
   })
@@ -71,7 +71,7 @@ t.test(
     await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
     const until = (expires: string | null) => ({ custom_fields: { expires } })
     const leaseExpiry = async () =>
-      (await netbox.elsewhere('GET', 'allocations/alloc-1')).json.expires_at ?? null
+      (await netbox.callNativeApi('GET', 'allocations/alloc-1')).json.expires_at ?? null
     const [first, second] = ['2030-02-01T00:00:00Z', '2030-03-01T00:00:00Z'] as const
     await netbox.create(`${PREFIX}available-ips/`, until(first))
     t.equal(await leaseExpiry(), first)

@@ -47,7 +47,7 @@ t.test('a tag is found even beyond the TAGS_MAX tags that are listed', async t =
   await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/16' })
   for (let from = 0; from <= TAGS_MAX; from += 50) {
     const tags = Array.from({ length: 50 }, (_, n) => `tag-${from + n}`)
-    await netbox.elsewhere('POST', 'allocations', { network_id: 'net-1', tags })
+    await netbox.callNativeApi('POST', 'allocations', { network_id: 'net-1', tags })
   }
   const slug = `tag-${TAGS_MAX}`
   for (const path of [`ipam/ip-addresses/?tag=${slug}`, `extras/tags/?slug=${slug}`])

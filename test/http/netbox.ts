@@ -2,7 +2,7 @@
 import type { Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
-import { Documented } from './documented.js'
+import { OpenApiValidator } from './documented.js'
 import { Harness, type Reply } from './harness.js'
 import { type Office, startOffice } from './office.js'
 
@@ -25,7 +25,7 @@ export class NetBox {
    * Sends a request to the native API as the same user.
    * @param path relative to `/api/v1/`
    */
-  elsewhere(method: string, path: string, body?: unknown): Promise<Reply> {
+  callNativeApi(method: string, path: string, body?: unknown): Promise<Reply> {
     const authorization = `Bearer ${this.token}`
     return this.office.h.call(method, `/api/v1/${path}`, body, { authorization })
   }
@@ -56,6 +56,6 @@ export async function startNetBox(
   const harness = new Harness(gateway)
   const office = await startOffice(t, { auth: 'required', ...options }, harness)
   const { token } = await office.permanentToken(await office.token(role))
-  office.h.documented = await Documented.at(`${office.h.url}/api/schema/?format=json`)
+  office.h.documented = await OpenApiValidator.at(`${office.h.url}/api/schema/?format=json`)
   return new NetBox(office, token)
 }

@@ -2,9 +2,9 @@
 // survive.
 import t from 'tap'
 import { ipam } from '../support/command-line.js'
-import { begunWith, type Harness } from './harness.js'
+import { type Harness, harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const PATH = '/api/v1/networks'
 
 async function createNetworkInUse(h: Harness): Promise<void> {

@@ -1,9 +1,9 @@
 // The endpoints behind the web console's network views: the tree with usage figures, the addresses in a range, and
 // forecasts.
 import t from 'tap'
-import { begunWith, type Harness } from './harness.js'
+import { type Harness, harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 
 async function create(h: Harness, path: string, body: object) {
   const { status, json, text } = await h.call('POST', path, body)

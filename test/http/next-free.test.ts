@@ -1,8 +1,8 @@
 // Reading what a pool would hand out next.
 import t from 'tap'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 
 t.test('the next number of a pool', async t => {
   const h = await start(t)

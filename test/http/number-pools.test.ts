@@ -1,9 +1,9 @@
 // `/api/v1/number-pools`: pools of VLAN ids, AS numbers, route targets and route distinguishers.
 import t from 'tap'
 import { watchEvent } from '../../src/http/surfaces/core/history.js'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const POOLS = '/api/v1/number-pools'
 const vlan = { name: 'office', kind: 'vlan', range_start: 100, range_end: 102 }
 

@@ -1,7 +1,7 @@
 // The audit log and alerts in the `/api` endpoints (the "office" API). `fill` creates the sample data.
 import t from 'tap'
 import { FinderBusyError } from '../../src/store/index.js'
-import { type Office, PASSWORD, refusal, startOffice } from './office.js'
+import { type Office, PASSWORD, startOffice, statusAndCode } from './office.js'
 import { apply, DAY_MS, fill } from './office-reports-samples.js'
 
 const LOGS = '/api/audit-logs'
@@ -87,9 +87,9 @@ t.test('the audit log is paged', async t => {
 
 t.test('only managers and admins read the audit log; wrong filters are refused', async t => {
   const office = await startOffice(t)
-  t.equal(refusal(await office.h.call('GET', LOGS)), '401 UNAUTHORIZED')
+  t.equal(statusAndCode(await office.h.call('GET', LOGS)), '401 UNAUTHORIZED')
   const reader = await office.token('reader')
-  t.equal(refusal(await office.as(reader, 'GET', LOGS)), '403 INSUFFICIENT_PERMISSIONS')
+  t.equal(statusAndCode(await office.as(reader, 'GET', LOGS)), '403 INSUFFICIENT_PERMISSIONS')
   t.equal((await office.as(await office.token('admin'), 'GET', LOGS)).status, 200)
   const manager = await office.token('manager')
   for (const [query, field, reason] of [
@@ -100,7 +100,7 @@ t.test('only managers and admins read the audit log; wrong filters are refused',
     ['user_id=0', 'user_id', /must be >= 1/],
   ] as const) {
     const answer = await office.as(manager, 'GET', `${LOGS}?${query}`)
-    t.equal(refusal(answer), '422 INVALID_REQUEST', query)
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', query)
     t.match(answer.json.error.details, { field, reason }, query)
   }
   office.h.gateway.finder.failure = new FinderBusyError(40)

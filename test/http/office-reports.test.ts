@@ -3,7 +3,7 @@
 import t from 'tap'
 import { defaultHttpOptions } from '../../src/http/index.js'
 import { FinderBusyError } from '../../src/store/index.js'
-import { type Office, refusal, startOffice } from './office.js'
+import { type Office, startOffice, statusAndCode } from './office.js'
 import { apply, fill } from './office-reports-samples.js'
 
 const DASHBOARD = '/api/reports/dashboard'
@@ -193,10 +193,10 @@ t.test('everybody reads reports; only managers and admins export them', async t 
   const reader = await office.token('reader')
   for (const path of [DASHBOARD, UTILIZATION, INVENTORY, '/api/reports/alerts']) {
     t.equal((await office.as(reader, 'GET', path)).status, 200, path)
-    t.equal(refusal(await office.h.call('GET', path)), '401 UNAUTHORIZED', path)
+    t.equal(statusAndCode(await office.h.call('GET', path)), '401 UNAUTHORIZED', path)
   }
   t.equal(
-    refusal(await office.as(reader, 'POST', EXPORT, exportRequest)),
+    statusAndCode(await office.as(reader, 'POST', EXPORT, exportRequest)),
     '403 INSUFFICIENT_PERMISSIONS',
   )
   for (const name of ['manager', 'admin'])
@@ -263,7 +263,7 @@ t.test('an invalid parameter is refused and named, in both languages', async t =
   const reader = await office.token('reader')
   for (const [path, field, english, chinese] of refused) {
     const answer = await office.as(reader, 'GET', path)
-    t.equal(refusal(answer), '422 INVALID_REQUEST', path)
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', path)
     t.match(answer.json.error.details, { field, reason: english }, path)
     const zh = await office.as(reader, 'GET', path, undefined, { 'accept-language': 'zh' })
     t.strictSame(zh.json.error.details, { field, reason: chinese }, path)
@@ -271,7 +271,7 @@ t.test('an invalid parameter is refused and named, in both languages', async t =
   for (const path of [UTILIZATION, INVENTORY])
     for (const format of ['json', 'csv', 'pdf']) {
       const answer = await office.as(reader, 'GET', `${path}?subnet_id=7&format=${format}`)
-      t.equal(refusal(answer), '404 SUBNET_NOT_FOUND', `${path} ${format}`)
+      t.equal(statusAndCode(answer), '404 SUBNET_NOT_FOUND', `${path} ${format}`)
     }
   const manager = await office.token('manager')
   const filters = { start_date: '2024-01-01' }

@@ -94,6 +94,6 @@ export function rotateKey({ gateway }: { readonly gateway: TestGateway }): void 
 }
 
 /** The status and error code of an `/api` error response, such as "404 RESOURCE_NOT_FOUND". */
-export function refusal({ status, json }: Reply): string {
+export function statusAndCode({ status, json }: Reply): string {
   return `${status} ${json?.error?.code}`
 }

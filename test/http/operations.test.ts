@@ -5,9 +5,9 @@ import { percentTenths } from '../../src/http/answer/percent.js'
 import { goDuration, timestamp } from '../../src/http/answer/timestamps.js'
 import { isLoopback } from '../../src/http/index.js'
 import type { Json, OpenApiDocument } from '../../src/http/operations/openapi.js'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 
 t.test(
   'the OpenAPI document states which endpoints need a token, and which permission',

@@ -1,8 +1,8 @@
 // `/api/v1/ip-pools`: pools that hand out address blocks, and how they appear in the other `/api/v1` endpoints.
 import t from 'tap'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const POOLS = '/api/v1/ip-pools'
 const dc = { name: 'dc', pool_type: 'ipv4', cidr: '10.100.0.0/24' }
 

@@ -2,9 +2,9 @@
 import { connect } from 'node:net'
 import fc from 'fast-check'
 import t from 'tap'
-import { begunWith, type Harness } from './harness.js'
+import { type Harness, harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const IP = '/api/v1/ip-pools'
 
 const names = [

@@ -1,9 +1,9 @@
 // Errors of the IP and RT/RD pool endpoints. The body has a message in `detail`, and fields such as `reason` for
 // programs.
 import t from 'tap'
-import { begunWith, type Harness } from './harness.js'
+import { type Harness, harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const IP = '/api/v1/ip-pools'
 const RTRD = '/api/v1/rtrd-pools'
 

@@ -1,8 +1,8 @@
 // `/api/v1/rtrd-pools`: pools of route targets (RT) and route distinguishers (RD).
 import t from 'tap'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const startServer = begunWith()
+const startServer = harnessStarter()
 const RTRD = '/api/v1/rtrd-pools'
 const rt = {
   name: 'customers',

@@ -1,6 +1,6 @@
 // What users can read and change about themselves under `/api/auth`: profile, password and permanent (API) tokens.
 import t from 'tap'
-import { PASSWORD, refusal, startOffice } from './office.js'
+import { PASSWORD, startOffice, statusAndCode } from './office.js'
 
 const PROFILE = '/api/auth/profile'
 const TOKENS = '/api/auth/permanent-tokens'
@@ -27,7 +27,7 @@ t.test('a profile is read, and updated with If-Match', async t => {
   const changed = await office.as(token, 'PUT', PROFILE, dark, { 'if-match': etag })
   t.match(changed, { status: 200, json: { ...dark, username: 'reader' } })
   t.equal(
-    refusal(await office.as(token, 'PUT', PROFILE, dark, { 'if-match': etag })),
+    statusAndCode(await office.as(token, 'PUT', PROFILE, dark, { 'if-match': etag })),
     '412 REVISION_MISMATCH',
   )
   t.match((await office.as(token, 'PUT', PROFILE, { theme: 'light' })).json, {
@@ -47,7 +47,7 @@ t.test('an invalid profile update is refused, naming the field', async t => {
     [{}, undefined],
   ] as const) {
     const answer = await office.as(token, 'PUT', PROFILE, body)
-    t.equal(refusal(answer), '422 INVALID_REQUEST', JSON.stringify(body))
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', JSON.stringify(body))
     t.equal(answer.json.error.details.field, field ?? 'body')
   }
   t.equal(office.user('reader').role, 'user')
@@ -64,10 +64,10 @@ t.test('a password change revokes all access tokens and returns a new one', asyn
     json: { message: 'The password was changed.', token_type: 'bearer' },
   })
   for (const token of [one, other])
-    t.equal(refusal(await office.as(token, 'GET', PROFILE)), '401 TOKEN_REVOKED')
+    t.equal(statusAndCode(await office.as(token, 'GET', PROFILE)), '401 TOKEN_REVOKED')
   for (const token of [answer.json.access_token, permanent])
     t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
-  t.equal(refusal(await office.login('reader')), '401 INVALID_CREDENTIALS')
+  t.equal(statusAndCode(await office.login('reader')), '401 INVALID_CREDENTIALS')
   t.equal((await office.login('reader', 'a new password')).status, 200)
 })
 
@@ -78,11 +78,15 @@ t.test('wrong old passwords are rate-limited like failed logins', async t => {
     office.as(token, 'PUT', '/api/auth/password', { old_password, new_password })
   for (let n = 0; n < 5; n++) {
     const answer = await change('wrong')
-    t.equal(refusal(answer), '422 INVALID_REQUEST')
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST')
     t.strictSame(answer.json.error.details, { field: 'old_password', reason: 'it is wrong' })
   }
-  t.equal(refusal(await change(PASSWORD)), '429 RATE_LIMITED')
-  t.equal(refusal(await office.login('reader')), '429 RATE_LIMITED', 'both share one failure count')
+  t.equal(statusAndCode(await change(PASSWORD)), '429 RATE_LIMITED')
+  t.equal(
+    statusAndCode(await office.login('reader')),
+    '429 RATE_LIMITED',
+    'both share one failure count',
+  )
 })
 
 t.test('an invalid new password is refused with the reason, and never echoed', async t => {
@@ -99,7 +103,7 @@ t.test('an invalid new password is refused with the reason, and never echoed', a
       old_password: PASSWORD,
       new_password,
     })
-    t.equal(refusal(answer), '422 INVALID_REQUEST')
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST')
     t.strictSame(answer.json.error.details, { field: 'new_password', reason })
     t.notOk(answer.text.includes(String(new_password)), 'it is not echoed')
   }
@@ -134,9 +138,12 @@ t.test('a permanent token is shown once, listed, and revoked', async t => {
   t.match(created.headers.get('cache-control'), 'no-store')
   t.strictSame((await office.as(token, 'GET', TOKENS)).json, { data: [metadata] })
   t.equal((await office.as(access, 'DELETE', `${TOKENS}/pt_1`)).status, 200)
-  t.equal(refusal(await office.as(token, 'GET', TOKENS)), '401 TOKEN_INVALID')
+  t.equal(statusAndCode(await office.as(token, 'GET', TOKENS)), '401 TOKEN_INVALID')
   t.strictSame((await office.as(access, 'GET', TOKENS)).json, { data: [] })
-  t.equal(refusal(await office.as(access, 'DELETE', `${TOKENS}/pt_1`)), '404 RESOURCE_NOT_FOUND')
+  t.equal(
+    statusAndCode(await office.as(access, 'DELETE', `${TOKENS}/pt_1`)),
+    '404 RESOURCE_NOT_FOUND',
+  )
 })
 
 t.test(
@@ -147,11 +154,14 @@ t.test(
     const { token } = await office.permanentToken(access, {
       expires_at: '2024-01-15T11:00:00+00:00',
     })
-    t.equal(refusal(await office.as(token, 'POST', TOKENS, {})), '403 ACCESS_TOKEN_NEEDED')
+    t.equal(statusAndCode(await office.as(token, 'POST', TOKENS, {})), '403 ACCESS_TOKEN_NEEDED')
     office.h.gateway.timeMs += 30 * 60_000 + 1
-    t.equal(refusal(await office.as(token, 'GET', TOKENS)), '401 TOKEN_EXPIRED')
+    t.equal(statusAndCode(await office.as(token, 'GET', TOKENS)), '401 TOKEN_EXPIRED')
     const elsewhere = await office.permanentToken(access, { ip_restrictions: ['10.0.0.0/8'] })
-    t.equal(refusal(await office.as(elsewhere.token, 'GET', TOKENS)), '403 ADDRESS_NOT_ALLOWED')
+    t.equal(
+      statusAndCode(await office.as(elsewhere.token, 'GET', TOKENS)),
+      '403 ADDRESS_NOT_ALLOWED',
+    )
   },
 )
 
@@ -167,7 +177,7 @@ t.test('an invalid token request is refused, naming the field', async t => {
     [{ description: 'a\u0000b' }, 'description'],
   ] as const) {
     const answer = await office.as(access, 'POST', TOKENS, body)
-    t.equal(refusal(answer), '422 INVALID_REQUEST', JSON.stringify(body))
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', JSON.stringify(body))
     t.equal(answer.json.error.details.field, field)
   }
 })
@@ -183,14 +193,17 @@ t.test('only admins can list or revoke the permanent tokens of others', async t 
   const path = `${TOKENS}?user_id=${office.user('manager').id}`
   t.equal((await office.as(admin, 'GET', path)).json.data[0].token_id, token_id)
   t.equal((await office.as(manager, 'GET', path)).status, 200, 'users may pass their own id')
-  t.equal(refusal(await office.as(reader, 'GET', path)), '403 INSUFFICIENT_PERMISSIONS')
-  t.equal(refusal(await office.as(admin, 'GET', `${TOKENS}?user_id=99`)), '404 RESOURCE_NOT_FOUND')
+  t.equal(statusAndCode(await office.as(reader, 'GET', path)), '403 INSUFFICIENT_PERMISSIONS')
+  t.equal(
+    statusAndCode(await office.as(admin, 'GET', `${TOKENS}?user_id=99`)),
+    '404 RESOURCE_NOT_FOUND',
+  )
   const one = `${TOKENS}/${token_id}`
-  t.equal(refusal(await office.as(reader, 'DELETE', one)), '404 RESOURCE_NOT_FOUND')
+  t.equal(statusAndCode(await office.as(reader, 'DELETE', one)), '404 RESOURCE_NOT_FOUND')
   t.equal((await office.as(admin, 'DELETE', one)).status, 200)
   for (const text of ['1', 'pt_0', 'pt_x', 'alloc-1'])
     t.equal(
-      refusal(await office.as(admin, 'DELETE', `${TOKENS}/${text}`)),
+      statusAndCode(await office.as(admin, 'DELETE', `${TOKENS}/${text}`)),
       '404 RESOURCE_NOT_FOUND',
     )
 })
@@ -202,7 +215,7 @@ t.test('a retry does not get a token that was shown before', async t => {
   const first = await office.as(access, 'POST', TOKENS, { description: 'x' }, key)
   t.equal(first.status, 201)
   const again = await office.as(access, 'POST', TOKENS, { description: 'x' }, key)
-  t.equal(refusal(again), '409 TOKEN_SHOWN_BEFORE')
+  t.equal(statusAndCode(again), '409 TOKEN_SHOWN_BEFORE')
   t.equal(again.json.error.details.token_id, first.json.token_id)
   t.equal((await office.as(access, 'GET', TOKENS)).json.data.length, 1)
 })

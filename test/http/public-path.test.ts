@@ -1,9 +1,9 @@
 // Behind a proxy that serves the node under a path prefix and strips it, every link must include the prefix.
 import t from 'tap'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const PREFIX = '/net/ipam'
 const publicUrl = `https://tools.example.com${PREFIX}/`
 

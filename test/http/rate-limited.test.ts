@@ -1,7 +1,7 @@
 // The rate limits of the `/api` endpoints (the "office" API), as clients see them.
 import t, { type Test } from 'tap'
 import { defaultHttpOptions, type LimitOptions } from '../../src/http/index.js'
-import { type Office, refusal, startOffice } from './office.js'
+import { type Office, startOffice, statusAndCode } from './office.js'
 
 const PROFILE = '/api/auth/profile'
 /** A window so long that it never ends during a test, unless the test moves the clock. */
@@ -29,7 +29,7 @@ t.test('every response has rate-limit headers; over the limit it is a 429', asyn
   t.equal((await office.as(token, 'PUT', PROFILE, { theme: 'dark' })).status, 200)
 
   const over = await office.as(token, 'GET', PROFILE, undefined, { 'accept-language': 'zh' })
-  t.equal(refusal(over), '429 RATE_LIMITED')
+  t.equal(statusAndCode(over), '429 RATE_LIMITED')
   t.match(over.json.error, { message: '请求过于频繁，请稍后再试', details: { limit: 'api' } })
   t.equal(remaining(over), '0')
   const seconds = Number(over.headers.get('retry-after'))
@@ -56,8 +56,8 @@ t.test('a request without a valid token counts against its address', async t => 
     'refused before authentication',
   )
   t.match(remaining(await office.login('manager', 'wrong one')), '0')
-  t.equal(refusal(await office.login('manager')), '429 RATE_LIMITED')
-  t.equal(refusal(await office.h.call('GET', PROFILE)), '429 RATE_LIMITED')
+  t.equal(statusAndCode(await office.login('manager')), '429 RATE_LIMITED')
+  t.equal(statusAndCode(await office.h.call('GET', PROFILE)), '429 RATE_LIMITED')
   const { status, headers } = await office.as(token, 'GET', PROFILE)
   t.match(
     [status, headers.get('x-ratelimit-remaining')],
@@ -68,8 +68,8 @@ t.test('a request without a valid token counts against its address', async t => 
 
 t.test('the body of a rate-limited request is not parsed', async t => {
   const office = await begin(t, 1)
-  t.equal(refusal(await office.h.call('POST', '/api/auth/login', '{')), '400 INVALID_REQUEST')
-  t.equal(refusal(await office.h.call('POST', '/api/auth/login', '{')), '429 RATE_LIMITED')
+  t.equal(statusAndCode(await office.h.call('POST', '/api/auth/login', '{')), '400 INVALID_REQUEST')
+  t.equal(statusAndCode(await office.h.call('POST', '/api/auth/login', '{')), '429 RATE_LIMITED')
 })
 
 t.test('/api/v1, probes and health checks have no limits', async t => {
@@ -101,7 +101,7 @@ t.test('a request does not wait longer than its Request-Timeout', async t => {
   t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
   const shortTimeout = { 'request-timeout': '1' }
   const answer = await office.as(token, 'GET', PROFILE, undefined, shortTimeout)
-  t.equal(refusal(answer), '429 RATE_LIMITED')
+  t.equal(statusAndCode(answer), '429 RATE_LIMITED')
 })
 
 t.test('a request over the limit waits, and is served in the next window', async t => {
@@ -123,7 +123,7 @@ t.test('a request over the limit waits, and is served in the next window', async
   const waiting = office.as(token, 'GET', PROFILE, undefined, long)
   while (timers.length === 0) await new Promise(setImmediate)
   const next = await office.as(token, 'GET', PROFILE, undefined, long)
-  t.equal(refusal(next), '429 RATE_LIMITED', 'the next window allows only one')
+  t.equal(statusAndCode(next), '429 RATE_LIMITED', 'the next window allows only one')
   aheadMs = HOUR + 10
   for (const fire of timers) fire()
   h.after = after

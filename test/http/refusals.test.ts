@@ -2,11 +2,11 @@
 // that the ledger rejects).
 import t from 'tap'
 import { messageOf, refusals, statusOf } from '../../src/http/refusals/refusals.js'
-import { spell } from '../../src/http/request/ids.js'
+import { formatId } from '../../src/http/request/ids.js'
 import type { Refusal } from '../../src/ledger/index.js'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith('10.0.0.0/29')
+const start = harnessStarter('10.0.0.0/29')
 
 t.test('bad input is 400 and names field and value', async t => {
   const h = await start(t)
@@ -347,7 +347,7 @@ t.test('every refusal has a status, a full sentence and a reason code', async t 
   const h = await start(t)
   const { documented } = h
   for (const refusal of Object.values(samples)) {
-    const message = messageOf(refusal, spell)
+    const message = messageOf(refusal, formatId)
     t.match(message, /^[A-Z1-9].*\.$/s, refusal.code)
     h.documented = officeOnly.has(refusal.code) ? null : documented
     h.gateway.submit = async () => ({ revision: 9, originalRevision: 9, ok: false, refusal })

@@ -1,9 +1,9 @@
 // GET / and GET /health: a one-line JSON status for programs, and HTML or a redirect for browsers.
 import t from 'tap'
 import { acceptQuality, prefersHtml } from '../../src/http/request/accepts.js'
-import { begunWith } from './harness.js'
+import { harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const CHROME =
   'text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,image/webp,*/*;q=0.8'
 

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { argon2Defaults, nativeArgon2, TooBusyError } from '../../src/auth/index.js'
 import { Harness } from './harness.js'
-import { Office, PASSWORD, refusal, rotateKey, startOffice } from './office.js'
+import { Office, PASSWORD, rotateKey, startOffice, statusAndCode } from './office.js'
 
 const MINUTE = 60_000
 
@@ -61,7 +61,7 @@ t.test(
 
 t.test('an overlong password is refused without hashing', async t => {
   const office = await startOffice(t)
-  t.equal(refusal(await office.login('admin', 'x'.repeat(513))), '422 INVALID_REQUEST')
+  t.equal(statusAndCode(await office.login('admin', 'x'.repeat(513))), '422 INVALID_REQUEST')
   t.equal(office.h.verifications, 0)
 })
 
@@ -71,10 +71,14 @@ t.test(
     const office = await startOffice(t)
     for (const name of ['manager', 'nobody']) {
       for (let n = 1; n <= 5; n++)
-        t.equal(refusal(await office.login(name, 'wrong one')), '401 INVALID_CREDENTIALS', `${n}`)
+        t.equal(
+          statusAndCode(await office.login(name, 'wrong one')),
+          '401 INVALID_CREDENTIALS',
+          `${n}`,
+        )
       const before = office.h.verifications
       const answer = await office.login(name)
-      t.equal(refusal(answer), '429 RATE_LIMITED')
+      t.equal(statusAndCode(answer), '429 RATE_LIMITED')
       t.equal(answer.headers.get('retry-after'), '60')
       t.equal(office.h.verifications, before, 'no password is verified')
     }
@@ -97,7 +101,7 @@ t.test('parallel guesses cannot get past the limit', async t => {
   const guesses = Array.from({ length: 20 }, (_, n) =>
     office.login('admin', n === 19 ? PASSWORD : 'no'),
   )
-  const answers = (await Promise.all(guesses)).map(refusal)
+  const answers = (await Promise.all(guesses)).map(statusAndCode)
   t.equal(answers.filter(text => text === '401 INVALID_CREDENTIALS').length, 5)
   t.equal(answers.filter(text => text === '429 RATE_LIMITED').length, 15)
 })
@@ -111,19 +115,23 @@ t.test(
       const startMs = office.h.gateway.timeMs
       for (let n = 0; n < 10; n++) {
         if (n === 5) office.h.gateway.timeMs += MINUTE + 1
-        t.equal(refusal(await office.login(name, 'wrong one')), '401 INVALID_CREDENTIALS')
+        t.equal(statusAndCode(await office.login(name, 'wrong one')), '401 INVALID_CREDENTIALS')
       }
       office.h.gateway.timeMs += MINUTE + 1
       const locked = await office.login(name)
-      t.equal(refusal(locked), '429 RATE_LIMITED', 'whatever the password, and from everywhere')
+      t.equal(
+        statusAndCode(locked),
+        '429 RATE_LIMITED',
+        'whatever the password, and from everywhere',
+      )
       texts.push(`${locked.text} ${locked.headers.get('retry-after')}`)
       office.h.gateway.timeMs = startMs + 13 * MINUTE
-      t.equal(refusal(await office.login(name)), '429 RATE_LIMITED')
+      t.equal(statusAndCode(await office.login(name)), '429 RATE_LIMITED')
       office.h.gateway.timeMs = startMs + 17 * MINUTE
     }
     t.equal(texts[0], texts[1])
     t.equal((await office.login('manager')).status, 200)
-    t.equal(refusal(await office.login('nobody')), '401 INVALID_CREDENTIALS')
+    t.equal(statusAndCode(await office.login('nobody')), '401 INVALID_CREDENTIALS')
   },
 )
 
@@ -133,7 +141,7 @@ t.test('an admin unlocks by activating', async t => {
   })
   const token = await office.token('admin')
   for (let n = 0; n < 2; n++) await office.login('reader', 'wrong one')
-  t.equal(refusal(await office.login('reader')), '429 RATE_LIMITED')
+  t.equal(statusAndCode(await office.login('reader')), '429 RATE_LIMITED')
   const path = `/api/users/${office.user('reader').id}`
   t.equal((await office.as(token, 'PUT', path, { is_active: true })).status, 200)
   t.equal((await office.login('reader')).status, 200)
@@ -144,11 +152,11 @@ t.test('a login waits until a signing key and a user exist', async t => {
   t.teardown(() => office.h.server.close())
   const soon = { 'request-timeout': '0.2' }
   const answer = await office.login('admin', PASSWORD, soon)
-  t.equal(refusal(answer), '503 NO_USERS_YET')
+  t.equal(statusAndCode(answer), '503 NO_USERS_YET')
   t.ok(answer.headers.get('retry-after'))
   const patient = office.login('admin')
   rotateKey(office.h)
-  t.equal(refusal(await office.login('admin', PASSWORD, soon)), '503 NO_USERS_YET')
+  t.equal(statusAndCode(await office.login('admin', PASSWORD, soon)), '503 NO_USERS_YET')
   await office.add('admin', 'admin')
   t.equal((await patient).status, 200)
 })
@@ -176,14 +184,14 @@ t.test('a login fails if the password is changed while it is in progress', async
       this.apply({ type: 'user.update', id, ifRevision: null, set: { passwordHash } })
     return submit.call(this, command, context)
   }
-  t.equal(refusal(await office.login('admin')), '401 INVALID_CREDENTIALS')
+  t.equal(statusAndCode(await office.login('admin')), '401 INVALID_CREDENTIALS')
 })
 
 t.test('when the password hasher is overloaded, a login is a 503 with Retry-After', async t => {
   const office = await startOffice(t)
   office.h.hasher.verify = () => Promise.reject(new TooBusyError('queue-full', 64))
   const answer = await office.login('admin')
-  t.equal(refusal(answer), '503 OVERLOADED')
+  t.equal(statusAndCode(answer), '503 OVERLOADED')
   t.equal(answer.headers.get('retry-after'), '1')
 })
 
@@ -194,11 +202,11 @@ t.test('logging out revokes only the token that was used', async t => {
     'accept-language': 'zh',
   })
   t.match(answer, { status: 200, json: { message: '登出成功' } })
-  t.equal(refusal(await office.as(one, 'GET', '/api/auth/profile')), '401 TOKEN_REVOKED')
+  t.equal(statusAndCode(await office.as(one, 'GET', '/api/auth/profile')), '401 TOKEN_REVOKED')
   t.equal((await office.as(other, 'GET', '/api/auth/profile')).status, 200)
   const { token } = await office.permanentToken(other)
   t.equal((await office.as(token, 'POST', '/api/auth/logout')).status, 200, 'a permanent one')
-  t.equal(refusal(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_INVALID')
+  t.equal(statusAndCode(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_INVALID')
 })
 
 t.test('a valid token can be refreshed, and stays valid itself', async t => {
@@ -211,12 +219,12 @@ t.test('a valid token can be refreshed, and stays valid itself', async t => {
   t.not(json.access_token, token)
   t.equal((await office.as(token, 'GET', '/api/auth/profile')).status, 200)
   office.h.gateway.timeMs += 31 * MINUTE
-  t.equal(refusal(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_EXPIRED')
-  t.equal(refusal(await office.as(token, 'POST', '/api/auth/refresh')), '401 TOKEN_EXPIRED')
+  t.equal(statusAndCode(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_EXPIRED')
+  t.equal(statusAndCode(await office.as(token, 'POST', '/api/auth/refresh')), '401 TOKEN_EXPIRED')
   t.equal((await office.as(json.access_token, 'GET', '/api/auth/profile')).status, 200)
   const { token: permanent } = await office.permanentToken(json.access_token)
   t.equal(
-    refusal(await office.as(permanent, 'POST', '/api/auth/refresh')),
+    statusAndCode(await office.as(permanent, 'POST', '/api/auth/refresh')),
     '403 ACCESS_TOKEN_NEEDED',
   )
 })

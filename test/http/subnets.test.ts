@@ -1,6 +1,6 @@
 // `/api/subnets` (part of the "office" API). A subnet is a network of the default VRF, so `/api/v1` sees it too.
 import t from 'tap'
-import { refusal, startOffice } from './office.js'
+import { startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/subnets'
 const NOW = '2024-01-15T10:30:00Z'
@@ -56,11 +56,11 @@ t.test('a subnet is created, read, updated and deleted', async t => {
     ['DELETE', undefined],
   ] as const) {
     const late = await office.as(manager, method, `${PATH}/1`, body, { 'if-match': etag })
-    t.equal(refusal(late), '412 REVISION_MISMATCH', method)
+    t.equal(statusAndCode(late), '412 REVISION_MISMATCH', method)
   }
   const gone = await office.as(manager, 'DELETE', `${PATH}/1`)
   t.strictSame([gone.status, gone.json], [200, { message: 'The subnet was deleted.' }])
-  t.equal(refusal(await office.as(manager, 'GET', `${PATH}/1`)), '404 SUBNET_NOT_FOUND')
+  t.equal(statusAndCode(await office.as(manager, 'GET', `${PATH}/1`)), '404 SUBNET_NOT_FOUND')
 })
 
 t.test('a subnet is a network under /api/v1, and the other way round', async t => {
@@ -251,7 +251,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
   ] as const) {
     const answer = await office.as(manager, method, path, body, { 'accept-language': 'zh' })
     const row = `${method} ${path} ${JSON.stringify(body)}`
-    t.equal(refusal(answer), code, row)
+    t.equal(statusAndCode(answer), code, row)
     t.strictSame(answer.json.error.details, { field, reason: zh }, row)
   }
   for (const [method, path, body, code, message] of [
@@ -277,7 +277,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     const sent = body === undefined ? undefined : { ...body, ...requiredFields }
     const answer = await office.as(manager, method, path, sent, { 'accept-language': 'zh' })
     const row = `${method} ${path} ${JSON.stringify(body)}`
-    t.equal(refusal(answer), code, row)
+    t.equal(statusAndCode(answer), code, row)
     t.equal(answer.json.error.message, message, row)
     const english = await office.as(manager, method, path, sent)
     t.match(english.json.error.message, /^[A-Z0-9].*\.$/, row)
@@ -298,7 +298,7 @@ t.test('a subnet with allocations or reservations cannot be deleted', async t =>
   const answer = await office.as(manager, 'DELETE', `${PATH}/1`, undefined, {
     'accept-language': 'zh',
   })
-  t.equal(refusal(answer), '409 SUBNET_NOT_EMPTY')
+  t.equal(statusAndCode(answer), '409 SUBNET_NOT_EMPTY')
   t.equal(answer.json.error.message, '网段中仍有已分配或保留的IP地址')
   const english = await office.as(manager, 'DELETE', `${PATH}/1`)
   t.match(english.json.error, {
@@ -324,7 +324,7 @@ t.test(
       ['POST', `${PATH}/validate`, { network: '10.0.0.0/8' }],
     ] as const) {
       t.equal((await office.as(reader, method, path, body)).status, 200, path)
-      t.equal(refusal(await office.h.call(method, path, body)), '401 UNAUTHORIZED', path)
+      t.equal(statusAndCode(await office.h.call(method, path, body)), '401 UNAUTHORIZED', path)
     }
     for (const [method, path, body] of [
       ['POST', PATH, branch],
@@ -332,8 +332,8 @@ t.test(
       ['DELETE', `${PATH}/2`, undefined],
     ] as const) {
       const answer = await office.as(reader, method, path, body)
-      t.equal(refusal(answer), '403 INSUFFICIENT_PERMISSIONS', `${method} ${path}`)
-      t.equal(refusal(await office.h.call(method, path, body)), '401 UNAUTHORIZED')
+      t.equal(statusAndCode(answer), '403 INSUFFICIENT_PERMISSIONS', `${method} ${path}`)
+      t.equal(statusAndCode(await office.h.call(method, path, body)), '401 UNAUTHORIZED')
     }
     t.equal((await office.as(reader, 'GET', PATH)).json.pagination.total, 1)
     for (const [method, path, body] of [
@@ -343,7 +343,11 @@ t.test(
       ['DELETE', `${PATH}/1`, undefined],
       ['POST', '/api/ips/allocate', { subnet_id: 1 }],
     ] as const)
-      t.equal(refusal(await office.as(manager, method, path, body)), '404 SUBNET_NOT_FOUND', path)
+      t.equal(
+        statusAndCode(await office.as(manager, method, path, body)),
+        '404 SUBNET_NOT_FOUND',
+        path,
+      )
   },
 )
 

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { Sealer, SMTP_PASSWORD, systemRandom } from '../../src/auth/index.js'
 import { Harness } from './harness.js'
-import { refusal, startOffice } from './office.js'
+import { startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/system/config'
 const UPDATE = { type: 'settings.update', ifRevision: null } as const
@@ -31,7 +31,10 @@ t.test('settings have defaults, can be partly updated, and are reset by null', a
   const match = { 'if-match': String(fresh.headers.get('etag')) }
   const changed = await office.as(admin, 'PUT', PATH, example, match)
   t.strictSame([changed.status, changed.json], [200, { ...defaults, ...example }])
-  t.equal(refusal(await office.as(admin, 'PUT', PATH, example, match)), '412 REVISION_MISMATCH')
+  t.equal(
+    statusAndCode(await office.as(admin, 'PUT', PATH, example, match)),
+    '412 REVISION_MISMATCH',
+  )
   const more = await office.as(admin, 'PUT', PATH, { backup_retention_days: 7, smtp_host: null })
   t.strictSame(more.json, { ...defaults, ...example, backup_retention_days: 7, smtp_host: null })
   const read = await office.as(admin, 'GET', PATH)
@@ -86,7 +89,7 @@ t.test(
     }
     t.notMatch(JSON.stringify(gateway.submitsAsked), 'hunter2')
     const tooLong = await office.as(admin, 'PUT', PATH, { smtp_password: 'x'.repeat(513) })
-    t.equal(refusal(tooLong), '422 INVALID_REQUEST')
+    t.equal(statusAndCode(tooLong), '422 INVALID_REQUEST')
   },
 )
 
@@ -96,11 +99,11 @@ t.test('only admins read and change the settings', async t => {
     const token = await office.token(name)
     for (const [method, body] of [['GET'], ['PUT', example]] as const) {
       const answer = await office.as(token, method, PATH, body)
-      t.equal(refusal(answer), '403 INSUFFICIENT_PERMISSIONS', `${name} ${method}`)
+      t.equal(statusAndCode(answer), '403 INSUFFICIENT_PERMISSIONS', `${name} ${method}`)
     }
   }
-  t.equal(refusal(await office.h.call('GET', PATH)), '401 UNAUTHORIZED')
-  t.equal(refusal(await office.h.call('PUT', PATH, example)), '401 UNAUTHORIZED')
+  t.equal(statusAndCode(await office.h.call('GET', PATH)), '401 UNAUTHORIZED')
+  t.equal(statusAndCode(await office.h.call('PUT', PATH, example)), '401 UNAUTHORIZED')
 })
 
 t.test('invalid fields are refused and named; a password is not echoed', async t => {
@@ -124,7 +127,7 @@ t.test('invalid fields are refused and named; a password is not echoed', async t
   ] as const) {
     const answer = await office.as(admin, 'PUT', PATH, body)
     const row = JSON.stringify(body)
-    t.equal(refusal(answer), '422 INVALID_REQUEST', row)
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', row)
     t.equal(answer.json.error.details.field, field ?? 'body', row)
     t.notMatch(answer.text, 'hunter2')
   }
@@ -157,7 +160,7 @@ t.test('an admin can send a test mail, and gets the error if it fails', async t 
   const office = await startOffice(t)
   const admin = await office.token('admin')
   t.strictSame((await office.as(admin, 'POST', `${PATH}/test`)).json, { error_message: null })
-  office.h.trialError = 'smtp_host and alert_email are not set'
+  office.h.testDeliveryError = 'smtp_host and alert_email are not set'
   t.strictSame((await office.as(admin, 'POST', `${PATH}/test`)).json, {
     error_message: 'smtp_host and alert_email are not set',
   })

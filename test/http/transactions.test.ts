@@ -1,8 +1,8 @@
 // POST /api/v1/transactions: many steps of any kind, all or none.
 import t from 'tap'
-import { begunWith, type Harness } from './harness.js'
+import { type Harness, harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const PATH = '/api/v1/transactions'
 
 const pool = { name: 'p', cidr: '10.0.0.0/24' }

@@ -1,8 +1,8 @@
 // POST /api/v1/changes/{revision}/undo: everything that one request changed is undone together.
 import t from 'tap'
-import { begunWith, type Harness } from './harness.js'
+import { type Harness, harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const PATH = '/api/v1/allocations'
 
 const undo = (h: Harness, revision: number) =>

@@ -1,9 +1,9 @@
 // Reversing recent actions: restoring a released allocation, and releasing without the hold period. Also bulk renewals,
 // reservations and edits.
 import t from 'tap'
-import { begunWith, type Harness } from './harness.js'
+import { type Harness, harnessStarter } from './harness.js'
 
-const start = begunWith()
+const start = harnessStarter()
 const PATH = '/api/v1/allocations'
 
 async function withNetwork(h: Harness, hold_hours = 24): Promise<void> {

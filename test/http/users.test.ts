@@ -1,6 +1,6 @@
 // `/api/users`: user management by admins, and what other users may see.
 import t from 'tap'
-import { PASSWORD, refusal, startOffice } from './office.js'
+import { PASSWORD, startOffice, statusAndCode } from './office.js'
 
 const USERS = '/api/users'
 const newcomer = {
@@ -39,7 +39,7 @@ t.test('a user is created, read, updated and deleted', async t => {
   for (const method of ['PUT', 'DELETE']) {
     const body = method === 'PUT' ? update : undefined
     const answer = await office.as(admin, method, `${USERS}/4`, body, { 'if-match': etag })
-    t.equal(refusal(answer), '412 REVISION_MISMATCH')
+    t.equal(statusAndCode(answer), '412 REVISION_MISMATCH')
   }
   t.match((await office.as(admin, 'PUT', `${USERS}/4/role`, { role: 'user' })).json, {
     role: 'user',
@@ -50,7 +50,7 @@ t.test('a user is created, read, updated and deleted', async t => {
   t.strictSame(names, ['admin', 'manager', 'reader', 'newuser'])
   const gone = await office.as(admin, 'DELETE', `${USERS}/4`)
   t.match(gone, { status: 200, json: { message: 'The user was deleted.' } })
-  t.equal(refusal(await office.as(admin, 'GET', `${USERS}/4`)), '404 RESOURCE_NOT_FOUND')
+  t.equal(statusAndCode(await office.as(admin, 'GET', `${USERS}/4`)), '404 RESOURCE_NOT_FOUND')
 })
 
 t.test('invalid fields are refused and named', async t => {
@@ -66,11 +66,11 @@ t.test('invalid fields are refused and named', async t => {
     [{ is_active: true }, 'is_active'],
   ] as const) {
     const answer = await office.as(admin, 'POST', USERS, { ...newcomer, ...override })
-    t.equal(refusal(answer), '422 INVALID_REQUEST', JSON.stringify(override))
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', JSON.stringify(override))
     t.equal(answer.json.error.details.field, field)
   }
   const twice = await office.as(admin, 'POST', USERS, { ...newcomer, username: 'Manager' })
-  t.equal(refusal(twice), '422 USER_EXISTS')
+  t.equal(statusAndCode(twice), '422 USER_EXISTS')
   t.equal(twice.json.error.details.existing_id, 2)
   for (const id of ['99', '0', 'x', 'user-1'])
     for (const [method, suffix, body] of [
@@ -82,7 +82,7 @@ t.test('invalid fields are refused and named', async t => {
       ['DELETE', '', undefined],
     ] as const) {
       const answer = await office.as(admin, method, `${USERS}/${id}${suffix}`, body)
-      t.equal(refusal(answer), '404 RESOURCE_NOT_FOUND', `${method} ${id}${suffix}`)
+      t.equal(statusAndCode(answer), '404 RESOURCE_NOT_FOUND', `${method} ${id}${suffix}`)
     }
 })
 
@@ -91,11 +91,11 @@ t.test(
   async t => {
     const office = await startOffice(t)
     const admin = await office.token('admin')
-    t.equal(refusal(await office.as(admin, 'DELETE', `${USERS}/1`)), '409 OWN_ACCOUNT')
+    t.equal(statusAndCode(await office.as(admin, 'DELETE', `${USERS}/1`)), '409 OWN_ACCOUNT')
     const off = { is_active: false }
-    t.equal(refusal(await office.as(admin, 'PUT', `${USERS}/1`, off)), '409 OWN_ACCOUNT')
+    t.equal(statusAndCode(await office.as(admin, 'PUT', `${USERS}/1`, off)), '409 OWN_ACCOUNT')
     const role = { role: 'user' }
-    t.equal(refusal(await office.as(admin, 'PUT', `${USERS}/1/role`, role)), '409 LAST_ADMIN')
+    t.equal(statusAndCode(await office.as(admin, 'PUT', `${USERS}/1/role`, role)), '409 LAST_ADMIN')
   },
 )
 
@@ -105,11 +105,11 @@ t.test('a new password or a deactivation invalidates existing tokens', async t =
   const path = `${USERS}/3`
   const before = await office.token('reader')
   t.equal((await office.as(admin, 'PUT', path, { password: 'a new password' })).status, 200)
-  t.equal(refusal(await office.as(before, 'GET', path)), '401 TOKEN_REVOKED')
+  t.equal(statusAndCode(await office.as(before, 'GET', path)), '401 TOKEN_REVOKED')
   const { json } = await office.login('reader', 'a new password')
   t.equal((await office.as(admin, 'PUT', path, { is_active: false })).json.is_active, false)
-  t.equal(refusal(await office.as(json.access_token, 'GET', path)), '401 USER_INACTIVE')
-  t.equal(refusal(await office.login('reader', 'a new password')), '401 INVALID_CREDENTIALS')
+  t.equal(statusAndCode(await office.as(json.access_token, 'GET', path)), '401 USER_INACTIVE')
+  t.equal(statusAndCode(await office.login('reader', 'a new password')), '401 INVALID_CREDENTIALS')
 })
 
 t.test('a non-admin can read only their own account and permissions', async t => {
@@ -134,7 +134,7 @@ t.test('a non-admin can read only their own account and permissions', async t =>
   })
   for (const path of [USERS, `${USERS}/1`, `${USERS}/1/permissions`, `${USERS}/99`]) {
     const answer = await office.as(reader, 'GET', path)
-    t.equal(refusal(answer), '403 INSUFFICIENT_PERMISSIONS', path)
+    t.equal(statusAndCode(answer), '403 INSUFFICIENT_PERMISSIONS', path)
     t.equal(
       answer.headers.get('www-authenticate'),
       'Bearer realm="ipam", error="insufficient_scope", scope="ipam:admin"',
@@ -154,7 +154,7 @@ t.test(
     t.ok(again.headers.get('ipam-original-revision'))
     const another = { ...newcomer, email: 'another@example.com' }
     const reused = await office.as(admin, 'POST', USERS, another, key)
-    t.equal(refusal(reused), '422 IDEMPOTENCY_KEY_REUSED')
+    t.equal(statusAndCode(reused), '422 IDEMPOTENCY_KEY_REUSED')
     const hashes = office.h.gateway.submitsAsked
       .slice(-3)
       .map(({ context }) => context.idempotency?.requestHash)

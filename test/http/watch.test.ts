@@ -3,11 +3,11 @@
 import { connect } from 'node:net'
 import t, { type Test } from 'tap'
 import { WebSocket } from 'ws'
-import { begunWith, Harness } from './harness.js'
+import { Harness, harnessStarter } from './harness.js'
 
 type Event = { readonly id: string; readonly event: string; readonly data: Record<string, unknown> }
 
-const start = begunWith('10.0.0.0/16')
+const start = harnessStarter('10.0.0.0/16')
 
 function allocate(h: Harness, times: number): void {
   for (let index = 0; index < times; index++)

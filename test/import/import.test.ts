@@ -21,7 +21,7 @@ const planCsv = [
 ].join('\n')
 
 /** The number of entries in the change history. */
-const changeCount = ({ store }: StoreGateway) => store.reads.kept().changes.count
+const changeCount = ({ store }: StoreGateway) => store.reads.retentionStats().changes.count
 
 type Row = { row: number; result: string; value: string; reason: string | null }
 const brief = ({ row, result, value }: Row) => `${row} ${result} ${value}`

@@ -5,7 +5,7 @@ import {
   type CustomField,
   commandVersionOf,
   defaultSettings,
-  type ShownSettings,
+  type SettingsWithoutSecrets,
   type Tag,
 } from '../../src/ledger/index.js'
 import { allocate, network, release, START_MS, World } from './world.js'
@@ -54,7 +54,7 @@ function runForField(world: World, command: Command): CustomField {
   return result.field
 }
 
-function runForSettings(world: World, command: Command): ShownSettings {
+function runForSettings(world: World, command: Command): SettingsWithoutSecrets {
   const result = world.result(command)
   if (result.type !== 'settings') throw new Error(`a ${result.type} is no settings`)
   return result.settings

@@ -70,7 +70,7 @@ function queryAll(ledger: Ledger, rows: MemoryRows) {
     blocks: ledger.blockCount(id),
   }))
   const numbers = numberPools.map(({ id }) => ledger.numberFigures(id))
-  const lists = [ledger.poolNetworks(), ledger.numberPools(), ledger.deletionsWait()]
+  const lists = [ledger.poolNetworks(), ledger.numberPools(), ledger.hasPendingDeletions()]
   const uses = ledger.tagUses()
   const tags = [...uses.names()]
     .sort()

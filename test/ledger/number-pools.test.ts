@@ -182,7 +182,7 @@ t.test('a deleted number pool releases its numbers, and its name is free', async
   t.match(world.rows.numbers()[0], { status: 'released', releasedMs: world.timeMs })
   t.equal(world.ledger.numberPool('a'), null)
   t.equal(world.ledger.numberFigures(1), null)
-  t.equal(world.ledger.deletionsWait(), false)
+  t.equal(world.ledger.hasPendingDeletions(), false)
   t.equal(world.poolFigures('b'), '5 1 4')
   t.equal(world.number(number('b')).value, 0, 'they are free at once')
   t.match(world.result(numberPool('a')), { pool: { id: 3 }, figures: { available: 8 } })

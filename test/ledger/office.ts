@@ -35,7 +35,7 @@ export function reserve(
 }
 
 /** Reserves a CIDR; write a single address as /32 or /128. */
-export function placed(
+export function reserveCidr(
   cidr: string,
   set: Partial<Command<'reservation.place'>> = {},
 ): Command<'reservation.place'> {
@@ -80,7 +80,7 @@ export function reservation(world: World, command: Command): Reservation {
 }
 
 /** Runs the command under another actor name, without a signed-in user. */
-export function as(world: World, actor: string, command: Command): Outcome {
+export function asActor(world: World, actor: string, command: Command): Outcome {
   const origin = { actor, clientAddress: null, userAgent: null }
   return world.apply(world.request(command, { origin }))
 }

@@ -3,7 +3,7 @@ import { readImage } from '../../src/store/image.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
-import { changeOf } from '../../src/store/tables/change-line.js'
+import { parseChangeLine } from '../../src/store/tables/change-line.js'
 import type { ChangeRaw } from '../../src/store/tables/change-rows.js'
 
 const CACHE_BYTES = 1 << 20
@@ -16,7 +16,7 @@ export function onSqlite() {
   const rows = new SqliteRows(db)
   const changes = () => {
     const select = db.prepare<[], ChangeRaw>('SELECT * FROM changes ORDER BY position')
-    return select.all().map(row => changeOf(row.line))
+    return select.all().map(row => parseChangeLine(row.line))
   }
   const image = () => {
     rows.state.appliedIndex += 1

@@ -14,7 +14,7 @@ import {
 import type { Country } from '../../src/ledger/regions/nouns.js'
 import { nextRegion } from '../../src/ledger/regions/region-queries.js'
 import { UndoList } from '../../src/ledger/undo-list.js'
-import { placed } from './office.js'
+import { reserveCidr } from './office.js'
 import { stepsToNextRegion } from './region-steps.js'
 import { allocate, network, World } from './world.js'
 
@@ -46,7 +46,7 @@ const cidr = fc.tuple(offset, length).map(([at, prefixLength]) => {
 const step = fc.oneof(
   { weight: 2, arbitrary: cidr.map(text => network(text)) },
   fc.constantFrom('10.0.0.0/8', '10.250.0.0/16').map(text => network(text)),
-  { weight: 2, arbitrary: cidr.map(text => placed(text)) },
+  { weight: 2, arbitrary: cidr.map(text => reserveCidr(text)) },
   fc
     .tuple(fc.integer({ min: 1, max: 6 }), offset)
     .map(([id, at]) => allocate(id, { ip: formatAddress(4, BASE + BigInt(at)) })),
@@ -84,7 +84,7 @@ t.test('the next region is the lowest empty site', async t => {
 t.test('reservations outside any network are read in pages', async t => {
   const world = new World()
   for (const site of SITES) {
-    world.result(placed(formatCidr({ family: 4, first: site, prefixLength: 24 })))
+    world.result(reserveCidr(formatCidr({ family: 4, first: site, prefixLength: 24 })))
   }
   let queryCount = 0
   const rows = {

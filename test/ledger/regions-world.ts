@@ -53,29 +53,34 @@ export function comment(resourceType: 'region' | 'host', resourceId: number, tex
 }
 
 /** Runs the command and returns the CIDR of the new region. */
-export function placeOf(world: World, command: Command): string {
+export function runForCidr(world: World, command: Command): string {
   return formatCidr(world.network(command))
 }
 
 /** Runs the command and returns the new hosts' addresses, in the order of the hostnames. */
-export function addressesOf(world: World, command: Command): string[] {
-  return hostsOf(world, command).map(({ family, first }) => formatAddress(family, first))
+export function runForAddresses(world: World, command: Command): string[] {
+  return runForHosts(world, command).map(({ family, first }) => formatAddress(family, first))
 }
 
-export function hostsOf(world: World, command: Command): readonly Allocation[] {
+export function runForHosts(world: World, command: Command): readonly Allocation[] {
   const result = world.result(command)
   if (result.type !== 'bulk') throw new Error(`a ${result.type} is no list of hosts`)
   return result.allocations
 }
 
-export function countryOf(world: World, command: Command): Country {
+export function runForCountry(world: World, command: Command): Country {
   const result = world.result(command)
   if (result.type !== 'country') throw new Error(`a ${result.type} is no country`)
   return result.country
 }
 
 /** Runs the command as a signed-in user. The user need not exist: region rules do not check roles. */
-export function regionBy(world: World, command: Command, userId: number, actor: string): Network {
+export function createRegionAs(
+  world: World,
+  command: Command,
+  userId: number,
+  actor: string,
+): Network {
   const origin = { actor, userId, clientAddress: null, userAgent: null }
   const outcome = world.apply(world.request(command, { origin }))
   if (!outcome.ok || outcome.result.type !== 'network') throw new Error('no region was made')

@@ -5,7 +5,15 @@ import t from 'tap'
 import type { AddressSpace } from '../../src/ledger/address-space/address-space.js'
 import { type Command, formatCidr, type Network } from '../../src/ledger/index.js'
 import { stepsToNextRegion } from './region-steps.js'
-import { hosts, hostsOf, placeOf, region, regionBy, retire, updateRegion } from './regions-world.js'
+import {
+  createRegionAs,
+  hosts,
+  region,
+  retire,
+  runForCidr,
+  runForHosts,
+  updateRegion,
+} from './regions-world.js'
 import {
   allocate,
   block,
@@ -56,9 +64,9 @@ t.test('a region is a network with region fields, which history records too', as
 
 t.test('the signed-in user is the creator, and the default owner', async t => {
   const world = new World()
-  const made = regionBy(world, region('10.1.0.0/24'), 7, 'bob')
+  const made = createRegionAs(world, region('10.1.0.0/24'), 7, 'bob')
   t.match(made.region, { owner: 'bob', createdBy: 7, createdByName: 'bob' })
-  const other = regionBy(world, region('10.1.1.0/24', { owner: 'ops' }), 7, 'bob')
+  const other = createRegionAs(world, region('10.1.1.0/24', { owner: 'ops' }), 7, 'bob')
   t.match(other.region, { owner: 'ops', createdByName: 'bob' })
 })
 
@@ -147,11 +155,11 @@ t.test('an update changes only the given fields, and may keep the name', async t
 t.test('a new region gets the lowest entirely free /24 of its country', async t => {
   const world = new World()
   t.equal(world.refusal(region('XX')).code, 'country-not-found')
-  t.equal(placeOf(world, region('US', { name: 'a' })), '10.1.0.0/24')
-  t.equal(placeOf(world, region('United States', { name: 'b' })), '10.1.1.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.0.0/24')
+  t.equal(runForCidr(world, region('United States', { name: 'b' })), '10.1.1.0/24')
   world.network('10.1.2.128/25')
   world.network('10.1.4.7/32')
-  t.equal(placeOf(world, region('US', { name: 'c' })), '10.1.3.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'c' })), '10.1.3.0/24')
   t.strictSame(world.ledger.regions().nextRegion('us'.toUpperCase()), {
     family: 4,
     first: 0x0a010500n,
@@ -159,10 +167,10 @@ t.test('a new region gets the lowest entirely free /24 of its country', async t 
   })
   world.network('10.1.0.0/16')
   const claim = world.allocation(allocate(world.ledger.network(6)?.id ?? 0, { ip: '10.1.5.9' }))
-  t.equal(placeOf(world, region('US', { name: 'd' })), '10.1.6.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'd' })), '10.1.6.0/24')
   world.result(release(claim.id))
-  t.equal(placeOf(world, region('US', { name: 'e' })), '10.1.5.0/24')
-  t.equal(placeOf(world, region('CA', { name: 'a' })), '10.32.0.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'e' })), '10.1.5.0/24')
+  t.equal(runForCidr(world, region('CA', { name: 'a' })), '10.32.0.0/24')
   t.equal(world.ledger.regions().nextRegion('XX'), null)
 })
 
@@ -176,31 +184,31 @@ t.test('the next region avoids gateways, holds and reservations of the parent ne
   world.result(release(claim.id))
   world.result(reserve('10.1.2.2'))
   world.allocation(allocate(held.id, { prefixLength: 25 }))
-  t.equal(placeOf(world, region('US', { name: 'a' })), '10.1.3.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.3.0/24')
   world.timeMs += HOUR_MS
   world.result(expire())
-  t.equal(placeOf(world, region('US', { name: 'b' })), '10.1.1.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'b' })), '10.1.1.0/24')
 })
 
 t.test('reserved ranges are skipped, whether or not a network contains them', async t => {
   const world = new World()
   const cidrs = ['10.1.0.0/23', '10.1.2.9/32', '10.1.4.0/24']
   for (const cidr of cidrs) world.result(place(cidr))
-  t.equal(placeOf(world, region('US', { name: 'a' })), '10.1.3.0/24')
-  t.equal(placeOf(world, region('US', { name: 'b' })), '10.1.5.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.3.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'b' })), '10.1.5.0/24')
   world.network('10.0.0.0/8')
-  t.equal(placeOf(world, region('US', { name: 'c' })), '10.1.6.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'c' })), '10.1.6.0/24')
   world.result({ type: 'reservation.cancel', id: 1, ifRevision: null, reason: null })
-  t.equal(placeOf(world, region('US', { name: 'd' })), '10.1.0.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'd' })), '10.1.0.0/24')
   t.equal(world.refusal(region('10.1.4.0/24')).code, 'reservation-in-the-way')
 })
 
 t.test('a region may include the first or last address of its parent network', async t => {
   const world = new World()
   world.network('10.1.0.0/23')
-  t.equal(placeOf(world, region('US', { name: 'a' })), '10.1.0.0/24')
-  t.equal(placeOf(world, region('US', { name: 'b' })), '10.1.1.0/24')
-  t.equal(placeOf(world, region('US', { name: 'c' })), '10.1.2.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.0.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'b' })), '10.1.1.0/24')
+  t.equal(runForCidr(world, region('US', { name: 'c' })), '10.1.2.0/24')
 })
 
 t.test('a full country is exhausted until one of its regions is retired', async t => {
@@ -215,7 +223,7 @@ t.test('a full country is exhausted until one of its regions is retired', async 
   })
   t.equal(world.ledger.regions().nextRegion('ZZ'), null)
   world.result(retire(17))
-  t.equal(placeOf(world, region('ZZ')), '10.250.16.0/24')
+  t.equal(runForCidr(world, region('ZZ')), '10.250.16.0/24')
 })
 
 t.test('finding the next region in a packed country takes one pass over its networks', async t => {
@@ -268,7 +276,7 @@ t.test('retiring a region with hosts or reservations needs cascade', async t => 
   const world = new World()
   world.network(region('10.5.0.0/24'))
   world.network('10.5.0.64/26')
-  hostsOf(world, hosts(1, ['a', 'b']))
+  runForHosts(world, hosts(1, ['a', 'b']))
   world.allocation(allocate(2, { count: 3 }))
   world.result(reserve('10.5.0.9'))
   const inUse = { code: 'network-in-use', id: 1, allocations: 3, reservations: 1 }
@@ -315,7 +323,7 @@ t.test('holds end normally after their region is retired; the reason is validate
   const world = new World()
   world.network(network('10.5.0.0/24', { holdHours: 1 }))
   world.network(region('10.5.0.0/24'))
-  hostsOf(world, hosts(1, ['a']))
+  runForHosts(world, hosts(1, ['a']))
   t.match(world.refusal(retire(1, true, 'x'.repeat(501))), { code: 'invalid', field: 'reason' })
   world.result(retire(1, true))
   world.timeMs += HOUR_MS
@@ -394,7 +402,7 @@ t.test('regions are the same after a restart', async t => {
   world.network(region('US', { name: 'a' }))
   world.network(region('IN', { name: 'a' }))
   world.network(region('US', { name: 'b' }))
-  hostsOf(world, hosts(1, ['x', 'y']))
+  runForHosts(world, hosts(1, ['x', 'y']))
   world.result(retire(3))
   const [before, after] = [world.ledger.regions(), world.reopened().regions()]
   t.strictSame([...after.regions()], [...before.regions()])

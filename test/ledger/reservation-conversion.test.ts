@@ -2,14 +2,14 @@
 // world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import {
-  as,
+  asActor,
   asUser,
   cancel,
   dismiss,
-  placed,
   refusalOf,
   reservation,
   reserve,
+  reserveCidr,
   toHost,
   toRegion,
 } from './office.js'
@@ -32,8 +32,8 @@ function actions(world: World) {
 
 t.test('a reserved /24 becomes a region, and reserved addresses in it move there', async t => {
   const world = withUsers()
-  t.ok(asUser(world, 2, placed('10.5.23.0/24', { reason: 'Lagos' })).ok)
-  t.ok(asUser(world, 2, placed('10.5.23.100/32')).ok)
+  t.ok(asUser(world, 2, reserveCidr('10.5.23.0/24', { reason: 'Lagos' })).ok)
+  t.ok(asUser(world, 2, reserveCidr('10.5.23.100/32')).ok)
   const outcome = asUser(world, 2, toRegion(1, { tags: ['a'] }))
   t.match(outcome, {
     ok: true,
@@ -68,8 +68,8 @@ t.test('a reserved /24 becomes a region, and reserved addresses in it move there
 t.test('inside a parent network, the whole reserved range passes to the new region', async t => {
   const world = new World()
   world.network('10.0.0.0/8')
-  world.result(placed('10.5.0.0/24'))
-  world.result(placed('10.5.0.7/32'))
+  world.result(reserveCidr('10.5.0.0/24'))
+  world.result(reserveCidr('10.5.0.7/32'))
   const region = { owner: 'ops', description: 'The north', name: 'Nord' }
   t.match(world.result(toRegion(1, region)), {
     network: { description: 'The north', region: { owner: 'ops', name: 'Nord', createdBy: null } },
@@ -88,7 +88,7 @@ t.test('inside a parent network, the whole reserved range passes to the new regi
 t.test('an address becomes a host of the network that contains it', async t => {
   const world = withUsers()
   world.network('10.0.0.0/24')
-  t.ok(asUser(world, 2, placed('10.0.0.7/32', { reason: 'the printer' })).ok)
+  t.ok(asUser(world, 2, reserveCidr('10.0.0.7/32', { reason: 'the printer' })).ok)
   const facts = { deviceType: 'printer' }
   const outcome = asUser(world, 2, toHost(1, 'Print-1', { facts, tags: ['b'] }))
   t.match(outcome, {
@@ -118,16 +118,16 @@ t.test('an address becomes a host of the network that contains it', async t => {
 
 t.test('a refused conversion to a host says what must be done first', async t => {
   const world = new World()
-  world.result(placed('10.5.23.100/32'))
+  world.result(reserveCidr('10.5.23.100/32'))
   t.strictSame(world.refusal(toHost(1)), { code: 'address-in-no-network', ip: '10.5.23.100' })
-  world.result(placed('10.5.23.0/24'))
+  world.result(reserveCidr('10.5.23.0/24'))
   const covered = { code: 'reservation-covered', id: 1, coveringId: 2, cidr: '10.5.23.0/24' }
   t.strictSame(world.refusal(toHost(1)), covered)
   world.network('10.0.0.0/8')
   t.strictSame(world.refusal(toHost(1)), covered)
   world.result(toRegion(2))
-  world.result(placed('10.5.23.101/32'))
-  world.result(placed('10.5.23.102/32'))
+  world.result(reserveCidr('10.5.23.101/32'))
+  world.result(reserveCidr('10.5.23.102/32'))
   world.result(toHost(1))
   const taken = { code: 'hostname-taken', hostname: 'web', regionId: 2, allocationId: 1 }
   t.strictSame(world.refusal(toHost(3, 'WEB')), taken)
@@ -140,7 +140,7 @@ t.test('a refused conversion to a host says what must be done first', async t =>
   const reserved = { code: 'region-reserved', id: 2, name: 'north' }
   t.strictSame(world.refusal(toHost(3, 'mail')), reserved)
   t.match(
-    reservation(world, placed('10.5.23.9/32')),
+    reservation(world, reserveCidr('10.5.23.9/32')),
     { networkId: 2 },
     'reserving is still allowed in a Reserved region',
   )
@@ -151,9 +151,9 @@ t.test('a refused conversion to a host says what must be done first', async t =>
 
 t.test('conversion validates like region creation; on refusal the reservation stays', async t => {
   const world = new World()
-  world.result(placed('10.5.1.0/24'))
-  world.result(placed('10.5.2.0/24'))
-  world.result(placed('10.5.2.0/32'))
+  world.result(reserveCidr('10.5.1.0/24'))
+  world.result(reserveCidr('10.5.2.0/24'))
+  world.result(reserveCidr('10.5.2.0/32'))
   world.result(toRegion(1))
   const taken = { code: 'region-name-taken', name: 'north', country: 'US', id: 1 }
   t.match(world.refusal(toRegion(2)), taken)
@@ -173,11 +173,11 @@ t.test('conversion validates like region creation; on refusal the reservation st
 t.test('converting to the wrong kind is refused with the field name', async t => {
   const world = new World()
   world.result({ type: 'vrf.create', name: 'lab', description: null })
-  world.result(placed('10.5.1.0/24'))
-  world.result(placed('10.5.2.9/32'))
-  world.result(placed('10.5.4.0/23'))
-  world.result(placed('192.168.1.0/24'))
-  world.result(placed('10.5.1.0/24', { vrf: 'lab' }))
+  world.result(reserveCidr('10.5.1.0/24'))
+  world.result(reserveCidr('10.5.2.9/32'))
+  world.result(reserveCidr('10.5.4.0/23'))
+  world.result(reserveCidr('192.168.1.0/24'))
+  world.result(reserveCidr('10.5.1.0/24', { vrf: 'lab' }))
   const region = { code: 'invalid', field: 'region_name' }
   const host = { code: 'invalid', field: 'hostname' }
   t.match(world.refusal(toHost(1)), { ...region, value: '' })
@@ -192,11 +192,11 @@ t.test('converting to the wrong kind is refused with the field name', async t =>
 t.test('only its holder converts it, once', async t => {
   const world = withUsers()
   world.network('10.0.0.0/24')
-  t.ok(asUser(world, 2, placed('10.0.0.7/32')).ok)
+  t.ok(asUser(world, 2, reserveCidr('10.0.0.7/32')).ok)
   const notFound = { code: 'reservation-not-found', id: 1 }
   t.strictSame(refusalOf(asUser(world, 1, toHost(1))), notFound, 'not even an admin')
   t.strictSame(refusalOf(asUser(world, 3, toHost(1))), notFound)
-  t.strictSame(refusalOf(as(world, 'ann', toHost(1))), notFound)
+  t.strictSame(refusalOf(asActor(world, 'ann', toHost(1))), notFound)
   t.strictSame(refusalOf(asUser(world, 2, toHost(9))), { ...notFound, id: 9 })
   const stale = { ...toHost(1), ifRevision: 1 }
   t.match(refusalOf(asUser(world, 2, stale)), { code: 'revision-mismatch', expected: 1 })
@@ -209,7 +209,7 @@ t.test('dismissing hides an ended reservation and keeps what it was converted to
   const world = withUsers()
   world.network('10.0.0.0/24')
   for (const last of [1, 2, 3, 4]) {
-    t.ok(asUser(world, 2, placed(`10.0.0.${last}/32`, { ttlMs: last === 2 ? 5 : null })).ok)
+    t.ok(asUser(world, 2, reserveCidr(`10.0.0.${last}/32`, { ttlMs: last === 2 ? 5 : null })).ok)
   }
   t.ok(asUser(world, 2, toHost(1)).ok)
   world.timeMs += 5
@@ -236,10 +236,10 @@ t.test('dismissing hides an ended reservation and keeps what it was converted to
 t.test('retiring a region with cascade cancels the reservations in it', async t => {
   const world = new World()
   world.network('10.0.0.0/8')
-  world.result(placed('10.5.1.0/24'))
+  world.result(reserveCidr('10.5.1.0/24'))
   world.result(toRegion(1))
-  world.result(placed('10.5.1.0/25'))
-  world.result(placed('10.5.1.5/32'))
+  world.result(reserveCidr('10.5.1.0/25'))
+  world.result(reserveCidr('10.5.1.5/32'))
   world.result(reserve('10.5.1.200'))
   const retire = { type: 'region.retire', id: 2, ifRevision: null, reason: 'gone' } as const
   t.match(world.refusal({ ...retire, cascade: false }), {
@@ -255,8 +255,8 @@ t.test('retiring a region with cascade cancels the reservations in it', async t 
 t.test('allocating a reserved address converts it, unless a reserved CIDR covers it', async t => {
   const world = new World()
   world.network(network('10.5.1.0/24'))
-  world.result(placed('10.5.1.5/32'))
-  world.result(placed('10.5.1.0/25'))
+  world.result(reserveCidr('10.5.1.5/32'))
+  world.result(reserveCidr('10.5.1.0/25'))
   const named = allocate(1, { ip: '10.5.1.5' })
   t.match(world.refusal(named), { code: 'reservation-covered', id: 1, coveringId: 2 })
   world.result(cancel(2))

@@ -2,7 +2,7 @@
 // world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { COMMAND_ROWS_MAX } from '../../src/ledger/index.js'
-import { as, asUser, cancel, refusalOf, reservation, reserve } from './office.js'
+import { asActor, asUser, cancel, refusalOf, reservation, reserve } from './office.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, pool, release, World } from './world.js'
 
 t.test(
@@ -59,7 +59,7 @@ t.test('only the holder can allocate a reserved address, by requesting it explic
   world.result(reserve('10.0.0.1'))
   t.equal(world.allocation(allocate(1)).first, 0x0a000002n, 'automatic allocation skips it')
   const taken = { code: 'address-taken', ip: '10.0.0.1', holder: { kind: 'reservation', id: 1 } }
-  t.match(refusalOf(as(world, 'bob', allocate(1, { ip: '10.0.0.1' }))), taken)
+  t.match(refusalOf(asActor(world, 'bob', allocate(1, { ip: '10.0.0.1' }))), taken)
   const allocation = world.allocation(allocate(1, { ip: '10.0.0.1' }))
   t.match(
     world.lastChanges().map(({ action, entityId }) => [action, entityId]),
@@ -85,7 +85,9 @@ t.test('a refused bulk command leaves the reservation active', async t => {
   t.match(world.refusal({ type: 'bulk', steps }), { code: 'step-refused', step: 1 })
   t.match(world.rows.reservation(1), { status: 'active', allocationId: null })
   t.equal(world.figures(1), '254 0 1 253')
-  t.match(refusalOf(as(world, 'bob', allocate(1, { ip: '10.0.0.1' }))), { code: 'address-taken' })
+  t.match(refusalOf(asActor(world, 'bob', allocate(1, { ip: '10.0.0.1' }))), {
+    code: 'address-taken',
+  })
 })
 
 t.test('only the holder or an admin can cancel a reservation', async t => {
@@ -100,7 +102,7 @@ t.test('only the holder or an admin can cancel a reservation', async t => {
   t.match(world.rows.reservation(1), { holder: 'ann', holderId: 2 })
   const notYours = { code: 'reservation-not-yours', id: 1, holder: 'ann' }
   t.strictSame(refusalOf(asUser(world, 3, cancel(1))), notYours)
-  t.strictSame(refusalOf(as(world, 'ann', cancel(1))), notYours, 'a name alone is not enough')
+  t.strictSame(refusalOf(asActor(world, 'ann', cancel(1))), notYours, 'a name alone is not enough')
   const mismatch = { code: 'revision-mismatch', expected: 1 }
   t.match(refusalOf(asUser(world, 2, cancel(1, null, 1))), mismatch)
   t.match(refusalOf(asUser(world, 2, cancel(1, 'x'.repeat(1001)))), { field: 'reason' })

@@ -1,4 +1,4 @@
-// Reservations of whole CIDRs (`placed` builds the command). One that no network contains "waits" until such a network
+// Reservations of whole CIDRs (`reserveCidr` builds the command). One that no network contains "waits" until such a network
 // is created. A network's edges are its first and last address.
 // world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
 // available'.
@@ -7,12 +7,12 @@ import { AddressSpace } from '../../src/ledger/address-space/address-space.js'
 import { COMMAND_ROWS_MAX, type Network } from '../../src/ledger/index.js'
 import { UndoList } from '../../src/ledger/undo-list.js'
 import {
-  as,
+  asActor,
   cancel,
-  placed,
   refusalOf,
   reservation,
   reserve,
+  reserveCidr,
   subnet,
   updateSubnet,
 } from './office.js'
@@ -32,7 +32,7 @@ import {
 t.test('a reserved CIDR occupies its range in the containing network, edges included', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
-  const made = reservation(world, placed('10.0.0.9/28', { reason: 'desk', ttlMs: HOUR_MS }))
+  const made = reservation(world, reserveCidr('10.0.0.9/28', { reason: 'desk', ttlMs: HOUR_MS }))
   t.match(made, { networkId: 1, first: 0x0a000000n, prefixLength: 28, status: 'active' })
   t.match(made, { expiresMs: world.timeMs + HOUR_MS, madeNetworkId: null, isHidden: false })
   t.strictSame(world.rows.reservation(1), made)
@@ -60,13 +60,13 @@ t.test('a reserved CIDR occupies its range in the containing network, edges incl
 t.test('a /32 is recorded in history like a plain address reservation', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
-  world.result(placed('10.0.0.5/32'))
+  world.result(reserveCidr('10.0.0.5/32'))
   const fields = Object.keys(world.lastChanges()[0]?.after ?? {})
   world.result(reserve('10.0.0.6'))
   t.strictSame(Object.keys(world.lastChanges()[0]?.after ?? {}), fields)
   t.notOk(fields.includes('cidr'))
   world.network('10.1.0.0/32')
-  t.match(reservation(world, placed('10.1.0.0/32')), { networkId: 2 }, 'a /32 network')
+  t.match(reservation(world, reserveCidr('10.1.0.0/32')), { networkId: 2 }, 'a /32 network')
 })
 
 t.test('a CIDR cannot be reserved over networks or addresses in use', async t => {
@@ -78,38 +78,50 @@ t.test('a CIDR cannot be reserved over networks or addresses in use', async t =>
   world.result(release(2))
   world.result(updateSubnet(1, { gateway: '10.0.4.1' }))
   world.result(reserve('10.0.5.9'))
-  world.result(placed('10.0.6.0/25'))
+  world.result(reserveCidr('10.0.6.0/25'))
   const holder = (kind: string, id: number, hostname: string | null) => ({ kind, id, hostname })
   const inTheWay = { code: 'network-in-the-way', networkId: 2, network: '10.0.1.0/26' }
   const cases = [
-    [placed('10.0.0.0/x'), { code: 'invalid', field: 'cidr' }],
-    [placed('10.0.9.0/24', { reason: 'x'.repeat(501) }), { code: 'invalid', field: 'reason' }],
-    [placed('10.0.9.0/24', { ttlMs: 0 }), { code: 'invalid', field: 'ttlMs' }],
-    [placed('10.0.9.0/24', { ttlMs: 1e18 }), { code: 'invalid', field: 'ttlMs' }],
-    [placed('10.0.9.0/24', { uid: '' }), { code: 'invalid', field: 'uid' }],
-    [placed('10.0.9.0/24', { vrf: 'x' }), { code: 'vrf-not-found' }],
-    [placed('10.0.0.0/16'), { code: 'network-in-the-way', networkId: 1 }],
-    [placed('10.0.1.0/26'), { ...inTheWay, cidr: '10.0.1.0/26' }],
-    [placed('10.0.1.0/24'), { ...inTheWay, cidr: '10.0.1.0/24' }],
-    [placed('10.0.0.0/8'), { code: 'network-in-the-way', network: '10.0.0.0/16' }],
+    [reserveCidr('10.0.0.0/x'), { code: 'invalid', field: 'cidr' }],
+    [reserveCidr('10.0.9.0/24', { reason: 'x'.repeat(501) }), { code: 'invalid', field: 'reason' }],
+    [reserveCidr('10.0.9.0/24', { ttlMs: 0 }), { code: 'invalid', field: 'ttlMs' }],
+    [reserveCidr('10.0.9.0/24', { ttlMs: 1e18 }), { code: 'invalid', field: 'ttlMs' }],
+    [reserveCidr('10.0.9.0/24', { uid: '' }), { code: 'invalid', field: 'uid' }],
+    [reserveCidr('10.0.9.0/24', { vrf: 'x' }), { code: 'vrf-not-found' }],
+    [reserveCidr('10.0.0.0/16'), { code: 'network-in-the-way', networkId: 1 }],
+    [reserveCidr('10.0.1.0/26'), { ...inTheWay, cidr: '10.0.1.0/26' }],
+    [reserveCidr('10.0.1.0/24'), { ...inTheWay, cidr: '10.0.1.0/24' }],
+    [reserveCidr('10.0.0.0/8'), { code: 'network-in-the-way', network: '10.0.0.0/16' }],
     [
-      placed('10.0.2.0/24'),
+      reserveCidr('10.0.2.0/24'),
       { code: 'range-taken', taken: '10.0.2.5', holder: holder('allocation', 1, 'h') },
     ],
-    [placed('10.0.3.0/24'), { taken: '10.0.3.5', holder: holder('hold', 2, null) }],
-    [placed('10.0.4.0/24'), { taken: '10.0.4.1', holder: holder('gateway', 1, null) }],
-    [placed('10.0.6.0/24'), { taken: '10.0.6.0/25', holder: holder('reservation', 2, 'alice') }],
-    [placed('10.0.6.0/25'), { taken: '10.0.6.0/25', holder: holder('reservation', 2, 'alice') }],
-    [placed('10.0.6.0/26'), { taken: '10.0.6.0/25', holder: holder('reservation', 2, 'alice') }],
-    [placed('10.0.0.0/32'), { code: 'address-not-usable' }],
-    [placed('10.0.2.5/32'), { code: 'address-taken', holder: holder('allocation', 1, 'h') }],
-    [placed('10.0.5.9/32'), { code: 'address-taken', holder: holder('reservation', 1, 'alice') }],
+    [reserveCidr('10.0.3.0/24'), { taken: '10.0.3.5', holder: holder('hold', 2, null) }],
+    [reserveCidr('10.0.4.0/24'), { taken: '10.0.4.1', holder: holder('gateway', 1, null) }],
+    [
+      reserveCidr('10.0.6.0/24'),
+      { taken: '10.0.6.0/25', holder: holder('reservation', 2, 'alice') },
+    ],
+    [
+      reserveCidr('10.0.6.0/25'),
+      { taken: '10.0.6.0/25', holder: holder('reservation', 2, 'alice') },
+    ],
+    [
+      reserveCidr('10.0.6.0/26'),
+      { taken: '10.0.6.0/25', holder: holder('reservation', 2, 'alice') },
+    ],
+    [reserveCidr('10.0.0.0/32'), { code: 'address-not-usable' }],
+    [reserveCidr('10.0.2.5/32'), { code: 'address-taken', holder: holder('allocation', 1, 'h') }],
+    [
+      reserveCidr('10.0.5.9/32'),
+      { code: 'address-taken', holder: holder('reservation', 1, 'alice') },
+    ],
   ] as const
   for (const [command, refusal] of cases) {
     t.match(world.refusal(command), refusal, `${command.cidr} ${JSON.stringify(refusal)}`)
     t.strictSame(world.lastChanges(), [])
   }
-  const bobs = refusalOf(as(world, 'bob', placed('10.0.5.0/24')))
+  const bobs = refusalOf(asActor(world, 'bob', reserveCidr('10.0.5.0/24')))
   t.match(bobs, { code: 'range-taken', taken: '10.0.5.9', holder: { hostname: 'alice' } })
 })
 
@@ -117,8 +129,8 @@ t.test('pool blocks and reserved CIDRs exclude each other', async t => {
   const world = new World()
   world.pool(pool('a', '10.0.0.0/28'))
   t.equal(world.block(block('a', 30)), '10.0.0.0/30')
-  t.match(world.refusal(placed('10.0.0.0/31')), { code: 'range-taken', taken: '10.0.0.0/30' })
-  world.result(placed('10.0.0.8/29'))
+  t.match(world.refusal(reserveCidr('10.0.0.0/31')), { code: 'range-taken', taken: '10.0.0.0/30' })
+  world.result(reserveCidr('10.0.0.8/29'))
   t.equal(world.block(block('a', 30)), '10.0.0.4/30')
   t.match(world.refusal(block('a', 32)), { code: 'pool-exhausted', free: '0' })
   t.equal(world.poolFigures('a'), '16 16 0')
@@ -129,7 +141,7 @@ t.test('pool blocks and reserved CIDRs exclude each other', async t => {
 t.test('the edges of a network that becomes a pool stay reserved', async t => {
   const world = new World()
   world.network('10.0.0.0/29')
-  world.result(placed('10.0.0.0/30'))
+  world.result(reserveCidr('10.0.0.0/30'))
   const before = [world.figures(1), world.ledger.freeRanges(1, 0n, 9)]
   const steps = [pool('a', '10.0.0.0/29'), allocate(99)]
   t.match(world.refusal({ type: 'transaction', steps }), { code: 'step-refused', step: 1 })
@@ -148,7 +160,7 @@ t.test('reserved edges stay reserved when the pool of a subnet is deleted', asyn
   const world = new World()
   world.network(subnet('10.0.0.0/29'))
   world.pool(pool('a', '10.0.0.0/29'))
-  world.result(placed('10.0.0.0/30'))
+  world.result(reserveCidr('10.0.0.0/30'))
   world.result({ type: 'pool.delete', name: 'a', ifRevision: null })
   t.equal(world.figures(1), '6 0 3 3')
   t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
@@ -162,7 +174,7 @@ for (const outerFirst of [true, false]) {
   t.test(`one holder can reserve an address and a CIDR around it, ${order}`, async t => {
     const world = new World()
     world.network('10.0.0.0/16')
-    const both = [placed('10.0.5.0/24'), placed('10.0.5.100/32')]
+    const both = [reserveCidr('10.0.5.0/24'), reserveCidr('10.0.5.100/32')]
     for (const command of outerFirst ? both : both.reverse()) world.result(command)
     const [range, address] = outerFirst ? [1, 2] : [2, 1]
     t.equal(world.figures(1), '65534 0 256 65278')
@@ -170,7 +182,7 @@ for (const outerFirst of [true, false]) {
     const covered = { code: 'reservation-covered', id: address, coveringId: range }
     const mine = world.refusal(allocate(1, { ip: '10.0.5.100' }))
     t.match(mine, { ...covered, cidr: '10.0.5.0/24' })
-    const others = refusalOf(as(world, 'bob', allocate(1, { ip: '10.0.5.100' })))
+    const others = refusalOf(asActor(world, 'bob', allocate(1, { ip: '10.0.5.100' })))
     t.match(others, { code: 'address-taken', holder: { kind: 'reservation', id: address } })
     const inside = world.refusal(allocate(1, { ip: '10.0.5.7' }))
     t.match(inside, { code: 'address-taken', ip: '10.0.5.7', holder: { id: range } })
@@ -184,12 +196,12 @@ for (const outerFirst of [true, false]) {
 t.test('nobody else can reserve inside or around a reservation', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
-  world.result(placed('10.0.5.0/24'))
-  world.result(placed('10.0.6.9/32'))
+  world.result(reserveCidr('10.0.5.0/24'))
+  world.result(reserveCidr('10.0.6.9/32'))
   const taken = { code: 'address-taken', ip: '10.0.5.100', holder: { hostname: 'alice' } }
-  t.match(refusalOf(as(world, 'bob', placed('10.0.5.100/32'))), taken)
-  t.match(refusalOf(as(world, 'bob', reserve('10.0.5.100'))), taken)
-  t.match(refusalOf(as(world, 'bob', placed('10.0.6.0/24'))), { code: 'range-taken' })
+  t.match(refusalOf(asActor(world, 'bob', reserveCidr('10.0.5.100/32'))), taken)
+  t.match(refusalOf(asActor(world, 'bob', reserve('10.0.5.100'))), taken)
+  t.match(refusalOf(asActor(world, 'bob', reserveCidr('10.0.6.0/24'))), { code: 'range-taken' })
   t.match(reservation(world, reserve('10.0.5.100')), { networkId: 1 }, 'its holder can')
   t.equal(world.figures(1), '65534 0 257 65277')
 })
@@ -197,7 +209,8 @@ t.test('nobody else can reserve inside or around a reservation', async t => {
 t.test('a refused transaction rolls back the move of reservations to a new network', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
-  for (const cidr of ['10.0.5.0/24', '10.0.5.100/32', '10.0.6.1/32']) world.result(placed(cidr))
+  for (const cidr of ['10.0.5.0/24', '10.0.5.100/32', '10.0.6.1/32'])
+    world.result(reserveCidr(cidr))
   const facts = { vrf: 'default', description: null, tags: [], holdHours: 0 }
   const around = { type: 'network.create', place: { cidr: '10.0.4.0/22' }, ...facts } as const
   const before = [world.figures(1), world.ledger.freeRanges(1, 0n, 99)]
@@ -215,8 +228,8 @@ t.test('a refused transaction rolls back the move of reservations to a new netwo
 t.test('no network, subnet, pool or region can be created within a reserved CIDR', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
-  world.result(placed('10.0.5.0/24', { reason: 'mine' }))
-  world.result(placed('10.9.5.0/24'))
+  world.result(reserveCidr('10.0.5.0/24', { reason: 'mine' }))
+  world.result(reserveCidr('10.9.5.0/24'))
   const facts = { name: 'north', owner: null, description: null, tags: [] }
   const region = (cidr: string) =>
     ({ type: 'region.create', place: { cidr }, region: facts }) as const
@@ -240,18 +253,18 @@ t.test('no network, subnet, pool or region can be created within a reserved CIDR
 
 t.test('a reservation outside all networks moves into a network created later', async t => {
   const world = new World()
-  const range = reservation(world, placed('10.0.5.0/24'))
+  const range = reservation(world, reserveCidr('10.0.5.0/24'))
   t.match(range, { networkId: null })
   t.equal(world.lastChanges()[0]?.after?.network_id, null)
   t.match(
-    reservation(world, placed('10.0.5.100/32')),
+    reservation(world, reserveCidr('10.0.5.100/32')),
     { networkId: null },
     'an address inside it, by the same holder',
   )
-  const bobs = refusalOf(as(world, 'bob', placed('10.0.5.101/32')))
+  const bobs = refusalOf(asActor(world, 'bob', reserveCidr('10.0.5.101/32')))
   t.match(bobs, { code: 'address-taken', ip: '10.0.5.101', holder: { id: 1 } })
-  t.match(world.refusal(placed('10.0.5.100/32')), { code: 'address-taken', holder: { id: 2 } })
-  t.match(world.refusal(placed('10.0.4.0/23')), { code: 'range-taken', taken: '10.0.5.0/24' })
+  t.match(world.refusal(reserveCidr('10.0.5.100/32')), { code: 'address-taken', holder: { id: 2 } })
+  t.match(world.refusal(reserveCidr('10.0.4.0/23')), { code: 'range-taken', taken: '10.0.5.0/24' })
   t.match(world.refusal(reserve('10.0.5.1')), { code: 'address-in-no-network' })
   t.strictSame([...world.rows.image().reservations()], [])
   world.ledger = world.reopened()
@@ -275,8 +288,8 @@ t.test('a reservation outside all networks moves into a network created later', 
 
 t.test('a waiting reservation expires or is cancelled like any other', async t => {
   const world = new World()
-  world.result(placed('2001:db8::/48', { ttlMs: HOUR_MS }))
-  world.result(placed('2001:db8:0:1::/128'))
+  world.result(reserveCidr('2001:db8::/48', { ttlMs: HOUR_MS }))
+  world.result(reserveCidr('2001:db8:0:1::/128'))
   world.timeMs += HOUR_MS
   t.match(world.result(expire()), { rows: 1 })
   t.match(world.rows.reservation(1), { status: 'expired', networkId: null })
@@ -287,13 +300,13 @@ t.test('a waiting reservation expires or is cancelled like any other', async t =
 
 t.test('a waiting reservation can prevent a new network or gateway', async t => {
   const world = new World()
-  world.result(placed('10.0.0.128/32'))
+  world.result(reserveCidr('10.0.0.128/32'))
   const inTheWay = { code: 'reservation-in-the-way', reservationId: 1, ip: '10.0.0.128' }
   t.match(world.refusal(network('10.0.0.128/26')), inTheWay)
   t.match(world.refusal(network('10.0.0.128/32')), inTheWay)
   const taken = { code: 'address-taken', ip: '10.0.0.128', holder: { kind: 'reservation', id: 1 } }
   t.match(world.refusal(subnet('10.0.0.0/24', { gateway: '10.0.0.128' })), taken)
-  world.result(placed('10.0.0.0/30'))
+  world.result(reserveCidr('10.0.0.0/30'))
   const covered = { code: 'address-taken', ip: '10.0.0.2', holder: { id: 2 } }
   t.match(world.refusal(subnet('10.0.0.0/24', { gateway: '10.0.0.2' })), covered)
   world.network('10.0.0.0/24')
@@ -303,8 +316,8 @@ t.test('a waiting reservation can prevent a new network or gateway', async t => 
 t.test('reservations are per VRF, and prevent deletion of their VRF', async t => {
   const world = new World()
   world.result({ type: 'vrf.create', name: 'lab', description: null })
-  world.result(placed('10.0.5.0/24', { vrf: 'lab' }))
-  world.result(placed('2001:db8::/64', { vrf: 'lab' }))
+  world.result(reserveCidr('10.0.5.0/24', { vrf: 'lab' }))
+  world.result(reserveCidr('2001:db8::/64', { vrf: 'lab' }))
   world.network('10.0.5.0/24')
   const remove = { type: 'vrf.delete', id: 2, ifRevision: null } as const
   const inUse = { code: 'vrf-in-use', id: 2, networks: 0, reservations: 2 }
@@ -316,14 +329,14 @@ t.test('reservations are per VRF, and prevent deletion of their VRF', async t =>
 t.test('a CIDR that covers too many reserved addresses is refused', async t => {
   const world = new World()
   for (let count = 0; count <= COMMAND_ROWS_MAX; count += 1) {
-    world.result(placed(`2001:db8::${count.toString(16)}/128`))
+    world.result(reserveCidr(`2001:db8::${count.toString(16)}/128`))
   }
   const tooMany = { code: 'too-many-rows', rows: COMMAND_ROWS_MAX + 1, rowsMax: COMMAND_ROWS_MAX }
-  t.strictSame(world.refusal(placed('2001:db8::/64')), tooMany)
+  t.strictSame(world.refusal(reserveCidr('2001:db8::/64')), tooMany)
   t.strictSame(world.refusal(network('2001:db8::/32')), tooMany, 'so is a network')
   world.result(cancel(1))
-  world.result(placed('2001:db8::/64'))
-  world.result(placed('2001:db8::ffff/128'))
+  world.result(reserveCidr('2001:db8::/64'))
+  world.result(reserveCidr('2001:db8::ffff/128'))
   world.result(cancel(2))
   world.result(cancel(COMMAND_ROWS_MAX + 2))
   t.match(world.rows.reservation(COMMAND_ROWS_MAX + 3), { status: 'active' })
@@ -332,9 +345,9 @@ t.test('a CIDR that covers too many reserved addresses is refused', async t => {
 t.test('cancelling a CIDR frees it, except for addresses reserved inside it', async t => {
   const world = new World()
   world.network('2001:db8::/32')
-  world.result(placed('2001:db8::/64'))
+  world.result(reserveCidr('2001:db8::/64'))
   for (let count = 0; count < 2500; count += 1) {
-    world.result(placed(`2001:db8::1:${(2 * count).toString(16)}/128`))
+    world.result(reserveCidr(`2001:db8::1:${(2 * count).toString(16)}/128`))
   }
   t.equal(world.ledger.figures(1)?.reserved, (1n << 64n) - 1n)
   world.result(cancel(1))

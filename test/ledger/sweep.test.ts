@@ -48,7 +48,7 @@ t.test('a deletion releases 900 blocks; the rest appear released at once', async
   world.result(deletePool('a'))
   t.equal(world.lastChanges().length, 902)
   t.equal(liveBlockCount(world), 100)
-  t.equal(world.ledger.deletionsWait(), true)
+  t.equal(world.ledger.hasPendingDeletions(), true)
   t.equal(world.figures(1), '16777213 0 0 16777213')
   t.equal(world.parent(inside.id), 1)
   t.strictSame(world.refusal(release(1000)), {
@@ -83,7 +83,7 @@ t.test('a deletion releases 900 blocks; the rest appear released at once', async
   t.strictSame(world.result(sweep(40)), slice(1, false))
   t.strictSame(world.lastChanges(), [])
   t.equal(liveBlockCount(world), 0)
-  t.equal(world.ledger.deletionsWait(), false)
+  t.equal(world.ledger.hasPendingDeletions(), false)
   t.strictSame(world.rows.deletions(9), [])
   t.strictSame(world.result(sweep()), slice(0, false))
   t.equal(
@@ -100,7 +100,7 @@ t.test('exactly 900 allocations leave nothing to sweep', async t => {
   allocateNumbers(world, 'n', 900)
   world.result(deletePool('a'))
   world.result(deleteNumberPool('n'))
-  t.equal(world.ledger.deletionsWait(), false)
+  t.equal(world.ledger.hasPendingDeletions(), false)
   t.strictSame(world.rows.deletions(9), [])
 })
 

@@ -1,26 +1,30 @@
 // Deterministic UUIDs: derived from a namespace (the cluster's UUID), a resource type and a numeric id.
 import t from 'tap'
-import { deliveryUuid, idIn, uuidIn } from '../../src/lib/index.js'
+import { deliveryUuid, idFromUuid, uuidFromId } from '../../src/lib/index.js'
 
 const NAMESPACE = '0b0e6e0a-9d5c-4f0e-8a70-111111111111'
 const UUID_V8 = /^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/
 
 t.test('an id converts to a UUID and back', async t => {
   for (const id of [1, 254, 65_536, 2 ** 32, 2 ** 48 - 1]) {
-    const uuid = uuidIn(NAMESPACE, 'region', id)
+    const uuid = uuidFromId(NAMESPACE, 'region', id)
     t.match(uuid, UUID_V8)
-    t.equal(idIn(NAMESPACE, 'region', uuid), id)
-    t.equal(idIn(NAMESPACE, 'region', uuid.toUpperCase()), id)
+    t.equal(idFromUuid(NAMESPACE, 'region', uuid), id)
+    t.equal(idFromUuid(NAMESPACE, 'region', uuid.toUpperCase()), id)
   }
 })
 
 t.test('a UUID of another type or cluster, or an arbitrary one, gives no id', async t => {
-  const uuid = uuidIn(NAMESPACE, 'region', 7)
-  t.equal(idIn(NAMESPACE, 'host', uuid), null)
-  t.equal(idIn('another', 'region', uuid), null)
+  const uuid = uuidFromId(NAMESPACE, 'region', 7)
+  t.equal(idFromUuid(NAMESPACE, 'host', uuid), null)
+  t.equal(idFromUuid('another', 'region', uuid), null)
   for (const text of ['', '7', uuid.slice(1), '770e8400-e29b-41d4-a716-446655440002', `${uuid} `])
-    t.equal(idIn(NAMESPACE, 'region', text), null, text)
-  t.equal(idIn(NAMESPACE, 'region', uuidIn(NAMESPACE, 'region', 0)), null, '0 is not a valid id')
+    t.equal(idFromUuid(NAMESPACE, 'region', text), null, text)
+  t.equal(
+    idFromUuid(NAMESPACE, 'region', uuidFromId(NAMESPACE, 'region', 0)),
+    null,
+    '0 is not a valid id',
+  )
 })
 
 t.test('a delivery UUID depends only on the cluster, webhook and event position', async t => {

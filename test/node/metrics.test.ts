@@ -117,7 +117,7 @@ t.test('the Raft driver reports snapshot progress on both sender and receiver', 
   t.ok(bytesTotal > 10_000, `the size is known: ${bytesTotal}`)
   await cluster.clock.runUntil(() => leader.driver.snapshotsUnderWay().sending.length === 0)
   await cluster.clock.runUntil(() => away.driver.snapshotsUnderWay().receiving === null)
-  await cluster.level()
+  await cluster.waitUntilCaughtUp()
 })
 
 t.test('every metric in docs/metrics.md exists, and every metric has a help text', async t => {

@@ -34,7 +34,7 @@ t.test(
     await cluster.applied('goes on', cluster.followersOf(hung))
     t.notOk(hung.state.texts.includes('only on the others'), 'not applied without its own disk')
 
-    hung.disk.answer()
+    hung.disk.stopHanging()
     await cluster.applied('goes on')
     t.match(hung.driver.status(), { diskStalled: false, diskWaitMs: 0 })
     t.ok(hung.logged('the log disk is responding again'))
@@ -63,7 +63,7 @@ t.test('a follower whose disk hangs does not campaign when its leader is gone', 
   await cluster.clock.run(5_000)
   t.notOk(sent.includes('vote'), 'it asks nobody for a vote')
   t.equal(other.driver.status().role === 'leader', false, 'one of three is no quorum')
-  hung.disk.answer()
+  hung.disk.stopHanging()
   await cluster.leader(term)
 })
 
@@ -74,7 +74,7 @@ t.test('leadership stays where nobody else could be elected', async t => {
   await cluster.clock.run(5_000)
   t.match(leader.driver.status(), { role: 'leader', diskStalled: true })
   t.ok((await cluster.outcome(leader.readIndex(1_000))) > 0, 'it still answers reads')
-  for (const node of cluster.nodes) node.disk.answer()
+  for (const node of cluster.nodes) node.disk.stopHanging()
   await cluster.applied('waits for all disks')
 
   const [down, other] = cluster.followersOf(leader)
@@ -84,7 +84,7 @@ t.test('leadership stays where nobody else could be elected', async t => {
   leader.propose('of one disk')
   await cluster.clock.run(5_000)
   t.match(leader.driver.status(), { role: 'leader', diskStalled: true })
-  leader.disk.answer()
+  leader.disk.stopHanging()
   await cluster.applied('of one disk', [leader, other])
 })
 
@@ -122,6 +122,6 @@ t.test('a hanging compaction also counts as a disk stall', async t => {
   leader.propose('behind the cut')
   await cluster.clock.run(1_000)
   t.equal(follower.counts.diskStalls, 1)
-  follower.disk.answer()
+  follower.disk.stopHanging()
   await cluster.applied('behind the cut')
 })

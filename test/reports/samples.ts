@@ -67,13 +67,13 @@ export function rowsOf(count: number, description: string): Row[] {
   ])
 }
 
-export type Made = { readonly file: Buffer; readonly outcome: PdfOutcome }
+export type RenderedPdf = { readonly file: Buffer; readonly outcome: PdfOutcome }
 
-export async function made(
+export async function renderPdf(
   document: ReportDocument,
   rows: readonly Row[],
   fontPath: string | null,
-): Promise<Made> {
+): Promise<RenderedPdf> {
   const pieces: Uint8Array[] = []
   let outcome: PdfOutcome | null = null
   const request = {

@@ -107,8 +107,9 @@ export class Simulation {
     if (world.leaderNow() === undefined) unmet.push('the healed cluster has no leader')
     const clients = [...this.#clients, ...this.#roamers, this.#administrator]
     if (clients.some(client => !client.isIdle)) unmet.push('a client was never answered')
-    if (!world.wishesAreTrue()) unmet.push('the healed cluster has not the members that it shall')
-    if (!world.isLevel()) unmet.push('the healed nodes are not level')
+    if (!world.membershipIsSettled())
+      unmet.push('the healed cluster has not the members that it shall')
+    if (!world.allCaughtUp()) unmet.push('the healed nodes are not level')
     for (const { nodeId, gateway } of world.members())
       if (gateway.pendingCount() !== 0) unmet.push(`node ${nodeId} still waits for an outcome`)
     const leader = world.leaderNow()
@@ -180,7 +181,7 @@ export class Simulation {
     const dice = random()
     const level = dice < 0.6 ? 'linearizable' : dice < 0.8 ? 'weak' : 'none'
     // Sometimes require the highest revision seen so far, as a read-your-writes client does.
-    const minRevision = random() < 0.3 ? observer.history.shown : 0
+    const minRevision = random() < 0.3 ? observer.history.highestSeen : 0
     watch(this.#readAndRecord(node, level, minRevision))
   }
 

@@ -12,7 +12,7 @@ import {
   EntryMaker,
   genesis,
   membership,
-  never,
+  neverAborted,
   openStore,
   releaseAllocation,
   START_MS,
@@ -60,7 +60,7 @@ function batches(entries: readonly ApplyEntry[], size: number): ApplyEntry[][] {
 async function summary(store: Store) {
   const { index, term, timeMs, membership } = store.applied
   const { reads, scans } = store
-  const stateHash = await scans.stateHash(never)
+  const stateHash = await scans.stateHash(neverAborted)
   return {
     applied: { index, term, timeMs, membership },
     stateHash,
@@ -131,7 +131,10 @@ t.test('different entry times give a different state hash', async t => {
   const [one, two] = [await openStore(t, ':memory:'), await openStore(t, ':memory:')]
   one.apply(entries)
   two.apply(entries.map(entry => ({ ...entry, timeMs: entry.timeMs + 1 })))
-  const [first, second] = [await one.scans.stateHash(never), await two.scans.stateHash(never)]
+  const [first, second] = [
+    await one.scans.stateHash(neverAborted),
+    await two.scans.stateHash(neverAborted),
+  ]
   t.equal(first.appliedIndex, second.appliedIndex)
   t.not(first.hash, second.hash)
 })

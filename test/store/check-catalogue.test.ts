@@ -4,7 +4,7 @@ import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { checkAfter, stateAfter } from './damaged-state.js'
-import { genesis, never, openStore } from './support.js'
+import { genesis, neverAborted, openStore } from './support.js'
 
 const field = (fieldName: string, fieldOptions: readonly string[] | null): Command => ({
   type: 'custom-field.create',
@@ -42,7 +42,7 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   const report = checkState(directory)
   t.strictSame(report.findings, [])
   const store = await openStore(t, directory)
-  t.equal((await store.scans.stateHash(never)).hash, report.stateHash)
+  t.equal((await store.scans.stateHash(neverAborted)).hash, report.stateHash)
   const catalogue = store.reads.catalogue()
   t.match(catalogue.tags(), [
     { id: 1, name: 'production', color: '#ff0000', description: '生产环境' },

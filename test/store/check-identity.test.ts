@@ -4,7 +4,7 @@ import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { checkAfter, stateAfter } from './damaged-state.js'
-import { genesis, never, openStore, START_MS } from './support.js'
+import { genesis, neverAborted, openStore, START_MS } from './support.js'
 
 const TTL_MS = 3_600_000
 
@@ -49,7 +49,7 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   const report = checkState(directory)
   t.strictSame(report.findings, [])
   const store = await openStore(t, directory)
-  t.equal((await store.scans.stateHash(never)).hash, report.stateHash)
+  t.equal((await store.scans.stateHash(neverAborted)).hash, report.stateHash)
   const identities = store.reads.identities()
   t.match(identities.users(), [
     { id: 1, username: 'admin', role: 'admin', passwordHash: 'hash-1' },

@@ -3,17 +3,17 @@
 import t, { type Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
 import { checkAfter, stateAfter } from './damaged-state.js'
-import { officeCommands, review } from './office.js'
+import { review, sampleCommands } from './office.js'
 import {
   createAllocation,
   EntryMaker,
-  never,
+  neverAborted,
   openStore,
   releaseAllocation,
   START_MS,
 } from './support.js'
 
-const makeState = (t: Test) => stateAfter(t, officeCommands)
+const makeState = (t: Test) => stateAfter(t, sampleCommands)
 
 t.test('a sound state passes, and is the same after a reopen', async t => {
   const directory = await makeState(t)
@@ -21,7 +21,7 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   t.strictSame(report.findings, [])
   t.match(report.verified, { networks: 3, allocations: 5, reservations: 4, alerts: 2 })
   const store = await openStore(t, directory)
-  t.equal((await store.scans.stateHash(never)).hash, report.stateHash)
+  t.equal((await store.scans.stateHash(neverAborted)).hash, report.stateHash)
   const { reads } = store
   t.match(reads.network(1)?.subnet, {
     gateway: 0x0a000001n,

@@ -2,7 +2,7 @@
 // record of revision 4).
 import t, { type Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
-import { type Damage, findsDamage } from './damaged-state.js'
+import { assertDamageFound, type Damage } from './damaged-state.js'
 import {
   allocateBlock,
   allocateNumber,
@@ -85,7 +85,7 @@ t.test('allocations of a deleted pool are not reported, before or after the swee
     entries.command(createNumberPool('asns')),
     entries.command(allocateNumber('asns')),
   ])
-  t.equal(store.reads.deletionsWait(), true)
+  t.equal(store.reads.hasPendingDeletions(), true)
   await store.close()
   const beforeSweep = checkState(directory)
   t.strictSame(beforeSweep.findings, [])
@@ -93,7 +93,7 @@ t.test('allocations of a deleted pool are not reported, before or after the swee
 
   const again = await openStore(t, directory)
   again.apply([new EntryMaker(again.appliedIndex(), 3).command({ type: 'sweep', rowsMax: 999 })])
-  t.equal(again.reads.deletionsWait(), false)
+  t.equal(again.reads.hasPendingDeletions(), false)
   await again.close()
   t.strictSame(checkState(directory).findings, [])
 })
@@ -243,5 +243,5 @@ const damages: readonly Damage[] = [
 
 t.test('each kind of corruption is reported', async t => {
   const sound = await makeState(t)
-  for (const damage of damages) findsDamage(t, sound, damage)
+  for (const damage of damages) assertDamageFound(t, sound, damage)
 })

@@ -9,12 +9,12 @@ import {
   readOfflineState,
   refoundState,
 } from '../../src/store/index.js'
-import { findsDamage, STATE_FILE, stateAfter } from './damaged-state.js'
+import { assertDamageFound, STATE_FILE, stateAfter } from './damaged-state.js'
 import {
   createAllocation,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   temporaryDirectory,
 } from './support.js'
@@ -64,7 +64,7 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   t.strictSame(report.findings, [])
   t.match(report.verified, { networks: 2, allocations: 2, countries: 14, comments: 3 })
   const store = await openStore(t, directory)
-  t.equal((await store.scans.stateHash(never)).hash, report.stateHash)
+  t.equal((await store.scans.stateHash(neverAborted)).hash, report.stateHash)
   const { reads } = store
   const { regions } = reads
   t.match(reads.network(1)?.region, { name: 'Prod', owner: 'ops', status: 'Active' })
@@ -140,7 +140,7 @@ t.test('an edited row is reported', async t => {
       /details that cannot be read/,
     ],
   ]
-  for (const [sql, area, message] of edits) findsDamage(t, sound, { sql, area, message })
+  for (const [sql, area, message] of edits) assertDamageFound(t, sound, { sql, area, message })
 })
 
 t.test('a cluster restored twice keeps its original UUID namespace', async t => {

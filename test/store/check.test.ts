@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
 import { goldenLogs, readGoldenLog } from '../support/golden-log.js'
-import { type Damage, findsDamage, STATE_FILE } from './damaged-state.js'
+import { assertDamageFound, type Damage, STATE_FILE } from './damaged-state.js'
 import {
   createAllocation,
   createNetwork,
@@ -214,7 +214,7 @@ const damages: readonly Damage[] = [
 
 t.test('each kind of corruption is reported', async t => {
   const sound = await makeState(t)
-  for (const damage of damages) findsDamage(t, sound, damage)
+  for (const damage of damages) assertDamageFound(t, sound, damage)
 })
 
 t.test('a file that is not a database is reported', async t => {

@@ -10,7 +10,7 @@ import {
   createNetwork,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   temporaryDirectory,
 } from './support.js'
@@ -54,7 +54,10 @@ t.test('the database file alone holds everything that was checkpointed', async t
   const withoutWal = await openStore(t, copy)
   t.ok(withoutWal.appliedIndex() >= durable)
   withoutWal.apply(entries)
-  t.strictSame(await withoutWal.scans.stateHash(never), await store.scans.stateHash(never))
+  t.strictSame(
+    await withoutWal.scans.stateHash(neverAborted),
+    await store.scans.stateHash(neverAborted),
+  )
 })
 
 t.test('a few entries become durable in the WAL, without writing the database file', async t => {
@@ -75,7 +78,7 @@ t.test('a scan that blocks the WAL checkpoint does not block the durable index',
   const entries = sampleEntries(700)
   store.apply(entries.slice(0, 600))
   const filter = { networkId: null, ended: false }
-  const scan = store.scans.allocations(filter, never)[Symbol.asyncIterator]()
+  const scan = store.scans.allocations(filter, neverAborted)[Symbol.asyncIterator]()
   await scan.next()
   store.apply(entries.slice(600))
   await store.checkpoint()
@@ -111,12 +114,12 @@ t.test('scans that waited for the reset of a large WAL resume', async t => {
   const entries = sampleEntries(700)
   store.apply(entries.slice(0, 600))
   const filter = { networkId: null, ended: false }
-  const scan = store.scans.allocations(filter, never)[Symbol.asyncIterator]()
+  const scan = store.scans.allocations(filter, neverAborted)[Symbol.asyncIterator]()
   await scan.next()
   store.apply(entries.slice(600))
   await store.checkpoint()
   let isHashDone = false
-  const waiting = store.scans.stateHash(never).then(() => {
+  const waiting = store.scans.stateHash(neverAborted).then(() => {
     isHashDone = true
   })
   await store.checkpoint()

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { type Change, type Command, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
-import { changeOf, lineOf } from '../../src/store/tables/change-line.js'
+import { lineOf, parseChangeLine } from '../../src/store/tables/change-line.js'
 import { changeRow } from '../support/ledger-rows-samples.js'
 
 t.test('host details round-trip, and need command version 6', async t => {
@@ -52,8 +52,8 @@ t.test('a history record appends its region id after the user id, only if it has
   for (const [what, fields, row] of rows) {
     const line = lineOf(row)
     t.equal(JSON.parse(line).length, fields, what)
-    t.strictSame(changeOf(line), row, what)
+    t.strictSame(parseChangeLine(line), row, what)
   }
   t.equal(JSON.parse(lineOf({ ...change, regionId: 4 }))[11], null)
-  t.throws(() => changeOf(JSON.stringify([...Array(14)])), /11 to 13 fields/)
+  t.throws(() => parseChangeLine(JSON.stringify([...Array(14)])), /11 to 13 fields/)
 })

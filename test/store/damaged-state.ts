@@ -39,7 +39,7 @@ export type Damage = {
 }
 
 /** Asserts that, after the SQL, the check reports a matching finding in the given area. */
-export function findsDamage(t: Test, sound: string, { sql, area, message }: Damage): void {
+export function assertDamageFound(t: Test, sound: string, { sql, area, message }: Damage): void {
   const { ok, findings } = checkAfter(t, sound, sql)
   t.equal(ok, false, sql)
   const found = findings.some(finding => finding.area === area && message.test(finding.message))

@@ -6,7 +6,7 @@ import t from 'tap'
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { goldenLogs, readGoldenLog, replayGoldenLog } from '../support/golden-log.js'
-import { never, openStore, temporaryDirectory } from './support.js'
+import { neverAborted, openStore, temporaryDirectory } from './support.js'
 
 for (const number of goldenLogs) {
   const { expected, entries } = readGoldenLog(number)
@@ -42,7 +42,7 @@ for (const number of goldenLogs) {
       await store.close()
     }
     const store = await openStore(t, directory)
-    const { hash } = await store.scans.stateHash(never)
+    const { hash } = await store.scans.stateHash(neverAborted)
     t.equal(hash, expected.stateHash)
   })
 }

@@ -7,7 +7,13 @@ import { checkState } from '../../src/store/index.js'
 import { migrate, SCHEMA_VERSION } from '../../src/store/migrations/index.js'
 import { type Database, openDatabase } from '../../src/store/open.js'
 import { readGoldenLog } from '../support/golden-log.js'
-import { createNetwork, EntryMaker, never, openStore, temporaryDirectory } from './support.js'
+import {
+  createNetwork,
+  EntryMaker,
+  neverAborted,
+  openStore,
+  temporaryDirectory,
+} from './support.js'
 
 const FILE = join('state', '0-0', 'state.db')
 
@@ -62,8 +68,8 @@ for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
     const directory = makeState(t, schema)
     const fresh = contentOf(join(directory, FILE))
     const store = await openStore(t, directory)
-    const hash = await store.scans.stateHash(never)
-    const kept = store.reads.kept()
+    const hash = await store.scans.stateHash(neverAborted)
+    const kept = store.reads.retentionStats()
     await store.close()
 
     const older = join(temporaryDirectory(t), 'older.db')
@@ -74,8 +80,8 @@ for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
     copyFileSync(older, join(directory, FILE))
     t.throws(() => checkState(directory), /start the daemon once, then check/)
     const again = await openStore(t, directory)
-    t.strictSame(await again.scans.stateHash(never), hash)
-    t.strictSame(again.reads.kept(), kept)
+    t.strictSame(await again.scans.stateHash(neverAborted), hash)
+    t.strictSame(again.reads.retentionStats(), kept)
     await again.close()
     t.strictSame(contentOf(join(directory, FILE)), fresh)
     t.strictSame(checkState(directory).findings, [])
@@ -85,7 +91,7 @@ for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
     reopened.apply([
       new EntryMaker(reopened.appliedIndex(), 99).command(createNetwork('172.16.0.0/12')),
     ])
-    t.equal(reopened.reads.kept().changes.count, count + 1)
+    t.equal(reopened.reads.retentionStats().changes.count, count + 1)
   })
 }
 

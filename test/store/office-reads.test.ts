@@ -7,7 +7,7 @@ import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { allocationRow, detailsOf, ended } from '../support/ledger-rows-samples.js'
-import { officeCommands, reserve, review, update } from './office.js'
+import { reserve, review, sampleCommands, update } from './office.js'
 import { createAllocation, EntryMaker, openStore, releaseAllocation, START_MS } from './support.js'
 
 const DAY_MS = 86_400_000
@@ -16,7 +16,7 @@ const NET = 0x0a000000n
 async function sampleStore(t: Parameters<typeof openStore>[0]) {
   const store = await openStore(t, ':memory:')
   const entries = new EntryMaker()
-  store.apply(officeCommands.map(command => entries.command(command)))
+  store.apply(sampleCommands.map(command => entries.command(command)))
   return { store, entries, reads: store.reads }
 }
 

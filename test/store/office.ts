@@ -1,4 +1,4 @@
-// Sample commands with subnets, reservations and alerts, for tests of reads and of `ipam check`. officeCommands[n] gets
+// Sample commands with subnets, reservations and alerts, for tests of reads and of `ipam check`. sampleCommands[n] gets
 // log index n + 1.
 import type { Command } from '../../src/ledger/index.js'
 import { createAllocation, createPool, genesis, START_MS } from './support.js'
@@ -37,7 +37,7 @@ export const review = (networkIds: number[], allocationIds: number[] = []): Comm
  * reservation (.9). Network 2 has a pool and empty subnet fields. Network 3 is full and has an alert.
  * Reservations 2 to 4 have ended; alert 2 is open.
  */
-export const officeCommands: readonly Command[] = [
+export const sampleCommands: readonly Command[] = [
   genesis,
   createSubnet('10.0.0.0/24', {
     gateway: '10.0.0.1',

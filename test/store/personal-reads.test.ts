@@ -83,7 +83,7 @@ t.test('active rules are paged by id, and their crossings can be read', async t 
   t.strictSame(reads.crossingsOf(3), [])
 })
 
-t.test('tidyWaits is true exactly when there are old or orphaned rows to delete', async t => {
+t.test('hasRowsToTidy is true exactly when there are old or orphaned rows to delete', async t => {
   const cutoffs = {
     ...{ notificationsBeforeMs: 10, sharesBeforeMs: 10, deliveriesBeforeMs: 10, jobsBeforeMs: 10 },
   }
@@ -93,7 +93,7 @@ t.test('tidyWaits is true exactly when there are old or orphaned rows to delete'
   rows.personal.shares.save(shareRow({ id: 1, expiresMs: 10 }))
   rows.personal.rules.save(ruleRow({ id: 1 }))
   rows.personal.crossings.add({ ruleId: 1, resourceType: 'region', resourceId: 1 })
-  t.notOk(reads.tidyWaits(cutoffs))
+  t.notOk(reads.hasRowsToTidy(cutoffs))
   for (const addStaleRow of [
     () => rows.personal.notifications.save(notificationRow({ id: 2, createdMs: 9 })),
     () => rows.personal.shares.save(shareRow({ id: 2, expiresMs: 9 })),
@@ -103,9 +103,9 @@ t.test('tidyWaits is true exactly when there are old or orphaned rows to delete'
     () => rows.jobs.save(jobRow({ id: 2, completedMs: 9 })),
   ]) {
     addStaleRow()
-    t.ok(reads.tidyWaits(cutoffs), String(addStaleRow))
+    t.ok(reads.hasRowsToTidy(cutoffs), String(addStaleRow))
     const ms = { notificationsMs: 10, sharesMs: 10, deliveriesMs: 10, jobsMs: 10 }
     t.equal(rows.personal.tidyPersonal(ms, 100), 1)
-    t.notOk(reads.tidyWaits(cutoffs))
+    t.notOk(reads.hasRowsToTidy(cutoffs))
   }
 })

@@ -13,7 +13,7 @@ import {
   createPool,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   releaseAllocation,
   START_MS,
@@ -95,15 +95,15 @@ for (const where of ['on disk', 'in memory']) {
     t.strictSame(poolIds(reads.poolPage({ afterId: 0, limit: 9 })), [1, 2])
     t.strictSame(poolIds(reads.poolPage({ afterId: 1, limit: 9 })), [2])
     t.strictSame(reads.poolPage({ afterId: 1, limit: 9 }), [reads.pool('2001:db8::/48')])
-    t.strictSame(await collect(scans.pools(never)), reads.poolPage({ afterId: 0, limit: 9 }))
+    t.strictSame(await collect(scans.pools(neverAborted)), reads.poolPage({ afterId: 0, limit: 9 }))
 
-    t.strictSame(blockIds(await collectCounted(scans.blocks(2, never))), range(1, BLOCKS))
+    t.strictSame(blockIds(await collectCounted(scans.blocks(2, neverAborted))), range(1, BLOCKS))
     t.strictSame(blockIds(reads.blockPage(2, { afterId: 500, limit: 3 })), [501, 502, 503])
     t.equal(reads.blockCount(2), BLOCKS)
-    t.strictSame(await collectCounted(scans.blocks(3, never)), [], 'a pool without blocks')
+    t.strictSame(await collectCounted(scans.blocks(3, neverAborted)), [], 'a pool without blocks')
     t.match(reads.blockPage(2, { afterId: 0, limit: 1 }), [{ owner: 'router-1', kind: 'block' }])
 
-    t.strictSame(ids(await collectCounted(scans.numbers(1, never))), range(1, NUMBERS))
+    t.strictSame(ids(await collectCounted(scans.numbers(1, neverAborted))), range(1, NUMBERS))
     t.strictSame(ids(reads.numberPage(1, { afterId: 7, limit: 2 })), [8, 9])
     t.match(reads.numberPage(1, { afterId: 7, limit: 1 }), [{ value: 8, status: 'allocated' }])
     for (const [kinds, wanted] of [
@@ -120,7 +120,7 @@ for (const where of ['on disk', 'in memory']) {
       [[], []],
     ] as const) {
       t.strictSame(ids(reads.numberPoolPage(kinds, { afterId: 0, limit: 9 })), wanted, `${kinds}`)
-      t.strictSame(ids(await collect(scans.numberPools(kinds, never))), wanted, `${kinds}`)
+      t.strictSame(ids(await collect(scans.numberPools(kinds, neverAborted))), wanted, `${kinds}`)
     }
     const page = { afterId: 1, limit: 1 }
     t.strictSame(reads.numberPoolPage(['rt', 'asn'], page), [reads.numberPool('targets')])
@@ -130,7 +130,10 @@ for (const where of ['on disk', 'in memory']) {
 t.test('the total of a scan matches its rows despite concurrent writes', async t => {
   const { store, entries } = await openPools(t, temporaryDirectory(t))
   fill(store, entries)
-  const scansWithWrites = [store.scans.blocks(2, never), store.scans.numbers(1, never)].map(scan =>
+  const scansWithWrites = [
+    store.scans.blocks(2, neverAborted),
+    store.scans.numbers(1, neverAborted),
+  ].map(scan =>
     writingMeanwhile<object>(scan, () =>
       store.apply([
         entries.command(allocateBlock('10.0.0.0/16', 30)),
@@ -166,15 +169,15 @@ t.test('pools and a pending deletion survive a reopen', async t => {
   const figures = (of: Store) => [
     of.reads.poolFigures(3),
     of.reads.numberFigures(1),
-    of.reads.deletionsWait(),
+    of.reads.hasPendingDeletions(),
     of.reads.poolPage({ afterId: 0, limit: 9 }),
   ]
   const before = figures(store)
-  const { hash } = await store.scans.stateHash(never)
+  const { hash } = await store.scans.stateHash(neverAborted)
   await store.close()
   const again = await openStore(t, directory)
   t.strictSame(figures(again), before)
-  t.equal((await again.scans.stateHash(never)).hash, hash)
+  t.equal((await again.scans.stateHash(neverAborted)).hash, hash)
   const nextEntries = new EntryMaker(again.appliedIndex(), 2)
   again.apply([nextEntries.command(createPool('10.0.0.0/16'))])
   t.equal(again.reads.pool('10.0.0.0/16')?.pool?.id, 3, 'pool ids are not reused')
@@ -185,16 +188,16 @@ t.test('blocks of a deleted pool read as released before they are swept', async 
   fill(store, entries)
   const { reads, scans } = store
   const lists = async () => ({
-    live: ids(await collect(scans.allocations({ networkId: null, ended: false }, never))),
+    live: ids(await collect(scans.allocations({ networkId: null, ended: false }, neverAborted))),
     page: ids(reads.allocationPage({ networkId: null, ended: false }, { afterId: 0, limit: 4 })),
-    liveOf: ids(await collect(scans.allocations({ networkId: 2, ended: false }, never))),
-    blocks: ids(await collectCounted(scans.blocks(2, never))),
+    liveOf: ids(await collect(scans.allocations({ networkId: 2, ended: false }, neverAborted))),
+    blocks: ids(await collectCounted(scans.blocks(2, neverAborted))),
   })
   const ended = { networkId: 2, ended: true }
   t.equal((await lists()).liveOf.length, BLOCKS)
   store.apply([entries.command({ type: 'pool.delete', name: '10.0.0.0/16', ifRevision: null })])
   const deletedMs = START_MS + store.appliedIndex()
-  t.equal(reads.deletionsWait(), true)
+  t.equal(reads.hasPendingDeletions(), true)
 
   const others = ids(
     reads.allocationPage({ networkId: 1, ended: false }, { afterId: 0, limit: 99 }),
@@ -207,7 +210,7 @@ t.test('blocks of a deleted pool read as released before they are swept', async 
   t.match(reads.allocation(last), { blockId: BLOCKS, ...released })
   t.match(reads.allocation(1), released, 'one that the deletion itself released')
   t.equal(reads.allocation(others[0] as number)?.status, 'allocated')
-  const all = await collect(scans.allocations(ended, never))
+  const all = await collect(scans.allocations(ended, neverAborted))
   t.equal(all.length, BLOCKS)
   t.ok(all.every(row => row.status === 'released' && row.releasedMs === deletedMs))
   t.strictSame(reads.allocationPage(ended, { afterId: last - 1, limit: 9 }), [
@@ -220,10 +223,10 @@ t.test('blocks of a deleted pool read as released before they are swept', async 
   t.strictSame(await lists(), gone, 'nothing changes for readers')
   store.apply([entries.command({ type: 'sweep', rowsMax: 250 })])
   t.match(outcomes, [{ result: { more: true } }, { result: { more: false } }])
-  t.equal(reads.deletionsWait(), false)
+  t.equal(reads.hasPendingDeletions(), false)
   t.strictSame(await lists(), gone)
   t.match(reads.allocation(last), { blockId: BLOCKS, ...released })
-  t.equal((await collect(scans.allocations(ended, never))).length, BLOCKS)
+  t.equal((await collect(scans.allocations(ended, neverAborted))).length, BLOCKS)
 })
 
 t.test('numbers of a deleted pool are not listed, but stay taken until swept', async t => {
@@ -234,16 +237,16 @@ t.test('numbers of a deleted pool are not listed, but stay taken until swept', a
     entries.command(createNumberPool('new asns')),
   ])
   const page = { afterId: 0, limit: 2000 }
-  t.equal(store.reads.deletionsWait(), true)
+  t.equal(store.reads.hasPendingDeletions(), true)
   t.equal(store.reads.numberPool('asns'), null)
   t.strictSame(store.reads.numberPage(1, page), [])
-  t.strictSame(await collectCounted(store.scans.numbers(1, never)), [])
+  t.strictSame(await collectCounted(store.scans.numbers(1, neverAborted)), [])
   const figures = () => store.reads.numberFigures(4)
   t.match(figures(), { total: 100_000, allocated: 0, available: 100_000 - (NUMBERS - 900) })
   store.apply([entries.command(allocateNumber('new asns', String(NUMBERS)))])
   t.strictSame(store.reads.numberPage(4, page), [], 'it is still taken')
   store.apply([entries.command({ type: 'sweep', rowsMax: 1000 })])
-  t.equal(store.reads.deletionsWait(), false)
+  t.equal(store.reads.hasPendingDeletions(), false)
   store.apply([entries.command(allocateNumber('new asns', String(NUMBERS)))])
   t.match(store.reads.numberPage(4, page), [{ value: NUMBERS }])
 })

@@ -80,14 +80,14 @@ t.test('a partly pruned revision does not count as the oldest one kept', async t
 t.test('kept() gives the count and oldest time of history and idempotency keys', async t => {
   const empty = await openStore(t, ':memory:')
   const nothing = { count: 0, oldestMs: null }
-  t.strictSame(empty.reads.kept(), { changes: nothing, idempotency: nothing })
+  t.strictSame(empty.reads.retentionStats(), { changes: nothing, idempotency: nothing })
 
   const { store, entries } = await history(t)
-  t.strictSame(store.reads.kept().changes, { count: 7, oldestMs: START_MS + 2 })
+  t.strictSame(store.reads.retentionStats().changes, { count: 7, oldestMs: START_MS + 2 })
   const keyed = (scopeHash: string) =>
     entries.command(createAllocation(1), { idempotency: { scopeHash, requestHash: 'r' } })
   store.apply([keyed('b'), keyed('a'), keyed('a')])
-  t.strictSame(store.reads.kept(), {
+  t.strictSame(store.reads.retentionStats(), {
     changes: { count: 9, oldestMs: START_MS + 2 },
     idempotency: { count: 2, oldestMs: START_MS + 8 },
   })
@@ -100,7 +100,7 @@ t.test('kept() gives the count and oldest time of history and idempotency keys',
     rowsMax: 100,
   }
   store.apply([entries.command(prune)])
-  t.strictSame(store.reads.kept(), {
+  t.strictSame(store.reads.retentionStats(), {
     changes: { count: 5, oldestMs: START_MS + 7 },
     idempotency: { count: 1, oldestMs: START_MS + 9 },
   })

@@ -25,7 +25,7 @@ for (const [table, description] of Object.entries(tables)) {
     const secrets = description.fields.filter(([, { isSecret }]) => isSecret).map(([name]) => name)
     fc.assert(
       fc.property(value, value => {
-        t.strictSame(record.ofRow(record.toRow(value)), value)
+        t.strictSame(record.fromRow(record.toRow(value)), value)
         const withoutSecrets = Object.fromEntries(
           Object.entries(value).filter(([name]) => !secrets.includes(name)),
         )
@@ -39,7 +39,8 @@ for (const [table, description] of Object.entries(tables)) {
 
   // Fields added by later releases may be absent, so only the original ones are corrupted below.
   const requiredFieldCount = description.fields.filter(
-    ([, { form, isSecret, later }]) => form !== 'constant' && !isSecret && later === null,
+    ([, { form, isSecret, addedLater: later }]) =>
+      form !== 'constant' && !isSecret && later === null,
   ).length
 
   t.test(`${table}: a missing or wrongly typed field throws`, async t => {

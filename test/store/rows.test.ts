@@ -4,7 +4,7 @@ import { readImage } from '../../src/store/image.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
-import { changeOf } from '../../src/store/tables/change-line.js'
+import { parseChangeLine } from '../../src/store/tables/change-line.js'
 import type { ChangeRaw } from '../../src/store/tables/change-rows.js'
 import { testLedgerRows } from '../support/ledger-rows-suite.js'
 
@@ -22,7 +22,7 @@ testLedgerRows(t, () => {
     },
     changes: () => {
       const select = db.prepare<[], ChangeRaw>('SELECT * FROM changes ORDER BY position')
-      return select.all().map(row => changeOf(row.line))
+      return select.all().map(row => parseChangeLine(row.line))
     },
     close: () => {
       db.close()

@@ -12,7 +12,7 @@ import {
   createNetwork,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   releaseAllocation,
   temporaryDirectory,
@@ -55,7 +55,7 @@ for (const where of ['on disk', 'in memory']) {
   t.test(`a scan ${where} gives every row once, in id order, by pages`, async t => {
     const directory = where === 'on disk' ? temporaryDirectory(t) : ':memory:'
     const { store, entries } = await filledStore(t, directory)
-    const all = await collect(store.scans.allocations(live, never))
+    const all = await collect(store.scans.allocations(live, neverAborted))
     t.strictSame(all.ids, range(1, ALLOCATIONS))
     t.strictSame(all.sizes, [500, 500, 234])
     store.apply([
@@ -64,34 +64,34 @@ for (const where of ['on disk', 'in memory']) {
       entries.command(releaseAllocation(1000)),
     ])
     const left = range(3, ALLOCATIONS).filter(id => id !== 1000)
-    t.strictSame((await collect(store.scans.allocations(live, never))).ids, left)
+    t.strictSame((await collect(store.scans.allocations(live, neverAborted))).ids, left)
     const ofOne = { networkId: 1, ended: false }
     const odd = (ids: number[]) => ids.filter(id => id % 2 === 1)
-    t.strictSame((await collect(store.scans.allocations(ofOne, never))).ids, odd(left))
+    t.strictSame((await collect(store.scans.allocations(ofOne, neverAborted))).ids, odd(left))
     for (const [filter, wanted] of [
       [{ networkId: null, ended: true }, range(1, ALLOCATIONS)],
       [{ networkId: 1, ended: true }, odd(range(1, ALLOCATIONS))],
       [{ networkId: 2, ended: true }, range(1, ALLOCATIONS).filter(id => id % 2 === 0)],
       [{ networkId: 9, ended: true }, []],
     ] as const) {
-      const found = await collect(store.scans.allocations(filter, never))
+      const found = await collect(store.scans.allocations(filter, neverAborted))
       t.strictSame(found.ids, wanted, JSON.stringify(filter))
     }
-    t.strictSame((await collect(store.scans.networks(1, never))).ids, [1, 2])
-    t.strictSame((await collect(store.scans.networks(7, never))).ids, [])
+    t.strictSame((await collect(store.scans.networks(1, neverAborted))).ids, [1, 2])
+    t.strictSame((await collect(store.scans.networks(7, neverAborted))).ids, [])
   })
 }
 
 t.test('rows of a scan are the rows of a read, bigints included', async t => {
   const { store } = await filledStore(t, temporaryDirectory(t))
-  for await (const [first] of store.scans.allocations(live, never)) {
+  for await (const [first] of store.scans.allocations(live, neverAborted)) {
     t.strictSame(first, store.reads.allocation((first as Allocation).id))
   }
 })
 
 t.test('a scan sees the state at its start, and does not block writes', async t => {
   const { store, entries } = await filledStore(t, temporaryDirectory(t))
-  const scan = store.scans.allocations(live, never)[Symbol.asyncIterator]()
+  const scan = store.scans.allocations(live, neverAborted)[Symbol.asyncIterator]()
   const first = await scan.next()
   t.equal(first.value.length, 500)
   for (let id = 600; id < 700; id++) store.apply([entries.command(releaseAllocation(id))])
@@ -109,13 +109,13 @@ t.test('a scan sees the state at its start, and does not block writes', async t 
 t.test('the state hash covers one applied index while writes continue', async t => {
   const { store, entries } = await filledStore(t, temporaryDirectory(t))
   const twin = await filledStore(t, ':memory:')
-  const wanted = await twin.store.scans.stateHash(never)
-  const hashing = store.scans.stateHash(never)
-  const later = store.scans.networks(1, never)
+  const wanted = await twin.store.scans.stateHash(neverAborted)
+  const hashing = store.scans.stateHash(neverAborted)
+  const later = store.scans.networks(1, neverAborted)
   t.equal((await collect(later)).ids.length, 2, 'another scan beside it')
   store.apply([entries.command(releaseAllocation(5))])
   t.strictSame(await hashing, wanted)
-  t.not((await store.scans.stateHash(never)).hash, wanted.hash)
+  t.not((await store.scans.stateHash(neverAborted)).hash, wanted.hash)
 })
 
 t.test('an aborted scan rejects with the abort reason, and frees its slot', async t => {
@@ -132,12 +132,12 @@ t.test('an aborted scan rejects with the abort reason, and frees its slot', asyn
   controller.abort(new Error('not needed'))
   await t.rejects(hashing, /not needed/)
   await t.rejects(store.scans.stateHash(AbortSignal.abort(new Error('too late'))), /too late/)
-  t.equal((await collect(store.scans.allocations(live, never))).ids.length, ALLOCATIONS)
+  t.equal((await collect(store.scans.allocations(live, neverAborted))).ids.length, ALLOCATIONS)
 })
 
 t.test('a scan that is consumed too slowly times out, and frees its slot', async t => {
   const { store, time } = await filledStore(t, temporaryDirectory(t), { scanMsMax: 100 })
-  const begin = () => store.scans.allocations(live, never)[Symbol.asyncIterator]()
+  const begin = () => store.scans.allocations(live, neverAborted)[Symbol.asyncIterator]()
   const slow = [begin(), begin(), begin(), begin()]
   for (const scan of slow) t.equal((await scan.next()).value.length, 500)
   await time.run(99)
@@ -169,7 +169,7 @@ t.test('a state hash that times out has its own error message', async t => {
   const slots = new ScanSlots({ activeMax: 4, waitingMax: 4 })
   const clock = time.node()
   const scans = new FileScans({ scanMsMax: 10, hashMsMax: 20 }, { worker, slots, clock })
-  const hash = t.rejects(scans.stateHash(never), {
+  const hash = t.rejects(scans.stateHash(neverAborted), {
     code: 'scan-too-long',
     message: 'the state was not read to its end within 20 ms',
   })
@@ -183,7 +183,7 @@ t.test('waiting for a slot times out; a hash has a longer timeout', async t => {
   const running = Array.from({ length: 4 }, () => begin()[Symbol.asyncIterator]())
   for (const scan of running) await scan.next()
   const refused = t.rejects(collect(begin()), { name: 'ScanError', code: 'scan-too-long' })
-  const hashing = store.scans.stateHash(never)
+  const hashing = store.scans.stateHash(neverAborted)
   await time.run(100)
   await refused
   t.equal((await hashing).appliedIndex, store.appliedIndex())
@@ -215,7 +215,7 @@ t.test('scans beyond the limit queue for a slot; a full queue refuses them', asy
 
 t.test('closing the store ends running and queued scans', async t => {
   const { store } = await filledStore(t, temporaryDirectory(t))
-  const begin = () => store.scans.allocations(live, never)[Symbol.asyncIterator]()
+  const begin = () => store.scans.allocations(live, neverAborted)[Symbol.asyncIterator]()
   const running = [begin(), begin(), begin(), begin()]
   for (const scan of running) await scan.next()
   const waiting = t.rejects(begin().next(), /state was closed/)

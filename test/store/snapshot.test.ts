@@ -21,7 +21,7 @@ import {
   createNetwork,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   temporaryDirectory,
 } from './support.js'
@@ -72,7 +72,10 @@ t.test('a snapshot is taken while entries are applied, and is the state at its i
   t.same(behind.applied, mark)
   t.equal(behind.durableIndex(), mark.index)
   behind.apply(entries)
-  t.strictSame(await behind.scans.stateHash(never), await ahead.scans.stateHash(never))
+  t.strictSame(
+    await behind.scans.stateHash(neverAborted),
+    await ahead.scans.stateHash(neverAborted),
+  )
 })
 
 t.test('after an install, reads use the new state; a running scan ends on the old', async t => {
@@ -83,7 +86,7 @@ t.test('after an install, reads use the new state; a running scan ends on the ol
     listenerCalls += 1
   })
   const filter = { networkId: null, ended: true }
-  const scan = behind.scans.allocations(filter, never)[Symbol.asyncIterator]()
+  const scan = behind.scans.allocations(filter, neverAborted)[Symbol.asyncIterator]()
   const first = await scan.next()
   const { mark } = await transfer(await ahead.take(1), behind)
   await behind.install(mark)
@@ -91,7 +94,10 @@ t.test('after an install, reads use the new state; a running scan ends on the ol
   t.equal(first.value?.length, 48)
   t.same(await scan.next(), { value: undefined, done: true })
   t.equal(behind.reads.allocation(150)?.id, 150)
-  t.strictSame(await behind.scans.stateHash(never), await ahead.scans.stateHash(never))
+  t.strictSame(
+    await behind.scans.stateHash(neverAborted),
+    await ahead.scans.stateHash(neverAborted),
+  )
   await behind.close()
   t.same(
     readdirSync(join(directory, 'state')),
@@ -326,5 +332,8 @@ t.test('snapshots also work with in-memory stores', async t => {
   ahead.apply(entries)
   const { mark } = await transfer(await ahead.take(60), behind)
   await behind.install(mark)
-  t.strictSame(await behind.scans.stateHash(never), await ahead.scans.stateHash(never))
+  t.strictSame(
+    await behind.scans.stateHash(neverAborted),
+    await ahead.scans.stateHash(neverAborted),
+  )
 })

@@ -152,7 +152,7 @@ export function releaseAllocation(id: number): Command {
 }
 
 /** An abort signal that never fires. */
-export const never = new AbortController().signal
+export const neverAborted = new AbortController().signal
 
 export function createPool(
   cidr: string,

@@ -9,7 +9,7 @@ import {
   createNetwork,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   START_MS,
   temporaryDirectory,
@@ -166,7 +166,7 @@ t.test('a valid state passes, though deliveries and job progress write no histor
   apply(record(2, attempt(0, 500), attempt(1, 200)))
   apply({ type: 'webhook.update', id: 2, set: { url: 'http://other/' } })
   apply({ type: 'job.advance', id: 2, from: 2, count: 9 }, { type: 'webhook.delete', id: 3 })
-  const { hash } = await store.scans.stateHash(never)
+  const { hash } = await store.scans.stateHash(neverAborted)
   await store.close()
   const report = checkState(directory)
   t.strictSame(report.findings, [])
@@ -177,7 +177,7 @@ t.test('rows tidied away by age or with their user are not reported', async t =>
   const { directory, store, apply } = await openSampleStore(t)
   const before = { notificationsBeforeMs: 0, sharesBeforeMs: 0, deliveriesBeforeMs: 0 }
   const tidy = { type: 'personal.tidy', ...before, jobsBeforeMs: START_MS + 12 } as const
-  const needsTidying = () => store.reads.personal.tidyWaits({ ...before, jobsBeforeMs: 0 })
+  const needsTidying = () => store.reads.personal.hasRowsToTidy({ ...before, jobsBeforeMs: 0 })
   apply({ ...tidy, rowsMax: 10 })
   t.equal(store.reads.jobs.job(1), null, 'the completed job is deleted')
   t.equal(needsTidying(), false)

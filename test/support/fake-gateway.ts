@@ -62,7 +62,7 @@ export class FakeGateway implements GatewayView {
     clocksAheadMs: 0,
   }
   /** Commands that are committed but not yet applied here. The next write or consistent read applies them. */
-  readonly unheard: Command[] = []
+  readonly unapplied: Command[] = []
   /** Milliseconds since this node last heard from a leader. */
   leaderHeardMs = 0
   /** The context of every read, newest last. */
@@ -129,7 +129,7 @@ export class FakeGateway implements GatewayView {
   }
 
   #catchUp(): void {
-    for (const command of this.unheard.splice(0)) this.apply(command)
+    for (const command of this.unapplied.splice(0)) this.apply(command)
   }
 
   /** Applies the command as the next log entry. */
@@ -212,9 +212,10 @@ export class FakeGateway implements GatewayView {
       alertCount: filter => addressReads.alertCount(filter),
       openAlertPage: page => addressReads.openAlertPage(page),
       alertsToMail: limit => addressReads.alertsToMail(limit),
-      endingPage: (untilMs, after, limit) => addressReads.endingPage(untilMs, after, limit),
-      endingReservations: (untilMs, after, limit) =>
-        addressReads.endingReservations(untilMs, after, limit),
+      expiringLeasePage: (untilMs, after, limit) =>
+        addressReads.expiringLeasePage(untilMs, after, limit),
+      expiringReservations: (untilMs, after, limit) =>
+        addressReads.expiringReservations(untilMs, after, limit),
       activeReservations: page => pageOf(addressReads.activeReservations(), page),
       conflictPage: page => addressReads.conflictPage(page),
       pool: name => ledger.pool(name),
@@ -231,7 +232,7 @@ export class FakeGateway implements GatewayView {
       nextBlock: (id, prefixLength) => ledger.nextBlock(id, prefixLength),
       numberPoolPage: (kinds, page) => pageOf(this.#numberPools(kinds), page),
       numberPage: (poolId, page) => pageOf(this.#numbers(poolId), page),
-      deletionsWait: () => ledger.deletionsWait(),
+      hasPendingDeletions: () => ledger.hasPendingDeletions(),
       changesAfter: (position, limit) =>
         this.#changes()
           .filter(change => compare(change, position) > 0)
@@ -242,8 +243,8 @@ export class FakeGateway implements GatewayView {
           .reverse()
           .slice(0, limit),
       nextDueMs: () => null,
-      endedCount: () => 0,
-      kept: () => ({
+      expiredCountAt: () => 0,
+      retentionStats: () => ({
         changes: { count: rows.changeCount(), oldestMs: this.#changes()[0]?.timeMs ?? null },
         idempotency: { count: rows.idempotencyCount(), oldestMs: rows.oldestKeyMs() },
       }),

@@ -51,12 +51,12 @@ export class GatewayCluster extends SimCluster<GatewayNode> {
     await this.outcome(leader.submit({ type: 'genesis', clusterId: 1, clusterUuid, members }))
     const outcome = await this.outcome(leader.submit(createNetwork(cidr)))
     if (!outcome.ok || outcome.result.type !== 'network') throw new Error('no network was made')
-    await this.level()
+    await this.waitUntilCaughtUp()
     return { networkId: outcome.result.network.id }
   }
 
   /** Waits until every living member has applied the whole log. */
-  async level(): Promise<void> {
+  async waitUntilCaughtUp(): Promise<void> {
     await this.clock.runUntil(() => {
       const living = this.nodes.filter(node => node.alive)
       const newest = living.sort((a, b) => b.store.appliedIndex() - a.store.appliedIndex())[0]
@@ -193,7 +193,7 @@ export class GatewayNode {
   }
 
   /** This node's allocations with the given hostname, including ended ones. */
-  named(hostname: string): readonly Allocation[] {
+  allocationsNamed(hostname: string): readonly Allocation[] {
     return this.allocations().filter(allocation => allocation.hostname === hostname)
   }
 

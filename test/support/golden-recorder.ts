@@ -23,7 +23,7 @@ export const foundingCommand: Command = {
 }
 
 /** The membership with voters 1 to 3 and the given learners. */
-export function learning(learners: readonly number[]): Membership {
+export function membershipWithLearners(learners: readonly number[]): Membership {
   return { voters: [1, 2, 3], votersOutgoing: [], learners, learnersNext: [], autoLeave: false }
 }
 
@@ -93,7 +93,7 @@ export class GoldenRecorder {
 
   push(kind: ApplyEntry['kind'], data: Uint8Array, learners: number[] | null = null): void {
     this.timeMs += this.below(20_000)
-    const membership = learners === null ? null : learning(learners)
+    const membership = learners === null ? null : membershipWithLearners(learners)
     const { timeMs } = this
     const index = this.entries.length + 1
     this.entries.push({ index, term: this.#starts, kind, timeMs, data, membership })

@@ -14,14 +14,14 @@ import {
 } from '../../src/ledger/index.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
-import { foundingCommand, learning, START_MS } from './golden-recorder.js'
+import { foundingCommand, membershipWithLearners, START_MS } from './golden-recorder.js'
 import { MemoryRows } from './memory-rows.js'
 
 /** The default time between two entries. */
 const STEP_MS = 1000
 
 /** Who sends a command, and with which idempotency key. */
-export type Said = {
+export type Caller = {
   /** The signed-in caller, if any. */
   readonly principal?: Principal | null
   /** The caller's name in the history. Default: the principal's username, or `system`. */
@@ -42,28 +42,28 @@ export class GoldenScript {
   /** The first entries of every cluster. */
   begin(): void {
     this.#push('empty', new Uint8Array())
-    this.does(foundingCommand)
+    this.run(foundingCommand)
   }
 
   /** Runs the command. @returns the id of the (first) entity it created or changed @throws if it is refused */
-  made(command: Command, caller: Said = {}): number {
-    return idOf(this.does(command, caller))
+  runForId(command: Command, caller: Caller = {}): number {
+    return idOf(this.run(command, caller))
   }
 
   /** Runs the command. @throws if it is refused */
-  does(command: Command, caller: Said = {}): Result {
+  run(command: Command, caller: Caller = {}): Result {
     const outcome = this.ask(command, caller)
     if (outcome.ok) return outcome.result
     throw this.#unexpectedOutcome(command, outcome)
   }
 
   /** Runs the command. @throws unless it is refused with `code` */
-  refused(code: Refusal['code'], command: Command, caller: Said = {}): void {
+  expectRefusal(code: Refusal['code'], command: Command, caller: Caller = {}): void {
     const outcome = this.ask(command, caller)
     if (outcome.ok || outcome.refusal.code !== code) throw this.#unexpectedOutcome(command, outcome)
   }
 
-  ask(command: Command, { principal = null, actor, idempotency = null }: Said = {}): Outcome {
+  ask(command: Command, { principal = null, actor, idempotency = null }: Caller = {}): Outcome {
     const nodeId = 1 + (this.entries.length % 3)
     const sequence = (this.#sequences.get(nodeId) ?? 0) + 1
     this.#sequences.set(nodeId, sequence)
@@ -82,7 +82,7 @@ export class GoldenScript {
   }
 
   /** Appends the command at that log index again, as a node's retry would. */
-  comesAgain(index: number): Outcome {
+  retryEntry(index: number): Outcome {
     const entry = this.entries[index - 1]
     if (entry?.kind !== 'command') throw new Error(`entry ${index} is no command`)
     return this.#execute(entry.data)
@@ -114,7 +114,7 @@ export class GoldenScript {
   }
 
   /** The user as a caller with a currently valid access token. */
-  signedIn(userId: number, permission: Permission = 'read', tokenId = `jti-${userId}`): Said {
+  signedIn(userId: number, permission: Permission = 'read', tokenId = `jti-${userId}`): Caller {
     const epoch = this.user(userId)?.epoch ?? 0
     return { principal: { kind: 'access', tokenId, epoch, userId, permission } }
   }
@@ -133,7 +133,7 @@ export class GoldenScript {
 
   #push(kind: ApplyEntry['kind'], data: Uint8Array, learners: number[] | null = null): void {
     const { timeMs } = this
-    const membership = learners === null ? null : learning(learners)
+    const membership = learners === null ? null : membershipWithLearners(learners)
     const index = this.entries.length + 1
     this.entries.push({ index, term: this.#starts, kind, timeMs, data, membership })
     this.#lastMs = timeMs

@@ -15,7 +15,7 @@ export async function startImports(t: Test, gateway?: StoreGateway) {
     {
       gateway: storeGateway,
       isLeader: () => true,
-      runningImports: limit => storeGateway.store.reads.imports.underWay(limit),
+      runningImports: limit => storeGateway.store.reads.imports.running(limit),
       clock: systemClock,
       log: { warn: (_, message) => t.comment(message) },
     },

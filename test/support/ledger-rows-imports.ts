@@ -14,14 +14,14 @@ export function importRow(set: Partial<Import> = {}): Import {
 export function testImportRows(withRows: WithRows): void {
   withRows('the oldest import that is not under way is found', (t, { rows }) => {
     const { imports } = rows.imports
-    t.equal(imports.oldestAtRest(), null)
+    t.equal(imports.oldestIdle(), null)
     imports.save(importRow({ uid: 'a', state: 'applying' }))
     imports.save(importRow({ uid: 'b', state: 'undoing' }))
     imports.save(importRow({ uid: 'd', createdMs: 20 }))
     imports.save(importRow({ uid: 'c', createdMs: 20, state: 'applied' }))
-    t.strictSame(imports.oldestAtRest(), importRow({ uid: 'c', createdMs: 20, state: 'applied' }))
+    t.strictSame(imports.oldestIdle(), importRow({ uid: 'c', createdMs: 20, state: 'applied' }))
     imports.save(importRow({ uid: 'c', createdMs: 30 }))
-    t.equal(imports.oldestAtRest()?.uid, 'd')
+    t.equal(imports.oldestIdle()?.uid, 'd')
     t.equal(imports.count(), 4)
   })
 

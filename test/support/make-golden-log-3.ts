@@ -21,11 +21,11 @@ function record(): readonly ApplyEntry[] {
   catalogue(script, cast)
   subnets(script, cast)
   const last = script.entries.length
-  script.comesAgain(last)
+  script.retryEntry(last)
   script.restart()
   allocations(script, cast)
   // The same retry again, after the sending node has restarted and sent other commands.
-  script.comesAgain(last)
+  script.retryEntry(last)
   reservations(script, cast)
   script.restart()
   alerts(script, cast)

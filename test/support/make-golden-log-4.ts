@@ -17,7 +17,7 @@ function record(): readonly ApplyEntry[] {
   const cast = identities(script)
   regions(script, cast)
   const last = script.entries.length
-  script.comesAgain(last)
+  script.retryEntry(last)
   script.restart()
   reservedRanges(script, cast)
   script.restart()

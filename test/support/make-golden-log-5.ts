@@ -8,7 +8,7 @@ import { imports, namedNumbers, networkForms } from './golden-chapters/imports.j
 import { personal } from './golden-chapters/personal.js'
 import { regions } from './golden-chapters/regions.js'
 import { reservedRanges } from './golden-chapters/reserved-ranges.js'
-import { saidAnew } from './golden-chapters/said-anew.js'
+import { version7Options } from './golden-chapters/version-7-options.js'
 import { tagging, webhooks } from './golden-chapters/webhooks.js'
 import { keepGoldenLog } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
@@ -17,7 +17,7 @@ function record(): readonly ApplyEntry[] {
   const script = new GoldenScript()
   script.begin()
   const cast = identities(script)
-  saidAnew(script, cast)
+  version7Options(script, cast)
   script.restart()
   clock(script, cast)
   script.restart()

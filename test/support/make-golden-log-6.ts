@@ -6,7 +6,7 @@ import { details } from './golden-chapters/details.js'
 import { identities } from './golden-chapters/identities.js'
 import { importedPrefixes, imports, namedNumbers, networkForms } from './golden-chapters/imports.js'
 import { regions } from './golden-chapters/regions.js'
-import { saidAnew } from './golden-chapters/said-anew.js'
+import { version7Options } from './golden-chapters/version-7-options.js'
 import { tagging, webhooks } from './golden-chapters/webhooks.js'
 import { keepGoldenLog } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
@@ -18,7 +18,7 @@ function record(): readonly ApplyEntry[] {
   details(script)
   script.restart()
   // Chapters of earlier logs, run again under this version's rules.
-  saidAnew(script, cast)
+  version7Options(script, cast)
   regions(script, cast)
   webhooks(script, cast)
   tagging(script, cast)

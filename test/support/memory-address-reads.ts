@@ -38,7 +38,7 @@ type AddressReads = Pick<
   | 'alertCount'
   | 'openAlertPage'
   | 'alertsToMail'
-  | 'endingPage'
+  | 'expiringLeasePage'
   | 'conflictPage'
 >
 
@@ -149,7 +149,7 @@ export class MemoryAddressReads implements AddressReads {
       .slice(0, limit)
   }
 
-  endingPage(
+  expiringLeasePage(
     untilMs: number,
     after: { readonly expiresMs: number; readonly id: number } | null,
     limit: number,
@@ -157,7 +157,7 @@ export class MemoryAddressReads implements AddressReads {
     return pageAfter(this.rows.expiredClaims(untilMs, Number.POSITIVE_INFINITY), after, limit)
   }
 
-  endingReservations(...[untilMs, after, limit]: Parameters<Reads['endingPage']>) {
+  expiringReservations(...[untilMs, after, limit]: Parameters<Reads['expiringLeasePage']>) {
     return pageAfter(this.rows.dueReservations(untilMs, Number.POSITIVE_INFINITY), after, limit)
   }
 
@@ -283,7 +283,7 @@ function sliceOf(ranges: readonly AddressRange[], skip: bigint, limit: number): 
 
 function pageAfter<Item extends { readonly id: number; readonly expiresMs: number | null }>(
   ending: readonly Item[],
-  after: Parameters<Reads['endingPage']>[1],
+  after: Parameters<Reads['expiringLeasePage']>[1],
   limit: number,
 ): Item[] {
   return ending

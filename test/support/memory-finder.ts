@@ -8,7 +8,7 @@ import {
   formatAddress,
   parseAddress,
 } from '../../src/ledger/index.js'
-import { addressesOf } from '../../src/store/finder/region-day-table.js'
+import { addressCountOf } from '../../src/store/finder/region-day-table.js'
 import type {
   AddressOrder,
   AddressQuery,
@@ -81,7 +81,7 @@ export class MemoryFinder implements Finder {
       const key = `${day} ${networkId}`
       const count = counts.get(key) ?? { networkId, day, ...none }
       const sum = field === 'allocated' ? 'addressesAllocated' : 'addressesReleased'
-      const size = addressesOf(change.after ?? {})
+      const size = addressCountOf(change.after ?? {})
       counts.set(key, { ...count, [field]: count[field] + 1, [sum]: count[sum] + size })
     }
     return [...counts.values()].sort((a, b) => a.day - b.day || a.networkId - b.networkId)

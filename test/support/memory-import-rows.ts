@@ -11,7 +11,7 @@ class MemoryImports extends MemoryRecordRows<Import, string> {
     return this.map.size
   }
 
-  oldestAtRest(): Import | null {
+  oldestIdle(): Import | null {
     const atRest = this.all().filter(({ state }) => state !== 'applying' && state !== 'undoing')
     const [oldest = null] = atRest.sort(
       (a, b) => a.createdMs - b.createdMs || a.revision - b.revision || (a.uid < b.uid ? -1 : 1),

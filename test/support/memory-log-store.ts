@@ -108,7 +108,7 @@ export class MemoryDisk {
   }
 
   /** Ends the hang and completes the waiting operations in order. */
-  answer(): void {
+  stopHanging(): void {
     const waiting = this.#hung ?? []
     this.#hung = null
     for (const step of waiting) step()

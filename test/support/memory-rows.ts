@@ -211,7 +211,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return old.length
   }
 
-  dateIdempotency(latestMs: number): void {
+  capIdempotencyTimes(latestMs: number): void {
     const { idempotency } = this.tables
     for (const [key, record] of idempotency)
       if (record.timeMs > latestMs) idempotency.set(key, { ...record, timeMs: latestMs })
@@ -234,7 +234,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     this.tables.allocations.delete(id)
   }
 
-  forgetOthers(beforeRevision: number, limit: number): number {
+  forgetEndedNumbersAndReservations(beforeRevision: number, limit: number): number {
     const { numberClaims } = this.tables
     const numbers = [...numberClaims.values()]
       .filter(row => row.status === 'released' && row.revision < beforeRevision)

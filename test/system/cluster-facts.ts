@@ -28,7 +28,7 @@ export async function stateHashes(urls: readonly string[]): Promise<string[]> {
 }
 
 /** A node's applied index. */
-export async function appliedOf(url: string): Promise<number> {
+export async function appliedIndexOf(url: string): Promise<number> {
   const { body } = await call(url, '/api/v1/cluster/status')
   return (body as { applied_index: number }).applied_index
 }

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 const ALL_BROKEN_PAUSE_MS = 10
 
 /** A request that a client sends over and over. */
-export type Question = {
+export type RepeatedRequest = {
   readonly method: 'GET' | 'POST'
   readonly path: string
   readonly body?: object
@@ -18,7 +18,7 @@ export type Question = {
 }
 
 /** What the clients observed during one period. */
-export type Heard = {
+export type ClientStats = {
   readonly answers: number
   /** Responses with an error status, and the node that sent each. */
   readonly refusals: readonly string[]
@@ -39,7 +39,7 @@ export class DirectClients {
   #pauses: { [request: string]: number } = {}
 
   /** Starts two clients per request: one uses keep-alive, the other opens a new connection each time. */
-  constructor(urls: readonly string[], token: string, requests: readonly Question[]) {
+  constructor(urls: readonly string[], token: string, requests: readonly RepeatedRequest[]) {
     this.#urls = urls
     this.#headers = {
       authorization: `Bearer ${token}`,
@@ -52,7 +52,7 @@ export class DirectClients {
   }
 
   /** Returns the statistics since the last call, and resets them. */
-  look(): Heard {
+  takeStats(): ClientStats {
     const stats = {
       answers: this.#answers,
       refusals: this.#refusals,
@@ -71,7 +71,7 @@ export class DirectClients {
     await Promise.all(this.#running)
   }
 
-  async #run(request: Question, keepAlive: boolean, first: number): Promise<void> {
+  async #run(request: RepeatedRequest, keepAlive: boolean, first: number): Promise<void> {
     const { Agent } = protocolOf(this.#urls[0])
     const agent = new Agent({ keepAlive })
     let node = first
@@ -95,7 +95,7 @@ export class DirectClients {
   }
 
   #record(
-    { method, path }: Question,
+    { method, path }: RepeatedRequest,
     url: string,
     { status, text }: Answer,
     startMs: number,
@@ -110,7 +110,7 @@ export class DirectClients {
   /** @returns the response, or the error code if the connection failed */
   #send(
     url: string,
-    { method, path, body }: Question,
+    { method, path, body }: RepeatedRequest,
     { agent, key }: { readonly agent: http.Agent; readonly key: string },
   ): Promise<Answer | string> {
     const headers = { ...this.#headers, ...(method === 'GET' ? {} : { 'idempotency-key': key }) }

@@ -7,7 +7,7 @@ import type { Test } from 'tap'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { Daemon } from '../support/processes.js'
 import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
-import { DirectClients, type Heard, type Question } from './direct-clients.js'
+import { type ClientStats, DirectClients, type RepeatedRequest } from './direct-clients.js'
 import { createNetwork } from './http.js'
 import { bearer, callAs, signIn } from './signed-in.js'
 import { until } from './until.js'
@@ -16,7 +16,7 @@ const ADMIN = { username: 'admin', password: 'correct horse battery' }
 /** Raise it to collect pause statistics. */
 const ROUNDS = Number(process.env.RESTART_ROUNDS ?? 1)
 
-const REQUESTS: readonly Question[] = [
+const REQUESTS: readonly RepeatedRequest[] = [
   { method: 'GET', path: '/api/v1/networks/net-1', everyMs: 40 },
   { method: 'GET', path: '/api/v1/networks/net-1?level=none', everyMs: 40 },
   { method: 'GET', path: '/api/v1/networks?level=weak', everyMs: 40 },
@@ -65,11 +65,11 @@ function tlsEnvironment(t: Test): { readonly [name: string]: string } {
   return { IPAM_HTTP_TLS_CERT: cert, IPAM_HTTP_TLS_KEY: key }
 }
 
-const describe = ({ answers, broken }: Heard) =>
+const describe = ({ answers, broken }: ClientStats) =>
   `${answers} answers, connections ${JSON.stringify(broken)}`
 
 /** Prints the median and the maximum of each restart's longest pause. */
-function reportPauses(t: Test, what: string, all: readonly Heard[]): void {
+function reportPauses(t: Test, what: string, all: readonly ClientStats[]): void {
   for (const request of Object.keys(all[0]?.pauses ?? {})) {
     const pauses = all.map(stats => stats.pauses[request] ?? 0).sort((left, right) => left - right)
     const median = pauses[pauses.length >> 1]
@@ -80,13 +80,13 @@ function reportPauses(t: Test, what: string, all: readonly Heard[]): void {
 /** A graceful restart must cause no client errors. */
 export async function restartAll(t: Test, scheme: Scheme): Promise<void> {
   const { daemons, clients } = await startWithClients(t, scheme)
-  const all: Heard[] = []
+  const all: ClientStats[] = []
   for (let round = 0; round < ROUNDS; round++) {
     for (const daemon of daemons) {
       await daemon.end('SIGTERM')
       daemon.start()
       await daemon.ready()
-      const stats = clients.look()
+      const stats = clients.takeStats()
       all.push(stats)
       t.comment(describe(stats))
       t.same(stats.refusals, [])
@@ -106,14 +106,14 @@ export async function restartAll(t: Test, scheme: Scheme): Promise<void> {
 /** Killing the leader may break connections, but must never cause a 5xx. */
 export async function killLeaders(t: Test, scheme: Scheme): Promise<void> {
   const { daemons, clients, token } = await startWithClients(t, scheme)
-  const all: Heard[] = []
+  const all: ClientStats[] = []
   for (let round = 0; round < ROUNDS * daemons.length; round++) {
     const leader = await leaderAmong(daemons, { headers: bearer(token) })
-    clients.look()
+    clients.takeStats()
     await leader.end('SIGKILL')
     leader.start()
     await leader.ready()
-    const stats = clients.look()
+    const stats = clients.takeStats()
     all.push(stats)
     t.comment(describe(stats))
     t.same(stats.refusals, [])

@@ -4,7 +4,7 @@ import t from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { ipamCluster } from '../support/ipam-cluster.js'
 import { Daemon } from '../support/processes.js'
-import { appliedOf, metricOf } from './cluster-facts.js'
+import { appliedIndexOf, metricOf } from './cluster-facts.js'
 import { endWithTest, leaderAmong, newcomer, startCluster } from './cluster-of-three.js'
 import { haproxyFor } from './haproxy.js'
 import { createNetwork } from './http.js'
@@ -34,7 +34,10 @@ t.test(
     )
     const network = await createNetwork(proxyUrl, '10.0.0.0/16')
     const writers = startWriters({ urls: [proxyUrl], networkId: network.id, clients: CLIENTS })
-    await until('the log has been compacted', async () => (await appliedOf(proxyUrl)) > ENTRIES)
+    await until(
+      'the log has been compacted',
+      async () => (await appliedIndexOf(proxyUrl)) > ENTRIES,
+    )
     const members = new Map(daemons.map((daemon, position) => [position + 1, daemon]))
 
     fourth.daemon.start()

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from './cluster-of-three.js'
-import { ALLOW, installsAndRuns, QUICK } from './installed.js'
+import { ALLOW_SCRIPTS, FAST_BUILD, installsAndRuns } from './installed.js'
 import { runBash } from './workflow.js'
 
 const PACKAGE_BYTES_MAX = 3 * 1024 * 1024
@@ -12,7 +12,7 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
   const directory = temporaryDirectory(t)
   const clone = join(directory, 'clone')
   const packed = await runBash(
-    `${QUICK}; set -e; git clone -q 'file://${projectRoot()}' '${clone}'; cd '${clone}'; npm pack --silent --pack-destination '${directory}'; git status --short`,
+    `${FAST_BUILD}; set -e; git clone -q 'file://${projectRoot()}' '${clone}'; cd '${clone}'; npm pack --silent --pack-destination '${directory}'; git status --short`,
   )
   t.equal(packed.exitCode, 0, packed.errors)
   const name = packed.printed.trim().split('\n').at(-1) ?? ''
@@ -29,5 +29,5 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
     [],
     'without tests, maps and sources',
   )
-  await installsAndRuns(t, directory, `${ALLOW} '${file}'`)
+  await installsAndRuns(t, directory, `${ALLOW_SCRIPTS} '${file}'`)
 })

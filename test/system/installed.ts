@@ -10,9 +10,9 @@ import { until } from './until.js'
 import { runBash } from './workflow.js'
 
 /** Compiles SQLite without optimization, which would take most of the time, and turns off install analytics. */
-export const QUICK = 'export CFLAGS=-O0 CXXFLAGS=-O0 SCARF_ANALYTICS=false'
+export const FAST_BUILD = 'export CFLAGS=-O0 CXXFLAGS=-O0 SCARF_ANALYTICS=false'
 /** Lets better-sqlite3 run its install script. npm 12 requires this option, and older versions ignore it. */
-export const ALLOW = '--allow-scripts=better-sqlite3'
+export const ALLOW_SCRIPTS = '--allow-scripts=better-sqlite3'
 
 export async function installsAndRuns(
   t: Test,
@@ -23,7 +23,7 @@ export async function installsAndRuns(
   const prefix = join(directory, 'prefix')
   mkdirSync(empty)
   const installed = await runBash(
-    `${QUICK}; npm install -g --prefix '${prefix}' ${installArguments}`,
+    `${FAST_BUILD}; npm install -g --prefix '${prefix}' ${installArguments}`,
     {
       directory: empty,
     },

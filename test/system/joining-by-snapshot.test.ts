@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import { type Daemon, ipamProgram } from '../support/processes.js'
-import { appliedOf, metricOf } from './cluster-facts.js'
+import { appliedIndexOf, metricOf } from './cluster-facts.js'
 import {
   endWithTest,
   leaderAmong,
@@ -40,7 +40,7 @@ t.test('a node that joins after log compaction starts from a snapshot', async t 
   const leader = await leaderAmong(daemons)
   const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
   t.teardown(() => writers.stop())
-  while ((await appliedOf(leader.url)) < WRITES) await sleep(100)
+  while ((await appliedIndexOf(leader.url)) < WRITES) await sleep(100)
   await until('every node has compacted its log', async () => {
     const firsts = await Promise.all(urls.map(firstIndexOf))
     return firsts.every(first => first > 1)

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import t from 'tap'
 import { until } from '../system/until.js'
 import { findingsOf } from './axe.js'
-import { noBrowser, World } from './world.js'
+import { BrowserFixture, noBrowser } from './world.js'
 
 const TAB_STOPS_MAX = 60
 /** A browser script that returns the focused element's name, and whether focus changes its appearance. */
@@ -23,7 +23,7 @@ const DESCRIBE_FOCUS = `(() => {
 })()`
 
 t.test('the address pages of the web console', { skip: noBrowser }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
 
   await t.test('sample data can be added to an empty system and removed again', async t => {
     const page = await world.openAs(t, 'admin')

@@ -10,7 +10,7 @@ import {
   startNewSystem,
 } from '../support/api-examples.js'
 import { until } from '../system/until.js'
-import { noBrowser, World } from './world.js'
+import { BrowserFixture, noBrowser } from './world.js'
 
 /** Run at least this many examples, even if the time is up. */
 const EXECUTED_MIN = 4
@@ -22,7 +22,7 @@ t.setTimeout(SECONDS_MAX * 1000 + 600_000)
 t.test('every example of the API page works unmodified', { skip: noBrowser }, async t => {
   const daemon = await startNewSystem(t)
   const withStubAddresses = await startNewMachines(t)
-  const page = await (await World.before(t, daemon)).open(t)
+  const page = await (await BrowserFixture.attachTo(t, daemon)).open(t)
   page.setDefaultTimeout(TIMEOUT_MS)
   const { request } = page.context()
   const signedIn = await request.post(`${daemon.url}/api/v1/session`, { data: ADMIN })

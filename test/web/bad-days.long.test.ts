@@ -3,12 +3,12 @@ import t from 'tap'
 import { hasHaproxy, startHaproxy } from '../support/haproxy.js'
 import { Daemon, makeCluster } from '../support/processes.js'
 import { endWithTest, leaderAmong, temporaryDirectory } from '../system/cluster-of-three.js'
-import { noBrowser, PASSWORD, World } from './world.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const DAY_MS = 86_400_000
 
 t.test('failures and edge cases on a single node', { skip: noBrowser }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
   const { url } = world.daemon
   const { id } = await world.post('api/v1/networks', { cidr: '10.89.0.0/24', description: 'Web' })
   const allocate = (ip: string, fields: object) =>
@@ -115,7 +115,10 @@ t.test(
     t.teardown(balancer.stop)
     const [first] = daemons
     if (!first) throw new Error('there is no node')
-    const world = await World.before(t, new Daemon({ ...first.options, url: balancer.url }))
+    const world = await BrowserFixture.attachTo(
+      t,
+      new Daemon({ ...first.options, url: balancer.url }),
+    )
     const { id } = await world.post('api/v1/networks', { cidr: '10.89.0.0/24' })
     const page = await world.openAs(t, 'admin', `networks/${id}?a=10.89.0.7`)
     await page.getByLabel('Host name').fill('patient')

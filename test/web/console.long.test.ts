@@ -1,10 +1,10 @@
 // Tests the web console's basic flows in a real browser against a real node: sign-in, allocating, undo and permissions.
 import t from 'tap'
 import { findingsOf } from './axe.js'
-import { noBrowser, PASSWORD, World } from './world.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
   const { url } = world.daemon
 
   await t.test('a user signs in to an empty system and creates the first network', async t => {

@@ -6,7 +6,7 @@ import { makeCluster } from '../support/processes.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
 import { endWithTest, newcomer, temporaryDirectory } from '../system/cluster-of-three.js'
 import { until } from '../system/until.js'
-import { noBrowser, PASSWORD, World } from './world.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const run = promisify(execFile)
 
@@ -19,7 +19,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
   await Promise.all(daemons.map(daemon => daemon.ready()))
   const [first] = daemons
   if (!first) throw new Error('there is no node')
-  const world = await World.before(t, first)
+  const world = await BrowserFixture.attachTo(t, first)
   const network = await world.post('api/v1/networks', { cidr: '10.91.0.0/24', description: 'Lab' })
   const steps = Array.from({ length: 40 }, (_, index) => ({
     allocate: { network_id: network.id, hostname: `host-${index + 1}`, location: 'old' },

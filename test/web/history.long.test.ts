@@ -1,9 +1,9 @@
 // Tests the web console's history, filters and pools, in a real browser against a real node.
 import t, { type Test } from 'tap'
-import { noBrowser, World } from './world.js'
+import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('history and pools in the web console', { skip: noBrowser }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
   const open = (t: Test, path: string) => world.openAs(t, 'admin', path)
   const network = await world.post('api/v1/networks', { cidr: '10.90.0.0/24', description: 'Lab' })
   const target = { network_id: network.id, ip: '10.90.0.7' }

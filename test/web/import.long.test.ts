@@ -1,6 +1,6 @@
 // Tests the web console's import (upload, preview, correct, apply, undo), in a real browser against a real node.
 import t from 'tap'
-import { noBrowser, World } from './world.js'
+import { BrowserFixture, noBrowser } from './world.js'
 
 /** German headers: host name, owner, room number. One address is invalid, and the last exists under another name. */
 const csv = [
@@ -12,7 +12,7 @@ const csv = [
 ].join('\n')
 
 t.test('a file is imported in the web console', { skip: noBrowser }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
   const { id } = await world.post('api/v1/networks', { cidr: '10.91.0.0/24', description: 'Lab' })
   await world.post('api/v1/allocations', { network_id: id, ip: '10.91.0.9', hostname: 'alt' })
   const page = await world.openAs(t, 'admin', 'import')

@@ -3,7 +3,7 @@
 import t from 'tap'
 import { makeCluster } from '../support/processes.js'
 import { endWithTest, newcomer, temporaryDirectory } from '../system/cluster-of-three.js'
-import { noBrowser, PASSWORD, World } from './world.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 t.test('cluster membership in the web console', { skip: noBrowser }, async t => {
   const directory = temporaryDirectory(t)
@@ -14,7 +14,7 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
   await Promise.all(daemons.map(daemon => daemon.ready()))
   const [first] = daemons
   if (!first) throw new Error('there is no node')
-  const world = await World.before(t, first)
+  const world = await BrowserFixture.attachTo(t, first)
   const { daemon: joiner, peerAddress } = await newcomer({ directory, daemons }, 4)
   endWithTest(t, [joiner])
   joiner.start()

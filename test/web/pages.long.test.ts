@@ -5,7 +5,7 @@ import t from 'tap'
 import { findingsOf } from './axe.js'
 import { AskedEndpoints } from './endpoints.js'
 import { unreachedIn } from './keys.js'
-import { noBrowser, World } from './world.js'
+import { BrowserFixture, noBrowser } from './world.js'
 
 const paths = [
   ...['history', 'cluster', 'cluster/1', 'pools', 'pools/new', 'pools/number/vlan-lab', 'places'],
@@ -31,7 +31,7 @@ async function navigate(page: Page, path: string): Promise<void> {
 }
 
 t.test('all pages other than the network pages', { skip: noBrowser }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
   const pool = { name: 'vlan-lab', kind: 'vlan', range_start: 100, range_end: 200 }
   await world.post('api/v1/number-pools', pool)
   await world.post('api/v1/ip-pools', { name: 'links', pool_type: 'ipv4', cidr: '10.100.0.0/24' })

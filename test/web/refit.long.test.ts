@@ -1,9 +1,9 @@
 // Resizes, splits, merges and moves a network that is in use, in a real browser. Its allocations must survive.
 import t from 'tap'
-import { noBrowser, World } from './world.js'
+import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('a network is resized, split, merged and moved', { skip: noBrowser }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
   const { id } = await world.post('api/v1/networks', { cidr: '10.92.0.0/24', description: 'Lab' })
   await world.post('api/v1/allocations', { network_id: id, ip: '10.92.0.200', hostname: 'web' })
   await world.post('api/v1/vrfs', { name: 'guest' })

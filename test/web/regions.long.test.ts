@@ -1,10 +1,10 @@
 // Tests countries, regions (a country's /24 networks) and public links in the console, in a real browser and node.
 import t, { type Test } from 'tap'
 import { until } from '../system/until.js'
-import { noBrowser, World } from './world.js'
+import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('countries and regions in the web console', { skip: noBrowser }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
   const open = (t: Test, path: string) => world.openAs(t, 'admin', path)
   await t.test('a country gets its part of 10.0.0.0/8', async t => {
     const page = await open(t, 'places/new')

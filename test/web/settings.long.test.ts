@@ -3,12 +3,12 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import t, { type Test } from 'tap'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
-import { noBrowser, World } from './world.js'
+import { BrowserFixture, noBrowser } from './world.js'
 
 const run = promisify(execFile)
 
 t.test('the settings in the web console', { skip: noBrowser }, async t => {
-  const world = await World.start(t)
+  const world = await BrowserFixture.start(t)
   const open = (t: Test, path: string) => world.openAs(t, 'admin', path)
   await world.post('api/v1/networks', { cidr: '10.90.0.0/24', description: 'Lab' })
 

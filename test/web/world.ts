@@ -22,7 +22,7 @@ const TIMEOUT_MS = 120_000
 
 type Body = { readonly [name: string]: unknown }
 
-export class World {
+export class BrowserFixture {
   readonly daemon: Daemon
   readonly #browser: Browser
   /** Cookies by user name. Password hashing is slow by design, so each user signs in only once. */
@@ -34,7 +34,7 @@ export class World {
     this.#browser = browser
   }
 
-  static async start(t: Test): Promise<World> {
+  static async start(t: Test): Promise<BrowserFixture> {
     const directory = mkdtempSync(join(tmpdir(), 'ipam-web-'))
     t.teardown(() => rmSync(directory, { recursive: true, force: true }))
     const [port] = await freePorts(1, PORTS)
@@ -46,15 +46,15 @@ export class World {
     })
     t.teardown(() => daemon.end('SIGKILL'))
     daemon.start()
-    return World.before(t, daemon)
+    return BrowserFixture.attachTo(t, daemon)
   }
 
   /** Launches a browser for a node that has already been started. */
-  static async before(t: Test, daemon: Daemon): Promise<World> {
+  static async attachTo(t: Test, daemon: Daemon): Promise<BrowserFixture> {
     const browser = await chromium.launch(chromiumOptions())
     t.teardown(() => browser.close())
     await daemon.ready()
-    return new World(daemon, browser)
+    return new BrowserFixture(daemon, browser)
   }
 
   /** Opens a blank page in a new browser context, which is not signed in. */

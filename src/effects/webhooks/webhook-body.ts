@@ -7,7 +7,7 @@ import type {
   RegionPayload,
   WebhookPayload,
 } from '../../ledger/index.js'
-import { programVersion, uuidIn } from '../../lib/index.js'
+import { programVersion, uuidFromId } from '../../lib/index.js'
 
 export type PayloadContext = {
   /** Namespace for deriving UUIDs from numeric ids. */
@@ -64,7 +64,7 @@ function dataOf(data: WebhookPayload['data'], context: PayloadContext): object {
 
 function regionData({ id, name, cidr, x, status }: RegionPayload, context: PayloadContext): object {
   return {
-    region_id: uuidIn(context.idSpace, 'region', id),
+    region_id: uuidFromId(context.idSpace, 'region', id),
     region_name: name,
     cidr,
     country_code: context.countryOfX(x),
@@ -77,8 +77,8 @@ function hostData(
   context: PayloadContext,
 ): object {
   return {
-    host_id: uuidIn(context.idSpace, 'host', id),
-    region_id: uuidIn(context.idSpace, 'region', regionId),
+    host_id: uuidFromId(context.idSpace, 'host', id),
+    region_id: uuidFromId(context.idSpace, 'region', regionId),
     hostname,
     ip_address: ipAddress,
   }
@@ -86,7 +86,7 @@ function hostData(
 
 function capacityData(capacity: CapacityPayload, context: PayloadContext): object {
   const { regionId, cidr, x, utilization, severity, message } = capacity
-  const uuid = uuidIn(context.idSpace, 'region', regionId)
+  const uuid = uuidFromId(context.idSpace, 'region', regionId)
   return {
     resource_type: 'region',
     resource_id: uuid,

@@ -17,7 +17,7 @@ function lineFormat(extension: string, lineOf: (lease: StaticLease) => string | 
     mediaType: 'text/plain; charset=utf-8',
     extension,
     kinds: ['address'],
-    isOfOneVrf: true,
+    isSingleVrf: true,
     open: () => ({
       head: '',
       write: entries =>
@@ -60,7 +60,7 @@ export const kea: Format = {
   mediaType: 'application/json; charset=utf-8',
   extension: 'json',
   kinds: ['address'],
-  isOfOneVrf: true,
+  isSingleVrf: true,
   open() {
     let network: string | null = null
     const ids = new Set<number>()

@@ -5,7 +5,7 @@ export const hosts: Format = {
   mediaType: 'text/plain; charset=utf-8',
   extension: 'hosts',
   kinds: ['address'],
-  isOfOneVrf: true,
+  isSingleVrf: true,
   open: ({ domain }) => ({
     head: '',
     write: entries =>

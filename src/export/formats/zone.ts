@@ -20,7 +20,7 @@ function zoneFormat(
     mediaType: 'text/dns; charset=utf-8',
     extension: 'zone',
     kinds: ['address'],
-    isOfOneVrf: true,
+    isSingleVrf: true,
     open(context) {
       const zone = zoneOf(context)
       return {

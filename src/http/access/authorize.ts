@@ -33,7 +33,7 @@ export function authorize(call: Call, route: Route): Promise<void> | null {
 }
 
 /** Requires a permission that depends on more than the path. @throws as `authorize` */
-export async function demand(call: Call, permission: LedgerPermission): Promise<void> {
+export async function requirePermission(call: Call, permission: LedgerPermission): Promise<void> {
   const { caller, endpoint } = call
   if (endpoint === null || !needsToken(call, endpoint.route)) return
   if (caller === null) throw unauthorized(permission)
@@ -89,7 +89,7 @@ async function signIn(
   token: string,
 ): Promise<void> {
   call.caller = await callerOf(call, token)
-  await demand(call, permission)
+  await requirePermission(call, permission)
   if (route.direct) await verifyOnLocalRoute(call, route)
 }
 

@@ -135,7 +135,8 @@ const retryableCodes: ReadonlySet<Refusal['code']> = new Set([
 
 function refusalError(call: Call, { refusal, headers }: Refused): ApiError {
   const { surface } = call
-  const idFormat = typeof surface.spell === 'function' ? surface.spell(call) : surface.spell
+  const idFormat =
+    typeof surface.idFormat === 'function' ? surface.idFormat(call) : surface.idFormat
   const retry = retryableCodes.has(refusal.code) ? ['Retry-After', '1'] : []
   return new ApiError(
     statusOf(refusal, surface.statuses),

@@ -23,9 +23,11 @@ type ViewArguments<Source, Context> = [Context] extends [undefined]
 export type View<Source, Context = undefined> = {
   readonly schema: TObject
   /** Renders to an object, for nesting in another response. */
-  readonly show: (...args: ViewArguments<Source, Context>) => { readonly [name: string]: unknown }
+  readonly toObject: (...args: ViewArguments<Source, Context>) => {
+    readonly [name: string]: unknown
+  }
   /** Renders to JSON text. */
-  readonly text: (...args: ViewArguments<Source, Context>) => string
+  readonly toJson: (...args: ViewArguments<Source, Context>) => string
 }
 
 /** @param title the OpenAPI component name; null to inline the schema */
@@ -39,9 +41,9 @@ export function view<Source, Context = undefined>(
     Object.fromEntries(columns.map(([name, [schema]]) => [name, schema])),
     { ...(title === null ? {} : { title }), ...notes, ...strict },
   )
-  const show = compileRenderer(fields) as View<Source, Context>['show']
+  const show = compileRenderer(fields) as View<Source, Context>['toObject']
   const write = jsonWriter(schema)
-  return { schema, show, text: (...args) => write(show(...args)) }
+  return { schema, toObject: show, toJson: (...args) => write(show(...args)) }
 }
 
 /** Generates a function that returns an object literal. Looping over the fields would take 25% longer per list item. */

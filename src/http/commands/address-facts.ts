@@ -46,7 +46,7 @@ export function newCustomFields(fields: CustomFieldChanges = {}): CustomFields {
 }
 
 /** Schema of custom fields in responses. */
-export const shownCustomFields = Type.Unsafe<CustomFields>(
+export const customFieldsResponse = Type.Unsafe<CustomFields>(
   Type.Object({}, { additionalProperties: true, description: 'Values by name.' }),
 )
 
@@ -97,13 +97,13 @@ export function readFacts(body: FactsInput): AllocationFacts {
 }
 
 /** Response schemas of the single-line text fields. */
-export const shownLines = {
+export const textFieldSchemas = {
   device_type: stringOrNull,
   location: stringOrNull,
 } satisfies { readonly [Name in TextField]: unknown }
 
 /** The single-line text fields, for a response. @param details null if none are set */
-export function linesOf(details: AllocationDetails | null): {
+export function textFieldsOf(details: AllocationDetails | null): {
   readonly [Name in TextField]: string | null
 } {
   return { device_type: details?.deviceType ?? null, location: details?.location ?? null }

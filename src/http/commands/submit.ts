@@ -7,7 +7,7 @@ import type { Call } from '../call.js'
 import { idempotencyOf, ifMatchTags, revisionsOf } from '../request/request-headers.js'
 
 /** The outcome of a command that was applied successfully. */
-export type Decided = {
+export type CommandResult = {
   readonly result: Result
   /** Response headers: IPAM-Original-Revision if the result was replayed for a repeated Idempotency-Key. */
   readonly headers: string[]
@@ -23,7 +23,7 @@ export async function submit(
   command: Command,
   body: unknown,
   part = 0,
-): Promise<Decided> {
+): Promise<CommandResult> {
   const scopeSuffix = part === 0 ? '' : `\npart ${part}`
   const outcome = await submitOnce(call, command, body, scopeSuffix)
   const revision = alternativeRevision(call, command, outcome)
@@ -66,7 +66,7 @@ export async function submitInternal(
   call: Call,
   command: Command,
   actor?: string,
-): Promise<Decided> {
+): Promise<CommandResult> {
   const outcome = await call.app.gateway.submit(command, {
     origin: originOf(call, actor),
     principal: null,
@@ -77,7 +77,7 @@ export async function submitInternal(
 }
 
 /** @throws Refused */
-function resultOrThrow(call: Call, outcome: Outcome): Decided {
+function resultOrThrow(call: Call, outcome: Outcome): CommandResult {
   call.revision = outcome.revision
   const headers =
     outcome.originalRevision === outcome.revision

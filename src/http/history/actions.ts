@@ -3,7 +3,7 @@
 import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index.js'
 import { roughDuration } from '../../lib/index.js'
 import { wholeSeconds } from '../answer/timestamps.js'
-import { spell } from '../request/ids.js'
+import { formatId } from '../request/ids.js'
 
 type ActionNames = {
   /** Its name in the audit log of /api. */
@@ -167,52 +167,55 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
     office: 'ALLOCATE',
     addressHistory: 'allocate',
     event: 'ip_allocated',
-    details: image => `Allocated ${claimOf(image)}${image.hostname ? ` to ${image.hostname}` : ''}`,
+    details: image =>
+      `Allocated ${allocatedRangeText(image)}${image.hostname ? ` to ${image.hostname}` : ''}`,
   },
   'allocation.updated': {
     office: 'UPDATE',
     addressHistory: 'update',
     event: 'ip_updated',
-    details: image => `Updated ${claimOf(image)}`,
+    details: image => `Updated ${allocatedRangeText(image)}`,
   },
   'allocation.renewed': {
     office: 'RENEW',
     addressHistory: 'renew',
     event: 'ip_renewed',
     details: image =>
-      `Renewed ${claimOf(image)}${typeof image.expires_at === 'string' ? ` until ${wholeSeconds(image.expires_at)}` : ' for good'}`,
+      `Renewed ${allocatedRangeText(image)}${typeof image.expires_at === 'string' ? ` until ${wholeSeconds(image.expires_at)}` : ' for good'}`,
   },
   'allocation.moved': {
     office: 'MOVE',
     addressHistory: 'move',
     event: 'ip_moved',
     details: image =>
-      `Moved ${claimOf(image)} to network ${spell.network(Number(image.network_id))}`,
+      `Moved ${allocatedRangeText(image)} to network ${formatId.network(Number(image.network_id))}`,
   },
   'allocation.released': {
     office: 'RELEASE',
     addressHistory: 'release',
     event: 'ip_released',
     details: image =>
-      `Released ${claimOf(image)}${image.hostname ? ` from ${image.hostname}` : ''}`,
+      `Released ${allocatedRangeText(image)}${image.hostname ? ` from ${image.hostname}` : ''}`,
   },
   'allocation.restored': {
     office: 'ALLOCATE',
     addressHistory: 'allocate',
     event: 'ip_restored',
-    details: image => `Gave ${claimOf(image)} back${image.hostname ? ` to ${image.hostname}` : ''}`,
+    details: image =>
+      `Gave ${allocatedRangeText(image)} back${image.hostname ? ` to ${image.hostname}` : ''}`,
   },
   'allocation.expired': {
     office: 'EXPIRE',
     addressHistory: 'expire',
     event: 'ip_expired',
-    details: image => `Expired ${claimOf(image)}${image.hostname ? ` of ${image.hostname}` : ''}`,
+    details: image =>
+      `Expired ${allocatedRangeText(image)}${image.hostname ? ` of ${image.hostname}` : ''}`,
   },
   'allocation.hold-ended': {
     office: 'FREE',
     addressHistory: 'free',
     event: 'ip_hold_ended',
-    details: image => `Freed ${claimOf(image)}, which had been kept back`,
+    details: image => `Freed ${allocatedRangeText(image)}, which had been kept back`,
   },
   'user.created': { office: 'CREATE' },
   'user.updated': { office: 'UPDATE' },
@@ -242,7 +245,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
     addressHistory: 'move',
     event: 'reservation_moved',
     details: image =>
-      `Moved the reservation of ${reservedOf(image)} to network ${spell.network(Number(image.network_id))}`,
+      `Moved the reservation of ${reservedOf(image)} to network ${formatId.network(Number(image.network_id))}`,
   },
   'reservation.renewed': {
     office: 'RENEW',
@@ -339,7 +342,7 @@ export function reservedOf(image: Image): string {
 }
 
 /** What an allocation covers: 10.0.0.5, 10.0.0.5-10.0.0.9 or 10.0.0.64/26. */
-export function claimOf(image: Image): string {
+export function allocatedRangeText(image: Image): string {
   if (typeof image.allocated_cidr === 'string') return image.allocated_cidr
   return typeof image.end_ip === 'string' ? `${image.ip}-${image.end_ip}` : String(image.ip)
 }

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Deferred, deferred } from '../../lib/index.js'
-import { assertRoom, roomOnDisk } from '../../store/index.js'
+import { assertDiskSpace, systemDiskSpace } from '../../store/index.js'
 import type { HttpClock } from '../ports.js'
 
 type Chunk = string | Uint8Array
@@ -109,7 +109,7 @@ class ReadAhead {
     const { directory } = this.#options
     const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk
     if (this.#bytesWritten % DISK_CHECK_BYTES < bytes.byteLength)
-      await assertRoom(roomOnDisk, {
+      await assertDiskSpace(systemDiskSpace, {
         what: 'a long list',
         path: directory,
         bytes: DISK_CHECK_BYTES,

@@ -10,13 +10,13 @@ export const tagsParameter = Type.String({
 
 /** The tags to match: each comma-separated part, plus the whole text, because a tag may contain commas. */
 export function tagsAsked(text: string | undefined): string[] {
-  const tags = listed(text)
+  const tags = splitCommaList(text)
   const requested = tags.length > 1 && text !== undefined ? [...tags, text.trim()] : tags
   return requested.map(withoutEmptyValue)
 }
 
 /** Splits comma-separated text into its trimmed, non-empty parts. */
-export function listed(text: string | undefined): string[] {
+export function splitCommaList(text: string | undefined): string[] {
   return (text ?? '')
     .split(',')
     .map(part => part.trim())

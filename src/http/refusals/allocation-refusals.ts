@@ -1,12 +1,6 @@
 // Status and messages for each refusal (rejected command) about allocations and their addresses.
 import { wholeSeconds } from '../answer/timestamps.js'
-import {
-  counted,
-  holderFields,
-  holderText,
-  type IdSpelling,
-  type Refusals,
-} from './refusal-table.js'
+import { counted, holderFields, holderText, type IdFormat, type Refusals } from './refusal-table.js'
 
 export const allocationRefusals = {
   'allocation-not-found': {
@@ -82,6 +76,6 @@ export const allocationRefusals = {
 } satisfies Refusals
 
 /** The id is 0 if the refusal is about the gateway of a network that is still being created. */
-function networkText({ networkId }: { readonly networkId: number }, spell: IdSpelling): string {
+function networkText({ networkId }: { readonly networkId: number }, spell: IdFormat): string {
   return networkId === 0 ? 'the new network' : `network ${spell.network(networkId)}`
 }

@@ -1,7 +1,7 @@
 // Status and messages for each refusal (rejected command) about items that belong to one user, such as saved filters
 // and webhooks. The "not found" messages use the wording of the /ipam API.
 import type { ResourceType } from '../../ledger/index.js'
-import type { IdSpelling, OtherNoun, Refusals } from './refusal-table.js'
+import type { IdFormat, OtherNoun, Refusals } from './refusal-table.js'
 
 const nouns: {
   readonly [Noun in Exclude<OtherNoun, 'user' | 'tag' | 'custom-field' | 'reservation'>]: string
@@ -34,7 +34,7 @@ export const personalRefusals = {
 
 type Resource = { readonly resourceType: ResourceType; readonly id: number }
 
-function resourceText({ resourceType, id }: Resource, spell: IdSpelling): string {
+function resourceText({ resourceType, id }: Resource, spell: IdFormat): string {
   switch (resourceType) {
     case 'country':
       return 'Country not found.'

@@ -5,7 +5,7 @@ import type { ErrorFields } from '../answer/api-error.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 
 /** How an API formats ids, e.g. `net-12` or `12`. */
-export type IdSpelling = {
+export type IdFormat = {
   vrf(id: number): string
   network(id: number): string | number
   allocation(id: number): string | number
@@ -24,11 +24,11 @@ export type OtherNoun =
 type RefusalEntry<Specific extends Refusal> = {
   readonly status: number
   /** Full sentences that name the value. */
-  readonly english: (refusal: Specific, spell: IdSpelling) => string
+  readonly english: (refusal: Specific, spell: IdFormat) => string
   /** The Chinese message. It names no values; those are in `fields`. */
   readonly chinese: string
   /** Extra machine-readable fields. */
-  readonly fields?: (refusal: Specific, spell: IdSpelling) => ErrorFields
+  readonly fields?: (refusal: Specific, spell: IdFormat) => ErrorFields
 }
 
 export type RefusalTable = {
@@ -41,7 +41,7 @@ export function counted(count: number, noun: string): string {
 }
 
 /** Describes what occupies an address, for an error message. */
-export function holderText(holder: ClaimHolder, spell: IdSpelling): string {
+export function holderText(holder: ClaimHolder, spell: IdFormat): string {
   const until = holder.until === null ? '' : ` until ${wholeSeconds(holder.until)}`
   const name = holder.hostname === null ? '' : ` (${holder.hostname})`
   switch (holder.kind) {
@@ -56,7 +56,7 @@ export function holderText(holder: ClaimHolder, spell: IdSpelling): string {
   }
 }
 
-export function holderFields(holder: ClaimHolder, spell: IdSpelling) {
+export function holderFields(holder: ClaimHolder, spell: IdFormat) {
   const { kind, hostname: name, until } = holder
   return {
     kind,
@@ -66,7 +66,7 @@ export function holderFields(holder: ClaimHolder, spell: IdSpelling) {
   }
 }
 
-function holderId({ kind, id }: ClaimHolder, spell: IdSpelling): string | number {
+function holderId({ kind, id }: ClaimHolder, spell: IdFormat): string | number {
   if (kind === 'gateway') return spell.network(id)
   return kind === 'reservation' ? spell.other('reservation', id) : spell.allocation(id)
 }

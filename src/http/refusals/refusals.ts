@@ -10,7 +10,7 @@ import { memberRefusals } from './member-refusals.js'
 import { networkRefusals } from './network-refusals.js'
 import { personalRefusals } from './personal-refusals.js'
 import { poolRefusals } from './pool-refusals.js'
-import type { IdSpelling, RefusalTable } from './refusal-table.js'
+import type { IdFormat, RefusalTable } from './refusal-table.js'
 import { regionRefusals } from './region-refusals.js'
 import { reservationRefusals } from './reservation-refusals.js'
 
@@ -81,11 +81,11 @@ export function statusOf(refusal: Refusal, overrides: StatusOverrides): number {
   return overrides[refusal.code] ?? refusals[refusal.code].status
 }
 
-export function messageOf(refusal: Refusal, spell: IdSpelling): string {
+export function messageOf(refusal: Refusal, spell: IdFormat): string {
   // The cast is safe: the table's type ties each entry to its code.
   return refusals[refusal.code].english(refusal as never, spell)
 }
 
-export function fieldsOf(refusal: Refusal, spell: IdSpelling): ErrorFields {
+export function fieldsOf(refusal: Refusal, spell: IdFormat): ErrorFields {
   return refusals[refusal.code].fields?.(refusal as never, spell) ?? {}
 }

@@ -1,18 +1,18 @@
 // Formats and parses ids. In /api/v1 an id is the internal integer with a prefix, e.g. `net-12`, `alloc-7`, `vrf-1`.
 import type { PoolKind } from '../../ledger/index.js'
 import { ApiError } from '../answer/api-error.js'
-import type { IdSpelling } from '../refusals/refusal-table.js'
+import type { IdFormat } from '../refusals/refusal-table.js'
 
-export const spell = {
+export const formatId = {
   vrf: (id: number) => `vrf-${id}`,
   network: (id: number) => `net-${id}`,
   allocation: (id: number) => `alloc-${id}`,
   pool: (kind: PoolKind, id: number) => (kind === 'ip' ? `pool-${id}` : `numpool-${id}`),
   other: (noun: string, id: number) => `${noun}-${id}`,
-} satisfies IdSpelling
+} satisfies IdFormat
 
 /** The id format of /api: bare integers, except for VRFs. */
-export const plainIds: IdSpelling = {
+export const plainIds: IdFormat = {
   vrf: id => `vrf-${id}`,
   network: id => id,
   allocation: id => id,
@@ -20,7 +20,7 @@ export const plainIds: IdSpelling = {
   other: (_noun, id) => id,
 }
 
-export const spellNumber = (id: number) => `num-${id}`
+export const formatNumberId = (id: number) => `num-${id}`
 
 type EntityName = 'Network' | 'Allocation' | 'Reservation' | 'VRF'
 const prefixes: { readonly [noun in EntityName]: string } = {

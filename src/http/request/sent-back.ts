@@ -16,7 +16,7 @@ export type Shown = {
 }
 
 /** Uses the GET route of the same path; null when it returns no JSON object. */
-export function shownBy(getRoute: Route | undefined): Shown | null {
+export function resourceFromGetRoute(getRoute: Route | undefined): Shown | null {
   const schema = getRoute?.answers[200]?.schema
   if (getRoute === undefined || schema?.properties === undefined) return null
   return {

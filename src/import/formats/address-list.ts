@@ -8,7 +8,7 @@ const ENTRY =
 
 export const addressList: TextFormat = {
   kind: 'table',
-  isIt(text) {
+  recognizes(text) {
     const lines = firstLines(text)
     return lines.filter(line => ENTRY.test(line) && !/[;\t|]/.test(line)).length > lines.length / 2
   },

@@ -1,6 +1,6 @@
 // An Ansible inventory in INI form. A host's groups become tags.
 import { readAddress } from '../address-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
 const GROUP = /^\[([a-z_][\w-]*)(:vars|:children)?\]$/i
@@ -10,7 +10,7 @@ type Host = { readonly row: number; address: string; readonly groups: Set<string
 
 export const ansibleInventory: TextFormat = {
   kind: 'ansible',
-  isIt(text) {
+  recognizes(text) {
     const [first = '', ...others] = firstLines(text).filter(line => !line.startsWith(';'))
     return (
       GROUP.test(first) ||
@@ -23,9 +23,14 @@ export const ansibleInventory: TextFormat = {
       const tags = [...groups].map(group => `group=${group}`)
       if (ip !== null) rows.address(row, { ip, hostname: name === address ? null : name, tags })
       else if (/^\d+\.\d+\./.test(address))
-        rows.refuse(row, 'address', short(address), 'it is not an address')
+        rows.refuse(row, 'address', excerptOf(address), 'it is not an address')
       else
-        rows.leaveOut(row, 'address', short(address), 'it is a name, and names are not looked up')
+        rows.leaveOut(
+          row,
+          'address',
+          excerptOf(address),
+          'it is a name, and names are not looked up',
+        )
     }
   },
 }

@@ -14,8 +14,8 @@ const CIDRS = 'IpamResourceCidrs'
 
 export const awsSubnets: TextFormat = {
   kind: 'aws',
-  isIt: text =>
-    json.isIt(text) && new RegExp(`"(?:${SUBNETS}|${VPCS}|${CIDRS})"\\s*:\\s*\\[`).test(text),
+  recognizes: text =>
+    json.recognizes(text) && new RegExp(`"(?:${SUBNETS}|${VPCS}|${CIDRS})"\\s*:\\s*\\[`).test(text),
   read(text, rows) {
     const answer = parseJson(text) as Resource
     const subnets = (answer[SUBNETS] ?? answer[VPCS] ?? answer[CIDRS] ?? []) as readonly Resource[]

@@ -15,8 +15,8 @@ import { addNetwork } from './scopes.js'
 
 export const azureNetworks: TextFormat = {
   kind: 'azure',
-  isIt: text =>
-    json.isIt(text) &&
+  recognizes: text =>
+    json.recognizes(text) &&
     /"addressSpace"\s*:\s*\{|\/virtualNetworks\/[^/"]+\/subnets\//.test(text) &&
     /"addressPrefix(?:es)?"/.test(text),
   read(text, rows) {

@@ -17,7 +17,7 @@ const DEPTH_MAX = 32
 
 export const dhcpdConf: TextFormat = {
   kind: 'dhcpd-conf',
-  isIt: text =>
+  recognizes: text =>
     /^[ \t]*(?:subnet6?\s+\S+\s+(?:netmask\s+\S+\s*)?\{|shared-network\s|host\s+\S+\s*\{)/m.test(
       text,
     ),
@@ -26,7 +26,7 @@ export const dhcpdConf: TextFormat = {
 
 export const dhcpdLeases: TextFormat = {
   kind: 'dhcpd-leases',
-  isIt: text => /^[ \t]*lease\s+[\d.]+\s*\{/m.test(text),
+  recognizes: text => /^[ \t]*lease\s+[\d.]+\s*\{/m.test(text),
   read(text, rows) {
     // The file is append-only, so the last entry for an address or host wins.
     const leases = new Map<string, Statement>()

@@ -1,6 +1,6 @@
 // dnsmasq's lease file: expiry, MAC (or IAID for IPv6), address, name and client id.
 import { readAddress } from '../address-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
@@ -10,13 +10,13 @@ const isEntry = (line: string) => line !== '' && !line.startsWith('duid ')
 
 export const dnsmasqLeases: TextFormat = {
   kind: 'dnsmasq-leases',
-  isIt: text => LEASE.test(firstLines(text).find(isEntry) ?? ''),
+  recognizes: text => LEASE.test(firstLines(text).find(isEntry) ?? ''),
   read(text, rows) {
     for (const [row, line] of numberedLines(text)) {
       if (!isEntry(line)) continue
       const [, seconds, mac = '', address = '', name = '*'] = LEASE.exec(line) ?? []
       const ip = readAddress(address)
-      if (ip === null) rows.refuse(row, 'address', short(line), 'the line is not a lease')
+      if (ip === null) rows.refuse(row, 'address', excerptOf(line), 'the line is not a lease')
       else
         rows.lease(row, {
           ip,

@@ -1,7 +1,7 @@
 // dnsmasq's configuration, and its dhcp-hostsdir files, which hold the values of dhcp-host options.
 import { readAddress, readMask } from '../address-cell.js'
 import { cidrOf, contains } from '../cidr-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { Rows } from '../rows.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
@@ -19,7 +19,7 @@ const GATEWAYS_MAX = 1000
 
 export const dnsmasqConf: TextFormat = {
   kind: 'dnsmasq',
-  isIt: text => KNOWN_OPTION.test(text),
+  recognizes: text => KNOWN_OPTION.test(text),
   read(text, rows) {
     const options = [...numberedLines(text)].map(([row, line]) => optionOf(row, line))
     const gateways = options.flatMap(gatewayOf).slice(0, GATEWAYS_MAX)
@@ -37,7 +37,7 @@ export const dnsmasqConf: TextFormat = {
 
 export const dnsmasqHosts: TextFormat = {
   kind: 'dnsmasq',
-  isIt(text) {
+  recognizes(text) {
     const lines = firstLines(text).map(valuesOf)
     return lines.some(values => values.some(isAddress)) && lines.every(isHostLine)
   },
@@ -111,10 +111,10 @@ function readHost(row: number, values: readonly string[], rows: Rows): void {
   const { mac } = readMac(values.find(value => MAC.test(value)) ?? '')
   const addresses = values.filter(value => NUMERIC.test(value) && !SETTING.test(value))
   if (addresses.length === 0)
-    rows.leaveOut(row, 'address', short(hostname ?? mac ?? ''), 'it has no fixed address')
+    rows.leaveOut(row, 'address', excerptOf(hostname ?? mac ?? ''), 'it has no fixed address')
   for (const ip of addresses) {
     if (ip.startsWith('[::'))
-      rows.leaveOut(row, 'address', short(ip), 'its prefix is not in the file')
+      rows.leaveOut(row, 'address', excerptOf(ip), 'its prefix is not in the file')
     else addReservation({ row, ip, mac, hostname, description: null }, rows)
   }
 }

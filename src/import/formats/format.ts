@@ -6,7 +6,7 @@ export type TextFormat = {
   /** The format's name, as reported to the user. */
   readonly kind: string
   /** Whether the text looks like this format. */
-  isIt(text: string): boolean
+  recognizes(text: string): boolean
   /** @throws FileRefused */
   read(text: string, rows: Rows): void
 }
@@ -14,7 +14,7 @@ export type TableFormat = {
   /** The format's name, as reported to the user. */
   readonly kind: string
   /** Whether the rows look like this format. */
-  isIt(lines: readonly SheetRow[]): boolean
+  recognizes(lines: readonly SheetRow[]): boolean
   read(lines: readonly SheetRow[], rows: Rows): void
 }
 

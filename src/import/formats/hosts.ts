@@ -1,7 +1,7 @@
 // /etc/hosts: an address, blanks, then names.
 import { readAddress, readAddresses } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import { placeholderOf } from '../status-words.js'
 import type { TextFormat } from './format.js'
 
@@ -30,7 +30,8 @@ function entriesOf(text: string): Entry[] | null {
 
 export const hosts: TextFormat = {
   kind: 'hosts',
-  isIt: text => !/[;,|]/.test(text.slice(0, 4096).replace(/#.*/g, '')) && entriesOf(text) !== null,
+  recognizes: text =>
+    !/[;,|]/.test(text.slice(0, 4096).replace(/#.*/g, '')) && entriesOf(text) !== null,
   read(text, rows) {
     const lines = text.split('\n')
     let next = 0
@@ -42,9 +43,9 @@ export const hosts: TextFormat = {
       }
       if (ip === null) {
         const [parsed] = readAddresses(address)
-        if (parsed?.kind === 'unclear') rows.skip(row, 'address', short(address), parsed)
+        if (parsed?.kind === 'unclear') rows.skip(row, 'address', excerptOf(address), parsed)
         else if (parsed !== undefined)
-          rows.refuse(row, 'address', short(address), 'it is not a single address')
+          rows.refuse(row, 'address', excerptOf(address), 'it is not a single address')
         continue
       }
       if (placeholderOf(names.join(' ')) === 'free' && comment === '') {

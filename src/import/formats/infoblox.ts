@@ -16,7 +16,7 @@ const isHead = ({ cells }: SheetRow) => /^header[-_ ]/i.test(textOf(cells[0]))
 
 export const infoblox: TableFormat = {
   kind: 'infoblox',
-  isIt: lines => headOf(lines, isHead) !== null,
+  recognizes: lines => headOf(lines, isHead) !== null,
   read(lines, rows) {
     const first = headOf(lines, isHead)?.row ?? 0
     const columnsByKind = new Map<string, string[]>()

@@ -14,7 +14,7 @@ const STARTS_AS_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{4}:[0-9a-f]{0,4}
 export const json: TextFormat = {
   kind: 'json',
   // Starts with `{` or a JSON array, after any `//` comments. Not `[web]` (an INI file) or `[2001:db8::1]` (a table).
-  isIt: text => /^\s*(?:\/\/[^\n]*\n\s*){0,100}(?:\{|\[\s*(?:[{["\]/]|$))/.test(text),
+  recognizes: text => /^\s*(?:\/\/[^\n]*\n\s*){0,100}(?:\{|\[\s*(?:[{["\]/]|$))/.test(text),
   read: (text, rows) => readLists(parseJson(text), rows),
 }
 

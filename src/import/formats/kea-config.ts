@@ -1,6 +1,6 @@
 // Kea's configuration for DHCPv4 and DHCPv6, as a file or as the response to `config-get`.
 import { readAddress } from '../address-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
@@ -13,7 +13,7 @@ const INCLUDE = /(:\s*)?<\?include\s+"([^"\n]*)"\s*\?>\s*(,)?/g
 
 export const keaConfig: TextFormat = {
   kind: 'kea-config',
-  isIt: text => /^\s*[{[#/]/.test(text) && SERVER.test(text),
+  recognizes: text => /^\s*[{[#/]/.test(text) && SERVER.test(text),
   read(text, rows) {
     const withoutIncludes = (code: string) =>
       code.replace(INCLUDE, (_, colon: string | undefined, file: string, comma = '') => {
@@ -72,7 +72,7 @@ class KeaReader {
     const ip = readAddress(router ?? '')
     if (router !== null && ip === null)
       this.rows.note(
-        `The router of ${short(subnet)}, '${short(router)}', is not an address and is left out.`,
+        `The router of ${excerptOf(subnet)}, '${excerptOf(router)}', is not an address and is left out.`,
       )
     return ip
   }

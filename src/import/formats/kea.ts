@@ -1,13 +1,13 @@
 // Kea's lease file. Every row is a lease, and the last row for an address wins.
 import { readAddress } from '../address-cell.js'
-import { simplified } from '../header-words.js'
+import { normalizeHeader } from '../header-words.js'
 import { readMac } from '../mac-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { isTotal, wordOf } from '../words.js'
 import { headOf, type TableFormat } from './format.js'
 
 const isHead = ({ cells }: SheetRow) => {
-  const words = cells.map(cell => simplified(textOf(cell)))
+  const words = cells.map(cell => normalizeHeader(textOf(cell)))
   return words.includes('address') && words.includes('validlifetime')
 }
 /** Lease state 0 (in use), which `kea-admin lease-dump` writes as `default`. */
@@ -15,10 +15,10 @@ const IN_USE = /^(?:0(?:\.0)?|default|)$/
 
 export const keaLeases: TableFormat = {
   kind: 'kea-leases',
-  isIt: lines => headOf(lines, isHead) !== null,
+  recognizes: lines => headOf(lines, isHead) !== null,
   read(lines, rows) {
     const head = headOf(lines, isHead)
-    const names = head?.cells.map(cell => simplified(textOf(cell))) ?? []
+    const names = head?.cells.map(cell => normalizeHeader(textOf(cell))) ?? []
     const last = new Map<string, SheetRow>()
     for (const line of lines) {
       const ip = textOf(line.cells[names.indexOf('address')])

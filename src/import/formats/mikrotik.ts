@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { readAddress, readAddresses } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { Rows } from '../rows.js'
 import { readVlan } from '../vlan-cell.js'
@@ -31,7 +31,7 @@ const PAIR = /(?:^|\s)([\w-]+)=(?:"((?:[^"\\]|\\.)*)"?|(\S*))/g
 
 export const mikrotik: TextFormat = {
   kind: 'mikrotik',
-  isIt: text => MENU.test(text),
+  recognizes: text => MENU.test(text),
   read(text, rows) {
     const entries = [...entriesIn(text)]
     const inMenu = (...menus: string[]) => entries.filter(({ menu }) => menus.includes(menu))
@@ -122,7 +122,7 @@ function unescaped(text: string): string {
 
 function isEnabled({ row, values }: Entry, rows: Rows): boolean {
   if (values.get('disabled') !== 'yes') return true
-  rows.leaveOut(row, 'address', short(values.get('address') ?? ''), 'it is disabled')
+  rows.leaveOut(row, 'address', excerptOf(values.get('address') ?? ''), 'it is disabled')
   return false
 }
 
@@ -133,12 +133,12 @@ function readInterface({ row, values }: Entry, { vlanOf, added, names }: Router,
     rows.leaveOut(
       row,
       'address',
-      short(text),
+      excerptOf(text),
       'its prefix comes from a pool, and is not in the file',
     )
   else if (parsed?.kind === 'network') rows.network(row, { cidr: parsed.cidr })
   else if (parsed?.kind !== 'address')
-    rows.refuse(row, 'address', short(text), 'it is not an address')
+    rows.refuse(row, 'address', excerptOf(text), 'it is not an address')
   else {
     const { ip, prefixLength } = parsed
     const cidr = cidrOf(`${ip}/${prefixLength}`)

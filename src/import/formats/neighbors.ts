@@ -1,6 +1,6 @@
 // ARP and neighbor tables: `arp -a` on Linux, macOS and Windows, `arp -n`, `ip neigh`, and Cisco's `show ip arp`.
 import { readAddress } from '../address-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
@@ -22,7 +22,7 @@ const GROUP_MAC = /^.[13579bdf]/
 
 export const neighborTable: TextFormat = {
   kind: 'arp',
-  isIt(text) {
+  recognizes(text) {
     const lines = firstLines(text).filter(hasAddress)
     return lines.filter(line => entryOf(line) !== undefined).length > lines.length / 2
   },
@@ -32,7 +32,8 @@ export const neighborTable: TextFormat = {
       const entry = entryOf(line)
       const ip = readAddress(entry?.ip ?? '')
       const { mac } = readMac(entry?.mac ?? '')
-      if (ip === null) rows.refuse(row, 'address', short(line), 'the line is not a neighbor entry')
+      if (ip === null)
+        rows.refuse(row, 'address', excerptOf(line), 'the line is not a neighbor entry')
       else if (mac === null) rows.leaveOut(row, 'address', ip, 'no host answered at this address')
       else if (GROUP_MAC.test(mac))
         rows.leaveOut(row, 'address', ip, 'it is a broadcast or multicast address')

@@ -54,7 +54,7 @@ const readers: {
 
 export const netboxApi: TextFormat = {
   kind: 'netbox',
-  isIt: text => /^\s*\{\s*"netbox"\s*:/.test(text),
+  recognizes: text => /^\s*\{\s*"netbox"\s*:/.test(text),
   read(text, rows) {
     const { netbox } = parseJson(text) as {
       readonly netbox: { [endpoint: string]: NetboxObject[] }

@@ -1,6 +1,6 @@
 // Windows DHCP lease listings: `netsh dhcp server … scope … show clients 1` and `show reservedip`.
 import { readAddress } from '../address-cell.js'
-import { type DayOrder, orderIn, readMoment } from '../date-cell.js'
+import { type DayOrder, inferDayOrder, readMoment } from '../date-cell.js'
 import { readMac } from '../mac-cell.js'
 import type { Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
@@ -20,14 +20,14 @@ const SAMPLE_CHARS = 20_000
 
 export const netshClients: TextFormat = {
   kind: 'netsh',
-  isIt: text =>
+  recognizes: text =>
     text
       .slice(0, SAMPLE_CHARS)
       .split('\n')
       .some(line => CLIENT.test(line) || RESERVED.test(line)),
   read(text, rows) {
     const lines = text.split('\n')
-    const order = rows.choices.dayOrder ?? orderIn(lines.map(line => CLIENT.exec(line)?.[4]))
+    const order = rows.choices.dayOrder ?? inferDayOrder(lines.map(line => CLIENT.exec(line)?.[4]))
     for (const [at, line] of lines.entries()) {
       const [, ip, id = ''] = RESERVED.exec(line) ?? []
       if (ip === undefined) readClient(line, at + 1, order, rows)

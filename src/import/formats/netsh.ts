@@ -8,7 +8,7 @@ const LINE = /^[ \t]*Dhcp Server \\\\\S+\s+(.*)$/i
 
 export const netsh: TextFormat = {
   kind: 'netsh',
-  isIt: text => /^[ \t]*Dhcp Server \\\\/im.test(text),
+  recognizes: text => /^[ \t]*Dhcp Server \\\\/im.test(text),
   read(text, rows) {
     const scopes = new Map<string, Scope>()
     for (const [at, line] of text.split('\n').entries()) {

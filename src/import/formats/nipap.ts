@@ -11,7 +11,7 @@ const isRow = ({ cells }: SheetRow) =>
 
 export const nipap: TableFormat = {
   kind: 'nipap',
-  isIt: lines => headOf(lines, isRow) !== null,
+  recognizes: lines => headOf(lines, isRow) !== null,
   read(lines, rows) {
     const first = headOf(lines, isRow)?.row ?? 0
     for (const { row, cells } of lines) {

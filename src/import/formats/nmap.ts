@@ -8,7 +8,7 @@ const HOST_DOWN = 'it did not answer, which says nothing about who has the addre
 
 export const nmapXml: TextFormat = {
   kind: 'nmap',
-  isIt: text => /^[\s\S]{0,2000}?<nmaprun\b/.test(text),
+  recognizes: text => /^[\s\S]{0,2000}?<nmaprun\b/.test(text),
   read(text, rows) {
     for (const host of parseXml(text).below('host')) {
       const addresses = host.all('address').map(({ attributes }) => attributes)
@@ -31,7 +31,7 @@ const REPORT = /^Nmap scan report for (\S+)(?: \((\S+)\))?( \[host down)?/
 /** What nmap prints, or saves with `-oN`. */
 export const nmapNormal: TextFormat = {
   kind: 'nmap',
-  isIt: text => /^Nmap scan report for /m.test(text.slice(0, 20_000)),
+  recognizes: text => /^Nmap scan report for /m.test(text.slice(0, 20_000)),
   read(text, rows) {
     const hosts: {
       row: number
@@ -64,7 +64,7 @@ export const nmapNormal: TextFormat = {
 
 export const nmapGreppable: TextFormat = {
   kind: 'nmap',
-  isIt: text => /^(?:# Nmap |Host: \S+ \(.*\)\tStatus: )/m.test(text.slice(0, 2000)),
+  recognizes: text => /^(?:# Nmap |Host: \S+ \(.*\)\tStatus: )/m.test(text.slice(0, 2000)),
   read(text, rows) {
     for (const [at, line] of text.split('\n').entries()) {
       const host = /^Host: (\S+) \((.*?)\)\s+Status: (\w+)/.exec(line)

@@ -3,7 +3,7 @@ import { addressBits, type NumberKind, numberKinds, strategies } from '../../led
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { readMoment } from '../date-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import { addressFrom } from '../plan/filling.js'
 import { type Fields, type Item, type Rows, type RowType, rowTypes } from '../rows.js'
 import type { Cell, Sheet, SheetRow } from '../sheet.js'
@@ -44,7 +44,7 @@ export function readOwnTables(sheets: readonly Sheet[], rows: Rows): void {
 
 export const ownTable: TableFormat = {
   kind: 'ipam',
-  isIt: isOwnTable,
+  recognizes: isOwnTable,
   read: (lines, rows) => readLines(lines, rows, unescaped),
 }
 
@@ -65,7 +65,7 @@ function readLines(
 
 export const ownJson: TextFormat = {
   kind: 'ipam',
-  isIt: text => /^\s*\{\s*"revision"\s*:\s*\d+\s*,\s*"entries"\s*:/.test(text),
+  recognizes: text => /^\s*\{\s*"revision"\s*:\s*\d+\s*,\s*"entries"\s*:/.test(text),
   read(text, rows) {
     const { entries } = parseJson(text) as {
       readonly entries: readonly { [field: string]: unknown }[]
@@ -181,7 +181,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         ...detailsIn(get),
       }
     default:
-      throw new InvalidValue(`'${short(entry)}' is not a known kind of entry`)
+      throw new InvalidValue(`'${excerptOf(entry)}' is not a known kind of entry`)
   }
 }
 
@@ -281,5 +281,5 @@ function jsonIn(text: string): unknown {
 }
 
 function throwInvalid(text: string, expected: string): never {
-  throw new InvalidValue(`'${short(text)}' is not ${expected}`)
+  throw new InvalidValue(`'${excerptOf(text)}' is not ${expected}`)
 }

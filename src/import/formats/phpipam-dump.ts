@@ -26,7 +26,7 @@ const tags: { readonly [id: string]: string } = {
 
 export const phpipamDump: TextFormat = {
   kind: 'phpipam-dump',
-  isIt: text => /(?:CREATE TABLE|INSERT INTO) `?ipaddresses`?/i.test(text),
+  recognizes: text => /(?:CREATE TABLE|INSERT INTO) `?ipaddresses`?/i.test(text),
   read(text, rows) {
     const tables = tablesOf(text, wantedTables)
     const indexBy = (table: string, key: string) =>

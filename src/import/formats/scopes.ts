@@ -9,7 +9,7 @@ import {
 } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import type { NetworkItem, Rows } from '../rows.js'
 
 /** A range's first and last address as written in the file, not yet validated. */
@@ -67,7 +67,7 @@ export function addNetwork(
   rows: Rows,
 ): void {
   const cidr = cidrOf(text)
-  if (cidr === null) rows.refuse(row, 'network', short(text), 'it is not a network')
+  if (cidr === null) rows.refuse(row, 'network', excerptOf(text), 'it is not a network')
   else rows.network(row, { ...fields, cidr })
 }
 

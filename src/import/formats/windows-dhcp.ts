@@ -11,7 +11,7 @@ const ROUTER_OPTION_ID = '3'
 
 export const windowsDhcp: TextFormat = {
   kind: 'windows-dhcp',
-  isIt: text => /^[\s\S]{0,2000}?<DHCPServer\b/.test(text),
+  recognizes: text => /^[\s\S]{0,2000}?<DHCPServer\b/.test(text),
   read(text, rows) {
     for (const scope of parseXml(text).below('Scope')) {
       const options = [...scope.below('OptionValue')]

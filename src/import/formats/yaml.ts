@@ -13,7 +13,7 @@ const library = (): typeof import('yaml') => createRequire(import.meta.url)('yam
 
 export const yaml: TextFormat = {
   kind: 'yaml',
-  isIt(text) {
+  recognizes(text) {
     const lines = firstLines(text).filter(line => line !== '---')
     const yamlLines = lines.filter(line => KEY.test(line) || line.startsWith('- '))
     return KEY.test(lines[0] ?? '') && yamlLines.length > Math.max(1, lines.length * 0.8)

@@ -1,7 +1,7 @@
 // DNS zone files (RFC 1035, 5), read for the host names of addresses.
 import { formatAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
-import { short } from '../fitting.js'
+import { excerptOf } from '../fitting.js'
 import type { TextFormat } from './format.js'
 
 /** `$ORIGIN`, `$TTL` or an SOA record. */
@@ -15,12 +15,12 @@ type NamedAddress = { row: number; ip: string; names: string[] }
 
 export const zoneFile: TextFormat = {
   kind: 'zone-file',
-  isIt: text => [SOA, RECORD].some(pattern => pattern.test(text.slice(0, 20_000))),
+  recognizes: text => [SOA, RECORD].some(pattern => pattern.test(text.slice(0, 20_000))),
   read(text, rows) {
     const byIp = new Map<string, NamedAddress>()
     for (const { row, ip, name, value } of records(text)) {
       if (ip === null) {
-        rows.refuse(row, 'address', short(value), 'it is not an address')
+        rows.refuse(row, 'address', excerptOf(value), 'it is not an address')
         continue
       }
       const known = byIp.get(ip)

@@ -13,12 +13,12 @@ import {
   usableRange,
 } from '../../ledger/index.js'
 import type { PackedRows } from '../packed-rows.js'
-import type { AddressItem, RangeItem, ReservationItem, WantedRow } from '../rows.js'
+import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
 import { addressFrom, compareAddress } from './filling.js'
 import { defaultNetworkFor, type EnclosingNetwork, type Networks } from './networks.js'
 import type { Prefixes } from './prefixes.js'
-import { Ranges, without } from './ranges.js'
+import { Ranges, splitAroundHoles } from './ranges.js'
 import { claimStep, networkStep, reserveStep } from './steps.js'
 import { holderWords, nameOf, overlapVerdict, rangeText } from './taken.js'
 import type { Holder, MergeMode, PlannedRow, State } from './types.js'
@@ -46,13 +46,13 @@ export class Addresses {
    * Indexes an address in an early pass, so that ranges earlier in the file leave it out.
    * @returns a row for its network, if that must be created
    */
-  indexEarly(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
+  indexEarly(at: number, wanted: ItemRow, vrf: string, item: Item): PlannedRow[] {
     const { first, network, planned } = this.#findOrPlanNetwork(wanted, vrf, item)
     if (network !== null) this.#index.add(vrf, first, at)
     return planned
   }
 
-  plan(at: number, wanted: WantedRow, vrf: string, item: Item): PlannedRow[] {
+  plan(at: number, wanted: ItemRow, vrf: string, item: Item): PlannedRow[] {
     const { first, network, planned } = this.#findOrPlanNetwork(wanted, vrf, item)
     if (network === null) return [plannedRow(wanted, leftOut('it is not in any known network'))]
     if (item.type === 'range') return [...planned, ...this.#planRange(wanted, vrf, item, network)]
@@ -62,13 +62,13 @@ export class Addresses {
     const verdict =
       seenAt === at
         ? this.#planAddress(vrf, item, first, network)
-        : verdictForDuplicate(this.rows.at(seenAt) as WantedRow, wanted)
+        : verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
     planned.push(plannedRow(wanted, verdict))
     return planned
   }
 
   /** Finds the item's network, or plans a new one. */
-  #findOrPlanNetwork(wanted: WantedRow, vrf: string, item: Item) {
+  #findOrPlanNetwork(wanted: ItemRow, vrf: string, item: Item) {
     const first = addressFrom(item.type === 'range' ? item.first : item.ip)
     const network = this.networks.at(vrf, first)
     const planned: PlannedRow[] = []
@@ -81,7 +81,7 @@ export class Addresses {
 
   /** Plans a new network for the item, widened if necessary to fit a range. */
   #planNetwork(
-    { row, sheet }: WantedRow,
+    { row, sheet }: ItemRow,
     vrf: string,
     first: Address,
     last: bigint,
@@ -158,7 +158,7 @@ export class Addresses {
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
   #planRange(
-    wanted: WantedRow,
+    wanted: ItemRow,
     vrf: string,
     item: RangeItem,
     network: EnclosingNetwork,
@@ -167,7 +167,7 @@ export class Addresses {
     const range = { first: value, last: addressFrom(item.last).value }
     const fault = this.#whyRangeDoesNotFit(vrf, range, network)
     if (fault !== null) return [plannedRow(wanted, refused(fault))]
-    const pieces = without(range, this.#holes(vrf, range, network))
+    const pieces = splitAroundHoles(range, this.#holes(vrf, range, network))
     if (pieces.length === 0)
       return [plannedRow(wanted, same('all of its addresses have rows of their own'))]
     const isWhole =
@@ -248,7 +248,7 @@ function verdictForExisting(
 }
 
 /** An exact duplicate counts as unchanged; a conflicting one is refused. */
-function verdictForDuplicate(seen: WantedRow, { row, item }: WantedRow): Verdict {
+function verdictForDuplicate(seen: ItemRow, { row, item }: ItemRow): Verdict {
   if (isDeepStrictEqual(seen.item, item)) return same(`row ${seen.row} says the same`)
   const names = [nameIn(seen.item), nameIn(item)]
   return refused(
@@ -256,7 +256,7 @@ function verdictForDuplicate(seen: WantedRow, { row, item }: WantedRow): Verdict
   )
 }
 
-function nameIn(item: WantedRow['item']): string {
+function nameIn(item: ItemRow['item']): string {
   const hostname = 'hostname' in item ? item.hostname : null
   return hostname ?? item.description?.split('\n')[0] ?? 'nameless'
 }

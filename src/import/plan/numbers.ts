@@ -1,8 +1,8 @@
 // Plans a file's numbers and number pools.
 import { isReservedNumber, type NumberKind, type RouteFormat } from '../../ledger/index.js'
-import type { NumberItem, PoolItem, WantedRow } from '../rows.js'
+import type { ItemRow, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
-import type { Numbers, PlannedRow, State } from './types.js'
+import type { NumberPoolView, PlannedRow, State } from './types.js'
 import { add, plannedRow, refused, same, type Verdict } from './verdict.js'
 
 const poolBase = { type: 'pool', description: null, administrator: null, format: null } as const
@@ -47,7 +47,7 @@ export class NumberPlan {
   }
 
   /** @returns the planned row, preceded by one for its pool if that must be created */
-  number(wanted: WantedRow, item: NumberItem): PlannedRow[] {
+  number(wanted: ItemRow, item: NumberItem): PlannedRow[] {
     const { kind, value, name: numberName, description, owner } = item
     // Each VLAN group has its own ids; other numbers are unique across pools.
     const isPerPool = kind === 'vlan' && !!item.pool
@@ -62,7 +62,8 @@ export class NumberPlan {
     if (isReservedNumber({ kind }, number))
       return [plannedRow(wanted, refused('it is a reserved AS number, which nobody may use'))]
     // A value must be unique across all pools of its kind.
-    const hasAllocatedIt = (one: Numbers) => one.isAllocated(number) && one.text(number) === value
+    const hasAllocatedIt = (one: NumberPoolView) =>
+      one.isAllocated(number) && one.text(number) === value
     const other = this.#state.numbers(kind).find(hasAllocatedIt)
     if (other !== undefined && !isPerPool)
       return [plannedRow(wanted, refused(`pool ${other.pool} has given it out`))]
@@ -94,7 +95,7 @@ export class NumberPlan {
     return [plannedRow(poolRow, { ...poolVerdict, reason }), row]
   }
 
-  #poolOf({ kind, pool: name, value }: NumberItem, number: number): Numbers | undefined {
+  #poolOf({ kind, pool: name, value }: NumberItem, number: number): NumberPoolView | undefined {
     const pools = this.#state.numbers(kind)
     if (name) return pools.find(({ pool }) => pool === name)
     const coveringPools = pools.filter(

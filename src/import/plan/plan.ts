@@ -2,7 +2,7 @@
 
 import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
 import type { PackedRows } from '../packed-rows.js'
-import { emptyNetwork, type Item, type NetworkItem, type VrfItem, type WantedRow } from '../rows.js'
+import { emptyNetwork, type Item, type ItemRow, type NetworkItem, type VrfItem } from '../rows.js'
 import { Addresses } from './addresses.js'
 import { detailsOf } from './details.js'
 import { addressFrom, compareNetwork } from './filling.js'
@@ -74,7 +74,7 @@ class Planner {
    * @param wanted the parsed row
    * @returns the planned row, preceded by rows for anything that must be created first
    */
-  plan(at: number, wanted: WantedRow): PlannedRow[] {
+  plan(at: number, wanted: ItemRow): PlannedRow[] {
     const { item } = wanted
     if (item.type === 'vrf') return [plannedRow(wanted, this.#vrf(item))]
     if (item.type === 'pool') return [plannedRow(wanted, this.#numbers.pool(item))]
@@ -101,14 +101,14 @@ class Planner {
    * Registers a single address early, so that ranges earlier in the file leave it out.
    * @returns rows for the VRF and network that must be created for it
    */
-  indexEarly(at: number, wanted: WantedRow): PlannedRow[] {
+  indexEarly(at: number, wanted: ItemRow): PlannedRow[] {
     const { item } = wanted
     if (!('ip' in item)) return []
     const vrf = item.vrf ?? this.options.vrf
     return this.#missingVrf(wanted, vrf).concat(this.#addresses.indexEarly(at, wanted, vrf, item))
   }
 
-  #missingNetwork({ row, sheet }: WantedRow, vrf: string, cidr: string): PlannedRow[] {
+  #missingNetwork({ row, sheet }: ItemRow, vrf: string, cidr: string): PlannedRow[] {
     if (this.#seen.has(`${vrf} ${cidr}`) || this.state.network(vrf, cidr) !== null) return []
     const item = { ...emptyNetwork, vrf, cidr }
     const wanted = { row, sheet, item, notes: ['the file has no row for it'], cells: null }
@@ -125,7 +125,7 @@ class Planner {
     return add({ phase: 'vrf', command })
   }
 
-  #missingVrf({ row, sheet }: WantedRow, name: string): PlannedRow[] {
+  #missingVrf({ row, sheet }: ItemRow, name: string): PlannedRow[] {
     if (this.#vrfs.has(name) || this.state.hasVrf(name)) return []
     const item: VrfItem = { type: 'vrf', name, description: null }
     const verdict = { ...this.#vrf(item), reason: 'there is no VRF of that name yet' }

@@ -27,7 +27,10 @@ export class Ranges {
 }
 
 /** Splits a range around the given addresses. @param holes sorted ascending */
-export function without({ first, last }: AddressRange, holes: readonly bigint[]): AddressRange[] {
+export function splitAroundHoles(
+  { first, last }: AddressRange,
+  holes: readonly bigint[],
+): AddressRange[] {
   const pieces: AddressRange[] = []
   let from = first
   for (let at = firstAtOrAfter(holes, first, hole => hole); ; at++) {

@@ -47,7 +47,7 @@ export type Holder =
   | { readonly kind: 'gateway' | 'reservation' | 'hold'; readonly range: AddressRange }
 
 /** A pool that hands out numbers. */
-export type Numbers = {
+export type NumberPoolView = {
   readonly pool: string
   readonly first: number
   readonly last: number
@@ -68,7 +68,7 @@ export interface State {
   networkAt(vrf: string, address: Address): Network | null
   /** Up to `limit` holders of addresses in the range, in order, excluding child networks. */
   holders(network: Network, range: AddressRange, limit: number): readonly Holder[]
-  numbers(kind: NumberKind): readonly Numbers[]
+  numbers(kind: NumberKind): readonly NumberPoolView[]
 }
 
 /** How to handle an existing object that differs from the file. */

@@ -1,5 +1,5 @@
 // The verdict on one row of an import file: its result, the reason, and the step to run.
-import type { RowType, Wanted, WantedRow } from '../rows.js'
+import type { ItemRow, LocatedItem, RowType } from '../rows.js'
 import type { FieldChange, PlannedRow, RowResult, Step } from './types.js'
 
 export type Verdict = {
@@ -38,7 +38,7 @@ function changeText({ field, from, to }: FieldChange): string {
 
 /** The parser's notes are appended to the verdict's reason. */
 export function plannedRow(
-  { row, sheet, item, notes, cells }: WantedRow,
+  { row, sheet, item, notes, cells }: ItemRow,
   verdict: Verdict,
 ): PlannedRow {
   const reason = [verdict.reason, ...notes].filter(Boolean).join('; ') || null
@@ -47,7 +47,7 @@ export function plannedRow(
   return { row, sheet, type, value, result, reason, changes, cells, step }
 }
 
-const rowTypeOf: { readonly [Type in Wanted['item']['type']]: RowType } = {
+const rowTypeOf: { readonly [Type in LocatedItem['item']['type']]: RowType } = {
   vrf: 'vrf',
   network: 'network',
   'ip-pool': 'network',
@@ -60,7 +60,7 @@ const rowTypeOf: { readonly [Type in Wanted['item']['type']]: RowType } = {
   number: 'number',
 }
 
-export function textOfItem(item: Wanted['item']): string {
+export function textOfItem(item: LocatedItem['item']): string {
   switch (item.type) {
     case 'vrf':
     case 'pool':

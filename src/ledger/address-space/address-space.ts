@@ -9,7 +9,7 @@ import type { Allocation, Family, Network } from '../entities.js'
 import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { EndedClaim } from '../ports.js'
 import type { UndoList } from '../undo-list.js'
-import { releaseRest, takeRest } from './free-rest.js'
+import { releaseRest, takeFreeParts } from './free-rest.js'
 import { claimGateway, withdrawGateway } from './gateway.js'
 import { NetworkForest, type Position } from './network-forest.js'
 import {
@@ -106,7 +106,7 @@ export class AddressSpace {
     let movedSize = 0n
     for (const claim of moved) if (claim.state === 'live') movedSize += rangeSize(claim)
     const blockSize = enclosure === 'live' ? childUsableSize : 0n
-    const taken = enclosure === 'live' ? [] : takeRest(parent, node.range)
+    const taken = enclosure === 'live' ? [] : takeFreeParts(parent, node.range)
     const liveClaims = moved.filter(({ state }) => state === 'live').length
     const liveRuns = moved.filter(isRun).length
     const reservations = moved.filter(({ state }) => state === 'reserved').length
@@ -149,7 +149,7 @@ export class AddressSpace {
     this.undo.push(() => {
       parent.childUsable += childUsableSize
       parent.allocated -= blockSize
-      if (enclosure === 'none') takeRest(parent, node.range)
+      if (enclosure === 'none') takeFreeParts(parent, node.range)
     })
   }
 
@@ -278,7 +278,7 @@ export class AddressSpace {
     const undoEnded = node.choice?.ended(claim)
     releaseRest(node, claim)
     this.undo.push(() => {
-      takeRest(node, claim)
+      takeFreeParts(node, claim)
       undoEnded?.()
     })
     claimGateway(node, this.undo)

@@ -1,9 +1,9 @@
 // Takes and frees ranges that are partly taken already, or must partly stay taken.
 import type { AddressRange } from '../address/range.js'
-import { childrenIn, clip, grantable, type NetworkNode } from './network-node.js'
+import { allocatableRange, childrenIn, clip, type NetworkNode } from './network-node.js'
 
 /** Takes the parts of the range that are still free, and returns them. */
-export function takeRest(node: NetworkNode, range: AddressRange): AddressRange[] {
+export function takeFreeParts(node: NetworkNode, range: AddressRange): AddressRange[] {
   const { space } = node
   if (space.isFree(range.first, range.last)) {
     space.take(range.first, range.last)
@@ -24,7 +24,7 @@ export function takeRest(node: NetworkNode, range: AddressRange): AddressRange[]
  * The part to be freed must contain no allocation.
  */
 export function releaseRest(node: NetworkNode, range: AddressRange): void {
-  const releasable = clip(range, grantable(node))
+  const releasable = clip(range, allocatableRange(node))
   if (releasable === null) return
   let from = releasable.first
   for (const child of childrenIn(node, range)) {

@@ -110,12 +110,14 @@ export function ownUsable(
 }
 
 /** The range that can be allocated. For a pool it includes the edges. */
-export function grantable(node: NetworkNode): AddressRange {
+export function allocatableRange(node: NetworkNode): AddressRange {
   return node.network.pool === null ? node.usable : node.range
 }
 
 /** The node's low and high edges. Each is null if absent, or covered by a child network or reserved CIDR. */
-export function bareEdges(node: NetworkNode): readonly [AddressRange | null, AddressRange | null] {
+export function uncoveredEdges(
+  node: NetworkNode,
+): readonly [AddressRange | null, AddressRange | null] {
   const { range, usable, children } = node
   const hasLow = range.first < usable.first && children[0]?.range.first !== range.first
   const hasHigh = usable.last < range.last && children.at(-1)?.range.last !== range.last
@@ -134,7 +136,7 @@ export function bareEdges(node: NetworkNode): readonly [AddressRange | null, Add
 export function unusableEdges(
   node: NetworkNode,
 ): readonly [AddressRange | null, AddressRange | null] {
-  return node.network.pool === null ? bareEdges(node) : NO_EDGES
+  return node.network.pool === null ? uncoveredEdges(node) : NO_EDGES
 }
 
 /** Calls `find` with the edges temporarily freed, since a child network may use them. */

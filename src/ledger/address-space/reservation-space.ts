@@ -2,14 +2,14 @@
 // An address reserved inside a reserved range takes no extra space, but stays taken when the range is freed.
 import { type AddressRange, rangeSize } from '../address/range.js'
 import type { UndoList } from '../undo-list.js'
-import { releaseRest, takeRest } from './free-rest.js'
+import { releaseRest, takeFreeParts } from './free-rest.js'
 import type { NetworkNode } from './network-node.js'
 import { addReserved, dropReserved, isInReserved } from './reserved-ranges.js'
 
 /** Reserves an address (free or inside a reserved range), or takes whatever is still free in a CIDR. */
 export function takeReservedRange(node: NetworkNode, range: AddressRange, undo: UndoList): void {
   const { space } = node
-  const taken = isAddress(range) ? takeAddress(node, range) : takeRest(node, range)
+  const taken = isAddress(range) ? takeAddress(node, range) : takeFreeParts(node, range)
   if (!isAddress(range)) addReserved(node, range)
   node.reservations += 1
   undo.push(() => {
@@ -31,7 +31,7 @@ export function freeReservedRange(
   node.reservations -= 1
   if (!isCovered) for (const gap of gapsBetween(range, within)) releaseRest(node, gap)
   undo.push(() => {
-    if (!isCovered) takeRest(node, range)
+    if (!isCovered) takeFreeParts(node, range)
     node.reservations += 1
     if (!isAddress(range)) addReserved(node, range)
   })

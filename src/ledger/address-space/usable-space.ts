@@ -2,7 +2,7 @@
 // which a pool keeps free because its blocks may contain them.
 import type { AddressRange } from '../address/range.js'
 import type { PoolFigures } from '../entities.js'
-import { bareEdges, clip, type NetworkNode } from './network-node.js'
+import { clip, type NetworkNode, uncoveredEdges } from './network-node.js'
 
 /** How many addresses are free for hosts. */
 export function freeUsable(node: NetworkNode): bigint {
@@ -41,7 +41,7 @@ export function usableIntervals(node: NetworkNode, from: bigint, limit: number):
 /** Only a pool can have free edges. */
 function freeEdges(node: NetworkNode): readonly AddressRange[] {
   if (node.network.pool === null) return []
-  return bareEdges(node)
+  return uncoveredEdges(node)
     .filter(edge => edge !== null)
     .filter(edge => node.space.isFree(edge.first, edge.last))
 }

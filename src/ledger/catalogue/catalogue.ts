@@ -106,7 +106,7 @@ export class Catalogue implements CatalogueView {
   }
 
   /** null if the settings were never changed. */
-  settingsAsSet(): Settings | null {
+  storedSettings(): Settings | null {
     return this.#settings
   }
 

@@ -1,6 +1,6 @@
 // Commands for tags, custom fields and settings.
 import type { Command } from '../commands.js'
-import { detailChanges, givenDetails } from '../details.js'
+import { detailChanges, detailsOfCreate } from '../details.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, flag, maybe, number, oneOf, optional, text, texts } from '../records/field.js'
 import { fieldEntities, fieldTypes } from '../records/names.js'
@@ -18,7 +18,7 @@ export const catalogueCommands = {
     name: text,
     color: maybe(text),
     description: maybe(text),
-    details: optional(givenDetails),
+    details: optional(detailsOfCreate),
   }),
   'tag.update': command(61, 4, {
     ...target,
@@ -36,7 +36,7 @@ export const catalogueCommands = {
     fieldType: oneOf(fieldTypes),
     isRequired: flag,
     fieldOptions: maybe(texts),
-    details: optional(givenDetails),
+    details: optional(detailsOfCreate),
   }),
   /** Changing to a type other than select clears the options. The entity type cannot change. */
   'custom-field.update': command(64, 4, {

@@ -4,7 +4,7 @@ import { details } from '../details.js'
 import { count, flag, maybe, number, oneOf, secret, text, texts, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { fieldEntities, fieldTypes } from '../records/names.js'
-import { type RecordOf, record, type ShownOf } from '../records/record.js'
+import { type RecordOf, record, type WithoutSecrets } from '../records/record.js'
 
 /**
  * An optional definition that gives a tag a colour; deleting it does not untag anything. If `details` has a title, the
@@ -67,7 +67,7 @@ export const Settings = record({
   revision: count,
 })
 export type Settings = RecordOf<typeof Settings>
-export type ShownSettings = ShownOf<typeof Settings>
+export type SettingsWithoutSecrets = WithoutSecrets<typeof Settings>
 
 /** The id of the single settings row, also used in history. */
 export const SETTINGS_ID = 1

@@ -36,7 +36,7 @@ export type Expiry = {
   readonly id: number
 }
 
-export const NO_TIME: ClusterTime = {
+export const UNCORRECTED_TIME: ClusterTime = {
   corrections: 0,
   addedMs: 0,
   waitingMs: 0,

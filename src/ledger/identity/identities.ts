@@ -30,7 +30,7 @@ export interface IdentityView {
   /**
    * Whether any key, token, revocation or login failure has expired, so that the `identity.tidy` command can delete it.
    */
-  hasOver(times: { readonly timeMs: number; readonly failuresBeforeMs: number }): boolean
+  hasExpired(times: { readonly timeMs: number; readonly failuresBeforeMs: number }): boolean
 }
 
 /** @param endMs null = never */
@@ -180,7 +180,7 @@ export class Identities implements IdentityView {
     if (this.#loginFailures.delete(key)) this.#rows.loginFailures.delete(key)
   }
 
-  hasOver({ timeMs, failuresBeforeMs }: Parameters<IdentityView['hasOver']>[0]): boolean {
+  hasExpired({ timeMs, failuresBeforeMs }: Parameters<IdentityView['hasExpired']>[0]): boolean {
     const isExpired = (token: { readonly expiresMs: number | null }) =>
       isPast(token.expiresMs, timeMs)
     return (

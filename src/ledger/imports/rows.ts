@@ -6,7 +6,7 @@ export interface ImportRows {
   readonly imports: RecordRows<Import, string> & {
     count(): number
     /** The oldest import that is not being applied or undone, or null. */
-    oldestAtRest(): Import | null
+    oldestIdle(): Import | null
   }
   readonly parts: RecordRows<ImportPart, string> & {
     deleteOf(uid: string): void

@@ -4,7 +4,7 @@ import { formatAddress, parseAddress } from '../address/address-text.js'
 import type { NumberPool, RouteFormat } from '../entities.js'
 
 /** Identifies a number space: pools that agree on these fields draw from the same set of numbers. */
-export type NumberFormat = Pick<NumberPool, 'kind' | 'format' | 'administrator'>
+export type NumberSpaceId = Pick<NumberPool, 'kind' | 'format' | 'administrator'>
 
 export const ASN_MAX = 4_294_967_295
 const ASN_TWO_OCTETS_MAX = 65_535
@@ -12,31 +12,31 @@ const ASN_TWO_OCTETS_MAX = 65_535
 /** Never allocated: AS_TRANS (RFC 6793, section 9) and the last 16-bit and 32-bit ASN (RFC 7300). Ascending. */
 const RESERVED_ASNS: readonly number[] = [23_456, ASN_TWO_OCTETS_MAX, ASN_MAX]
 
-export function isReserved({ kind }: Pick<NumberFormat, 'kind'>, number: number): boolean {
+export function isReserved({ kind }: Pick<NumberSpaceId, 'kind'>, number: number): boolean {
   return kind === 'asn' && RESERVED_ASNS.includes(number)
 }
 
 /** The reserved numbers in the range, ascending. */
 export function reservedIn(
-  range: NumberFormat & { readonly rangeStart: number; readonly rangeEnd: number },
+  range: NumberSpaceId & { readonly rangeStart: number; readonly rangeEnd: number },
 ): readonly number[] {
   if (range.kind !== 'asn') return []
   return RESERVED_ASNS.filter(asn => asn >= range.rangeStart && asn <= range.rangeEnd)
 }
 
 /** Numbers up to this have the same text in formats 0 and 2, if the ASN fits both. */
-export const ALIKE_MAX = 65_535
+export const SAME_TEXT_MAX = 65_535
 
 /**
  * A key that formats 0 and 2 share for the same ASN, since a router treats `65000:100` as one value in both.
  * null if no other format can produce the same text.
  */
-export function alikeKey({ kind, format, administrator }: NumberFormat): string | null {
+export function sameTextKey({ kind, format, administrator }: NumberSpaceId): string | null {
   if (format !== 0 && format !== 2) return null
   return Number(administrator) <= ASN_TWO_OCTETS_MAX ? `${kind} ${administrator}` : null
 }
 
-export function numberLimits({ kind, format }: NumberFormat): {
+export function numberLimits({ kind, format }: NumberSpaceId): {
   readonly first: number
   readonly last: number
 } {
@@ -46,12 +46,12 @@ export function numberLimits({ kind, format }: NumberFormat): {
 }
 
 /** `65000:1000`, or the number alone for VLANs and ASNs. */
-export function formatNumber({ kind, administrator }: NumberFormat, number: number): string {
+export function formatNumber({ kind, administrator }: NumberSpaceId, number: number): string {
   return kind === 'rt' || kind === 'rd' ? `${administrator}:${number}` : String(number)
 }
 
 /** Accepts only the exact spelling that `formatNumber` produces; otherwise returns null. */
-export function parseNumber(format: NumberFormat, text: string): number | null {
+export function parseNumber(format: NumberSpaceId, text: string): number | null {
   const number = Number(text.slice(text.lastIndexOf(':') + 1))
   const { first, last } = numberLimits(format)
   const inside = Number.isInteger(number) && number >= first && number <= last

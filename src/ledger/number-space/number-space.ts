@@ -1,7 +1,7 @@
 // One number space: the numbers of one kind (VLAN, ASN, RT or RD), format and administrator field.
 // Its pools may overlap, and a number taken in one of them is taken in all.
 import { FreeSpace } from '../free-space/free-space.js'
-import { type NumberFormat, numberLimits } from './number-format.js'
+import { type NumberSpaceId, numberLimits } from './number-format.js'
 import { TakenNumbers } from './taken-numbers.js'
 
 type NumberRange = { readonly rangeStart: number; readonly rangeEnd: number }
@@ -13,7 +13,7 @@ export class NumberSpace {
   /** How many pools use this space. A space with no pools and no taken numbers is discarded. */
   pools = 0
 
-  constructor(format: NumberFormat) {
+  constructor(format: NumberSpaceId) {
     const { first, last } = numberLimits(format)
     this.free = new FreeSpace({ first: BigInt(first), last: BigInt(last) })
   }

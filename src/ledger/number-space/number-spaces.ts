@@ -3,7 +3,7 @@
 import { assert } from '../../lib/index.js'
 import type { NumberFigures, NumberPool } from '../entities.js'
 import type { UndoList } from '../undo-list.js'
-import { type NumberFormat, reservedIn } from './number-format.js'
+import { type NumberSpaceId, reservedIn } from './number-format.js'
 import { NumberSpace } from './number-space.js'
 import { SameTextNumbers } from './same-text-numbers.js'
 
@@ -58,7 +58,7 @@ export class NumberSpaces {
   }
 
   /** Id of the pool that allocated the number, even if the pool was deleted; null if the number is free. */
-  holder(format: NumberFormat, number: number, version: number): number | null {
+  holder(format: NumberSpaceId, number: number, version: number): number | null {
     const holder = this.spaceOf(format).holder(number)
     return holder === null && conflictsByText(version)
       ? this.sameText.holder(format, number)
@@ -137,7 +137,7 @@ export class NumberSpaces {
     this.dropIfEmpty(pool, space)
   }
 
-  private spaceOf(format: NumberFormat): NumberSpace {
+  private spaceOf(format: NumberSpaceId): NumberSpace {
     const key = spaceKey(format)
     let space = this.spaces.get(key)
     if (space === undefined) {
@@ -147,7 +147,7 @@ export class NumberSpaces {
     return space
   }
 
-  private dropIfEmpty(format: NumberFormat, space: NumberSpace): void {
+  private dropIfEmpty(format: NumberSpaceId, space: NumberSpace): void {
     if (space.pools === 0 && space.takenCount === 0) this.spaces.delete(spaceKey(format))
   }
 }
@@ -160,6 +160,6 @@ function conflictsByText(version: number): boolean {
   return version >= 7
 }
 
-function spaceKey({ kind, format, administrator }: NumberFormat): string {
+function spaceKey({ kind, format, administrator }: NumberSpaceId): string {
   return `${kind} ${format ?? '-'} ${administrator === null ? '' : `=${administrator}`}`
 }

@@ -18,7 +18,7 @@ import {
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { channels, notificationSeverities, resourceTypes, watchedTypes } from '../records/names.js'
-import { type RecordOf, record, type ShownOf } from '../records/record.js'
+import { type RecordOf, record, type WithoutSecrets } from '../records/record.js'
 import { utf8Bytes } from './json.js'
 
 /** A public link to one resource, read-only. */
@@ -39,7 +39,7 @@ export const Share = record({
   revision: count,
 })
 export type Share = RecordOf<typeof Share>
-export type ShownShare = ShownOf<typeof Share>
+export type ShareWithoutToken = WithoutSecrets<typeof Share>
 
 /** A user's preferences as one JSON object, holding only the values they have set. */
 export const Preferences = record({

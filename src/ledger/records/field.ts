@@ -41,7 +41,7 @@ export type Field<Value> = {
   /** May be omitted, because a later release appended it to the command. */
   readonly isOptional: boolean
   /** Set if a later release added the field to the record (see `addedLater`); otherwise null. */
-  readonly later: AddedLater | null
+  readonly addedLater: AddedLater | null
   /** The nested record of a `spread`, `part`, `list` or `changes` field. */
   readonly of: RecordDescription<unknown, unknown> | null
   /** The column name, if it differs from the field name. */
@@ -49,7 +49,7 @@ export type Field<Value> = {
   /** Stored in rows only, never in results or history. */
   readonly isSecret: boolean
   /** The properties that the field adds to the entity's snapshot in history: usually one, or none if it is left out. */
-  readonly told: readonly HistoryField[]
+  readonly historyProperties: readonly HistoryField[]
   /** Lets TypeScript infer the value type. Only constant fields set it at runtime. */
   readonly value?: Value
 }
@@ -64,7 +64,7 @@ type HistoryField = {
 /** Marks a field that a later release appended to a packed record. It is left out when possible. */
 type AddedLater = {
   /** Returns the default for a record packed without this field. `parent` holds the preceding fields. */
-  readonly absent: (parent: never) => unknown
+  readonly defaultValue: (parent: never) => unknown
 }
 
 const identity = (value: unknown): unknown => value
@@ -73,8 +73,20 @@ export function field<Value>(
   form: Form,
   names: NameCodes<string | number> | null = null,
 ): Field<Value> {
-  const defaults = { isNullable: false, isOptional: false, later: null, of: null, column: null }
-  return { form, names, ...defaults, isSecret: false, told: [{ name: null, as: identity }] }
+  const defaults = {
+    isNullable: false,
+    isOptional: false,
+    addedLater: null,
+    of: null,
+    column: null,
+  }
+  return {
+    form,
+    names,
+    ...defaults,
+    isSecret: false,
+    historyProperties: [{ name: null, as: identity }],
+  }
 }
 
 /** A count or id: a non-negative integer. */
@@ -95,13 +107,13 @@ export const customFieldChanges = field<CustomFieldChanges>('custom-field-change
 /** Entity ids, recorded in history as strings. */
 export const ids: Field<readonly number[]> = {
   ...field('numbers'),
-  told: [{ name: null, as: (value: readonly number[]) => value.map(String) }],
+  historyProperties: [{ name: null, as: (value: readonly number[]) => value.map(String) }],
 }
 
 /** Milliseconds since 1970; the field's name ends in `Ms`, its name in history in `_at`. */
 export const time: Field<number> = {
   ...field('number'),
-  told: [{ name: null, as: isoTime }],
+  historyProperties: [{ name: null, as: isoTime }],
 }
 
 /** One value of an enum. */
@@ -121,19 +133,20 @@ export function codesOf<Name extends string>(names: NameCodes<Name>): Field<read
 
 /** A constant field, which is not stored. */
 export function always<Value extends string>(value: Value): Field<Value> {
-  return { ...field('constant'), told: [{ name: null, as: () => value }], value }
+  return { ...field('constant'), historyProperties: [{ name: null, as: () => value }], value }
 }
 
 /** Makes the field nullable. */
 export function maybe<Value>(of: Field<Value>): Field<Value | null> {
-  const { told, value: _, ...unchanged } = of
+  const { historyProperties, value: _, ...unchanged } = of
   // A missing nested record is omitted from history.
-  if (of.form === 'part' || of.form === 'spread') return { ...unchanged, isNullable: true, told }
+  if (of.form === 'part' || of.form === 'spread')
+    return { ...unchanged, isNullable: true, historyProperties }
   const orNull = ({ name, as }: HistoryField): HistoryField => ({
     name,
     as: (value: never, parent: never) => (value === null ? null : as(value, parent)),
   })
-  return { ...unchanged, isNullable: true, told: told.map(orNull) }
+  return { ...unchanged, isNullable: true, historyProperties: historyProperties.map(orNull) }
 }
 
 export type OptionalField<Value> = Field<Value> & { readonly isOptional: true }
@@ -148,19 +161,19 @@ export function addedLater<Value>(
   of: Field<Value>,
   absent: (parent: never) => Value,
 ): Field<Value> {
-  return { ...of, later: { absent } }
+  return { ...of, addedLater: { defaultValue: absent } }
 }
 
 /** Leaves the field out of history. */
 export function notInHistory<Value>(of: Field<Value>): Field<Value> {
-  return { ...of, told: [] }
+  return { ...of, historyProperties: [] }
 }
 
 export type SecretField<Value> = Field<Value> & { readonly isSecret: true }
 
 /** Leaves the field out of history and results. */
 export function secret<Value>(of: Field<Value>): SecretField<Value> {
-  return { ...of, told: [], isSecret: true }
+  return { ...of, historyProperties: [], isSecret: true }
 }
 
 export function inColumn<Value>(column: string, of: Field<Value>): Field<Value> {
@@ -173,8 +186,11 @@ export function historyAs<Value>(
   of: Field<Value>,
   as?: (value: Value, parent: never) => unknown,
 ): Field<Value> {
-  const defaultConverter = of.told[0]?.as ?? identity
-  return { ...of, told: [{ name, as: (as as HistoryField['as'] | undefined) ?? defaultConverter }] }
+  const defaultConverter = of.historyProperties[0]?.as ?? identity
+  return {
+    ...of,
+    historyProperties: [{ name, as: (as as HistoryField['as'] | undefined) ?? defaultConverter }],
+  }
 }
 
 /** Records the field in history as several named values. */
@@ -182,5 +198,8 @@ export function historyFields<Value>(
   of: Field<Value>,
   converters: { readonly [name: string]: (value: Value) => unknown },
 ): Field<Value> {
-  return { ...of, told: Object.entries(converters).map(([name, as]) => ({ name, as })) }
+  return {
+    ...of,
+    historyProperties: Object.entries(converters).map(([name, as]) => ({ name, as })),
+  }
 }

@@ -105,7 +105,7 @@ export const importStates = new NameCodes('state of an import', [
 export const clockReasons = new NameCodes('reason to set the time', ['clocks', 'standstill'])
 
 /** Secrets that can be stored encrypted. */
-export const sealedThings = new NameCodes('kind of secret', [
+export const secretKinds = new NameCodes('kind of secret', [
   'signing-key',
   'webhook',
   'smtp-password',

@@ -27,7 +27,7 @@ export type RecordDescription<Value, Shown = Value> = {
 /** The record type of a description. */
 export type RecordOf<D> = D extends RecordDescription<infer Value, unknown> ? Value : never
 /** The record type without its secret fields. */
-export type ShownOf<D> = D extends RecordDescription<unknown, infer Shown> ? Shown : never
+export type WithoutSecrets<D> = D extends RecordDescription<unknown, infer Shown> ? Shown : never
 
 export function record<F extends FieldsOf>(
   fields: F,
@@ -48,17 +48,19 @@ export function listOf<Value>(of: RecordDescription<Value, unknown>): Field<read
 
 /** Nests a record, inlining its fields in the parent. */
 export function spread<Value>(of: RecordDescription<Value, unknown>): Field<Value> {
-  return { ...field('spread'), of, told: nestedHistory(of) }
+  return { ...field('spread'), of, historyProperties: nestedHistory(of) }
 }
 
 /** Nests a record as its own array. */
 export function part<Value>(of: RecordDescription<Value, unknown>): Field<Value> {
-  return { ...field('part'), of, told: nestedHistory(of) }
+  return { ...field('part'), of, historyProperties: nestedHistory(of) }
 }
 
 /** Flattens a nested record's fields into the history image, or omits them all if it is null. */
-function nestedHistory({ fields }: RecordDescription<unknown, unknown>): Field<unknown>['told'] {
-  return fields.flatMap(([name, { told: historyFields }]) =>
+function nestedHistory({
+  fields,
+}: RecordDescription<unknown, unknown>): Field<unknown>['historyProperties'] {
+  return fields.flatMap(([name, { historyProperties: historyFields }]) =>
     historyFields.map(({ name: customName, as }) => ({
       name: customName ?? historyName(name),
       as: (value: Record<string, never> | null, parent: never) =>
@@ -73,7 +75,7 @@ export function imageOf<Value>(
   parent: Value,
 ): Image {
   const image: Record<string, unknown> = {}
-  for (const [name, { told: historyFields }] of fields) {
+  for (const [name, { historyProperties: historyFields }] of fields) {
     for (const { name: customName, as } of historyFields) {
       const converted = as(parent[name as keyof Value] as never, parent as never)
       if (converted !== undefined) image[customName ?? historyName(name)] = converted

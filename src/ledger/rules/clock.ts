@@ -2,7 +2,7 @@
 // Pending expiry times ("ends") shift with it, so leases keep their length. They are queued on the `moving` list and
 // shifted in batches; the `recent` list holds those set since the cluster was last down.
 import { isoTime, TIME_MS_MAX } from '../changes/iso-time.js'
-import { type ClusterTime, NO_TIME } from '../clock/nouns.js'
+import { type ClusterTime, UNCORRECTED_TIME } from '../clock/nouns.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { ClusterIdentity } from '../ports.js'
 import { checkRowsMax } from './checks.js'
@@ -18,7 +18,7 @@ export function setClock(context: CommandContext, command: Command<'clock.set'>)
   const { how: reason, byMs, corrections } = command
   const { cluster } = context.state
   if (cluster === null) return invalid('clock', byMs, 'the cluster is not founded yet')
-  const time = cluster.time ?? NO_TIME
+  const time = cluster.time ?? UNCORRECTED_TIME
   if (corrections !== time.corrections)
     return invalid('corrections', corrections, `there were ${time.corrections}`)
   if (time.movingMs !== 0) return invalid('clock', byMs, 'ends are still moving')
@@ -92,7 +92,7 @@ function setTime(
     if (createdMs < validRange.beforeMs || createdMs > validRange.afterMs)
       rows.ends.add('moving', { kind: 'api-token', id })
   shiftAuthTimes(context, byMs)
-  rows.dateIdempotency(newMs)
+  rows.capIdempotencyTimes(newMs)
   const isMoving = rows.ends.list('moving', 1).length > 0
   const addedMs = time.addedMs + byMs
   save(context, cluster, { ...time, addedMs, movingMs: isMoving ? time.movingMs : 0 })

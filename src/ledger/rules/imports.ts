@@ -20,7 +20,7 @@ export function createImport(context: CommandContext, command: Command<'import.c
   // A retry from a node that got no response.
   if (rows.imports.imports.byKey(uid) !== null) return done()
   while (rows.imports.imports.count() >= IMPORTS_MAX) {
-    const oldest = rows.imports.imports.oldestAtRest()
+    const oldest = rows.imports.imports.oldestIdle()
     if (oldest === null) return refuse({ code: 'too-many-imports', max: IMPORTS_MAX })
     remove(context, oldest.uid)
   }

@@ -28,7 +28,10 @@ export function forgetPast(
   const scanned = rows.pastAllocations(range, limit)
   const deletable = scanned.filter(claim => !isNeededByPool({ rows, space }, claim))
   for (const { id } of deletable) rows.forgetAllocation(id)
-  return deletable.length + rows.forgetOthers(range.beforeRevision, limit - scanned.length)
+  return (
+    deletable.length +
+    rows.forgetEndedNumbersAndReservations(range.beforeRevision, limit - scanned.length)
+  )
 }
 
 export function searchPast({ rows, space }: Stores, range: PastRange, limit: number): PastSearch {

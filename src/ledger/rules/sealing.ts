@@ -19,7 +19,7 @@ export function sealSecret(context: CommandContext, command: Command<'secret.sea
       break
     }
     case 'smtp-password': {
-      const settings = catalogue.settingsAsSet()
+      const settings = catalogue.storedSettings()
       if (settings !== null && String(settings.smtpPasswordRevision) === id)
         catalogue.saveSettings({ ...settings, smtpPassword: secret })
     }

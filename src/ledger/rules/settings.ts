@@ -28,7 +28,7 @@ export function updateSettings(
 ): Decision {
   const { catalogue, timeMs, revision } = context
   const old = catalogue.settings()
-  const before = catalogue.settingsAsSet()
+  const before = catalogue.storedSettings()
   const settings = { ...applyChanges(old, command.set, revision), updatedMs: timeMs, revision }
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkSettings(settings)
   if (refused !== null) return refused

@@ -17,7 +17,7 @@ import {
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { webhookEventCodes } from '../records/names.js'
-import { type RecordOf, record, type ShownOf, spread } from '../records/record.js'
+import { type RecordOf, record, spread, type WithoutSecrets } from '../records/record.js'
 import { HistoryPosition } from './position.js'
 
 export const webhookEvents = webhookEventCodes.names
@@ -43,7 +43,7 @@ export const Webhook = record({
   revision: count,
 })
 export type Webhook = RecordOf<typeof Webhook>
-export type ShownWebhook = ShownOf<typeof Webhook>
+export type WebhookWithoutSecret = WithoutSecrets<typeof Webhook>
 
 /** An event's position in history, stored in the database as one number. */
 const position = field<HistoryPosition>('position')

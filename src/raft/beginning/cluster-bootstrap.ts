@@ -85,7 +85,7 @@ export class ClusterBootstrap {
   }
 
   /** Connected peers, as they describe themselves. `named` means the address is in the peer's own `nodes` list. */
-  met(): readonly (NodeIdentity & { readonly named: boolean })[] {
+  connectedPeers(): readonly (NodeIdentity & { readonly named: boolean })[] {
     return [...this.#knownPeers.values()]
       .filter(({ present, refusal }) => present && refusal === null)
       .map(({ peer }) => ({ ...peer, named: listsOwnAddress(peer) }))

@@ -1,7 +1,13 @@
 // Verifies the history's hash chain: no change was edited or removed. The anchor is the last pruned change, where
 // verification starts, and the head is the newest change.
 import type { Database } from '../open.js'
-import { changeOf, nextHash, numberOf, positionOf, revisionOf } from '../tables/change-line.js'
+import {
+  changeNumberOf,
+  nextHash,
+  parseChangeLine,
+  positionOf,
+  revisionOf,
+} from '../tables/change-line.js'
 import type { ChangeRaw } from '../tables/change-rows.js'
 import type { State } from '../tables/state-row.js'
 import type { Findings } from './findings.js'
@@ -45,12 +51,12 @@ export function checkChain(db: Database, state: State, findings: Findings): numb
 
 /** Formats a position as `revision.n`: the log index, and the change's number within that entry. */
 export function formatPosition(position: number): string {
-  return `${revisionOf(position)}.${numberOf(position)}`
+  return `${revisionOf(position)}.${changeNumberOf(position)}`
 }
 
 function checkLine(row: ChangeRaw, findings: Findings): void {
   try {
-    if (positionOf(changeOf(row.line)) === row.position) return
+    if (positionOf(parseChangeLine(row.line)) === row.position) return
     findings.add(
       'chain',
       `Change ${formatPosition(row.position)} identifies itself as a different change.`,

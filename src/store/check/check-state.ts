@@ -5,7 +5,7 @@ import { SCHEMA_VERSION, schemaOf } from '../migrations/index.js'
 import { type Database, openDatabase } from '../open.js'
 import { hashState } from '../scan/state-hash.js'
 import { readSettings } from '../tables/catalogue-rows.js'
-import { numberOf, revisionOf } from '../tables/change-line.js'
+import { changeNumberOf, revisionOf } from '../tables/change-line.js'
 import { readState, type State } from '../tables/state-row.js'
 import { checkChain } from './check-chain.js'
 import { checkClaims } from './check-claims.js'
@@ -128,7 +128,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
     stateHash: hashNow(db),
     chainHead: {
       revision: revisionOf(headPosition),
-      n: numberOf(headPosition),
+      n: changeNumberOf(headPosition),
       hash: Buffer.from(headHash).toString('hex'),
     },
   }

@@ -18,7 +18,7 @@ import { ALLOCATION_COLUMNS, type AllocationRaw, allocationOf } from '../tables/
 import { readSettings } from '../tables/catalogue-rows.js'
 import { liveNumberOf, NUMBER_COLUMNS, type NumberRaw } from '../tables/number-rows.js'
 import { SqliteReservationRows } from '../tables/reservation-rows.js'
-import { readState, timeOf } from '../tables/state-row.js'
+import { clusterTimeMsOf, readState } from '../tables/state-row.js'
 
 export type RowImage = Readonly<Record<string, unknown>>
 
@@ -45,7 +45,8 @@ export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
   })
   const state = readState(db)
   // If the clock was set back, rows already deleted as expired may have expiry times in the future.
-  const latestMs = state.cluster?.time === undefined ? timeOf(state) : Number.MAX_SAFE_INTEGER
+  const latestMs =
+    state.cluster?.time === undefined ? clusterTimeMsOf(state) : Number.MAX_SAFE_INTEGER
   const isExpired = ({ expires_at }: RowImage) => Date.parse(String(expires_at)) <= latestMs
   const special: { readonly [Kind in EntityKind]?: RowSource } = {
     allocation: allocationRows(db),
@@ -96,7 +97,7 @@ function tableSource(db: Database, name: keyof typeof kinds): RowSource {
       const row = byKey.get(id)
       return row === null ? null : imageOf(kinds[name] as RecordDescription<unknown>, row)
     },
-    count: rows.counted(''),
+    count: rows.prepareCount(''),
   }
 }
 

@@ -5,7 +5,7 @@ import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, FactCodes, factsText } from './fact-codes.js'
 import type { IndexedOccupant } from './occupant.js'
-import { CODE_SPARE, ipv4Id, ipv6Id, keyOf, lastIdOf, spanClass } from './places.js'
+import { addressKey, CODE_SPARE, ipv4Id, ipv6Id, lastIdOf, spanClass } from './places.js'
 import { indexedText } from './words.js'
 
 /** Stands for a missing hostname or MAC: an empty blob sorts after all text and matches no search. */
@@ -148,7 +148,7 @@ export class AddressTable {
   /** @returns the row's `facts` column */
   #insertRow(id: number, occupant: IndexedOccupant): string {
     const { kind, ref, vrfId, family, first, last, networkId, status, takenMs } = occupant
-    const address = family === 4 ? null : keyOf(6, first)
+    const address = family === 4 ? null : addressKey(6, first)
     const { hostname, description, mac } = wordsOf(occupant)
     const identity = [id, kind, ref, networkId, status, address]
     const facts = this.#factsOf(occupant)
@@ -157,7 +157,7 @@ export class AddressTable {
     this.#insert.run(...identity, ...words, takenMs, hostFlag(occupant), facts, ...change)
     this.#adjustCounts(networkId, status, 1)
     if (first !== last) {
-      const bounds = [keyOf(family, first), keyOf(family, last)]
+      const bounds = [addressKey(family, first), addressKey(family, last)]
       this.#insertSpan.run(id, spanClass({ vrfId, family }, first, last), ...bounds)
     }
     return facts

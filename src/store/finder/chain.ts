@@ -1,7 +1,7 @@
 // Reads the state's history, a hash chain of changes, for the search index.
 import type { Database, Statement } from '../open.js'
 import type { ChangeRow } from '../reads.js'
-import { changeOf } from '../tables/change-line.js'
+import { parseChangeLine } from '../tables/change-line.js'
 import type { ChangeRaw } from '../tables/change-rows.js'
 
 export type ChainEnds = {
@@ -46,7 +46,7 @@ export class Chain {
 
   at(position: number): ChangeRow | null {
     const raw = this.#at.get(position)
-    return raw === undefined ? null : { ...changeOf(raw.line), hash: raw.hash }
+    return raw === undefined ? null : { ...parseChangeLine(raw.line), hash: raw.hash }
   }
 
   /** Whether the change at `position` has this hash. Also works for the last pruned change. */

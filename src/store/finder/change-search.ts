@@ -7,7 +7,7 @@ import { type Sql, sql } from './conditions.js'
 import { classReader } from './covering.js'
 import { type FoundIds, findIds, type Stream, type Tick } from './found-ids.js'
 import { DEFAULT_VRF } from './occupant.js'
-import { earliestFirst, keyOf, type Space } from './places.js'
+import { addressKey, earliestFirst, type Space } from './places.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
@@ -120,7 +120,7 @@ export class ChangeSearch {
 
   /** Ranges are grouped by size class, which bounds how far before the address a covering range can start. */
   #addressCondition({ family, value }: Address, vrfId: number): Condition {
-    const key = keyOf(family, value)
+    const key = addressKey(family, value)
     const arms = this.#classes({ vrfId, family }).map(spanClass => {
       const earliest = earliestFirst(spanClass, value)
       if (earliest === value) {
@@ -128,7 +128,7 @@ export class ChangeSearch {
       }
       const text = `SELECT position FROM places
         WHERE class = ? AND first BETWEEN ? AND ? AND last >= ?`
-      return sql(text, spanClass, keyOf(family, earliest), key, key)
+      return sql(text, spanClass, addressKey(family, earliest), key, key)
     })
     return placesCondition(arms)
   }
@@ -140,8 +140,8 @@ export class ChangeSearch {
       sql(
         'SELECT position FROM places WHERE class = ? AND first BETWEEN ? AND ?',
         spanClass,
-        keyOf(family, first),
-        keyOf(family, last),
+        addressKey(family, first),
+        addressKey(family, last),
       ),
     )
     return placesCondition(arms)

@@ -4,7 +4,7 @@ import { type Change, type Image, parseAddress } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { positionOf } from '../tables/change-line.js'
 import { addressPlace, type OccupantRows, type Place } from './occupant-rows.js'
-import { addressesOf, RegionDayTable } from './region-day-table.js'
+import { addressCountOf, RegionDayTable } from './region-day-table.js'
 
 const DAY_MS = 86_400_000
 
@@ -96,7 +96,7 @@ export class ChangeTable {
     if (!isAllocation && action !== 'allocation.released' && action !== 'allocation.expired') return
     const day = Math.floor(timeMs / DAY_MS)
     const [network, vrf] = [after.network_id as number, after.vrf_id as number]
-    const addresses = addressesOf(after)
+    const addresses = addressCountOf(after)
     if (isAllocation) this.#count.run(day, network, vrf, 1, 0, addresses, 0)
     else this.#count.run(day, network, vrf, 0, 1, 0, addresses)
   }

@@ -5,7 +5,7 @@ import type { AddressQuery, SearchField } from '../reads.js'
 import { type AddressSpan, partialAddressRanges } from './address-beginnings.js'
 import { FACT_TAG, type FactCodes, factText } from './fact-codes.js'
 import { KIND_GATEWAY, STATUS_ALLOCATED, STATUS_RESERVED } from './occupant.js'
-import { IPV6_IDS, ipv4Id, keyOf, lastIdOf } from './places.js'
+import { addressKey, IPV6_IDS, ipv4Id, lastIdOf } from './places.js'
 import { macQuery, wordQuery } from './words.js'
 
 export type Sql = { readonly text: string; readonly values: readonly SqlValue[] }
@@ -180,7 +180,7 @@ function spanCondition({ family, first, last }: AddressSpan): Condition {
       sources: idSources([sql('SELECT id FROM occupants WHERE id BETWEEN ? AND ?', ...range)]),
     }
   }
-  const range = [keyOf(6, first), keyOf(6, last)]
+  const range = [addressKey(6, first), addressKey(6, last)]
   const select = 'SELECT id FROM occupants INDEXED BY occupants_by_first'
   return {
     check: sql('o.first BETWEEN ? AND ?', ...range),

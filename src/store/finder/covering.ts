@@ -4,7 +4,7 @@ import type { Database, Statement } from '../open.js'
 import type { AddressSpan } from './address-beginnings.js'
 import type { FindEnclosing } from './conditions.js'
 import { DEFAULT_VRF } from './occupant.js'
-import { classesOf, earliestFirst, keyOf, type Space } from './places.js'
+import { addressKey, classesOf, earliestFirst, type Space } from './places.js'
 
 /** Returns a lookup for the ids of multi-address allocations and reservations that fully cover a range. */
 export function coveringReader(db: Database): FindEnclosing {
@@ -17,8 +17,8 @@ export function coveringReader(db: Database): FindEnclosing {
     .pluck() as Statement<[number, Uint8Array, Uint8Array, Uint8Array], number>
   return ({ family, first, last }: AddressSpan) =>
     classes({ vrfId: DEFAULT_VRF, family }).flatMap(spanClass => {
-      const from = keyOf(family, earliestFirst(spanClass, first))
-      return select.all(spanClass, from, keyOf(family, first), keyOf(family, last))
+      const from = addressKey(family, earliestFirst(spanClass, first))
+      return select.all(spanClass, from, addressKey(family, first), addressKey(family, last))
     })
 }
 

@@ -3,7 +3,7 @@
 // (together, claims), a reservation or a gateway. The history's anchor is its last pruned change.
 import type { Change, Network } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import { changeOf } from '../tables/change-line.js'
+import { parseChangeLine } from '../tables/change-line.js'
 import { AddressTable } from './address-table.js'
 import { Chain, type ChainEnds } from './chain.js'
 import { ChangeTable } from './change-table.js'
@@ -199,7 +199,7 @@ export class IndexUpdater {
     let { position, hash } = progress
     let count = 0
     for (const row of this.#chain.after(progress.position)) {
-      const change = changeOf(row.line)
+      const change = parseChangeLine(row.line)
       this.#changes.add(change)
       touched.add(row.position, change)
       position = row.position

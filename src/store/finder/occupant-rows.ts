@@ -24,7 +24,7 @@ import {
   KIND_RESERVATION,
   reservationOccupant,
 } from './occupant.js'
-import { keyOf, type Space, spanClass } from './places.js'
+import { addressKey, type Space, spanClass } from './places.js'
 
 type Page = [afterId: number, limit: number]
 type PlaceRaw = [vrfId: number, family: 4 | 6, first: Uint8Array, last: Uint8Array]
@@ -166,7 +166,7 @@ function placeOf([vrfId, family, from, to]: PlaceRaw): Place {
 function rangePlace(space: Space, { first, last }: AddressRange): Place {
   return {
     spanClass: spanClass(space, first, last),
-    first: keyOf(space.family, first),
-    last: keyOf(space.family, last),
+    first: addressKey(space.family, first),
+    last: addressKey(space.family, last),
   }
 }

@@ -41,7 +41,7 @@ export function ipv6Id(kind: number, ref: number): number {
 }
 
 /** The address as a blob that sorts in address order: 4 bytes for IPv4, 16 for IPv6. */
-export function keyOf(family: Family, address: bigint): Uint8Array {
+export function addressKey(family: Family, address: bigint): Uint8Array {
   const bytes = addressToBytes(address)
   return family === 4 ? bytes.slice(IPV4_BYTES_FROM) : bytes
 }

@@ -77,7 +77,7 @@ function hostCounts({ action, regionId, before, after }: Change): RegionCounts |
   if (regionId === undefined || image === null || image.allocated_cidr !== null) return null
   const [, x] = IPV4.exec(String(image.ip)) ?? []
   if (x === undefined) return null
-  const addresses = addressesOf(image)
+  const addresses = addressCountOf(image)
   if (action === 'allocation.created' || action === 'allocation.restored') {
     const counts = { hosts_allocated: 1, addresses_allocated: addresses }
     return { regionId, x: Number(x), counts }
@@ -88,7 +88,7 @@ function hostCounts({ action, regionId, before, after }: Change): RegionCounts |
 }
 
 /** The number of addresses in an allocation, given its image from history. */
-export function addressesOf({ ip, end_ip }: Image): number {
+export function addressCountOf({ ip, end_ip }: Image): number {
   if (end_ip == null) return 1
   const [first, last] = [parseAddress(String(ip)), parseAddress(String(end_ip))]
   return first === null || last === null ? 0 : Number(last.value - first.value) + 1

@@ -30,7 +30,7 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
       if (form === undefined) throw new Error(`An update sets the unknown field ${name}.`)
       if (!form.isValue(value))
         throw new Error(`An update is damaged: ${name} cannot be ${JSON.stringify(value)}.`)
-      return [name, form.ofChange?.(value as never) ?? value]
+      return [name, form.fromChange?.(value as never) ?? value]
     })
     return Object.fromEntries(changes)
   }
@@ -38,9 +38,9 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
     toPacked: paired.length === 0 ? changes => changes : toPacked,
     read: fields => ofPacked(fields.raw()),
     toColumn: noColumn,
-    ofColumn: noColumn,
+    fromColumn: noColumn,
     isValue: isObject,
-    ofChange: ofPacked,
+    fromChange: ofPacked,
   }
 }
 

@@ -15,7 +15,7 @@ import {
   readCustomFields,
 } from '../codec/custom-fields.js'
 import { type Fields, isTexts } from '../codec/fields.js'
-import { numberOf, positionOf, revisionOf } from '../tables/change-line.js'
+import { changeNumberOf, positionOf, revisionOf } from '../tables/change-line.js'
 
 type Form = Field<unknown>['form']
 /** Forms made of other records. `StoredRecord` handles them. */
@@ -27,20 +27,20 @@ export type StoredForm = {
   readonly read: (fields: Fields) => unknown
   readonly toPacked: (value: never) => unknown
   readonly toColumn: (value: never) => unknown
-  readonly ofColumn: (column: never) => unknown
+  readonly fromColumn: (column: never) => unknown
   /** Whether the value is valid in an update. Updates carry enum names, not their codes. */
   readonly isValue: (value: unknown) => boolean
   /** Decodes an update's value, for forms that need it. */
-  readonly ofChange?: (value: never) => unknown
+  readonly fromChange?: (value: never) => unknown
 }
 
 /** The identity function. Callers may compare against it to skip the call. */
 export const passThrough = (value: unknown) => value
-const plain = { toPacked: passThrough, toColumn: passThrough, ofColumn: passThrough }
+const plain = { toPacked: passThrough, toColumn: passThrough, fromColumn: passThrough }
 const list = {
   toPacked: passThrough,
   toColumn: (values: readonly unknown[]) => (values.length === 0 ? '[]' : JSON.stringify(values)),
-  ofColumn: (text: string) => JSON.parse(text),
+  fromColumn: (text: string) => JSON.parse(text),
 }
 const noColumn = (): never => {
   throw new Error('Changes of custom fields have no column.')
@@ -56,7 +56,7 @@ const forms: Readonly<
     read: fields => fields.boolean(),
     toPacked: passThrough,
     toColumn: (value: boolean) => (value ? 1 : 0),
-    ofColumn: (column: number) => column === 1,
+    fromColumn: (column: number) => column === 1,
     isValue: value => typeof value === 'boolean',
   },
   texts: { ...list, read: fields => fields.texts(), isValue: isTexts },
@@ -74,35 +74,35 @@ const forms: Readonly<
     read: fields => fields.bigint(),
     toPacked: passThrough,
     toColumn: addressToBytes,
-    ofColumn: bytesToAddress,
+    fromColumn: bytesToAddress,
     isValue: value => typeof value === 'bigint',
   },
   position: {
     read: fields => decodePosition(fields.count()),
     toPacked: positionOf,
     toColumn: positionOf,
-    ofColumn: decodePosition,
+    fromColumn: decodePosition,
     isValue: () => false,
   },
   'custom-fields': {
     read: fields => readCustomFields(fields.raw()),
     toPacked: customFieldPairs,
     toColumn: (fields: object) => JSON.stringify(fields),
-    ofColumn: (text: string) => JSON.parse(text),
+    fromColumn: (text: string) => JSON.parse(text),
     isValue: () => false,
   },
   'custom-field-changes': {
     read: fields => readCustomFieldChanges(fields.raw()),
     toPacked: (changes: CustomFieldChanges) => Object.entries(changes),
     toColumn: noColumn,
-    ofColumn: noColumn,
+    fromColumn: noColumn,
     isValue: isCustomFieldChanges,
-    ofChange: readCustomFieldChanges,
+    fromChange: readCustomFieldChanges,
   },
 }
 
 function decodePosition(position: number): HistoryPosition {
-  return { revision: revisionOf(position), n: numberOf(position) }
+  return { revision: revisionOf(position), n: changeNumberOf(position) }
 }
 
 export function storedForm(field: Field<unknown>): StoredForm {
@@ -110,7 +110,7 @@ export function storedForm(field: Field<unknown>): StoredForm {
   if (form === 'constant') {
     const value = () => field.value
     const isValue = (other: unknown) => other === field.value
-    return { read: value, toPacked: value, toColumn: value, ofColumn: value, isValue }
+    return { read: value, toPacked: value, toColumn: value, fromColumn: value, isValue }
   }
   const stored = names === null ? forms[form as keyof typeof forms] : enumForm(form, names)
   return isNullable ? nullable(stored) : stored
@@ -122,10 +122,10 @@ export function storedForm(field: Field<unknown>): StoredForm {
 function enumForm(form: Form, names: NameCodes<string | number>): StoredForm {
   if (form !== 'texts' && form !== 'codes') {
     const toCode = (name: string) => names.codeOf(name)
-    const ofColumn = (code: number) => names.nameOf(code)
+    const fromColumn = (code: number) => names.nameOf(code)
     const isValue = (value: unknown) => names.has(value)
-    const read = (fields: Fields) => ofColumn(fields.count())
-    return { read, toPacked: toCode, toColumn: toCode, ofColumn, isValue }
+    const read = (fields: Fields) => fromColumn(fields.count())
+    return { read, toPacked: toCode, toColumn: toCode, fromColumn: fromColumn, isValue }
   }
   const isValue = (value: unknown) => isTexts(value) && value.every(name => names.has(name))
   if (form === 'codes') {
@@ -140,14 +140,20 @@ function enumForm(form: Form, names: NameCodes<string | number>): StoredForm {
   return { ...list, read: fields => checkNames(fields.texts()), isValue }
 }
 
-export function nullable({ read, toPacked, toColumn, ofColumn, isValue }: StoredForm): StoredForm {
+export function nullable({
+  read,
+  toPacked,
+  toColumn,
+  fromColumn,
+  isValue,
+}: StoredForm): StoredForm {
   const orNull = (convert: (value: never) => unknown) =>
     convert === passThrough ? convert : (value: never) => (value === null ? null : convert(value))
   return {
     read: fields => (fields.skipNull() ? null : read(fields)),
     toPacked: orNull(toPacked),
     toColumn: orNull(toColumn),
-    ofColumn: orNull(ofColumn),
+    fromColumn: orNull(fromColumn),
     isValue: value => value === null || isValue(value),
   }
 }

@@ -27,14 +27,14 @@ export class RecordReader<Value> {
     return {
       get: (...parameters) => {
         const row = statement.get(...parameters)
-        return row === undefined ? null : this.#record.ofRow(row)
+        return row === undefined ? null : this.#record.fromRow(row)
       },
-      all: (...parameters) => statement.all(...parameters).map(row => this.#record.ofRow(row)),
+      all: (...parameters) => statement.all(...parameters).map(row => this.#record.fromRow(row)),
     }
   }
 
   /** @param clauses the SQL after the table name */
-  counted<P extends unknown[]>(clauses: string): (...parameters: P) => number {
+  prepareCount<P extends unknown[]>(clauses: string): (...parameters: P) => number {
     const statement = this.#db
       .prepare<P>(`SELECT count(*) FROM ${this.#record.table} ${clauses}`)
       .pluck() as Statement<P, number>

@@ -74,7 +74,8 @@ export class StoredRecord<Value, PublicValue = Value> {
         continue
       }
       if (field.form === 'constant') continue
-      const isSet = field.later === null || item !== field.later.absent(value as never)
+      const isSet =
+        field.addedLater === null || item !== field.addedLater.defaultValue(value as never)
       trailingNulls = isSet ? 0 : trailingNulls + 1
       if (!isSet) packed.push(null)
       else if (packer === null) packed.push(form.toPacked(item as never))
@@ -90,7 +91,8 @@ export class StoredRecord<Value, PublicValue = Value> {
     for (const { name, field, form, packer } of this.#publicFields) {
       if (field.isOptional && !fields.more()) break
       if (field.isOptional && !field.isNullable && fields.skipNull()) continue
-      if (field.later !== null && isAbsent(fields)) value[name] = field.later.absent(value as never)
+      if (field.addedLater !== null && isAbsent(fields))
+        value[name] = field.addedLater.defaultValue(value as never)
       else value[name] = packer === null ? form.read(fields) : packer.read(fields)
     }
     return value as PublicValue
@@ -107,15 +109,16 @@ export class StoredRecord<Value, PublicValue = Value> {
   }
 
   /** @throws a readable error on an enum value that this version does not know */
-  ofRow(row: readonly unknown[]): Value {
+  fromRow(row: readonly unknown[]): Value {
     const value: Record<string, unknown> = {}
     let index = 0
     for (const { name, field, form, parts } of this.#fields) {
       if (parts !== null) {
         const part = row.slice(index, index + parts.#nulls.length)
-        value[name] = field.isNullable && parts.#isNull(part) ? null : parts.ofRow(part)
+        value[name] = field.isNullable && parts.#isNull(part) ? null : parts.fromRow(part)
         index += part.length
-      } else value[name] = form.ofColumn((field.form === 'constant' ? null : row[index++]) as never)
+      } else
+        value[name] = form.fromColumn((field.form === 'constant' ? null : row[index++]) as never)
     }
     return value as Value
   }
@@ -133,7 +136,9 @@ type Head = {
 }
 
 function needsTail({ field, packer }: StoredField): boolean {
-  return packer !== null || field.isOptional || field.later !== null || field.form === 'constant'
+  return (
+    packer !== null || field.isOptional || field.addedLater !== null || field.form === 'constant'
+  )
 }
 
 /** Generates code for these field names, because dynamic lookups take ten times as long. */
@@ -185,7 +190,7 @@ const noForm = {
   read: unsupported,
   toPacked: unsupported,
   toColumn: unsupported,
-  ofColumn: unsupported,
+  fromColumn: unsupported,
   isValue: unsupported,
 }
 
@@ -197,7 +202,7 @@ function listForm(record: StoredRecord<unknown>): StoredForm {
     read,
     toPacked,
     toColumn: (values: readonly unknown[]) => JSON.stringify(toPacked(values)),
-    ofColumn: (text: string) => read(new Fields([JSON.parse(text)], 'A list in a row')),
+    fromColumn: (text: string) => read(new Fields([JSON.parse(text)], 'A list in a row')),
     isValue: () => false,
   }
 }
@@ -207,7 +212,7 @@ function partForm(record: StoredRecord<unknown>): StoredForm {
     read: fields => readToEnd(record, fields.fields()),
     toPacked: (value: unknown) => record.pack(value),
     toColumn: unsupported,
-    ofColumn: unsupported,
+    fromColumn: unsupported,
     isValue: () => false,
   }
 }

@@ -10,9 +10,9 @@ import {
   type RecordOf,
   Reservation,
   Settings,
-  type ShownOf,
   snakeCase,
   TagOutcome,
+  type WithoutSecrets,
 } from '../../ledger/index.js'
 import { StoredRecord } from './stored-record.js'
 
@@ -28,7 +28,7 @@ export class StoredTable<Value, PublicValue = Value> extends StoredRecord<Value,
 
 type Kinds = typeof kinds
 type Stored = {
-  readonly [Name in keyof Kinds]: StoredTable<RecordOf<Kinds[Name]>, ShownOf<Kinds[Name]>>
+  readonly [Name in keyof Kinds]: StoredTable<RecordOf<Kinds[Name]>, WithoutSecrets<Kinds[Name]>>
 }
 
 export const stored = Object.fromEntries(

@@ -11,8 +11,8 @@ import { schemaOf } from '../migrations/index.js'
 import { type Database, openDatabase } from '../open.js'
 import { openStateAt } from '../open-state.js'
 import { SqliteRows } from '../rows.js'
-import { nameOf } from '../snapshot/snapshot-files.js'
-import { readState, timeOf } from '../tables/state-row.js'
+import { stateFolderName } from '../snapshot/snapshot-files.js'
+import { clusterTimeMsOf, readState } from '../tables/state-row.js'
 
 /**
  * Skipped so that revisions the lost cluster already issued (in ETags and watch positions) are not reused. Covers a day
@@ -78,7 +78,7 @@ function rewriteState(db: Database, refounding: Refounding): SnapshotMark {
   rows.addChange({
     revision: state.appliedIndex,
     n: 0,
-    timeMs: timeOf(state),
+    timeMs: clusterTimeMsOf(state),
     origin: { actor: 'system', clientAddress: null, userAgent: null },
     action,
     entity: 'cluster',
@@ -106,7 +106,7 @@ export async function adoptState(
   databasePath: string,
   mark: SnapshotMark,
 ): Promise<void> {
-  const path = statePath(directory, nameOf(mark))
+  const path = statePath(directory, stateFolderName(mark))
   rmSync(dirname(path), { recursive: true, force: true })
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await rename(databasePath, path)
@@ -133,7 +133,7 @@ export function readOfflineState(directory: string): OfflineState | null {
     const state = readState(db)
     const { appliedIndex, appliedTerm, appliedTimeMs, membership, cluster } = state
     const applied = { index: appliedIndex, term: appliedTerm, timeMs: appliedTimeMs }
-    return { databasePath, applied, membership, cluster, timeMs: timeOf(state) }
+    return { databasePath, applied, membership, cluster, timeMs: clusterTimeMsOf(state) }
   } finally {
     db.close()
   }

@@ -3,7 +3,7 @@ import { type FileHandle, open, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { assert } from '../../lib/index.js'
 import type { SnapshotHeader, SnapshotSink } from '../../raft/index.js'
-import { asNoRoomError, assertRoom, type DiskSpace } from './no-room-error.js'
+import { asNoRoomError, assertDiskSpace, type DiskSpace } from './no-room-error.js'
 import { makeFolder, receivingFolder } from './snapshot-files.js'
 import { runSnapshotJob } from './snapshot-job.js'
 
@@ -63,7 +63,7 @@ export class FileSink implements SnapshotSink {
     const { path, header } = this
     const bytes = header.bytes - this.#received
     try {
-      await assertRoom(this.#diskSpace, { what: 'the snapshot', path, bytes })
+      await assertDiskSpace(this.#diskSpace, { what: 'the snapshot', path, bytes })
     } catch (error) {
       await this.discard()
       throw error

@@ -15,7 +15,7 @@ import { type PointStep, pointAt, statePath } from '../layout.js'
 import { FileSink } from './file-sink.js'
 import { asNoRoomError, assertRoomForCopy, type DiskSpace } from './no-room-error.js'
 import { isSameHeader } from './same-snapshot.js'
-import { makeFolder, nameOf, takenFolder } from './snapshot-files.js'
+import { makeFolder, stateFolderName, takenFolder } from './snapshot-files.js'
 import { runSnapshotJob } from './snapshot-job.js'
 import { TakenSnapshot } from './taken-snapshot.js'
 
@@ -104,7 +104,7 @@ export class FileSnapshots {
     assert(sink?.isVerified === true, 'a snapshot is verified before it is installed')
     assert(sink.header.mark.index === mark.index, 'the verified snapshot is the one to install')
     const { onStep } = this.#dependencies
-    const path = statePath(this.#directory, nameOf(mark))
+    const path = statePath(this.#directory, stateFolderName(mark))
     onStep('make-folder')
     // May be left over from an interrupted install.
     await rm(dirname(path), { recursive: true, force: true })
@@ -137,7 +137,7 @@ export class FileSnapshots {
     const temporary = join(folder, 'making.db')
     try {
       const header = await this.#copyTo(temporary)
-      const path = join(folder, `${nameOf(header.mark)}.db`)
+      const path = join(folder, `${stateFolderName(header.mark)}.db`)
       await rename(temporary, path)
       return new TakenSnapshot(header, path, () => this.#dropLater())
     } catch (error) {

@@ -18,7 +18,7 @@ export type DiskSpace = {
   readonly spareBytes: number
 }
 
-export const roomOnDisk: DiskSpace = {
+export const systemDiskSpace: DiskSpace = {
   async freeBytes(path) {
     const { bavail, bsize } = await statfs(path)
     return bavail * bsize
@@ -27,14 +27,17 @@ export const roomOnDisk: DiskSpace = {
 }
 
 /** A copy is no larger than the file and its write-ahead log. @throws NoRoomError */
-export async function assertRoomForCopy(databasePath: string, room = roomOnDisk): Promise<void> {
+export async function assertRoomForCopy(
+  databasePath: string,
+  room = systemDiskSpace,
+): Promise<void> {
   const wal = statSync(`${databasePath}-wal`, { throwIfNoEntry: false })?.size ?? 0
   const bytes = statSync(databasePath).size + wal
-  await assertRoom(room, { what: 'a copy of the state', path: dirname(databasePath), bytes })
+  await assertDiskSpace(room, { what: 'a copy of the state', path: dirname(databasePath), bytes })
 }
 
 /** @param bytes how much remains to be written under the path @throws NoRoomError */
-export async function assertRoom(
+export async function assertDiskSpace(
   { freeBytes, spareBytes }: DiskSpace,
   { what, path, bytes }: { readonly what: string; readonly path: string; readonly bytes: number },
 ): Promise<void> {

@@ -21,7 +21,7 @@ export async function makeFolder(path: string): Promise<void> {
 }
 
 /** A state's folder is named after its starting index and term. */
-export function nameOf({ index, term }: Pick<SnapshotMark, 'index' | 'term'>): string {
+export function stateFolderName({ index, term }: Pick<SnapshotMark, 'index' | 'term'>): string {
   return `${index}-${term}`
 }
 

@@ -10,7 +10,7 @@ export const SETTINGS_COLUMNS = `id, ${stored.columns}`
 /** Returns null if no settings have been saved yet. */
 export function readSettings(db: Database): Settings | null {
   const row = db.prepare(`SELECT ${stored.columns} FROM settings`).raw().get()
-  return row === undefined ? null : stored.ofRow(row as unknown[])
+  return row === undefined ? null : stored.fromRow(row as unknown[])
 }
 
 export class SqliteCatalogueRows implements CatalogueRows {

@@ -29,7 +29,7 @@ export function revisionOf(position: number): number {
 }
 
 /** The `n` of a position. */
-export function numberOf(position: number): number {
+export function changeNumberOf(position: number): number {
   return position % CHANGES_PER_REVISION
 }
 
@@ -78,7 +78,7 @@ export function lineOf(change: Change): string {
 }
 
 /** @throws if the line is not JSON or has the wrong number of fields */
-export function changeOf(line: string): Change {
+export function parseChangeLine(line: string): Change {
   const fields = JSON.parse(line) as Line
   assert(
     Array.isArray(fields) && [11, 12, 13].includes(fields.length),

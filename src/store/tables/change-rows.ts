@@ -2,7 +2,7 @@
 // newest change, and the anchor the last pruned one.
 import type { Change, PruneSlice } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { changeOf, lineOf, nextHash, positionOf } from './change-line.js'
+import { lineOf, nextHash, parseChangeLine, positionOf } from './change-line.js'
 import type { State } from './state-row.js'
 
 export type ChangeRaw = {
@@ -46,7 +46,9 @@ export class ChangeRows {
   /** All changes made by one log entry. */
   of(revision: number): Change[] {
     const [first, last] = [0, Number.MAX_SAFE_INTEGER].map(n => positionOf({ revision, n }))
-    return this.#between.all(first as number, last as number).map(({ line }) => changeOf(line))
+    return this.#between
+      .all(first as number, last as number)
+      .map(({ line }) => parseChangeLine(line))
   }
 
   /** Hash of the last change at or before the revision, which covers all earlier ones; null if pruned. */
@@ -63,7 +65,7 @@ export class ChangeRows {
     const oldest = this.#oldest.all(limit)
     // The first `excess` rows are over the row limit, and are deleted whatever their age.
     const end = oldest.findIndex(
-      (row, index) => index >= excess && changeOf(row.line).timeMs >= beforeMs,
+      (row, index) => index >= excess && parseChangeLine(row.line).timeMs >= beforeMs,
     )
     const count = end === -1 ? oldest.length : end
     const last = oldest[count - 1]

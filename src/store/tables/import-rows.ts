@@ -17,7 +17,7 @@ export class SqliteImportRows implements ImportRows {
 }
 
 class ImportTable extends RecordTable<Import, string> {
-  readonly #countAll = this.counted<[]>('')
+  readonly #countAll = this.prepareCount<[]>('')
   readonly #oldest: Selection<[], Import>
   readonly #underWay: Selection<[number], Import>
   readonly #newest: Selection<[], Import>
@@ -36,7 +36,7 @@ class ImportTable extends RecordTable<Import, string> {
   }
 
   /** The oldest import that is not being applied or undone. */
-  oldestAtRest(): Import | null {
+  oldestIdle(): Import | null {
     return this.#oldest.get()
   }
 

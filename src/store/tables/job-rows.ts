@@ -14,7 +14,9 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
 
   constructor(db: Database) {
     super(db, stored.jobs)
-    this.openCount = this.counted('INDEXED BY jobs_open WHERE user_id = ? AND completed_ms IS NULL')
+    this.openCount = this.prepareCount(
+      'INDEXED BY jobs_open WHERE user_id = ? AND completed_ms IS NULL',
+    )
     this.#deleteOfUser = db.prepare(
       `DELETE FROM jobs WHERE id IN (
          SELECT id FROM jobs INDEXED BY jobs_by_user WHERE user_id = ? ORDER BY id LIMIT ?)`,
@@ -47,7 +49,7 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
   }
 
   /** Whether `tidyJobs` would find anything. */
-  tidyWaits(beforeMs: number): boolean {
+  hasRowsToTidy(beforeMs: number): boolean {
     if ((this.#oldestEndMs.get() ?? beforeMs) < beforeMs) return true
     return this.#deletedUsers().next().done !== true
   }

@@ -12,7 +12,7 @@ export class NotificationRows extends RecordTable<Notification> {
     super(db, stored.notifications)
     const ofUser = 'INDEXED BY notifications_by_user WHERE user_id = ?'
     this.#oldest = this.select(`${ofUser} ORDER BY id LIMIT 1`)
-    this.count = this.counted(ofUser)
+    this.count = this.prepareCount(ofUser)
   }
 
   oldest(userId: number): Notification | null {

@@ -40,7 +40,7 @@ export type NumberRaw = [
 export function liveNumberOf(raw: NumberRaw): NumberClaim {
   const [id, poolId, value, description, owner, allocatedMs, revision, name, ...detailColumns] = raw
   const live = { status: 'allocated', releasedMs: null } as const
-  const details = detailColumns[1] === null ? null : packedOnly.details.ofRow(detailColumns)
+  const details = detailColumns[1] === null ? null : packedOnly.details.fromRow(detailColumns)
   return { id, poolId, value, description, owner, allocatedMs, ...live, revision, name, details }
 }
 

@@ -49,7 +49,7 @@ export class PastRows {
   }
 
   /** Deletes up to `limit` numbers and reservations that ended before the revision. @returns how many */
-  forgetOthers(beforeRevision: number, limit: number): number {
+  forgetEndedNumbersAndReservations(beforeRevision: number, limit: number): number {
     let deleted = 0
     for (const statement of this.#deleteOthers)
       deleted += statement.run(beforeRevision, limit - deleted).changes

@@ -71,8 +71,8 @@ export class PersonalTidy {
       this.#notifications.has.get(cutoffs.notificationsMs) !== undefined ||
       this.#shares.has.get(cutoffs.sharesMs) !== undefined ||
       this.#owned.some(({ deletedOwnerIds }) => deletedOwnerIds().next().done !== true) ||
-      this.#webhooks.tidyWaits(cutoffs.deliveriesMs) ||
-      this.#jobs.tidyWaits(cutoffs.jobsMs)
+      this.#webhooks.hasRowsToTidy(cutoffs.deliveriesMs) ||
+      this.#jobs.hasRowsToTidy(cutoffs.jobsMs)
     )
   }
 

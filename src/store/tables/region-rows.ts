@@ -9,7 +9,7 @@ export class SqliteRegionRows implements RegionRows {
   readonly #hostNames: Statement<[number], [number, string]>
 
   constructor(db: Database) {
-    this.#commentCount = new RecordReader(db, stored.comments).counted(
+    this.#commentCount = new RecordReader(db, stored.comments).prepareCount(
       'INDEXED BY comments_by_resource WHERE resource_type = ? AND resource_id = ?',
     )
     this.#hostNames = db

@@ -73,7 +73,7 @@ const ORDER = 'vrf_id, family, first, ifnull(prefix_length, 128), id'
 export function* readActiveReservations(db: Database): Generator<Reservation> {
   const sql = `SELECT ${RESERVATION_COLUMNS} FROM reservations ORDER BY ${ORDER}`
   for (const raw of db.prepare<[], ActiveRaw>(sql).raw().iterate()) {
-    yield activeOf(raw as unknown as ActiveRaw)
+    yield activeReservationFromRow(raw as unknown as ActiveRaw)
   }
 }
 
@@ -141,9 +141,9 @@ export class SqliteReservationRows implements ReservationRows {
 
   reservation(id: number): Reservation | null {
     const active = this.#active.get(id)
-    if (active !== undefined) return activeOf(active)
+    if (active !== undefined) return activeReservationFromRow(active)
     const past = this.#past.get(id)
-    return past === undefined ? null : pastOf(past)
+    return past === undefined ? null : pastReservationFromRow(past)
   }
 
   insertReservation(reservation: Reservation): void {
@@ -187,7 +187,7 @@ export class SqliteReservationRows implements ReservationRows {
   }
 
   dueReservations(timeMs: number, limit: number): Reservation[] {
-    return this.#due.all(timeMs, limit).map(activeOf)
+    return this.#due.all(timeMs, limit).map(activeReservationFromRow)
   }
 }
 
@@ -198,12 +198,12 @@ function overlapping(
   limit: number,
   within: (limit: number) => readonly ActiveRaw[],
 ): Reservation[] {
-  const covering = before === undefined ? [] : [activeOf(before)]
+  const covering = before === undefined ? [] : [activeReservationFromRow(before)]
   const reachingIn = covering.filter(
     reservation => limit > 0 && rangesOverlap(networkRange(reservation), range),
   )
   // Read one extra: the index returns two reservations with the same start in either order.
-  const inside = within(limit - reachingIn.length + 1).map(activeOf)
+  const inside = within(limit - reachingIn.length + 1).map(activeReservationFromRow)
   return [...reachingIn, ...inside.sort(outerFirst)].slice(0, limit)
 }
 
@@ -212,7 +212,7 @@ function outerFirst(a: Reservation, b: Reservation): number {
   return a.prefixLength - b.prefixLength
 }
 
-export function activeOf(raw: ActiveRaw): Reservation {
+export function activeReservationFromRow(raw: ActiveRaw): Reservation {
   const [networkId, family] = [raw[2], families.nameOf(raw[4])]
   return {
     id: raw[0],
@@ -232,7 +232,7 @@ export function activeOf(raw: ActiveRaw): Reservation {
   }
 }
 
-export function pastOf(raw: PastRaw): Reservation {
+export function pastReservationFromRow(raw: PastRaw): Reservation {
   const end = {
     status: reservationStatuses.nameOf(raw[13]),
     endedMs: raw[14],
@@ -241,7 +241,7 @@ export function pastOf(raw: PastRaw): Reservation {
     madeNetworkId: raw[17],
     isHidden: raw[18] === 1,
   }
-  return { ...activeOf(raw.slice(0, ACTIVE_FIELDS) as ActiveRaw), ...end }
+  return { ...activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveRaw), ...end }
 }
 
 function activeToRaw(reservation: Reservation): ActiveRaw {

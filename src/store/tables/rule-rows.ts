@@ -9,7 +9,7 @@ export class RuleRows extends RecordTable<NotificationRule> {
 
   constructor(db: Database) {
     super(db, stored.notificationRules)
-    this.count = this.counted('INDEXED BY notification_rules_by_user WHERE user_id = ?')
+    this.count = this.prepareCount('INDEXED BY notification_rules_by_user WHERE user_id = ?')
   }
 }
 

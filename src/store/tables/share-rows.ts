@@ -14,7 +14,7 @@ export class ShareRows extends RecordTable<Share> {
     const ofUser = 'INDEXED BY shares_by_user WHERE user_id = ?'
     this.#byToken = this.select('WHERE token = ?')
     this.#ofUser = this.select(`${ofUser} ORDER BY id DESC`)
-    this.count = this.counted(ofUser)
+    this.count = this.prepareCount(ofUser)
   }
 
   byToken(token: string): Share | null {

@@ -70,7 +70,7 @@ export function readState(db: Database): State {
 }
 
 /** Cluster time at the last applied entry: the entry's timestamp plus the cluster's clock offset. */
-export function timeOf({ appliedTimeMs, cluster }: State): number {
+export function clusterTimeMsOf({ appliedTimeMs, cluster }: State): number {
   return appliedTimeMs + (cluster?.time?.addedMs ?? 0)
 }
 

@@ -38,14 +38,14 @@ export class SqliteWebhookRows implements WebhookRows {
     const pending = new RecordReader(db, storedLinks.pendingDeliveries)
     this.#webhooks = new RecordTable(db, stored.webhooks)
     this.#attempts = new RecordTable(db, stored.deliveryAttempts)
-    this.#countOfUser = this.#webhooks.counted('WHERE user_id = ?')
+    this.#countOfUser = this.#webhooks.prepareCount('WHERE user_id = ?')
     // The always-true bound makes SQLite count on the user index.
-    this.#countOfAll = this.#webhooks.counted('WHERE user_id > -1')
+    this.#countOfAll = this.#webhooks.prepareCount('WHERE user_id > -1')
     this.#putPending = db.prepare(
       `REPLACE INTO pending_deliveries (${storedLinks.pendingDeliveries.columns}) VALUES (?, ?, ?, ?)`,
     )
     this.#pending = pending.select('WHERE webhook_id = ? AND position = ?')
-    this.pendingCount = pending.counted('WHERE webhook_id = ?')
+    this.pendingCount = pending.prepareCount('WHERE webhook_id = ?')
     this.#deletePending = db.prepare(
       'DELETE FROM pending_deliveries WHERE webhook_id = ? AND position = ?',
     )
@@ -138,7 +138,7 @@ export class SqliteWebhookRows implements WebhookRows {
   }
 
   /** Whether `tidyDeliveries` would find anything. */
-  tidyWaits(beforeMs: number): boolean {
+  hasRowsToTidy(beforeMs: number): boolean {
     const hasAny = (ids: Generator<number>) => ids.next().done !== true
     if ((this.#oldestAttemptMs.get() ?? beforeMs) < beforeMs) return true
     return hasAny(this.#deletedUsers()) || hasAny(this.#deletedWebhooks())

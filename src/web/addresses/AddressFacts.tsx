@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { now } from '../api/clock'
 import type { Allocation, TakenAddress } from '../api/types'
-import { exactTime, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { rangeOf } from './actions'
 import { endsSoon } from './taken'
 
@@ -77,7 +77,7 @@ export function Time({ time }: { readonly time: string }): ReactNode {
   const isSoon = Date.parse(time) > now() && endsSoon(time)
   return (
     <time dateTime={time} title={exactTime(time)} className={isSoon ? 'soon-word' : ''}>
-      {when(time)}
+      {formatRelativeTime(time)}
     </time>
   )
 }

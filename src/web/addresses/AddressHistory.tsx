@@ -3,9 +3,9 @@ import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call, indexing } from '../api/call'
 import { useMay } from '../api/session'
-import type { Change, CustomValues, Image } from '../api/types'
+import type { Change, CustomValues, FieldSnapshot } from '../api/types'
 import { showError } from '../look/Notice'
-import { exactTime, type TextKey, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, type TextKey, t } from '../look/words'
 import type { Network } from '../networks/tree'
 import { PREFIX } from '../parts/customValues'
 import { undoOf } from './undo'
@@ -63,7 +63,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
             <b>{change.user}</b> {t(actionLabels[change.action] ?? 'didGateway')}
             {index === 0 && <UndoButton change={change} />}
             <time className="quiet small" dateTime={change.time} title={exactTime(change.time)}>
-              {when(change.time)}
+              {formatRelativeTime(change.time)}
             </time>
             <Differences change={change} />
           </li>
@@ -108,7 +108,7 @@ function Differences({ change }: { readonly change: Change }): ReactNode {
 }
 
 /** Flattens custom fields into the top level, under prefixed names. */
-function withCustomFields(snapshot: Image | null): Image {
+function withCustomFields(snapshot: FieldSnapshot | null): FieldSnapshot {
   const custom = Object.entries((snapshot?.custom_fields as CustomValues | undefined) ?? {})
   return {
     ...snapshot,
@@ -118,6 +118,6 @@ function withCustomFields(snapshot: Image | null): Image {
 
 function formatValue(value: unknown): string {
   if (value === null || value === undefined) return ''
-  if (typeof value === 'string' && /^\d{4}-\d\d-\d\dT/.test(value)) return when(value)
+  if (typeof value === 'string' && /^\d{4}-\d\d-\d\dT/.test(value)) return formatRelativeTime(value)
   return Array.isArray(value) ? value.join(', ') : String(value)
 }

@@ -3,14 +3,14 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Link } from '../look/Link'
 import { useScreen } from '../look/screen'
-import { exactTime, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { SelectAllBox, SelectBox, SelectionBar } from '../many/SelectBox'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { setHovered, useIsHovered } from './hot'
 import { Swatch, stateNames } from './States'
-import type { Holder, Taken } from './taken'
-import type { Found } from './useFound'
+import type { Holder, TakenIndex } from './taken'
+import type { Found } from './useAddressSearch'
 
 const ROW_HEIGHT = { wide: 28, phone: 44 }
 
@@ -18,7 +18,7 @@ const ROW_HEIGHT = { wide: 28, phone: 44 }
 type Item = { readonly first: bigint; readonly last: bigint; readonly holder: Holder | undefined }
 type Props = {
   readonly network: Network
-  readonly taken: Taken
+  readonly taken: TakenIndex
   readonly first: bigint
   readonly last: bigint
   readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
@@ -96,7 +96,7 @@ export function AddressList(props: Props): ReactNode {
 }
 
 /** The occupied and free ranges in order, without the network and broadcast addresses (`edge`). */
-function itemsOf(taken: Taken, first: bigint, last: bigint): Item[] {
+function itemsOf(taken: TakenIndex, first: bigint, last: bigint): Item[] {
   const items: Item[] = []
   let next = first
   for (const holder of taken.between(first, last)) {
@@ -159,7 +159,7 @@ function ListRow({
       </span>
       <span className="mono quiet cut">{mac}</span>
       <span className="cut when">
-        {endsAt && <span title={exactTime(endsAt)}>{when(endsAt)}</span>}
+        {endsAt && <span title={exactTime(endsAt)}>{formatRelativeTime(endsAt)}</span>}
       </span>
     </li>
   )

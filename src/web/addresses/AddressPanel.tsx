@@ -100,7 +100,7 @@ function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
     <div className="buttons">
       {mayRenew && (
         <RenewMenu
-          name={t('renew')}
+          label={t('renew')}
           isPrimary={allocation.expires_at !== null}
           onChoose={hours => renew(allocation, hours)}
         />
@@ -126,7 +126,7 @@ function ReservationActions({ network, record }: ReservationProps): ReactNode {
   return (
     <div className="buttons">
       <RenewMenu
-        name={t('extend')}
+        label={t('extend')}
         isPrimary={expiresAt !== null}
         onChoose={hours => extend(network.id, [reservation], timeIn(hours))}
       />

@@ -6,7 +6,7 @@ import { useMay } from '../api/session'
 import { Floating } from '../look/Floating'
 import { Icon } from '../look/Icon'
 import { useKeys } from '../look/keys'
-import { go, usePlace } from '../look/route'
+import { navigate, useLocation } from '../look/route'
 import { useScreen, useWindowHeight } from '../look/screen'
 import { t } from '../look/words'
 import { formatAddress, parseAddress } from '../networks/cidr'
@@ -14,9 +14,9 @@ import type { Branch } from '../networks/tree'
 import { AddressGrid, type GridHandle, type VisibleRange } from './AddressGrid'
 import { AddressList } from './AddressList'
 import { AddressPanel } from './AddressPanel'
-import { GiveOut } from './GiveOut'
+import { AllocateForm } from './AllocateForm'
 import type { Range } from './GridRow'
-import { HotLine } from './HotLine'
+import { HoverDetails } from './HoverDetails'
 import { Legend } from './Legend'
 import { isPaged, PAGE, pageOf } from './lines'
 import { goUp, NetworkHead } from './NetworkHead'
@@ -24,7 +24,7 @@ import { PageMap } from './PageMap'
 import { CHUNK_SIZE, chunkOf, useTaken } from './queries'
 import { SeveralBar } from './SeveralBar'
 import { exportFilterOf, filterPredicate } from './shown'
-import { useFound } from './useFound'
+import { useAddressSearch } from './useAddressSearch'
 import { usePages } from './usePages'
 import { useViewParams, withViewParams } from './useShown'
 import { ViewSwitch } from './ViewSwitch'
@@ -40,7 +40,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const mayAllocate = useMay('allocate')
   const isPhone = useScreen('phone')
   const windowHeight = useWindowHeight()
-  const route = usePlace()
+  const route = useLocation()
   const urlAddress = useMemo(() => {
     const parsed = parseAddress(route.query.get('a') ?? '')
     return parsed?.version === version && start <= parsed.value && parsed.value < end
@@ -79,7 +79,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const selectAddress = useCallback(
     (address: bigint | undefined): void => {
       const query = address === undefined ? baseQuery : `?a=${formatAddress(version, address)}`
-      go(`networks/${id}${withViewParams(query)}`, { instead: true })
+      navigate(`networks/${id}${withViewParams(query)}`, { replace: true })
     },
     [id, version, baseQuery],
   )
@@ -89,8 +89,8 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   useEffect(() => {
     const childNetwork = isAddressLoaded ? taken.at(urlAddress)?.network : undefined
     if (childNetwork && urlAddress !== undefined)
-      return go(`networks/${childNetwork.id}?a=${formatAddress(version, urlAddress)}`, {
-        instead: true,
+      return navigate(`networks/${childNetwork.id}?a=${formatAddress(version, urlAddress)}`, {
+        replace: true,
       })
     setAllocatingAddress(
       isAddressLoaded && mayAllocate && taken.at(urlAddress) === undefined ? urlAddress : undefined,
@@ -141,7 +141,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
     if (wantsNext && nextFree !== undefined) selectAddress(nextFree)
   }, [wantsNext, nextFree, selectAddress])
   const isFullyLoaded = end - start <= CHUNK_SIZE
-  const searchResults = useFound(network, filter, !isFullyLoaded)
+  const searchResults = useAddressSearch(network, filter, !isFullyLoaded)
   const first = isPaged(network) ? pageOf(network, visibleRange.middle) : start
   const last = isPaged(network) ? first + PAGE - 1n : end - 1n
   return (
@@ -212,7 +212,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
               }}
             />
           ) : (
-            <HotLine network={network} taken={taken} mayAllocate={mayAllocate} />
+            <HoverDetails network={network} taken={taken} mayAllocate={mayAllocate} />
           )}
         </section>
         <AddressList
@@ -238,7 +238,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
       </div>
       {allocatingAddress !== undefined && (
         <Floating anchor={anchor} label={t('allocate')} onClose={closeForm}>
-          <GiveOut
+          <AllocateForm
             key={String(allocatingAddress)}
             network={network}
             address={allocatingAddress}

@@ -1,6 +1,6 @@
 // The address grid's lines that have no cells: page headings and collapsed ranges.
 import type { CSSProperties, ReactNode } from 'react'
-import { count, t } from '../look/words'
+import { formatCount, t } from '../look/words'
 import { formatAddress, widthOf } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { type Line, PAGE } from './lines'
@@ -58,7 +58,7 @@ export function GapLine({ network, loaded, line, style, onOpen }: GapProps): Rea
     <div className="grid-gap" style={style}>
       <button type="button" onClick={() => onOpen(line.at)}>
         <span className="mono">{formatAddress(network.version, line.at)}</span>{' '}
-        {free === 0n ? t('andOnNetworks') : t('andOnFree', { free: count(free) })}
+        {free === 0n ? t('andOnNetworks') : t('andOnFree', { free: formatCount(free) })}
       </button>
     </div>
   )

@@ -3,7 +3,7 @@ import { t } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { stateNames } from './States'
-import type { Holder, State, Taken } from './taken'
+import type { Holder, State, TakenIndex } from './taken'
 
 export type Range = { readonly first: bigint; readonly last: bigint }
 
@@ -13,7 +13,7 @@ type Props = {
   readonly at: bigint
   readonly count: number
   /** Looks up what occupies an address (its "holder"). */
-  readonly taken: Taken
+  readonly taken: TakenIndex
   readonly isLoading: boolean
   readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
   /** The selection, if it overlaps this row. */

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { count, t } from '../look/words'
+import { formatCount, t } from '../look/words'
 import type { Network } from '../networks/tree'
 import { Swatch, stateNames } from './States'
-import type { Holder, State, Taken } from './taken'
+import type { Holder, State, TakenIndex } from './taken'
 
 /** `soon`: expires soon. `block`: part of a range or child network. `held`: released, but not yet reusable. */
 const displayOrder: readonly State[] = [
@@ -18,7 +18,7 @@ const displayOrder: readonly State[] = [
 type Props = {
   readonly network: Network
   /** The occupied ranges; undefined if only part of the network is loaded. */
-  readonly taken: Taken | undefined
+  readonly taken: TakenIndex | undefined
   readonly chosen: State | undefined
   readonly onChoose: (state: State | undefined) => void
 }
@@ -39,7 +39,7 @@ export function Legend({ network, taken, chosen, onChoose }: Props): ReactNode {
             onClick={() => onChoose(chosen === state ? undefined : state)}
           >
             <Swatch state={state} />
-            {t(stateNames[state])} <b className="num">{count(n)}</b>
+            {t(stateNames[state])} <b className="num">{formatCount(n)}</b>
           </button>
         )
       })}

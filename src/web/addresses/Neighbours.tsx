@@ -2,7 +2,7 @@ import { ActionIcon, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { Icon } from '../look/Icon'
 import { useKeys } from '../look/keys'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { useForest } from '../networks/forest'
 import type { Branch } from '../networks/tree'
@@ -22,7 +22,7 @@ export function Neighbours({ branch }: Props): ReactNode {
     // Not limited to siblings: go from leaf to leaf, or from parent to parent, across the whole tree.
     const sameKind = [...(forest?.byId.values() ?? [])].filter(isSameKindAs(branch))
     const next = sameKind[sameKind.indexOf(branch) + offset]
-    if (next) go(`networks/${next.network.id}`)
+    if (next) navigate(`networks/${next.network.id}`)
     return next !== undefined
   }
   useKeys({ '[': () => goToNeighbour(-1), ']': () => goToNeighbour(1) })
@@ -39,7 +39,7 @@ export function Neighbours({ branch }: Props): ReactNode {
           <Menu.Item
             key={id}
             aria-current={id === network.id || undefined}
-            onClick={() => go(`networks/${id}`)}
+            onClick={() => navigate(`networks/${id}`)}
           >
             <span className="mono">{cidr}</span> {name}
           </Menu.Item>

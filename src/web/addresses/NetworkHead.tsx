@@ -3,7 +3,7 @@ import { exportUrl } from '../api/call'
 import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { EditNetwork } from '../networks/EditNetwork'
 import { useCustomValues } from '../networks/ownValues'
@@ -12,7 +12,7 @@ import { Neighbours } from './Neighbours'
 
 /** Navigates to the parent network, or to the network tree if there is none. */
 export function goUp({ parent }: Branch): void {
-  go(parent ? `networks/${parent.network.id}` : '')
+  navigate(parent ? `networks/${parent.network.id}` : '')
 }
 
 type Props = {

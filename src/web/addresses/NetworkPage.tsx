@@ -1,23 +1,23 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { Loading } from '../look/Loading'
-import { go, type PageProps, usePlace } from '../look/route'
+import { navigate, type PageProps, useLocation } from '../look/route'
 import { t } from '../look/words'
 import { useForest } from '../networks/forest'
 import { AddressesPage } from './AddressesPage'
 import { NetworkOfNetworks } from './NetworkOfNetworks'
 
 /** One network: its addresses, or the networks in it. */
-export function NetworkPage({ rest: id }: PageProps): ReactNode {
+export function NetworkPage({ subpath: id }: PageProps): ReactNode {
   const forest = useForest()
-  const { query } = usePlace()
+  const { query } = useLocation()
   const branch = forest?.byId.get(id)
   if (!forest) return <Loading />
   if (!branch)
     return (
       <p className="nothing">
         {t('noSuchNetwork')}{' '}
-        <Button variant="subtle" onClick={() => go('')}>
+        <Button variant="subtle" onClick={() => navigate('')}>
           {t('networks')}
         </Button>
       </p>

@@ -6,7 +6,7 @@ import { durations } from './durations'
 
 type Props = {
   /** The button's text, such as "Renew" or "Extend". */
-  readonly name: string
+  readonly label: string
   /** Whether to style it as the primary button. */
   readonly isPrimary: boolean
   /** @param hours null = never expires */
@@ -14,7 +14,7 @@ type Props = {
 }
 
 /** A menu to choose a new lifetime, counted from now. */
-export function RenewMenu({ name, isPrimary, onChoose }: Props): ReactNode {
+export function RenewMenu({ label: name, isPrimary, onChoose }: Props): ReactNode {
   const choose = (hours: number | null): void => {
     onChoose(hours).catch(error => showError((error as Error).message))
   }

@@ -11,7 +11,7 @@ import { timeIn } from './durations'
 import type { Range } from './GridRow'
 import { RenewMenu } from './RenewMenu'
 import { extend, reserve, unreserve } from './reservations'
-import type { Holder, Taken } from './taken'
+import type { Holder, TakenIndex } from './taken'
 
 /** The most steps the node accepts in one bulk request. */
 const STEPS_MAX = 400n
@@ -19,7 +19,7 @@ const STEPS_MAX = 400n
 type Props = {
   readonly network: Network
   readonly range: Range
-  readonly taken: Taken
+  readonly taken: TakenIndex
   readonly onDone: () => void
 }
 
@@ -89,7 +89,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
         )}
       {mayAllocate && leases.length > 0 && (
         <RenewMenu
-          name={t('renewN', { n: leases.length })}
+          label={t('renewN', { n: leases.length })}
           isPrimary={false}
           onChoose={hours => renewSeveral(id, leases, hours).then(onDone)}
         />
@@ -101,7 +101,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
         )}
       {mayAllocate && reservations.length > 0 && (
         <RenewMenu
-          name={t('extendN', { n: reservations.length })}
+          label={t('extendN', { n: reservations.length })}
           isPrimary={false}
           onChoose={hours => extend(id, reservations, timeIn(hours)).then(onDone)}
         />
@@ -126,7 +126,7 @@ function reservationOf({ state, record }: Holder) {
   return [{ ip: record.ip, reason: record.description, until: record.ends_at }]
 }
 
-function freeIn(taken: Taken, { first, last }: Range): bigint[] {
+function freeIn(taken: TakenIndex, { first, last }: Range): bigint[] {
   const free: bigint[] = []
   for (let address = first; address <= last; address++)
     if (taken.at(address) === undefined) free.push(address)

@@ -4,7 +4,7 @@ import { client } from '../api/client'
 import type { Allocation } from '../api/types'
 import { copy } from '../look/copy'
 import { showNotice } from '../look/Notice'
-import { t, when } from '../look/words'
+import { formatRelativeTime, t } from '../look/words'
 import { type CustomChanges, previousValues } from '../parts/customValues'
 import { hoursUntil } from './durations'
 
@@ -131,7 +131,9 @@ export async function renewSeveral(
   const expiresAt = renewed[0]?.expires_at
   const n = renewed.length
   showNotice(
-    expiresAt ? t('severalKept', { n, when: when(expiresAt) }) : t('severalKeptForGood', { n }),
+    expiresAt
+      ? t('severalKept', { n, when: formatRelativeTime(expiresAt) })
+      : t('severalKeptForGood', { n }),
     async () => {
       const undoSteps = leases.map(({ id, ends: previousExpiry }) => {
         const ttl_hours = previousExpiry === null ? null : Math.max(1, hoursUntil(previousExpiry))
@@ -154,7 +156,9 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
   const ip = rangeOf(allocation)
   const canUndo = before === null || hoursUntil(before) > 0
   showNotice(
-    expiresAt ? t('keptUntil', { ip, when: when(expiresAt) }) : t('keptForGood', { ip }),
+    expiresAt
+      ? t('keptUntil', { ip, when: formatRelativeTime(expiresAt) })
+      : t('keptForGood', { ip }),
     canUndo
       ? async () => void (await setLifetime(before === null ? null : hoursUntil(before)))
       : undefined,

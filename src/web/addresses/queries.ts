@@ -5,14 +5,14 @@ import { call } from '../api/call'
 import type { NetworkAddresses } from '../api/types'
 import { formatAddress } from '../networks/cidr'
 import type { Branch, Network } from '../networks/tree'
-import { type Holder, readHolder, Taken } from './taken'
+import { type Holder, readHolder, TakenIndex } from './taken'
 
 /** Addresses per request. */
 export const CHUNK_SIZE = 4096n
 
 export type LoadedAddresses = {
   /** The occupied ranges ("holders") in the loaded chunks. */
-  readonly taken: Taken
+  readonly taken: TakenIndex
   /** Whether this address's chunk has been loaded. */
   readonly isLoaded: (address: bigint) => boolean
 }
@@ -36,7 +36,7 @@ export function useTaken(branch: Branch, chunks: readonly bigint[]): LoadedAddre
   return useMemo(() => {
     const loaded = new Set(chunks.filter((_, index) => chunkHolders[index] !== undefined))
     return {
-      taken: new Taken(
+      taken: new TakenIndex(
         branch,
         chunkHolders.flatMap(holders => holders ?? []),
       ),

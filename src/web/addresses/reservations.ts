@@ -1,6 +1,6 @@
 // Actions on reservations, which keep addresses from being allocated to others. Each shows a notice with undo.
 import { showNotice } from '../look/Notice'
-import { t, when } from '../look/words'
+import { formatRelativeTime, t } from '../look/words'
 import { applyBulk, type Reservation, type Step } from './actions'
 
 export async function reserve(
@@ -47,8 +47,9 @@ export async function extend(
   }
   await replaceWith(reservations.map(reservation => ({ ...reservation, until })))
   const ip = reservations.map(reservation => reservation.ip).join(', ')
-  showNotice(until ? t('keptUntil', { ip, when: when(until) }) : t('keptForGood', { ip }), () =>
-    replaceWith(reservations),
+  showNotice(
+    until ? t('keptUntil', { ip, when: formatRelativeTime(until) }) : t('keptForGood', { ip }),
+    () => replaceWith(reservations),
   )
 }
 

@@ -31,7 +31,7 @@ export function readHolder(record: TakenAddress): Holder {
   return { first, last, state, record }
 }
 
-export class Taken {
+export class TakenIndex {
   readonly holders: readonly Holder[]
 
   constructor({ network, children }: Branch, fetched: readonly Holder[]) {

@@ -1,6 +1,6 @@
 // Undoes the latest change to an address.
 import { call } from '../api/call'
-import type { Change, CustomValues, Image, Permission } from '../api/types'
+import type { Change, CustomValues, FieldSnapshot, Permission } from '../api/types'
 import { type CustomChanges, previousValues } from '../parts/customValues'
 import { refresh, restore, undoAllocation } from './actions'
 import { hoursUntil } from './durations'
@@ -61,7 +61,10 @@ export function undoOf({ action, resource: id, before, after }: Change): Undo | 
 }
 
 /** Previous values of the changed custom fields; undefined if none changed. */
-function formerCustomFields(before: Image | null, after: Image | null): CustomChanges | undefined {
+function formerCustomFields(
+  before: FieldSnapshot | null,
+  after: FieldSnapshot | null,
+): CustomChanges | undefined {
   const [previous, current] = [before, after].map(
     snapshot => (snapshot?.custom_fields ?? {}) as CustomValues,
   )

@@ -4,11 +4,11 @@ import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
 import { setHovered } from './hot'
 import { PAGE } from './lines'
-import type { Taken } from './taken'
+import type { TakenIndex } from './taken'
 
 type Options = {
   readonly network: Network
-  readonly taken: Taken
+  readonly taken: TakenIndex
   readonly columns: number
   readonly selected: Range | undefined
   readonly onSelect: SelectHandler

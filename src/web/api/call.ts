@@ -14,7 +14,7 @@ export function exportUrl(query: { readonly [name: string]: string }): string {
 }
 
 /** Why requests are stalled: the node is unreachable (`silent`), or it responds but cannot serve them (`undecided`). */
-export const trouble = makeStore<'silent' | 'undecided' | null>(null)
+export const connectionProblem = makeStore<'silent' | 'undecided' | null>(null)
 /** Whether the node is building its search index. Only searches wait for it. */
 export const indexing = makeStore(false)
 
@@ -117,7 +117,7 @@ async function fetchWithRetry(
       signal?.throwIfAborted()
       continue
     }
-    trouble.set(null)
+    connectionProblem.set(null)
     syncClock(response.headers.get('Date'))
     if (response.ok) recordFirstRevision(response.headers.get('IPAM-Revision'))
     if (isIndexing) indexing.set(false)
@@ -131,7 +131,7 @@ async function reportUnavailable(response: Response | null): Promise<boolean> {
   const body = response && ((await response.json().catch(() => null)) as ErrorBody | null)
   const isIndexing = body?.reason === 'search-not-ready'
   if (isIndexing) indexing.set(true)
-  else trouble.set(body?.reason ? 'undecided' : 'silent')
+  else connectionProblem.set(body?.reason ? 'undecided' : 'silent')
   return isIndexing
 }
 

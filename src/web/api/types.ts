@@ -96,13 +96,13 @@ export type Change = {
   readonly time: string
   readonly action: string
   readonly resource: string
-  readonly before: Image | null
-  readonly after: Image | null
+  readonly before: FieldSnapshot | null
+  readonly after: FieldSnapshot | null
   readonly user: string
   readonly details: string
 }
 /** A snapshot of an object's fields before or after a change. */
-export type Image = Readonly<Record<string, unknown>>
+export type FieldSnapshot = Readonly<Record<string, unknown>>
 
 export type AuditEntry = {
   readonly timestamp: string

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
@@ -35,7 +35,7 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
       ...(readField('api_addr') && { api_addr: readField('api_addr') }),
     }
     await (replaces ? replace(replaces.node_id, node) : add(node))
-    go('cluster')
+    navigate('cluster')
   }
   return (
     <>

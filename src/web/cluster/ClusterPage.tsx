@@ -6,7 +6,7 @@ import { apiUrl } from '../api/call'
 import { useMay, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Loading } from '../look/Loading'
-import { go, type PageProps } from '../look/route'
+import { navigate, type PageProps } from '../look/route'
 import { t } from '../look/words'
 import { List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
@@ -18,12 +18,12 @@ import { sentenceOf, useStatus, worstProblemOf } from './status'
 import { MembershipProgress } from './UnderWay'
 import { PausedExpiry } from './Waits'
 
-export function ClusterPage({ rest }: PageProps): ReactNode {
+export function ClusterPage({ subpath: rest }: PageProps): ReactNode {
   const status = useStatus()
   const isAdmin = useMay('admin')
   const isStandalone = useSession()?.mode === 'standalone'
   if (!status) return <Loading />
-  const close = (): void => go('cluster')
+  const close = (): void => navigate('cluster')
   const selected = status.members.find(({ node_id }) => String(node_id) === rest)
   const panel =
     rest === 'add' && isAdmin && !isStandalone ? (
@@ -35,13 +35,13 @@ export function ClusterPage({ rest }: PageProps): ReactNode {
   return (
     <SummaryPage
       title={t('cluster')}
-      sentence={[sentenceOf(status), worstProblemOf(status)].filter(Boolean).join(' ')}
+      headline={[sentenceOf(status), worstProblemOf(status)].filter(Boolean).join(' ')}
       panel={panel}
     >
       {isAdmin && !status.removed && (
         <div className="bar">
           {!isStandalone && (
-            <Button leftSection={<Icon name="plus" />} onClick={() => go('cluster/add')}>
+            <Button leftSection={<Icon name="plus" />} onClick={() => navigate('cluster/add')}>
               {t('addNode')}
             </Button>
           )}

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
 import { useMay, useSession } from '../api/session'
 import { showNotice } from '../look/Notice'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { ConfirmByName } from '../parts/Final'
@@ -75,7 +75,7 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
     try {
       const outcome = await remove(id, isForced)
       if (outcome === 'done') showNotice(t('isRemoved', { node: id }))
-      go('cluster')
+      navigate('cluster')
     } catch (error) {
       if (!(error instanceof Refusal) || error.status !== 409 || isForced) throw error
       setRisk(error.message)

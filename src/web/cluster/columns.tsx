@@ -1,7 +1,7 @@
 // The columns of the cluster page's node table.
 import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
-import { count, t, tenths } from '../look/words'
+import { formatCount, t, tenths } from '../look/words'
 import type { Column } from '../parts/List'
 import { isClockOff, isDiskFull, isOutdated, type Member, type Status } from './status'
 
@@ -101,7 +101,7 @@ function ReplicationLag({
 }
 
 const withSign = (value: number): string =>
-  `${value > 0 ? '+' : value < 0 ? '−' : ''}${count(Math.abs(Math.round(value)))}`
+  `${value > 0 ? '+' : value < 0 ? '−' : ''}${formatCount(Math.abs(Math.round(value)))}`
 /** One decimal place below 100 GB. */
 const gigabytes = (bytes: number): string =>
-  bytes < 1e11 ? tenths(bytes / 1e9) : count(Math.round(bytes / 1e9))
+  bytes < 1e11 ? tenths(bytes / 1e9) : formatCount(Math.round(bytes / 1e9))

@@ -2,7 +2,7 @@ import { lazy, type ReactNode, Suspense, useEffect } from 'react'
 import { listen } from '../api/live'
 import { useSession } from '../api/session'
 import { Loading } from '../look/Loading'
-import { usePlace } from '../look/route'
+import { useLocation } from '../look/route'
 import { useLanguage } from '../look/words'
 import { Failure } from './Failure'
 import { Frame } from './Frame'
@@ -17,7 +17,7 @@ const SharedPage = lazy(async () => ({
 
 export function App(): ReactNode {
   const language = useLanguage()
-  const [firstSegment, token = ''] = usePlace().path.split('/')
+  const [firstSegment, token = ''] = useLocation().path.split('/')
   const session = useSession()
   // `open` means that the node allows anonymous access.
   const hasAccess = session !== undefined && (session.user !== null || session.open)
@@ -52,7 +52,7 @@ export function App(): ReactNode {
 }
 
 function Page(): ReactNode {
-  const { path } = usePlace()
+  const { path } = useLocation()
   const [firstSegment = '', ...otherSegments] = path.split('/')
   const rest = otherSegments.join('/')
   const isNetwork = firstSegment === 'networks' && rest !== ''
@@ -60,7 +60,7 @@ function Page(): ReactNode {
   return (
     <Failure key={firstSegment} path={path}>
       <Suspense fallback={<div className="loading" />}>
-        <Page key={isNetwork ? rest : undefined} rest={rest} />
+        <Page key={isNetwork ? rest : undefined} subpath={rest} />
       </Suspense>
     </Failure>
   )

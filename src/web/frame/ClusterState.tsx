@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { call, trouble } from '../api/call'
+import { call, connectionProblem } from '../api/call'
 import { useSession } from '../api/session'
 import type { ClusterStatus } from '../api/types'
 import { t } from '../look/words'
@@ -9,7 +9,7 @@ const POLL_MS = 15_000
 
 /** Shows the node count and whether any node is unreachable. */
 export function ClusterState(): ReactNode {
-  const isReachable = trouble.use() === null
+  const isReachable = connectionProblem.use() === null
   const mode = useSession()?.mode
   const status = useQuery({
     queryKey: ['cluster'],

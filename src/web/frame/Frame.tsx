@@ -7,8 +7,8 @@ import { Notice } from '../look/Notice'
 import { t } from '../look/words'
 import { Search } from '../search/Search'
 import { ClusterState } from './ClusterState'
+import { MainNavigation } from './MainNavigation'
 import { PersonMenu } from './PersonMenu'
-import { Places } from './Places'
 import { Trouble } from './Trouble'
 
 export function Frame({ children }: { readonly children: ReactNode }): ReactNode {
@@ -18,7 +18,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
         <Link to="" className="brand" aria-label="ipam">
           ip<b>am</b>
         </Link>
-        <Places />
+        <MainNavigation />
         <span className="grow" />
         <Search />
         <ClusterState />

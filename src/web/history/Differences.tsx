@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type TextKey, t, when } from '../look/words'
+import { formatRelativeTime, type TextKey, t } from '../look/words'
 import { type Difference, differencesOf, type Entry } from './entry'
 
 /** Labels used elsewhere in the console. Other fields are shown under their API names. */
@@ -43,8 +43,8 @@ function Line({ field, before, after }: Difference): ReactNode {
   return (
     <span className="difference">
       <span className="quiet">{label ? t(label) : field.replaceAll('_', ' ')} </span>
-      {before && <del>{ISO_TIME.test(before) ? when(before) : before}</del>}{' '}
-      {after && <ins>{ISO_TIME.test(after) ? when(after) : after}</ins>}
+      {before && <del>{ISO_TIME.test(before) ? formatRelativeTime(before) : before}</del>}{' '}
+      {after && <ins>{ISO_TIME.test(after) ? formatRelativeTime(after) : after}</ins>}
     </span>
   )
 }

@@ -5,7 +5,7 @@ import { type ReactNode, useId, useState } from 'react'
 import { call } from '../api/call'
 import { useMay } from '../api/session'
 import { fold } from '../look/fold'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { useForest } from '../networks/forest'
 import { Choice } from '../parts/Form'
@@ -60,7 +60,7 @@ export function Filters({ query, entries }: Props): ReactNode {
     for (const [field, newValue] of Object.entries({ [name]: value, ...extraParams }))
       if (newValue === '') next.delete(field)
       else next.set(field, newValue)
-    go(`history?${next}`, { instead: true })
+    navigate(`history?${next}`, { replace: true })
   }
   /** Also selects a VRF that has the network, preferring the default VRF. */
   const setNetwork = (newValue: string): void => {

@@ -4,8 +4,8 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
-import { go, usePlace } from '../look/route'
-import { exactTime, t, when } from '../look/words'
+import { navigate, useLocation } from '../look/route'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
@@ -33,7 +33,7 @@ export function HistoryPage(): ReactNode {
 }
 
 function AuditLog(): ReactNode {
-  const { query } = usePlace()
+  const { query } = useLocation()
   const topMarker = useRef<HTMLDivElement>(null)
   const endMarker = useRef<HTMLDivElement>(null)
   const isAtTop = useIsInView(topMarker)
@@ -57,15 +57,15 @@ function AuditLog(): ReactNode {
   }
   const latest = groups?.[0]?.first
   const headline = latest
-    ? t('latestChange', { when: when(latest.created_at), name: latest.user_name })
+    ? t('latestChange', { when: formatRelativeTime(latest.created_at), name: latest.user_name })
     : groups
       ? t('noChanges')
       : t('history')
   return (
     <SummaryPage
       title={t('history')}
-      sentence={headline}
-      panel={selected && <ChangePanel group={selected} onClose={() => go(urlOf())} />}
+      headline={headline}
+      panel={selected && <ChangePanel group={selected} onClose={() => navigate(urlOf())} />}
     >
       <div ref={topMarker} />
       <Filters query={query} entries={groups?.map(({ first }) => first) ?? []} />
@@ -105,7 +105,7 @@ function columnsFor(urlOf: (revision: number) => string): Column<EntryGroup>[] {
       cellClass: 'quiet num at',
       cell: ({ first: { created_at: time } }) => (
         <time dateTime={time} title={exactTime(time)}>
-          {when(time)}
+          {formatRelativeTime(time)}
         </time>
       ),
     },

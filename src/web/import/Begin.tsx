@@ -2,7 +2,7 @@ import { Button } from '@mantine/core'
 import { type DragEvent, type ReactNode, useRef, useState } from 'react'
 import { exportUrl, Refusal } from '../api/call'
 import { Link } from '../look/Link'
-import { exactTime, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
@@ -24,7 +24,7 @@ const programs = {
 export function ImportStart(): ReactNode {
   const imports = useData<readonly Import[]>(['imports'], 'api/v1/imports')
   return (
-    <SummaryPage title={t('importExport')} sentence={t('bringFile')}>
+    <SummaryPage title={t('importExport')} headline={t('bringFile')}>
       <DropZone />
       {imports !== undefined && imports.length > 0 && (
         <>
@@ -67,7 +67,7 @@ const columns = (): Column<Import>[] => [
     cellClass: 'quiet num',
     cell: ({ created_at: time }) => (
       <time dateTime={time} title={exactTime(time)}>
-        {when(time)}
+        {formatRelativeTime(time)}
       </time>
     ),
   },

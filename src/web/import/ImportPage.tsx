@@ -5,6 +5,6 @@ import type { PageProps } from '../look/route'
 import { ImportStart } from './Begin'
 import { ImportDetails } from './OneImport'
 
-export function ImportPage({ rest }: PageProps): ReactNode {
+export function ImportPage({ subpath: rest }: PageProps): ReactNode {
   return rest === '' ? <ImportStart /> : <ImportDetails id={rest} />
 }

@@ -4,8 +4,8 @@ import { call } from '../api/call'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
-import { go } from '../look/route'
-import { count, t } from '../look/words'
+import { navigate } from '../look/route'
+import { formatCount, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { SummaryPage } from '../parts/Page'
 import { Answers } from './Answers'
@@ -33,11 +33,11 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
   })
   const upload = currentUpload.use()
   useEffect(() => {
-    if (isError) go('import', { instead: true })
+    if (isError) navigate('import', { replace: true })
   }, [isError])
   if (!importJob)
     return (
-      <SummaryPage title={t('importExport')} sentence={t('importExport')}>
+      <SummaryPage title={t('importExport')} headline={t('importExport')}>
         <Loading />
       </SummaryPage>
     )
@@ -45,7 +45,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
   // Changing an option uploads the file again, which is possible only while this tab still has it.
   const mayChange = upload?.id === id && importJob.state === 'planned'
   return (
-    <SummaryPage title={t('importExport')} sentence={headlineOf(importJob)}>
+    <SummaryPage title={t('importExport')} headline={headlineOf(importJob)}>
       <p className="import-file">
         <b>{name ?? kind}</b>
         {kind !== 'table' && <span className="quiet">({kind})</span>}
@@ -64,7 +64,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
               onClick={() => setResultFilter(resultFilter === result ? null : result)}
             >
               <span className={`result ${result}`}>{t(result)}</span>
-              <b className="num">{count(summary[result])}</b>
+              <b className="num">{formatCount(summary[result])}</b>
             </button>
           ))}
       </div>

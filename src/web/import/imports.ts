@@ -3,7 +3,7 @@ import { call } from '../api/call'
 import { client } from '../api/client'
 import { makeStore } from '../api/store'
 import { showError } from '../look/Notice'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 
 export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
 export type Result = (typeof results)[number]
@@ -83,7 +83,7 @@ export async function uploadFile(file: File, choices: Choices = noChoices): Prom
   const isReplan = previousUpload?.file === file
   // Do both in the same tick, or the page would briefly show a read-only plan.
   currentUpload.set({ id: planned.id, file, choices })
-  go(`import/${planned.id}`, { instead: isReplan })
+  navigate(`import/${planned.id}`, { replace: isReplan })
   // Delete the superseded plan.
   if (isReplan) void deleteImport(previousUpload.id)
   void client.invalidateQueries({ queryKey: ['imports'] })

@@ -1,5 +1,5 @@
 import type { AnchorHTMLAttributes, MouseEvent, ReactNode } from 'react'
-import { go } from './route'
+import { navigate } from './route'
 
 type Props = AnchorHTMLAttributes<HTMLAnchorElement> & {
   readonly to: string
@@ -12,7 +12,7 @@ export function Link({ to, children, ...anchorProps }: Props): ReactNode {
     if (event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey)
       return
     event.preventDefault()
-    go(to)
+    navigate(to)
   }
   return (
     <a href={to || '.'} {...anchorProps} onClick={follow}>

@@ -11,7 +11,7 @@ export type Place = {
 
 export type PageProps = {
   /** The path after the page's own segment: "hooks/5" in "settings/hooks/5". */
-  readonly rest: string
+  readonly subpath: string
 }
 
 const base = new URL(document.baseURI).pathname
@@ -23,18 +23,18 @@ function readLocation(): Place {
 const place = makeStore(readLocation())
 addEventListener('popstate', () => place.set(readLocation()))
 
-export const usePlace = place.use
-export const currentPlace = place.get
+export const useLocation = place.use
+export const currentLocation = place.get
 
 /**
  * Navigates without reloading the page.
  * @param to a relative URL, such as "networks/net-5?a=10.0.0.7"
  * @param options can make it replace the current history entry instead of adding one
  */
-export function go(to: string, { instead = false } = {}): void {
+export function navigate(to: string, { replace = false } = {}): void {
   const url = new URL(to || '.', document.baseURI)
   if (url.href === location.href) return
-  if (instead) history.replaceState(null, '', url)
+  if (replace) history.replaceState(null, '', url)
   else history.pushState(null, '', url)
   place.set(readLocation())
 }
@@ -43,7 +43,7 @@ export function go(to: string, { instead = false } = {}): void {
 export function useQueryParam(
   name: string,
 ): readonly [text: string, setText: (text: string) => void] {
-  const { query } = usePlace()
+  const { query } = useLocation()
   const [text, setText] = useState(query.get(name) ?? '')
   useEffect(() => setText(query.get(name) ?? ''), [query, name])
   const updateText = (next: string): void => {

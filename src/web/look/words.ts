@@ -65,7 +65,7 @@ function fillPlaceholders(text: Text, values: Values = {}): string {
   return form.replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = values[name]
     if (typeof value === 'string') return RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value
-    return value === undefined ? '' : count(value)
+    return value === undefined ? '' : formatCount(value)
   })
 }
 
@@ -81,7 +81,7 @@ function locale(): string {
 }
 
 /** Formats a number as "65,536", or as a power of two ("2⁷²") if it is too long to read. */
-export function count(value: number | bigint): string {
+export function formatCount(value: number | bigint): string {
   if (value < 1_000_000_000) return value.toLocaleString(locale())
   const power = String(Math.floor(Math.log2(Number(value))))
   return `2${Array.from(power, digit => SUPERSCRIPT[Number(digit)]).join('')}`
@@ -103,7 +103,7 @@ const units = [
 const RELATIVE_DAYS_MAX = 14
 
 /** A relative time or a short date: "in 5 hr.", "21 Feb". */
-export function when(time: string): string {
+export function formatRelativeTime(time: string): string {
   const offsetMs = Date.parse(time) - now()
   // Use the largest unit that fits at least one and a half times.
   const [unit, size] = units.find(([, length]) => Math.abs(offsetMs) >= 1.5 * length) ?? units[2]
@@ -125,7 +125,7 @@ export const isToday = (time: string): boolean =>
   new Date(time).toDateString() === new Date(now()).toDateString()
 
 /** The time of day if it is today, otherwise the date. */
-export function clock(time: string): string {
+export function formatTimeOrDay(time: string): string {
   const date = new Date(time)
   if (!isToday(time)) return formatDay(date)
   return date.toLocaleTimeString(locale(), { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })

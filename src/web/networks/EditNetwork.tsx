@@ -4,7 +4,7 @@ import { lazy, type ReactNode, Suspense, useCallback, useRef, useState } from 'r
 import { useMay } from '../api/session'
 import { Floating } from '../look/Floating'
 import { FormButtons, useSubmit } from '../look/Form'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
@@ -59,7 +59,7 @@ function Form({ network, onClose }: Props): ReactNode {
   const { refusal, isBusy, submit } = useSubmit(async data => {
     if (isDeleting) {
       await deleteNetwork(network)
-      go('')
+      navigate('')
     } else await save(data)
     onClose()
   })

@@ -9,7 +9,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { go, useQueryParam } from '../look/route'
+import { navigate, useQueryParam } from '../look/route'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
 import { SelectionBar } from '../many/SelectBox'
@@ -173,5 +173,5 @@ function openFirst(rows: readonly Row[], filter: string): void {
   const address = parseAddress(filter.trim()) ? filter.trim() : null
   const match = address ? rows.findLast(isMatch) : rows.find(isMatch)
   if (match?.kind !== 'network' || filter === '') return
-  go(`networks/${match.branch.network.id}${address ? `?a=${address}` : ''}`)
+  navigate(`networks/${match.branch.network.id}${address ? `?a=${address}` : ''}`)
 }

@@ -3,7 +3,7 @@ import { memo, type ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
-import { count, t } from '../look/words'
+import { formatCount, t } from '../look/words'
 import { SelectBox } from '../many/SelectBox'
 import { formatAddress, sizeOf } from './cidr'
 import { type Column, columns as columnSpecs } from './columns'
@@ -135,7 +135,7 @@ function cellOf(column: Column, branch: Branch): ReactNode {
   const { network, children } = branch
   switch (column) {
     case 'free':
-      if (children.length === 0) return count(network.free)
+      if (children.length === 0) return formatCount(network.free)
       return <span className="quiet">{remainingCapacity(branch)}</span>
     case 'vlan':
       return network.vlan
@@ -154,7 +154,7 @@ function remainingCapacity(branch: Branch): string {
   const length = Math.min(...gaps.map(gap => gap.length))
   const fitting = gaps.filter(gap => gap.length === length)
   const blockCount = fitting.reduce((sum, gap) => sum + gap.fits, 0n)
-  return gaps.length === 0 ? t('full') : `${count(blockCount)} × /${length}`
+  return gaps.length === 0 ? t('full') : `${formatCount(blockCount)} × /${length}`
 }
 
 function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {

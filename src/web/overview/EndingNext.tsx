@@ -7,7 +7,7 @@ import { extend } from '../addresses/reservations'
 import { useMay } from '../api/session'
 import type { Allocation } from '../api/types'
 import { Link } from '../look/Link'
-import { exactTime, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import type { Ending } from './figures'
 import { useTruncated } from './useShort'
 
@@ -82,10 +82,10 @@ function Line({ item, name, action, onChoose }: LineProps): ReactNode {
       <span className="cut grow">{name}</span>
       {expiresAt && (
         <time dateTime={expiresAt} title={exactTime(expiresAt)} className="soon-word">
-          {when(expiresAt)}
+          {formatRelativeTime(expiresAt)}
         </time>
       )}
-      {mayRenew && onChoose && <RenewMenu name={action} isPrimary={false} onChoose={onChoose} />}
+      {mayRenew && onChoose && <RenewMenu label={action} isPrimary={false} onChoose={onChoose} />}
     </li>
   )
 }

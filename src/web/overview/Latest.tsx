@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import type { AuditEntry } from '../api/types'
-import { clock, exactTime, isToday, t } from '../look/words'
+import { exactTime, formatTimeOrDay, isToday, t } from '../look/words'
 import { type ChangeGroup, groupChanges } from './gathered'
 import { WhatWasDone } from './WhatWasDone'
 
@@ -37,7 +37,7 @@ export function Latest(): ReactNode {
                 dateTime={newest.timestamp}
                 title={exactTime(newest.timestamp)}
               >
-                {clock(newest.timestamp)}
+                {formatTimeOrDay(newest.timestamp)}
               </time>
               <span>
                 <b>{newest.user}</b> <WhatWasDone entry={newest} />

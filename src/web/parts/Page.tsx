@@ -8,13 +8,13 @@ import { t } from '../look/words'
 type Props = {
   readonly title: string
   /** The headline, which summarizes the page's state. */
-  readonly sentence: ReactNode
+  readonly headline: ReactNode
   /** Shown beside the list, or as a bottom sheet on a phone. */
   readonly panel?: ReactNode
   readonly children: ReactNode
 }
 
-export function SummaryPage({ title, sentence, panel, children }: Props): ReactNode {
+export function SummaryPage({ title, headline: sentence, panel, children }: Props): ReactNode {
   return (
     <div className="sentence-page">
       <title>{`${title} · ipam`}</title>

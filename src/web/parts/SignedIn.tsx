@@ -16,7 +16,7 @@ export function SignedIn({ title, children }: Props): ReactNode {
     if (await askForSignIn()) await client.invalidateQueries()
   }
   return (
-    <SummaryPage title={title} sentence={t('signInFirst')}>
+    <SummaryPage title={title} headline={t('signInFirst')}>
       <div className="bar">
         <Button onClick={() => void signIn()}>{t('signIn')}</Button>
       </div>

@@ -2,9 +2,9 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { useMay } from '../api/session'
-import { exactTime, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { Field, type FieldReader, Form } from '../parts/Form'
-import { live, useData } from '../parts/useData'
+import { liveQueryKey, useData } from '../parts/useData'
 
 type Comment = {
   readonly comment_id: string
@@ -15,7 +15,7 @@ type Comment = {
 
 /** @param path the endpoint that lists and adds comments */
 export function Comments({ path }: { readonly path: string }): ReactNode {
-  const key = live('comments', path)
+  const key = liveQueryKey('comments', path)
   const mayWrite = useMay('update')
   const comments = useData<{ results: Comment[] }>(key, path)?.results ?? []
   const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
@@ -31,7 +31,7 @@ export function Comments({ path }: { readonly path: string }): ReactNode {
           <li key={id}>
             <b>{name}</b>{' '}
             <time className="quiet" dateTime={time} title={exactTime(time)}>
-              {when(time)}
+              {formatRelativeTime(time)}
             </time>
             <p>{text}</p>
           </li>

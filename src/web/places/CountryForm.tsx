@@ -1,6 +1,6 @@
 // Creates or edits a country, which owns the addresses 10.X.0.0/16 for each X from `x_start` to `x_end`.
 import type { ReactNode } from 'react'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { Field, type FieldReader, Form } from '../parts/Form'
@@ -26,11 +26,11 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
     }
     await (before ? changeCountry(before, fields) : createCountry(fields))
     if (before) onClose()
-    else go(`places/${fields.country_code}`)
+    else navigate(`places/${fields.country_code}`)
   }
   const remove = async (): Promise<void> => {
     if (before) await deleteCountry(before)
-    go('places')
+    navigate('places')
   }
   return (
     <Panel title={before?.country ?? t('newCountry')} onClose={onClose}>

@@ -18,7 +18,7 @@ import {
   type Regions,
   reserveRegion,
 } from './regions'
-import { TellMe } from './TellMe'
+import { UsageAlert } from './UsageAlert'
 
 type Props = { readonly country: Country; readonly onClose: () => void }
 type Trends = {
@@ -70,7 +70,7 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
         )}
         {regionCount > 0 && (
           <>
-            <TellMe type="country" id={code} name={name} />
+            <UsageAlert type="country" id={code} name={name} />
             <LinkMaker type="country" id={code} name={name} />
           </>
         )}

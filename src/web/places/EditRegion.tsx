@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { useMay } from '../api/session'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { ConfirmByName } from '../parts/Final'
 import { Field, type FieldReader, Form } from '../parts/Form'
@@ -47,7 +47,7 @@ export function EditRegion({ region, onClose }: Props): ReactNode {
           button={t('retireRegion')}
           send={async readField => {
             await retireRegion(region, readField('reason'))
-            go('places')
+            navigate('places')
           }}
         >
           <Field name="reason" label={t('whyRetire')} required />

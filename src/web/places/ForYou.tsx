@@ -1,6 +1,6 @@
 import './for-you.css'
 import type { ReactNode } from 'react'
-import { exactTime, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { markRead, useUnreadNotifications } from './notices'
 
@@ -19,7 +19,7 @@ export function ForYou(): ReactNode {
               dateTime={notification.created_at}
               title={exactTime(notification.created_at)}
             >
-              {when(notification.created_at)}
+              {formatRelativeTime(notification.created_at)}
             </time>
             <ActionButton work={() => markRead(notification)}>{t('seen')}</ActionButton>
           </li>

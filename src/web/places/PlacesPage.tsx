@@ -6,8 +6,8 @@ import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
-import { go, type PageProps } from '../look/route'
-import { count, t } from '../look/words'
+import { navigate, type PageProps } from '../look/route'
+import { formatCount, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
@@ -20,7 +20,7 @@ import { type Country, countriesKey } from './regions'
 
 const NEARLY_FULL_PERCENT = 85
 
-export function PlacesPage({ rest }: PageProps): ReactNode {
+export function PlacesPage({ subpath: rest }: PageProps): ReactNode {
   return (
     <SignedIn title={t('places')}>
       <Countries picked={rest} />
@@ -39,7 +39,7 @@ function Countries({ picked: subpath }: { readonly picked: string }): ReactNode 
   return (
     <SummaryPage
       title={t('places')}
-      sentence={
+      headline={
         regionCount === 0
           ? t('noRegions')
           : t('placesSentence', {
@@ -49,11 +49,13 @@ function Countries({ picked: subpath }: { readonly picked: string }): ReactNode 
       }
       panel={
         region ? (
-          <RegionPanel key={region} id={region} onClose={() => go(`places/${code}`)} />
+          <RegionPanel key={region} id={region} onClose={() => navigate(`places/${code}`)} />
         ) : code === 'new' ? (
-          mayCreate && <CountryForm onClose={() => go('places')} />
+          mayCreate && <CountryForm onClose={() => navigate('places')} />
         ) : (
-          country && <CountryPanel key={code} country={country} onClose={() => go('places')} />
+          country && (
+            <CountryPanel key={code} country={country} onClose={() => navigate('places')} />
+          )
         )
       }
     >
@@ -63,7 +65,7 @@ function Countries({ picked: subpath }: { readonly picked: string }): ReactNode 
       <ForYou />
       {mayCreate && (
         <div className="bar">
-          <Button leftSection={<Icon name="plus" />} onClick={() => go('places/new')}>
+          <Button leftSection={<Icon name="plus" />} onClick={() => navigate('places/new')}>
             {t('newCountry')}
           </Button>
         </div>
@@ -102,7 +104,9 @@ const columns = (): Column<Country>[] => [
     title: t('free'),
     cellClass: 'right num',
     cell: ({ remaining_capacity: free, utilization_percentage: usedPercent }) => (
-      <span className={usedPercent >= NEARLY_FULL_PERCENT ? 'soon-word' : ''}>{count(free)}</span>
+      <span className={usedPercent >= NEARLY_FULL_PERCENT ? 'soon-word' : ''}>
+        {formatCount(free)}
+      </span>
     ),
   },
 ]

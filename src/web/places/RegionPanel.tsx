@@ -10,7 +10,7 @@ import { LinkMaker } from '../sharing/LinkMaker'
 import { Comments } from './Comments'
 import { EditRegion } from './EditRegion'
 import { countriesKey, type Region } from './regions'
-import { TellMe } from './TellMe'
+import { UsageAlert } from './UsageAlert'
 
 type Props = { readonly id: string; readonly onClose: () => void }
 
@@ -58,7 +58,7 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
             {t('edit')}
           </Button>
         )}
-        <TellMe type="region" id={id} name={name} />
+        <UsageAlert type="region" id={id} name={name} />
         <LinkMaker type="region" id={id} name={`${cidr} ${name}`} />
       </section>
     </Panel>

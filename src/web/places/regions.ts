@@ -4,7 +4,7 @@ import { call } from '../api/call'
 import { client } from '../api/client'
 import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
-import { live } from '../parts/useData'
+import { liveQueryKey } from '../parts/useData'
 
 export type Country = {
   readonly country_code: string
@@ -41,7 +41,7 @@ export type Reserved = {
 /** A country's next free region. */
 export type Next = { readonly cidr: string; readonly x_octet: number; readonly y_octet: number }
 
-export const countriesKey = live('countries')
+export const countriesKey = liveQueryKey('countries')
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: countriesKey })
 
 /** Creates the country's next free region. @throws Refusal */

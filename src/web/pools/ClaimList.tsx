@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
-import { exactTime, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { type Column, List } from '../parts/List'
 import { type PoolRef, release } from './pools'
@@ -76,6 +76,6 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
 
 const relativeTime = (time: string): ReactNode => (
   <time dateTime={time} title={exactTime(time)}>
-    {when(time)}
+    {formatRelativeTime(time)}
   </time>
 )

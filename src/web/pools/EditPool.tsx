@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { ConfirmByName } from '../parts/Final'
 import { Choice, Field, type FieldReader, Form } from '../parts/Form'
@@ -53,7 +53,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
         button={t('deletePool')}
         send={async () => {
           await deletePool(family, name)
-          go('pools')
+          navigate('pools')
         }}
       />
     </Panel>

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { numberOrText } from '../look/Form'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { Choice, Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
@@ -37,7 +37,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
       }
       await createPool('number', body)
     }
-    go(`pools/${kind === 'ip' ? 'ip' : 'number'}/${encodeURIComponent(common.name)}`)
+    navigate(`pools/${kind === 'ip' ? 'ip' : 'number'}/${encodeURIComponent(common.name)}`)
   }
   return (
     <Panel title={t('newPool')} onClose={onClose}>

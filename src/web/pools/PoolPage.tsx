@@ -53,7 +53,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   return (
     <SummaryPage
       title={name}
-      sentence={pool ? t(free === 0 ? 'poolIsFull' : 'poolHas', { name, n: free }) : name}
+      headline={pool ? t(free === 0 ? 'poolIsFull' : 'poolHas', { name, n: free }) : name}
       panel={
         isEditing &&
         pool && <EditPool family={family} pool={pool} onClose={() => setEditing(false)} />

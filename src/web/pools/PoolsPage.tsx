@@ -7,8 +7,8 @@ import { useMay, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
-import { go, type PageProps } from '../look/route'
-import { count, t } from '../look/words'
+import { navigate, type PageProps } from '../look/route'
+import { formatCount, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
@@ -30,7 +30,7 @@ type Row = {
 
 const NEARLY_FULL_RATIO = 0.85
 
-export function PoolsPage({ rest }: PageProps): ReactNode {
+export function PoolsPage({ subpath: rest }: PageProps): ReactNode {
   const mayCreate = useMay('update')
   const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
   const numberPools = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
@@ -52,8 +52,8 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
   return (
     <SummaryPage
       title={t('pools')}
-      sentence={headline}
-      panel={mayCreate && rest === 'new' && <NewPool onClose={() => go('pools')} />}
+      headline={headline}
+      panel={mayCreate && rest === 'new' && <NewPool onClose={() => navigate('pools')} />}
     >
       {regions && regions.pagination.total_count > 0 && (
         <p className="way">
@@ -62,7 +62,7 @@ export function PoolsPage({ rest }: PageProps): ReactNode {
       )}
       <div className="bar">
         {mayCreate && (
-          <Button leftSection={<Icon name="plus" />} onClick={() => go('pools/new')}>
+          <Button leftSection={<Icon name="plus" />} onClick={() => navigate('pools/new')}>
             {t('newPool')}
           </Button>
         )}
@@ -142,5 +142,5 @@ const columns = (): Column<Row>[] => [
       </span>
     ),
   },
-  { title: t('free'), cellClass: 'right num', cell: ({ free }) => count(free) },
+  { title: t('free'), cellClass: 'right num', cell: ({ free }) => formatCount(free) },
 ]

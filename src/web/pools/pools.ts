@@ -5,7 +5,7 @@ import type { Allocation } from '../api/types'
 import { copy } from '../look/copy'
 import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
-import { live } from '../parts/useData'
+import { liveQueryKey } from '../parts/useData'
 
 export type IpPool = {
   readonly name: string
@@ -64,7 +64,7 @@ export const strategiesFor = (type: IpPool['pool_type']) =>
 
 export const kindNames = { vlan: 'vlanIds', asn: 'asNumbers', rt: 'rts', rd: 'rds' } as const
 
-export const poolsKey = live('pools')
+export const poolsKey = liveQueryKey('pools')
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: poolsKey })
 const urlOf = (family: 'ip' | 'number', name: string): string =>
   `api/v1/${family}-pools/${encodeURIComponent(name)}`

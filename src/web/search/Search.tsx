@@ -5,7 +5,7 @@ import { indexing } from '../api/call'
 import { client } from '../api/client'
 import { Icon } from '../look/Icon'
 import { isField } from '../look/keys'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
 import { type Result, searchQuery } from './find'
@@ -47,7 +47,7 @@ export function Search(): ReactNode {
   const choose = (result: Result | undefined): void => {
     if (!result) return
     close()
-    go(result.to)
+    navigate(result.to)
   }
   /** Opens a result for the current text, waiting for the response if necessary. */
   const openActiveResult = async (): Promise<void> => {

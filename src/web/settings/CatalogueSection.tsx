@@ -2,7 +2,7 @@ import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { type FieldReader, Form } from '../parts/Form'
@@ -48,7 +48,7 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   const response = useData<Row[] | { data: Row[] }>(catalogue.key, catalogue.path)
   const rows = response && 'data' in response ? response.data : response
   const row = rows?.find(({ id }) => String(id) === selectedId)
-  const close = (): void => go(`settings/${to}`)
+  const close = (): void => navigate(`settings/${to}`)
   const save = async (readField: FieldReader): Promise<void> => {
     await (row ? catalogue.change(row, read(readField)) : catalogue.create(read(readField)))
     close()
@@ -71,13 +71,13 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   return (
     <SummaryPage
       title={labels.title}
-      sentence={rows ? labels.sentence(rows.length) : labels.title}
+      headline={rows ? labels.sentence(rows.length) : labels.title}
       panel={panel}
     >
       {sections}
       {mayChange && (
         <div className="bar">
-          <Button leftSection={<Icon name="plus" />} onClick={() => go(`settings/${to}/new`)}>
+          <Button leftSection={<Icon name="plus" />} onClick={() => navigate(`settings/${to}/new`)}>
             {labels.add}
           </Button>
         </div>

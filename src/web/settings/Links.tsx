@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'
-import { go } from '../look/route'
-import { exactTime, t, when } from '../look/words'
+import { navigate } from '../look/route'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { type Column, List } from '../parts/List'
 import { Panel, SummaryPage } from '../parts/Page'
@@ -18,11 +18,11 @@ export function Links({ selectedId, sections }: SectionProps): ReactNode {
   const links = useAllPages<PublicLink>(linksKey, path, 'shares')
   const activeCount = links?.filter(({ is_active }) => is_active).length
   const link = links?.find(({ share_id }) => share_id === selectedId)
-  const close = (): void => go('settings/links')
+  const close = (): void => navigate('settings/links')
   return (
     <SummaryPage
       title={t('links')}
-      sentence={
+      headline={
         activeCount
           ? t('linksSentence', { n: activeCount })
           : t(activeCount === undefined ? 'links' : 'noLinks')
@@ -81,7 +81,7 @@ const columns = (): Column<PublicLink>[] => [
     cell: ({ expires_at: time, is_active: isActive }) =>
       isActive ? (
         <time dateTime={time} title={exactTime(time)}>
-          {when(time)}
+          {formatRelativeTime(time)}
         </time>
       ) : (
         t('isOver')

@@ -37,7 +37,7 @@ export function Mail({ sections }: SectionProps): ReactNode {
   return (
     <SummaryPage
       title={t('mail')}
-      sentence={
+      headline={
         recipient && host ? t('mailSentence', { to: recipient }) : t(settings ? 'noMail' : 'mail')
       }
     >

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
@@ -28,7 +28,9 @@ export function NewWebhook({ onClose }: { readonly onClose: () => void }): React
       <Panel title={t('newWebhook')} onClose={onClose}>
         <p>{t('secretOnce')}</p>
         <Snippet label={t('secret')} text={created.secret_key} />
-        <Button onClick={() => go(`settings/webhooks/${created.webhook_id}`)}>{t('done')}</Button>
+        <Button onClick={() => navigate(`settings/webhooks/${created.webhook_id}`)}>
+          {t('done')}
+        </Button>
       </Panel>
     )
   return (

@@ -44,7 +44,7 @@ const allSections: readonly Section[] = [
   { to: 'you', name: 'you', Section: You },
 ]
 
-export function SettingsPage({ rest }: PageProps): ReactNode {
+export function SettingsPage({ subpath: rest }: PageProps): ReactNode {
   const session = useSession()
   const permitted = allSections.filter(({ needs }) => !needs || may(session, needs))
   const [first, selectedId = ''] = rest.split('/')

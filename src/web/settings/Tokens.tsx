@@ -6,8 +6,8 @@ import { client } from '../api/client'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
-import { go } from '../look/route'
-import { exactTime, t, when } from '../look/words'
+import { navigate } from '../look/route'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ConfirmByName } from '../parts/Final'
 import { type Column, List } from '../parts/List'
 import { Panel, SummaryPage } from '../parts/Page'
@@ -30,7 +30,7 @@ const PATH = 'api/auth/permanent-tokens'
 
 export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
   const tokens = useData<{ data: Token[] }>(tokensKey, PATH)?.data
-  const close = (): void => go('settings/tokens')
+  const close = (): void => navigate('settings/tokens')
   const token = tokens?.find(({ token_id }) => token_id === selectedId)
   const panel =
     selectedId === 'new' ? (
@@ -41,12 +41,12 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
   return (
     <SummaryPage
       title={t('tokens')}
-      sentence={tokens ? headlineOf(tokens.length) : t('tokens')}
+      headline={tokens ? headlineOf(tokens.length) : t('tokens')}
       panel={panel}
     >
       {sections}
       <div className="bar">
-        <Button leftSection={<Icon name="plus" />} onClick={() => go('settings/tokens/new')}>
+        <Button leftSection={<Icon name="plus" />} onClick={() => navigate('settings/tokens/new')}>
           {t('newToken')}
         </Button>
       </div>
@@ -81,7 +81,7 @@ const columns = (): Column<Token>[] => [
     cell: ({ expires_at: time }) =>
       time ? (
         <time dateTime={time} title={exactTime(time)}>
-          {when(time)}
+          {formatRelativeTime(time)}
         </time>
       ) : (
         t('noEnd')
@@ -111,7 +111,7 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
         <dt>{t('beginsWith')}</dt>
         <dd className="mono">{hint}</dd>
         <dt>{t('since')}</dt>
-        <dd title={exactTime(createdAt)}>{when(createdAt)}</dd>
+        <dd title={exactTime(createdAt)}>{formatRelativeTime(createdAt)}</dd>
       </dl>
       <ConfirmByName name={name} button={t('revokeToken')} send={revoke} />
     </Panel>

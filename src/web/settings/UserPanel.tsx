@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { go } from '../look/route'
+import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { ConfirmByName } from '../parts/Final'
@@ -104,7 +104,7 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
             button={t('deleteUser')}
             send={async () => {
               await deleteUser(user)
-              go('settings/users')
+              navigate('settings/users')
             }}
           />
         </section>

@@ -3,8 +3,8 @@ import type { ReactNode } from 'react'
 import { useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
-import { go } from '../look/route'
-import { exactTime, t, when } from '../look/words'
+import { navigate } from '../look/route'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
@@ -15,14 +15,14 @@ import { Invitation, UserPanel } from './UserPanel'
 export function Users({ selectedId, sections }: SectionProps): ReactNode {
   const users = useData<{ data: User[] }>(['users'], 'api/users')?.data
   const myUsername = useSession()?.user?.username
-  const close = (): void => go('settings/users')
+  const close = (): void => navigate('settings/users')
   const user = users?.find(({ id }) => String(id) === selectedId)
   const activeUsers = users?.filter(({ is_active }) => is_active) ?? []
   const adminCount = activeUsers.filter(({ role }) => role === 'admin').length
   return (
     <SummaryPage
       title={t('users')}
-      sentence={
+      headline={
         users ? t('usersSentence', { n: activeUsers.length, admins: adminCount }) : t('users')
       }
       panel={
@@ -42,7 +42,7 @@ export function Users({ selectedId, sections }: SectionProps): ReactNode {
     >
       {sections}
       <div className="bar">
-        <Button leftSection={<Icon name="plus" />} onClick={() => go('settings/users/new')}>
+        <Button leftSection={<Icon name="plus" />} onClick={() => navigate('settings/users/new')}>
           {t('inviteUser')}
         </Button>
       </div>
@@ -77,7 +77,7 @@ const columns = (): Column<User>[] => [
       isActive ? (
         time && (
           <time dateTime={time} title={exactTime(time)}>
-            {when(time)}
+            {formatRelativeTime(time)}
           </time>
         )
       ) : (

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { useMay } from '../api/session'
 import { showError, showNotice } from '../look/Notice'
-import { go } from '../look/route'
-import { exactTime, t, when } from '../look/words'
+import { navigate } from '../look/route'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { ConfirmByName } from '../parts/Final'
 import { Field, type FieldReader, Form } from '../parts/Form'
@@ -53,7 +53,7 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
           button={t('deleteWebhook')}
           send={async () => {
             await deleteWebhook(webhook)
-            go('settings/webhooks')
+            navigate('settings/webhooks')
           }}
         />
       )}
@@ -77,7 +77,7 @@ function Deliveries({ id }: { readonly id: string }): ReactNode {
               dateTime={delivery.delivered_at}
               title={exactTime(delivery.delivered_at)}
             >
-              {when(delivery.delivered_at)}
+              {formatRelativeTime(delivery.delivered_at)}
             </time>
             {delivery.error_message ? (
               <p className="wrong-word">{delivery.error_message}</p>

@@ -4,8 +4,8 @@ import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
-import { go } from '../look/route'
-import { exactTime, t, when } from '../look/words'
+import { navigate } from '../look/route'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useAllPages } from '../parts/useAllPages'
@@ -18,7 +18,7 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
   const [isAdmin, mayCreate] = [useMay('admin'), useMay('update')]
   const path = `ipam/webhooks${isAdmin ? '?all=true' : ''}`
   const webhooks = useAllPages<Webhook>(webhooksKey, path, 'webhooks')
-  const close = (): void => go('settings/webhooks')
+  const close = (): void => navigate('settings/webhooks')
   const webhook = webhooks?.find(({ webhook_id }) => webhook_id === selectedId)
   const failingCount = webhooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0
   const activeCount = webhooks?.filter(({ is_active }) => is_active).length ?? 0
@@ -35,7 +35,7 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
   return (
     <SummaryPage
       title={t('webhooks')}
-      sentence={
+      headline={
         failingCount > 0 ? `${summary} ${t('webhooksBroken', { n: failingCount })}` : summary
       }
       panel={panel}
@@ -43,7 +43,10 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
       {sections}
       {mayCreate && (
         <div className="bar">
-          <Button leftSection={<Icon name="plus" />} onClick={() => go('settings/webhooks/new')}>
+          <Button
+            leftSection={<Icon name="plus" />}
+            onClick={() => navigate('settings/webhooks/new')}
+          >
             {t('newWebhook')}
           </Button>
         </div>
@@ -77,7 +80,7 @@ const columns = (): Column<Webhook>[] => [
     cell: ({ last_delivery: time }) =>
       time && (
         <time dateTime={time} title={exactTime(time)}>
-          {when(time)}
+          {formatRelativeTime(time)}
         </time>
       ),
   },

@@ -46,7 +46,7 @@ export function You({ sections }: SectionProps): ReactNode {
   return (
     <SummaryPage
       title={t('you')}
-      sentence={
+      headline={
         profile
           ? t('youAre', { name: profile.username, may: t(roleMeanings[profile.role]) })
           : t('you')

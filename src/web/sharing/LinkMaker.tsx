@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { t, when } from '../look/words'
+import { formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { Snippet } from '../parts/Snippet'
 import { createLink, type PublicLink, pageOf, type Shared } from './links'
@@ -17,7 +17,7 @@ export function LinkMaker({ type, id, name }: Props): ReactNode {
     )
   return (
     <div className="whole-line">
-      <p className="quiet">{t('linkOpens', { when: when(link.expires_at) })}</p>
+      <p className="quiet">{t('linkOpens', { when: formatRelativeTime(link.expires_at) })}</p>
       <Snippet label={t('link')} text={pageOf(link)} />
     </div>
   )

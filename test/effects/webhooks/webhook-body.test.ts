@@ -3,7 +3,7 @@ import { createHmac, timingSafeEqual } from 'node:crypto'
 import t from 'tap'
 import { bodyOf, headersOf } from '../../../src/effects/webhooks/webhook-body.js'
 import type { Change, WebhookPayload } from '../../../src/ledger/index.js'
-import { deliveryUuid, uuidIn } from '../../../src/lib/index.js'
+import { deliveryUuid, uuidFromId } from '../../../src/lib/index.js'
 
 /** The UUID namespace from which public ids are derived. */
 const idSpace = '0b0e6e0a-9d5c-4f0e-8a70-111111111111'
@@ -37,7 +37,7 @@ t.test('the body of a region event', async t => {
     timestamp: '2025-11-12T10:30:00Z',
     user_id: 'user_123',
     data: {
-      region_id: uuidIn(idSpace, 'region', 9),
+      region_id: uuidFromId(idSpace, 'region', 9),
       region_name: 'Produktion Nürnberg',
       cidr: '10.5.23.0/24',
       country_code: 'US',
@@ -62,8 +62,8 @@ t.test('a host has a name, an address and its region', async t => {
     data: { kind: 'host', id: 4, regionId: 9, hostname: 'web-1', ipAddress: '10.5.23.7' },
   }
   t.strictSame(JSON.parse(bodyOf(change, payload, context).toString()).data, {
-    host_id: uuidIn(idSpace, 'host', 4),
-    region_id: uuidIn(idSpace, 'region', 9),
+    host_id: uuidFromId(idSpace, 'host', 4),
+    region_id: uuidFromId(idSpace, 'region', 9),
     hostname: 'web-1',
     ip_address: '10.5.23.7',
   })

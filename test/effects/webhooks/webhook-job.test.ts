@@ -35,7 +35,7 @@ t.test('every subscriber gets each event once and in order; then the job is idle
 t.test('webhooks at the same position in history share one read', async t => {
   const world = new WebhookWorld()
   for (let at = 0; at < 20; at += 1) world.webhook()
-  world.others(950)
+  world.addOtherChanges(950)
   world.start(t)
   await world.clock.run(SETTLED_MS + SECOND_MS)
   t.ok(world.pagesRead <= 12, `${world.pagesRead} pages`)
@@ -231,7 +231,7 @@ t.test('attempts per hour are limited, and the remaining events wait', async t =
   const revisions = world.events(15)
   await world.clock.run(600 * SECOND_MS)
   t.strictSame(world.revisionsOf(id), revisions.slice(0, 10))
-  t.ok(world.sinceAsked < 100, `${world.sinceAsked} quota checks meanwhile`)
+  t.ok(world.quotaChecks < 100, `${world.quotaChecks} quota checks meanwhile`)
   await world.clock.run(3600 * SECOND_MS)
   t.strictSame(world.revisionsOf(id), revisions)
 })

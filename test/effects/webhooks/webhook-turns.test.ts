@@ -50,7 +50,7 @@ t.test('retries are not delayed by a clock that was turned back', async t => {
   world.answer = ({ attempt }) => (attempt < 3 ? broken : taken)
   const [revision = 0] = world.events(1)
   await world.clock.run(SETTLED_MS)
-  world.turnedMs = -3_600 * SECOND_MS
+  world.clockOffsetMs = -3_600 * SECOND_MS
   await world.clock.run(10 * SECOND_MS)
   t.strictSame(world.recorded(id, revision), [500, 500, 200])
   const [firstMs = 0, secondMs = 0, thirdMs = 0] = world.received.map(({ atMs }) => atMs)

@@ -46,7 +46,7 @@ export class WebhookWorld {
   /** Users who may not sign in. */
   readonly inactive = new Set<number>()
   /** The offset added to the timestamp of log entries, to simulate a clock change. */
-  turnedMs = 0
+  clockOffsetMs = 0
   readFailure: Error | null = null
   /** Thrown by every submit while set. */
   failure: Error | null = null
@@ -57,7 +57,7 @@ export class WebhookWorld {
   pagesRead = 0
   transports = 0
   /** The number of checks of the hourly quota. */
-  sinceAsked = 0
+  quotaChecks = 0
   answer: (received: Received) => Answer = () => taken
   revision = 100
   #ids = 0
@@ -106,7 +106,7 @@ export class WebhookWorld {
             changeAt: at => this.changes.find(change => comparePositions(change, at) === 0) ?? null,
             attemptPage: id => ({ rows: rows.attemptsOf(id).reverse() }),
             attemptsSince: (id, sinceMs) => {
-              this.sinceAsked += 1
+              this.quotaChecks += 1
               return rows.attemptsOf(id).filter(({ attemptedMs }) => attemptedMs >= sinceMs).length
             },
           },
@@ -115,7 +115,7 @@ export class WebhookWorld {
           this.transports += 1
           return { post: (post, signal) => this.#receive(post, signal), close: () => {} }
         },
-        entryTimeMs: () => this.timeMs + this.turnedMs,
+        entryTimeMs: () => this.timeMs + this.clockOffsetMs,
         clock: clock.node(),
         log: { warn: (_, message) => void this.warnings.push(message) },
         metrics: { ended: result => void this.ended.push(result) },
@@ -152,7 +152,7 @@ export class WebhookWorld {
   }
 
   /** Adds `count` changes that trigger no webhook. */
-  others(count: number): void {
+  addOtherChanges(count: number): void {
     for (let at = 0; at < count; at += 1) this.#change({ action: 'allocation.moved' })
   }
 

@@ -5,7 +5,7 @@ import type { PlacementStrategy } from '../../../src/ledger/entities.js'
 import { FreeSpace } from '../../../src/ledger/free-space/free-space.js'
 import { makeBlockChoice } from '../../../src/ledger/free-space/make-block-choice.js'
 import type { EndedClaim } from '../../../src/ledger/ports.js'
-import { numbers } from './numbers.js'
+import { seededRandom } from './numbers.js'
 
 const SIZE = 2 ** 13
 const STEPS = 10_000
@@ -58,7 +58,7 @@ for (const [family, base] of Object.entries(BASES)) {
       const lastReleases: number[] = Array.from({ length: SIZE }, () => 0)
       const live: { start: number; size: number }[] = []
       const ended: EndedClaim[] = []
-      const random = numbers(17)
+      const random = seededRandom(17)
       const rangeOf = (start: number, size: number) => {
         const first = base + BigInt(start)
         return { first, last: first + BigInt(size) - 1n }

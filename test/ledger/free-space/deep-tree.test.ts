@@ -4,7 +4,7 @@ import { FreeSpace } from '../../../src/ledger/free-space/free-space.js'
 import { IntervalTreeBuilder } from '../../../src/ledger/free-space/interval-tree-builder.js'
 import { checkTree } from './check-tree.js'
 import { FreeSpaceModel, type Range } from './model.js'
-import { numbers } from './numbers.js'
+import { seededRandom } from './numbers.js'
 import { openWithTree } from './open-with-tree.js'
 
 const SIZE = 3 * 2 ** 12
@@ -51,7 +51,7 @@ for (const range of ranges) {
   t.test(`thousands of intervals from ${range.first.toString(16)} on stay in order`, async t => {
     const { space, tree } = openWithTree(range)
     const model = new FreeSpaceModel(range)
-    const random = numbers(7)
+    const random = seededRandom(7)
     let highest = 0
     const check = (what: string) => {
       highest = Math.max(highest, checkTree(tree))

@@ -4,7 +4,7 @@ import t from 'tap'
 import { strideOf } from '../../../src/ledger/free-space/index-node.js'
 import { ANY_MARK, IndexTree } from '../../../src/ledger/free-space/index-tree.js'
 import { checkIndexTree } from './check-index-tree.js'
-import { numbers } from './numbers.js'
+import { seededRandom } from './numbers.js'
 
 const KEYS = 5000
 const CHECK_EVERY = 500
@@ -74,7 +74,7 @@ const orders: Record<string, (i: number, random: (below: number) => number) => n
 t.test('queries match a linear scan while entries are inserted and deleted', async t => {
   const pair = open('greatest')
   const { tree, entry } = pair
-  const random = numbers(11)
+  const random = seededRandom(11)
   let model: Model = []
   let highest = 0
   for (const [name, order] of Object.entries(orders)) {
@@ -111,7 +111,7 @@ t.test('queries match a linear scan while entries are inserted and deleted', asy
 
 t.test('a union has the bits of all marks below it', async t => {
   const { tree, entry } = open('union')
-  const random = numbers(5)
+  const random = seededRandom(5)
   const marks = new Map<number, number>()
   for (let i = 0; i < 5000; i++) {
     const key = random(1000)
@@ -134,7 +134,7 @@ t.test('a union has the bits of all marks below it', async t => {
 
 t.test('an underfull node borrows entries from a full neighbour', async t => {
   const { tree, entry } = open('greatest')
-  const random = numbers(3)
+  const random = seededRandom(3)
   for (let round = 0; round < 20; round++) {
     // Random inserts leave nodes at every fill level, including full ones about to split.
     for (let i = 0; i < 3000; i++) tree.set(entry(random(4000), random(4096)))

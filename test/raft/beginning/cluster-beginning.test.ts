@@ -127,13 +127,13 @@ t.test('after bootstrap, the address a peer announces overrides the recorded one
   t.same(beginning.peers(), [], 'a node that was standalone has no address on record')
   beginning.onPeer(begunPeer(2, { listed: [], raftAddress: 'node2:6000' }))
   t.same(beginning.peers(), [{ nodeId: 2, raftAddress: 'node2:6000' }])
-  t.match(beginning.met(), [{ nodeId: 2, named: false }])
+  t.match(beginning.connectedPeers(), [{ nodeId: 2, named: false }])
   const listEntry = { nodeId: 2, raftAddress: 'node2:7000', apiAddress: 'node2:8080' }
   beginning.onPeer(begunPeer(2, { listed: [listEntry], raftAddress: 'node2:7000' }))
   t.same(beginning.peers(), [{ nodeId: 2, raftAddress: 'node2:7000' }])
-  t.match(beginning.met(), [{ nodeId: 2, named: true }])
+  t.match(beginning.connectedPeers(), [{ nodeId: 2, named: true }])
   beginning.onPeerLost(2)
-  t.same(beginning.met(), [], 'a disconnected peer is not listed')
+  t.same(beginning.connectedPeers(), [], 'a disconnected peer is not listed')
 })
 
 t.test('a known peer stays known after a wrong-node refusal', async t => {
@@ -146,10 +146,10 @@ t.test('a known peer stays known after a wrong-node refusal', async t => {
     message: 'node 2 answers where node 3 was expected',
   } as const
   beginning.onPeerRefused(begunPeer(2), refusal, 'them')
-  t.same(beginning.met(), [])
+  t.same(beginning.connectedPeers(), [])
   beginning.onPeer(begunPeer(2))
   beginning.onPeerRefused(begunPeer(2), refusal, 'them')
-  t.match(beginning.met(), [{ nodeId: 2 }])
+  t.match(beginning.connectedPeers(), [{ nodeId: 2 }])
 })
 
 t.test('a stale announcement does not make a bootstrapped peer count as empty', async t => {

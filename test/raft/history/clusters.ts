@@ -5,7 +5,7 @@ import { type ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
 import type { ClusterOptions } from '../../support/sim-cluster.js'
 
 /** Long enough for every node to send its history report, which it does once a second. */
-export const A_SECOND_AND_MORE = 1_500
+export const REPORT_WAIT_MS = 1_500
 
 export async function clusterOf(
   count: number,

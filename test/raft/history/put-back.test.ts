@@ -2,7 +2,7 @@
 // that intact nodes are never suspected.
 import t from 'tap'
 import type { ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
-import { A_SECOND_AND_MORE, clusterOf, conflictsOf, write } from './clusters.js'
+import { clusterOf, conflictsOf, REPORT_WAIT_MS, write } from './clusters.js'
 
 /** Records the votes and append acknowledgments that the node sends from now on. */
 function promisesOf(cluster: RaftCluster, nodeId: number): string[] {
@@ -29,7 +29,7 @@ t.test('a node restored from last night stops before it votes or acknowledges', 
     const node = cluster.followersOf(await cluster.leader())[0] as ClusterNode
     const putBack = node.copy()
     await write(cluster, 'b', 'c')
-    await cluster.clock.run(A_SECOND_AND_MORE)
+    await cluster.clock.run(REPORT_WAIT_MS)
     const applied = node.state.applied.index
     putBack()
     const promises = promisesOf(cluster, node.nodeId)
@@ -59,12 +59,12 @@ t.test('every member remembers every other: the leader may have changed, or be d
   const node = cluster.followersOf(leader)[0] as ClusterNode
   const putBack = node.copy()
   await write(cluster, 'b')
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   putBack()
   leader.crash()
   await cluster.leader(leader.driver.status().term)
   await node.start()
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   t.match(conflictsOf(cluster), { [node.nodeId]: [{ type: 'forgot' }] })
   await leader.start()
   await write(cluster, 'c')
@@ -127,7 +127,7 @@ t.test('the node with the newest backup stops if the others have moved on withou
   const leader = await cluster.leader()
   const promises = promisesOf(cluster, 3)
   await newest.start()
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   t.match(conflictsOf(cluster), {
     3: [{ type: 'another-history', applied: newest.state.applied.index, leaderId: leader.nodeId }],
   })
@@ -175,7 +175,7 @@ t.test('histories are told apart where index and term are equal', async t => {
   await cluster.clock.runUntil(() => again.state.applied.index >= index)
   t.same([again.state.applied.index, again.state.applied.term], [index, term + 1])
   await first.start()
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   t.match(conflictsOf(cluster), { [first.nodeId]: [{ type: 'another-history' }] })
 })
 
@@ -185,7 +185,7 @@ t.test('two restored nodes of three stop, and the third keeps all the data', asy
   const intact = await cluster.leader()
   const copies = others(cluster, intact).map(node => node.copy())
   await write(cluster, 'b')
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   for (const putBack of copies) putBack()
   for (const node of others(cluster, intact)) await node.start()
   await cluster.clock.run(5_000)
@@ -203,11 +203,11 @@ t.test('a restored node stops while another is down, and the two intact ones con
   const [putBackNode, off] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
   const putBack = putBackNode.copy()
   await write(cluster, 'b')
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   off.crash()
   putBack()
   await putBackNode.start()
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   t.same(Object.keys(conflictsOf(cluster)), [`${putBackNode.nodeId}`])
   await off.start()
   await write(cluster, 'c')
@@ -221,7 +221,7 @@ t.test('a node that was removed since its copy was taken stops, too', async t =>
   const [node] = cluster.followersOf(leader) as [ClusterNode]
   const putBack = node.copy()
   await write(cluster, 'b')
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   const changes = [{ type: 'remove', nodeId: node.nodeId }] as const
   const wanted = { transition: 'auto', changes, context: new Uint8Array() } as const
   const deadlineMs = leader.process.monotonicMs() + 5_000
@@ -230,7 +230,7 @@ t.test('a node that was removed since its copy was taken stops, too', async t =>
   const promises = promisesOf(cluster, node.nodeId)
   await node.start()
   await write(cluster, 'c')
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   t.same(Object.keys(conflictsOf(cluster)), [`${node.nodeId}`])
   t.same(promises, [])
 })
@@ -241,7 +241,7 @@ t.test('two restored nodes of five stop, and three continue', async t => {
   const [one, two] = cluster.followersOf(await cluster.leader()) as [ClusterNode, ClusterNode]
   const copies = [one.copy(), two.copy()]
   await write(cluster, 'b')
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   for (const putBack of copies) putBack()
   await one.start()
   await two.start()
@@ -254,7 +254,7 @@ t.test('a leader remembers what was acknowledged since the last report', async t
   await write(cluster, 'a')
   const leader = await cluster.leader()
   const node = cluster.followersOf(leader)[0] as ClusterNode
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   const reporters = new Set<number>()
   cluster.network.onSendReport = from => void reporters.add(from)
   await cluster.clock.runUntil(() => reporters.has(node.nodeId))
@@ -264,7 +264,7 @@ t.test('a leader remembers what was acknowledged since the last report', async t
   t.notOk(reporters.has(node.nodeId), 'the node has sent no report since')
   putBack()
   await node.start()
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   t.match(conflictsOf(cluster), {
     [node.nodeId]: [{ type: 'forgot', forgot: { what: 'acknowledged' } }],
   })
@@ -280,7 +280,7 @@ t.test('restarts and power cuts are no reason for suspicion', async t => {
     node.crash()
     await write(cluster, `without ${round}`)
     await node.start()
-    await cluster.clock.run(A_SECOND_AND_MORE / 2)
+    await cluster.clock.run(REPORT_WAIT_MS / 2)
   }
   await write(cluster, 'last')
   t.same(conflictsOf(cluster), {})
@@ -296,12 +296,12 @@ t.test('what a new leader has overwritten is not held against anybody', async t 
   const old = await cluster.leader()
   cluster.network.isolate(old.nodeId)
   old.propose('never committed')
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   const next = cluster.followersOf(old).find(node => node.driver.status().role === 'leader')
   t.equal(next?.propose('b'), 'accepted')
   cluster.network.heal()
   await cluster.applied('b')
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   t.same(conflictsOf(cluster), {})
   t.same(old.state.texts, ['a', 'b'])
 })
@@ -320,7 +320,7 @@ t.test('a report is the first frame on each link, in both directions', async t =
   cluster.network.onSend = (from, to) => node.alive && note(from, to, 'messages')
   cluster.network.onSendReport = (from, to) => node.alive && note(from, to, 'a report')
   await node.start()
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   const links = others(cluster, node).flatMap(({ nodeId }) => [
     `${nodeId}>${node.nodeId}`,
     `${node.nodeId}>${nodeId}`,
@@ -352,7 +352,7 @@ t.test(
       ),
     )
     cluster.network.heal()
-    await cluster.clock.run(A_SECOND_AND_MORE)
+    await cluster.clock.run(REPORT_WAIT_MS)
     t.same(Object.keys(conflictsOf(cluster)), ['3'])
     t.same(promises, [])
     await write(cluster, 'on')
@@ -366,7 +366,7 @@ t.test(
     const reportLinks: string[] = []
     cluster.network.onSendReport = (from, to) => void reportLinks.push(`${from}>${to}`)
     await write(cluster, 'a')
-    await cluster.clock.run(A_SECOND_AND_MORE)
+    await cluster.clock.run(REPORT_WAIT_MS)
     await write(cluster, 'b')
     t.notOk(
       reportLinks.some(link => link.endsWith('>2')),

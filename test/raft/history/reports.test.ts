@@ -2,7 +2,7 @@
 // alarms.
 import t from 'tap'
 import type { ClusterNode } from '../../support/raft-cluster.js'
-import { A_SECOND_AND_MORE, clusterOf, conflictsOf, write } from './clusters.js'
+import { clusterOf, conflictsOf, REPORT_WAIT_MS, write } from './clusters.js'
 
 t.test('a reconnected link starts with reports, even without a restart', async t => {
   const cluster = await clusterOf(3)
@@ -17,7 +17,7 @@ t.test('a reconnected link starts with reports, even without a restart', async t
   cluster.network.onSend = (from, to) => transport.running && note(from, to, 'messages')
   cluster.network.onSendReport = (from, to) => note(from, to, 'a report')
   await transport.start()
-  await cluster.clock.run(A_SECOND_AND_MORE)
+  await cluster.clock.run(REPORT_WAIT_MS)
   t.equal(first.size, 4)
   t.same([...new Set(first.values())], ['a report'])
   await write(cluster, 'on')
@@ -32,9 +32,9 @@ t.test('a machine restored from a snapshot that includes memory stops', async t 
     const node = role === 'leader' ? leader : (cluster.followersOf(leader)[0] as ClusterNode)
     const putBack = await node.snapshot()
     await write(cluster, 'b', 'c')
-    await cluster.clock.run(A_SECOND_AND_MORE)
+    await cluster.clock.run(REPORT_WAIT_MS)
     await putBack()
-    await cluster.clock.run(A_SECOND_AND_MORE)
+    await cluster.clock.run(REPORT_WAIT_MS)
     t.match(conflictsOf(cluster), { [node.nodeId]: [{ type: 'forgot' }] }, role)
     t.same(node.state.texts, ['a'])
     await write(cluster, 'd')
@@ -61,18 +61,18 @@ t.test(
     await write(cluster, 'a')
     slow.process.pause()
     leader.propose('without the slow one')
-    await cluster.clock.run(2 * A_SECOND_AND_MORE)
+    await cluster.clock.run(2 * REPORT_WAIT_MS)
     slow.process.resume()
     cluster.network.isolate(away.nodeId)
     leader.propose('without the other')
-    await cluster.clock.run(2 * A_SECOND_AND_MORE)
+    await cluster.clock.run(2 * REPORT_WAIT_MS)
     cluster.network.heal()
     await write(cluster, 'b')
     const { term } = leader.driver.status()
     leader.driver.transferLeadership(slow.nodeId)
     await cluster.leader(term)
     await write(cluster, 'c')
-    await cluster.clock.run(A_SECOND_AND_MORE)
+    await cluster.clock.run(REPORT_WAIT_MS)
     t.same(conflictsOf(cluster), {})
     t.equal(cluster.node(4).state.texts.length, 6)
   },
@@ -83,7 +83,7 @@ t.test('a corrupted state stops its node within seconds', async t => {
   await write(cluster, 'a', 'b')
   const node = cluster.followersOf(await cluster.leader())[0] as ClusterNode
   node.state.commands = node.state.commands.slice(1)
-  await cluster.clock.run(2 * A_SECOND_AND_MORE)
+  await cluster.clock.run(2 * REPORT_WAIT_MS)
   t.match(conflictsOf(cluster), { [node.nodeId]: [{ type: 'another-history' }] })
   await write(cluster, 'c')
   t.equal(Object.keys(conflictsOf(cluster)).length, 1)

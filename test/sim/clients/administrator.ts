@@ -3,7 +3,7 @@
 import type { Command } from '../../../src/ledger/index.js'
 import { raftAddress } from '../world/jobs.js'
 import type { World } from '../world/world.js'
-import { Errand } from './errand.js'
+import { RetriedRequest } from './retried-request.js'
 
 /** The probability that an idle step starts a new request. */
 const REQUEST_RATE = 0.08
@@ -13,7 +13,7 @@ export class Administrator {
   isFinishing = false
   readonly counts = { wishes: 0, refused: 0 }
   readonly #world: World
-  #errand: Errand | null = null
+  #errand: RetriedRequest | null = null
 
   constructor(world: World) {
     this.#world = world
@@ -47,7 +47,10 @@ export class Administrator {
     this.counts.wishes += 1
     trace.add('admin', `wishes: ${JSON.stringify(command)}`)
     const members = () => pick(this.#world.members().filter(({ alive }) => alive))
-    this.#errand = new Errand({ command }, `wish-${this.counts.wishes}`, { random, pick: members })
+    this.#errand = new RetriedRequest({ command }, `wish-${this.counts.wishes}`, {
+      random,
+      pick: members,
+    })
   }
 
   #draw(): Command | null {

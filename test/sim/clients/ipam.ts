@@ -2,9 +2,9 @@
 // and their conversion, bulk tagging, rules and shares.
 import { type Command, isSingleAddress, type Network } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
-import { drawAsker, holderOf } from './askers.js'
-import type { ClientRequest } from './errand.js'
+import { drawCaller, holderOf } from './callers.js'
 import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
+import type { ClientRequest } from './retried-request.js'
 
 /** The first contains the general-purpose clients' network. None contains that of the single-address clients. */
 const REGIONS = ['10.1.0.0/24', '10.1.1.0/24', '10.1.2.0/24'] as const
@@ -31,7 +31,7 @@ export class Ipam {
     const dice = this.#world.random()
     if (dice < 0.2) return this.#convert(key)
     const command = this.#command(dice, key)
-    return command === null ? null : { command, asker: drawAsker(this.#world, command) }
+    return command === null ? null : { command, asker: drawCaller(this.#world, command) }
   }
 
   #command(dice: number, key: string): Command | null {
@@ -64,7 +64,9 @@ export class Ipam {
         ? { type: 'reservation.convert', id, ifRevision: null, to }
         : { type: 'reservation.dismiss', id, ifRevision: null }
     const asker =
-      random() < 0.8 ? holderOf(this.#world, reservation, command) : drawAsker(this.#world, command)
+      random() < 0.8
+        ? holderOf(this.#world, reservation, command)
+        : drawCaller(this.#world, command)
     return { command, asker }
   }
 

@@ -11,9 +11,9 @@ import {
 } from '../../../src/ledger/index.js'
 import { SIM_EPOCH_MS } from '../../support/sim-clock.js'
 import type { World } from '../world/world.js'
-import { drawAsker, holderOf } from './askers.js'
-import type { ClientRequest } from './errand.js'
+import { drawCaller, holderOf } from './callers.js'
 import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
+import type { ClientRequest } from './retried-request.js'
 
 const RESERVED_MS_MAX = 3_000
 const roles: readonly User['role'][] = ['admin', 'manager', 'manager', 'user']
@@ -30,7 +30,7 @@ export class Office {
     const dice = this.#world.random()
     if (dice < 0.13) return this.#endReservation(key)
     const command = this.#command(dice, key)
-    return command === null ? null : { command, asker: drawAsker(this.#world, command) }
+    return command === null ? null : { command, asker: drawCaller(this.#world, command) }
   }
 
   /** Random optional details for an allocation, or null for none. */
@@ -67,7 +67,7 @@ export class Office {
     const isHolder = random() < 0.7
     const asker = isHolder
       ? holderOf(this.#world, reservation, command)
-      : drawAsker(this.#world, command)
+      : drawCaller(this.#world, command)
     return { command, asker }
   }
 

@@ -12,10 +12,10 @@ import {
   type Outcome,
 } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
-import { drawAsker } from './askers.js'
-import { type ClientRequest, Errand } from './errand.js'
+import { drawCaller } from './callers.js'
 import { Ipam } from './ipam.js'
 import { Office } from './office.js'
+import { type ClientRequest, RetriedRequest } from './retried-request.js'
 
 type Place = CreateAllocationCommand['place']
 
@@ -38,7 +38,7 @@ export class Roamer {
   readonly #office: Office
   readonly #ipam: Ipam
   #errands = 0
-  #errand: Errand | null = null
+  #errand: RetriedRequest | null = null
   /** The first outcome, while a request that was already answered is being sent again. */
   #firstOutcome: Outcome | null = null
   /** The keys of abandoned requests that definitely did not take effect. */
@@ -81,19 +81,19 @@ export class Roamer {
 
   #send(request: ClientRequest, key: string | null): void {
     const { random, pickAsked } = this.#world
-    this.#errand = new Errand(request, key, { random, pick: pickAsked })
+    this.#errand = new RetriedRequest(request, key, { random, pick: pickAsked })
   }
 
-  #failed(errand: Errand): void {
-    const mayRetry = errand.key !== null || !errand.maybe
+  #failed(errand: RetriedRequest): void {
+    const mayRetry = errand.key !== null || !errand.mayHaveApplied
     if (mayRetry && (this.isFinishing || this.#world.random() > GIVE_UP_RATE)) return
     this.counts['given up'] += 1
-    if (!errand.maybe && errand.key !== null && this.#firstOutcome === null)
+    if (!errand.mayHaveApplied && errand.key !== null && this.#firstOutcome === null)
       this.#neverHappened.push(errand.key)
     this.#errand = null
   }
 
-  #answered({ wish: request, key }: Errand, outcome: Outcome): void {
+  #answered({ wish: request, key }: RetriedRequest, outcome: Outcome): void {
     const { random, findings } = this.#world
     this.counts[outcome.ok ? 'answered' : 'refused'] += 1
     if (isAuthRefusal(outcome)) this.counts['signed out'] += 1
@@ -115,7 +115,7 @@ export class Roamer {
 
   #drawByAnyone(key: string): ClientRequest | null {
     const command = this.#draw(key)
-    return command === null ? null : { command, asker: drawAsker(this.#world, command) }
+    return command === null ? null : { command, asker: drawCaller(this.#world, command) }
   }
 
   #draw(key: string): Command | null {

@@ -166,7 +166,7 @@ export class PutBackSimulation {
     const { clock, network, nodes } = this.cluster
     network.heal()
     for (const node of nodes) if (!node.alive) await this.#start(node)
-    await this.cluster.level()
+    await this.cluster.waitUntilCaughtUp()
     const copies: Copy[] = []
     for (const node of nodes) {
       // The last backup gets a newer term, whose number the other nodes will reuse after the restore.

@@ -4,14 +4,14 @@ import { check } from '../../raft/core/invariants.js'
 
 export class History {
   /** The highest revision returned to any client so far. Requests that begin now must not see an older one. */
-  shown = 0
+  highestSeen = 0
   readonly counts = { writes: 0, linearizable: 0, weak: 0, none: 0, failed: 0 }
 
   /** @param began the value of `shown` when the request began @throws unless the write's revision is higher */
   written(began: number, revision: number): void {
     this.counts.writes += 1
     check(revision > began, `a write was decided at ${revision}, behind ${began}, which had ended`)
-    this.shown = Math.max(this.shown, revision)
+    this.highestSeen = Math.max(this.highestSeen, revision)
   }
 
   /** @param at `shown` when the read began, and the minimum revision it requested @throws if the read is too old */
@@ -24,7 +24,7 @@ export class History {
     check(revision >= at.least, `a read that asked for ${at.least} got ${revision}`)
     if (level !== 'linearizable') return
     check(revision >= at.began, `a linearizable read saw ${revision}, behind ${at.began}`)
-    this.shown = Math.max(this.shown, revision)
+    this.highestSeen = Math.max(this.highestSeen, revision)
   }
 
   failed(): void {

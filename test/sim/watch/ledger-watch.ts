@@ -120,7 +120,7 @@ export class LedgerWatch {
   }
 
   /** @throws if the node's address usage differs from the model's at that index, or an address is used twice */
-  sees(nodeId: number, index: number, reads: Reads): void {
+  checkAddressUsage(nodeId: number, index: number, reads: Reads): void {
     const isNewest = index === this.index
     const expected = this.#spaces.get(index) ?? (isNewest ? spaceLines(this.space) : null)
     if (expected === null) return

@@ -21,7 +21,7 @@ const leaderJobsOptions = {
 const REMOVAL_EVERY_MS = 100
 
 /** What a node's jobs need to know about the rest of the cluster. */
-export type Company = {
+export type ClusterContext = {
   /** Whether the leader changes the Raft membership to match the replicated member list. */
   readonly followsBook: boolean
   readonly nodes: () => readonly SimulatedNode[]
@@ -29,7 +29,7 @@ export type Company = {
 }
 
 /** Call at each start of a node. A crash ends the jobs along with the node's timers. */
-export function startJobs(node: SimulatedNode, company: Company): void {
+export function startJobs(node: SimulatedNode, company: ClusterContext): void {
   const { gateway, driver, process: clock, record, store } = node
   const { log } = record
   new LeaderJobs(leaderJobsOptions, {
@@ -37,10 +37,10 @@ export function startJobs(node: SimulatedNode, company: Company): void {
     isLeader: () => driver.status().role === 'leader',
     effectsOff: () => store.reads.cluster()?.effects === 'off',
     nextDueMs: () => store.reads.nextDueMs(),
-    hasPendingDeletions: () => store.reads.deletionsWait(),
+    hasPendingDeletions: () => store.reads.hasPendingDeletions(),
     openJobs: limit => store.reads.jobs.openJobs(limit),
-    hasDataToTidy: before => store.reads.personal.tidyWaits(before),
-    kept: () => store.reads.kept(),
+    hasDataToTidy: before => store.reads.personal.hasRowsToTidy(before),
+    kept: () => store.reads.retentionStats(),
     past: {
       // Ended allocations are kept, because the final check looks for every acknowledged one.
       canDelete: () => false,
@@ -76,7 +76,7 @@ function asConnectedNode({ nodeId, alive }: SimulatedNode): readonly ConnectedNo
 }
 
 /** Retires the node once its own state, or that of a reachable peer, says it was removed. */
-function watchForRemoval(node: SimulatedNode, { nodes, onRetired }: Company): void {
+function watchForRemoval(node: SimulatedNode, { nodes, onRetired }: ClusterContext): void {
   const { nodeId, gateway, driver, process, world } = node
   const isRemoved = () =>
     nodes().some(

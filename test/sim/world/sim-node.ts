@@ -22,7 +22,7 @@ import { LOOK_EVERY } from '../watch/ledger-watch.js'
 import { NodeView, ObservedCore } from '../watch/node-view.js'
 import type { Observer } from '../watch/observer.js'
 import type { Trace } from '../watch/trace.js'
-import { type Company, startJobs } from './jobs.js'
+import { type ClusterContext, startJobs } from './jobs.js'
 import { type Meddling, StreamFaults } from './stream-faults.js'
 
 export type SimNodeDependencies = {
@@ -30,7 +30,7 @@ export type SimNodeDependencies = {
   readonly findings: Findings
   readonly trace: Trace
   readonly onMeddle: (what: Meddling) => void
-  readonly company: Company
+  readonly company: ClusterContext
 }
 
 /** A state is some twenty pages of 4 KiB: many chunks, so that streams break in the middle. */
@@ -92,7 +92,7 @@ export class SimulatedNode extends GatewayNode {
     overrides: Partial<SubmitContext> = {},
   ): Promise<Outcome> {
     const { observer, findings, trace } = this.#dependencies
-    const began = observer.history.shown
+    const began = observer.history.highestSeen
     const name = describeCommand(command)
     trace.add(this.nodeId, `is asked: ${name}`)
     try {
@@ -124,7 +124,7 @@ export class SimulatedNode extends GatewayNode {
   ): Promise<{ readonly revision: number; readonly claims: readonly Allocation[] }> {
     const { observer, findings } = this.#dependencies
     this.#assertFounded()
-    const began = observer.history.shown
+    const began = observer.history.highestSeen
     const revision = await super.read({ level, minRevision, timeoutMs: 1_000 })
     // The process died at that very moment, so no client gets the response.
     if (!this.alive) throw new GatewayError('stopping', 'known', 'this node has stopped')
@@ -154,7 +154,7 @@ export class SimulatedNode extends GatewayNode {
 
   #checkAddressUsage(): void {
     const { ledger } = this.#dependencies.observer
-    ledger.sees(this.nodeId, this.store.appliedIndex(), this.store.reads)
+    ledger.checkAddressUsage(this.nodeId, this.store.appliedIndex(), this.store.reads)
   }
 
   #claims(): readonly Allocation[] {

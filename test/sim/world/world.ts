@@ -4,14 +4,14 @@ import type { Membership } from '../../../src/raft/core/index.js'
 import { createNetwork } from '../../support/gateway-cluster.js'
 import { SIM_EPOCH_MS } from '../../support/sim-clock.js'
 import { SimCluster } from '../../support/sim-cluster.js'
-import { type Asker, signedIn } from '../clients/askers.js'
+import { type Caller, signedIn } from '../clients/callers.js'
 import { CLAIMS_CIDR, ClaimsHistory } from '../clients/claims-history.js'
 import type { Plan } from '../plan.js'
 import { Findings } from '../watch/findings.js'
 import { membersOf } from '../watch/members-watch.js'
 import { Observer } from '../watch/observer.js'
 import { WorldTrace } from '../watch/trace.js'
-import { type Company, memberJobOptions, raftAddress } from './jobs.js'
+import { type ClusterContext, memberJobOptions, raftAddress } from './jobs.js'
 import { mailSettings } from './office-jobs.js'
 import { SimulatedNode } from './sim-node.js'
 import type { Meddling } from './stream-faults.js'
@@ -21,7 +21,7 @@ import { webhookCommands } from './webhook-job.js'
 const ROAMING_CIDR = '10.1.0.0/26'
 const SETUP_TIMEOUT_MS = 20_000
 /** The first user. */
-const asRoot: Asker = signedIn({ id: 1, username: 'root' }, 1, 'update')
+const asRoot: Caller = signedIn({ id: 1, username: 'root' }, 1, 'update')
 
 export class World extends SimCluster<SimulatedNode> {
   readonly trace: WorldTrace
@@ -57,7 +57,7 @@ export class World extends SimCluster<SimulatedNode> {
     const { seed, nodeIds, spareIds, core, driver } = plan
     const meddled = new Map<Meddling, number>()
     const onMeddle = (what: Meddling) => void meddled.set(what, (meddled.get(what) ?? 0) + 1)
-    const company: Company = {
+    const company: ClusterContext = {
       followsBook: plan.members === 'book',
       nodes: () => this.nodes,
       onRetired: ({ nodeId }) => {
@@ -132,7 +132,7 @@ export class World extends SimCluster<SimulatedNode> {
   }
 
   /** Whether every member is running and has applied the whole log. */
-  isLevel(): boolean {
+  allCaughtUp(): boolean {
     const members = this.members()
     if (members.some(node => !node.alive)) return false
     const last = Math.max(...members.map(node => node.driver.status().lastIndex))
@@ -140,7 +140,7 @@ export class World extends SimCluster<SimulatedNode> {
   }
 
   /** Whether the Raft membership matches the replicated member list, with no node joining or leaving. */
-  wishesAreTrue(): boolean {
+  membershipIsSettled(): boolean {
     if (this.plan.members !== 'book') return true
     const { book } = this.observer.ledger
     const { voters, votersOutgoing, learners } = this.observer.members.membership

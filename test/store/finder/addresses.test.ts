@@ -10,13 +10,13 @@ import {
   createPool,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   START_MS,
   temporaryDirectory,
 } from '../support.js'
 import { answerOf, keyOfOccupant, readOccupants } from './model.js'
-import { patiently } from './patiently.js'
+import { retryWhileBusy } from './retry-while-busy.js'
 
 const STEPS = 400
 const QUERY_COUNT = 150
@@ -188,8 +188,8 @@ async function compare(t: Test, store: Store, random: (below: number) => number)
   const occupants = await readOccupants(store)
   for (let at = 0; at < QUERY_COUNT; at++) {
     const query = randomQuery(random)
-    const { rows, total, totalIsExact } = await patiently(() =>
-      store.finder.addresses(query, never),
+    const { rows, total, totalIsExact } = await retryWhileBusy(() =>
+      store.finder.addresses(query, neverAborted),
     )
     const wanted = answerOf(occupants, query)
     const label = JSON.stringify(query)

@@ -11,13 +11,13 @@ import {
   createPool,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   releaseAllocation,
   START_MS,
   temporaryDirectory,
 } from '../support.js'
-import { patiently } from './patiently.js'
+import { retryWhileBusy } from './retry-while-busy.js'
 
 const DAY_MS = 86_400_000
 const STEPS = 300
@@ -95,7 +95,7 @@ async function check(
   fits: (change: Change) => boolean,
 ) {
   const query = { ...matchAll, ...set }
-  const found = await patiently(() => store.finder.changes(query, never))
+  const found = await retryWhileBusy(() => store.finder.changes(query, neverAborted))
   const hits = allChanges(store).filter(fits)
   const name = JSON.stringify(set, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
   const page = hits.slice(query.skip, query.skip + query.limit)
@@ -191,7 +191,7 @@ for (const where of ['on disk', 'in memory']) {
     const counted = countDays(allChanges(store))
     const firstDay = Math.floor(START_MS / DAY_MS)
     const days = (networkId: number | null, fromDay: number, toDay: number) =>
-      patiently(() => store.finder.days({ networkId, fromDay, toDay }, never))
+      retryWhileBusy(() => store.finder.days({ networkId, fromDay, toDay }, neverAborted))
     t.strictSame(await days(null, 0, firstDay + 1000), counted)
     t.strictSame(
       await days(3, firstDay + 1, firstDay + 3),
@@ -248,17 +248,17 @@ t.test('history and daily counts separate VRFs that have the same addresses', as
   store.apply(commands.map(command => entries.command(command)))
   const revisions = async (vrfId: number) => {
     const query = { ...matchAll, address: parseAddress('10.1.0.1'), vrfId }
-    const { rows } = await patiently(() => store.finder.changes(query, never))
+    const { rows } = await retryWhileBusy(() => store.finder.changes(query, neverAborted))
     return rows.map(({ revision }) => revision)
   }
   t.strictSame(await revisions(1), [5])
   t.strictSame(await revisions(2), [6])
   const within = { ...matchAll, within: cidrOf('10.1.0.0/24'), vrfId: 2 }
-  const inNetwork = await patiently(() => store.finder.changes(within, never))
+  const inNetwork = await retryWhileBusy(() => store.finder.changes(within, neverAborted))
   t.match(inNetwork.rows, [{ revision: 6 }])
   const days = async (networkId: number | null) => {
     const query = { networkId, fromDay: 0, toDay: 100_000 }
-    return (await store.finder.days(query, never)).map(day => day.networkId)
+    return (await store.finder.days(query, neverAborted)).map(day => day.networkId)
   }
   t.strictSame(await days(null), [1], 'without a network id, only the default VRF')
   t.strictSame(await days(2), [2])
@@ -289,7 +289,7 @@ t.test('the history of an address includes reservations and gateway changes', as
   store.apply(commands.map(command => entries.command(command)))
   const historyOf = async (text: string) => {
     const query = { ...matchAll, address: parseAddress(text) }
-    const { rows } = await patiently(() => store.finder.changes(query, never))
+    const { rows } = await retryWhileBusy(() => store.finder.changes(query, neverAborted))
     return rows.map(({ action, revision }) => `${revision} ${action}`)
   }
   t.strictSame(await historyOf('10.1.0.1'), [

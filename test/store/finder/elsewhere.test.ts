@@ -6,12 +6,12 @@ import {
   createNetwork,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   releaseAllocation,
   temporaryDirectory,
 } from '../support.js'
-import { patiently } from './patiently.js'
+import { retryWhileBusy } from './retry-while-busy.js'
 
 const setup: readonly Command[] = [
   genesis,
@@ -38,7 +38,7 @@ for (const where of ['on disk', 'in memory']) {
     }
     const find = async (text: string, networkId: number | null = null, limit = 100) => {
       const query = { text, networkId, limit }
-      const found = await patiently(() => store.finder.elsewhere(query, never))
+      const found = await retryWhileBusy(() => store.finder.elsewhere(query, neverAborted))
       return found.map(each => ('allocation' in each ? each.allocation.hostname : each.kind))
     }
     apply(...setup)

@@ -14,12 +14,12 @@ import {
   createNetwork,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   START_MS,
   temporaryDirectory,
 } from '../support.js'
-import { patiently } from './patiently.js'
+import { retryWhileBusy } from './retry-while-busy.js'
 
 const STEPS = 500
 
@@ -160,11 +160,14 @@ function randomQuery(random: Random): HostQuery {
 /** Every live allocation, except blocks, that is currently in a region. */
 async function readHosts(store: Store): Promise<Allocation[]> {
   const regions: { first: bigint }[] = []
-  for await (const page of store.scans.networks(1, never)) {
+  for await (const page of store.scans.networks(1, neverAborted)) {
     regions.push(...page.filter(({ region }) => region !== null))
   }
   const hosts: Allocation[] = []
-  for await (const page of store.scans.allocations({ networkId: null, ended: false }, never)) {
+  for await (const page of store.scans.allocations(
+    { networkId: null, ended: false },
+    neverAborted,
+  )) {
     hosts.push(
       ...page.filter(
         ({ kind, first }) =>
@@ -251,7 +254,7 @@ function nameMatchRank(host: Allocation, { order, hostname }: HostQuery): number
 }
 
 async function ask(store: Store, query: HostQuery) {
-  const { rows, ...found } = await patiently(() => store.finder.hosts(query, never))
+  const { rows, ...found } = await retryWhileBusy(() => store.finder.hosts(query, neverAborted))
   return { rows: rows.map(({ id }) => id), ...found }
 }
 

@@ -3,7 +3,7 @@ import type { Store } from '../../../src/store/index.js'
 
 const CHUNK_BYTES = 100_000
 
-export async function installed(from: Store, to: Store): Promise<void> {
+export async function installSnapshot(from: Store, to: Store): Promise<void> {
   const source = await from.take(1)
   const { header } = source
   const sink = await to.receive(header)

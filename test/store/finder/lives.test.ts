@@ -11,13 +11,13 @@ import {
   createNetwork,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   releaseAllocation,
   temporaryDirectory,
 } from '../support.js'
-import { installed } from './installed.js'
-import { patiently } from './patiently.js'
+import { installSnapshot } from './installed.js'
+import { retryWhileBusy } from './retry-while-busy.js'
 
 const everything: AddressQuery = {
   networkId: null,
@@ -38,7 +38,8 @@ function fill(store: Store, entries: EntryMaker, count: number): void {
 
 async function countMatches(store: Store, set: Partial<AddressQuery> = {}): Promise<number> {
   const { signal } = new AbortController()
-  return (await patiently(() => store.finder.addresses({ ...everything, ...set }, signal))).total
+  return (await retryWhileBusy(() => store.finder.addresses({ ...everything, ...set }, signal)))
+    .total
 }
 
 async function initialize(store: Store, entries: EntryMaker, count: number): Promise<void> {
@@ -137,7 +138,7 @@ t.test('an existing index is updated without a query, after a restart or a snaps
   const source = await openStore(t, temporaryDirectory(t))
   const others = new EntryMaker()
   await initialize(source, others, 40)
-  await installed(source, second)
+  await installSnapshot(source, second)
   await waitUntilIndexed(directory, 40)
   t.equal(await countMatches(second), 40)
 })
@@ -155,7 +156,7 @@ t.test('a corrupt or foreign index file is rebuilt', async t => {
     writeFileSync(path, damaged)
     const store = await openStore(t, directory)
     // Corruption that is only detected during a read may fail this one query, but no later one.
-    await store.finder.addresses(everything, never).catch(() => {})
+    await store.finder.addresses(everything, neverAborted).catch(() => {})
     t.equal(await countMatches(store, { text: 'web-1' }), 10, `of ${damaged.length} bytes`)
     await store.close()
   }
@@ -185,9 +186,9 @@ for (const where of ['on disk', 'in memory']) {
     const target = await openStore(t, place())
     await initialize(target, new EntryMaker(), 5)
     t.equal(await countMatches(target), 5)
-    const pending = target.finder.addresses(everything, never)
+    const pending = target.finder.addresses(everything, neverAborted)
     pending.catch(() => {})
-    await installed(source, target)
+    await installSnapshot(source, target)
     const { total } = await pending
     t.ok(total === 5 || total === 40, 'a query during the install sees the old or the new state')
     t.equal(await countMatches(target), 40)
@@ -201,11 +202,11 @@ t.test('pruned history is removed from the index too', async t => {
   const entries = new EntryMaker()
   await initialize(store, entries, 50)
   const changes = () =>
-    patiently(() => {
+    retryWhileBusy(() => {
       const query = { userId: null, actions: null, entities: null, address: null }
       return store.finder.changes(
         { ...query, fromMs: null, beforeMs: null, skip: 0, limit: 1000 },
-        never,
+        neverAborted,
       )
     })
   await changes()
@@ -240,11 +241,11 @@ t.test('an aborted query, or one on a closed store, is rejected', async t => {
   await t.rejects(store.finder.addresses(everything, AbortSignal.abort(new Error('too late'))), {
     message: 'too late',
   })
-  const last = store.finder.addresses(everything, never)
+  const last = store.finder.addresses(everything, neverAborted)
   last.catch(() => {})
   const { finder } = store
   await store.close()
   await t.rejects(last, { message: 'The state was closed.' })
   t.throws(() => store.finder)
-  await t.rejects(finder.addresses(everything, never))
+  await t.rejects(finder.addresses(everything, neverAborted))
 })

@@ -9,7 +9,7 @@ import {
   type Reservation,
 } from '../../../src/ledger/index.js'
 import type { AddressQuery, Occupant, Store } from '../../../src/store/index.js'
-import { never } from '../support.js'
+import { neverAborted } from '../support.js'
 
 /** An occupant with the values that searching and sorting use. */
 export type Known = {
@@ -48,10 +48,13 @@ export function keyOfOccupant(occupant: Occupant): string {
 export async function readOccupants(store: Store): Promise<Known[]> {
   const known: Known[] = []
   const networks = new Map<number, Network>()
-  for await (const page of store.scans.networks(1, never)) {
+  for await (const page of store.scans.networks(1, neverAborted)) {
     for (const network of page) networks.set(network.id, network)
   }
-  for await (const page of store.scans.allocations({ networkId: null, ended: true }, never)) {
+  for await (const page of store.scans.allocations(
+    { networkId: null, ended: true },
+    neverAborted,
+  )) {
     for (const allocation of page) {
       const isTaken = allocation.status === 'allocated' || allocation.heldUntilMs !== null
       if (isTaken && networks.has(allocation.networkId)) known.push(knownAllocation(allocation))

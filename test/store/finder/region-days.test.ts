@@ -8,11 +8,11 @@ import {
   createNetwork,
   EntryMaker,
   genesis,
-  never,
+  neverAborted,
   openStore,
   temporaryDirectory,
 } from '../support.js'
-import { patiently } from './patiently.js'
+import { retryWhileBusy } from './retry-while-busy.js'
 
 const DAY_MS = 86_400_000
 /** In days since the Unix epoch. */
@@ -138,12 +138,12 @@ t.test('daily region counts match a recount of the history', async t => {
     if (step % 100 !== 99) continue
     const changes = allChanges(store)
     for (const query of queries) {
-      const found = await patiently(() => store.finder.regionDays(query, never))
+      const found = await retryWhileBusy(() => store.finder.regionDays(query, neverAborted))
       t.same(found, recounted(changes, query))
     }
   }
   const [all] = queries as [RegionDayQuery]
-  const sums = (await store.finder.regionDays(all, never)).reduce(
+  const sums = (await store.finder.regionDays(all, neverAborted)).reduce(
     (sum, day) => ({
       released: sum.released + day.hostsReleased,
       retired: sum.retired + day.regionsRetired,
@@ -151,6 +151,6 @@ t.test('daily region counts match a recount of the history', async t => {
     { released: 0, retired: 0 },
   )
   t.ok(sums.released > 10 && sums.retired > 0, 'there was something to count')
-  const network = await store.finder.regionDays({ ...all, regionId: 1 }, never)
+  const network = await store.finder.regionDays({ ...all, regionId: 1 }, neverAborted)
   t.same(network, [], 'a plain network has no daily region counts')
 })

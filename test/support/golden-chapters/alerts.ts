@@ -4,9 +4,9 @@ import type { AlertSeverity, Command } from '../../../src/ledger/index.js'
 import { subnet, updateSubnet } from '../../ledger/office.js'
 import { allocate, deleteNetwork, expire, network, release } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
-import { told, update } from './allocations.js'
+import { allocateWithFacts, update } from './allocations.js'
 import { settings } from './catalogue.js'
-import type { Cast } from './identities.js'
+import type { ScriptUsers } from './identities.js'
 import { SINCE } from './subnets.js'
 
 const DAY_MS = 86_400_000
@@ -23,19 +23,19 @@ function mailed(id: number, number: number): Command {
   return { type: 'alert.mailed', id, number }
 }
 
-export function alerts(script: GoldenScript, cast: Cast): void {
+export function alerts(script: GoldenScript, cast: ScriptUsers): void {
   utilization(script, cast)
   otherNetworks(script)
   leases(script)
   conflicts(script)
   mails(script)
   const networkIds = Array.from({ length: 401 }, (_, at) => at + 1)
-  script.refused('too-many-rows', review(networkIds))
-  script.does(review(networkIds.slice(1, 300), networkIds.slice(300)))
+  script.expectRefusal('too-many-rows', review(networkIds))
+  script.run(review(networkIds.slice(1, 300), networkIds.slice(300)))
   script.wait(30 * DAY_MS)
-  script.does(review([], [], script.timeMs - 40 * DAY_MS))
-  script.does(review([], [], script.timeMs))
-  script.does(review([9999], [9999]))
+  script.run(review([], [], script.timeMs - 40 * DAY_MS))
+  script.run(review([], [], script.timeMs))
+  script.run(review([9999], [9999]))
 }
 
 /** Reviews the network and checks the severity of its open alert (null: no alert). */
@@ -44,7 +44,7 @@ function expectNetworkAlert(
   networkId: number,
   severity: AlertSeverity | null,
 ): void {
-  script.does(review([networkId]))
+  script.run(review([networkId]))
   expect(script.openAlert({ networkId })?.severity ?? null, severity, script)
 }
 
@@ -53,7 +53,7 @@ function expectAllocationAlert(
   allocationId: number,
   severity: AlertSeverity | null,
 ): void {
-  script.does(review([], [allocationId]))
+  script.run(review([], [allocationId]))
   expect(script.openAlert({ allocationId })?.severity ?? null, severity, script)
 }
 
@@ -63,15 +63,15 @@ function expect(actual: unknown, expected: unknown, { entries }: GoldenScript): 
 }
 
 /** Uses a network with twenty usable addresses, including its gateway, so that every threshold is hit exactly. */
-function utilization(script: GoldenScript, { admin }: Cast): void {
+function utilization(script: GoldenScript, { admin }: ScriptUsers): void {
   const gateway = '10.50.0.30'
-  const id = script.made(subnet('10.50.0.0/27', { gateway, customFields: SINCE }))
-  script.does(network('10.50.0.8/29'))
-  script.does(network('10.50.0.16/31'))
+  const id = script.runForId(subnet('10.50.0.0/27', { gateway, customFields: SINCE }))
+  script.run(network('10.50.0.8/29'))
+  script.run(network('10.50.0.16/31'))
   const claims: number[] = []
   const fill = (allocated: number) => {
-    while (claims.length + 1 < allocated) claims.push(script.made(allocate(id)))
-    while (claims.length + 1 > allocated) script.does(release(claims.pop() ?? 0))
+    while (claims.length + 1 < allocated) claims.push(script.runForId(allocate(id)))
+    while (claims.length + 1 > allocated) script.run(release(claims.pop() ?? 0))
   }
   const levels: readonly (readonly [allocated: number, seen: AlertSeverity | null])[] = [
     [15, null],
@@ -91,42 +91,42 @@ function utilization(script: GoldenScript, { admin }: Cast): void {
     fill(allocated)
     expectNetworkAlert(script, id, severity)
   }
-  script.does(settings({ alertEmail: 'noc@example.net' }), script.signedIn(admin, 'admin'))
+  script.run(settings({ alertEmail: 'noc@example.net' }), script.signedIn(admin, 'admin'))
   fill(19)
   expectNetworkAlert(script, id, 'critical')
   expectNetworkAlert(script, id, 'critical')
-  script.does(updateSubnet(id, { gateway: null }))
+  script.run(updateSubnet(id, { gateway: null }))
   expectNetworkAlert(script, id, 'critical')
 }
 
 function otherNetworks(script: GoldenScript): void {
-  const large = script.made(network('10.55.0.0/24'))
-  script.does(allocate(large, { count: 190 }))
-  const remainder = script.made(allocate(large, { count: 14 }))
+  const large = script.runForId(network('10.55.0.0/24'))
+  script.run(allocate(large, { count: 190 }))
+  const remainder = script.runForId(allocate(large, { count: 14 }))
   expectNetworkAlert(script, large, 'medium')
-  script.does(release(remainder))
+  script.run(release(remainder))
   // 74.8 %, just below the level at which the alert is resolved.
   expectNetworkAlert(script, large, null)
-  const other = script.made({ ...network('10.51.0.0/31', { vrf: 'lab' }) })
-  script.does(allocate(other, { count: 2 }))
+  const other = script.runForId({ ...network('10.51.0.0/31', { vrf: 'lab' }) })
+  script.run(allocate(other, { count: 2 }))
   expectNetworkAlert(script, other, null)
-  const ipv6 = script.made(network('2001:db8:50::/124'))
-  script.does(allocate(ipv6, { count: 12 }))
+  const ipv6 = script.runForId(network('2001:db8:50::/124'))
+  script.run(allocate(ipv6, { count: 12 }))
   expectNetworkAlert(script, ipv6, 'medium')
-  script.does(network('2001:db8:50::e/127'))
+  script.run(network('2001:db8:50::e/127'))
   expectNetworkAlert(script, ipv6, 'high')
-  const gone = script.made(network('10.51.0.0/30'))
-  const claims = [script.made(allocate(gone)), script.made(allocate(gone))]
+  const gone = script.runForId(network('10.51.0.0/30'))
+  const claims = [script.runForId(allocate(gone)), script.runForId(allocate(gone))]
   expectNetworkAlert(script, gone, 'critical')
-  for (const claim of claims) script.does(release(claim))
-  script.does(deleteNetwork(gone))
+  for (const claim of claims) script.run(release(claim))
+  script.run(deleteNetwork(gone))
   expectNetworkAlert(script, gone, null)
 }
 
 function leases(script: GoldenScript): void {
-  const id = script.made(network('10.52.0.0/24'))
+  const id = script.runForId(network('10.52.0.0/24'))
   const lease = (days: number, ms = 0) =>
-    script.made(allocate(id, { count: 1 }, { ttlMs: days * DAY_MS + ms }))
+    script.runForId(allocate(id, { count: 1 }, { ttlMs: days * DAY_MS + ms }))
   const short = lease(7)
   expectAllocationAlert(script, short, null)
   const endsMs = script.timeMs + 10 * DAY_MS
@@ -134,7 +134,7 @@ function leases(script: GoldenScript): void {
   expectAllocationAlert(script, long, null)
   const justOverAWeek = lease(7, 1)
   script.wait(60_000)
-  script.does(review([], [short, long, justOverAWeek]))
+  script.run(review([], [short, long, justOverAWeek]))
   script.until(endsMs - 7 * DAY_MS - 1)
   expectAllocationAlert(script, long, null)
   script.until(endsMs - 7 * DAY_MS)
@@ -143,51 +143,53 @@ function leases(script: GoldenScript): void {
   expectAllocationAlert(script, long, 'medium')
   script.until(endsMs - DAY_MS)
   expectAllocationAlert(script, long, 'high')
-  script.does({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 3 * DAY_MS })
+  script.run({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 3 * DAY_MS })
   expectAllocationAlert(script, long, 'medium')
-  script.does({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 30 * DAY_MS })
+  script.run({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 30 * DAY_MS })
   expectAllocationAlert(script, long, null)
-  script.does({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 2 * DAY_MS })
+  script.run({ type: 'allocation.renew', id: long, ifRevision: null, ttlMs: 2 * DAY_MS })
   expectAllocationAlert(script, long, 'medium')
   // A new inner network takes over the lease, and the alert follows it.
-  script.does(network('10.52.0.0/29'))
+  script.run(network('10.52.0.0/29'))
   expectAllocationAlert(script, long, 'medium')
   script.wait(2 * DAY_MS)
-  script.does(expire())
-  script.does(review([], [short, long, justOverAWeek]))
+  script.run(expire())
+  script.run(review([], [short, long, justOverAWeek]))
 }
 
 function conflicts(script: GoldenScript): void {
-  const id = script.made(network('10.53.0.0/24'))
-  const allocationId = script.made(told(id, { mac: '02:00:00:00:53:01' }))
+  const id = script.runForId(network('10.53.0.0/24'))
+  const allocationId = script.runForId(allocateWithFacts(id, { mac: '02:00:00:00:53:01' }))
   expectAllocationAlert(script, allocationId, null)
-  script.does(update(allocationId, { mac: '02:00:00:00:53:02' }))
+  script.run(update(allocationId, { mac: '02:00:00:00:53:02' }))
   expectAllocationAlert(script, allocationId, 'high')
-  script.does(update(allocationId, { mac: '02:00:00:00:53:03' }))
+  script.run(update(allocationId, { mac: '02:00:00:00:53:03' }))
   expectAllocationAlert(script, allocationId, 'high')
-  script.does(update(allocationId, { mac: '02:00:00:00:53:03' }))
+  script.run(update(allocationId, { mac: '02:00:00:00:53:03' }))
   expectAllocationAlert(script, allocationId, null)
-  const run = script.made(told(id, { mac: '02:00:00:00:53:04' }, { count: 3 }, 8 * DAY_MS))
-  script.does(update(run, { mac: '02:00:00:00:53:05' }))
+  const run = script.runForId(
+    allocateWithFacts(id, { mac: '02:00:00:00:53:04' }, { count: 3 }, 8 * DAY_MS),
+  )
+  script.run(update(run, { mac: '02:00:00:00:53:05' }))
   script.wait(2 * DAY_MS)
   expectAllocationAlert(script, run, 'medium')
-  script.does({ ...release(run), reason: 'two devices' })
+  script.run({ ...release(run), reason: 'two devices' })
   expectAllocationAlert(script, run, null)
 }
 
 function mails(script: GoldenScript): void {
-  const id = script.made(network('10.54.0.0/28'))
-  script.does(allocate(id, { count: 12 }))
+  const id = script.runForId(network('10.54.0.0/28'))
+  script.run(allocate(id, { count: 12 }))
   expectNetworkAlert(script, id, 'medium')
   const alert = script.openAlert({ networkId: id })?.id ?? 0
-  for (const number of [0, 2]) script.refused('invalid', mailed(alert, number))
-  script.does(mailed(alert, 1))
-  script.does(mailed(alert, 1))
-  script.does(allocate(id))
+  for (const number of [0, 2]) script.expectRefusal('invalid', mailed(alert, number))
+  script.run(mailed(alert, 1))
+  script.run(mailed(alert, 1))
+  script.run(allocate(id))
   expectNetworkAlert(script, id, 'high')
-  script.does(allocate(id))
+  script.run(allocate(id))
   expectNetworkAlert(script, id, 'critical')
-  script.does(mailed(alert, 3))
-  script.does(mailed(alert, 2))
-  script.does(mailed(9999, 1))
+  script.run(mailed(alert, 3))
+  script.run(mailed(alert, 2))
+  script.run(mailed(9999, 1))
 }

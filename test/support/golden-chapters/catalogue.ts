@@ -1,7 +1,7 @@
 // Golden log commands for tags, custom fields and settings (command version 4; encrypted passwords need version 5).
 import type { Command } from '../../../src/ledger/index.js'
 import type { GoldenScript } from '../golden-script.js'
-import type { Cast } from './identities.js'
+import type { ScriptUsers } from './identities.js'
 
 type CreateTag = Extract<Command, { type: 'tag.create' }>
 type UpdateTag = Extract<Command, { type: 'tag.update' }>
@@ -49,7 +49,7 @@ export function settings(set: SettingsSet, ifRevision: number | null = null): Co
  * Leaves mail configured and custom fields in force for later chapters, among them `asset` on addresses (select) and
  * `since` on subnets (date, required).
  */
-export function catalogue(script: GoldenScript, { admin }: Cast): void {
+export function catalogue(script: GoldenScript, { admin }: ScriptUsers): void {
   const asAdmin = script.signedIn(admin, 'admin')
   tags(script, asAdmin)
   definitions(script, asAdmin)
@@ -59,49 +59,50 @@ export function catalogue(script: GoldenScript, { admin }: Cast): void {
 type Caller = ReturnType<GoldenScript['signedIn']>
 
 function tags(script: GoldenScript, asAdmin: Caller): void {
-  const env = script.made(tag('env=', { color: '#FF00aa', description: 'Umgebung' }), asAdmin)
-  const prod = script.made(tag('env=prod'), asAdmin)
-  script.refused('tag-exists', tag('env'), asAdmin)
+  const env = script.runForId(tag('env=', { color: '#FF00aa', description: 'Umgebung' }), asAdmin)
+  const prod = script.runForId(tag('env=prod'), asAdmin)
+  script.expectRefusal('tag-exists', tag('env'), asAdmin)
   for (const name of ['', '=prod', 'two\nlines', 't'.repeat(101)])
-    script.refused('invalid', tag(name), asAdmin)
+    script.expectRefusal('invalid', tag(name), asAdmin)
   for (const color of ['red', '#ff00a', '#gg0000'])
-    script.refused('invalid', tag('rack', { color }), asAdmin)
-  script.refused('invalid', tag('rack', { description: 'd'.repeat(4097) }), asAdmin)
-  script.does(updateTag(prod, { name: 'env=live', color: '#00ff00' }), asAdmin)
-  script.refused('tag-exists', updateTag(prod, { name: 'env=' }), asAdmin)
-  script.refused('revision-mismatch', updateTag(prod, { color: null }, 1), asAdmin)
-  script.refused('tag-not-found', updateTag(99, {}), asAdmin)
-  script.does(updateTag(prod, { color: null, description: 'x' }), asAdmin)
-  script.refused('revision-mismatch', deleteTag(env, 1), asAdmin)
-  script.does(deleteTag(env), asAdmin)
-  script.refused('tag-not-found', deleteTag(env), asAdmin)
+    script.expectRefusal('invalid', tag('rack', { color }), asAdmin)
+  script.expectRefusal('invalid', tag('rack', { description: 'd'.repeat(4097) }), asAdmin)
+  script.run(updateTag(prod, { name: 'env=live', color: '#00ff00' }), asAdmin)
+  script.expectRefusal('tag-exists', updateTag(prod, { name: 'env=' }), asAdmin)
+  script.expectRefusal('revision-mismatch', updateTag(prod, { color: null }, 1), asAdmin)
+  script.expectRefusal('tag-not-found', updateTag(99, {}), asAdmin)
+  script.run(updateTag(prod, { color: null, description: 'x' }), asAdmin)
+  script.expectRefusal('revision-mismatch', deleteTag(env, 1), asAdmin)
+  script.run(deleteTag(env), asAdmin)
+  script.expectRefusal('tag-not-found', deleteTag(env), asAdmin)
 }
 
 function definitions(script: GoldenScript, asAdmin: Caller): void {
   const options = { fieldType: 'select', fieldOptions: ['lease', 'own', 'Miete'] } as const
-  const asset = script.made(field('asset', options), asAdmin)
-  const serial = script.made(field('serial', { fieldType: 'number' }), asAdmin)
-  const spare = script.made(field('spare', { fieldType: 'boolean', isRequired: true }), asAdmin)
-  script.made(
+  const asset = script.runForId(field('asset', options), asAdmin)
+  const serial = script.runForId(field('serial', { fieldType: 'number' }), asAdmin)
+  const spare = script.runForId(field('spare', { fieldType: 'boolean', isRequired: true }), asAdmin)
+  script.runForId(
     field('since', { entityType: 'subnet', fieldType: 'date', isRequired: true }),
     asAdmin,
   )
-  script.made(field('asset', { entityType: 'subnet' }), asAdmin)
-  script.refused('custom-field-exists', field('asset'), asAdmin)
-  script.refused('custom-field-exists', updateField(serial, { fieldName: 'asset' }), asAdmin)
+  script.runForId(field('asset', { entityType: 'subnet' }), asAdmin)
+  script.expectRefusal('custom-field-exists', field('asset'), asAdmin)
+  script.expectRefusal('custom-field-exists', updateField(serial, { fieldName: 'asset' }), asAdmin)
   for (const wrong of [{ fieldOptions: ['a'] }, { ...options, fieldOptions: null }] as const)
-    script.refused('invalid', field('wrong', wrong), asAdmin)
+    script.expectRefusal('invalid', field('wrong', wrong), asAdmin)
   for (const fieldOptions of [[], ['a', 'b', 'a'], [''], Array(101).fill('a')])
-    script.refused('invalid', field('wrong', { ...options, fieldOptions }), asAdmin)
-  for (const name of ['', 'a\tb', 'n'.repeat(101)]) script.refused('invalid', field(name), asAdmin)
-  script.refused('custom-field-not-found', updateField(99, {}), asAdmin)
-  script.refused('revision-mismatch', updateField(serial, { isRequired: true }, 1), asAdmin)
-  script.does(updateField(serial, { fieldType: 'select', fieldOptions: ['1', '2'] }), asAdmin)
-  script.does(updateField(serial, { fieldType: 'number', fieldName: 'Seriennummer' }), asAdmin)
-  script.does(updateField(asset, { fieldOptions: ['lease', 'own'] }), asAdmin)
-  script.refused('revision-mismatch', deleteField(spare, 1), asAdmin)
-  script.does(deleteField(spare), asAdmin)
-  script.refused('custom-field-not-found', deleteField(spare), asAdmin)
+    script.expectRefusal('invalid', field('wrong', { ...options, fieldOptions }), asAdmin)
+  for (const name of ['', 'a\tb', 'n'.repeat(101)])
+    script.expectRefusal('invalid', field(name), asAdmin)
+  script.expectRefusal('custom-field-not-found', updateField(99, {}), asAdmin)
+  script.expectRefusal('revision-mismatch', updateField(serial, { isRequired: true }, 1), asAdmin)
+  script.run(updateField(serial, { fieldType: 'select', fieldOptions: ['1', '2'] }), asAdmin)
+  script.run(updateField(serial, { fieldType: 'number', fieldName: 'Seriennummer' }), asAdmin)
+  script.run(updateField(asset, { fieldOptions: ['lease', 'own'] }), asAdmin)
+  script.expectRefusal('revision-mismatch', deleteField(spare, 1), asAdmin)
+  script.run(deleteField(spare), asAdmin)
+  script.expectRefusal('custom-field-not-found', deleteField(spare), asAdmin)
 }
 
 function mailSettings(script: GoldenScript, asAdmin: Caller): void {
@@ -118,14 +119,14 @@ function mailSettings(script: GoldenScript, asAdmin: Caller): void {
     { alertEmail: '' },
     { backupRetentionDays: 3651 },
   ]
-  for (const set of wrong) script.refused('invalid', settings(set), asAdmin)
-  script.does(settings({ smtpPassword: 'clear', smtpUser: 'ipam', smtpPort: 25 }), asAdmin)
-  script.does(settings({ smtpPassword: sealed(SEALED_LENGTH) }), asAdmin)
-  script.refused('revision-mismatch', settings({ smtpPort: null }, 1), asAdmin)
-  script.does(settings({ smtpPort: null, smtpPassword: null, smtpHost: '2001:db8::25' }), asAdmin)
-  script.does(settings({ smtpHost: 'mail.example.net', backupRetentionDays: 7 }), asAdmin)
+  for (const set of wrong) script.expectRefusal('invalid', settings(set), asAdmin)
+  script.run(settings({ smtpPassword: 'clear', smtpUser: 'ipam', smtpPort: 25 }), asAdmin)
+  script.run(settings({ smtpPassword: sealed(SEALED_LENGTH) }), asAdmin)
+  script.expectRefusal('revision-mismatch', settings({ smtpPort: null }, 1), asAdmin)
+  script.run(settings({ smtpPort: null, smtpPassword: null, smtpHost: '2001:db8::25' }), asAdmin)
+  script.run(settings({ smtpHost: 'mail.example.net', backupRetentionDays: 7 }), asAdmin)
   const password = `sealed.1.${'n'.repeat(16)}.${'c'.repeat(40)}`
-  script.does(settings({ smtpPassword: password, smtpFrom: 'ipam@example.net' }), asAdmin)
+  script.run(settings({ smtpPassword: password, smtpFrom: 'ipam@example.net' }), asAdmin)
 }
 
 function sealed(length: number): string {

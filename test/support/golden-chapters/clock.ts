@@ -5,76 +5,76 @@ import { share, TOKEN } from '../../ledger/personal.js'
 import { region } from '../../ledger/regions-world.js'
 import { allocate, expire, HOUR_MS, network, release, renew } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
-import type { Cast } from './identities.js'
+import type { ScriptUsers } from './identities.js'
 
 const DAY_MS = 24 * HOUR_MS
 const YEAR_MS = 365 * DAY_MS
 const moveExpiries = (rowsMax = 250): Command => ({ type: 'clock.move', rowsMax })
 const settle = (keep: boolean): Command => ({ type: 'clock.settle', keep })
 
-export function clock(script: GoldenScript, { manager, reader }: Cast): void {
+export function clock(script: GoldenScript, { manager, reader }: ScriptUsers): void {
   let corrections = 0
   const setClock = (how: 'clocks' | 'standstill', byMs: number): Command => {
     return { type: 'clock.set', how, byMs, corrections: corrections++ }
   }
-  const id = script.made(network('10.50.0.0/24', { holdHours: 2 }))
-  const lease = (ttlMs: number | null) => script.made(allocate(id, { count: 1 }, { ttlMs }))
+  const id = script.runForId(network('10.50.0.0/24', { holdHours: 2 }))
+  const lease = (ttlMs: number | null) => script.runForId(allocate(id, { count: 1 }, { ttlMs }))
   const leases = [3 * HOUR_MS, 5 * HOUR_MS, 400 * DAY_MS, null, DAY_MS, DAY_MS].map(lease)
   const [short, edited, long, permanent, renewed, released] = leases as [
     ...[number, number, number],
     ...[number, number, number],
   ]
   const mona = script.signedIn(manager, 'update')
-  const regionId = script.made(region('10.54.0.0/24', { name: 'Madrid' }), mona)
-  script.does(createShare(regionId, '1'), mona)
-  script.does({ type: 'user.update', id: reader, ifRevision: null, set: { theme: 'dark' } })
-  script.does(failedLogin(reader))
+  const regionId = script.runForId(region('10.54.0.0/24', { name: 'Madrid' }), mona)
+  script.run(createShare(regionId, '1'), mona)
+  script.run({ type: 'user.update', id: reader, ifRevision: null, set: { theme: 'dark' } })
+  script.run(failedLogin(reader))
 
   // Ten years forward, then back. Expiry times set in between are relative to the clock of that moment.
-  script.does(setClock('clocks', 10 * YEAR_MS))
-  script.refused('invalid', { type: 'clock.set', how: 'clocks', byMs: 1, corrections: 0 })
-  script.refused('invalid', { type: 'clock.set', how: 'clocks', byMs: 1, corrections })
-  script.does(expire())
-  script.does(moveExpiries(2))
-  script.does(renew(renewed, 2 * DAY_MS))
-  script.does(release(released))
+  script.run(setClock('clocks', 10 * YEAR_MS))
+  script.expectRefusal('invalid', { type: 'clock.set', how: 'clocks', byMs: 1, corrections: 0 })
+  script.expectRefusal('invalid', { type: 'clock.set', how: 'clocks', byMs: 1, corrections })
+  script.run(expire())
+  script.run(moveExpiries(2))
+  script.run(renew(renewed, 2 * DAY_MS))
+  script.run(release(released))
   const hostname = { hostname: 'edited' }
-  script.does({ type: 'allocation.update', id: edited, ifRevision: null, set: hostname })
-  for (const rowsMax of [0, 1001, 1.5]) script.refused('invalid', moveExpiries(rowsMax))
-  script.does(moveExpiries(1))
-  script.does(moveExpiries())
-  script.does(moveExpiries())
-  script.does(createShare(regionId, '2'), mona)
+  script.run({ type: 'allocation.update', id: edited, ifRevision: null, set: hostname })
+  for (const rowsMax of [0, 1001, 1.5]) script.expectRefusal('invalid', moveExpiries(rowsMax))
+  script.run(moveExpiries(1))
+  script.run(moveExpiries())
+  script.run(moveExpiries())
+  script.run(createShare(regionId, '2'), mona)
   lease(HOUR_MS)
   script.restart()
-  script.does(setClock('clocks', -10 * YEAR_MS))
-  script.does(moveExpiries())
+  script.run(setClock('clocks', -10 * YEAR_MS))
+  script.run(moveExpiries())
   for (const byMs of [0.5, -100 * YEAR_MS, 8000 * YEAR_MS]) {
-    script.refused('invalid', { type: 'clock.set', how: 'clocks', byMs, corrections })
+    script.expectRefusal('invalid', { type: 'clock.set', how: 'clocks', byMs, corrections })
   }
 
   // All nodes were off, and for a while after the restart their clocks ran ahead.
   script.wait(10 * DAY_MS)
-  script.does(setClock('standstill', 10 * DAY_MS))
-  script.does(expire())
+  script.run(setClock('standstill', 10 * DAY_MS))
+  script.run(expire())
   lease(5 * HOUR_MS)
-  script.does(renew(long, 400 * DAY_MS))
-  script.does(setClock('clocks', -4 * DAY_MS))
-  script.does(moveExpiries())
-  script.does(settle(true))
-  script.does(moveExpiries())
-  script.does(settle(true))
+  script.run(renew(long, 400 * DAY_MS))
+  script.run(setClock('clocks', -4 * DAY_MS))
+  script.run(moveExpiries())
+  script.run(settle(true))
+  script.run(moveExpiries())
+  script.run(settle(true))
   script.restart()
   script.wait(2 * DAY_MS)
-  script.does(setClock('standstill', 2 * DAY_MS))
-  script.does(release(permanent))
-  script.does(setClock('clocks', -3 * DAY_MS))
-  script.does(moveExpiries())
+  script.run(setClock('standstill', 2 * DAY_MS))
+  script.run(release(permanent))
+  script.run(setClock('clocks', -3 * DAY_MS))
+  script.run(moveExpiries())
   script.wait(2 * DAY_MS)
-  script.does(setClock('standstill', 2 * DAY_MS))
-  script.does(settle(false))
-  script.does(expire())
-  script.refused('allocation-ended', renew(short, HOUR_MS))
+  script.run(setClock('standstill', 2 * DAY_MS))
+  script.run(settle(false))
+  script.run(expire())
+  script.expectRefusal('allocation-ended', renew(short, HOUR_MS))
 }
 
 function createShare(resourceId: number, n: string): Command {

@@ -25,81 +25,81 @@ function titledTags(script: GoldenScript): void {
     ...anyRevision,
     set,
   })
-  const acme = script.made(
+  const acme = script.runForId(
     tag('tenant=acme', 'Acme', { tags: ['blue'], customFields: { floor: 2 } }),
   )
-  const plain = script.made(tag('blue', null))
-  const id = script.made(network('10.61.0.0/24', { tags: ['tenant=acme', 'blue'] }))
-  const claim = script.made(allocate(id, { count: 1 }, { tags: ['tenant=acme'] }))
-  script.does(change(acme, { title: 'Acme Ltd', customFields: { floor: null, size: 9 } }))
-  script.does(change(acme, { title: 'Acme Ltd' }))
-  script.refused('tag-in-use', change(acme, { name: 'tenant=other' }))
-  script.refused('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
-  script.refused('invalid', change(acme, { title: '' }))
-  script.refused('invalid', change(acme, { tags: ['a=1', 'a=2'] }))
-  script.does(change(plain, { name: 'azure' }))
+  const plain = script.runForId(tag('blue', null))
+  const id = script.runForId(network('10.61.0.0/24', { tags: ['tenant=acme', 'blue'] }))
+  const claim = script.runForId(allocate(id, { count: 1 }, { tags: ['tenant=acme'] }))
+  script.run(change(acme, { title: 'Acme Ltd', customFields: { floor: null, size: 9 } }))
+  script.run(change(acme, { title: 'Acme Ltd' }))
+  script.expectRefusal('tag-in-use', change(acme, { name: 'tenant=other' }))
+  script.expectRefusal('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
+  script.expectRefusal('invalid', change(acme, { title: '' }))
+  script.expectRefusal('invalid', change(acme, { tags: ['a=1', 'a=2'] }))
+  script.run(change(plain, { name: 'azure' }))
   // A transaction that is refused halfway leaves the tags as they were.
   const untagged = { type: 'network.update', id, ...anyRevision, set: { tags: [] } } as const
   const steps = [untagged, { ...release(claim), hold: false }, release(claim)] as const
-  script.refused('step-refused', { type: 'transaction', steps })
-  script.refused('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
-  script.does(untagged)
-  script.refused('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
-  script.does(release(claim))
-  script.does(change(acme, { name: 'tenant=other' }))
-  script.does({ type: 'tag.delete', id: acme, ...anyRevision })
+  script.expectRefusal('step-refused', { type: 'transaction', steps })
+  script.expectRefusal('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
+  script.run(untagged)
+  script.expectRefusal('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
+  script.run(release(claim))
+  script.run(change(acme, { name: 'tenant=other' }))
+  script.run({ type: 'tag.delete', id: acme, ...anyRevision })
 }
 
 function detailedFields(script: GoldenScript): void {
   const field = { entityType: 'ip', fieldName: 'floor', fieldType: 'number' } as const
   const attributes = { isRequired: false, fieldOptions: null, details: { title: 'Floor' } }
-  const id = script.made({ type: 'custom-field.create', ...field, ...attributes })
-  script.does({
+  const id = script.runForId({ type: 'custom-field.create', ...field, ...attributes })
+  script.run({
     type: 'custom-field.update',
     id,
     ...anyRevision,
     set: { title: 'Storey', isRequired: true },
   })
-  script.does({ type: 'custom-field.delete', id, ...anyRevision })
+  script.run({ type: 'custom-field.delete', id, ...anyRevision })
 }
 
 function detailedNumbers(script: GoldenScript): void {
   const range = { rangeStart: 1, rangeEnd: 4094 }
   const vlans = { kind: 'vlan', format: null, administrator: null, ...range } as const
   const attributes = { title: 'Campus', tags: ['site=hq'] }
-  script.does(numberPool('campus', { ...vlans, details: attributes }))
+  script.run(numberPool('campus', { ...vlans, details: attributes }))
   const edit = { customFields: { scope: 'hq' } }
-  script.does({ type: 'number-pool.update', name: 'campus', ...anyRevision, set: edit })
-  script.does({ ...number('campus', '30'), name: 'web', details: { tags: ['role=servers'] } })
-  script.does({ ...number('campus'), details: { customFields: { floor: 2 } } })
+  script.run({ type: 'number-pool.update', name: 'campus', ...anyRevision, set: edit })
+  script.run({ ...number('campus', '30'), name: 'web', details: { tags: ['role=servers'] } })
+  script.run({ ...number('campus'), details: { customFields: { floor: 2 } } })
   const change = (value: string, set: object): Command => {
     return { type: 'number.update', pool: 'campus', value, ...anyRevision, set }
   }
-  script.does(change('30', { name: 'www', owner: 'ada', description: 'Büro' }))
-  script.does(change('30', { name: 'www' }))
-  script.does(change('30', { tags: [], name: null }))
-  script.refused('number-not-found', change('31', { name: 'www' }))
-  script.refused('invalid', change('30', { name: '' }))
-  script.refused('revision-mismatch', { ...change('30', {}), ifRevision: 1 } as Command)
-  script.does({ type: 'number.release', pool: 'campus', value: '1', ...anyRevision })
+  script.run(change('30', { name: 'www', owner: 'ada', description: 'Büro' }))
+  script.run(change('30', { name: 'www' }))
+  script.run(change('30', { tags: [], name: null }))
+  script.expectRefusal('number-not-found', change('31', { name: 'www' }))
+  script.expectRefusal('invalid', change('30', { name: '' }))
+  script.expectRefusal('revision-mismatch', { ...change('30', {}), ifRevision: 1 } as Command)
+  script.run({ type: 'number.release', pool: 'campus', value: '1', ...anyRevision })
 }
 
 function detailedVrfs(script: GoldenScript): void {
   const attributes = { tags: ['tenant=acme'], customFields: { rd: '65000:1' } }
-  const result = script.does({
+  const result = script.run({
     type: 'vrf.create',
     name: 'cells',
     description: null,
     details: attributes,
   })
   const id = result.type === 'vrf' ? result.vrf.id : 0
-  script.does({
+  script.run({
     type: 'vrf.update',
     id,
     ...anyRevision,
     set: { customFields: { rd: null }, tags: [] },
   })
-  script.does({ type: 'vrf.delete', id, ...anyRevision })
+  script.run({ type: 'vrf.delete', id, ...anyRevision })
 }
 
 /** Creates a network and sets its subnet fields in one transaction. */
@@ -115,9 +115,9 @@ function subnetInOneTransaction(script: GoldenScript): void {
       ...anyRevision,
       set: { gateway, vlanId: 30 },
     }) as const
-  script.refused('step-refused', {
+  script.expectRefusal('step-refused', {
     type: 'transaction',
     steps: [createNetwork, subnet('10.9.0.1')],
   })
-  script.does({ type: 'transaction', steps: [createNetwork, subnet('10.62.0.1')] })
+  script.run({ type: 'transaction', steps: [createNetwork, subnet('10.62.0.1')] })
 }

@@ -4,7 +4,11 @@ import { expire, HOUR_MS } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 
 /** Ids of the users that later chapters act as. */
-export type Cast = { readonly admin: number; readonly manager: number; readonly reader: number }
+export type ScriptUsers = {
+  readonly admin: number
+  readonly manager: number
+  readonly reader: number
+}
 
 type CreateUser = Extract<Command, { type: 'user.create' }>
 type CreateToken = Extract<Command, { type: 'api-token.create' }>
@@ -52,7 +56,7 @@ function tidy(rowsMax: number, failuresBeforeMs = 0): Command {
   return { type: 'identity.tidy', failuresBeforeMs, rowsMax }
 }
 
-export function identities(script: GoldenScript): Cast {
+export function identities(script: GoldenScript): ScriptUsers {
   const cast = users(script)
   logins(script, cast)
   lockouts(script, cast)
@@ -62,92 +66,92 @@ export function identities(script: GoldenScript): Cast {
   return cast
 }
 
-function users(script: GoldenScript): Cast {
+function users(script: GoldenScript): ScriptUsers {
   const bootstrap = { email: 'root@example.net', passwordHash: HASH }
-  script.refused('user-not-found', updateUser(1, { theme: 'dark' }))
-  const admin = script.made({ type: 'user.bootstrap', username: 'root', ...bootstrap })
-  script.does({ type: 'user.bootstrap', username: 'other', ...bootstrap })
+  script.expectRefusal('user-not-found', updateUser(1, { theme: 'dark' }))
+  const admin = script.runForId({ type: 'user.bootstrap', username: 'root', ...bootstrap })
+  script.run({ type: 'user.bootstrap', username: 'other', ...bootstrap })
   const asAdmin = script.signedIn(admin, 'admin')
-  const manager = script.made(user('mona', { role: 'manager' }), asAdmin)
-  const reader = script.made(user('Ülkü.K', { theme: 'dark' }), asAdmin)
-  script.refused('user-exists', user('MONA'), asAdmin)
+  const manager = script.runForId(user('mona', { role: 'manager' }), asAdmin)
+  const reader = script.runForId(user('Ülkü.K', { theme: 'dark' }), asAdmin)
+  script.expectRefusal('user-exists', user('MONA'), asAdmin)
   for (const name of ['', '-mona', 'System', 'mona lisa', 'm'.repeat(65)])
-    script.refused('invalid', user(name), asAdmin)
+    script.expectRefusal('invalid', user(name), asAdmin)
   for (const email of ['', 'nobody', 'a b@example.net', '@example.net'])
-    script.refused('invalid', user('nina', { email }), asAdmin)
-  script.refused('invalid', updateUser(manager, { email: 'nobody' }), asAdmin)
-  script.refused('revision-mismatch', updateUser(manager, { theme: 'dark' }, 1), asAdmin)
-  script.does(updateUser(manager, { email: 'mona@example.org', theme: 'dark' }), asAdmin)
+    script.expectRefusal('invalid', user('nina', { email }), asAdmin)
+  script.expectRefusal('invalid', updateUser(manager, { email: 'nobody' }), asAdmin)
+  script.expectRefusal('revision-mismatch', updateUser(manager, { theme: 'dark' }, 1), asAdmin)
+  script.run(updateUser(manager, { email: 'mona@example.org', theme: 'dark' }), asAdmin)
   for (const set of [{ isActive: false }, { role: 'manager' }] as const)
-    script.refused('last-admin', updateUser(admin, set), asAdmin)
-  script.refused('last-admin', deleteUser(admin), asAdmin)
+    script.expectRefusal('last-admin', updateUser(admin, set), asAdmin)
+  script.expectRefusal('last-admin', deleteUser(admin), asAdmin)
   return { admin, manager, reader }
 }
 
 /** The effects of a successful login, and that a reused username is a different user. */
-function logins(script: GoldenScript, { admin, manager }: Cast): void {
+function logins(script: GoldenScript, { admin, manager }: ScriptUsers): void {
   const asAdmin = script.signedIn(admin, 'admin')
-  script.does(login(manager))
-  script.does(login(manager, `${HASH} renewed`))
-  script.refused('user-not-found', login(99))
-  const leaving = script.made(user('leo', { role: 'admin' }), asAdmin)
+  script.run(login(manager))
+  script.run(login(manager, `${HASH} renewed`))
+  script.expectRefusal('user-not-found', login(99))
+  const leaving = script.runForId(user('leo', { role: 'admin' }), asAdmin)
   const asLeo = script.signedIn(leaving, 'admin')
-  const leosToken = script.made(token(leaving), asLeo)
-  script.does(updateUser(leaving, { isActive: false }), asAdmin)
-  script.refused('not-signed-in', login(leaving))
-  script.refused('not-signed-in', user('nina'), asLeo)
-  script.does(updateUser(leaving, { isActive: true }), asAdmin)
-  script.refused('not-signed-in', user('nina'), asLeo)
-  script.refused('revision-mismatch', deleteUser(leaving, 3), asAdmin)
-  script.does(deleteUser(leaving), asAdmin)
-  script.refused('api-token-not-found', { type: 'api-token.revoke', id: leosToken }, asAdmin)
-  script.refused('user-not-found', deleteUser(leaving), asAdmin)
-  const again = script.made(user('leo'), asAdmin)
-  script.does(deleteUser(again), asAdmin)
+  const leosToken = script.runForId(token(leaving), asLeo)
+  script.run(updateUser(leaving, { isActive: false }), asAdmin)
+  script.expectRefusal('not-signed-in', login(leaving))
+  script.expectRefusal('not-signed-in', user('nina'), asLeo)
+  script.run(updateUser(leaving, { isActive: true }), asAdmin)
+  script.expectRefusal('not-signed-in', user('nina'), asLeo)
+  script.expectRefusal('revision-mismatch', deleteUser(leaving, 3), asAdmin)
+  script.run(deleteUser(leaving), asAdmin)
+  script.expectRefusal('api-token-not-found', { type: 'api-token.revoke', id: leosToken }, asAdmin)
+  script.expectRefusal('user-not-found', deleteUser(leaving), asAdmin)
+  const again = script.runForId(user('leo'), asAdmin)
+  script.run(deleteUser(again), asAdmin)
 }
 
-function lockouts(script: GoldenScript, { admin, reader }: Cast): void {
-  for (let times = 0; times < 4; times++) script.does(failure(reader))
-  script.does(failure(null))
+function lockouts(script: GoldenScript, { admin, reader }: ScriptUsers): void {
+  for (let times = 0; times < 4; times++) script.run(failure(reader))
+  script.run(failure(null))
   script.wait(2 * MINUTE_MS)
   // The window for counting failures has passed, but the account is still locked.
-  script.does(failure(reader))
+  script.run(failure(reader))
   script.wait(14 * MINUTE_MS)
-  script.does(failure(reader))
-  script.does(failure(reader))
-  script.does(login(reader))
-  for (let times = 0; times < 3; times++) script.does(failure(reader))
-  script.does(updateUser(reader, { isActive: true }), script.signedIn(admin, 'admin'))
+  script.run(failure(reader))
+  script.run(failure(reader))
+  script.run(login(reader))
+  for (let times = 0; times < 3; times++) script.run(failure(reader))
+  script.run(updateUser(reader, { isActive: true }), script.signedIn(admin, 'admin'))
 }
 
-function apiTokens(script: GoldenScript, { admin, manager, reader }: Cast): void {
-  script.refused('user-not-found', token(99))
+function apiTokens(script: GoldenScript, { admin, manager, reader }: ScriptUsers): void {
+  script.expectRefusal('user-not-found', token(99))
   for (const ttlMs of [0, -1, 1.5, 400_000_000_000_000])
-    script.refused('invalid', token(manager, { ttlMs }))
-  script.refused('invalid', token(manager, { addresses: ['10.0.0.0/8', '10.0.0.300/8'] }))
-  script.refused('invalid', token(manager, { addresses: Array(33).fill('10.0.0.0/8') }))
+    script.expectRefusal('invalid', token(manager, { ttlMs }))
+  script.expectRefusal('invalid', token(manager, { addresses: ['10.0.0.0/8', '10.0.0.300/8'] }))
+  script.expectRefusal('invalid', token(manager, { addresses: Array(33).fill('10.0.0.0/8') }))
   const facts = { description: 'Büro “3”', addresses: ['10.0.0.0/8', '2001:db8::/32'] }
-  const kept = script.made(token(manager, { ...facts, hash: 'h1' }))
-  const short = script.made(token(manager, { ttlMs: MINUTE_MS, hash: 'h2' }))
+  const kept = script.runForId(token(manager, { ...facts, hash: 'h1' }))
+  const short = script.runForId(token(manager, { ttlMs: MINUTE_MS, hash: 'h2' }))
   const withApiToken = (
     apiTokenId: number,
     userId = manager,
     permission: 'allocate' | 'admin' = 'allocate',
   ) => ({ principal: { kind: 'api', apiTokenId, userId, permission } }) as const
-  script.does(expire(), withApiToken(kept))
-  script.does(expire(), withApiToken(short))
-  script.refused('not-permitted', expire(), withApiToken(kept, manager, 'admin'))
-  script.refused('not-signed-in', expire(), withApiToken(kept, reader))
-  script.refused('not-signed-in', expire(), withApiToken(99))
+  script.run(expire(), withApiToken(kept))
+  script.run(expire(), withApiToken(short))
+  script.expectRefusal('not-permitted', expire(), withApiToken(kept, manager, 'admin'))
+  script.expectRefusal('not-signed-in', expire(), withApiToken(kept, reader))
+  script.expectRefusal('not-signed-in', expire(), withApiToken(99))
   script.wait(MINUTE_MS)
-  script.refused('not-signed-in', expire(), withApiToken(short))
+  script.expectRefusal('not-signed-in', expire(), withApiToken(short))
   const asAdmin = script.signedIn(admin, 'admin')
-  script.does({ type: 'api-token.revoke', id: kept }, asAdmin)
-  script.refused('api-token-not-found', { type: 'api-token.revoke', id: kept }, asAdmin)
-  script.refused('not-signed-in', expire(), withApiToken(kept))
+  script.run({ type: 'api-token.revoke', id: kept }, asAdmin)
+  script.expectRefusal('api-token-not-found', { type: 'api-token.revoke', id: kept }, asAdmin)
+  script.expectRefusal('not-signed-in', expire(), withApiToken(kept))
 }
 
-function accessTokens(script: GoldenScript, { admin, manager, reader }: Cast): void {
+function accessTokens(script: GoldenScript, { admin, manager, reader }: ScriptUsers): void {
   const first = script.signedIn(manager, 'allocate', 'first')
   const second = script.signedIn(manager, 'update', 'second')
   const logout: Command = {
@@ -155,40 +159,40 @@ function accessTokens(script: GoldenScript, { admin, manager, reader }: Cast): v
     tokenId: 'first',
     expiresMs: script.timeMs + 10 * MINUTE_MS,
   }
-  script.does(logout, first)
-  script.refused('not-signed-in', expire(), first)
-  script.does(logout)
-  script.does({ ...logout, tokenId: 'over', expiresMs: script.timeMs })
-  script.does({ ...logout, tokenId: 'third', expiresMs: script.timeMs + MINUTE_MS })
-  script.does(expire(), second)
-  script.refused('not-permitted', expire(), script.signedIn(reader, 'allocate'))
+  script.run(logout, first)
+  script.expectRefusal('not-signed-in', expire(), first)
+  script.run(logout)
+  script.run({ ...logout, tokenId: 'over', expiresMs: script.timeMs })
+  script.run({ ...logout, tokenId: 'third', expiresMs: script.timeMs + MINUTE_MS })
+  script.run(expire(), second)
+  script.expectRefusal('not-permitted', expire(), script.signedIn(reader, 'allocate'))
   const keyed = { idempotency: { scopeHash: 'password', requestHash: 'r1' } }
   const password = updateUser(manager, { passwordHash: `${HASH} new` })
   const asAdmin = script.signedIn(admin, 'admin')
-  script.does(password, { ...asAdmin, ...keyed })
-  script.refused('not-signed-in', expire(), second)
-  script.does(password, { ...asAdmin, ...keyed })
-  script.refused('idempotency-key-reused', password, {
+  script.run(password, { ...asAdmin, ...keyed })
+  script.expectRefusal('not-signed-in', expire(), second)
+  script.run(password, { ...asAdmin, ...keyed })
+  script.expectRefusal('idempotency-key-reused', password, {
     ...asAdmin,
     idempotency: { scopeHash: 'password', requestHash: 'r2' },
   })
   // A stored idempotent response is not replayed to a caller who is no longer signed in.
-  script.refused('not-signed-in', password, { ...second, ...keyed })
+  script.expectRefusal('not-signed-in', password, { ...second, ...keyed })
 }
 
 function signingKeys(script: GoldenScript): void {
-  script.does(rotate('k1', 'secret', true))
-  script.does(rotate('k0', 'secret', true))
-  script.does(rotate('k1'))
-  script.does(rotate('k2', `sealed.1.${'n'.repeat(16)}.${'c'.repeat(64)}`))
-  for (let key = 3; key <= SIGNING_KEYS_MAX; key++) script.does(rotate(`k${key}`))
+  script.run(rotate('k1', 'secret', true))
+  script.run(rotate('k0', 'secret', true))
+  script.run(rotate('k1'))
+  script.run(rotate('k2', `sealed.1.${'n'.repeat(16)}.${'c'.repeat(64)}`))
+  for (let key = 3; key <= SIGNING_KEYS_MAX; key++) script.run(rotate(`k${key}`))
   const refused: Refusal['code'] = 'invalid'
-  script.refused(refused, rotate('k17'))
-  for (const rowsMax of [0, 251, 0.5]) script.refused(refused, tidy(rowsMax))
-  script.does(tidy(100))
+  script.expectRefusal(refused, rotate('k17'))
+  for (const rowsMax of [0, 251, 0.5]) script.expectRefusal(refused, tidy(rowsMax))
+  script.run(tidy(100))
   script.wait(2 * HOUR_MS)
-  script.does(tidy(1, script.timeMs))
-  script.does(tidy(250, script.timeMs))
-  script.does(tidy(250, script.timeMs))
-  script.does(rotate('k17'))
+  script.run(tidy(1, script.timeMs))
+  script.run(tidy(250, script.timeMs))
+  script.run(tidy(250, script.timeMs))
+  script.run(rotate('k17'))
 }

@@ -4,9 +4,9 @@ import { type Command, type ImportCommand, PART_STEPS_MAX } from '../../../src/l
 import { subnet } from '../../ledger/office.js'
 import { allocate, network, number, numberPool, release } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
-import type { Cast } from './identities.js'
+import type { ScriptUsers } from './identities.js'
 
-export function imports(script: GoldenScript, { admin }: Cast): void {
+export function imports(script: GoldenScript, { admin }: ScriptUsers): void {
   const uid = '5f0c1a2b3c4d'
   const host = (at: number): ImportCommand => ({
     ...{
@@ -23,25 +23,25 @@ export function imports(script: GoldenScript, { admin }: Cast): void {
   const asAdmin = script.signedIn(admin, 'update')
   const header = { uid, name: 'plan.csv', about: '{}', partCount: 2, stepCount: hosts.length + 2 }
   const first = { rows: 'a', steps: steps([createSubnet, ...hosts], 0) }
-  script.does({ type: 'import.create', ...header, ...first }, asAdmin)
-  script.refused('import-state', { type: 'import.apply', uid }, asAdmin)
-  script.does(
+  script.run({ type: 'import.create', ...header, ...first }, asAdmin)
+  script.expectRefusal('import-state', { type: 'import.apply', uid }, asAdmin)
+  script.run(
     { type: 'import.fill', uid, part: 1, rows: 'b', steps: steps([host(0)], 900) },
     asAdmin,
   )
-  script.refused('import-not-found', { type: 'import.apply', uid })
-  script.does({ type: 'import.apply', uid }, asAdmin)
+  script.expectRefusal('import-not-found', { type: 'import.apply', uid })
+  script.run({ type: 'import.apply', uid }, asAdmin)
   const advance = (part: number, step: number) =>
-    script.does({ type: 'import.advance', uid, part, step })
+    script.run({ type: 'import.advance', uid, part, step })
   advance(0, 0)
   script.restart()
   advance(0, 0)
   advance(0, PART_STEPS_MAX)
   advance(1, 0)
-  script.does({ type: 'import.undo', uid }, script.signedIn(admin, 'update'))
+  script.run({ type: 'import.undo', uid }, script.signedIn(admin, 'update'))
   advance(2, 0)
   advance(1, 0)
-  script.does({ type: 'import.delete', uid }, script.signedIn(admin, 'update'))
+  script.run({ type: 'import.delete', uid }, script.signedIn(admin, 'update'))
 }
 
 /** Command version 8: a pool with a block, somebody's reserved CIDR, and a link-local gateway. */
@@ -56,29 +56,32 @@ export function importedPrefixes(script: GoldenScript): void {
   ]
   const steps = JSON.stringify(commands.map((command, row) => ({ row, command })))
   const header = { uid, name: null, about: '{}', partCount: 1, stepCount: commands.length }
-  script.does({ type: 'import.create', ...header, rows: '', steps })
-  script.does({ type: 'import.apply', uid })
-  script.does({ type: 'import.advance', uid, part: 0, step: 0 })
+  script.run({ type: 'import.create', ...header, rows: '', steps })
+  script.run({ type: 'import.apply', uid })
+  script.run({ type: 'import.advance', uid, part: 0, step: 0 })
   script.restart()
 }
 
 export function networkForms(script: GoldenScript): void {
   const anyRevision = { ifRevision: null }
-  const id = script.made(subnet('10.58.0.0/24', { gateway: '10.58.0.1', vlanId: 30 }))
-  const neighbor = script.made(network('10.58.1.0/24'))
-  script.does(allocate(id, { ip: '10.58.0.200' }))
-  const inside = script.made(allocate(id, { first: '10.58.0.120', last: '10.58.0.130' }))
+  const id = script.runForId(subnet('10.58.0.0/24', { gateway: '10.58.0.1', vlanId: 30 }))
+  const neighbor = script.runForId(network('10.58.1.0/24'))
+  script.run(allocate(id, { ip: '10.58.0.200' }))
+  const inside = script.runForId(allocate(id, { first: '10.58.0.120', last: '10.58.0.130' }))
   const reshape = (command: object) => ({ ...anyRevision, ...command }) as Command
-  script.refused('left-outside', reshape({ type: 'network.split', id, prefixLength: 25 }))
-  script.does(release(inside))
-  script.does(reshape({ type: 'network.split', id, prefixLength: 25 }))
-  const other = script.made(allocate(neighbor, { ip: '10.58.1.9' }))
-  script.does(reshape({ type: 'network.merge', id, others: [neighbor] }))
-  script.refused('left-outside', reshape({ type: 'network.resize', id, cidr: '10.58.0.0/24' }))
-  script.does(release(other))
-  script.does(reshape({ type: 'network.resize', id, cidr: '10.58.0.0/24' }))
-  script.does({ type: 'vrf.create', name: 'moved', description: null })
-  script.does(reshape({ type: 'network.move', id, vrf: 'moved' }))
+  script.expectRefusal('left-outside', reshape({ type: 'network.split', id, prefixLength: 25 }))
+  script.run(release(inside))
+  script.run(reshape({ type: 'network.split', id, prefixLength: 25 }))
+  const other = script.runForId(allocate(neighbor, { ip: '10.58.1.9' }))
+  script.run(reshape({ type: 'network.merge', id, others: [neighbor] }))
+  script.expectRefusal(
+    'left-outside',
+    reshape({ type: 'network.resize', id, cidr: '10.58.0.0/24' }),
+  )
+  script.run(release(other))
+  script.run(reshape({ type: 'network.resize', id, cidr: '10.58.0.0/24' }))
+  script.run({ type: 'vrf.create', name: 'moved', description: null })
+  script.run(reshape({ type: 'network.move', id, vrf: 'moved' }))
 }
 
 export function namedNumbers(script: GoldenScript): void {
@@ -89,8 +92,8 @@ export function namedNumbers(script: GoldenScript): void {
     rangeStart: 1,
     rangeEnd: 9,
   } as const
-  script.does(numberPool('named', vlans))
-  script.does({ ...number('named', '3'), name: 'web' })
-  script.does({ type: 'transaction', steps: [{ ...number('named'), name: 'db' }] })
-  script.does({ type: 'number.release', pool: 'named', value: '3', ifRevision: null })
+  script.run(numberPool('named', vlans))
+  script.run({ ...number('named', '3'), name: 'web' })
+  script.run({ type: 'transaction', steps: [{ ...number('named'), name: 'db' }] })
+  script.run({ type: 'number.release', pool: 'named', value: '3', ifRevision: null })
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import type { Test } from 'tap'
 import { freePorts, makeCluster, projectRoot } from '../../support/processes.js'
-import { noBrowser, PASSWORD, World } from '../world.js'
+import { BrowserFixture, noBrowser, PASSWORD } from '../world.js'
 import { type Office, openOffice } from './office.js'
 
 const directory = join(projectRoot(), 'dist', 'pictures')
@@ -142,7 +142,7 @@ try {
   await Promise.all(daemons.map(daemon => daemon.ready()))
   const [first] = daemons
   if (!first) throw new Error('there is no node')
-  const world = await World.before(test, first)
+  const world = await BrowserFixture.attachTo(test, first)
   const office = await openOffice(first.url, PASSWORD, await freePorts(2, PORTS))
   for (const { name: variant, ...options } of variants) {
     const wanted = screenshotsFor(office).filter(({ name }) =>

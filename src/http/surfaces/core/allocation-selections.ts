@@ -26,14 +26,14 @@ export function listExpiringOrConflicting(call: Call, query: Query): Answer {
     return answerByExpiry(
       call,
       query,
-      (untilMs, after, limit) => reads.endingPage(untilMs, after, limit),
-      Allocation.text,
+      (untilMs, after, limit) => reads.expiringLeasePage(untilMs, after, limit),
+      Allocation.toJson,
     )
   if (query.sort !== undefined)
     throw invalid('sort', query.sort, 'it cannot be combined with conflict')
   return answerPage(call, query, {
     page: page => reads.conflictPage(page),
     idOf: ({ id }) => id,
-    render: Allocation.text,
+    render: Allocation.toJson,
   })
 }

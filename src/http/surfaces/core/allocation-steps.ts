@@ -48,13 +48,13 @@ function isBulkStep(step: TransactionStep): step is BulkStep {
 /** Renders the result of a `bulkCommand` as JSON. */
 export function presentBulk(result: Result): string {
   if (result.type === 'bulk')
-    return `{"allocations":[${result.allocations.map(Allocation.text).join(',')}]}`
+    return `{"allocations":[${result.allocations.map(Allocation.toJson).join(',')}]}`
   const { results } = resultOf(result, 'transaction')
   const allocations = results.flatMap(stepResult =>
-    stepResult.type === 'allocation' ? [Allocation.text(stepResult.allocation)] : [],
+    stepResult.type === 'allocation' ? [Allocation.toJson(stepResult.allocation)] : [],
   )
   const reservations = results.flatMap(stepResult =>
-    stepResult.type === 'reservation' ? [Reservation.text(stepResult.reservation)] : [],
+    stepResult.type === 'reservation' ? [Reservation.toJson(stepResult.reservation)] : [],
   )
   const reservationsField =
     reservations.length === 0 ? '' : `,"reservations":[${reservations.join(',')}]`

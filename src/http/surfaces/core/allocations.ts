@@ -1,14 +1,14 @@
 // /api/v1/allocations: allocate, read, update, renew and release.
 import { Type } from '@sinclair/typebox'
 import type { Allocation } from '../../../ledger/index.js'
-import { demand } from '../../access/authorize.js'
+import { requirePermission } from '../../access/authorize.js'
 import { invalid } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { expectAllocation, submit } from '../../commands/submit.js'
 import { endingParameters } from '../../lists/ending-lists.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
-import { notFound, parseId, requireId, spell } from '../../request/ids.js'
+import { formatId, notFound, parseId, requireId } from '../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import {
@@ -43,7 +43,7 @@ const createAllocation = defineRoute({
   handle: async (call, { body }) => {
     const { result, headers } = await submit(call, allocationCommand<never>(body, ''), body)
     const allocation = expectAllocation(result)
-    headers.push('Location', `/api/v1/allocations/${spell.allocation(allocation.id)}`)
+    headers.push('Location', `/api/v1/allocations/${formatId.allocation(allocation.id)}`)
     return allocationAnswer(allocation, 201, headers)
   },
 })
@@ -197,7 +197,7 @@ const listAllocations = defineRoute({
       const matching = covering.filter(
         allocation => query.network_id === undefined || allocation.networkId === networkId,
       )
-      return { status: 200, body: `[${matching.map(views.Allocation.text).join(',')}]` }
+      return { status: 200, body: `[${matching.map(views.Allocation.toJson).join(',')}]` }
     }
     if (query.vrf !== undefined) throw invalid('vrf', query.vrf, 'it can only be used with ip')
     if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }
@@ -207,7 +207,7 @@ const listAllocations = defineRoute({
       page: page => reads.allocationPage(filter, page),
       scan: signal => scans.allocations(filter, signal),
       idOf: allocation => allocation.id,
-      render: views.Allocation.text,
+      render: views.Allocation.toJson,
     })
   },
 })
@@ -232,7 +232,8 @@ const bulk = defineRoute({
     412: { description: 'The revision in the request is out of date.', schema: schemas.ErrorBody },
   },
   handle: async (call, { body }) => {
-    if (body.steps.some(({ update }) => update !== undefined)) await demand(call, 'update')
+    if (body.steps.some(({ update }) => update !== undefined))
+      await requirePermission(call, 'update')
     const { result, headers } = await submit(call, bulkCommand(body, call.app.nowMs()), body)
     return { status: 201, body: presentBulk(result), headers }
   },
@@ -240,7 +241,7 @@ const bulk = defineRoute({
 
 function allocationAnswer(allocation: Allocation, status: number, headers: string[]): Answer {
   headers.push('ETag', `"${allocation.revision}"`)
-  return { status, body: views.Allocation.text(allocation), headers }
+  return { status, body: views.Allocation.toJson(allocation), headers }
 }
 
 export const allocationRoutes: readonly Route[] = [

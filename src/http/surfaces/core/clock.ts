@@ -2,7 +2,7 @@
 // full outage. Also available on a standalone node.
 import { Type } from '@sinclair/typebox'
 import type { LeaderView } from '../../../gateway/index.js'
-import { graceEndMs, NO_TIME } from '../../../ledger/index.js'
+import { graceEndMs, UNCORRECTED_TIME } from '../../../ledger/index.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
@@ -18,7 +18,7 @@ const LEADER_TIMEOUT_MS = 500
  * `waitingMs` is the downtime for which expiries are deferred; `movingMs` is a shift still to be applied to expiry
  * times.
  */
-const clockStateOf = ({ store }: App) => store.reads.cluster()?.time ?? NO_TIME
+const clockStateOf = ({ store }: App) => store.reads.cluster()?.time ?? UNCORRECTED_TIME
 
 export const Clock = view<App, LeaderView | null>('Clock', {
   time: [
@@ -45,7 +45,7 @@ export const Clock = view<App, LeaderView | null>('Clock', {
   ],
   waiting: [
     Type.Integer({ description: 'Leases, holds and reservations awaiting release.' }),
-    app => (clockStateOf(app).waitingMs === 0 ? 0 : app.store.reads.endedCount(app.nowMs())),
+    app => (clockStateOf(app).waitingMs === 0 ? 0 : app.store.reads.expiredCountAt(app.nowMs())),
   ],
   released_at: [
     Type.String({
@@ -111,7 +111,7 @@ const settleClock = defineRoute({
 })
 
 async function clockAnswer(call: Call) {
-  return { status: 200, body: Clock.text(call.app, await tryLeaderView(call)) }
+  return { status: 200, body: Clock.toJson(call.app, await tryLeaderView(call)) }
 }
 
 /** Asks the leader for its view of the cluster. @returns null if there is no leader or it does not respond in time */

@@ -75,12 +75,12 @@ const ClusterStatus = view<Status>('ClusterStatus', {
     Type.Boolean({ description: 'This node was removed; the other fields are what it last knew.' }),
     ({ app }) => app.cluster.removed(),
   ],
-  clock: [Clock.schema, ({ app, leader }) => Clock.show(app, leader)],
+  clock: [Clock.schema, ({ app, leader }) => Clock.toObject(app, leader)],
   cluster_uuid: [
     Type.String({ nullable: true }),
     ({ app }) => app.store.reads.cluster()?.clusterUuid ?? null,
   ],
-  change_head: [LastChange.schema, ({ app }) => LastChange.show(app.store.reads.chainHead())],
+  change_head: [LastChange.schema, ({ app }) => LastChange.toObject(app.store.reads.chainHead())],
 })
 
 /** @throws ApiError 404 */
@@ -108,7 +108,7 @@ const status = defineRoute({
       machinesOf(call, memberIds(app, raft)),
     ])
     const change = await memberChange(call, leader)
-    return { status: 200, body: ClusterStatus.text({ app, raft, leader, machines, change }) }
+    return { status: 200, body: ClusterStatus.toJson({ app, raft, leader, machines, change }) }
   },
 })
 
@@ -129,7 +129,7 @@ const stateHash = defineRoute({
     call.response.once('close', onClose)
     try {
       const result = await call.app.store.scans.stateHash(controller.signal)
-      return { status: 200, body: StateHash.text(result) }
+      return { status: 200, body: StateHash.toJson(result) }
     } catch (error) {
       if (!controller.signal.aborted) throw error
       throw new ApiError(

@@ -29,7 +29,7 @@ const readEffects = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const enabled = call.app.store.reads.cluster()?.effects !== 'off'
-    return { status: 200, body: Effects.text(enabled) }
+    return { status: 200, body: Effects.toJson(enabled) }
   },
 })
 
@@ -48,7 +48,7 @@ const switchEffects = defineRoute({
   handle: async (call, { body }) => {
     const { enabled } = body
     const { headers } = await submit(call, { type: 'effects.switch', on: enabled }, body)
-    return { status: 200, body: Effects.text(enabled), headers }
+    return { status: 200, body: Effects.toJson(enabled), headers }
   },
 })
 

@@ -156,7 +156,7 @@ async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array, voi
   yield bytes
 }
 
-type FormatSupport = { readonly kinds: readonly EntryKind[]; readonly isOfOneVrf?: true }
+type FormatSupport = { readonly kinds: readonly EntryKind[]; readonly isSingleVrf?: true }
 
 /** @throws ApiError 400, 404 */
 function selectionOf(
@@ -166,7 +166,7 @@ function selectionOf(
   format: FormatSupport,
 ): ExportSelection {
   const { reads } = call.app.store
-  const name = query.vrf ?? (format.isOfOneVrf ? DEFAULT_VRF_NAME : undefined)
+  const name = query.vrf ?? (format.isSingleVrf ? DEFAULT_VRF_NAME : undefined)
   const vrf = name === undefined ? null : (reads.vrfNamed(name) ?? notFound('VRF', name))
   const requestedKinds = query.entries?.split(',') as EntryKind[] | undefined
   const unsupported = requestedKinds?.find(kind => !format.kinds.includes(kind))

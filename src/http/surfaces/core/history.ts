@@ -6,8 +6,8 @@ import type { ChangeRow } from '../../../store/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
-import { actions, claimOf, reservedOf } from '../../history/actions.js'
-import { spell, spellNumber } from '../../request/ids.js'
+import { actions, allocatedRangeText, reservedOf } from '../../history/actions.js'
+import { formatId, formatNumberId } from '../../request/ids.js'
 
 const timeFields: ReadonlySet<string> = new Set([
   'created_at',
@@ -58,17 +58,21 @@ export const WatchEvent = view<Change>('WatchEvent', {
 
 export function auditEntry(change: Change): string | null {
   if (actions[change.action].event === undefined) return null
-  return JSON.stringify(AuditEntry.show(change, subjectOf(change)))
+  return JSON.stringify(AuditEntry.toObject(change, subjectOf(change)))
 }
 
 /** The human-readable subject of a change, for clients that build a translated version of `details`. */
 function subjectOf({ entity, entityId, before, after }: Change) {
   const image = after ?? before ?? {}
   const noSubject = { subject: null, hostname: null, network_id: null }
-  const networkId = typeof image.network_id === 'number' ? spell.network(image.network_id) : null
+  const networkId = typeof image.network_id === 'number' ? formatId.network(image.network_id) : null
   switch (entity) {
     case 'allocation':
-      return { subject: claimOf(image), hostname: image.hostname ?? null, network_id: networkId }
+      return {
+        subject: allocatedRangeText(image),
+        hostname: image.hostname ?? null,
+        network_id: networkId,
+      }
     case 'reservation':
       return { ...noSubject, subject: reservedOf(image), network_id: networkId }
     case 'network': {
@@ -76,7 +80,7 @@ function subjectOf({ entity, entityId, before, after }: Change) {
       return {
         ...noSubject,
         subject: image.cidr,
-        network_id: stillExists ? spell.network(entityId) : null,
+        network_id: stillExists ? formatId.network(entityId) : null,
       }
     }
     case 'number':
@@ -93,7 +97,7 @@ function subjectOf({ entity, entityId, before, after }: Change) {
 export function watchEvent(change: ChangeRow): { action: string; json: string } | null {
   const { event } = actions[change.action]
   if (event === undefined) return null
-  return { action: event, json: JSON.stringify(WatchEvent.show(change)) }
+  return { action: event, json: JSON.stringify(WatchEvent.toObject(change)) }
 }
 
 function detailsOf(change: Change): string | undefined {
@@ -109,11 +113,11 @@ function resourceOf({ entity, entityId }: Change): string {
     case 'vrf':
     case 'network':
     case 'allocation':
-      return spell[entity](entityId)
+      return formatId[entity](entityId)
     case 'number-pool':
-      return String(spell.pool('number', entityId))
+      return String(formatId.pool('number', entityId))
     case 'number':
-      return spellNumber(entityId)
+      return formatNumberId(entityId)
     default:
       return `${entity}-${entityId}`
   }
@@ -132,10 +136,11 @@ function presentImage(change: Change, image: Image | null): object | null {
 function presentField(change: Change, field: string, value: Image[string]): Image[string] {
   if (typeof value === 'number') {
     if (field === 'id') return resourceOf(change)
-    if (field === 'network_id') return spell.network(value)
-    if (field === 'allocation_id') return spell.allocation(value)
-    if (field === 'vrf_id') return spell.vrf(value)
-    if (field === 'pool_id') return spell.pool(change.entity === 'network' ? 'ip' : 'number', value)
+    if (field === 'network_id') return formatId.network(value)
+    if (field === 'allocation_id') return formatId.allocation(value)
+    if (field === 'vrf_id') return formatId.vrf(value)
+    if (field === 'pool_id')
+      return formatId.pool(change.entity === 'network' ? 'ip' : 'number', value)
   }
   return typeof value === 'string' && timeFields.has(field) ? wholeSeconds(value) : value
 }

@@ -1,5 +1,5 @@
 // The view of the node's state that the import planner reads.
-import type { Holder, Numbers, State } from '../../../import/index.js'
+import type { Holder, NumberPoolView, State } from '../../../import/index.js'
 import {
   type Address,
   type AddressRange,
@@ -17,7 +17,7 @@ const PAGE_ROWS = 1000
 
 /** Does not cache `store.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements State {
-  readonly #numbers = new Map<NumberKind, readonly Numbers[]>()
+  readonly #numbers = new Map<NumberKind, readonly NumberPoolView[]>()
 
   constructor(readonly store: Pick<StoreView, 'reads'>) {}
 
@@ -55,7 +55,7 @@ export class ImportState implements State {
     return this.store.reads.occupants(id, first, last, limit).map(holderOf)
   }
 
-  numbers(kind: NumberKind): readonly Numbers[] {
+  numbers(kind: NumberKind): readonly NumberPoolView[] {
     let numbers = this.#numbers.get(kind)
     if (numbers === undefined) {
       const { reads } = this.store
@@ -91,7 +91,7 @@ function holderOf(occupant: Occupant): Holder {
   }
 }
 
-class NumberPoolSnapshot implements Numbers {
+class NumberPoolSnapshot implements NumberPoolView {
   readonly pool: string
   readonly first: number
   readonly last: number

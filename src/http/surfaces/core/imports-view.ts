@@ -12,7 +12,7 @@ import type { Import, ImportExceptions, Refusal } from '../../../ledger/index.js
 import type { Reads } from '../../../store/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { messageOf } from '../../refusals/refusals.js'
-import { spell } from '../../request/ids.js'
+import { formatId } from '../../request/ids.js'
 
 /** File metadata stored with an import. */
 export type ImportMetadata = {
@@ -145,5 +145,5 @@ function whyNotUndone(refusal: Refusal): string {
 }
 
 function refusalText(refusal: Refusal): string {
-  return messageOf(refusal, spell).replace(/\.$/, '')
+  return messageOf(refusal, formatId).replace(/\.$/, '')
 }

@@ -12,13 +12,13 @@ import type { Reads } from '../../../store/index.js'
 import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
-import { notFound, spell } from '../../request/ids.js'
+import { formatId, notFound } from '../../request/ids.js'
 import * as views from './views.js'
 
 /** A network as JSON, with the name of its VRF. */
 export function networkText({ app }: Call, network: Network): string {
   const vrf = app.store.reads.vrf(network.vrfId)
-  return views.Network.text(network, vrf?.name ?? spell.vrf(network.vrfId))
+  return views.Network.toJson(network, vrf?.name ?? formatId.vrf(network.vrfId))
 }
 
 /** Networks with exactly this CIDR, at most one per VRF. @throws ApiError 400, 404 */

@@ -69,7 +69,7 @@ export async function memberChange(call: Call, leader: LeaderView | null) {
   if (member === undefined) return null
   const peer = leader?.progress.find(({ nodeId }) => nodeId === newcomer?.nodeId)
   const request = await requestFor(call, member)
-  return MemberChange.show({ member, newcomer, peer, request, leader })
+  return MemberChange.toObject({ member, newcomer, peer, request, leader })
 }
 
 /** The history entry that started the change, or null if it is not found in time. */

@@ -111,7 +111,7 @@ export const memberSchema = Member.schema
 /** All members, including those joining or leaving. */
 export function membersOf(cluster: Cluster): readonly object[] {
   return memberIds(cluster.app, cluster.raft).map(nodeId =>
-    Member.show(nodeInfoOf(cluster, nodeId)),
+    Member.toObject(nodeInfoOf(cluster, nodeId)),
   )
 }
 

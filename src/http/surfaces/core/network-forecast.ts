@@ -7,7 +7,7 @@ import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { FORECAST_DAYS, forecastOf } from '../../commands/forecast.js'
 import { DAY_MS } from '../../request/dates.js'
-import { notFound, requireId, spell } from '../../request/ids.js'
+import { formatId, notFound, requireId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { networkId } from './views.js'
 
@@ -67,7 +67,7 @@ async function forecastFor(call: Call, text: string) {
   const [capacity, available] = [Number(statistics.total), Number(statistics.available)]
   const forecast = forecastOf({ days, today, capacity, used: capacity - available })
   return {
-    network_id: spell.network(networkId),
+    network_id: formatId.network(networkId),
     per_day: forecast?.perDay ?? null,
     days_left: forecast?.daysLeft ?? null,
   }

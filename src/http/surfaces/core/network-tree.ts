@@ -6,7 +6,7 @@ import { listOf, stringOrNull } from '../../answer/schema-parts.js'
 import { compressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
 import { networksOf, visitInSlices } from '../../lists/slices.js'
-import { notFound, spell } from '../../request/ids.js'
+import { formatId, notFound } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { stripOf } from './network-strip.js'
 import * as schemas from './schemas.js'
@@ -17,7 +17,7 @@ const noUsage: Figures = { total: 0n, allocated: 0n, reserved: 0n, available: 0n
 type TreeContext = { readonly reads: Reads; readonly vrf: string; readonly figures: Figures }
 
 const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
-  id: [networkId, ({ id }) => spell.network(id)],
+  id: [networkId, ({ id }) => formatId.network(id)],
   cidr: [networkCidr, formatCidr],
   vrf: [networkVrf, (_, { vrf }) => vrf],
   description: [stringOrNull, ({ description }) => description],
@@ -68,7 +68,7 @@ export const networkTree = defineRoute({
     const rendered: string[] = []
     await visitInSlices(call, networksOf(reads, vrfs), ([vrf, network]) => {
       const figures = reads.figures(network.id) ?? noUsage
-      rendered.push(NetworkInTree.text(network, { reads, vrf: vrf.name, figures }))
+      rendered.push(NetworkInTree.toJson(network, { reads, vrf: vrf.name, figures }))
     })
     return compressed(call, `[${rendered.join(',')}]`)
   },

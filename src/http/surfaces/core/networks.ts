@@ -7,7 +7,7 @@ import type { Call } from '../../call.js'
 import { expectNetwork, submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
-import { notFound, requireId, spell } from '../../request/ids.js'
+import { formatId, notFound, requireId } from '../../request/ids.js'
 import {
   ifMatchRevision,
   ifMatchTags,
@@ -49,7 +49,7 @@ const listNetworks = defineRoute({
     const { reads, scans } = call.app.store
     if (query.cidr !== undefined) {
       const matches = await networksWithCidr(call, query.cidr, query.vrf)
-      const rendered = matches.map(({ network, vrf }) => views.Network.text(network, vrf.name))
+      const rendered = matches.map(({ network, vrf }) => views.Network.toJson(network, vrf.name))
       return { status: 200, body: `[${rendered.join(',')}]` }
     }
     const name = query.vrf ?? DEFAULT_VRF_NAME
@@ -59,7 +59,7 @@ const listNetworks = defineRoute({
       page: page => reads.networkPage(vrf.id, page),
       scan: signal => scans.networks(vrf.id, signal),
       idOf: network => network.id,
-      render: network => views.Network.text(network, vrf.name),
+      render: network => views.Network.toJson(network, vrf.name),
     })
   },
 })
@@ -79,7 +79,7 @@ const createNetwork = defineRoute({
   handle: async (call, { body }) => {
     const { result, headers } = await submit(call, networkCommand<never>(body, ''), body)
     const network = expectNetwork(result)
-    headers.push('Location', `/api/v1/networks/${spell.network(network.id)}`)
+    headers.push('Location', `/api/v1/networks/${formatId.network(network.id)}`)
     return networkAnswer(call, network, 201, headers)
   },
 })
@@ -153,7 +153,7 @@ const readStatistics = defineRoute({
     const network = findNetwork(call)
     const statistics = call.app.store.reads.statistics(network.id)
     if (statistics === null) return notFound('Network', call.param('id'))
-    return { status: 200, body: views.NetworkStats.text(network, statistics) }
+    return { status: 200, body: views.NetworkStats.toJson(network, statistics) }
   },
 })
 

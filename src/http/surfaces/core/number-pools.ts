@@ -41,7 +41,8 @@ const listPools = defineRoute({
       render: pool => {
         const figures = reads.numberFigures(pool.id)
         return (
-          figures && schemas.NumberPool.text(pool, { ...figures, next: reads.nextNumber(pool.id) })
+          figures &&
+          schemas.NumberPool.toJson(pool, { ...figures, next: reads.nextNumber(pool.id) })
         )
       },
     })
@@ -146,7 +147,7 @@ function poolAnswer(
   headers.push('ETag', `"${pool.revision}"`)
   return {
     status,
-    body: schemas.NumberPool.text(pool, next === undefined ? figures : { ...figures, next }),
+    body: schemas.NumberPool.toJson(pool, next === undefined ? figures : { ...figures, next }),
     headers,
   }
 }

@@ -26,7 +26,7 @@ import {
 } from '../../answer/schema-parts.js'
 import { time, timeOrNull, view } from '../../answer/view.js'
 import { rangeText } from '../../commands/number-text.js'
-import { spell, spellNumber } from '../../request/ids.js'
+import { formatId, formatNumberId } from '../../request/ids.js'
 
 export const numberKind = nameIn(numberKinds, {
   description: 'Route targets, route distinguishers, VLAN ids (1-4094), AS numbers (1-4294967295).',
@@ -40,7 +40,7 @@ const adminOrNull = { ...adminValue, nullable: true }
 type Usage = NumberFigures & { readonly next?: number | null }
 
 export const NumberPool = view<Pool, Usage>('NumberPool', {
-  id: [idText('numpool-1'), ({ id }) => spell.pool('number', id)],
+  id: [idText('numpool-1'), ({ id }) => formatId.pool('number', id)],
   name: [Type.String(), ({ name }) => name],
   description: [stringOrNull, ({ description }) => description],
   kind: [numberKind, ({ kind }) => kind],
@@ -85,7 +85,7 @@ export const NumberPool = view<Pool, Usage>('NumberPool', {
 })
 
 export const NumberClaim = view<Claim, Pool>('NumberClaim', {
-  id: [idText('num-1'), ({ id }) => spellNumber(id)],
+  id: [idText('num-1'), ({ id }) => formatNumberId(id)],
   value: [
     Type.String({ examples: ['65000:1000', '100'] }),
     ({ value }, pool) => formatNumber(pool, value),

@@ -28,7 +28,7 @@ const allocate = defineRoute({
     const { result, headers } = await submit(call, command, body)
     const { number, pool } = resultOf(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
-    return { status: 201, body: schemas.NumberClaim.text(number, pool), headers }
+    return { status: 201, body: schemas.NumberClaim.toJson(number, pool), headers }
   },
 })
 
@@ -73,7 +73,7 @@ const list = defineRoute({
       page: page => reads.numberPage(pool.id, page),
       scan: signal => rowsOf(scans.numbers(pool.id, signal)),
       idOf: number => number.id,
-      render: number => schemas.NumberClaim.text(number, pool),
+      render: number => schemas.NumberClaim.toJson(number, pool),
     })
   },
 })

@@ -13,15 +13,15 @@ import {
 import { description, idText, nameIn, strict, stringOrNull } from '../../answer/schema-parts.js'
 import { time, timeOrNull, view } from '../../answer/view.js'
 import { endText, parseFutureTime } from '../../request/dates.js'
-import { idOrStep, requireId, spell } from '../../request/ids.js'
+import { formatId, idOrStep, requireId } from '../../request/ids.js'
 
 const REASON_CHARACTERS_MAX = 1000
 
 export const Reservation = view<Row>('Reservation', {
-  id: [idText('reservation-12'), ({ id }) => spell.other('reservation', id)],
+  id: [idText('reservation-12'), ({ id }) => formatId.other('reservation', id)],
   network_id: [
     Type.String({ nullable: true, description: 'null: no network contains it yet.' }),
-    ({ networkId }) => (networkId === null ? null : spell.network(networkId)),
+    ({ networkId }) => (networkId === null ? null : formatId.network(networkId)),
   ],
   ip: [
     Type.String({ examples: ['192.168.1.10'] }),

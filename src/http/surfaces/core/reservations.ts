@@ -33,13 +33,13 @@ const listReservations = defineRoute({
       return answerByExpiry(
         call,
         query,
-        (untilMs, after, limit) => reads.endingReservations(untilMs, after, limit),
-        Reservation.text,
+        (untilMs, after, limit) => reads.expiringReservations(untilMs, after, limit),
+        Reservation.toJson,
       )
     return answerPage(call, query, {
       page: page => reads.activeReservations(page),
       idOf: ({ id }) => id,
-      render: Reservation.text,
+      render: Reservation.toJson,
     })
   },
 })
@@ -80,7 +80,7 @@ const createReservation = defineRoute({
     const { result, headers } = await submit(call, command, body)
     return {
       status: 201,
-      body: Reservation.text(resultOf(result, 'reservation').reservation),
+      body: Reservation.toJson(resultOf(result, 'reservation').reservation),
       headers,
     }
   },

@@ -17,7 +17,7 @@ import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { networksOf, visitInSlices } from '../../lists/slices.js'
 import { tagsAsked } from '../../lists/tag-filter.js'
-import { requireId, spell } from '../../request/ids.js'
+import { formatId, requireId } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
 import { addressIn, isCidr, networkMatcher, searchText } from './search-text.js'
 import { presentTaken, TakenAddress } from './taken-address.js'
@@ -170,7 +170,7 @@ async function matchingNetworks(call: Call, text: string): Promise<string[]> {
 function networkFields(network: Network, vrf: Vrf) {
   const { id, description, subnet } = network
   const details = { description, location: subnet?.location ?? null }
-  return { network_id: spell.network(id), cidr: formatCidr(network), vrf: vrf.name, ...details }
+  return { network_id: formatId.network(id), cidr: formatCidr(network), vrf: vrf.name, ...details }
 }
 
 function networkIdOf(occupant: Occupant): number {

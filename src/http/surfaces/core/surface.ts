@@ -1,6 +1,6 @@
 // The main API, under /api/v1: its routes, id format and error format.
 
-import { spell } from '../../request/ids.js'
+import { formatId } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { addressHistoryRoutes } from './address-history.js'
 import { allocationRoutes } from './allocations.js'
@@ -58,7 +58,7 @@ export const coreSurface: Surface = {
     ...vrfRoutes,
     ...watchRoutes,
   ],
-  spell,
+  idFormat: formatId,
   signIn: 'as-configured',
   speaksLanguages: false,
   statuses: {},

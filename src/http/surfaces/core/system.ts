@@ -42,7 +42,7 @@ const health = defineRoute({
     503: { description: 'Not ready; see /readyz.', schema: Health.schema },
   },
   whileStarting: starting => {
-    return { status: 503, body: Health.text({ ...starting, reason: `node: ${starting.why}` }) }
+    return { status: 503, body: Health.toJson({ ...starting, reason: `node: ${starting.why}` }) }
   },
   handle: ({ app }) => {
     const reason = app.notReady()
@@ -50,7 +50,7 @@ const health = defineRoute({
     const uptimeMs = app.clock.monotonicMs() - app.startedMs
     return {
       status: reason === null ? 200 : 503,
-      body: Health.text({ reason, mode, version: app.version, uptimeMs }),
+      body: Health.toJson({ reason, mode, version: app.version, uptimeMs }),
       headers: reason === null ? [] : ['Retry-After', '1'],
     }
   },

@@ -5,7 +5,7 @@ import { formatAddress, type Network } from '../../../ledger/index.js'
 import { type Occupant, rangeOfOccupant } from '../../../store/index.js'
 import { idText, strict, stringOrNull, timestampOrNull } from '../../answer/schema-parts.js'
 import { timestampOrNull as timeOrNull } from '../../answer/timestamps.js'
-import { spell } from '../../request/ids.js'
+import { formatId } from '../../request/ids.js'
 
 export const takenStates = ['used', 'block', 'conflict', 'reserved', 'held', 'gateway'] as const
 
@@ -58,7 +58,7 @@ export function presentTaken(occupant: Occupant) {
         state: isConflict ? 'conflict' : first === last ? 'used' : 'block',
         hostname,
         description,
-        allocation: spell.allocation(id),
+        allocation: formatId.allocation(id),
         mac_address: details?.mac ?? null,
         owner,
         tags,

@@ -1,6 +1,6 @@
 // POST /api/v1/transactions: applies steps of any kind atomically, in one log entry.
 import type { Result } from '../../../ledger/index.js'
-import { demand } from '../../access/authorize.js'
+import { requirePermission } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { resultOf, submit } from '../../commands/submit.js'
@@ -40,7 +40,7 @@ const transact = defineRoute({
       planStepWithIndex(step, index, call.app.nowMs()),
     )
     for (const permission of new Set(planned.map(step => step.permission)))
-      await demand(call, permission)
+      await requirePermission(call, permission)
     const steps = planned.map(step => step.command)
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body)
     const { results } = resultOf(result, 'transaction')
@@ -75,17 +75,17 @@ export function presentResult(call: Call, result: Result): string {
     case 'network':
       return networkText(call, result.network)
     case 'allocation':
-      return views.Allocation.text(result.allocation)
+      return views.Allocation.toJson(result.allocation)
     case 'reservation':
-      return Reservation.text(result.reservation)
+      return Reservation.toJson(result.reservation)
     case 'pool':
-      return IpPool.text(result.network, result.figures)
+      return IpPool.toJson(result.network, result.figures)
     case 'block':
-      return Block.text(result.allocation, result.network)
+      return Block.toJson(result.allocation, result.network)
     case 'number-pool':
-      return NumberPool.text(result.pool, result.figures)
+      return NumberPool.toJson(result.pool, result.figures)
     case 'number':
-      return NumberClaim.text(result.number, result.pool)
+      return NumberClaim.toJson(result.number, result.pool)
     default:
       throw new Error(`The ledger answered a step with ${result.type}.`)
   }

@@ -1,12 +1,12 @@
 // POST /api/v1/changes/{revision}/undo: atomically undoes everything that one request did.
 import { Type } from '@sinclair/typebox'
 import type { Change } from '../../../ledger/index.js'
-import { demand } from '../../access/authorize.js'
+import { requirePermission } from '../../access/authorize.js'
 import { ApiError, invalid } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
 import { strict } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { type Decided, resultOf, submit } from '../../commands/submit.js'
+import { type CommandResult, resultOf, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { ErrorBody } from './schemas.js'
 import { TransactionResult } from './transaction-schemas.js'
@@ -42,7 +42,7 @@ const undo = defineRoute({
     await call.awaitNewest()
     const planned = stepsFor(call, changesOf(call, revision))
     for (const permission of new Set(planned.map(step => step.permission)))
-      await demand(call, permission)
+      await requirePermission(call, permission)
     const steps = planned.map(({ command }) => command)
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body).catch(
       error => rethrowAsConflict(error, revision),
@@ -108,7 +108,7 @@ function netChangesOf(changes: readonly Change[]): NetChange[] {
 }
 
 /** @throws ApiError 409 if the entity has changed since; otherwise rethrows the error */
-function rethrowAsConflict(error: unknown, revision: number): Decided {
+function rethrowAsConflict(error: unknown, revision: number): CommandResult {
   if (!(error instanceof Refused)) throw error
   const { refusal } = error
   const code = refusal.code === 'step-refused' ? refusal.refusal.code : refusal.code

@@ -15,14 +15,14 @@ import { detailFields } from '../../answer/detail-fields.js'
 import { percentTenths } from '../../answer/percent.js'
 import { idText, nameIn, stringOrNull } from '../../answer/schema-parts.js'
 import { time, timeOrNull, type ViewFields, view } from '../../answer/view.js'
-import { factNames, shownCustomFields } from '../../commands/address-facts.js'
-import { spell } from '../../request/ids.js'
+import { customFieldsResponse, factNames } from '../../commands/address-facts.js'
+import { formatId } from '../../request/ids.js'
 
 const revision = Type.Integer({ description: 'Log index of its last change; its ETag.' })
 const onlyIfSet = 'This and the following fields appear only where they were set.'
 
 export const Vrf = view<VrfRow>('Vrf', {
-  id: [idText('vrf-1'), ({ id }) => spell.vrf(id)],
+  id: [idText('vrf-1'), ({ id }) => formatId.vrf(id)],
   name: [Type.String(), ({ name }) => name],
   description: [stringOrNull, ({ description }) => description],
   created_at: time(({ createdMs }) => createdMs),
@@ -44,7 +44,7 @@ export function gatewayOf({ family, subnet }: NetworkRow): string | null | undef
 
 /** The second argument is the name of the network's VRF. */
 export const Network = view<NetworkRow, string>('Network', {
-  id: [networkId, ({ id }) => spell.network(id)],
+  id: [networkId, ({ id }) => formatId.network(id)],
   cidr: [networkCidr, formatCidr],
   description: [stringOrNull, ({ description }) => description],
   tags: [Type.Array(Type.String()), ({ tags }) => tags],
@@ -56,11 +56,11 @@ export const Network = view<NetworkRow, string>('Network', {
   gateway: [Type.Optional(Type.String({ nullable: true, description: onlyIfSet })), gatewayOf],
   vlan_id: [Type.Optional(Type.Integer({ nullable: true })), ({ subnet }) => subnet?.vlanId],
   location: [Type.Optional(stringOrNull), ({ subnet }) => subnet?.location],
-  custom_fields: [Type.Optional(shownCustomFields), ({ subnet }) => subnet?.customFields],
+  custom_fields: [Type.Optional(customFieldsResponse), ({ subnet }) => subnet?.customFields],
 })
 
 export const NetworkStats = view<NetworkRow, NetworkStatistics>('NetworkStats', {
-  network_id: [networkId, ({ id }) => spell.network(id)],
+  network_id: [networkId, ({ id }) => formatId.network(id)],
   total_ips: [
     Type.Integer({ description: 'Exact number of usable addresses, excluding child networks.' }),
     (_, { total }) => total,
@@ -94,8 +94,8 @@ const textFields: ViewFields<AllocationRow> = Object.fromEntries(
 )
 
 export const Allocation = view<AllocationRow>('Allocation', {
-  id: [idText('alloc-789'), ({ id }) => spell.allocation(id)],
-  network_id: [networkId, ({ networkId }) => spell.network(networkId)],
+  id: [idText('alloc-789'), ({ id }) => formatId.allocation(id)],
+  network_id: [networkId, ({ networkId }) => formatId.network(networkId)],
   ip: [
     Type.String({ examples: ['192.168.1.10'] }),
     ({ family, first }) => formatAddress(family, first),
@@ -133,7 +133,7 @@ export const Allocation = view<AllocationRow>('Allocation', {
   ],
   ...textFields,
   assigned_to: [Type.Optional(stringOrNull), ownerOf],
-  custom_fields: [Type.Optional(shownCustomFields), ({ details }) => details?.customFields],
+  custom_fields: [Type.Optional(customFieldsResponse), ({ details }) => details?.customFields],
   release_reason: [
     Type.Optional(Type.String()),
     ({ details }) => details?.releaseReason ?? undefined,

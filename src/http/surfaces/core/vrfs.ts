@@ -7,7 +7,7 @@ import { listOf } from '../../answer/schema-parts.js'
 import { expectVrf, submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
-import { notFound, requireId, spell } from '../../request/ids.js'
+import { formatId, notFound, requireId } from '../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { notModified } from './networks.js'
@@ -34,7 +34,7 @@ const listVrfs = defineRoute({
       page: ({ afterId, limit }) => pageAfter(vrfs, afterId, limit),
       scan: signal => inSlices(vrfs, signal),
       idOf: vrf => vrf.id,
-      render: views.Vrf.text,
+      render: views.Vrf.toJson,
     })
   },
 })
@@ -57,7 +57,7 @@ const createVrf = defineRoute({
       body,
     )
     const vrf = expectVrf(result)
-    headers.push('Location', `/api/v1/vrfs/${spell.vrf(vrf.id)}`)
+    headers.push('Location', `/api/v1/vrfs/${formatId.vrf(vrf.id)}`)
     return vrfAnswer(vrf, 201, headers)
   },
 })
@@ -147,7 +147,7 @@ async function* inSlices(vrfs: readonly Vrf[], signal: AbortSignal) {
 
 function vrfAnswer(vrf: Vrf, status: number, headers: string[]): Answer {
   headers.push('ETag', `"${vrf.revision}"`)
-  return { status, body: views.Vrf.text(vrf), headers }
+  return { status, body: views.Vrf.toJson(vrf), headers }
 }
 
 export const vrfRoutes: readonly Route[] = [listVrfs, createVrf, readVrf, updateVrf, deleteVrf]

@@ -1,6 +1,6 @@
 // Lists a user's own resources. Admins can list those of all users, paginated.
 import { Type } from '@sinclair/typebox'
-import { demand } from '../../access/authorize.js'
+import { requirePermission } from '../../access/authorize.js'
 import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
@@ -29,7 +29,7 @@ export async function listOwnOrAll<Item extends Created>(
   query: ListQuery,
   itemsOf: (userId: number) => readonly Item[],
 ): Promise<ListResult<Item>> {
-  if (query.all === true) await demand(call, 'admin')
+  if (query.all === true) await requirePermission(call, 'admin')
   else rejectPageParameters(query)
   await call.awaitRead()
   if (query.all !== true) return { items: itemsOf(callerIdOf(call)), page: {} }

@@ -1,7 +1,7 @@
 // Shared response helpers for pages and for entities with an ETag.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { strict } from '../../answer/schema-parts.js'
-import type { Decided } from '../../commands/submit.js'
+import type { CommandResult } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
 import { Pagination } from './pages.js'
 
@@ -16,8 +16,8 @@ export function etag({ revision }: WithRevision): [string, string] {
 }
 
 /** The response to a write. @param location the path of a newly created entity; makes the status 201 */
-export function changed(
-  { headers }: Decided,
+export function writeAnswer(
+  { headers }: CommandResult,
   entity: WithRevision,
   body: string,
   location?: string,

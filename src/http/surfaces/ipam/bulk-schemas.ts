@@ -81,13 +81,13 @@ const JobResult = view<TagItem, string | null>('BulkJobResult', {
 export const BulkJob = view<TagJob, Call>('BulkJob', {
   job_id: [Type.String(), ({ id }, call) => uuidOf(call, 'job', id)],
   status: [Type.String({ enum: ['pending', 'processing', 'completed'] }), statusOf],
-  progress: [JobProgress.schema, job => JobProgress.show(job)],
+  progress: [JobProgress.schema, job => JobProgress.toObject(job)],
   results: [
     Type.Optional(Type.Array(JobResult.schema, { description: 'Present once the job completes.' })),
     ({ items, outcomes, completedMs }) =>
       completedMs === null
         ? undefined
-        : items.map((item, index) => JobResult.show(item, outcomes[index] ?? null)),
+        : items.map((item, index) => JobResult.toObject(item, outcomes[index] ?? null)),
   ],
   created_at: time(({ createdMs }) => createdMs),
   completed_at: timeOrNull(({ completedMs }) => completedMs),

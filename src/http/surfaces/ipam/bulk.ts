@@ -8,7 +8,7 @@ import { compileCheck } from '../../request/validation.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import * as schemas from './bulk-schemas.js'
 import { requireOwn, requirePathId } from './ownership.js'
-import { at, IPAM_PATH } from './paths.js'
+import { IPAM_PATH, ipamPaths } from './paths.js'
 import { tagListOf, tagMap, tagMapOf } from './tag-map.js'
 import { idOf, uuidOf } from './uuids.js'
 
@@ -16,7 +16,7 @@ const tag = 'Bulk operations'
 
 const bulkTags = defineRoute({
   method: 'POST',
-  paths: at('/bulk/tags'),
+  paths: ipamPaths('/bulk/tags'),
   id: 'bulkTags',
   tag,
   summary: 'Add, remove or replace tags of many regions or hosts',
@@ -45,7 +45,7 @@ const bulkTags = defineRoute({
 
 const readJob = defineRoute({
   method: 'GET',
-  paths: at('/bulk/jobs/:id'),
+  paths: ipamPaths('/bulk/jobs/:id'),
   id: 'readBulkJob',
   tag,
   summary: "Read a job's progress",
@@ -58,7 +58,7 @@ const readJob = defineRoute({
     const id = requirePathId(call, 'Job')
     await call.awaitRead()
     const job = requireOwn(call, 'Job', call.app.store.reads.jobs.job(id))
-    return { status: 200, body: schemas.BulkJob.text(job, call) }
+    return { status: 200, body: schemas.BulkJob.toJson(job, call) }
   },
 })
 

@@ -14,7 +14,7 @@ type CommentTarget = Pick<Comment, 'resourceType' | 'resourceId'>
 /** Call `awaitRead` first. */
 export function commentsAnswer(call: Call, target: CommentTarget, query: PageAsked): Answer {
   const { rows, total } = call.app.store.reads.regions.commentPage(target, windowOf(query))
-  const results = rows.map(comment => schemas.Comment.show(comment, call))
+  const results = rows.map(comment => schemas.Comment.toObject(comment, call))
   return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }
 }
 
@@ -26,5 +26,5 @@ export async function addComment(
   const command = { type: 'comment.create', ...target, text: body.text } as const
   const { result, headers } = await submit(call, command, body)
   const { comment } = resultOf(result, 'comment')
-  return { status: 201, body: schemas.Comment.text(comment, call), headers }
+  return { status: 201, body: schemas.Comment.toJson(comment, call), headers }
 }

@@ -6,23 +6,23 @@ import { fold, omitUndefined } from '../../../lib/index.js'
 import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { type Decided, resultOf, submit } from '../../commands/submit.js'
+import { type CommandResult, resultOf, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { changed, etag } from './answers.js'
+import { etag, writeAnswer } from './answers.js'
 import * as schemas from './country-schemas.js'
 import { countryNamed, findCountry } from './lookup.js'
-import { at, IPAM_PATH } from './paths.js'
+import { IPAM_PATH, ipamPaths } from './paths.js'
 import { regionTotals } from './totals.js'
 
 const tag = 'Countries'
-const itemPaths = at('/countries/:country')
+const itemPaths = ipamPaths('/countries/:country')
 
 const writeCountries = jsonWriter(schemas.Countries)
 
 const listCountries = defineRoute({
   method: 'GET',
-  paths: at('/countries'),
+  paths: ipamPaths('/countries'),
   id: 'ipamListCountries',
   tag,
   summary: 'List countries',
@@ -39,7 +39,7 @@ const listCountries = defineRoute({
     const totals = regionTotals(call)
     return {
       status: 200,
-      body: writeCountries(countries.map(country => schemas.Country.show(country, totals))),
+      body: writeCountries(countries.map(country => schemas.Country.toObject(country, totals))),
     }
   },
 })
@@ -60,7 +60,7 @@ const readCountry = defineRoute({
     const country = findCountry(call, call.param('country'))
     return {
       status: 200,
-      body: schemas.Country.text(country, regionTotals(call)),
+      body: schemas.Country.toJson(country, regionTotals(call)),
       headers: etag(country),
     }
   },
@@ -68,7 +68,7 @@ const readCountry = defineRoute({
 
 const readUtilization = defineRoute({
   method: 'GET',
-  paths: at('/countries/:country/utilization'),
+  paths: ipamPaths('/countries/:country/utilization'),
   id: 'ipamReadCountryUtilization',
   tag,
   summary: "How much of a country's region capacity is used",
@@ -83,13 +83,13 @@ const readUtilization = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const country = findCountry(call, call.param('country'))
-    return { status: 200, body: schemas.CountryUtilization.text(country, regionTotals(call)) }
+    return { status: 200, body: schemas.CountryUtilization.toJson(country, regionTotals(call)) }
   },
 })
 
 const createCountry = defineRoute({
   method: 'POST',
-  paths: at('/countries'),
+  paths: ipamPaths('/countries'),
   id: 'ipamCreateCountry',
   tag,
   summary: 'Add a country',
@@ -178,7 +178,11 @@ const fieldNames: { readonly [field: string]: string } = {
   x_last: 'x_end',
 }
 
-async function submitCountry(call: Call, command: RegionCommand, body: unknown): Promise<Decided> {
+async function submitCountry(
+  call: Call,
+  command: RegionCommand,
+  body: unknown,
+): Promise<CommandResult> {
   try {
     return await submit(call, command, body)
   } catch (error) {
@@ -188,9 +192,14 @@ async function submitCountry(call: Call, command: RegionCommand, body: unknown):
   }
 }
 
-function countryAnswer(call: Call, decided: Decided, location?: string) {
+function countryAnswer(call: Call, decided: CommandResult, location?: string) {
   const { country } = resultOf(decided.result, 'country')
-  return changed(decided, country, schemas.Country.text(country, regionTotals(call)), location)
+  return writeAnswer(
+    decided,
+    country,
+    schemas.Country.toJson(country, regionTotals(call)),
+    location,
+  )
 }
 
 export const countryRoutes: readonly Route[] = [

@@ -74,7 +74,7 @@ export const CountryUtilization = view<CountryRow, RegionTotals>('IpamCountryUti
     Type.Array(CountryBlock.schema, { description: 'Per X (second octet).' }),
     (country, totals) =>
       Array.from({ length: xCountOf(country) }, (_, offset) =>
-        CountryBlock.show(country.xFirst + offset, totals),
+        CountryBlock.toObject(country.xFirst + offset, totals),
       ),
   ],
 })

@@ -13,11 +13,11 @@ import { resultOf, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { callerIdOf, isTooDeep, notFound } from './ownership.js'
 import { nameLine } from './parts.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import { idOf, uuidOf } from './uuids.js'
 
 const tag = 'Preferences'
-const paths = at('/preferences/filters')
+const paths = ipamPaths('/preferences/filters')
 const ID_PREFIX = 'filter_'
 const NAME_CHARS_MAX = 100
 
@@ -63,7 +63,7 @@ const createFilter = defineRoute({
     } as const
     const { result, headers } = await submit(call, command, body)
     const { filter } = resultOf(result, 'filter')
-    return { status: 201, body: CreatedFilter.text(filter, call), headers }
+    return { status: 201, body: CreatedFilter.toJson(filter, call), headers }
   },
 })
 
@@ -87,14 +87,14 @@ const listFilters = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const saved = call.app.store.reads.personal.filtersOf(callerIdOf(call))
-    const filters = saved.map(filter => SavedFilter.show(filter, call))
+    const filters = saved.map(filter => SavedFilter.toObject(filter, call))
     return { status: 200, body: JSON.stringify({ filters }) }
   },
 })
 
 const deleteFilter = defineRoute({
   method: 'DELETE',
-  paths: at('/preferences/filters/:id'),
+  paths: ipamPaths('/preferences/filters/:id'),
   id: 'deleteFilter',
   tag,
   summary: 'Delete a filter',

@@ -71,7 +71,7 @@ function creatorOf({ details }: Allocation, { call }: HostContext): string | nul
 }
 
 export function presentHost(call: Call, host: Allocation, region = regionOf(call, host)) {
-  return HostView.show(host, { call, region })
+  return HostView.toObject(host, { call, region })
 }
 
 /** Leaves out allocations that are not in a region. */
@@ -84,5 +84,5 @@ export function presentHosts(call: Call, allocations: readonly Allocation[]) {
 
 /** Renders the host as JSON. */
 export function hostText(call: Call, host: Allocation): string {
-  return HostView.text(host, { call, region: regionOf(call, host) })
+  return HostView.toJson(host, { call, region: regionOf(call, host) })
 }

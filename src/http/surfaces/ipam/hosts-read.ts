@@ -23,7 +23,7 @@ import * as schemas from './host-schemas.js'
 import { hostSchema, hostText, presentHosts } from './host-view.js'
 import { findHost, findRegion, hostAt, notFound, regionOf, requireId } from './lookup.js'
 import { paginationOf, windowOf } from './pages.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import { CommentPage, Comment as CommentSchema, Comments, NewComment } from './region-schemas.js'
 import { octetsOf } from './region-view.js'
 import { regionTotals } from './totals.js'
@@ -54,7 +54,7 @@ const defaultQuery: Omit<HostQuery, 'skip' | 'limit'> = {
 
 const listHosts = defineRoute({
   method: 'GET',
-  paths: at('/hosts'),
+  paths: ipamPaths('/hosts'),
   id: 'ipamListHosts',
   tag,
   summary: 'List hosts',
@@ -103,7 +103,7 @@ function regionRanges(call: Call, regionId: string): AddressRange[] {
 
 const previewNext = defineRoute({
   method: 'GET',
-  paths: at('/hosts/preview-next'),
+  paths: ipamPaths('/hosts/preview-next'),
   id: 'ipamPreviewNextHost',
   tag,
   summary: 'Preview the next host address in a region',
@@ -136,7 +136,7 @@ const previewNext = defineRoute({
 
 const readByIp = defineRoute({
   method: 'GET',
-  paths: at('/hosts/by-ip/:ip_address'),
+  paths: ipamPaths('/hosts/by-ip/:ip_address'),
   id: 'ipamReadHostByIp',
   tag,
   summary: 'Look up a host by address',
@@ -156,7 +156,7 @@ const readByIp = defineRoute({
 
 const readHost = defineRoute({
   method: 'GET',
-  paths: at('/hosts/:id'),
+  paths: ipamPaths('/hosts/:id'),
   id: 'ipamReadHost',
   tag,
   summary: 'Read a host',
@@ -174,7 +174,7 @@ const readHost = defineRoute({
 
 const lookup = defineRoute({
   method: 'POST',
-  paths: at('/hosts/bulk-lookup'),
+  paths: ipamPaths('/hosts/bulk-lookup'),
   id: 'ipamLookUpHosts',
   tag,
   summary: 'Read many hosts, by their ids or addresses',
@@ -218,7 +218,7 @@ export function addressOf(field: string, text: string): Address {
 
 const listComments = defineRoute({
   method: 'GET',
-  paths: at('/hosts/:id/comments'),
+  paths: ipamPaths('/hosts/:id/comments'),
   id: 'ipamListHostComments',
   tag,
   summary: 'List comments on a host',
@@ -236,7 +236,7 @@ const listComments = defineRoute({
 
 const createComment = defineRoute({
   method: 'POST',
-  paths: at('/hosts/:id/comments'),
+  paths: ipamPaths('/hosts/:id/comments'),
   id: 'ipamCommentOnHost',
   tag,
   summary: 'Comment on a host',

@@ -6,27 +6,27 @@ import {
   formatAddress,
   type ReleaseAllocationCommand,
 } from '../../../ledger/index.js'
-import { demand } from '../../access/authorize.js'
+import { requirePermission } from '../../access/authorize.js'
 import { type ApiError, invalid } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { type Decided, expectAllocation, resultOf, submit } from '../../commands/submit.js'
+import { type CommandResult, expectAllocation, resultOf, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { isSame } from '../../request/sent-back.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { changed } from './answers.js'
+import { writeAnswer } from './answers.js'
 import { type HostInput, hostFacts, newHost } from './host-facts.js'
 import * as schemas from './host-schemas.js'
 import { hostSchema, hostText, presentHost } from './host-view.js'
 import { HOSTS_TAG, hostReadRoutes } from './hosts-read.js'
 import { findHostInAnyStatus, notFound, requireId } from './lookup.js'
-import { at, IPAM_PATH } from './paths.js'
+import { IPAM_PATH, ipamPaths } from './paths.js'
 import { tagListOf } from './tag-map.js'
 import { idOf, uuidOf } from './uuids.js'
 
 const tag = HOSTS_TAG
-const itemPaths = at('/hosts/:id')
+const itemPaths = ipamPaths('/hosts/:id')
 
 const writeCreated = jsonWriter(schemas.MadeHosts)
 const writeReleased = jsonWriter(schemas.Released)
@@ -34,7 +34,7 @@ const writeBulkReleased = jsonWriter(schemas.BulkReleased)
 
 const createHost = defineRoute({
   method: 'POST',
-  paths: at('/hosts'),
+  paths: ipamPaths('/hosts'),
   id: 'ipamCreateHost',
   tag,
   summary: 'Create a host',
@@ -56,7 +56,7 @@ const NUMBER_DIGITS = 3
 
 const createHosts = defineRoute({
   method: 'POST',
-  paths: at('/hosts/batch'),
+  paths: ipamPaths('/hosts/batch'),
   id: 'ipamCreateHosts',
   tag,
   summary: 'Create many hosts, all or none',
@@ -89,7 +89,7 @@ function submitHosts(
   call: Call,
   body: HostInput & { readonly region_id: string },
   hostnames: readonly string[],
-): Promise<Decided> {
+): Promise<CommandResult> {
   const regionId = requireId(call, 'region', body.region_id)
   return submit(call, { type: 'hosts.create', regionId, hostnames, ...newHost(body) }, body)
 }
@@ -111,7 +111,7 @@ const updateHost = defineRoute({
     const id = requireId(call, 'host', call.param('id'))
     const ifRevision = ifMatchRevision(call)
     if (await isRelease(call, body)) {
-      await demand(call, 'release')
+      await requirePermission(call, 'release')
       const decided = await release(call, { ifRevision }, body)
       return hostAnswer(call, decided, expectAllocation(decided.result))
     }
@@ -185,7 +185,7 @@ const releaseHost = defineRoute({
 type ReleaseOptions = Pick<ReleaseAllocationCommand, 'ifRevision' | 'reason'>
 
 /** Releases the host named in the path. @throws ApiError 404, Refused */
-async function release(call: Call, options: ReleaseOptions, body: object): Promise<Decided> {
+async function release(call: Call, options: ReleaseOptions, body: object): Promise<CommandResult> {
   const text = call.param('id')
   await call.awaitNewest()
   const { id } = findHostInAnyStatus(call, text)
@@ -197,7 +197,7 @@ async function release(call: Call, options: ReleaseOptions, body: object): Promi
 
 const releaseHosts = defineRoute({
   method: 'POST',
-  paths: at('/hosts/bulk-release'),
+  paths: ipamPaths('/hosts/bulk-release'),
   id: 'ipamReleaseHosts',
   tag,
   summary: 'Release many hosts, all or none',
@@ -239,9 +239,9 @@ function rejectDuplicates(call: Call, hostIds: readonly string[]): void {
 
 /** Reports released hosts as not found. @param notFoundError the error, or a function from step index to error */
 async function orNotFound(
-  submitted: Promise<Decided>,
+  submitted: Promise<CommandResult>,
   notFoundError: ApiError | ((step: number) => ApiError),
-): Promise<Decided> {
+): Promise<CommandResult> {
   try {
     return await submitted
   } catch (error) {
@@ -254,8 +254,13 @@ async function orNotFound(
   }
 }
 
-function hostAnswer(call: Call, decided: Decided, host: Allocation, location?: string): Answer {
-  return changed(decided, host, hostText(call, host), location)
+function hostAnswer(
+  call: Call,
+  decided: CommandResult,
+  host: Allocation,
+  location?: string,
+): Answer {
+  return writeAnswer(decided, host, hostText(call, host), location)
 }
 
 /** Fixed paths come before those with an id. */

@@ -9,7 +9,7 @@ import { hostSchema, presentHosts } from './host-view.js'
 import { addressOf } from './hosts-read.js'
 import { hostAt, isRegion } from './lookup.js'
 import { octet } from './parts.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import { octetsOf, presentRegion, regionSchema } from './region-view.js'
 
 const CountryOfAddress = Type.Object(
@@ -40,7 +40,7 @@ const writeInterpretation = jsonWriter(Interpretation)
 
 const interpret = defineRoute({
   method: 'POST',
-  paths: at('/interpret'),
+  paths: ipamPaths('/interpret'),
   id: 'ipamInterpret',
   tag: 'Countries',
   summary: 'Country, region and host of an address',

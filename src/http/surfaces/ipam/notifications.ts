@@ -10,11 +10,11 @@ import { defineRoute, type Route } from '../../route.js'
 import { resourceLink, resourceName, resourceType, shownResourceId } from './named-resources.js'
 import { callerIdOf, notFound, requirePathId } from './ownership.js'
 import { Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import { uuidOf } from './uuids.js'
 
 const tag = 'Notifications'
-const itemPaths = at('/notifications/:id')
+const itemPaths = ipamPaths('/notifications/:id')
 const RECENT_MAX = 10
 
 export const severity = nameIn(notificationSeverities)
@@ -45,7 +45,7 @@ const unread_count = Type.Integer({ description: 'Total unread, ignoring filters
 
 const listNotifications = defineRoute({
   method: 'GET',
-  paths: at('/notifications'),
+  paths: ipamPaths('/notifications'),
   id: 'listNotifications',
   tag,
   summary: 'List your notifications, newest first',
@@ -74,7 +74,7 @@ const listNotifications = defineRoute({
     const filter = { userId, isRead, severity: wantedSeverity }
     const { rows, total } = personal.notificationPage(filter, windowOf(query))
     const body = {
-      notifications: rows.map(row => Notification.show(row, call)),
+      notifications: rows.map(row => Notification.toObject(row, call)),
       unread_count: personal.unreadCount(userId),
       pagination: paginationOf(query, total),
     }
@@ -84,7 +84,7 @@ const listNotifications = defineRoute({
 
 const readUnread = defineRoute({
   method: 'GET',
-  paths: at('/notifications/unread'),
+  paths: ipamPaths('/notifications/unread'),
   id: 'readUnread',
   tag,
   summary: 'Count unread notifications and list the newest',
@@ -106,7 +106,7 @@ const readUnread = defineRoute({
       skip: 0,
       limit: RECENT_MAX,
     })
-    const body = { unread_count: total, recent: rows.map(row => Recent.show(row, call)) }
+    const body = { unread_count: total, recent: rows.map(row => Recent.toObject(row, call)) }
     return { status: 200, body: JSON.stringify(body) }
   },
 })
@@ -128,7 +128,7 @@ const markNotification = defineRoute({
       await call.awaitNewest()
       const row = call.app.store.reads.personal.notification(id)
       if (row?.userId !== callerIdOf(call)) throw notFound('Notification', call.param('id'))
-      return Notification.show(row, call)
+      return Notification.toObject(row, call)
     },
   },
   answers: {

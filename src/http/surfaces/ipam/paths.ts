@@ -4,6 +4,6 @@ export const IPAM_PATH = '/ipam'
 const ALIAS = '/api/v1/ipam'
 
 /** Both paths of a route. @param path relative to the prefix, e.g. `/regions/:id` */
-export function at(path: string): [string, string] {
+export function ipamPaths(path: string): [string, string] {
   return [`${IPAM_PATH}${path}`, `${ALIAS}${path}`]
 }

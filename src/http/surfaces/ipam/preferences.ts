@@ -9,10 +9,10 @@ import { ERROR_CLAUSE } from '../../request/validation.js'
 import { defineRoute, type Route } from '../../route.js'
 import { SavedFilter } from './filters.js'
 import { callerIdOf, isTooDeep } from './ownership.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 
 const tag = 'Preferences'
-const paths = at('/preferences')
+const paths = ipamPaths('/preferences')
 const THEME_CHARS_MAX = 100
 
 const defaults: JsonObject = {
@@ -77,7 +77,9 @@ const readPreferences = defineRoute({
     const { personal, rows } = call.app.store.reads
     const userId = callerIdOf(call)
     const stored = JSON.parse(rows.preferences.byKey(userId)?.document ?? '{}') as JsonObject
-    const saved_filters = personal.filtersOf(userId).map(filter => SavedFilter.show(filter, call))
+    const saved_filters = personal
+      .filtersOf(userId)
+      .map(filter => SavedFilter.toObject(filter, call))
     return { status: 200, body: JSON.stringify({ saved_filters, ...mergeJson(defaults, stored) }) }
   },
 })

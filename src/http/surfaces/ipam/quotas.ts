@@ -17,7 +17,7 @@ import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { limitTable } from './limits.js'
 import { callerIdOf } from './ownership.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import { EXPIRES_DAYS_MAX } from './reservation-schemas.js'
 import { DAY_MS } from './share-schemas.js'
 
@@ -67,7 +67,7 @@ const Quotas = Type.Object(
 
 const readQuotas = defineRoute({
   method: 'GET',
-  paths: at('/quotas/me'),
+  paths: ipamPaths('/quotas/me'),
   id: 'readQuotas',
   tag: 'Quotas',
   summary: 'Your quotas and how much is used',

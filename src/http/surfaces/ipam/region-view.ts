@@ -60,11 +60,11 @@ const RegionView = view<Region, RegionContext>('IpamRegion', {
 export const { schema: regionSchema } = RegionView
 
 export function presentRegion(call: Call, network: Region) {
-  return RegionView.show(network, contextOf(call, network))
+  return RegionView.toObject(network, contextOf(call, network))
 }
 
 export function regionText(call: Call, network: Region): string {
-  return RegionView.text(network, contextOf(call, network))
+  return RegionView.toJson(network, contextOf(call, network))
 }
 
 function contextOf(call: Call, network: Region): RegionContext {

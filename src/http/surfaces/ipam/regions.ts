@@ -5,16 +5,16 @@ import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
-import { type Decided, expectNetwork, resultOf, submit } from '../../commands/submit.js'
+import { type CommandResult, expectNetwork, resultOf, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { changed, etag } from './answers.js'
+import { etag, writeAnswer } from './answers.js'
 import { addComment, commentsAnswer } from './comments.js'
 import { ErrorBody } from './envelope.js'
 import { findCountry, findRegion, isRegion, requireId } from './lookup.js'
 import { missing } from './missing.js'
 import { paginationOf } from './pages.js'
-import { at, IPAM_PATH } from './paths.js'
+import { IPAM_PATH, ipamPaths } from './paths.js'
 import * as schemas from './region-schemas.js'
 import {
   CAPACITY,
@@ -30,7 +30,7 @@ import { regionTotals } from './totals.js'
 import { uuidOf } from './uuids.js'
 
 const tag = 'Regions'
-const itemPaths = at('/regions/:id')
+const itemPaths = ipamPaths('/regions/:id')
 
 const writePage = jsonWriter(schemas.RegionPage)
 const writeNext = jsonWriter(schemas.NextRegion)
@@ -39,7 +39,7 @@ const writeRetired = jsonWriter(schemas.Retired)
 
 const listRegions = defineRoute({
   method: 'GET',
-  paths: at('/regions'),
+  paths: ipamPaths('/regions'),
   id: 'ipamListRegions',
   tag,
   summary: 'List regions',
@@ -58,7 +58,7 @@ const listRegions = defineRoute({
 
 const createRegion = defineRoute({
   method: 'POST',
-  paths: at('/regions'),
+  paths: ipamPaths('/regions'),
   id: 'ipamCreateRegion',
   tag,
   summary: 'Create a region',
@@ -141,7 +141,7 @@ export function factsOf(body: RegionInput): RegionFacts {
 
 const previewNext = defineRoute({
   method: 'GET',
-  paths: at('/regions/preview-next'),
+  paths: ipamPaths('/regions/preview-next'),
   id: 'ipamPreviewNextRegion',
   tag,
   summary: "Preview a country's next region",
@@ -188,7 +188,7 @@ const readRegion = defineRoute({
 
 const readUtilization = defineRoute({
   method: 'GET',
-  paths: at('/regions/:id/utilization'),
+  paths: ipamPaths('/regions/:id/utilization'),
   id: 'ipamReadRegionUtilization',
   tag,
   summary: 'How many addresses of a region are in use',
@@ -288,7 +288,7 @@ function rethrowWithHint(error: unknown): never {
 
 const listComments = defineRoute({
   method: 'GET',
-  paths: at('/regions/:id/comments'),
+  paths: ipamPaths('/regions/:id/comments'),
   id: 'ipamListRegionComments',
   tag,
   summary: 'List comments on a region',
@@ -306,7 +306,7 @@ const listComments = defineRoute({
 
 const createComment = defineRoute({
   method: 'POST',
-  paths: at('/regions/:id/comments'),
+  paths: ipamPaths('/regions/:id/comments'),
   id: 'ipamCommentOnRegion',
   tag,
   summary: 'Comment on a region',
@@ -320,11 +320,16 @@ const createComment = defineRoute({
   },
 })
 
-function regionAnswer(call: Call, decided: Decided, status: 200 | 201): Answer {
+function regionAnswer(call: Call, decided: CommandResult, status: 200 | 201): Answer {
   const network = expectNetwork(decided.result)
   if (!isRegion(network)) throw new Error('The ledger made or changed a region that is none.')
   const location = `${IPAM_PATH}/regions/${uuidOf(call, 'region', network.id)}`
-  return changed(decided, network, regionText(call, network), status === 201 ? location : undefined)
+  return writeAnswer(
+    decided,
+    network,
+    regionText(call, network),
+    status === 201 ? location : undefined,
+  )
 }
 
 /** Fixed paths come before those with an id. */

@@ -3,29 +3,29 @@
 import { randomUUID } from 'node:crypto'
 import { type Command, DEFAULT_VRF_NAME } from '../../../ledger/index.js'
 import type { ReservationFilter } from '../../../store/index.js'
-import { demand } from '../../access/authorize.js'
+import { requirePermission } from '../../access/authorize.js'
 import { invalid } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { changed, etag } from './answers.js'
+import { etag, writeAnswer } from './answers.js'
 import { missing } from './missing.js'
 import { paginationOf, windowOf } from './pages.js'
-import { at, IPAM_PATH } from './paths.js'
+import { IPAM_PATH, ipamPaths } from './paths.js'
 import { checkRegionAround, convertedAnswer, targetOf } from './reservation-conversion.js'
 import * as schemas from './reservation-schemas.js'
 import { callerOf, findReservation, findReservationInAnyStatus } from './reservations-found.js'
 
 const tag = 'Reservations'
-const itemPaths = at('/reservations/:id')
+const itemPaths = ipamPaths('/reservations/:id')
 const DAY_MS = 86_400_000
 
 const writePage = jsonWriter(schemas.ReservationPage)
 
 const createReservation = defineRoute({
   method: 'POST',
-  paths: at('/reservations'),
+  paths: ipamPaths('/reservations'),
   id: 'ipamCreateReservation',
   tag,
   summary: 'Reserve a region or an address',
@@ -54,7 +54,12 @@ const createReservation = defineRoute({
     const decided = await submit(call, command, body)
     const { reservation } = resultOf(decided.result, 'reservation')
     const location = `${IPAM_PATH}/reservations/${reservation.uid}`
-    return changed(decided, reservation, schemas.Reservation.text(reservation, call), location)
+    return writeAnswer(
+      decided,
+      reservation,
+      schemas.Reservation.toJson(reservation, call),
+      location,
+    )
   },
 })
 
@@ -80,7 +85,7 @@ function cidrOf({ resource_type, x_octet: x, y_octet: y, z_octet: z }: PlaceInpu
 
 const listReservations = defineRoute({
   method: 'GET',
-  paths: at('/reservations'),
+  paths: ipamPaths('/reservations'),
   id: 'ipamListReservations',
   tag,
   summary: 'List your reservations',
@@ -90,7 +95,7 @@ const listReservations = defineRoute({
   query: schemas.Listed,
   answers: { 200: { description: 'A page of results.', schema: schemas.ReservationPage } },
   handle: async (call, { query }) => {
-    if (query.all === true) await demand(call, 'admin')
+    if (query.all === true) await requirePermission(call, 'admin')
     await call.awaitRead()
     const filter = {
       holderId: query.all === true ? null : callerOf(call).id,
@@ -99,7 +104,7 @@ const listReservations = defineRoute({
     }
     const { regions } = call.app.store.reads
     const { rows, total } = regions.reservationPage(filter, windowOf(query))
-    const results = rows.map(reservation => schemas.Reservation.show(reservation, call))
+    const results = rows.map(reservation => schemas.Reservation.toObject(reservation, call))
     return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }
   },
 })
@@ -120,7 +125,7 @@ const readReservation = defineRoute({
     const reservation = findReservation(call, call.param('id'))
     return {
       status: 200,
-      body: schemas.Reservation.text(reservation, call),
+      body: schemas.Reservation.toJson(reservation, call),
       headers: etag(reservation),
     }
   },
@@ -128,7 +133,7 @@ const readReservation = defineRoute({
 
 const convertReservation = defineRoute({
   method: 'POST',
-  paths: at('/reservations/:id/convert'),
+  paths: ipamPaths('/reservations/:id/convert'),
   id: 'ipamConvertReservation',
   tag,
   summary: 'Convert a reservation to a region or host',

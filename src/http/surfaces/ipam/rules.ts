@@ -9,12 +9,12 @@ import { resultOf, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { requireResourceId } from './named-resources.js'
 import { callerIdOf, requireOwn, requirePathId } from './ownership.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import * as schemas from './rule-schemas.js'
 
 const tag = 'Notification rules'
-const paths = at('/notifications/rules')
-const itemPaths = at('/notifications/rules/:id')
+const paths = ipamPaths('/notifications/rules')
+const itemPaths = ipamPaths('/notifications/rules/:id')
 
 const createRule = defineRoute({
   method: 'POST',
@@ -35,7 +35,7 @@ const createRule = defineRoute({
     await call.awaitNewest()
     const { result, headers } = await submit(call, commandOf(call, body), body)
     const { rule } = resultOf(result, 'rule')
-    return { status: 201, body: schemas.Rule.text(rule, call), headers }
+    return { status: 201, body: schemas.Rule.toJson(rule, call), headers }
   },
 })
 
@@ -51,7 +51,7 @@ const listRules = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const rules = call.app.store.reads.personal.rulesOf(callerIdOf(call))
-    const body = JSON.stringify({ rules: rules.map(rule => schemas.Rule.show(rule, call)) })
+    const body = JSON.stringify({ rules: rules.map(rule => schemas.Rule.toObject(rule, call)) })
     return { status: 200, body }
   },
 })
@@ -73,7 +73,7 @@ const updateRule = defineRoute({
       const id = requirePathId(call, 'Rule')
       await call.awaitNewest()
       const rule = requireOwn(call, 'Rule', call.app.store.reads.personal.rule(id))
-      return schemas.Rule.show(rule, call)
+      return schemas.Rule.toObject(rule, call)
     },
   },
   answers: { 200: { description: 'It is changed.', schema: schemas.RuleChanged } },

@@ -17,7 +17,7 @@ import { defineRoute, type Route } from '../../route.js'
 import { AnswerCache } from './answer-cache.js'
 import { sum } from './dashboard.js'
 import { paginationOf, windowOf } from './pages.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import type { RegionHit } from './region-hit.js'
 import { mergedPage } from './search-merge.js'
 import {
@@ -55,7 +55,7 @@ type Search = {
 
 const search = defineRoute({
   method: 'GET',
-  paths: at('/search'),
+  paths: ipamPaths('/search'),
   id: 'ipamSearch',
   tag: 'Search',
   summary: 'Search regions and hosts',

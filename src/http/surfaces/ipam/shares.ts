@@ -10,7 +10,7 @@ import { listOwnOrAll, ownOrAll } from './admin-lists.js'
 import { ErrorBody } from './envelope.js'
 import { requireResourceId } from './named-resources.js'
 import { noStoreHeaders, notFound, requirePathId } from './ownership.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import * as schemas from './share-schemas.js'
 import { shareViewsOf } from './share-views.js'
 import { presentShared } from './shared-resource.js'
@@ -25,7 +25,7 @@ const VIEW_COUNT_WAIT_MS = 1000
 
 const createShare = defineRoute({
   method: 'POST',
-  paths: at('/shares'),
+  paths: ipamPaths('/shares'),
   id: 'createShare',
   tag,
   summary: 'Make a public link to a country, region or host',
@@ -54,14 +54,14 @@ const createShare = defineRoute({
     const { id } = resultOf(result, 'share').share
     const share = call.app.store.reads.personal.share(id)
     if (share === null) throw notFound('Share', uuidOf(call, 'share', id))
-    const text = schemas.MadeShare.text(share, call)
+    const text = schemas.MadeShare.toJson(share, call)
     return { status: 201, body: text, headers: [...headers, ...noStoreHeaders] }
   },
 })
 
 const listShares = defineRoute({
   method: 'GET',
-  paths: at('/shares'),
+  paths: ipamPaths('/shares'),
   id: 'listShares',
   tag,
   summary: 'List your shares, newest first',
@@ -74,7 +74,7 @@ const listShares = defineRoute({
     const { personal } = call.app.store.reads
     const { items, page } = await listOwnOrAll(call, query, id => personal.sharesOf(id))
     const body = JSON.stringify({
-      shares: items.map(share => schemas.Share.show(share, call)),
+      shares: items.map(share => schemas.Share.toObject(share, call)),
       ...page,
     })
     return { status: 200, body, headers: noStoreHeaders }
@@ -84,7 +84,7 @@ const listShares = defineRoute({
 const openShare = defineRoute({
   method: 'GET',
   // `:share` is the token for GET, but the id for DELETE.
-  paths: at('/shares/:share'),
+  paths: ipamPaths('/shares/:share'),
   id: 'openShare',
   tag,
   summary: 'What a public link shows',
@@ -105,13 +105,17 @@ const openShare = defineRoute({
       throw new ApiError(404, 'share-not-found', 'Share not found or expired.', {}, noStoreHeaders)
     // HEAD requests do not count as views.
     if (call.request.method !== 'HEAD') await countView(call.app, share.id)
-    return { status: 200, body: schemas.SharedResource.text(share, data), headers: noStoreHeaders }
+    return {
+      status: 200,
+      body: schemas.SharedResource.toJson(share, data),
+      headers: noStoreHeaders,
+    }
   },
 })
 
 const revokeShare = defineRoute({
   method: 'DELETE',
-  paths: at('/shares/:share'),
+  paths: ipamPaths('/shares/:share'),
   id: 'revokeShare',
   tag,
   summary: 'Revoke a share',

@@ -1,20 +1,20 @@
 // Formats ids in the error messages of /ipam: UUIDs for its own entities, such as regions and hosts, and the format of
 // /api/v1 (`net-12`) for the rest.
 import type { Call } from '../../call.js'
-import type { IdSpelling } from '../../refusals/refusal-table.js'
-import { spell } from '../../request/ids.js'
+import type { IdFormat } from '../../refusals/refusal-table.js'
+import { formatId } from '../../request/ids.js'
 import { regionOf } from './lookup.js'
 import { uuidOf } from './uuids.js'
 
-export function spelling(call: Call): IdSpelling {
+export function ipamIdFormat(call: Call): IdFormat {
   const { reads } = call.app.store
   return {
-    ...spell,
+    ...formatId,
     network: id => {
       const network = reads.network(id)
       // An entity that no longer exists is assumed to be the region or host that the client named.
       const isRegion = network === null || network.region !== null
-      return isRegion ? uuidOf(call, 'region', id) : spell.network(id)
+      return isRegion ? uuidOf(call, 'region', id) : formatId.network(id)
     },
     allocation: id => {
       const allocation = reads.allocation(id)
@@ -22,16 +22,16 @@ export function spelling(call: Call): IdSpelling {
         allocation === null ||
         reads.network(allocation.networkId) === null ||
         regionOf(call, allocation) !== null
-      return isHost ? uuidOf(call, 'host', id) : spell.allocation(id)
+      return isHost ? uuidOf(call, 'host', id) : formatId.allocation(id)
     },
     other: (noun, id) => {
       switch (noun) {
         case 'reservation':
-          return reads.reservation(id)?.uid ?? spell.other(noun, id)
+          return reads.reservation(id)?.uid ?? formatId.other(noun, id)
         case 'user':
         case 'tag':
         case 'custom-field':
-          return spell.other(noun, id)
+          return formatId.other(noun, id)
         case 'filter':
           return `filter_${uuidOf(call, noun, id)}`
         default:

@@ -20,7 +20,7 @@ import { defineRoute, type Route } from '../../route.js'
 import { AnswerCache } from './answer-cache.js'
 import { dashboardText, sum } from './dashboard.js'
 import { findCountry, findHost, findRegion } from './lookup.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import * as schemas from './statistics-schemas.js'
 import { regionTotals } from './totals.js'
 import { periodOf, trendsText } from './trends.js'
@@ -37,7 +37,7 @@ const writeForecast = jsonWriter(schemas.Forecast)
 
 const readDashboard = defineRoute({
   method: 'GET',
-  paths: at('/statistics/dashboard'),
+  paths: ipamPaths('/statistics/dashboard'),
   id: 'ipamReadDashboard',
   tag,
   summary: 'Utilization overall and by country',
@@ -54,7 +54,7 @@ const readDashboard = defineRoute({
 
 const readForecast = defineRoute({
   method: 'GET',
-  paths: at('/statistics/forecast/:resource_type/:resource_id'),
+  paths: ipamPaths('/statistics/forecast/:resource_type/:resource_id'),
   id: 'ipamReadForecast',
   tag,
   summary: 'Forecast when a country or region will be full',
@@ -163,7 +163,7 @@ function presentForecast(forecast: Forecast, today: number) {
 
 const readTrends = defineRoute({
   method: 'GET',
-  paths: at('/statistics/trends'),
+  paths: ipamPaths('/statistics/trends'),
   id: 'ipamReadTrends',
   tag,
   summary: 'What was created and released, by day, week or month',

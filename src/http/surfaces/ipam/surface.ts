@@ -16,7 +16,7 @@ import { reservationRoutes } from './reservations.js'
 import { ruleRoutes } from './rules.js'
 import { searchRoutes } from './search.js'
 import { shareRoutes } from './shares.js'
-import { spelling } from './spelling.js'
+import { ipamIdFormat } from './spelling.js'
 import { statisticsRoutes } from './statistics.js'
 import { webhookRoutes } from './webhooks.js'
 
@@ -42,7 +42,7 @@ export const ipamSurface: Surface = {
     ...bulkRoutes,
     ...quotaRoutes,
   ],
-  spell: spelling,
+  idFormat: ipamIdFormat,
   signIn: 'always',
   limits: ipamLimits,
   speaksLanguages: false,

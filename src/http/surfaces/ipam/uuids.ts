@@ -1,18 +1,18 @@
 // Converts between the UUIDs of /ipam and the internal numeric ids (see src/lib/uuids.ts).
 import type { HistoryPosition } from '../../../ledger/index.js'
-import { deliveryUuid, idIn, type UuidKind, uuidIn } from '../../../lib/index.js'
+import { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from '../../../lib/index.js'
 import type { Call } from '../../call.js'
 
 export type { UuidKind } from '../../../lib/index.js'
 
 /** @param id 1 to 2^48 - 1 */
 export function uuidOf(call: Call, kind: UuidKind, id: number): string {
-  return uuidIn(idSpaceOf(call), kind, id)
+  return uuidFromId(idSpaceOf(call), kind, id)
 }
 
 /** @returns null unless the text is a UUID of this kind from this cluster */
 export function idOf(call: Call, kind: UuidKind, text: string): number | null {
-  return idIn(idSpaceOf(call), kind, text)
+  return idFromUuid(idSpaceOf(call), kind, text)
 }
 
 /** The delivery id shared by all attempts to send one event to one webhook. */

@@ -11,12 +11,12 @@ import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, ownOrAll } from './admin-lists.js'
 import { noStoreHeaders, requireOwn, requirePathId } from './ownership.js'
 import { type PageAsked, pageQuery, paginationOf, windowOf } from './pages.js'
-import { at } from './paths.js'
+import { ipamPaths } from './paths.js'
 import * as schemas from './webhook-schemas.js'
 
 const tag = 'Webhooks'
-const paths = at('/webhooks')
-const itemPaths = at('/webhooks/:id')
+const paths = ipamPaths('/webhooks')
+const itemPaths = ipamPaths('/webhooks/:id')
 const SECRET_PREFIX = 'whsec_'
 const SECRET_BYTES = 32
 
@@ -51,7 +51,7 @@ const createWebhook = defineRoute({
     )
     const { webhook } = resultOf(result, 'webhook')
     const response = {
-      ...schemas.Webhook.show(webhook, call),
+      ...schemas.Webhook.toObject(webhook, call),
       secret_key: secretOf(call, webhook.id),
     }
     return { status: 201, body: JSON.stringify(response), headers: [...headers, ...noStoreHeaders] }
@@ -72,7 +72,7 @@ const listWebhooks = defineRoute({
     const { webhooks } = call.app.store.reads
     const { items, page } = await listOwnOrAll(call, query, id => webhooks.webhooksOf(id))
     const response = {
-      webhooks: items.map(webhook => schemas.Webhook.show(webhook, call)),
+      webhooks: items.map(webhook => schemas.Webhook.toObject(webhook, call)),
       ...page,
     }
     const body = JSON.stringify(response)
@@ -98,7 +98,7 @@ const updateWebhook = defineRoute({
       const id = requirePathId(call, 'Webhook')
       await call.awaitNewest()
       const webhook = call.app.store.reads.webhooks.webhook(id)
-      return schemas.Webhook.show(requireOwn(call, 'Webhook', webhook), call)
+      return schemas.Webhook.toObject(requireOwn(call, 'Webhook', webhook), call)
     },
   },
   answers: { 200: { description: 'The updated webhook.', schema: schemas.Webhook.schema } },
@@ -113,13 +113,13 @@ const updateWebhook = defineRoute({
     })
     const { result, headers } = await submit(call, { type: 'webhook.update', id, set }, body)
     const { webhook } = resultOf(result, 'webhook')
-    return { status: 200, body: schemas.Webhook.text(webhook, call), headers }
+    return { status: 200, body: schemas.Webhook.toJson(webhook, call), headers }
   },
 })
 
 const listDeliveries = defineRoute({
   method: 'GET',
-  paths: at('/webhooks/:id/deliveries'),
+  paths: ipamPaths('/webhooks/:id/deliveries'),
   id: 'listDeliveries',
   tag,
   summary: "List a webhook's delivery attempts, latest first",
@@ -138,7 +138,7 @@ const listDeliveries = defineRoute({
 
 const testWebhook = defineRoute({
   method: 'POST',
-  paths: at('/webhooks/:id/test'),
+  paths: ipamPaths('/webhooks/:id/test'),
   id: 'testWebhook',
   tag,
   summary: 'Send a test event to a webhook and see the response',
@@ -150,8 +150,8 @@ const testWebhook = defineRoute({
     const id = requirePathId(call, 'Webhook')
     await call.awaitNewest()
     const webhook = requireOwn(call, 'Webhook', call.app.store.reads.webhooks.webhook(id))
-    const result = await withSignal(call, signal => call.app.trials.webhook(webhook, signal))
-    return { status: 200, body: schemas.TriedWebhook.text(result) }
+    const result = await withSignal(call, signal => call.app.testSender.webhook(webhook, signal))
+    return { status: 200, body: schemas.TriedWebhook.toJson(result) }
   },
 })
 
@@ -199,7 +199,7 @@ function secretOf({ app }: Call, id: number): string {
 
 function deliveryPage(call: Call, id: number, query: PageAsked) {
   const { rows, total } = call.app.store.reads.webhooks.attemptPage(id, windowOf(query))
-  const deliveries = rows.map(attempt => schemas.Delivery.show(attempt, call))
+  const deliveries = rows.map(attempt => schemas.Delivery.toObject(attempt, call))
   return { deliveries, pagination: paginationOf(query, total) }
 }
 

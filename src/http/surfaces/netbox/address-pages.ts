@@ -8,7 +8,7 @@ import { cidrOf, isWithin, parseCidrSortKey, singleAddressOf } from './cidr-fiel
 import type { Context } from './context.js'
 import { type Page, upToLimit, type Window } from './lists.js'
 import type { ListQuery } from './query.js'
-import { vrfsAsked } from './vrf-links.js'
+import { requestedVrfIds } from './vrf-links.js'
 
 const PAGE_ROWS = 200
 
@@ -17,7 +17,7 @@ export async function candidates(
   context: Context,
   filters: ListQuery['filters'],
 ): Promise<Iterable<Allocation | null>> {
-  const vrfIds = vrfsAsked(context, filters)
+  const vrfIds = requestedVrfIds(context, filters)
   const cidrs = requestedCidrs(filters)
   const indexHits = cidrs === null ? await searchAddresses(context, filters, vrfIds) : null
   return indexHits ?? claimsIn(context, vrfIds, cidrs)
@@ -55,7 +55,7 @@ export async function pageOfAll(
   )
   if (!hasOnlyScopeFilters || parents.length > 1) return null
   const { call, reads } = context
-  const vrfIds = vrfsAsked(context, filters)
+  const vrfIds = requestedVrfIds(context, filters)
   const [cidr = null] = parents
   let [total, hasPartialNetwork] = [0, false]
   // visitInSlices yields to the event loop between batches, so a long scan does not block other requests.

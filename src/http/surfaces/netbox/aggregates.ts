@@ -12,7 +12,7 @@ import { expectNetwork } from '../../commands/submit.js'
 import { cidrField, cidrSortKey, familyField, prefixFilter, shownFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { notFound, WrongFields } from './errors.js'
-import { keptFields, tagsAfter } from './facts.js'
+import { mergeBuiltInFields, tagsAfter } from './facts.js'
 import { byNumber } from './filters.js'
 import { link, linkFilters, shownLink, tagValue } from './links.js'
 import { defineKind, type InputOf } from './object-kind.js'
@@ -124,7 +124,7 @@ function tagsFromInput(input: Input, oldTags: readonly string[] = []) {
 }
 
 function customFieldsFromInput({ custom_fields: others, comments, date_added }: Input) {
-  return keptFields(others, { comments, date_added })
+  return mergeBuiltInFields(others, { comments, date_added })
 }
 
 export const aggregateRoutes = objectRoutes(aggregateKind, {

@@ -3,7 +3,12 @@
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
-import { changedDetails, keptValues, ownDetails, type StoredFieldDefaults } from './details.js'
+import {
+  changedDetails,
+  type StoredFieldDefaults,
+  storedFieldValues,
+  userDetails,
+} from './details.js'
 import {
   type Entry,
   type EntryKey,
@@ -91,13 +96,18 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
     common: ({ name, description, details, createdMs, updatedMs }) => ({
       display: name,
       description,
-      ...ownDetails(details, storedFields),
+      ...userDetails(details, storedFields),
       createdMs,
       updatedMs: () => updatedMs,
     }),
     show: (entry, context) => {
       const { name, slug, details } = entry
-      return { name, slug, ...keptValues(details, storedFields), ...kind.show?.(entry, context) }
+      return {
+        name,
+        slug,
+        ...storedFieldValues(details, storedFields),
+        ...kind.show?.(entry, context),
+      }
     },
     create: input => createCommand(input as Input),
     update: (entry, input) => {

@@ -19,7 +19,7 @@ import { newCustomFields } from '../../commands/address-facts.js'
 import { cidrOf, cidrSortKey, type Interface } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
-import { keptFields } from './facts.js'
+import { mergeBuiltInFields } from './facts.js'
 import type { Common } from './object-kind.js'
 import { expiryField } from './times.js'
 
@@ -126,7 +126,10 @@ function attributesOf(
     ([name, value]) =>
       value === undefined ? [] : [[name, value === null || value === '' ? null : String(value)]],
   )
-  const customFields = keptFields(Object.keys(others).length > 0 ? others : undefined, storedFields)
+  const customFields = mergeBuiltInFields(
+    Object.keys(others).length > 0 ? others : undefined,
+    storedFields,
+  )
   return {
     ...Object.fromEntries(textFields),
     ...(customFields === undefined ? {} : { customFields }),

@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox'
 import type { Command, CustomField, FieldEntity, FieldType, Result } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
-import { changedDetails, keptValues, ownDetails } from './details.js'
+import { changedDetails, storedFieldValues, userDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'
 import { choice, derived, flag, listOfTexts, shownChoice, text, wholeNumber } from './fields.js'
 import { byText } from './filters.js'
@@ -98,7 +98,7 @@ export const customFieldKind = defineKind({
     return newest.map(mergedField)
   },
   common: ({ newest }) => {
-    const { description, ...customFields } = ownDetails(newest.details, storedFields).customFields
+    const { description, ...customFields } = userDetails(newest.details, storedFields).customFields
     return {
       display: newest.details?.title ?? newest.fieldName,
       description: description === undefined ? null : String(description),
@@ -115,7 +115,7 @@ export const customFieldKind = defineKind({
       ({ entityType }) => objectTypeByEntity[entityType],
     )
     return {
-      ...(keptValues(details, storedFields) as {
+      ...(storedFieldValues(details, storedFields) as {
         group_name: string
         weight: number
         default: null

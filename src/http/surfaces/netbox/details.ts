@@ -1,7 +1,7 @@
 // VRFs, VLANs, tenants and the like have `details`: a title, tags and custom fields. NetBox's built-in fields are
 // stored there too.
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
-import { keptFields, tagsAfter } from './facts.js'
+import { mergeBuiltInFields, tagsAfter } from './facts.js'
 
 type Value = CustomFields[string] | null
 
@@ -31,7 +31,7 @@ export function changedDetails(
     const value = inputByField.get(field)
     return value === undefined ? [] : [[field, value === defaultValue ? null : value]]
   })
-  const customFields = keptFields(others, { comments, ...Object.fromEntries(values) })
+  const customFields = mergeBuiltInFields(others, { comments, ...Object.fromEntries(values) })
   const tags = tagsAfter(old?.tags ?? [], input, { role, rir })
   return {
     ...(tags === undefined ? {} : { tags }),
@@ -40,7 +40,7 @@ export function changedDetails(
 }
 
 /** The stored value of each of these fields, or else its default. */
-export function keptValues(
+export function storedFieldValues(
   details: Details | null,
   storedFields: StoredFieldDefaults,
 ): StoredFieldDefaults {
@@ -54,7 +54,7 @@ export function keptValues(
 }
 
 /** The tags and custom fields, without the custom fields that back NetBox's built-in ones. */
-export function ownDetails(details: Details | null, storedFields: StoredFieldDefaults = {}) {
+export function userDetails(details: Details | null, storedFields: StoredFieldDefaults = {}) {
   const others = Object.entries(details?.customFields ?? {}).filter(
     ([field]) => !Object.hasOwn(storedFields, field),
   )

@@ -39,7 +39,7 @@ export function tagsAfter(
  * Merges built-in fields into the custom field changes; '' and false clear a field.
  * @returns undefined if the request sets none
  */
-export function keptFields(
+export function mergeBuiltInFields(
   customFields: CustomFieldChanges | undefined,
   values: { readonly [name: string]: CustomFields[string] | null | undefined },
 ): CustomFieldChanges | undefined {

@@ -40,7 +40,7 @@ import { link, linkFilters, shownLink } from './links.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes, pathId } from './object-routes.js'
 import { type ListQuery, reader } from './query.js'
-import { shownVrf, vrfField, vrfFilters, vrfsAsked, vrfText } from './vrf-links.js'
+import { requestedVrfIds, shownVrf, vrfField, vrfFilters, vrfText } from './vrf-links.js'
 import { requireObject } from './writes.js'
 
 const fields = {
@@ -102,7 +102,7 @@ export const rangeKind = defineKind({
   },
   sortedBy: claimSortKey,
   all: (context, listFilters) =>
-    claimsIn(context, vrfsAsked(context, listFilters), requestedCidrs(listFilters), 'run'),
+    claimsIn(context, requestedVrfIds(context, listFilters), requestedCidrs(listFilters), 'run'),
   common: (range, context) => commonOf(range, displayName(range, context), context),
   show: (range, context) => {
     const { family, first, last, vrfId, tags, details } = range

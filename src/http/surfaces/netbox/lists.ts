@@ -9,7 +9,7 @@ import type { Context } from './context.js'
 import { type ListOrder, listOrder, type Position } from './list-order.js'
 import { Lowest } from './lowest.js'
 import type { AnyKind, Stored } from './object-kind.js'
-import { noteEnd, previousEnd } from './page-ends.js'
+import { cacheCursor, previousEnd } from './page-ends.js'
 import type { FieldSelection, ListQuery } from './query.js'
 
 export type Page<Item = Stored> = { readonly items: readonly Item[]; readonly total: number }
@@ -71,7 +71,7 @@ async function pageByOffset(list: List) {
   const fastPage = order.isDefault ? await kind.page?.(filters, window, context) : null
   const { items, total } = fastPage ?? (await scanForPage(list, order, window))
   const last = items.length > limit ? order.positionOf(items[limit - 1] as Stored) : null
-  const cursor = noteEnd(kind.path, query, last, context)
+  const cursor = cacheCursor(kind.path, query, last, context)
   return {
     count: total,
     next: last === null ? null : linkTo(list, { offset: offset + limit, after: cursor }),

@@ -2,7 +2,12 @@
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
-import { changedDetails, keptValues, ownDetails, type StoredFieldDefaults } from './details.js'
+import {
+  changedDetails,
+  type StoredFieldDefaults,
+  storedFieldValues,
+  userDetails,
+} from './details.js'
 import { isSlug, slugOf } from './entries.js'
 import { notFound, WrongFields } from './errors.js'
 import { type FieldTable, text } from './fields.js'
@@ -64,14 +69,14 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     common: pool => ({
       display: nameOf(pool),
       description: pool.description,
-      ...ownDetails(pool.details, storedFields),
+      ...userDetails(pool.details, storedFields),
       createdMs: pool.createdMs,
       updatedMs: () => pool.updatedMs,
     }),
     show: (pool, context) => ({
       name: nameOf(pool),
       slug: slugOfPool(pool),
-      ...keptValues(pool.details, storedFields),
+      ...storedFieldValues(pool.details, storedFields),
       ...objects.show(pool, context),
     }),
     create: body => {

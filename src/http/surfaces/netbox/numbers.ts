@@ -9,7 +9,12 @@ import {
 } from '../../../ledger/index.js'
 import { resultOf } from '../../commands/submit.js'
 import type { Context } from './context.js'
-import { changedDetails, keptValues, ownDetails, type StoredFieldDefaults } from './details.js'
+import {
+  changedDetails,
+  type StoredFieldDefaults,
+  storedFieldValues,
+  userDetails,
+} from './details.js'
 import { type FieldErrors, notFound, WrongFields } from './errors.js'
 import type { FieldTable } from './fields.js'
 import type { FilterTable } from './filters.js'
@@ -89,13 +94,13 @@ export function numberObjects(objects: NumberObjects): AnyKind {
       return {
         display: display(item),
         description,
-        ...ownDetails(details, storedFields),
+        ...userDetails(details, storedFields),
         createdMs: allocatedMs,
         updatedMs: () => reads.revisionTimeMs(revision) ?? allocatedMs,
       }
     },
     show: (item, context) => ({
-      ...keptValues(item.claim.details, storedFields),
+      ...storedFieldValues(item.claim.details, storedFields),
       ...objects.show(item, context),
     }),
     create: (body, context) => {

@@ -31,7 +31,7 @@ export function previousEnd(path: string, query: ListQuery, context: Context): P
 }
 
 /** Caches the cursor and returns it for the `next` link. @param last the last row's position; null on the final page */
-export function noteEnd(
+export function cacheCursor(
   path: string,
   query: ListQuery,
   last: Position | null,

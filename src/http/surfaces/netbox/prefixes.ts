@@ -25,7 +25,7 @@ import {
   shownFamily,
 } from './cidr-fields.js'
 import type { Context } from './context.js'
-import { keptFields, statusOf, tagsAfter } from './facts.js'
+import { mergeBuiltInFields, statusOf, tagsAfter } from './facts.js'
 import { choice, derived, flag, shownChoice } from './fields.js'
 import { byFlag, byNumber, byPredicate, byText, type FilterTable } from './filters.js'
 import { link, linkFilters, scopeFields, shownLink, shownScope } from './links.js'
@@ -33,7 +33,7 @@ import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import type { ListQuery } from './query.js'
 import { shownVlan, vlanField } from './vlans.js'
-import { shownVrf, vrfField, vrfFilters, vrfsAsked } from './vrf-links.js'
+import { requestedVrfIds, shownVrf, vrfField, vrfFilters } from './vrf-links.js'
 
 export const prefixFields = {
   family: familyField,
@@ -200,7 +200,7 @@ function tagFieldsOf({ scope_id: scope, site, tags, status, tenant }: Input) {
 function subnetChangesOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }: Input) {
   const { gateway, location, ...others } = custom_fields
   const hasInput = Object.keys(others).length > 0
-  const customFields = keptFields(hasInput ? others : undefined, {
+  const customFields = mergeBuiltInFields(hasInput ? others : undefined, {
     comments,
     is_pool,
     mark_utilized,
@@ -236,7 +236,7 @@ function* candidates(
   const { reads } = context
   const parsed = listFilters.get('prefix')?.map(text => parseCidr(text))
   const exact = parsed && inTreeOrder(parsed.flatMap(cidr => ('reason' in cidr ? [] : [cidr])))
-  for (const vrfId of vrfsAsked(context, listFilters)) {
+  for (const vrfId of requestedVrfIds(context, listFilters)) {
     if (exact === undefined) yield* reads.networksInTreeOrder(vrfId)
     else for (const cidr of exact) yield reads.surroundings(vrfId, cidr, 0).exact
   }

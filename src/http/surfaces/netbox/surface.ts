@@ -53,7 +53,7 @@ export const netboxSurface: Surface = {
     ...discoveryRoutes(() => netboxSurface),
   ],
   // Error messages use plain numeric ids, without prefixes such as `net-`.
-  spell: plainIds,
+  idFormat: plainIds,
   signIn: 'as-configured',
   headers: ['API-Version', API_VERSION],
   // NetBox clients send `Authorization: Token …`.

@@ -78,7 +78,10 @@ export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
 }
 
 /** The ids of the VRFs to search, ascending. */
-export function vrfsAsked({ reads }: Context, filters: ListQuery['filters']): readonly number[] {
+export function requestedVrfIds(
+  { reads }: Context,
+  filters: ListQuery['filters'],
+): readonly number[] {
   const requested = filters.get('vrf_id')
   const ids =
     requested?.map(id => (id === 'null' ? DEFAULT_VRF_ID : Number(id))).filter(Number.isInteger) ??

@@ -3,7 +3,7 @@ import { DEFAULT_VRF_ID, type Vrf } from '../../../ledger/index.js'
 import { expectVrf } from '../../commands/submit.js'
 import { shownTargets, targetList } from './asns.js'
 import type { Context } from './context.js'
-import { changedDetails, ownDetails } from './details.js'
+import { changedDetails, userDetails } from './details.js'
 import { WrongFields } from './errors.js'
 import { flag, text, textOrNull } from './fields.js'
 import { byText } from './filters.js'
@@ -49,7 +49,7 @@ export const vrfKind = defineKind({
   common: (vrf, { reads }) => ({
     display: displayOf(vrf),
     description: vrf.description,
-    ...ownDetails(vrf.details, storedFields),
+    ...userDetails(vrf.details, storedFields),
     createdMs: vrf.createdMs,
     updatedMs: () => reads.revisionTimeMs(vrf.revision) ?? vrf.createdMs,
   }),

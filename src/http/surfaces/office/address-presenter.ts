@@ -9,7 +9,7 @@ import {
 } from '../../../ledger/index.js'
 import { type Occupant, type Reads, rangeOfOccupant } from '../../../store/index.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
-import { linesOf } from '../../commands/address-facts.js'
+import { textFieldsOf } from '../../commands/address-facts.js'
 import type { Status } from './ips-schemas.js'
 
 /** Looks up a revision's time, as long as it is still in history. */
@@ -23,7 +23,7 @@ const defaults = {
   status: 'available' as Status,
   mac_address: null as string | null,
   hostname: null as string | null,
-  ...linesOf(null),
+  ...textFieldsOf(null),
   assigned_to: null as string | null,
   description: null as string | null,
   allocated_at: null as string | null,
@@ -109,7 +109,7 @@ function presentAllocation(reads: RevisionTimes, allocation: Allocation, address
     status: statusOf({ kind: 'allocation', allocation }) as Status,
     mac_address: details?.mac ?? null,
     hostname: allocation.hostname,
-    ...linesOf(details),
+    ...textFieldsOf(details),
     assigned_to: allocation.owner,
     description: allocation.description,
     allocated_at: timestampOrNull(allocatedMs),

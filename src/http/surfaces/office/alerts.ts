@@ -79,7 +79,7 @@ const listAlerts = defineRoute({
     const { alerts, total } = await pageOf(call, query)
     const { pagination } = paginationOf(query, total)
     const body = {
-      data: alerts.map(alert => AlertView.show(alert, call)),
+      data: alerts.map(alert => AlertView.toObject(alert, call)),
       pagination: { ...pagination, pages: Number(pagination.pages) },
     }
     return { status: 200, body: JSON.stringify(body) }

@@ -4,7 +4,7 @@ import type { Caller } from '../../access/caller.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { View } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { type Decided, resultOf } from '../../commands/submit.js'
+import { type CommandResult, resultOf } from '../../commands/submit.js'
 import type { Wording } from '../../request/language.js'
 import { isNotModified } from '../../request/request-headers.js'
 import type { Answer } from '../../route.js'
@@ -26,14 +26,14 @@ export function readAnswer(call: Call, { revision }: WithRevision, body: object)
 }
 
 /** The response to a command that created or changed a user. */
-export function changedUserAnswer(decided: Decided, view: View<User>, status = 200): Answer {
+export function changedUserAnswer(decided: CommandResult, view: View<User>, status = 200): Answer {
   const { user } = resultOf(decided.result, 'user')
-  return changedAnswer(decided, user, view.show(user), status)
+  return changedAnswer(decided, user, view.toObject(user), status)
 }
 
 /** The response to a write, with the entity's new ETag. */
 export function changedAnswer(
-  { headers }: Decided,
+  { headers }: CommandResult,
   { revision }: WithRevision,
   body: object,
   status = 200,

@@ -72,7 +72,7 @@ const listAuditLogs = defineRoute({
       call.app.store.finder.changes({ ...changeQuery, ...vrfFilter }, signal),
     )
     const body = {
-      data: found.rows.map(AuditEntry.show),
+      data: found.rows.map(AuditEntry.toObject),
       ...paginationOf(query, found.total, found.totalIsExact),
     }
     return { status: 200, body: JSON.stringify(body, bigintsAsNumbers) }

@@ -29,7 +29,7 @@ const login = defineRoute({
   },
   handle: async (call, { body }) => {
     const { user, token } = await signIn(call, body)
-    return { status: 200, body: SignedIn.text(token, user), headers: noStoreHeaders }
+    return { status: 200, body: SignedIn.toJson(token, user), headers: noStoreHeaders }
   },
 })
 
@@ -74,7 +74,7 @@ const refresh = defineRoute({
     requireAccessToken(callerOf(call).principal.kind)
     await call.awaitNewest()
     const token = await issueToken(call, currentUserRecord(call))
-    return { status: 200, body: AccessToken.text(token), headers: noStoreHeaders }
+    return { status: 200, body: AccessToken.toJson(token), headers: noStoreHeaders }
   },
 })
 

@@ -5,7 +5,7 @@ import {
   FIELD_OPTIONS_MAX,
   fieldEntities,
   fieldTypes,
-  type ShownSettings,
+  type SettingsWithoutSecrets,
 } from '../../../ledger/index.js'
 import {
   description,
@@ -114,7 +114,7 @@ export const CustomFieldChange = Type.Object(
 const days = { minimum: 1, maximum: DAYS_MAX }
 const port = { minimum: 1, maximum: PORT_MAX }
 
-export const SystemConfig = view<ShownSettings>('SystemConfig', {
+export const SystemConfig = view<SettingsWithoutSecrets>('SystemConfig', {
   smtp_host: [stringOrNull, settings => settings.smtpHost],
   smtp_port: [Type.Integer(port), settings => settings.smtpPort],
   smtp_user: [stringOrNull, settings => settings.smtpUser],

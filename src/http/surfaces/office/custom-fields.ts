@@ -40,7 +40,7 @@ const listCustomFields = defineRoute({
       .catalogue()
       .customFields()
       .filter(({ entityType }) => wantedType === undefined || entityType === wantedType)
-    return { status: 200, body: JSON.stringify({ data: fields.map(schemas.CustomField.show) }) }
+    return { status: 200, body: JSON.stringify({ data: fields.map(schemas.CustomField.toObject) }) }
   },
 })
 
@@ -67,7 +67,7 @@ const createCustomField = defineRoute({
     const decided = await submit(call, command, body)
     const { field } = resultOf(decided.result, 'custom-field')
     decided.headers.push('Location', `${PATH}/${field.id}`)
-    return changedAnswer(decided, field, schemas.CustomField.show(field), 201)
+    return changedAnswer(decided, field, schemas.CustomField.toObject(field), 201)
   },
 })
 
@@ -86,7 +86,7 @@ const readCustomField = defineRoute({
     await call.awaitRead()
     const field = call.app.store.reads.catalogue().customField(id)
     if (field === null) throw notFound(String(id))
-    return readAnswer(call, field, schemas.CustomField.show(field))
+    return readAnswer(call, field, schemas.CustomField.toObject(field))
   },
 })
 
@@ -108,7 +108,7 @@ const updateCustomField = defineRoute({
     const command = { type: 'custom-field.update', id, ifRevision, set: changesOf(body) } as const
     const decided = await submit(call, command, body)
     const { field } = resultOf(decided.result, 'custom-field')
-    return changedAnswer(decided, field, schemas.CustomField.show(field))
+    return changedAnswer(decided, field, schemas.CustomField.toObject(field))
   },
 })
 

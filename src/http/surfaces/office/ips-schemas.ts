@@ -11,7 +11,11 @@ import {
   timestamp,
   timestampOrNull,
 } from '../../answer/schema-parts.js'
-import { factInputSchemas, shownCustomFields, shownLines } from '../../commands/address-facts.js'
+import {
+  customFieldsResponse,
+  factInputSchemas,
+  textFieldSchemas,
+} from '../../commands/address-facts.js'
 import { tagsParameter } from '../../lists/tag-filter.js'
 import { endText } from '../../request/dates.js'
 import { ADDRESS_CHARS_MAX } from './address-text.js'
@@ -43,13 +47,13 @@ export const IpAddress = Type.Object(
     }),
     mac_address: stringOrNull,
     hostname: stringOrNull,
-    ...shownLines,
+    ...textFieldSchemas,
     assigned_to: stringOrNull,
     description: Type.String({ nullable: true, description: 'For a reservation, its reason.' }),
     allocated_at: timestampOrNull,
     allocated_by: Type.Integer({ nullable: true, description: 'A user.' }),
     tags: Type.Array(Type.String()),
-    custom_fields: shownCustomFields,
+    custom_fields: customFieldsResponse,
     created_at: time,
     updated_at: time,
     end_ip_address: Type.Optional(

@@ -17,7 +17,7 @@ import { ApiError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
 import { readNewFacts } from '../../commands/address-facts.js'
-import { type Decided, expectAllocation, resultOf, submit } from '../../commands/submit.js'
+import { type CommandResult, expectAllocation, resultOf, submit } from '../../commands/submit.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -144,7 +144,7 @@ async function release(
   address: Address,
   ifRevision: number | null,
   body: ReleaseBody,
-): Promise<Decided> {
+): Promise<CommandResult> {
   const mayBeRetry = call.header('idempotency-key') !== undefined
   await call.awaitNewest()
   const commandOrError = releaseCommandOrError(call, address, ifRevision, body.reason || null)

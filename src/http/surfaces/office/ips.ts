@@ -8,7 +8,7 @@ import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { changesOfAddress } from '../../lists/address-changes.js'
-import { listed, tagsAsked } from '../../lists/tag-filter.js'
+import { splitCommaList, tagsAsked } from '../../lists/tag-filter.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { presentFree, presentTaken, revisionOf } from './address-presenter.js'
 import { findSubnet, subnetAt } from './address-subnets.js'
@@ -111,7 +111,7 @@ const searchFields: readonly SearchField[] = [
 
 /** @throws ApiError 422 */
 function fieldsOf(text: string | undefined): SearchField[] {
-  return listed(text).map(name => {
+  return splitCommaList(text).map(name => {
     const field = searchFields.find(known => known === name)
     if (field !== undefined) return field
     throw invalid('fields', name, `it must be one of ${searchFields.join(', ')}`)
@@ -180,7 +180,7 @@ const readIpHistory = defineRoute({
     const { rows, total, totalIsExact } = await withSignal(call, signal =>
       finder.changes(changeQuery, signal),
     )
-    const data = rows.map(HistoryEntry.show)
+    const data = rows.map(HistoryEntry.toObject)
     return {
       status: 200,
       body: writeHistory({ data, ...paginationOf(query, total, totalIsExact) }),

@@ -4,7 +4,7 @@ import type { Static } from '@sinclair/typebox'
 import { Type } from '@sinclair/typebox'
 import { makeApiToken, permits } from '../../../auth/index.js'
 import { parseAddress, parseCidr } from '../../../ledger/index.js'
-import { demand } from '../../access/authorize.js'
+import { requirePermission } from '../../access/authorize.js'
 import { ApiError, invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { resultOf, submit } from '../../commands/submit.js'
@@ -61,7 +61,7 @@ const createToken = defineRoute({
     // A different hash means the result was replayed for a repeated Idempotency-Key.
     if (token.hash !== hash) throw tokenAlreadyShownError(id)
     headers.push('Location', `${PATH}/${id}`, ...noStoreHeaders)
-    return { status: 201, body: MadePermanentToken.text(token, text), headers }
+    return { status: 201, body: MadePermanentToken.toJson(token, text), headers }
   },
 })
 
@@ -86,10 +86,10 @@ const listTokens = defineRoute({
   handle: async (call, { query }) => {
     const callerId = callerOf(call).user.id
     const { user_id: id = callerId } = query
-    if (id !== callerId) await demand(call, 'admin')
+    if (id !== callerId) await requirePermission(call, 'admin')
     await call.awaitRead()
     const tokens = call.app.store.reads.identities().apiTokensOf(findUser(call, id).id)
-    return { status: 200, body: JSON.stringify({ data: tokens.map(PermanentToken.show) }) }
+    return { status: 200, body: JSON.stringify({ data: tokens.map(PermanentToken.toObject) }) }
   },
 })
 
@@ -118,7 +118,7 @@ async function findToken(call: Call, text: string): Promise<number> {
   const isCallersToken = token?.userId === user.id
   if (token === null || !(isCallersToken || permits(user.role, 'admin')))
     throw new ApiError(404, 'api-token-not-found', `Token ${text.slice(0, 100)} not found.`)
-  if (!isCallersToken) await demand(call, 'admin')
+  if (!isCallersToken) await requirePermission(call, 'admin')
   return token.id
 }
 

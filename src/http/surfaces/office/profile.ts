@@ -31,7 +31,7 @@ const readProfile = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const user = currentUserRecord(call)
-    return readAnswer(call, user, Profile.show(user))
+    return readAnswer(call, user, Profile.toObject(user))
   },
 })
 
@@ -82,7 +82,7 @@ const changePassword = defineRoute({
     const token =
       callerOf(call).principal.kind === 'access' ? await issueToken(call, updatedUser) : null
     const messages = { en: 'The password was changed.', zh: '密码修改成功' }
-    const response = { message: messages[call.language], ...(token && AccessToken.show(token)) }
+    const response = { message: messages[call.language], ...(token && AccessToken.toObject(token)) }
     return { status: 200, body: JSON.stringify(response), headers: [...headers, ...noStoreHeaders] }
   },
 })

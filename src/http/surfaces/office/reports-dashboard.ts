@@ -40,8 +40,8 @@ async function dashboardOf(app: App): Promise<string> {
   const slicer = new TimeSlicer(app.clock, new AbortController().signal)
   const { sums, fullest } = await summarizeSubnets(reads, slicer)
   return writeDashboard({
-    summary: Summary.show(sums),
-    subnet_utilization: fullest.subnets.map(SubnetUtilization.show),
+    summary: Summary.toObject(sums),
+    subnet_utilization: fullest.subnets.map(SubnetUtilization.toObject),
     recent_activities: recentActivities(reads),
   })
 }
@@ -69,7 +69,7 @@ function recentActivities(reads: Reads) {
     const changes: readonly ChangeRow[] = reads.changesBefore(position, CHANGES_PER_READ)
     for (const change of changes) {
       if (!isActivity(change)) continue
-      activities.push(Activity.show(change))
+      activities.push(Activity.toObject(change))
       if (activities.length === ACTIVITIES_MAX) return activities
     }
     const last = changes.at(-1)

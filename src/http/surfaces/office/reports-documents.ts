@@ -14,7 +14,7 @@ import { dayName } from '../../request/dates.js'
 import type { Fullest } from './reports-figures.js'
 import type { InventoryRow } from './reports-inventory.js'
 import { type DetailRow, rateOf, trendsOf, type Utilization } from './reports-utilization.js'
-import { grouped, type Words } from './reports-words.js'
+import { type Words, withThousandsSeparators } from './reports-words.js'
 
 export type DocumentContext = {
   /** The localized labels. */
@@ -38,7 +38,7 @@ function commonTextOf(
   return {
     lines: [words.generatedAt(timestamp(madeMs)), scopeLine, ...extraLines],
     emptyText: words.empty,
-    notes: cutAt === null ? [] : [words.truncated(grouped(cutAt))],
+    notes: cutAt === null ? [] : [words.truncated(withThousandsSeparators(cutAt))],
     lostText: words.missingGlyphs(FONT_PACKAGES),
     madeMs,
   }
@@ -53,12 +53,12 @@ export function utilizationDocument(report: Utilization, context: DocumentContex
     ...commonTextOf(context, [words.period(dayName(fromDay), dayName(toDay))]),
     title: words.utilizationTitle,
     summary: [
-      { label: words.subnets, value: grouped(sums.subnets) },
-      { label: words.total, value: grouped(sums.total) },
+      { label: words.subnets, value: withThousandsSeparators(sums.subnets) },
+      { label: words.total, value: withThousandsSeparators(sums.total) },
       { label: words.utilization, value: `${rate.toFixed(2)} %` },
-      { label: words.allocated, value: grouped(sums.allocated) },
-      { label: words.reserved, value: grouped(sums.reserved) },
-      { label: words.available, value: grouped(sums.available) },
+      { label: words.allocated, value: withThousandsSeparators(sums.allocated) },
+      { label: words.reserved, value: withThousandsSeparators(sums.reserved) },
+      { label: words.available, value: withThousandsSeparators(sums.available) },
     ],
     charts: [...fullestChart(report.fullest, words), trendsChart(report, words)],
     tableTitle: words.subnetTable,
@@ -71,7 +71,7 @@ function fullestChart(fullest: Fullest, words: Words): Chart[] {
   const bars: Bar[] = fullest.subnets.map(({ network, figures, percent }) => ({
     label: formatCidr(network),
     percent,
-    figures: words.percentOf(percent.toFixed(2), grouped(figures.total)),
+    figures: words.percentOf(percent.toFixed(2), withThousandsSeparators(figures.total)),
   }))
   return bars.length === 0 ? [] : [{ kind: 'bars', title: words.fullest, bars }]
 }
@@ -111,13 +111,13 @@ function utilizationColumns({ columns }: Words): Column[] {
 export function utilizationCells({ network, figures, periodCounts }: DetailRow): Row {
   return [
     formatCidr(network),
-    grouped(figures.total),
-    grouped(figures.allocated),
-    grouped(figures.reserved),
-    grouped(figures.available),
+    withThousandsSeparators(figures.total),
+    withThousandsSeparators(figures.allocated),
+    withThousandsSeparators(figures.reserved),
+    withThousandsSeparators(figures.available),
     `${rateOf(figures).toFixed(2)} %`,
-    grouped(periodCounts.allocated),
-    grouped(periodCounts.released),
+    withThousandsSeparators(periodCounts.allocated),
+    withThousandsSeparators(periodCounts.released),
   ]
 }
 
@@ -135,9 +135,9 @@ export function inventoryDocument(
     ...commonTextOf(context, status === null ? [] : [words.status(status)]),
     title: words.inventoryTitle,
     summary: [
-      { label: words.entries, value: grouped(allocated + reserved + conflict) },
-      { label: words.allocated, value: grouped(allocated + conflict) },
-      { label: words.reserved, value: grouped(reserved) },
+      { label: words.entries, value: withThousandsSeparators(allocated + reserved + conflict) },
+      { label: words.allocated, value: withThousandsSeparators(allocated + conflict) },
+      { label: words.reserved, value: withThousandsSeparators(reserved) },
     ],
     charts: fullestChart(fullest, words),
     tableTitle: words.addressTable,

@@ -11,7 +11,7 @@ import {
   timestampOrNull,
 } from '../../answer/schema-parts.js'
 import { time, view } from '../../answer/view.js'
-import { shownCustomFields } from '../../commands/address-facts.js'
+import { customFieldsResponse } from '../../commands/address-facts.js'
 import { actions } from '../../history/actions.js'
 import { dayText } from '../../request/dates.js'
 import { FILTERS } from '../../request/validation.js'
@@ -126,7 +126,7 @@ export const InventoryEntry = Type.Object(
     assigned_to: stringOrNull,
     description: stringOrNull,
     tags: Type.Array(Type.String()),
-    custom_fields: shownCustomFields,
+    custom_fields: customFieldsResponse,
     allocated_at: timestampOrNull,
     created_at: Type.String(timestamp),
   },

@@ -83,7 +83,7 @@ export async function* utilizationJson(report: Utilization): AsyncGenerator<stri
   let separator = '{"subnet_details":['
   for await (const rows of report.rows()) {
     if (rows.length === 0) continue
-    yield separator + rows.map(row => SubnetDetail.text(row)).join(',')
+    yield separator + rows.map(row => SubnetDetail.toJson(row)).join(',')
     separator = ','
   }
   // Without any rows, the opening text has not been sent yet.
@@ -97,12 +97,12 @@ export const utilizationColumns = Object.keys(SubnetDetail.schema.properties)
 
 /** In the order of `utilizationColumns`. */
 export function detailCells(row: DetailRow): (string | number | bigint)[] {
-  return Object.values(SubnetDetail.show(row)) as (string | number | bigint)[]
+  return Object.values(SubnetDetail.toObject(row)) as (string | number | bigint)[]
 }
 
 function summaryOf({ sums, movements, params }: Utilization) {
   return {
-    ...Summary.show(sums),
+    ...Summary.toObject(sums),
     start_date: dayName(params.period.fromDay),
     end_date: dayName(params.period.toDay),
     allocated_in_period: movements.all.allocated,

@@ -107,6 +107,6 @@ export function wordsIn(language: Language): Words {
 }
 
 /** Formats 1234567 as 1,234,567. */
-export function grouped(count: bigint | number): string {
+export function withThousandsSeparators(count: bigint | number): string {
   return String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 }

@@ -69,7 +69,7 @@ const SignedInUser = view<UserRow>('SignedInUser', userFields)
 
 export const SignedIn = view<IssuedToken, UserRow>('SignedIn', {
   ...accessTokenFields,
-  user: [SignedInUser.schema, (_, user) => SignedInUser.show(user)],
+  user: [SignedInUser.schema, (_, user) => SignedInUser.toObject(user)],
 })
 
 export const Profile = view<UserRow>('Profile', profileFields)

@@ -11,7 +11,12 @@ import {
 import { percentHundredths } from '../../answer/percent.js'
 import { description, strict, stringOrNull, tags } from '../../answer/schema-parts.js'
 import { time, view } from '../../answer/view.js'
-import { customFields, location, shownCustomFields, vlanId } from '../../commands/address-facts.js'
+import {
+  customFields,
+  customFieldsResponse,
+  location,
+  vlanId,
+} from '../../commands/address-facts.js'
 import { tagsParameter } from '../../lists/tag-filter.js'
 import { ADDRESS_CHARS_MAX } from './address-text.js'
 import { numberedPage, pageFields } from './numbered-pages.js'
@@ -58,7 +63,7 @@ export const Subnet = view<Network, NetworkStatistics>('Subnet', {
     (_, { allocated, total }) => percentHundredths(allocated, total),
   ],
   tags: [Type.Array(Type.String()), ({ tags }) => tags],
-  custom_fields: [shownCustomFields, ({ subnet }) => subnet?.customFields ?? {}],
+  custom_fields: [customFieldsResponse, ({ subnet }) => subnet?.customFields ?? {}],
   created_by: [
     Type.Integer({ nullable: true, description: 'A user.' }),
     ({ subnet }) => subnet?.createdBy ?? null,

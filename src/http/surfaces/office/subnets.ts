@@ -13,7 +13,7 @@ import { invalid } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { newCustomFields } from '../../commands/address-facts.js'
-import { type Decided, expectNetwork, submit } from '../../commands/submit.js'
+import { type CommandResult, expectNetwork, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { findSubnet, noSuchSubnet, subnetToChange } from './address-subnets.js'
@@ -51,7 +51,7 @@ const listSubnets = defineRoute({
     // Skip subnets deleted since the scan, which have no statistics.
     const data = page.flatMap(network => {
       const statistics = reads.statistics(network.id)
-      return statistics === null ? [] : [schemas.Subnet.show(network, statistics)]
+      return statistics === null ? [] : [schemas.Subnet.toObject(network, statistics)]
     })
     return { status: 200, body: writePage({ data, ...paginationOf(query, total) }) }
   },
@@ -186,14 +186,18 @@ const listSubnetIps = defineRoute({
   },
 })
 
-function changedSubnetAnswer(call: Call, { result, headers }: Decided, status: number): Answer {
+function changedSubnetAnswer(
+  call: Call,
+  { result, headers }: CommandResult,
+  status: number,
+): Answer {
   return subnetAnswer(call, expectNetwork(result), status, headers)
 }
 
 function subnetAnswer(call: Call, network: Network, status: number, headers: string[]): Answer {
   const statistics = call.app.store.reads.statistics(network.id) ?? zeroStatistics(network.id)
   headers.push('ETag', `"${network.revision}"`)
-  return { status, body: schemas.Subnet.text(network, statistics), headers }
+  return { status, body: schemas.Subnet.toJson(network, statistics), headers }
 }
 
 /** Used when replaying a response for a subnet that has since been deleted. */

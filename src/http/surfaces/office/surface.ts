@@ -42,7 +42,7 @@ export const officeSurface: Surface = {
     ...systemConfigRoutes,
     ...healthRoutes,
   ],
-  spell: plainIds,
+  idFormat: plainIds,
   signIn: 'always',
   limits: officeLimits,
   speaksLanguages: true,

@@ -26,7 +26,7 @@ const readConfig = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const settings = call.app.store.reads.catalogue().settings()
-    return readAnswer(call, settings, SystemConfig.show(settings))
+    return readAnswer(call, settings, SystemConfig.toObject(settings))
   },
 })
 
@@ -47,7 +47,7 @@ const updateConfig = defineRoute({
     const set = withEncryptedPassword(changesOf(body), call)
     const decided = await submit(call, { type: 'settings.update', ifRevision, set }, body)
     const { settings } = resultOf(decided.result, 'settings')
-    return changedAnswer(decided, settings, SystemConfig.show(settings))
+    return changedAnswer(decided, settings, SystemConfig.toObject(settings))
   },
 })
 
@@ -62,7 +62,7 @@ const testMail = defineRoute({
   answers: { 200: { description: 'The result.', schema: TriedMail } },
   handle: async call => {
     await call.awaitNewest()
-    const error = await withSignal(call, signal => call.app.trials.mail(signal))
+    const error = await withSignal(call, signal => call.app.testSender.mail(signal))
     return { status: 200, body: JSON.stringify({ error_message: error }) }
   },
 })

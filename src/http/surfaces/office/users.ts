@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox'
 import { type OfficeFunction, officePermissions, permits } from '../../../auth/index.js'
 import { type Command, rolePermissions, type User } from '../../../ledger/index.js'
-import { demand } from '../../access/authorize.js'
+import { requirePermission } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { resultOf, submit } from '../../commands/submit.js'
@@ -42,7 +42,7 @@ const listUsers = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const users = call.app.store.reads.identities().users()
-    return { status: 200, body: JSON.stringify({ data: users.map(schemas.User.show) }) }
+    return { status: 200, body: JSON.stringify({ data: users.map(schemas.User.toObject) }) }
   },
 })
 
@@ -83,7 +83,7 @@ const readUser = defineRoute({
   answers: { 200: { description: 'The user.', schema: schemas.User.schema } },
   handle: async call => {
     const user = await readAsAdminOrSelf(call)
-    return readAnswer(call, user, schemas.User.show(user))
+    return readAnswer(call, user, schemas.User.toObject(user))
   },
 })
 
@@ -181,10 +181,10 @@ const readPermissions = defineRoute({
   },
 })
 
-/** Reads the user in the path at the requested consistency level. @throws ApiError 404, or whatever `demand` throws */
+/** Reads the user in the path at the requested consistency level. @throws ApiError 404, or whatever `requirePermission` throws */
 async function readAsAdminOrSelf(call: Call): Promise<User> {
   const id = userIdOf(call)
-  if (id !== callerOf(call).user.id) await demand(call, 'admin')
+  if (id !== callerOf(call).user.id) await requirePermission(call, 'admin')
   await call.awaitRead()
   return findUser(call, id)
 }

@@ -28,7 +28,7 @@ const allocate = defineRoute({
     const { result, headers } = await submit(call, command, body)
     const { allocation, network } = resultOf(result, 'block')
     headers.push('ETag', `"${allocation.revision}"`)
-    return { status: 200, body: schemas.Block.text(allocation, network), headers }
+    return { status: 200, body: schemas.Block.toJson(allocation, network), headers }
   },
 })
 

@@ -24,6 +24,6 @@ export function blocksOf(call: Call, network: Network): Omit<InnerListSource<All
     scan: signal => scans.blocks(network.id, signal),
     // Blocks in a pool always have a `blockId`.
     idOf: block => block.blockId ?? 0,
-    render: block => Block.text(block, network),
+    render: block => Block.toJson(block, network),
   }
 }

@@ -43,6 +43,6 @@ export function valuesOf(call: Call, pool: NumberPool): Omit<InnerListSource<Num
     page: page => reads.numberPage(pool.id, page),
     scan: signal => scans.numbers(pool.id, signal),
     idOf: number => number.id,
-    render: number => RtrdValue.text(number, pool),
+    render: number => RtrdValue.toJson(number, pool),
   }
 }

@@ -11,7 +11,7 @@ import { type Answer, defineRoute, type Route } from '../../route.js'
 import { blocksOf, findIpPool, IP_POOLS, IP_TAG } from './found-ip-pool.js'
 import * as schemas from './ip-schemas.js'
 import { withAllocations } from './schemas.js'
-import { shownWithAllocations } from './shown-pool.js'
+import { poolResourceWithAllocations } from './shown-pool.js'
 
 const createIpPool = defineRoute({
   method: 'POST',
@@ -51,7 +51,7 @@ const listIpPools = defineRoute({
       idOf: network => schemas.facetOf(network).id,
       render: network => {
         const usage = reads.poolFigures(network.id)
-        return usage === null ? null : schemas.IpPool.text(network, usage)
+        return usage === null ? null : schemas.IpPool.toJson(network, usage)
       },
     })
   },
@@ -72,7 +72,7 @@ const readIpPool = defineRoute({
     const network = findIpPool(call)
     const usage = call.app.store.reads.poolFigures(network.id)
     if (usage === null) throw poolNotFound('ip', call.param('name'))
-    const head = withAllocations(schemas.IpPool.text(network, usage))
+    const head = withAllocations(schemas.IpPool.toJson(network, usage))
     // The ETag is for If-Match only. Allocations do not change the pool's revision, so this route never returns 304.
     const headers = ['ETag', `"${network.revision}"`]
     return answerInnerList(call, {}, { ...blocksOf(call, network), head: () => head }, headers)
@@ -89,12 +89,12 @@ const updateIpPool = defineRoute({
   conditional: true,
   body: schemas.IpPoolPatch,
   example: { strategy: 'best' },
-  shown: shownWithAllocations(schemas.IpPoolDetail, async call => {
+  shown: poolResourceWithAllocations(schemas.IpPoolDetail, async call => {
     await call.awaitNewest()
     const network = findIpPool(call)
     const usage = call.app.store.reads.poolFigures(network.id)
     if (usage === null) throw poolNotFound('ip', call.param('name'))
-    return { pool: schemas.IpPool.text(network, usage), allocations: blocksOf(call, network) }
+    return { pool: schemas.IpPool.toJson(network, usage), allocations: blocksOf(call, network) }
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.IpPool.schema } },
   handle: async (call, { body }) => {
@@ -139,7 +139,7 @@ function poolAnswer(
   headers: string[],
 ): Answer {
   headers.push('ETag', `"${network.revision}"`)
-  return { status, body: schemas.IpPool.text(network, figures), headers }
+  return { status, body: schemas.IpPool.toJson(network, figures), headers }
 }
 
 export const ipPoolRoutes: readonly Route[] = [

@@ -18,7 +18,7 @@ import {
 } from './found-rtrd-pool.js'
 import * as schemas from './rtrd-schemas.js'
 import { withAllocations } from './schemas.js'
-import { shownWithAllocations } from './shown-pool.js'
+import { poolResourceWithAllocations } from './shown-pool.js'
 
 const createRtrdPool = defineRoute({
   method: 'POST',
@@ -66,7 +66,7 @@ const listRtrdPools = defineRoute({
       idOf: pool => pool.id,
       render: pool => {
         const usage = reads.numberFigures(pool.id)
-        return usage === null ? null : schemas.RtrdPool.text(pool, usage)
+        return usage === null ? null : schemas.RtrdPool.toJson(pool, usage)
       },
     })
   },
@@ -87,7 +87,7 @@ const readRtrdPool = defineRoute({
     const pool = findRtrdPool(call)
     const usage = call.app.store.reads.numberFigures(pool.id)
     if (usage === null) throw poolNotFound('number', pool.name)
-    const head = withAllocations(schemas.RtrdPool.text(pool, usage))
+    const head = withAllocations(schemas.RtrdPool.toJson(pool, usage))
     const headers = ['ETag', `"${pool.revision}"`]
     return answerInnerList(call, {}, { ...valuesOf(call, pool), head: () => head }, headers)
   },
@@ -103,12 +103,12 @@ const updateRtrdPool = defineRoute({
   conditional: true,
   body: schemas.RtrdPoolPatch,
   example: { description: 'Route targets of customers' },
-  shown: shownWithAllocations(schemas.RtrdPoolDetail, async call => {
+  shown: poolResourceWithAllocations(schemas.RtrdPoolDetail, async call => {
     await call.awaitNewest()
     const pool = findRtrdPool(call)
     const usage = call.app.store.reads.numberFigures(pool.id)
     if (usage === null) throw poolNotFound('number', pool.name)
-    return { pool: schemas.RtrdPool.text(pool, usage), allocations: valuesOf(call, pool) }
+    return { pool: schemas.RtrdPool.toJson(pool, usage), allocations: valuesOf(call, pool) }
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.RtrdPool.schema } },
   handle: async (call, { body }) => {
@@ -144,7 +144,7 @@ function poolAnswer(
   headers: string[],
 ): Answer {
   headers.push('ETag', `"${pool.revision}"`)
-  return { status, body: schemas.RtrdPool.text(pool, figures), headers }
+  return { status, body: schemas.RtrdPool.toJson(pool, figures), headers }
 }
 
 export const rtrdPoolRoutes: readonly Route[] = [

@@ -28,7 +28,7 @@ const allocate = defineRoute({
     const { result, headers } = await submit(call, command, body)
     const { number, pool } = resultOf(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
-    return { status: 200, body: schemas.RtrdValue.text(number, pool), headers }
+    return { status: 200, body: schemas.RtrdValue.toJson(number, pool), headers }
   },
 })
 

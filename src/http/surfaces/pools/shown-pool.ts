@@ -12,7 +12,7 @@ type FoundPool<Item> = {
   readonly allocations: Omit<InnerListSource<Item>, 'head'>
 }
 
-export function shownWithAllocations<Item>(
+export function poolResourceWithAllocations<Item>(
   schema: TSchema,
   find: (call: Call) => Promise<FoundPool<Item>>,
 ): Shown {

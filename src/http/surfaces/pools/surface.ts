@@ -1,5 +1,5 @@
 // The API for pools of address blocks, route targets and route distinguishers.
-import { spell } from '../../request/ids.js'
+import { formatId } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { blockRoutes } from './blocks.js'
 import { IP_POOLS, IP_TAG } from './found-ip-pool.js'
@@ -26,7 +26,7 @@ export const poolsSurface: Surface = {
     ...serviceRoutes,
   ],
   // This API uses integer pool ids. Network and allocation ids use the format of /api/v1, such as `net-12`.
-  spell: { ...spell, pool: (_kind, id) => id },
+  idFormat: { ...formatId, pool: (_kind, id) => id },
   signIn: 'as-configured',
   speaksLanguages: false,
   statuses: {},

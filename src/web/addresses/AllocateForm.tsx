@@ -10,7 +10,7 @@ import { AddressHistory } from './AddressHistory'
 import { allocate } from './actions'
 import { durations, timeIn } from './durations'
 import { reserve } from './reservations'
-import type { Taken } from './taken'
+import type { TakenIndex } from './taken'
 
 const extraFields = [
   { name: 'mac_address', label: 'mac' },
@@ -21,12 +21,12 @@ const extraFields = [
 type Props = {
   readonly network: Network
   readonly address: bigint
-  readonly taken: Taken
+  readonly taken: TakenIndex
   readonly onClose: () => void
 }
 
 /** If someone else takes the address first, pressing Enter again allocates the next free one. */
-export function GiveOut({ network, address, taken, onClose }: Props): ReactNode {
+export function AllocateForm({ network, address, taken, onClose }: Props): ReactNode {
   const { id, version, end } = network
   const [name, setName] = useState('')
   const [hours, setHours] = useState<number | null>(null)

@@ -1,7 +1,7 @@
 // One client request, retried on random nodes with the same idempotency key until it is answered.
 import type { Command, Outcome } from '../../../src/ledger/index.js'
 import { type GatewayNode, type Watched, watch } from '../../support/gateway-cluster.js'
-import type { Asker } from './askers.js'
+import type { Caller } from './callers.js'
 
 export type ErrandDependencies = {
   readonly random: () => number
@@ -12,7 +12,7 @@ export type ErrandDependencies = {
 export type ClientRequest = {
   readonly command: Command
   /** Absent: somebody who has not signed in. */
-  readonly asker?: Asker
+  readonly asker?: Caller
 }
 
 type Attempt = {
@@ -24,9 +24,9 @@ type Attempt = {
 
 const TIMEOUTS_MS = [100, 400, 1_500, 6_000]
 
-export class Errand {
+export class RetriedRequest {
   /** Whether a failed attempt may have taken effect, or still may. */
-  maybe = false
+  mayHaveApplied = false
   readonly #dependencies: ErrandDependencies
   #attempt: Attempt | null = null
 
@@ -50,7 +50,8 @@ export class Errand {
     if (watched.ending === null && !hasNodeDied) return null
     this.#attempt = null
     if (watched.ending !== null && 'value' in watched.ending) return watched.ending.value
-    if (watched.ending === null || watched.ending.error.outcome === 'unknown') this.maybe = true
+    if (watched.ending === null || watched.ending.error.outcome === 'unknown')
+      this.mayHaveApplied = true
     return 'failed'
   }
 

@@ -4,7 +4,7 @@ import type { SubmitContext } from '../../../src/gateway/index.js'
 import type { Command, Permission, Reservation, User } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
 
-export type Asker = Required<Pick<SubmitContext, 'origin' | 'principal'>>
+export type Caller = Required<Pick<SubmitContext, 'origin' | 'principal'>>
 
 const SIGNED_IN_RATE = 0.35
 /** The fraction of anonymous callers for commands that require a user. */
@@ -12,7 +12,7 @@ const ANONYMOUS_RATE = 0.1
 /** For users who were signed out at some point, the fraction of requests that still use the old token. */
 const STALE_RATE = 0.3
 
-export function drawAsker({ random, pick, observer }: World, command: Command): Asker {
+export function drawCaller({ random, pick, observer }: World, command: Command): Caller {
   const rate = requiresUser(command) ? 1 - ANONYMOUS_RATE : SIGNED_IN_RATE
   const user = random() < rate ? pick(observer.ledger.users) : undefined
   if (user === undefined) return anonymous(random() < 0.8 ? 'alice' : 'bob')
@@ -25,12 +25,12 @@ export function holderOf(
   { observer }: World,
   { holder, holderId }: Reservation,
   command: Command,
-): Asker {
+): Caller {
   const user = observer.ledger.users.find(({ id }) => id === holderId)
   return user === undefined ? anonymous(holder) : signedIn(user, user.epoch, permissionFor(command))
 }
 
-function anonymous(actor: string): Asker {
+function anonymous(actor: string): Caller {
   return { origin: { actor, clientAddress: null, userAgent: null }, principal: null }
 }
 
@@ -38,7 +38,7 @@ export function signedIn(
   { id: userId, username }: Pick<User, 'id' | 'username'>,
   epoch: number,
   permission: Permission,
-): Asker {
+): Caller {
   const token = { kind: 'access', tokenId: `token-${userId}-${epoch}`, epoch } as const
   const principal = { ...token, userId, permission }
   return { ...anonymous(username), principal }

@@ -12,7 +12,11 @@ const LIMIT = 100
 export type Found = { readonly holders: readonly Holder[]; readonly isComplete: boolean }
 
 /** @returns undefined if there is no search, or until the first results arrive */
-export function useFound(network: Network, filter: string, isEnabled: boolean): Found | undefined {
+export function useAddressSearch(
+  network: Network,
+  filter: string,
+  isEnabled: boolean,
+): Found | undefined {
   const text = useDeferredValue(filter.trim())
   const { data } = useQuery({
     queryKey: ['addresses', network.id, 'found', text],

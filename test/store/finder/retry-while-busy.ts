@@ -4,7 +4,7 @@ import { FinderBusyError } from '../../../src/store/index.js'
 
 const PAUSE_MS = 50
 
-export async function patiently<T>(ask: () => Promise<T>): Promise<T> {
+export async function retryWhileBusy<T>(ask: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
       return await ask()

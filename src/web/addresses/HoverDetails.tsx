@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react'
 import { useScreen } from '../look/screen'
-import { exactTime, t, when } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { useHovered } from './hot'
 import { Swatch, stateNames } from './States'
-import type { Taken } from './taken'
+import type { TakenIndex } from './taken'
 
 type Props = {
   readonly network: Network
-  readonly taken: Taken
+  readonly taken: TakenIndex
   readonly mayAllocate: boolean
 }
 
 /** Details of the hovered address. Shown in a fixed line, because a tooltip would cover its neighbours. */
-export function HotLine({ network, taken, mayAllocate }: Props): ReactNode {
+export function HoverDetails({ network, taken, mayAllocate }: Props): ReactNode {
   const address = useHovered()
   const isPhone = useScreen('phone')
   if (address === undefined || address < network.start || address >= network.end)
@@ -31,7 +31,7 @@ export function HotLine({ network, taken, mayAllocate }: Props): ReactNode {
       {mac && <span className="mono quiet">{mac}</span>}
       {endsAt && (
         <span className={state === 'soon' ? 'soon-word' : 'quiet'} title={exactTime(endsAt)}>
-          {t('until', { when: when(endsAt) })}
+          {t('until', { when: formatRelativeTime(endsAt) })}
         </span>
       )}
     </p>

@@ -18,7 +18,7 @@ type Props = { readonly type: Watched; readonly id: string; readonly name: strin
 const DEFAULT_PERCENT = '80'
 
 /** Subscribes the user to utilization notifications, which appear on this page and on the overview. */
-export function TellMe(props: Props): ReactNode {
+export function UsageAlert(props: Props): ReactNode {
   const { type, id } = props
   const [isEditing, setEditing] = useState(false)
   const rules = useData<{ rules: Rule[] }>(rulesKey, RULES)?.rules

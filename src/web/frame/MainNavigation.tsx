@@ -3,14 +3,14 @@ import type { ReactNode } from 'react'
 import { may, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
-import { go, usePlace } from '../look/route'
+import { navigate, useLocation } from '../look/route'
 import { useScreen } from '../look/screen'
 import { t } from '../look/words'
 import { routeOf, routes } from './pages'
 
 /** The main navigation, at the top. On a phone it is at the bottom, with some pages under "More". */
-export function Places(): ReactNode {
-  const { path } = usePlace()
+export function MainNavigation(): ReactNode {
+  const { path } = useLocation()
   const isPhone = useScreen('phone')
   const current = routeOf(path)
   const session = useSession()
@@ -37,7 +37,7 @@ export function Places(): ReactNode {
           </Menu.Target>
           <Menu.Dropdown miw={170}>
             {inMoreMenu.map(({ to, name }) => (
-              <Menu.Item key={to} onClick={() => go(to)}>
+              <Menu.Item key={to} onClick={() => navigate(to)}>
                 {t(name)}
               </Menu.Item>
             ))}

@@ -7,7 +7,7 @@ import { until } from '../system/until.js'
 
 export const ADMIN_PASSWORD = 'correct horse battery'
 
-export type RealOffice = {
+export type SignedInCluster = {
   readonly daemons: readonly Daemon[]
   readonly urls: readonly string[]
   /** An access token of the admin. */
@@ -15,11 +15,11 @@ export type RealOffice = {
 }
 
 /** @param extraEnvironment additional environment variables for the daemons */
-export async function startRealOffice(
+export async function startSignedInCluster(
   t: Test,
   nodes: number,
   extraEnvironment: { readonly [name: string]: string } = {},
-): Promise<RealOffice> {
+): Promise<SignedInCluster> {
   const directory = temporaryDirectory(t)
   const environment = {
     IPAM_ADMIN_PASSWORD: ADMIN_PASSWORD,
