@@ -23,7 +23,7 @@ export class TooBusyError extends Error {
     /** The number of other jobs in the queue. */
     readonly waitingCount: number,
   ) {
-    super('There is more work than there are turns for it; try again later.')
+    super('Too many jobs are waiting; try again later.')
   }
 }
 

@@ -132,7 +132,10 @@ export class BackupReader {
         `The backup is damaged between bytes ${first} and ${last}: the SHA-256 of that part of the state does not match.`,
       )
     }
-    assert(this.#stateHash.digest('hex') === header.stateSha256, 'equal pieces make an equal whole')
+    assert(
+      this.#stateHash.digest('hex') === header.stateSha256,
+      'if every part matches its checksum, the whole state does',
+    )
   }
 
   #addToLine(bytes: Uint8Array): void {

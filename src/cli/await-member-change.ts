@@ -62,7 +62,7 @@ export async function awaitMemberChange(
       const seconds = (timeoutMs ?? 0) / 1000
       const advice = watch.isAccepted
         ? 'it continues in the background: ipam cluster status'
-        : 'nobody took it'
+        : 'no node accepted it'
       throw new UnfinishedError(`not done after ${seconds} s (${message}); ${advice}`)
     }
     await sleep(Math.min(POLL_MS, leftMs))
@@ -132,7 +132,7 @@ class ChangeWatch {
     this.#hasResponse = true
     if (removed === true && node_id === this.#change.removedNodeId) return null
     if (removed === true) {
-      const message = `node ${node_id} was removed from the cluster and knows nothing of it`
+      const message = `node ${node_id} was removed from the cluster and does not know about the change`
       if (!this.#client.rotateServer())
         throw new RefusedError(410, `${message}; name another --server`)
       return message
@@ -141,7 +141,7 @@ class ChangeWatch {
       this.#markAccepted(applied_index)
     if (!this.isAccepted) {
       this.#client.rotateServer()
-      return problem ?? 'no node has taken it yet'
+      return problem ?? 'no node has accepted it yet'
     }
     if (!this.#wait) return null
     if (applied_index >= this.#revision) return this.#change.progress(status)

@@ -182,7 +182,7 @@ async function* chunksOf({ body }: HttpAnswer): AsyncIterable<Uint8Array> {
   try {
     yield* body
   } catch (error) {
-    throw new UnreachableError(`the answer broke off (${causeOf(error)})`)
+    throw new UnreachableError(`the response was cut off (${causeOf(error)})`)
   }
 }
 

@@ -139,7 +139,7 @@ async function fetchText(address: URL, request: Parameters<typeof send>[1]) {
 
 function baseUrl(url: string): URL {
   const withScheme = /^https?:\/\//.test(url) ? url : `https://${url}`
-  if (!URL.canParse(withScheme)) throw new UsageError(`${url} is no address`)
+  if (!URL.canParse(withScheme)) throw new UsageError(`${url} is not a valid URL`)
   // Accept the URL with or without a trailing /api.
   return new URL(`${withScheme.replace(/\/+$/, '').replace(/\/api$/, '')}/`)
 }

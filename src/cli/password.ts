@@ -13,7 +13,7 @@ export async function readPassword(io: ProcessIo, question: string): Promise<str
 
 /** Prompts twice on a terminal, as the input is hidden. @throws if the two differ; otherwise as `readPassword` */
 export async function readNewPassword(io: ProcessIo, question: string): Promise<string> {
-  const [first = '', second = first] = await ask(io, [question, 'The same again'])
+  const [first = '', second = first] = await ask(io, [question, 'Repeat the password'])
   if (first === second) return first
   throw new Error('the two passwords differ; nothing was changed')
 }

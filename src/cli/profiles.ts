@@ -69,7 +69,7 @@ export function pickProfile({ current, profiles }: Profiles, name: string | null
   if (found !== undefined) return found
   if (name === null) return null
   const known = Object.keys(profiles).join(', ') || 'none yet: ipam login makes one'
-  throw new UsageError(`there is no profile ${name}; there is ${known}`)
+  throw new UsageError(`there is no profile ${name}; available: ${known}`)
 }
 
 function validateProfiles(value: Profiles): Profiles {

@@ -173,7 +173,7 @@ export function createProgram(
   }
   const names: CommandEntry = {
     name: '__names',
-    description: 'what completion scripts ask for',
+    description: 'list names for the completion scripts',
     load: async io => (await import('./commands/known-names.js')).namesCommand(io),
     hidden: true,
   }

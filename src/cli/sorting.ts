@@ -31,7 +31,7 @@ function parseSortKey<Row extends object>(
   const isField = fields.has(name)
   if (column === undefined && !isField && rows.length > 0) {
     const known = [...new Set([...columns.map(({ title }) => title.toLowerCase()), ...fields])]
-    throw new UsageError(`there is nothing called ${name} to sort by; there is ${known.join(', ')}`)
+    throw new UsageError(`cannot sort by ${name}; choose from: ${known.join(', ')}`)
   }
   const read = (row: Row): unknown =>
     isField ? (row as { [field: string]: unknown })[name] : column?.value(row)

@@ -116,7 +116,7 @@ export class LeaderJobs {
     this.#repeat('idempotency', options.pruneEveryMs, () =>
       this.#prune('idempotency', options.idempotency),
     )
-    this.#repeat('what is over', options.pruneEveryMs, () => this.#deletePastAllocations())
+    this.#repeat('past allocations', options.pruneEveryMs, () => this.#deletePastAllocations())
   }
 
   close(): void {

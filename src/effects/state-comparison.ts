@@ -170,8 +170,8 @@ export class StateComparison {
     log.error(
       { index, hashes, diverged },
       diverged.length > 0
-        ? 'states differ at one index: nodes that differ from the majority stop serving; replace them (ipam cluster replace)'
-        : 'states differ at one index, and no majority agrees: stop the nodes one by one, run ipam check on each, and replace those that fail it',
+        ? 'states differ at the same index: nodes that differ from the majority stop serving; replace them (ipam cluster replace)'
+        : 'states differ at the same index, and no majority agrees: stop the nodes one by one, run ipam check on each, and replace those that fail it',
     )
   }
 

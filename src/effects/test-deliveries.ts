@@ -28,9 +28,9 @@ export type WebhookTestResult = {
   readonly error: string | null
 }
 
-const SECRET_LOST = 'its secret was sealed with another cluster secret: make the webhook anew'
+const SECRET_LOST = 'its secret was encrypted with another cluster secret: create the webhook again'
 const NO_ROUTE = 'smtp_host and alert_email are not set'
-const PASSWORD_LOST = 'smtp_password was sealed with another cluster secret: set it again'
+const PASSWORD_LOST = 'smtp_password was encrypted with another cluster secret: set it again'
 
 export class TestDeliveries {
   readonly #dependencies: TestDeliveriesDependencies

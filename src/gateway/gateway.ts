@@ -362,12 +362,12 @@ const refusals = {
   },
   unreadable: {
     code: 'not-understood',
-    message: 'the leader cannot read this command: its program is of another version than this one',
+    message: 'the leader cannot read this command: it runs a different version than this node',
   },
   'too-new': {
     code: 'version-gate',
     message:
-      'not every node is known to have a program that is new enough for this: upgrade those that `ipam cluster status` shows with a lower command version, and start those that it shows with none',
+      'not every node is known to run a version that is new enough for this: upgrade those that `ipam cluster status` shows with a lower command version, and start those that it shows with none',
   },
 } as const
 

@@ -40,7 +40,11 @@ export class LeaderViews {
     const localView = this.#localView()
     if (localView !== null) return localView
     if (this.#requests.size >= PENDING_REQUESTS_MAX)
-      throw new GatewayError('overloaded', 'known', 'too many questions are under way on this node')
+      throw new GatewayError(
+        'overloaded',
+        'known',
+        'too many queries to the leader are pending on this node',
+      )
     const nowMs = this.#dependencies.clock.monotonicMs()
     const request = { ...deferred<LeaderView>(), deadlineMs: nowMs + timeoutMs, resendAtMs: 0 }
     const id = this.#nextId++

@@ -28,5 +28,5 @@ export function riskWithout(
 export function describeRisk({ voters, live }: QuorumRisk): string {
   if (voters.length === 0) return 'the cluster would have no voter'
   const heard = live.length === 0 ? 'none' : `only ${live.join(', ')}`
-  return `the voters would be ${voters.join(', ')}, and the leader hears ${heard} of them: no majority`
+  return `the voters would be ${voters.join(', ')}, and the leader can reach ${heard} of them: no majority`
 }

@@ -99,7 +99,7 @@ export class Listener {
     )
     const stopSweeping = this.#sweepIdle()
     const cancel = clock.after(closeTimeoutMs, () => {
-      log.warn({ waitedMs: closeTimeoutMs }, 'requests still running, cut')
+      log.warn({ waitedMs: closeTimeoutMs }, 'requests still running were aborted')
       // Includes upgraded sockets, which Node's server no longer tracks.
       for (const socket of this.#sockets) socket.destroy()
     })

@@ -24,7 +24,7 @@ export class HttpMetrics {
     const registers = [registry]
     const seconds = new TallyHistogram({
       name: 'http_request_seconds',
-      help: 'From the head of a request read to its answer handed to the system.',
+      help: 'Time from reading the request headers to handing the response to the operating system.',
       bounds: SECONDS_BUCKETS,
     })
     registry.registerMetric(seconds as unknown as Metric)
@@ -72,7 +72,7 @@ export class HttpMetrics {
     })
     this.backupSent = new Gauge({
       name: 'http_backup_sent_timestamp_seconds',
-      help: 'When this process last sent a backup to its end; 0 before.',
+      help: 'When this process last sent a complete backup; 0 if it never has.',
       registers,
     })
   }

@@ -65,7 +65,7 @@ function findingsOf(identity: Identity | null, log: LogReport, state: CheckRepor
 function inconsistencies(identity: Identity | null, log: LogReport, state: CheckReport): string[] {
   if (identity === null || log.state !== 'sound') return []
   if (log.dataUuid !== identity.dataUuid) {
-    return [`The log is of data directory ${log.dataUuid}, and this is ${identity.dataUuid}.`]
+    return [`The log belongs to data directory ${log.dataUuid}, and this is ${identity.dataUuid}.`]
   }
   const { appliedIndex, appliedTerm, clusterUuid } = state
   if (appliedIndex === null || appliedTerm === null) return []

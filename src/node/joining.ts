@@ -215,7 +215,7 @@ export function describeWait(bootstrap: ClusterBootstrap, isStateLoaded: boolean
   const [problem] = state.problems
   if (problem !== undefined) return `waiting: ${problem}`
   // Either this node has just started, or all nodes are connected and the lowest id has yet to bootstrap.
-  if (state.missing.length === 0) return 'waiting for the cluster to begin'
+  if (state.missing.length === 0) return 'waiting for the cluster to form'
   return `waiting for node ${state.missing.join(' and node ')} of the new cluster`
 }
 

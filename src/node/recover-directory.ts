@@ -88,7 +88,9 @@ export async function loadRecoverableNode(
     )
   const voters = new Set([...membership.voters, ...membership.votersOutgoing])
   if (voters.size === 1 && voters.has(nodeId))
-    throw new Error(`Node ${nodeId} is the only voter of its cluster: it needs no other, start it.`)
+    throw new Error(
+      `Node ${nodeId} is the only voter of its cluster and needs no recovery: just start it.`,
+    )
   return { identity, offlineState }
 }
 

@@ -26,7 +26,9 @@ export class AppliedWaiters {
   wait(index: Index, deadlineMs: number): Promise<void> {
     if (index <= this.#applied) return Promise.resolve()
     if (this.#waiters.length >= this.#waitersMax)
-      return Promise.reject(new RaftError('overloaded', 'too many reads wait to be applied'))
+      return Promise.reject(
+        new RaftError('overloaded', 'too many reads are waiting for entries to be applied'),
+      )
     const { promise, resolve, reject } = deferred<void>()
     const waiter = { promise, resolve, reject, index, deadlineMs }
     this.#waiters.splice(this.#upperBound(index), 0, waiter)

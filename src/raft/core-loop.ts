@@ -373,7 +373,7 @@ export class CoreLoop {
     const cut = compactionCut({ firstIndex, applied, durable, held, bytes }, this.#options)
     if (cut === null) return
     this.#logWriter.compact(this.#core.compact(cut), () => this.schedule())
-    this.#dependencies.log.debug({ cut }, 'the log is cut')
+    this.#dependencies.log.debug({ cut }, 'the log was compacted')
   }
 
   #installed(write: Write, mark: SnapshotMark): void {

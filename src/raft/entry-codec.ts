@@ -80,10 +80,11 @@ export function writeEntry(
 /** Reads the entry at `offset`; its data is a view into `bytes`. @throws EntryFormatError */
 export function readEntry(bytes: Uint8Array, view: DataView, offset: number): Entry {
   const dataOffset = offset + entryHeaderBytes
-  if (dataOffset > bytes.byteLength) throw new EntryFormatError('The header of an entry is cut.')
+  if (dataOffset > bytes.byteLength)
+    throw new EntryFormatError('The header of an entry is truncated.')
   const length = view.getUint32(offset + lengthOffset)
   if (dataOffset + length > bytes.byteLength) {
-    throw new EntryFormatError('The data of an entry is cut.')
+    throw new EntryFormatError('The data of an entry is truncated.')
   }
   const kind = kinds[view.getUint8(offset + kindOffset)]
   if (kind === undefined) throw new EntryFormatError('The kind of an entry is unknown.')
@@ -100,7 +101,7 @@ export function assertSequence(entries: readonly Entry[]): void {
   for (const entry of entries) {
     if (previous !== null) {
       assert(entry.index === previous.index + 1, 'Entries are contiguous.')
-      assert(entry.term >= previous.term, 'Terms never fall along the log.')
+      assert(entry.term >= previous.term, 'Terms never decrease along the log.')
     }
     previous = entry
   }

@@ -244,7 +244,7 @@ export class RaftDriver implements Raft {
   #withdraw(conflict: HistoryConflict): void {
     if (!this.#loop.running) return
     void this.#loop.end()
-    this.#rejectAll(new RaftError('stopped', 'this node takes no part in its cluster any more'))
+    this.#rejectAll(new RaftError('stopped', 'this node no longer takes part in its cluster'))
     this.#dependencies.history?.onConflict(conflict)
   }
 

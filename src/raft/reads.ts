@@ -64,7 +64,9 @@ export class Reads {
   /** @throws RaftError overloaded, deadline, no-leader, stopped */
   wait(quorum: boolean, deadlineMs: number): Promise<Index> {
     if (this.#callerCount >= this.#options.callersMax)
-      return Promise.reject(new RaftError('overloaded', 'too many reads wait for the leader'))
+      return Promise.reject(
+        new RaftError('overloaded', 'too many reads are waiting for the leader'),
+      )
     const { promise, resolve, reject } = deferred<Index>()
     this.#queues[quorum ? 1 : 0].queued.push({ promise, resolve, reject, deadlineMs })
     this.#callerCount += 1

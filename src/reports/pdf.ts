@@ -30,7 +30,7 @@ export async function* makePdf(request: PdfRequest): AsyncGenerator<Uint8Array, 
     maxOldGenerationSizeMb: HEAP_MB_MAX,
   })
   const thread = new PdfThread(worker)
-  const abort = () => thread.fail(new Error('The report is not wanted any more.'))
+  const abort = () => thread.fail(new Error('The report was cancelled.'))
   signal.addEventListener('abort', abort)
   try {
     for await (const batch of rows) {

@@ -4,6 +4,6 @@ export class FinderBusyError extends Error {
 
   /** @param percentDone 0 to 99 */
   constructor(readonly percentDone: number) {
-    super(`The search index of this node is being made: ${percentDone} % done.`)
+    super(`The search index of this node is being built: ${percentDone} % done.`)
   }
 }

@@ -54,7 +54,7 @@ type Contest = {
 
 async function run(): Promise<void> {
   print(
-    `three nodes each, ${TURNS} turns of ${TURN_SECONDS} s a figure, clients spread over the nodes`,
+    `three nodes each, ${TURNS} rounds of ${TURN_SECONDS} s per figure, clients spread over the nodes`,
   )
   if (etcd === null) print('etcd is not installed: there is nothing to compare with')
   else print(`beside etcd ${etcd.version}`)

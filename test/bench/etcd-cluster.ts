@@ -81,7 +81,7 @@ async function leaderAmong(urls: readonly URL[]): Promise<number> {
     if (position >= 0 && statuses.every(status => status.leader === leader)) return position
     await sleep(POLL_MS)
   }
-  throw new Error('the etcd nodes agree on no leader')
+  throw new Error('the etcd nodes do not agree on a leader')
 }
 
 async function memberStatus(url: URL): Promise<MemberStatus> {

@@ -73,7 +73,7 @@ async function run(): Promise<void> {
     status = (await call(url, '/api/ips/search?q=needle', { headers })).status
   }
   print(
-    `search index made ${((performance.now() - begunMs) / 1000).toFixed(1)} s after the first question`,
+    `search index built ${((performance.now() - begunMs) / 1000).toFixed(1)} s after the first query`,
   )
   const plain = await timeQuery('a plain GET', '/api/v1/allocations/alloc-1', headers, null)
   for (const [name, path] of queries) await timeQuery(name, path, headers, plain)

@@ -100,7 +100,7 @@ function report(all: readonly CpuProfile[], requests: number): void {
   }
   print('\nµs a request over all nodes, by room, with what it calls outside src:')
   table(byModule, requests, 30)
-  print('\nself time by function; what is not ours with the nearest of ours that called it:')
+  print('\nself time by function; external code is shown with its nearest caller in our code:')
   table(byFunction, requests, FUNCTIONS_SHOWN)
 }
 
@@ -137,7 +137,7 @@ function moduleOf(name: string): string {
 
 function outsideOf({ functionName, url }: Frame): string {
   if (functionName.startsWith('(')) return functionName
-  return url === '' ? 'native, called by no one of ours' : 'libraries, called by no one of ours'
+  return url === '' ? 'native, not called from our code' : 'libraries, not called from our code'
 }
 
 function print(line: string): void {

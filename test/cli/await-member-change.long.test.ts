@@ -98,7 +98,7 @@ t.test('the node being removed may be the one the CLI talks to', async t => {
   t.match(await cluster(harness.url, 'remove', '1'), { code: 0, out: /Node 1 is removed/ })
   t.match(await cluster(harness.url, 'remove', '2'), {
     code: 1,
-    err: /node 1 was removed from the cluster and knows nothing of it; name another --server/,
+    err: /node 1 was removed from the cluster and does not know about the change; name another --server/,
   })
   const other = await startThreeMembers(t)
   const servers = `${harness.url},${other.url}`
@@ -132,7 +132,7 @@ t.test(
     harness.gateway.failure = NO_LEADER
     t.match(await cluster(harness.url, 'transfer', '2', '--timeout', '1'), {
       code: 4,
-      err: /nobody took it/,
+      err: /no node accepted it/,
     })
     t.match(await cluster(harness.url, 'remove', '2', '--timeout', 'x'), { code: 2 })
   },
@@ -158,7 +158,7 @@ t.test('shows why a removal is on hold, and the removal can be cancelled', async
   })
   t.match(await cluster(harness.url, 'remove', '3'), {
     code: 1,
-    err: /node 3 is held: without it .* no majority \(ipam cluster keep 3 .*\) …\nerror: node 3 stays/,
+    err: /removal of node 3 is on hold: without it .* no majority \(to cancel: ipam cluster keep 3\) …\nerror: node 3 stays/,
   })
   t.match(await cluster(harness.url, 'keep', '3'), { code: 1, err: /Node 3 is not leaving/ })
 })

@@ -116,7 +116,7 @@ t.test('members are added, replaced and removed, with progress messages', async 
   t.match(await ipam(adding, environment, undefined, () => setVoters(1, 2)), {
     code: 0,
     out: 'Node 2 is a voting member.\n',
-    err: 'node 2 catches up, 7 behind …\n',
+    err: 'node 2 is catching up, 7 behind …\n',
   })
   const { view } = gateway
   const progress = view.progress.map(peer => (peer.nodeId === 3 ? { ...peer, match: 0 } : peer))

@@ -22,7 +22,7 @@ t.test('lists can be printed in every format, and sorted', async t => {
   t.same(await listedIps('--sort', 'ip'), ['10.0.0.9', '10.0.0.10', '10.0.0.100'])
   t.same(await listedIps('--sort', '-hostname'), ['10.0.0.10', '10.0.0.9', '10.0.0.100'])
   t.same(await listedIps('--sort', 'status,-IP'), ['10.0.0.100', '10.0.0.10', '10.0.0.9'])
-  t.match(await cli('list', '--sort', 'size'), { code: 2, err: /nothing called size.*hostname/ })
+  t.match(await cli('list', '--sort', 'size'), { code: 2, err: /cannot sort by size.*hostname/ })
   t.same(await listedIps('--hostname', 'WEB'), ['10.0.0.10', '10.0.0.9'])
   t.same(await listedIps('--tag', 'c'), [])
   t.same(await listedIps('--status', 'released'), [])

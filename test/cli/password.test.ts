@@ -47,6 +47,6 @@ t.test('a new password is typed twice', async t => {
   t.equal((await server.login('anna', 'a long password')).status, 200)
   const wrong = new Terminal(add('berta'), { environment })
   await wrong.answer('Password for berta: ', 'a long password\r')
-  await wrong.answer('The same again: ', 'another password\r')
+  await wrong.answer('Repeat the password: ', 'another password\r')
   t.match(await wrong.ended(), { code: 1, out: /the two passwords differ/ })
 })

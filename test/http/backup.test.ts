@@ -75,7 +75,7 @@ t.test('a client that reads nothing is disconnected', async t => {
   socket.pause()
   socket.write('GET /api/v1/backup HTTP/1.1\r\nHost: x\r\n\r\n')
   await released
-  t.match(h.logged.at(-1), { message: 'a backup was not taken to its end' })
+  t.match(h.logged.at(-1), { message: 'a backup download did not finish' })
   socket.destroy()
 })
 

@@ -42,7 +42,7 @@ t.test('leases that expired in a standstill are reported, and released by "count
     t.strictSame((await h.call('GET', CLOCK_PATH)).json, clock)
     t.match(await clockCommand(), {
       code: 0,
-      out: /^It is 2025-11-12T20:00:00Z\. .*\nAll nodes were off for 10 h\. 1 lease or reservation ended meanwhile, released at 2025-11-12T21:00:00Z \(now: ipam clock count; not at all: ipam clock keep\)\.\n$/,
+      out: /^It is 2025-11-12T20:00:00Z\. .*\nAll nodes were off for 10 h\. 1 lease or reservation expired meanwhile and will be released at 2025-11-12T21:00:00Z \(to release now: ipam clock count; to keep: ipam clock keep\)\.\n$/,
     })
     gateway.apply({ type: 'effects.switch', on: false })
     t.match((await h.call('GET', CLOCK_PATH)).json, { waiting: 1, released_at: null })
@@ -54,7 +54,10 @@ t.test('leases that expired in a standstill are reported, and released by "count
     })
     gateway.apply({ type: 'expire', rowsMax: 10 })
     t.match((await h.call('GET', '/api/v1/allocations/alloc-1')).json, { status: 'expired' })
-    t.match(await clockCommand('count'), { code: 0, out: /\nNo lease waits to be released\.\n$/ })
+    t.match(await clockCommand('count'), {
+      code: 0,
+      out: /\nNo leases are waiting to be released\.\n$/,
+    })
   }
 })
 
@@ -62,7 +65,7 @@ t.test('"keep" extends all earlier leases by the length of the standstill', asyn
   const { h, gateway, clockCommand } = await afterNight(t)
   t.match(await clockCommand('keep', '--json'), { code: 0, out: /"ends_moving": true/ })
   t.match(await clockCommand('status'), {
-    out: /\nLeases are moving with it; none ends before all have\.\n/,
+    out: /\nLease end times are being shifted to match; no lease expires until that is done\.\n/,
   })
   gateway.apply({ type: 'clock.move', rowsMax: 10 })
   t.match((await h.call('GET', CLOCK_PATH)).json, { ends_moving: false })
@@ -71,7 +74,7 @@ t.test('"keep" extends all earlier leases by the length of the standstill', asyn
   t.match((await h.call('GET', '/api/v1/audit?limit=4')).json, [
     { action: 'ip_renewed' },
     { action: 'ip_renewed' },
-    { action: 'clock_settled', details: /that time back: 10 h$/ },
+    { action: 'clock_settled', details: /by the time that all nodes were off: 10 h$/ },
     { action: 'clock_stood_still', details: 'All nodes were off for 10 h' },
   ])
 })

@@ -118,8 +118,11 @@ t.test('every invalid field is reported', async t => {
       { ...regionRequest, resource_type: 'country' },
       { resource_type: 'Must be one of region, host' },
     ],
-    [{ ...hostRequest, z_octet: undefined }, { z_octet: 'It is missing: a host has one' }],
-    [{ ...hostRequest, z_octet: null }, { z_octet: 'It is missing: a host has one' }],
+    [
+      { ...hostRequest, z_octet: undefined },
+      { z_octet: 'It is missing: it is required for a host' },
+    ],
+    [{ ...hostRequest, z_octet: null }, { z_octet: 'It is missing: it is required for a host' }],
     [{ ...hostRequest, z_octet: 0 }, { z_octet: 'Must be between 1 and 254' }],
     [{ ...hostRequest, z_octet: 255 }, { z_octet: 'Must be between 1 and 254' }],
   ] as const

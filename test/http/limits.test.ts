@@ -281,6 +281,6 @@ t.test('routes without a limit get no gate', async t => {
   t.equal(makeLimits(clock, false).limits.gateOf(officeSurface, route), null, 'limits are off')
   t.throws(
     () => limits.gateOf(limitedSurface, { ...route, limit: 'fwe' }),
-    /Route x has limit fwe, which office has not/,
+    /Route x uses limit fwe, which office does not define/,
   )
 })

@@ -105,7 +105,7 @@ t.test('a removal that is on hold shows the reason, and can be cancelled', async
   h.gateway.view = { ...h.gateway.view, progress: silent }
   t.equal(
     await holdReason(3),
-    'without it the voters would be 1, 2, and the leader hears only 1 of them: no majority',
+    'without it the voters would be 1, 2, and the leader can reach only 1 of them: no majority',
   )
   t.equal(await holdReason(2), null)
   const keep = '/api/v1/cluster/keep'

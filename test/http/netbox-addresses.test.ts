@@ -113,7 +113,7 @@ t.test('a prefix stores the NetBox fields, which can be updated', async t => {
   t.match(twice, { status: 400, json: { prefix: ['Duplicate prefix found: 10.20.0.0/25'] } })
   t.match(await ask('POST', PREFIXES, { prefix: '10.0.0.0/33', status: 'new', vrf: 77 }), {
     status: 400,
-    json: { prefix: [/no network/], status: [/not a valid choice/], vrf: [/not found/] },
+    json: { prefix: [/not a valid network/], status: [/not a valid choice/], vrf: [/not found/] },
   })
 })
 

@@ -20,7 +20,7 @@ t.test('a tenant is referenced by slug, and cannot be deleted while in use', asy
   const path = `tenancy/tenants/${acme.id}/`
   t.match(await netbox.ask('DELETE', path), { status: 409, json: { detail: /1 thing has/ } })
   const moved = await netbox.ask('PATCH', path, { slug: 'other' })
-  t.match(moved, { status: 400, json: { slug: [/there are 1/] } })
+  t.match(moved, { status: 400, json: { slug: [/objects using it: 1/] } })
   const renamed = await netbox.ask('PATCH', path, { name: 'Acme Ltd', comments: 'since 1949' })
   t.match(renamed, {
     status: 200,

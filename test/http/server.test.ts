@@ -202,7 +202,7 @@ t.test('closing does not wait for ever', async t => {
   await readStarted
   await h.server.close()
   await stuck.ended
-  t.match(h.logged.at(-1), { level: 'warn', message: 'requests still running, cut' })
+  t.match(h.logged.at(-1), { level: 'warn', message: 'requests still running were aborted' })
 })
 
 t.test('an address in use is an error, and several addresses are all served', async t => {

@@ -95,7 +95,9 @@ for (const path of ['/api/v1/allocations', '/api/v1/backup'])
     const stopped = read(h, path, null)
     while (!(await h.registry.metrics()).includes('http_lists_cut_total 1'))
       await new Promise(resolve => setTimeout(resolve, 20))
-    t.match(h.logged, [{ level: 'warn', message: 'a client stopped reading its answer, cut' }])
+    t.match(h.logged, [
+      { level: 'warn', message: 'a client stopped reading its response; connection closed' },
+    ])
     void stopped
     t.equal((await h.call('GET', '/api/v1/networks')).status, 200, 'the server goes on')
   })

@@ -121,7 +121,7 @@ t.test('an aborted report stops, and reads no more rows', async t => {
   const reading = (async () => {
     for await (const _ of makePdf({ ...request, onDone: () => t.fail('it is not done') }));
   })()
-  await t.rejects(reading, /not wanted/)
+  await t.rejects(reading, /was cancelled/)
   t.equal(slices, 3)
 })
 

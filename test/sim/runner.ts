@@ -39,7 +39,7 @@ export class ProcessRunner implements SeedRunner {
         this.close()
         end({ ...emptyReport(seed), findings: [`${finding}\n${this.#stderr}`] })
       }
-      const timer = setTimeout(() => fail('its world did not end'), SEED_MS_MAX)
+      const timer = setTimeout(() => fail('the simulation did not finish'), SEED_MS_MAX)
       child.once('message', message => end(message as SeedReport))
       child.once('exit', (code, signal) => fail(`its process ended with ${signal ?? code}`))
       child.send(seed)

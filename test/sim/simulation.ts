@@ -108,8 +108,8 @@ export class Simulation {
     const clients = [...this.#clients, ...this.#roamers, this.#administrator]
     if (clients.some(client => !client.isIdle)) unmet.push('a client was never answered')
     if (!world.membershipIsSettled())
-      unmet.push('the healed cluster has not the members that it shall')
-    if (!world.allCaughtUp()) unmet.push('the healed nodes are not level')
+      unmet.push('the healed cluster does not have the expected members')
+    if (!world.allCaughtUp()) unmet.push('the healed nodes have not all caught up')
     for (const { nodeId, gateway } of world.members())
       if (gateway.pendingCount() !== 0) unmet.push(`node ${nodeId} still waits for an outcome`)
     const leader = world.leaderNow()
@@ -123,7 +123,7 @@ export class Simulation {
     const { findings } = this.#world
     const members = this.#world.members()
     const hashes = new Set(await Promise.all(members.map(node => node.stateHash())))
-    if (hashes.size !== 1) findings.report('the states of level nodes differ')
+    if (hashes.size !== 1) findings.report('nodes at the same index have different states')
     const { ledger, webhooks } = this.#world.observer
     for (const node of members)
       findings.guard(() => {

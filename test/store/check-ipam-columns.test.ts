@@ -89,14 +89,17 @@ t.test('unreadable and impossible column values are reported', async t => {
       /Filter 1 has criteria that are not an object/,
     ],
     ["UPDATE webhooks SET events = 'x'", /Webhook 1 has events that are not a list/],
-    ['UPDATE webhooks SET seen_revision = 999', /Webhook 1 has seen what is still to come/],
-    ['UPDATE pending_deliveries SET attempts = 3', /A delivery of webhook 1 waits for nothing/],
-    ['UPDATE pending_deliveries SET webhook_id = 9', /A delivery of webhook 9 waits for nothing/],
+    [
+      'UPDATE webhooks SET seen_revision = 999',
+      /Webhook 1 has seen a revision beyond the applied index/,
+    ],
+    ['UPDATE pending_deliveries SET attempts = 3', /A delivery of webhook 1 is pending, but/],
+    ['UPDATE pending_deliveries SET webhook_id = 9', /A delivery of webhook 9 is pending, but/],
     ['UPDATE delivery_attempts SET event = 99', /Attempt 1 is of an unknown event/],
     ["UPDATE jobs SET items = 'x'", /Job 1 has lists or codes that cannot be read/],
     ['UPDATE jobs SET operation = 9', /Job 1 has lists or codes that cannot be read/],
-    ["UPDATE jobs SET outcomes = '[null]'", /Job 1 has not come as far as it says/],
-    ['UPDATE jobs SET completed_ms = 1', /Job 1 has not come as far as it says/],
+    ["UPDATE jobs SET outcomes = '[null]'", /Job 1 has a number of results that does not match/],
+    ['UPDATE jobs SET completed_ms = 1', /Job 1 has a number of results that does not match/],
     ["UPDATE notification_rules SET resource_ids = '[1'", /Rule 1 has lists or codes/],
     ['UPDATE notification_rules SET resource_type = 2', /Rule 1 has lists or codes/],
     ['UPDATE notifications SET severity = 7', /Notification 1 has an unknown code/],
@@ -108,10 +111,22 @@ t.test('unreadable and impossible column values are reported', async t => {
       /Reservation 1 is for neither an address nor a CIDR/,
     ],
     ["UPDATE reservations SET first = x'00'", /Reservation 1 is for neither an address nor a CIDR/],
-    ['UPDATE past_reservations SET status = 0', /Reservation 2 is over and has an unknown status/],
-    ['UPDATE countries SET x_last = 256 WHERE id = 1', /Country 1 has no range of X of its own/],
-    ['UPDATE countries SET x_first = 31 WHERE id = 2', /Country 1 has no range of X of its own/],
-    ["UPDATE networks SET region_name = 'a' WHERE id = 2", /Network 2 is a region with the name/],
+    [
+      'UPDATE past_reservations SET status = 0',
+      /Reservation 2 has ended and has an unknown status/,
+    ],
+    [
+      'UPDATE countries SET x_last = 256 WHERE id = 1',
+      /Country 1 has an invalid or overlapping X range/,
+    ],
+    [
+      'UPDATE countries SET x_first = 31 WHERE id = 2',
+      /Country 1 has an invalid or overlapping X range/,
+    ],
+    [
+      "UPDATE networks SET region_name = 'a' WHERE id = 2",
+      /Network 2 is a region with the same name/,
+    ],
   ] as const)
     t.match(JSON.stringify(checkAfter(t, directory, sql).findings), expectedFinding, sql)
 })

@@ -223,7 +223,7 @@ t.test('an edited row is reported', async t => {
     [
       insertReservation(4000, 0, '20', 29),
       'placement',
-      /^Reservation 4000 .* waits, and lies in the network 10\.0\.0\.0\/24/,
+      /^Reservation 4000 .* is waiting for a network, but lies in the network 10\.0\.0\.0\/24/,
     ],
     [
       insertReservation(4000, 0, '00', 16),

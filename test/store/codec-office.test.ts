@@ -239,12 +239,12 @@ t.test('a corrupt facet throws a readable error', async t => {
     packAs(1, [1, 1, true, [...networkFields.slice(0, 12), ...last]])
   for (const [last, message] of [
     [[null], /ends after 13 fields/],
-    [[null, 5], /is no list of fields/],
+    [[null, 5], /is not a list of fields/],
     [[null, [5, 7, null, [], null]], /should be a bigint/],
-    [[null, [5n, 7, null, [['a']], null]], /they are no pairs/],
-    [[null, [5n, 7, null, [['a', null]], null]], /they are no pairs/],
+    [[null, [5n, 7, null, [['a']], null]], /they are not pairs/],
+    [[null, [5n, 7, null, [['a', null]], null]], /they are not pairs/],
     [[null, [5n, 7, null, [], null, 0]], /it has 6 fields where 5 are known/],
-    [[null, [5n, 7, null, [], null], 0], /is no list of fields/],
+    [[null, [5n, 7, null, [], null], 0], /is not a list of fields/],
     [[null, null], /ends after 14 fields/],
     [[null, null, ['Prod', null, 2, null, null, 5]], /unknown status of a region 2/],
     [[null, null, ['Prod', null, 0, null, null, 5], 0], /are known/],

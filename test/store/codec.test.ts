@@ -663,9 +663,9 @@ t.test('a corrupt transaction throws a readable error', async t => {
   const block = [26, 'a', 'c', null]
   for (const [steps, message] of [
     [[[block, 0]], /a block\.release names no earlier step/],
-    [[[[33, 5], null]], /code 33 is no step/],
-    [[[[32, []], null]], /code 32 is no step/],
-    [[[[99], null]], /code 99 is no step/],
+    [[[[33, 5], null]], /code 33 is not a step/],
+    [[[[32, []], null]], /code 32 is not a step/],
+    [[[[99], null]], /code 99 is not a step/],
     [[[block, 1.5]], /there is no step 1\.5/],
     [[[block, null, 0]], /it has 3 fields where 2 are known/],
     [[[[...block, 0], null]], /it has 5 fields where 4 are known/],

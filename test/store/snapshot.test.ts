@@ -152,7 +152,7 @@ t.test('a snapshot that does not fit on the disk is refused up front', async t =
   const wanted = `${bytes + spareBytes} bytes are needed, .* and ${free} are free`
   await t.rejects(behind.receive(source.header), {
     name: 'NoRoomError',
-    message: new RegExp(`no room for the snapshot: ${wanted}`),
+    message: new RegExp(`Not enough disk space for the snapshot: ${wanted}`),
   })
   const received = () => readdirSync(join(directory, 'receiving'))
   t.same(received(), [], 'no partial file is left')

@@ -299,6 +299,6 @@ export function release(id: number): Command {
 export function allocationOf(outcome: Outcome): Allocation {
   if (outcome.ok && outcome.result.type === 'allocation') return outcome.result.allocation
   throw new Error(
-    `this is no allocation: ${JSON.stringify(outcome.ok ? outcome.result.type : outcome.refusal)}`,
+    `this is not an allocation: ${JSON.stringify(outcome.ok ? outcome.result.type : outcome.refusal)}`,
   )
 }

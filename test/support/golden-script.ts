@@ -84,7 +84,7 @@ export class GoldenScript {
   /** Appends the command at that log index again, as a node's retry would. */
   retryEntry(index: number): Outcome {
     const entry = this.entries[index - 1]
-    if (entry?.kind !== 'command') throw new Error(`entry ${index} is no command`)
+    if (entry?.kind !== 'command') throw new Error(`entry ${index} is not a command`)
     return this.#execute(entry.data)
   }
 

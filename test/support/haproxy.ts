@@ -35,7 +35,7 @@ export async function startHaproxy(urls: readonly string[]): Promise<Haproxy> {
     if (Date.now() < deadline) await sleep(POLL_MS)
     else {
       await stop()
-      throw new Error('HAProxy let nothing through')
+      throw new Error('no request got through HAProxy')
     }
   }
   return { url, stop }

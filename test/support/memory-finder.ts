@@ -89,11 +89,11 @@ export class MemoryFinder implements Finder {
 
   /** Queries about regions are tested on a real store (store-gateway.ts). */
   hosts(): never {
-    throw new Error('rows in memory know no regions')
+    throw new Error('the in-memory rows do not support regions')
   }
 
   regionDays(): never {
-    throw new Error('rows in memory know no regions')
+    throw new Error('the in-memory rows do not support regions')
   }
 
   #throwIfFailing(signal: AbortSignal): void {
@@ -148,7 +148,7 @@ function fieldText(occupant: Occupant, field: SearchField | AddressOrder): strin
     case 'created_at':
       return String(claim?.allocatedMs ?? 0)
     default:
-      throw new Error(`rows in memory know no order by ${field}`)
+      throw new Error(`the in-memory rows cannot be ordered by ${field}`)
   }
 }
 

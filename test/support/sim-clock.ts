@@ -62,7 +62,7 @@ export class SimClock {
     while (!condition()) {
       const next = this.#heap[0]
       if (next === undefined || next.atMs > endMs)
-        throw new Error(`what was awaited did not happen within ${limitMs} virtual ms`)
+        throw new Error(`the condition was not met within ${limitMs} virtual ms`)
       await this.step()
     }
   }

@@ -103,7 +103,7 @@ export class StoreGateway implements GatewayView {
     const index = this.store.appliedIndex() + 1
     const entry = { index, term: 1, kind: 'command', timeMs: this.timeMs, data } as const
     this.store.apply([{ ...entry, membership: null }])
-    if (this.#lastOutcome === null) throw new Error('the store decided nothing')
+    if (this.#lastOutcome === null) throw new Error('the store returned no outcome')
     return this.#lastOutcome
   }
 }

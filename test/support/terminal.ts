@@ -83,7 +83,7 @@ function collect(child: ChildProcess) {
       }
       waiting.add(check)
       check()
-      ended.then(() => reject(new Error(`the program ended without saying ${text}: ${out}`)))
+      ended.then(() => reject(new Error(`the program ended without printing ${text}: ${out}`)))
     })
   return { ended, seen }
 }

@@ -66,7 +66,7 @@ t.test('npm start serves the example workflow, and keeps its data across a resta
   )
   const before = await readAllData(url)
   await program.interrupt()
-  t.match(program.printed, 'SIGINT: finishing what was begun')
+  t.match(program.printed, 'SIGINT: finishing requests in progress')
   t.notOk(await isTaken(port), 'Ctrl-C stops the daemon along with npm')
 
   const again = await npmStart(t, dataDirectory)

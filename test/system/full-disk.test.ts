@@ -47,7 +47,7 @@ t.test('a node with a full disk exits with a clear message and loses no write', 
   daemon.start()
   t.equal(await daemon.exited(), 1, 'restarted on a disk that is still full, it exits again')
   t.notMatch(logOf(daemon), /\n\s+at /, 'without a stack trace')
-  t.match(logOf(daemon), /^The disk of .+ is full: make room there\.$/m)
+  t.match(logOf(daemon), /^The disk of .+ is full: free up some space\.$/m)
 
   rmSync(fillerFile)
   daemon.start()

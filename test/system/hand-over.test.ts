@@ -18,7 +18,7 @@ t.test('a leader that is told to stop hands over, and no request is lost', async
     const leader = await leaderAmong(daemons)
     stopped.add(leader.url)
     t.equal(await leader.end('SIGTERM'), 0, `${leader.url} ends with exit code 0`)
-    t.match(logOf(leader), /SIGTERM: finishing what was begun/, 'and logs why it stops')
+    t.match(logOf(leader), /SIGTERM: finishing requests in progress/, 'and logs why it stops')
     const others = daemons.filter(daemon => daemon !== leader)
     for (const { url } of others) await allocate(url, { network_id: network.id })
     leader.start()

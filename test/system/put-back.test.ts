@@ -62,7 +62,7 @@ t.test('disks restored from different moments never serve different data', async
   const dataDirectory = dataDirectoryOf(newest)
   t.match(await runIpam('check', '--data-dir', dataDirectory), {
     code: 0,
-    text: /no daemon starts here, as this node has committed entries/,
+    text: /the daemon will not start here, because this node has committed entries/,
   })
 
   for (const daemon of [one, two]) await daemon.end('SIGTERM')

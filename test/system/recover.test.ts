@@ -51,7 +51,10 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
   const done = await runIpam('cluster', 'recover', '--data-dir', survivor.place, '--yes')
   t.match(done, { code: 0, text: /is the only member of the new cluster/ })
   const again = await runIpam('cluster', 'recover', '--data-dir', survivor.place, '--yes')
-  t.match(again, { code: 1, text: /is the only voter of its cluster: it needs no other, start it/ })
+  t.match(again, {
+    code: 1,
+    text: /is the only voter of its cluster and needs no recovery: just start it/,
+  })
   t.match(await checkDirectory(survivor.place), {
     ok: true,
     state: { appliedIndex: survivor.plan.lastIndex + REVISIONS_SKIPPED },

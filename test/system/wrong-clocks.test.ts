@@ -113,7 +113,7 @@ t.test('leases that expired while the node was down are released by ipam clock c
   daemon.start()
   await daemon.ready()
   const downtimeMessage =
-    /All nodes were off for 10 h\. 1 lease or reservation ended meanwhile, released at/
+    /All nodes were off for 10 h\. 1 lease or reservation expired meanwhile and will be released at/
   await until('the downtime is detected', async () =>
     downtimeMessage.test((await runIpam('clock', '--server', daemon.url)).text),
   )

@@ -27,7 +27,9 @@ export function clockCommand(io: ProcessIo): Command {
 }
 
 export function describeClock(clock: ClockAnswer): string {
-  const moving = clock.ends_moving ? ['Leases are moving with it; none ends before all have.'] : []
+  const moving = clock.ends_moving
+    ? ['Lease end times are being shifted to match; no lease expires until that is done.']
+    : []
   return [`It is ${clock.time}. ${describeSkew(clock)}`, ...moving, describeDowntime(clock)].join(
     '\n',
   )
@@ -40,10 +42,10 @@ function describeSkew({ clocks_ahead_seconds: ahead }: ClockAnswer): string {
 }
 
 function describeDowntime({ standstill_seconds, waiting, released_at }: ClockAnswer): string {
-  if (standstill_seconds === 0) return 'No lease waits to be released.'
+  if (standstill_seconds === 0) return 'No leases are waiting to be released.'
   const downtimeText = `All nodes were off for ${roughDuration(standstill_seconds * 1000)}`
   if (waiting === 0) return `${downtimeText}; no lease or reservation ended meanwhile.`
   const when = released_at === null ? 'once effects are on' : `at ${released_at}`
   const leases = waiting === 1 ? '1 lease or reservation' : `${waiting} leases and reservations`
-  return `${downtimeText}. ${leases} ended meanwhile, released ${when} (now: ipam clock count; not at all: ipam clock keep).`
+  return `${downtimeText}. ${leases} expired meanwhile and will be released ${when} (to release now: ipam clock count; to keep: ipam clock keep).`
 }

@@ -43,7 +43,7 @@ type Options = {
 
 export function exportCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('export'))
-    .argument('[file]', 'where to; default: standard output')
+    .argument('[file]', 'file to write; default: standard output')
     .addOption(
       new Option('--format <name>', 'default: taken from the file name, otherwise csv').choices(
         exportFormats,
@@ -162,7 +162,7 @@ async function keepUpdated(
   const path = join(watch, `ipam.${format}`)
   const request = requestOf(format, options)
   let written = await writeAtomic(client, request, path)
-  io.stderr(`${path} is true as of revision ${written.revision}\n`)
+  io.stderr(`${path} is up to date as of revision ${written.revision}\n`)
   const runHook = () => (run === undefined ? undefined : runShell(run, io))
   await runHook()
 

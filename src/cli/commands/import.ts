@@ -128,7 +128,7 @@ export function importCommand(io: ProcessIo): Command {
       if (!showsPlan || (hasNewRefusals && isHumanReadable(output)))
         await showRows(client, output, applied)
       if (isHumanReadable(output))
-        output.write(`Imported; ipam import --undo ${applied.id} takes it back.\n`)
+        output.write(`Imported; to undo: ipam import --undo ${applied.id}\n`)
       throwIfIncomplete(applied)
     } else throwIfIncomplete(planned)
   })
@@ -167,7 +167,7 @@ async function undoImport(
   const undone = await runToCompletion(client, io, id, 'undo')
   const { kept } = undone
   if (isHumanReadable(output))
-    output.write(kept === 0 ? 'It is as it was before.\n' : `The rest is as it was before.\n`)
+    output.write(kept === 0 ? 'The import was undone.\n' : `The rest was undone.\n`)
   else await showRows(client, output, undone)
   if (kept > 0)
     throw new CommandError(
@@ -242,7 +242,9 @@ async function previewRows(
 
 async function confirm(io: ProcessIo, steps: number): Promise<boolean> {
   if (!process.stdin.isTTY)
-    throw new UsageError('nothing was written: --yes imports without asking, --dry-run only looks')
+    throw new UsageError(
+      'nothing was written: --yes imports without asking, --dry-run only previews',
+    )
   const answer = await readAnswer(io, `Make ${steps} changes? yes or no`, 'no')
   return /^y(es)?$/i.test(answer)
 }

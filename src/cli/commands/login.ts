@@ -26,7 +26,7 @@ type LoginOptions = { readonly user?: string; readonly days: number; readonly wi
 export function loginCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('login'))
     .argument('[profile]', `name to save the profile under (default: ${DEFAULT_NAME})`)
-    .option('-u, --user <name>', 'who signs in; asked for when not given')
+    .option('-u, --user <name>', 'user to sign in as; prompts if omitted')
     .option(
       '--days <n>',
       'the new token expires after this many days',

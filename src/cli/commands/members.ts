@@ -72,7 +72,7 @@ function addition(id: number, addr: string, { apiAddress }: AddressOption): Chan
     isAccepted: status => findMember(status, id) !== undefined,
     progress: status => {
       const member = findMember(status, id)
-      if (member === undefined) throw new RefusedError(409, `node ${id} was taken out again`)
+      if (member === undefined) throw new RefusedError(409, `node ${id} was removed again`)
       return member.role === 'learner' ? catchUpProgress(member) : null
     },
   }
@@ -144,17 +144,19 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
 
 function catchUpProgress({ node_id, match_index, lag, active }: Member): string {
   if (active === false) return `node ${node_id} does not answer: is it started with --join?`
-  if (match_index === 0) return `node ${node_id} waits for its copy of the state`
-  return lag === null ? `node ${node_id} catches up` : `node ${node_id} catches up, ${lag} behind`
+  if (match_index === 0) return `node ${node_id} is waiting for its copy of the state`
+  return lag === null
+    ? `node ${node_id} is catching up`
+    : `node ${node_id} is catching up, ${lag} behind`
 }
 
 function removalProgress(status: ClusterStatusAnswer, id: number): string | null {
   const member = findMember(status, id)
   if (member === undefined) return null
-  if (!member.leaving) throw new RefusedError(409, `node ${id} stays: the removal was taken back`)
+  if (!member.leaving) throw new RefusedError(409, `node ${id} stays: the removal was cancelled`)
   return member.held == null
     ? `node ${id} is still leaving`
-    : `node ${id} is held: ${member.held} (ipam cluster keep ${id} takes it back)`
+    : `removal of node ${id} is on hold: ${member.held} (to cancel: ipam cluster keep ${id})`
 }
 
 function findMember(status: ClusterStatusAnswer, id: number): Member | undefined {

@@ -47,7 +47,7 @@ function mergeCommand(io: ProcessIo): Command {
     const path = `${await pathOf(client, name, vrf)}/merge`
     const ids = await Promise.all(others.map(other => networkId(client, other, vrf)))
     const answer = await client.call<NetworkAnswer>({ method: 'POST', path, body: { with: ids } })
-    await show(output, answer, network => `They are ${network.cidr} (${network.id}) now.`)
+    await show(output, answer, network => `Merged into ${network.cidr} (${network.id}).`)
   })
 }
 

@@ -45,7 +45,7 @@ function requireExists(path: string, kind: string): void {
 
 function describe({ findings, notes, log, state }: DirectoryReport): string {
   return [
-    ...notes.map(note => `directory: no daemon starts here, as ${note}`),
+    ...notes.map(note => `directory: the daemon will not start here, because ${note}`),
     ...findings.map(finding => `directory: ${finding}`),
     ...(findings.length > 0 ? [] : ['directory: identity, log and state belong together']),
     describeLog(log),
@@ -79,7 +79,7 @@ function describeState(state: DirectoryReport['state']): string[] {
 function describeLog(log: DirectoryReport['log']): string {
   switch (log.state) {
     case 'empty':
-      return 'log: none was ever begun here'
+      return 'log: none was ever created here'
     case 'damaged':
       return `log: DAMAGED: ${log.damage.message}`
     case 'sound':

@@ -13,7 +13,7 @@ type RecoverOptions = {
 
 export function recoverCommand({ stdout }: ProcessIo): Command {
   return new Command('recover')
-    .description('make a stopped node a cluster of its own, when the majority is lost for ever')
+    .description('turn a stopped node into a new cluster when the majority is permanently lost')
     .requiredOption('--data-dir <dir>', 'where its log and state are kept')
     .option('--dry-run', 'only show what data this node has, to compare the surviving nodes')
     .option('--yes', 'recover; changes that only the other nodes had are lost')
@@ -29,7 +29,7 @@ export function recoverCommand({ stdout }: ProcessIo): Command {
       if (!options.yes)
         throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
       const { nodeId, clusterUuid, index } = await recoverDirectory(dataDir)
-      const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as ever; add others under new ids, with empty directories: ipam cluster add ID HOST:PORT`
+      const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster add ID HOST:PORT`
       if (!options.json) stdout(`${text}\n`)
     })
 }
@@ -39,8 +39,8 @@ function describe(plan: RecoveryPlan): string {
   const uncommitted = lastIndex - committedIndex
   const uncertain =
     uncommitted <= 0
-      ? 'nothing of its log is uncertain'
-      : `${uncommitted} ${uncommitted === 1 ? 'entry' : 'entries'} up to ${lastIndex}, of which this node was never told that a majority had ${uncommitted === 1 ? 'it' : 'them'}, will count as committed`
+      ? 'its whole log is known to be committed'
+      : `${uncommitted} ${uncommitted === 1 ? 'entry' : 'entries'} up to ${lastIndex} will count as committed, although this node was never told that a majority had ${uncommitted === 1 ? 'it' : 'them'}`
   return [
     ...(plan.unfinished
       ? ['A recovery was started here and not finished: run the recovery again to continue.']

@@ -70,7 +70,7 @@ async function serve(
     await node.close('failed')
     throw new CommandError(`this node has stopped: ${reason.message}`, exitCodes.refused)
   }
-  stderr(`${reason}: finishing what was begun\n`)
+  stderr(`${reason}: finishing requests in progress\n`)
   await node.close('stopping')
 }
 

@@ -53,7 +53,7 @@ function diskFullHint({ dataDirectory }: Config): string {
   try {
     const { bavail, bsize } = statfsSync(dataDirectory)
     if (bavail * bsize >= FREE_BYTES_MIN) return ''
-    return `\nThe disk of ${dataDirectory} is full: make room there.`
+    return `\nThe disk of ${dataDirectory} is full: free up some space.`
   } catch {
     // The directory does not exist, so its disk cannot be checked.
     return ''

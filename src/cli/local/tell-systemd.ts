@@ -9,6 +9,6 @@ export function tellSystemd(
 ): void {
   if (!environment.NOTIFY_SOCKET) return
   execFile('systemd-notify', ['--ready'], { env: environment }, error => {
-    if (error !== null) stderr(`systemd was not told that this node is ready: ${error.message}\n`)
+    if (error !== null) stderr(`could not tell systemd that this node is ready: ${error.message}\n`)
   })
 }

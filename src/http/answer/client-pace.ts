@@ -16,7 +16,10 @@ function drained({ app, response, request, requestId }: Call): Promise<void> {
   return new Promise(resolve => {
     const cancel = app.clock.after(app.options.answerStallMs, () => {
       app.metrics.listsCut.inc()
-      app.log.warn({ requestId, url: request.url }, 'a client stopped reading its answer, cut')
+      app.log.warn(
+        { requestId, url: request.url },
+        'a client stopped reading its response; connection closed',
+      )
       response.destroy()
     })
     const done = () => {

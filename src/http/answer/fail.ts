@@ -32,7 +32,7 @@ export function fail(call: Call, error: unknown): void {
   } catch (sendError) {
     call.app.log.error(
       { error, second: sendError, requestId: call.requestId },
-      'error could not be answered',
+      'could not send the error response',
     )
     call.response.destroy()
   }

@@ -92,7 +92,7 @@ export type ResultOf<Type extends Result['type']> = Extract<Result, { readonly t
 /** @throws Error when the result is of another type, which is a bug */
 export function resultOf<Type extends Result['type']>(result: Result, type: Type): ResultOf<Type> {
   if (result.type === type) return result as ResultOf<Type>
-  throw new Error(`The ledger answered with ${result.type} where ${type} was due.`)
+  throw new Error(`The ledger returned ${result.type} where ${type} was expected.`)
 }
 
 export function expectAllocation(result: Result): Allocation {

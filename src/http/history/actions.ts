@@ -58,8 +58,8 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'clock_settled',
     details: image =>
       image.kept
-        ? `Gave what was leased or reserved before all nodes were off that time back: ${downtimeOf(image)}`
-        : `What ended while all nodes were off, for ${downtimeOf(image)}, is over`,
+        ? `Extended leases and reservations by the time that all nodes were off: ${downtimeOf(image)}`
+        : `Confirmed the expiry of leases and reservations that ran out while all nodes were off for ${downtimeOf(image)}`,
   },
   'member.added': {
     office: 'ADD_MEMBER',
@@ -74,7 +74,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
   'member.leaving': {
     office: 'UPDATE_MEMBER',
     event: 'member_leaving',
-    details: image => `Node ${image.node_id} is to leave`,
+    details: image => `Node ${image.node_id} is marked for removal`,
   },
   'member.removed': {
     office: 'REMOVE_MEMBER',
@@ -215,7 +215,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
     office: 'FREE',
     addressHistory: 'free',
     event: 'ip_hold_ended',
-    details: image => `Freed ${allocatedRangeText(image)}, which had been kept back`,
+    details: image => `Freed ${allocatedRangeText(image)}, which had been on hold`,
   },
   'user.created': { office: 'CREATE' },
   'user.updated': { office: 'UPDATE' },

@@ -28,7 +28,9 @@ export class Limits {
       applies(rule, route),
     )
     if (route.limit !== undefined && !routeLimits.some(({ rule }) => rule.name === route.limit))
-      throw new Error(`Route ${route.id} has limit ${route.limit}, which ${surface.name} has not.`)
+      throw new Error(
+        `Route ${route.id} uses limit ${route.limit}, which ${surface.name} does not define.`,
+      )
     return new Gate(routeLimits, waitMs)
   }
 

@@ -8,8 +8,8 @@ const statePhrases: { readonly [State in ImportState]: string } = {
   applying: 'is being applied',
   applied: 'has already been applied',
   stopped: 'has stopped',
-  undoing: 'is being taken back',
-  undone: 'was taken back',
+  undoing: 'is being undone',
+  undone: 'was undone',
 }
 
 export const importRefusals = {

@@ -48,7 +48,7 @@ export function holderText(holder: ClaimHolder, spell: IdFormat): string {
     case 'allocation':
       return `allocated to ${spell.allocation(holder.id)}${name}${until}`
     case 'hold':
-      return `kept back after the release of ${spell.allocation(holder.id)}${name}${until}`
+      return `on hold after the release of ${spell.allocation(holder.id)}${name}${until}`
     case 'reservation':
       return `reserved by ${holder.hostname ?? 'somebody'}${until}`
     case 'gateway':

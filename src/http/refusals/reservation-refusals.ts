@@ -10,7 +10,7 @@ export const reservationRefusals = {
   'reservation-ended': {
     status: 409,
     english: ({ id, status }, spell) =>
-      `Reservation ${spell.other('reservation', id)} is over: ${status}.`,
+      `Reservation ${spell.other('reservation', id)} has ended: ${status}.`,
     chinese: '该保留已结束',
   },
   'reservation-not-yours': {
@@ -32,7 +32,7 @@ export const reservationRefusals = {
   'reservation-in-the-way': {
     status: 409,
     english: ({ cidr, ip, reservationId }, spell) =>
-      `${cidr} cannot be created: ${ip} is reserved (${spell.other('reservation', reservationId)}), and would be all of it or not usable in it.`,
+      `${cidr} cannot be created: ${ip} is reserved (${spell.other('reservation', reservationId)}), and would fill the whole network or be unusable in it.`,
     chinese: '保留的IP地址与该网段冲突',
     fields: ({ reservationId }, spell) => ({
       reservation_id: spell.other('reservation', reservationId),

@@ -81,7 +81,7 @@ export class Watcher {
   #checkAuthorized(): boolean {
     if (this.sink.isAuthorized()) return true
     this.stop()
-    const message = 'The sign-in that this watch began with has ended.'
+    const message = 'The session that started this watch has ended.'
     this.sink.end({ code: 'signed-out', message })
     return false
   }
@@ -92,7 +92,7 @@ export class Watcher {
     this.#cancelTimer = this.app.clock.after(this.app.options.watchStallMs, () => {
       this.stop()
       this.app.metrics.watchersDropped.inc()
-      this.app.log.info({ position: this.#position }, 'watcher read nothing for too long, dropped')
+      this.app.log.info({ position: this.#position }, 'dropped a watcher that stopped reading')
       this.sink.drop()
     })
   }

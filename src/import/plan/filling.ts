@@ -98,7 +98,7 @@ export function compareAddress(stored: Allocation, imported: AddressItem, mergeM
 /** Parses an address that has already been validated. */
 export function addressFrom(text: string) {
   const address = parseAddress(text)
-  if (address === null) throw new Error(`'${text}' was taken for an address`)
+  if (address === null) throw new Error(`'${text}' was expected to be an address`)
   return address
 }
 

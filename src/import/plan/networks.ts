@@ -119,6 +119,6 @@ export function mayBeGateway({ family, value }: Address, cidr: Cidr): boolean {
 /** Parses a CIDR that has already been validated. */
 export function cidrFrom(text: string): Cidr {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw new Error(`'${text}' was taken for a CIDR: ${cidr.reason}`)
+  if ('reason' in cidr) throw new Error(`'${text}' was expected to be a CIDR: ${cidr.reason}`)
   return cidr
 }

@@ -108,9 +108,9 @@ export class DataDirectory {
   /** Saves term and vote before a reply that depends on them is sent. Writes nothing if they are unchanged. */
   async recordVote({ term, vote }: { readonly term: Term; readonly vote: NodeId }): Promise<void> {
     await this.#update(identity => {
-      assert(term >= identity.term, 'The term of a node never falls.')
+      assert(term >= identity.term, "A node's term never decreases.")
       const revoked = term === identity.term && identity.vote !== 0 && vote !== identity.vote
-      assert(!revoked, 'A vote is given once in a term.')
+      assert(!revoked, 'A node votes only once per term.')
       return { ...identity, term, vote }
     })
   }
@@ -130,7 +130,7 @@ export class DataDirectory {
   async recordBootstrap(members: readonly BootstrapMember[]): Promise<void> {
     await this.#update(identity => {
       const same = JSON.stringify(identity.bootstrap) === JSON.stringify(members)
-      assert(identity.bootstrap === null || same, 'A cluster begins once.')
+      assert(identity.bootstrap === null || same, 'A cluster is formed only once.')
       return { ...identity, bootstrap: members }
     })
   }

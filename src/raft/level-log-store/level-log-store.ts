@@ -146,7 +146,7 @@ export class LevelLogStore implements LogStore {
     assert(first.index <= last.index + 1, 'Entries are appended without a gap.')
     const truncation =
       first.index > last.index ? this.#noTruncation() : await this.#planTruncation(first.index)
-    assert(first.term >= truncation.tail.term, 'Terms never fall along the log.')
+    assert(first.term >= truncation.tail.term, 'Terms never decrease along the log.')
     const added = truncation.rewritten === null ? [] : [truncation.rewritten]
     let tail = truncation.tail
     for (const group of splitGroups(entries, this.#bounds)) {
@@ -262,7 +262,7 @@ export class LevelLogStore implements LogStore {
 
   async #readGroup(position: number): Promise<readonly Entry[]> {
     const ref = this.#groups.at(position)
-    assert(ref !== undefined, 'A group that is read is known.')
+    assert(ref !== undefined, 'Only known groups are read.')
     return this.#readGroups(position, ref.first)
   }
 

@@ -53,7 +53,7 @@ export function decodeOffer(frame: Uint8Array, endpoints: Endpoints): Offer {
   const [type, wire, bytes, sha256] = unpack(frame)
   if (type !== OFFER) throw new MalformedFrame('a snapshot stream begins with an offer')
   const message = decodeMessage(wire, endpoints)
-  if (message.type !== 'snapshot') throw new MalformedFrame('an offer is of a snapshot')
+  if (message.type !== 'snapshot') throw new MalformedFrame('an offer describes a snapshot')
   if (!isCount(bytes)) throw new MalformedFrame('a snapshot has a size')
   if (typeof sha256 !== 'string' || !SHA256.test(sha256)) {
     throw new MalformedFrame('a snapshot has a SHA-256')

@@ -53,7 +53,7 @@ async function receiveOffered(
     acknowledge()
     while (sink.received < bytes) {
       const { offset, data } = decodeChunk(await stream.receive(RECEIVE_TIMEOUT_MS))
-      if (offset !== sink.received) throw new MalformedFrame('a chunk is out of place')
+      if (offset !== sink.received) throw new MalformedFrame('a chunk arrived out of order')
       await sink.write(data)
       acknowledge()
     }

@@ -153,7 +153,7 @@ function decodeAppend(envelope: Envelope, fields: Fields): Message {
   if (first && (first.index !== previousIndex + 1 || first.term < previousTerm))
     throw new MalformedFrame(`entry ${first.index} does not follow entry ${previousIndex}`)
   if (last && last.term > envelope.term)
-    throw new MalformedFrame(`entry ${last.index} is of a later term than its message`)
+    throw new MalformedFrame(`entry ${last.index} has a later term than its message`)
   const quiet = fields.boolean()
   return { type: 'append', ...envelope, previousIndex, previousTerm, entries, commit, quiet }
 }

@@ -78,7 +78,7 @@ class WsStream implements PeerStream {
     const reader = deferred<void>()
     this.#reader = reader
     const cancel = this.#clock.after(timeoutMs, () => {
-      this.#fail(new Error(`nothing came for ${timeoutMs} ms`))
+      this.#fail(new Error(`nothing was received for ${timeoutMs} ms`))
       this.#socket.terminate()
     })
     await reader.promise

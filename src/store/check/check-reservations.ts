@@ -96,7 +96,8 @@ function checkPlacement(
   if (inside !== undefined) report(`has the network ${formatCidr(inside)} in it`)
   if (networkId === null) {
     const outer = networks.mostSpecific(vrfId, reservation)
-    if (outer !== undefined) report(`waits, and lies in the network ${formatCidr(outer)}`)
+    if (outer !== undefined)
+      report(`is waiting for a network, but lies in the network ${formatCidr(outer)}`)
     return
   }
   const network = networks.byId.get(networkId)

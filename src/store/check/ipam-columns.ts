@@ -107,7 +107,7 @@ export const ipamColumns: readonly ColumnRule[] = [
     table: 'past_reservations',
     noun: 'Reservation',
     violation: `status NOT BETWEEN 1 AND ${reservationStatuses.highest}`,
-    message: 'is over and has an unknown status',
+    message: 'has ended and has an unknown status',
   },
   ...personalColumns,
   ...webhookAndJobColumns,
@@ -118,14 +118,14 @@ export const ipamConsistencyRules: readonly ColumnRule[] = [
   {
     table: 'countries',
     noun: 'Country',
-    message: 'has no range of X of its own',
+    message: 'has an invalid or overlapping X range',
     violation: `x_first NOT BETWEEN 0 AND 255 OR x_last NOT BETWEEN x_first AND 255 OR EXISTS (
       SELECT 1 FROM countries AS other WHERE other.id <> countries.id
         AND other.x_first <= countries.x_last AND countries.x_first <= other.x_last)`,
   },
   {
     table: 'networks',
-    message: 'is a region with the name of another one of its X',
+    message: 'is a region with the same name as another region with the same X octet',
     // Byte 14 of the 16-byte address is X.
     violation: `id IN (SELECT max(id) FROM networks WHERE region_name IS NOT NULL
       GROUP BY substr(first, 14, 1), region_name HAVING count(*) > 1)`,
@@ -133,7 +133,7 @@ export const ipamConsistencyRules: readonly ColumnRule[] = [
   {
     table: 'webhooks',
     noun: 'Webhook',
-    message: 'has seen what is still to come',
+    message: 'has seen a revision beyond the applied index',
     violation: 'seen_revision > (SELECT applied_index FROM state)',
   },
   {
@@ -142,12 +142,12 @@ export const ipamConsistencyRules: readonly ColumnRule[] = [
     noun: 'A delivery of webhook',
     violation: `attempts NOT BETWEEN 1 AND ${ATTEMPTS_MAX - 1}
       OR webhook_id NOT IN (SELECT id FROM webhooks WHERE active = 1)`,
-    message: 'waits for nothing',
+    message: 'is pending, but its webhook is not active or its attempt count is invalid',
   },
   {
     table: 'jobs',
     noun: 'Job',
-    message: 'has not come as far as it says',
+    message: 'has a number of results that does not match its status',
     violation: `iif(completed_ms IS NULL, json_array_length(outcomes) >= json_array_length(items),
       json_array_length(outcomes) <> json_array_length(items))`,
   },

@@ -261,7 +261,7 @@ function readSteps(fields: Fields): BulkCommand['steps'] {
     if (code === codes['allocation.create']) command = readCreateAllocation(step)
     else if (code === codes['allocation.release']) {
       command = readReleaseAllocation(step)
-    } else throw new Error(`A bulk command is damaged: code ${code} is no step.`)
+    } else throw new Error(`A bulk command is damaged: code ${code} is not a step.`)
     step.end()
     return command
   })
@@ -278,7 +278,7 @@ function readStep(step: Fields): TransactionStep {
   const code = new Fields(values, 'A step of a transaction').count()
   const type = types.get(code)
   if (type === undefined || !isStepType(type)) {
-    throw new Error(`A transaction is damaged: code ${code} is no step.`)
+    throw new Error(`A transaction is damaged: code ${code} is not a step.`)
   }
   const joined = joinStep({ command: decodeCommand(values), reference: readReference(step) })
   step.end()

@@ -16,7 +16,8 @@ export function isCustomFieldChanges(value: unknown): value is readonly Change[]
 
 /** @throws if the value is not a list of pairs */
 export function readCustomFieldChanges(value: unknown): CustomFieldChanges {
-  if (!isCustomFieldChanges(value)) throw new Error('Custom fields are damaged: they are no pairs.')
+  if (!isCustomFieldChanges(value))
+    throw new Error('Custom fields are damaged: they are not pairs.')
   return Object.fromEntries(
     value.map(([name, fieldValue]) => [name, withoutNegativeZero(fieldValue)]),
   )

@@ -7,7 +7,7 @@ export class Fields {
 
   /** @param label names the value in error messages @throws if `values` is not an array */
   constructor(values: unknown, label: string) {
-    if (!Array.isArray(values)) throw new Error(`${label} is damaged: it is no list of fields.`)
+    if (!Array.isArray(values)) throw new Error(`${label} is damaged: it is not a list of fields.`)
     this.#values = values
     this.#label = label
   }

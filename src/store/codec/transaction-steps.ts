@@ -69,7 +69,7 @@ export function splitStep(step: TransactionStep): SplitStep {
 
 /** The inverse of `splitStep`. @throws a readable error if the command is not a step or takes no reference */
 export function joinStep({ command, reference }: SplitStep): TransactionStep {
-  if (!isStep(command)) throw new Error(`A transaction is damaged: ${command.type} is no step.`)
+  if (!isStep(command)) throw new Error(`A transaction is damaged: ${command.type} is not a step.`)
   if (reference === null) return command
   const earlierStep: StepReference = { step: reference }
   switch (command.type) {

@@ -35,7 +35,7 @@ export class Chain {
 
   ends(): ChainEnds {
     const raw = this.#ends.get()
-    if (raw === undefined) throw new Error('The state has no row of its own.')
+    if (raw === undefined) throw new Error('The state table is empty.')
     const uuid = raw.cluster === null ? '' : String(JSON.parse(raw.cluster).clusterUuid)
     return { ...raw, cluster: uuid }
   }

@@ -54,8 +54,8 @@ export class FinderEngine {
   call({ question, cancelFlag }: FinderRequest): Reply {
     const deadlineMs = performance.now() + QUERY_TIMEOUT_MS
     const checkDeadline = () => {
-      if (Atomics.load(cancelFlag, 0) !== 0) throw new Error('The question was given up.')
-      if (performance.now() > deadlineMs) throw new Error('The question took too long to answer.')
+      if (Atomics.load(cancelFlag, 0) !== 0) throw new Error('The query was cancelled.')
+      if (performance.now() > deadlineMs) throw new Error('The query took too long.')
     }
     try {
       return this.#inStateTransaction(() => this.#step(question, checkDeadline))

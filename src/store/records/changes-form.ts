@@ -24,7 +24,7 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
   }
   /** @throws a readable error if the data is corrupt */
   const ofPacked = (packed: unknown): Changes => {
-    if (!isObject(packed)) throw new Error('An update is damaged: what it sets is no object.')
+    if (!isObject(packed)) throw new Error('An update is damaged: what it sets is not an object.')
     const changes = Object.entries(packed).map(([name, value]) => {
       const form = forms.get(name)
       if (form === undefined) throw new Error(`An update sets the unknown field ${name}.`)

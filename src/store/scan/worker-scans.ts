@@ -52,7 +52,7 @@ export class WorkerScans {
         const step = hashing.next()
         if (step.done) return step.value
         await setImmediate()
-        if (!this.#hashes.has(scan)) throw new Error('The state hash was given up.')
+        if (!this.#hashes.has(scan)) throw new Error('Hashing the state was cancelled.')
       }
     } finally {
       this.#hashes.delete(scan)

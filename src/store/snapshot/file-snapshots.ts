@@ -58,7 +58,7 @@ export class FileSnapshots {
     this.#taken ??= this.#startCopy()
     const taken = await this.#taken
     this.#cancelDrop()
-    assert(taken.header.mark.index >= leastIndex, 'what is asked for was applied before')
+    assert(taken.header.mark.index >= leastIndex, 'the requested index has already been applied')
     return taken.open()
   }
 

@@ -45,7 +45,7 @@ export async function assertDiskSpace(
   const free = await freeBytes(path)
   if (free >= needed) return
   throw new NoRoomError(
-    `There is no room for ${what}: ${needed} bytes are needed, some to spare for the log, and ${free} are free.`,
+    `Not enough disk space for ${what}: ${needed} bytes are needed, including headroom for the log, and ${free} are free.`,
   )
 }
 

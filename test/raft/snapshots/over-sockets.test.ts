@@ -205,5 +205,5 @@ t.test('a malformed or unexpected frame ends the stream', async t => {
 t.test('a receive times out on a silent stream', async t => {
   const { from } = await streamsOf(t)
   const stream = await from.open(2)
-  await t.rejects(stream.receive(20), /nothing came for 20 ms/)
+  await t.rejects(stream.receive(20), /nothing was received for 20 ms/)
 })

@@ -68,7 +68,7 @@ export class Roamer {
     const { keys } = this.#world.observer.ledger
     return this.#neverHappened
       .filter(key => keys.has(key))
-      .map(key => `${key} certainly did not happen, and stands in the log`)
+      .map(key => `${key} was reported as not applied, but is in the log`)
   }
 
   #begin(): void {
@@ -101,7 +101,7 @@ export class Roamer {
     this.#errand = null
     this.#firstOutcome = outcome
     if (firstOutcome !== null && !isSameAnswer(firstOutcome, outcome))
-      findings.report(`${key} was answered otherwise the second time`)
+      findings.report(`${key} got a different answer the second time`)
     if (key === null || firstOutcome !== null || this.isFinishing || random() > RESEND_RATE) return
     this.counts['asked again'] += 1
     this.#send(request, key)

@@ -58,7 +58,7 @@ function checkLosses(world: PutBackSimulation, leader: GatewayNode): string[] {
   const holder = cluster.nodes.find(node => lost.some(hostname => hostnamesOn(node).has(hostname)))
   return holder === undefined
     ? []
-    : [`${lost[0]} is lost in silence, and node ${holder.nodeId} has it`]
+    : [`${lost[0]} was silently lost, although node ${holder.nodeId} has it`]
 }
 
 /**
@@ -77,7 +77,7 @@ function checkProgress(
     const others = working.filter(({ nodeId }) => conflicts?.get(nodeId) === 'another-history')
     return missing !== null || others.some(other => haveDiverged(node, other))
   })
-  return isMinority && !takesWrites && !isReported ? ['the others do not go on'] : []
+  return isMinority && !takesWrites && !isReported ? ['the other nodes make no progress'] : []
 }
 
 /** If all disks were restored together, everything in the newest backup survives and no node stops. */

@@ -87,7 +87,7 @@ export class LedgerWatch {
     check(known.entry.term === entry.term, `node ${nodeId} applies another entry ${entry.index}`)
     check(
       isDeepStrictEqual(known.outcome, outcome),
-      `node ${nodeId} decided ${entry.index} otherwise: ${outcomeText(outcome)}, not ${outcomeText(known.outcome)}`,
+      `node ${nodeId} decided ${entry.index} differently: ${outcomeText(outcome)}, not ${outcomeText(known.outcome)}`,
     )
   }
 
@@ -129,7 +129,7 @@ export class LedgerWatch {
     for (let at = 0; at < count; at += 1)
       check(
         actual[at] === expected[at],
-        `node ${nodeId} has at ${index} ${actual[at]}, not ${expected[at]}`,
+        `node ${nodeId} at ${index} has ${actual[at]}, not ${expected[at]}`,
       )
   }
 

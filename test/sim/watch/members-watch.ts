@@ -58,7 +58,7 @@ export class MembersWatch {
     if (membership === null) return
     check(
       quorumsMeet(this.membership, membership),
-      `at ${index} a quorum of ${text(this.membership)} need not meet one of ${text(membership)}`,
+      `at ${index} a quorum of ${text(this.membership)} need not overlap one of ${text(membership)}`,
     )
     this.#checkLearnerLag(index, membership)
     this.#memberships.push({ index, membership })

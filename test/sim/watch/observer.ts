@@ -155,7 +155,7 @@ export class Observer {
     const entryTerm = view.termAt(commit)
     check(
       entryTerm === undefined || entryTerm === term,
-      `leader ${view.nodeId} of ${term} commits up to ${commit}, which is of ${entryTerm}`,
+      `leader ${view.nodeId} of term ${term} commits up to ${commit}, which is from term ${entryTerm}`,
     )
   }
 

@@ -72,7 +72,7 @@ export function checkConversions(
       `reservation ${id} is half converted`,
     )
     if (allocationId === null) continue
-    check(!known.has(allocationId), `allocation ${allocationId} comes of two reservations`)
+    check(!known.has(allocationId), `allocation ${allocationId} comes from two reservations`)
     known.add(allocationId)
     const found = allocations.find(each => each.id === allocationId)
     const isMatch = found?.first === first && found.last === first && found.allocatedMs === endedMs

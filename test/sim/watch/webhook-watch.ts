@@ -85,7 +85,7 @@ export class WebhookWatch {
       const name = textOf(position)
       const before = attemptsByEvent.get(name) ?? []
       const what = `attempt ${attempt.attempt} of ${name} for webhook ${webhook.id}`
-      check(events.get(name) === event, `${what} is of no event`)
+      check(events.get(name) === event, `${what} belongs to no event`)
       check(attempt.attempt === before.length + 1, `${what} follows ${before.length}`)
       check(!before.some(isDelivered), `${what} follows a delivery`)
       if (attempt.attempt === 1) {

@@ -142,7 +142,7 @@ export class SimulatedNode extends GatewayNode {
    */
   #assertFounded(): void {
     if (this.store.reads.cluster() !== null) return
-    throw new GatewayError('waiting', 'known', 'this node waits to be added to a cluster')
+    throw new GatewayError('waiting', 'known', 'this node is waiting to be added to a cluster')
   }
 
   /** @throws if the allocations or the address usage differ from the model's at this node's index */

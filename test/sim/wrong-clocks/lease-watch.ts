@@ -52,7 +52,9 @@ export class LeaseWatch {
     await this.#world.run(MINUTE_MS)
     const after = (await cluster.leader()).driver.status().term
     if (nodes.length === cluster.nodes.length && after !== term)
-      this.findings.push(`all stood still for ${forMs / MINUTE_MS} min, and elected a leader anew`)
+      this.findings.push(
+        `all nodes were paused for ${forMs / MINUTE_MS} min, and elected a leader again`,
+      )
     this.#checkLeases()
   }
 
@@ -76,7 +78,7 @@ export class LeaseWatch {
         )
       const lateMs = trueMs - Math.max(endMs, this.#awakeFromMs)
       if (isLive && lateMs > ERROR_MS + LATE_MS)
-        this.findings.push(`lease ${id} of ${forMs / MINUTE_MS} min is ${minutes(lateMs)} over`)
+        this.findings.push(`lease ${id} of ${forMs / MINUTE_MS} min is ${minutes(lateMs)} overdue`)
       return isLive && lateMs <= ERROR_MS + LATE_MS
     })
   }

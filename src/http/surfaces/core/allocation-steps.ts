@@ -37,7 +37,7 @@ function commandOf(
   if (update !== undefined) return updateCommand(update.id, update.revision ?? null, update)
   if (restore !== undefined) return restoreCommand(restore, restore.revision ?? null)
   if (renew !== undefined) return renewCommand(renew, renew.revision ?? null)
-  if (release === undefined) throw invalid(fieldPath, {}, 'it asks for nothing')
+  if (release === undefined) throw invalid(fieldPath, {}, 'it names no operation')
   return releaseCommand<never>(release)
 }
 

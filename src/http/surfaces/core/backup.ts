@@ -24,7 +24,10 @@ const backup = defineRoute({
   answers: {
     200: { description: 'A backup, for `ipam restore`.', type: 'application/octet-stream' },
     429: { description: 'This node is sending a backup already.', schema: ErrorBody },
-    507: { description: "The node's disk has no room for the copy.", schema: ErrorBody },
+    507: {
+      description: 'The node does not have enough disk space for the copy.',
+      schema: ErrorBody,
+    },
   },
   handle: async call => {
     const { app } = call
@@ -78,7 +81,7 @@ async function takeSnapshot({ app, revision }: Call) {
     return await app.store.take(revision)
   } catch (error) {
     if (!(error instanceof NoRoomError)) throw error
-    throw new ApiError(507, 'no-room', `${error.message} Ask another node, or make room.`)
+    throw new ApiError(507, 'no-room', `${error.message} Ask another node, or free up disk space.`)
   }
 }
 
@@ -96,7 +99,7 @@ async function stream(call: Call, bytes: number, chunks: AsyncIterable<Uint8Arra
     await writeAtPace(call, chunk)
   }
   if (response.destroyed) {
-    app.log.info({ requestId: call.requestId }, 'a backup was not taken to its end')
+    app.log.info({ requestId: call.requestId }, 'a backup download did not finish')
     return
   }
   response.end()

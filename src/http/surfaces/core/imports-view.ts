@@ -114,7 +114,7 @@ export class ImportView {
         planned: plannedAs(type),
       })
     for (const [row, type] of same) {
-      const reason = 'somebody had done it when its turn came'
+      const reason = 'someone else had already made this change'
       this.#outcomes.set(row, { result: 'same', reason, planned: plannedAs(type) })
     }
     for (const [row, refusal] of kept)

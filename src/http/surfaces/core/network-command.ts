@@ -47,7 +47,11 @@ function placeInParent<Ref>(body: NewNetworkInput<Ref>, prefix: string) {
   if (parent === undefined)
     throw invalid(`${prefix}cidr`, null, 'a network needs a cidr, or a parent and a prefix_length')
   if (prefixLength === undefined)
-    throw invalid(`${prefix}prefix_length`, null, 'the next free child of a parent needs one')
+    throw invalid(
+      `${prefix}prefix_length`,
+      null,
+      'it is required to take the next free child of a parent',
+    )
   if (body.vrf !== undefined) throw invalid(`${prefix}vrf`, body.vrf, 'it is taken from the parent')
   return { parentId: idOrStep('Network', parent), prefixLength }
 }

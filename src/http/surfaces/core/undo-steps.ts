@@ -42,7 +42,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
       return undoAllocation(change, context)
     case 'network':
       return change.before === null || change.after === null
-        ? 'a network that was made or deleted is not brought back as it was'
+        ? 'creating or deleting a network is not reversible'
         : asUpdateSteps(networkEdits(change))
     case 'reservation':
       return undoReservation(change, context)
@@ -81,7 +81,7 @@ function undoAllocation(
     const command = { type: 'allocation.release', id, ifRevision: revision, ...hold } as const
     return [{ permission: 'release', command, frees: true }]
   }
-  if (!isAllocated(before)) return 'nobody had it before or after'
+  if (!isAllocated(before)) return 'it was not in use before or after the change'
   // No revision check, as the end of the address's hold period may have changed the revision since.
   const command = { type: 'allocation.restore', id, ifRevision: null } as const
   return [{ permission: 'allocate', command, frees: false }]

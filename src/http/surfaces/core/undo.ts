@@ -66,7 +66,7 @@ function changesOf(call: Call, revision: number): readonly Change[] {
   const rows = call.app.store.reads.changesAfter({ revision, n: -1 }, CHANGES_MAX)
   const changes = rows.filter(row => row.revision === revision)
   if (changes.length > 0) return changes
-  throw new ApiError(404, 'change-not-found', `Nothing is known of a change at ${revision}.`)
+  throw new ApiError(404, 'change-not-found', `No change was found at ${revision}.`)
 }
 
 /** @throws ApiError 409 */

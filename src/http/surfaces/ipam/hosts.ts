@@ -46,7 +46,7 @@ const createHost = defineRoute({
   handle: async (call, { body }) => {
     const decided = await submitHosts(call, body, [body.hostname])
     const [host] = resultOf(decided.result, 'bulk').allocations
-    if (host === undefined) throw new Error('The ledger made no host of one name.')
+    if (host === undefined) throw new Error('The ledger returned no host for the requested name.')
     return hostAnswer(call, decided, host, `${IPAM_PATH}/hosts/${uuidOf(call, 'host', host.id)}`)
   },
 })

@@ -9,7 +9,8 @@ export const noStoreHeaders = ['Cache-Control', 'no-store']
 
 /** Only for authenticated routes, which always have a caller. */
 export function callerIdOf({ caller }: Call): number {
-  if (caller === null) throw new Error('An answer to nobody was asked for on a route with a token.')
+  if (caller === null)
+    throw new Error('A route that requires a token was reached without a signed-in user.')
   return caller.user.id
 }
 

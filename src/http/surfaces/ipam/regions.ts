@@ -322,7 +322,8 @@ const createComment = defineRoute({
 
 function regionAnswer(call: Call, decided: CommandResult, status: 200 | 201): Answer {
   const network = expectNetwork(decided.result)
-  if (!isRegion(network)) throw new Error('The ledger made or changed a region that is none.')
+  if (!isRegion(network))
+    throw new Error('The ledger created or updated a region, but the result is not a region.')
   const location = `${IPAM_PATH}/regions/${uuidOf(call, 'region', network.id)}`
   return writeAnswer(
     decided,

@@ -25,7 +25,7 @@ export function targetOf(
 ): Command<'reservation.convert'>['to'] {
   const { region_name, hostname } = body
   if (isRegionSized(reservation)) {
-    if (region_name === undefined) throw missing('region_name', 'a region has one')
+    if (region_name === undefined) throw missing('region_name', 'it is required for a region')
     const hostField = Object.keys(body).find(
       field => field !== 'region_name' && !sharedFields.includes(field),
     )
@@ -33,7 +33,7 @@ export function targetOf(
       throw invalid(hostField, Reflect.get(body, hostField), 'it applies to hosts, not to a region')
     return { region: factsOf({ ...body, region_name }) }
   }
-  if (hostname === undefined) throw missing('hostname', 'a host has one')
+  if (hostname === undefined) throw missing('hostname', 'it is required for a host')
   if (region_name !== undefined)
     throw invalid('region_name', region_name, 'it applies to regions, not to a host')
   return { host: { hostname, ...newHost(body) } }
@@ -59,13 +59,15 @@ export function convertedAnswer(
 }
 
 function convertedRegion(call: Call, network: NonNullable<ResultOf<'conversion'>['network']>) {
-  if (!isRegion(network)) throw new Error('The ledger converted a reservation to no region.')
+  if (!isRegion(network))
+    throw new Error('The ledger converted a reservation but returned no region.')
   const region = presentRegion(call, network)
   return { resource_id: region.region_id, resource_type: 'region', allocation: region }
 }
 
 function convertedHost(call: Call, allocation: ResultOf<'conversion'>['allocation']) {
-  if (allocation === null) throw new Error('The ledger converted a reservation to nothing.')
+  if (allocation === null)
+    throw new Error('The ledger converted a reservation but returned nothing.')
   const host = presentHost(call, allocation)
   return { resource_id: host.host_id, resource_type: 'host', allocation: host }
 }

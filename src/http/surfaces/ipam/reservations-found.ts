@@ -31,7 +31,7 @@ export function findReservationInAnyStatus(call: Call, uid: string): Reservation
 
 /** Only for authenticated routes, which always have a caller. */
 export function callerOf({ caller }: Call): User {
-  if (caller === null) throw new Error('A route without a token asked whose it is.')
+  if (caller === null) throw new Error('A route that takes no token asked for the signed-in user.')
   return caller.user
 }
 

@@ -77,7 +77,7 @@ const Z_LAST = 254
 /** @throws ApiError 400 */
 function cidrOf({ resource_type, x_octet: x, y_octet: y, z_octet: z }: PlaceInput): string {
   if (resource_type === 'region') return `10.${x}.${y}.0/24`
-  if (z === undefined || z === null) throw missing('z_octet', 'a host has one')
+  if (z === undefined || z === null) throw missing('z_octet', 'it is required for a host')
   if (z < Z_FIRST || z > Z_LAST)
     throw invalid('z_octet', z, `it must be between ${Z_FIRST} and ${Z_LAST}`)
   return `10.${x}.${y}.${z}/32`

@@ -169,7 +169,11 @@ function resolveResourceIds(
 ): number[] {
   if (texts.length === 0) return []
   if (type === null)
-    throw invalid('conditions.resource_type', type, 'resource_ids need it, country or region')
+    throw invalid(
+      'conditions.resource_type',
+      type,
+      'it must be country or region when resource_ids is given',
+    )
   return [...new Set(texts.map(text => requireResourceId(call, type, text)))]
 }
 

@@ -126,7 +126,7 @@ function checkRelevance(keys: readonly SortKey[], query: SearchQuery, text: stri
     throw invalid(
       'sort_by',
       text,
-      'relevance can only come first where names of hosts are asked for',
+      'when searching by host name, relevance must be the first sort field',
     )
 }
 

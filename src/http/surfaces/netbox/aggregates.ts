@@ -81,7 +81,9 @@ export const aggregateKind = defineKind({
   update: (network, input) => {
     const { prefix } = input
     if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
-      throw new WrongFields({ prefix: ['It stays; delete this aggregate and create another.'] })
+      throw new WrongFields({
+        prefix: ['The prefix cannot be changed; delete this aggregate and create another.'],
+      })
     return [updateCommand(network, input)]
   },
   remove: (id, ifRevision, context) => {

@@ -65,7 +65,7 @@ export const asnKind = numberObjects({
   immutableErrors: ({ claim }, { asn: number }) =>
     number === undefined || number === claim.value
       ? {}
-      : { asn: ['It stays what it is; delete this one and create another.'] },
+      : { asn: ['This field cannot be changed; delete the object and create another.'] },
 })
 
 export const asnRangeKind = poolObjects({
@@ -127,7 +127,7 @@ export const routeTargetKind = numberObjects({
   immutableErrors: (item, { name }) =>
     name === undefined || name === targetText(item)
       ? {}
-      : { name: ['It stays what it is; delete this one and create another.'] },
+      : { name: ['This field cannot be changed; delete the object and create another.'] },
 })
 
 /** A VRF's route targets, stored as space-separated names. */

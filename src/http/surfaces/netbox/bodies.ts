@@ -16,7 +16,7 @@ export function readSent(sent: unknown): Sent {
   const bodies: readonly unknown[] = isList ? sent : [sent]
   if (!bodies.every(isObject)) throw new ApiError(400, 'invalid', 'Expected an object.')
   if (bodies.length <= BULK_STEPS_MAX) return { bodies, isList }
-  const limitText = `There may be at most ${BULK_STEPS_MAX} in one request, so that all are made or none`
+  const limitText = `A request may have at most ${BULK_STEPS_MAX} items, because it is applied all or nothing`
   throw new ApiError(400, 'invalid', `${limitText}; these are ${bodies.length}.`)
 }
 
@@ -102,7 +102,7 @@ export function repeatCheck(fields: readonly string[] = []): (input: Body) => vo
   return input => {
     for (const field of fields.filter(name => input[name])) {
       const key = `${field}=${input[field]}`
-      if (seen.has(key)) throw new WrongFields({ [field]: ['An earlier item has the same.'] })
+      if (seen.has(key)) throw new WrongFields({ [field]: ['An earlier item has the same value.'] })
       seen.add(key)
     }
   }

@@ -114,7 +114,8 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
       const { name = entry.name, slug = entry.slug, description, color } = input as Input
       // The tag is in use but not in the catalogue yet, so create its entry under the same name.
       if (entry.revision === 0) {
-        if (slug !== entry.slug) throw new WrongFields({ slug: ['It is in use, so it stays.'] })
+        if (slug !== entry.slug)
+          throw new WrongFields({ slug: ['It is in use and cannot be changed.'] })
         return [{ ...createCommand({ ...(input as Input), name }), name: entry.tag } as Command]
       }
       const set = {
@@ -131,7 +132,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
     refusalErrors: (refusal, { call }) => {
       if (refusal.code === 'tag-exists') return { slug: [`${noun} with this slug already exists.`] }
       if (refusal.code !== 'tag-in-use' || call.request.method === 'DELETE') return null
-      return { slug: [`It stays while things have it; there are ${refusal.uses}.`] }
+      return { slug: [`It cannot be changed while in use; objects using it: ${refusal.uses}.`] }
     },
   })
 }

@@ -53,7 +53,8 @@ export function shownFamily(family: Family): { value: Family; label: string } {
 /** @throws WrongValue */
 export function cidrOf(text: string): Cidr {
   const cidr = parseCidr(text.trim())
-  if ('reason' in cidr) throw new WrongValue(`${text.slice(0, 100)} is no network: ${cidr.reason}.`)
+  if ('reason' in cidr)
+    throw new WrongValue(`${text.slice(0, 100)} is not a valid network: ${cidr.reason}.`)
   return cidr
 }
 
@@ -63,7 +64,9 @@ export function interfaceOf(input: string): Interface {
   const [ip = '', length] = text.split('/')
   const address = parseAddress(ip)
   if (address === null)
-    throw new WrongValue(`${text.slice(0, 100)} is no address: ${explainAddress(ip) ?? 'not one'}.`)
+    throw new WrongValue(
+      `${text.slice(0, 100)} is not a valid address: ${explainAddress(ip) ?? 'not one'}.`,
+    )
   const prefixLength =
     length === undefined ? addressBits(address.family) : cidrOf(text).prefixLength
   return { ...address, prefixLength }

@@ -46,7 +46,7 @@ const customFields: Field<CustomFieldChanges> = {
       throw new WrongValue('It must be an object: values by name.')
     for (const [name, fieldValue] of Object.entries(value))
       if (fieldValue !== null && !['string', 'number', 'boolean'].includes(typeof fieldValue))
-        throw new WrongValue(`${name} must be a text, a number, true or false.`)
+        throw new WrongValue(`${name} must be a string, a number, true or false.`)
     return value as CustomFieldChanges
   },
 }

@@ -45,7 +45,9 @@ type MergedField = {
 const objectTypes = listOfTexts(requested => {
   const known = requested.filter(type => Object.hasOwn(entities, type))
   if (known.length > 0) return known
-  throw new WrongValue(`Only these have fields with a type: ${Object.keys(entities).join(', ')}.`)
+  throw new WrongValue(
+    `Only these object types support typed custom fields: ${Object.keys(entities).join(', ')}.`,
+  )
 })
 
 /** NetBox attributes that we only store and return, with their defaults. */
@@ -146,7 +148,9 @@ export const customFieldKind = defineKind({
         type => !definitions.some(definition => objectTypeByEntity[definition.entityType] === type),
       )
     )
-      throw new WrongFields({ object_types: ['They stay; delete this field and create another.'] })
+      throw new WrongFields({
+        object_types: ['The object types cannot be changed; delete this field and create another.'],
+      })
     const { name, type, required, choices } = input
     const fieldType = type == null ? newest.fieldType : types[type][0]
     const set = {

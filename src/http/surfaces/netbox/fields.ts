@@ -26,7 +26,7 @@ const INT_MAX = 2_147_483_647
 /** A read-only field. */
 export function derived(responseSchema: TSchema): Field<never> {
   const read = () => {
-    throw new Error('A field that nobody may write was read from a body.')
+    throw new Error('A read-only field was read from a request body.')
   }
   return { responseSchema, requestSchema: null, isRequired: false, read }
 }
@@ -93,7 +93,7 @@ export function listOfTexts(
     isRequired: false,
     read: value => {
       if (Array.isArray(value) && value.every(item => typeof item === 'string')) return read(value)
-      throw new WrongValue('Expected a list of texts.')
+      throw new WrongValue('Expected a list of strings.')
     },
   }
 }
@@ -110,7 +110,7 @@ export function choice<Choice extends string>(choices: readonly Choice[]): Field
     const option = choices.find(candidate => candidate === input)
     if (option !== undefined) return option
     const rejected = typeof input === 'string' ? input.slice(0, 100) : 'This'
-    throw new WrongValue(`${rejected} is not a valid choice; there are ${choices.join(', ')}.`)
+    throw new WrongValue(`${rejected} is not a valid choice; choose from ${choices.join(', ')}.`)
   }
   const requestSchema = Type.String({ enum: [...choices, ''], nullable: true })
   return { responseSchema, requestSchema, isRequired: false, read }

@@ -53,7 +53,9 @@ const dnsName: Field<string> = {
   read: (value, context) => {
     const name = text(HOSTNAME_CHARACTERS_MAX).read(value, context).toLowerCase()
     if (HOSTNAME.test(name)) return name
-    throw new WrongValue(`${name} is no host name: letters, digits, - and _, with dots between.`)
+    throw new WrongValue(
+      `${name} is not a valid host name: use letters, digits, - and _, with dots between labels.`,
+    )
   },
 }
 

@@ -123,7 +123,7 @@ export const rangeKind = defineKind({
   create: (input, context) => {
     const [start, end] = [input.start_address as Interface, input.end_address as Interface]
     if (end.family !== start.family || end.value <= start.value)
-      throw new WrongFields({ end_address: ['It must be behind start_address.'] })
+      throw new WrongFields({ end_address: ['It must come after start_address.'] })
     const network = networkOf('start_address', start, vrfOfNew(input, start, context), context)
     const [first, last] = [start, end].map(({ family, value }) => formatAddress(family, value))
     const place = { first: first ?? '', last: last ?? '' }
@@ -182,7 +182,7 @@ function changedMask(
     address === undefined || (address.family === family && address.value === value)
   if (!isSame(start, first) || !isSame(end, last))
     throw new WrongFields({
-      __all__: ['A range stays what it is, but for its mask: delete it and create another.'],
+      __all__: ['Only the mask of a range can change: delete it and create another.'],
     })
   return start === undefined ? undefined : maskToKeep(start.prefixLength, reads.network(networkId))
 }

@@ -20,7 +20,7 @@ export function listOrder(kind: AnyKind, ordering: readonly string[], context: C
   const requested = ordering.map(text => {
     const name = text.replace(/^-/, '')
     const filter = Object.hasOwn(table, name) ? table[name] : undefined
-    if (filter === undefined) throw invalidBody({ ordering: [`There is no order by ${name}.`] })
+    if (filter === undefined) throw invalidBody({ ordering: [`Cannot order by ${name}.`] })
     return filter.read
   })
   const signs = ordering.map(text => (text.startsWith('-') ? -1 : 1))

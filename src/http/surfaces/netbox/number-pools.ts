@@ -102,9 +102,9 @@ export function poolObjects(objects: PoolObjects): AnyKind {
       const { name: title, slug, ...input } = body as Input
       const [start = pool.rangeStart, end = pool.rangeEnd] = rangeIn(input)
       if (start !== pool.rangeStart || end !== pool.rangeEnd)
-        throw new WrongFields({ __all__: ['The range stays as it was made; make another one.'] })
+        throw new WrongFields({ __all__: ['The range cannot be changed; create another one.'] })
       if (slug && slug !== slugOfPool(pool))
-        throw new WrongFields({ slug: ['It stays as it was made; the name may change.'] })
+        throw new WrongFields({ slug: ['The slug cannot be changed, but the name can.'] })
       const { description } = input
       const set = {
         ...(title === undefined ? {} : { title }),

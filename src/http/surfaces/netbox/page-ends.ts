@@ -61,7 +61,7 @@ function parseCursor(cursor: string): Position {
   } catch {
     // Falls through to the error below.
   }
-  throw invalidBody({ after: ['It must be as the link to the next page has it.'] })
+  throw invalidBody({ after: ['It must be the value from the link to the next page.'] })
 }
 
 /** Cursors are per client, because each may have seen a different version of the list. */

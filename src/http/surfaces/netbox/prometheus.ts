@@ -47,7 +47,11 @@ export const prometheusRoutes: readonly Route[] = [
         const allocation = item as unknown as Allocation
         if (item === null || allocation.hostname === null || !matches(item)) return
         if (targets.length === TARGETS_MAX)
-          throw new ApiError(400, 'invalid', `These are more than ${TARGETS_MAX}: add a filter.`)
+          throw new ApiError(
+            400,
+            'invalid',
+            `There are more than ${TARGETS_MAX} targets: add a filter.`,
+          )
         targets.push(JSON.stringify(targetOf(allocation, context)))
       })
       return { status: 200, body: `[${targets}]` }

@@ -90,7 +90,7 @@ export function readList(parameters: URLSearchParams): ListQuery {
   const ordering = lastValue(parameters, 'ordering')
   const offset = wholeNumber(parameters, 'offset')
   if (start !== null && (offset !== null || ordering !== null))
-    throw new ApiError(400, 'invalid', 'start does not go with offset or ordering.')
+    throw new ApiError(400, 'invalid', 'start cannot be combined with offset or ordering.')
   return {
     limit: limit === 0 ? PAGE_LIMIT_MAX : Math.min(limit, PAGE_LIMIT_MAX),
     offset: offset ?? 0,

@@ -37,7 +37,9 @@ function limitsOf(body: Body, context: Context) {
   const { expires: expiresMs = null, allowed_ips: addresses = [] } = input
   if (input.write_enabled === false)
     throw new WrongFields({
-      write_enabled: ['A token may do what its user may; ask as a user who only reads.'],
+      write_enabled: [
+        "A token has its user's permissions; for a read-only token, use a read-only user.",
+      ],
     })
   return { addresses, ...tokenExpiry(context.call.app, expiresMs) }
 }

@@ -44,7 +44,8 @@ export function changedAnswer(
 
 /** Only for authenticated routes, which always have a caller. */
 export function callerOf({ caller }: Call): Caller {
-  if (caller === null) throw new Error('An answer to nobody was asked for on a route with a token.')
+  if (caller === null)
+    throw new Error('A route that requires a token was reached without a signed-in user.')
   return caller
 }
 

@@ -184,7 +184,7 @@ function releaseCommandOrError(
         `it is the gateway of subnet ${occupant.network.id}`,
       )
     case 'hold':
-      return releaseError(address, 'ip-held', 'it was released, and is kept back for a while')
+      return releaseError(address, 'ip-held', 'it was released and is still on hold')
     case 'reservation': {
       const { reservation } = occupant
       if (!isSingleAddress(reservation)) return inReservedRangeError(address, reservation)
@@ -209,13 +209,13 @@ function occupantAt(call: Call, address: Address): Occupant | ApiError | undefin
 
 function inRangeError(address: Address, { id, family, first, last }: Allocation): ApiError {
   const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
-  const why = `it is one of ${from} to ${to}, which allocation ${id} has together`
+  const why = `it is part of the range ${from} to ${to}, which belongs to allocation ${id}`
   const fields = { allocation_id: id, ip_address: from, end_ip_address: to }
   return releaseError(address, 'ip-in-range', why, fields)
 }
 
 function inReservedRangeError(address: Address, reservation: Reservation): ApiError {
-  const why = `it is one of ${reservationText(reservation)}, which a reservation keeps together`
+  const why = `it is part of ${reservationText(reservation)}, which is reserved as a whole`
   return releaseError(address, 'ip-in-range', why, { reservation_id: reservation.id })
 }
 

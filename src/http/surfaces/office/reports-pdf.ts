@@ -74,6 +74,6 @@ function logFontProblems({ app, requestId }: Call, { lost, fontFailure }: FontOu
   if (lost > 0)
     app.log.warn(
       { requestId, characters: lost },
-      'a report has question marks for want of a font: install fonts-wqy-microhei, fonts-noto-cjk or fonts-droid-fallback, or set reports.font',
+      'a report shows question marks because a font is missing: install fonts-wqy-microhei, fonts-noto-cjk or fonts-droid-fallback, or set reports.font',
     )
 }

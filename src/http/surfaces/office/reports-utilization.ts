@@ -47,7 +47,7 @@ export class Utilization {
   }
 
   get movements(): Movements {
-    if (this.#movements === null) throw new Error('A report was read before it was begun.')
+    if (this.#movements === null) throw new Error('A report was read before it was started.')
     return this.#movements
   }
 
