@@ -99,7 +99,7 @@ function firstAddress(): HostPort {
     const address = parseHostPort(wanted)
     if (address !== null && address.port > 0 && address.port <= 65_533) return address
     return refuse(
-      `${wanted} is no address with room for three ports; write --listen 127.0.0.1:8090`,
+      `${wanted} is not an address with three usable ports; try --listen 127.0.0.1:8090`,
     )
   } catch (error) {
     return refuse(

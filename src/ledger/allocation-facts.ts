@@ -1,7 +1,7 @@
 // An allocation's attributes ("facts") besides name, description and tags, shared by all create and update commands.
 import { customFieldChanges, maybe, text } from './records/field.js'
 import { changes, type ValueOf } from './records/record.js'
-import { hostFacts } from './regions/nouns.js'
+import { hostFacts } from './regions/entities.js'
 
 /** For a new allocation, omitted values default to null and custom fields to empty. */
 export const allocationFacts = changes({

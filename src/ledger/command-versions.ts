@@ -12,7 +12,7 @@ import {
 } from './commands.js'
 import { detailChanges } from './details.js'
 import type { CustomFieldChanges } from './entities.js'
-import type { Principal } from './identity/nouns.js'
+import type { Principal } from './identity/entities.js'
 import { carriesSealed } from './sealed.js'
 
 /** Raised whenever an older node could not apply a command as a newer one does. */

@@ -9,7 +9,7 @@ import { catalogueCommands } from './catalogue/commands.js'
 import { clockCommands } from './clock/commands.js'
 import type { Origin } from './entities.js'
 import { identityCommands } from './identity/commands.js'
-import type { Principal } from './identity/nouns.js'
+import type { Principal } from './identity/entities.js'
 import { importCommands } from './imports/commands.js'
 import { jobCommands } from './jobs/commands.js'
 import {

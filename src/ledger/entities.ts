@@ -31,7 +31,7 @@ import {
   strategies,
 } from './records/names.js'
 import { part, type RecordOf, record, spread } from './records/record.js'
-import { HostFacts, RegionFacet } from './regions/nouns.js'
+import { HostFacts, RegionFacet } from './regions/entities.js'
 
 export type Family = NameOf<typeof families>
 

@@ -1,22 +1,22 @@
 // All entity kinds and change actions. Ids, storage, hashing, checks and results are driven by these lists.
-import { Alert } from './alerts/nouns.js'
-import { CustomField, Settings, Tag } from './catalogue/nouns.js'
+import { Alert } from './alerts/entities.js'
+import { CustomField, Settings, Tag } from './catalogue/entities.js'
 import { Network, NumberPool, Vrf } from './entities.js'
-import { ApiToken, LoginFailures, Revocation, SigningKey, User } from './identity/nouns.js'
-import { Import, ImportPart } from './imports/nouns.js'
-import { TagJob } from './jobs/nouns.js'
+import { ApiToken, LoginFailures, Revocation, SigningKey, User } from './identity/entities.js'
+import { Import, ImportPart } from './imports/entities.js'
+import { TagJob } from './jobs/entities.js'
 import {
   Notification,
   NotificationRule,
   Preferences,
   SavedFilter,
   Share,
-} from './personal/nouns.js'
+} from './personal/entities.js'
 import type { RecordDescription, RecordOf, WithoutSecrets } from './records/record.js'
 import type { RecordRows } from './records/rows.js'
-import { Comment, Country } from './regions/nouns.js'
-import { Reservation } from './reservations/nouns.js'
-import { DeliveryAttempt, Webhook } from './webhooks/nouns.js'
+import { Comment, Country } from './regions/entities.js'
+import { Reservation } from './reservations/entities.js'
+import { DeliveryAttempt, Webhook } from './webhooks/entities.js'
 
 /** Keyed by table name. Their rows are read, saved and deleted by the first field: `rows.tags.save(tag)`. */
 export const plainKinds = {

@@ -2,9 +2,9 @@
 // SQLite, and by a plain in-memory version in test/support that passes the same contract suite.
 // A "claim" is an allocation of addresses or of a number. It is "held" from its release until its hold period ends.
 import type { AlertRows } from './alerts/rows.js'
-import type { CatalogueImage } from './catalogue/nouns.js'
+import type { CatalogueImage } from './catalogue/entities.js'
 import type { CatalogueRows } from './catalogue/rows.js'
-import type { ClusterTime } from './clock/nouns.js'
+import type { ClusterTime } from './clock/entities.js'
 import type { ExpiryRows } from './clock/rows.js'
 import type { PastRange } from './commands.js'
 import type { Details } from './details.js'
@@ -18,15 +18,15 @@ import type {
   NumberPool,
   Vrf,
 } from './entities.js'
-import type { IdentityImage } from './identity/nouns.js'
+import type { IdentityImage } from './identity/entities.js'
 import type { ImportRows } from './imports/rows.js'
 import type { JobRows } from './jobs/rows.js'
 import type { PlainRows, Sequence } from './kinds.js'
 import type { Outcome } from './outcomes.js'
 import type { PersonalRows } from './personal/rows.js'
-import type { Country } from './regions/nouns.js'
+import type { Country } from './regions/entities.js'
 import type { RegionRows } from './regions/rows.js'
-import type { Reservation } from './reservations/nouns.js'
+import type { Reservation } from './reservations/entities.js'
 import type { ReservationRows } from './reservations/rows.js'
 import type { WebhookRows } from './webhooks/rows.js'
 

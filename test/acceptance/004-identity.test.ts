@@ -23,7 +23,7 @@ t.test('every response has the documented fields', async t => {
     password: 'password123',
     role: 'user',
   }
-  const health = await office.h.call('GET', '/api/health')
+  const health = await office.harness.call('GET', '/api/health')
   t.match(health.json, {
     status: 'healthy',
     version: '1.0.0',
@@ -52,8 +52,8 @@ t.test('every response has the documented fields', async t => {
 
 t.test('an unhealthy node returns 503 with the reason', async t => {
   const office = await startOffice(t)
-  office.h.checks.push({ name: 'database', check: () => 'the state does not answer' })
-  t.match(await office.h.call('GET', '/api/health'), {
+  office.harness.checks.push({ name: 'database', check: () => 'the state does not answer' })
+  t.match(await office.harness.call('GET', '/api/health'), {
     status: 503,
     json: {
       status: 'unhealthy',
@@ -113,7 +113,9 @@ t.test('each role gets the expected status', async t => {
 })
 
 function ask(office: Office, token: string | null, method: string, path: string, body?: object) {
-  return token === null ? office.h.call(method, path, body) : office.as(token, method, path, body)
+  return token === null
+    ? office.harness.call(method, path, body)
+    : office.as(token, method, path, body)
 }
 
 /** The permission matrix of the specification; the columns are admin, manager and user. */
@@ -147,7 +149,7 @@ function program(language: string): string {
 
 t.test('the JavaScript client signs in, and logs a failed sign-in', async t => {
   const office = await startOffice(t)
-  const code = program('javascript').replace('https://your-domain.com', office.h.url)
+  const code = program('javascript').replace('https://your-domain.com', office.harness.url)
   const storage = fakeStorage()
   const loggedErrors: unknown[] = []
   const make = new Function('axios', 'localStorage', 'console', `${code}; return { login, api }`)
@@ -176,10 +178,10 @@ t.test('the Python client signs in', async t => {
   // Cut off the program's own usage example, which follows this comment.
   const [classes = ''] = program('python').split('# 使用示例')
   const use = `
-client = IPAMClient("${office.h.url}/api", "admin", "${PASSWORD}")
+client = IPAMClient("${office.harness.url}/api", "admin", "${PASSWORD}")
 print(client.session.get(f"{client.base_url}/auth/profile").json()["username"])
 try:
-    IPAMClient("${office.h.url}/api", "admin", "wrong")
+    IPAMClient("${office.harness.url}/api", "admin", "wrong")
 except requests.HTTPError as error:
     print(error.response.status_code)
 `

@@ -97,7 +97,7 @@ async function run(): Promise<void> {
   const fakeTest = { teardown: (end: () => unknown) => cleanups.push(end) }
   const office = await startOffice(fakeTest as unknown as Test, {}, new Harness(gateway))
   const headers = { authorization: `Bearer ${await office.token('reader')}` }
-  const { url } = office.h
+  const { url } = office.harness
   const begunMs = performance.now()
   for (let status = 503; status === 503; await sleep(100)) {
     status = (await call(url, '/ipam/search?hostname=needle', { headers })).status
@@ -172,16 +172,16 @@ function makeHosts(gateway: StoreGateway, regionId: number, from: number, count:
 
 /** Times a query. A write before each request invalidates the response cache. @returns the median in ms */
 async function timeQuery(
-  { h }: Office<StoreGateway>,
+  { harness }: Office<StoreGateway>,
   [name, path]: readonly [string, string],
   headers: { readonly authorization: string },
   plainMs: number | null,
 ): Promise<number> {
   const times: number[] = []
   for (let n = 0; n < REPEATS; n++) {
-    h.gateway.apply({ type: 'expire', rowsMax: 1 })
+    harness.gateway.apply({ type: 'expire', rowsMax: 1 })
     const begunMs = performance.now()
-    const { status, body } = await call(h.url, path, { headers })
+    const { status, body } = await call(harness.url, path, { headers })
     if (status !== 200) throw new Error(`${path}: ${status} ${JSON.stringify(body)}`)
     times.push(performance.now() - begunMs)
   }

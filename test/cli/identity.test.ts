@@ -5,7 +5,7 @@ import { ipam } from '../support/command-line.js'
 
 t.test('an admin adds, changes and deletes a user', async t => {
   const server = await startOffice(t)
-  const connection = ['--server', server.h.url, '--token', await server.token('admin')]
+  const connection = ['--server', server.harness.url, '--token', await server.token('admin')]
   const environment = { IPAM_PASSWORD: 'a long password' }
   const user = (...args: string[]) => ipam(['user', ...args, ...connection], environment)
   t.match(await user('add', 'anna', '--email', 'anna@example.com', '--role', 'manager'), {
@@ -28,7 +28,7 @@ t.test('an admin adds, changes and deletes a user', async t => {
 
 t.test('errors are readable and do not contain the password', async t => {
   const server = await startOffice(t)
-  const environment = { IPAM_SERVER: server.h.url, IPAM_PASSWORD: 'short1' }
+  const environment = { IPAM_SERVER: server.harness.url, IPAM_PASSWORD: 'short1' }
   const add = ['user', 'add', 'anna', '--email', 'anna@example.com']
   t.match(await ipam(add, environment), { code: 1, err: /Authentication required.*\(401\)/ })
   const manager = { ...environment, IPAM_API_TOKEN: await server.token('manager') }
@@ -42,7 +42,7 @@ t.test('errors are readable and do not contain the password', async t => {
 
 t.test('an API token is created, listed and revoked', async t => {
   const server = await startOffice(t)
-  const environment = { IPAM_SERVER: server.h.url, IPAM_PASSWORD: PASSWORD }
+  const environment = { IPAM_SERVER: server.harness.url, IPAM_PASSWORD: PASSWORD }
   const signIn = ['--user', 'manager']
   const created = await ipam(
     ['token', 'create', ...signIn, '-d', 'nightly job', '--days', '30', '--from', '127.0.0.1,::1'],
@@ -51,7 +51,7 @@ t.test('an API token is created, listed and revoked', async t => {
   t.equal(created.code, 0, created.err)
   const token = created.out.trim()
   t.match(token, /^ipam_\w{49}$/)
-  const withToken = { IPAM_SERVER: server.h.url, IPAM_API_TOKEN: token }
+  const withToken = { IPAM_SERVER: server.harness.url, IPAM_API_TOKEN: token }
   const list = await ipam(['token', 'list'], withToken)
   t.match(list, { code: 0, out: /pt_1 +ipam_\w{4} .*127\.0\.0\.1\/32,::1\/128 +nightly job/ })
   t.notMatch(list.out, token)

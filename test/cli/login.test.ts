@@ -18,7 +18,7 @@ function temporaryHome(t: Test) {
 t.test('after login, commands need no --server or --token', async t => {
   const server = await startOffice(t)
   const { cli, file } = temporaryHome(t)
-  const { url } = server.h
+  const { url } = server.harness
   const first = await cli(['login', '--server', url, '-u', 'manager'])
   t.match(first, { code: 0, err: '', out: `Signed in as manager at ${url}.` })
   t.notMatch(first.out, /ipam_/)
@@ -54,26 +54,26 @@ t.test("a profile's token is not sent to other servers", async t => {
   const server = await startOffice(t)
   const other = await startOffice(t)
   const { cli } = temporaryHome(t)
-  await cli(['login', '--server', server.h.url, '-u', 'admin'])
+  await cli(['login', '--server', server.harness.url, '-u', 'admin'])
   const refused = { code: 1, err: /Authentication required/ }
-  t.match(await cli(['user', 'list', '--server', other.h.url]), refused)
-  t.match(await cli(['user', 'list'], { IPAM_SERVER: other.h.url }), refused)
-  t.match(await cli(['user', 'list', '--server', server.h.url]), { code: 0 })
-  t.match(await cli(['logout'], { IPAM_SERVER: other.h.url }), { out: /its token revoked/ })
+  t.match(await cli(['user', 'list', '--server', other.harness.url]), refused)
+  t.match(await cli(['user', 'list'], { IPAM_SERVER: other.harness.url }), refused)
+  t.match(await cli(['user', 'list', '--server', server.harness.url]), { code: 0 })
+  t.match(await cli(['logout'], { IPAM_SERVER: other.harness.url }), { out: /its token revoked/ })
 })
 
 t.test('a profile may have any name', async t => {
-  const { h } = await startOffice(t)
+  const { harness } = await startOffice(t)
   const { cli } = temporaryHome(t)
-  t.match(await cli(['login', 'constructor', '--server', h.url, '-u', 'admin']), { code: 0 })
+  t.match(await cli(['login', 'constructor', '--server', harness.url, '-u', 'admin']), { code: 0 })
 })
 
 t.test('a login to another cluster revokes no token there', async t => {
   const server = await startOffice(t)
   const other = await startOffice(t)
   const { cli } = temporaryHome(t)
-  await cli(['login', '--server', server.h.url, '-u', 'admin'])
-  t.match(await cli(['login', '--server', other.h.url, '-u', 'admin']), { code: 0 })
+  await cli(['login', '--server', server.harness.url, '-u', 'admin'])
+  t.match(await cli(['login', '--server', other.harness.url, '-u', 'admin']), { code: 0 })
   t.match(await cli(['token', 'list']), { code: 0, out: /pt_1 / }, 'not even one with the same id')
   t.match(await cli(['token', 'create']), { code: 1, err: /token create --user NAME/ })
 })
@@ -81,7 +81,7 @@ t.test('a login to another cluster revokes no token there', async t => {
 t.test('warns about a profile file that others can read, and reports a corrupt one', async t => {
   const server = await startOffice(t)
   const { cli, file } = temporaryHome(t)
-  await cli(['login', '--server', server.h.url, '-u', 'admin'])
+  await cli(['login', '--server', server.harness.url, '-u', 'admin'])
   chmodSync(file, 0o644)
   t.match(await cli(['user', 'list']), { code: 0, err: `chmod 600 ${file}\n` })
   writeFileSync(file, '{"profiles": {"default": 1}}')

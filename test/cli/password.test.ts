@@ -7,7 +7,7 @@ const LIST = ['token', 'list', '--user', 'manager']
 
 t.test('a password can be piped in, with or without a newline', async t => {
   const server = await startOffice(t)
-  const environment = { IPAM_SERVER: server.h.url }
+  const environment = { IPAM_SERVER: server.harness.url }
   for (const input of [PASSWORD, `${PASSWORD}\n`, `${PASSWORD}\r\nmore\n`])
     t.match(await runPiped(LIST, environment, input), { code: 0, out: /No tokens/, err: '' })
   t.match(await runPiped(LIST, environment, 'wrong'), { code: 1, err: /password is wrong/ })
@@ -17,7 +17,7 @@ t.test('a password can be piped in, with or without a newline', async t => {
 
 t.test('a typed password is not echoed', async t => {
   const server = await startOffice(t)
-  const environment = { IPAM_SERVER: server.h.url }
+  const environment = { IPAM_SERVER: server.harness.url }
   const right = new Terminal(LIST, { environment })
   // A typo is corrected with backspace.
   await right.answer('Password for manager: ', `${PASSWORD}x\u007f\r`)
@@ -38,7 +38,10 @@ t.test('a typed password is not echoed', async t => {
 
 t.test('a new password is typed twice', async t => {
   const server = await startOffice(t)
-  const environment = { IPAM_SERVER: server.h.url, IPAM_API_TOKEN: await server.token('admin') }
+  const environment = {
+    IPAM_SERVER: server.harness.url,
+    IPAM_API_TOKEN: await server.token('admin'),
+  }
   const add = (name: string) => ['user', 'add', name, '-e', `${name}@example.com`]
   const right = new Terminal(add('anna'), { environment })
   // Both lines are pasted at once; the second must not be lost.

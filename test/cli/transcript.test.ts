@@ -39,7 +39,7 @@ function containsAllLines(before: string, actual: string): boolean {
 t.test('every command prints what it printed in the first release', async t => {
   const server = await startOffice(t)
   const environment = {
-    IPAM_SERVER: server.h.url,
+    IPAM_SERVER: server.harness.url,
     IPAM_API_TOKEN: await server.token('admin'),
     IPAM_PASSWORD: PASSWORD,
   }

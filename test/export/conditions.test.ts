@@ -4,8 +4,8 @@ import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 
 t.test('only entries that match the filters are exported', async t => {
-  const h = await startHarness(t)
-  const create = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
+  const harness = await startHarness(t)
+  const create = (path: string, body: object) => harness.call('POST', `/api/v1/${path}`, body)
   await create('vrfs', { name: 'lab', description: 'Bench' })
   await create('networks', { cidr: '10.0.0.0/24', description: 'Büro Süd', tags: ['site=fra'] })
   await create('networks', { cidr: '10.0.1.0/24', description: 'Storage', tags: ['site=ber'] })
@@ -22,7 +22,7 @@ t.test('only entries that match the filters are exported', async t => {
     ],
   })
   // A second MAC for the same address puts it in the state `conflict`.
-  await h.call('PATCH', '/api/v1/allocations/alloc-3', { mac_address: '02:00:5e:10:00:2b' })
+  await harness.call('PATCH', '/api/v1/allocations/alloc-3', { mac_address: '02:00:5e:10:00:2b' })
   await create('number-pools', { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 199 })
   await create('number-pools', { name: 'guests', kind: 'vlan', range_start: 200, range_end: 299 })
   await create('number-pools/vlans/allocate', { value: '100' })
@@ -32,7 +32,7 @@ t.test('only entries that match the filters are exported', async t => {
     entries.map(one => one.hostname ?? one.number ?? one.address ?? one.network ?? one.vrf)
   const exportedNames = async (query: object) => {
     const parameters = new URLSearchParams({ format: 'json', ...query })
-    const response = await fetch(`${h.url}/api/v1/export?${parameters}`)
+    const response = await fetch(`${harness.url}/api/v1/export?${parameters}`)
     return names(((await response.json()) as { entries: readonly Entry[] }).entries)
   }
   const cases: readonly (readonly [object, readonly string[]])[] = [
@@ -54,9 +54,9 @@ t.test('only entries that match the filters are exported', async t => {
   ]
   for (const [query, expected] of cases)
     t.same(await exportedNames(query), expected, JSON.stringify(query))
-  t.equal((await h.call('GET', '/api/v1/export?state=free')).status, 400)
+  t.equal((await harness.call('GET', '/api/v1/export?state=free')).status, 400)
 
   const args = ['export', '--format', 'json', '--search', 'web', '--tags', 'env']
-  const { out } = await ipam(args, { IPAM_SERVER: h.url })
+  const { out } = await ipam(args, { IPAM_SERVER: harness.url })
   t.same(names(JSON.parse(out).entries), ['web-1'], 'the CLI passes the filters too')
 })

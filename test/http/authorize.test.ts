@@ -25,11 +25,11 @@ t.test(
   'in open mode no token is needed; a valid one names the actor, an invalid one is refused',
   async t => {
     const office = await startOffice(t)
-    const { h } = office
-    const actorOf = () => h.gateway.submitsAsked.at(-1)?.context.origin.actor
-    t.equal((await h.call('POST', NETWORKS, CIDR)).status, 201)
+    const { harness } = office
+    const actorOf = () => harness.gateway.submitsAsked.at(-1)?.context.origin.actor
+    t.equal((await harness.call('POST', NETWORKS, CIDR)).status, 201)
     t.equal(actorOf(), 'system')
-    t.equal(h.gateway.submitsAsked.at(-1)?.context.principal, null)
+    t.equal(harness.gateway.submitsAsked.at(-1)?.context.principal, null)
     const reader = await office.token('reader')
     t.equal((await office.as(reader, 'POST', NETWORKS, { cidr: '10.1.0.0/24' })).status, 201)
     t.equal(actorOf(), 'reader', 'permissions are not checked')
@@ -40,10 +40,14 @@ t.test(
       t.equal(bad.headers.get('www-authenticate'), 'Bearer realm="ipam", error="invalid_token"')
     }
     const basic = { authorization: 'Basic YTpi' }
-    t.equal((await h.call('GET', NETWORKS, undefined, basic)).status, 200, "a proxy's own scheme")
+    t.equal(
+      (await harness.call('GET', NETWORKS, undefined, basic)).status,
+      200,
+      "a proxy's own scheme",
+    )
     for (const empty of ['Bearer', 'bearer ', 'Bearer a b'])
       t.equal(
-        (await h.call('GET', NETWORKS, undefined, { authorization: empty })).status,
+        (await harness.call('GET', NETWORKS, undefined, { authorization: empty })).status,
         401,
         empty,
       )
@@ -52,7 +56,7 @@ t.test(
 
 t.test('where core requires a token, roles decide', async t => {
   const office = await startOffice(t, { auth: 'required' })
-  const { h } = office
+  const { harness } = office
   const tokens = { admin: '', manager: '', reader: '' }
   for (const name of ['admin', 'manager', 'reader'] as const)
     tokens[name] = await office.token(name)
@@ -72,7 +76,7 @@ t.test('where core requires a token, roles decide', async t => {
     ['GET', '/api/v1/cluster/clock', undefined, 'admin manager reader'],
     ['POST', '/api/v1/cluster/clock', { standstill: 'count' }, 'admin'],
   ] as const) {
-    t.equal((await h.call(method, path, body)).status, 401, `${method} ${path}`)
+    t.equal((await harness.call(method, path, body)).status, 401, `${method} ${path}`)
     for (const [name, token] of Object.entries(tokens)) {
       const { status } = await office.as(token, method, path, body)
       const isAllowed = allowed.includes(name)
@@ -80,7 +84,7 @@ t.test('where core requires a token, roles decide', async t => {
       t.not(status, 401)
     }
   }
-  const last = h.gateway.submitsAsked.at(-1)
+  const last = harness.gateway.submitsAsked.at(-1)
   t.match(last?.context.principal, { userId: 1, permission: 'admin', kind: 'access' })
 })
 
@@ -100,7 +104,7 @@ const requests = [
 t.test('a node that has not applied a deactivation yet still refuses the user', async t => {
   for (const auth of ['open', 'required'] as const) {
     const office = await startOffice(t, { auth })
-    const { gateway } = office.h
+    const { gateway } = office.harness
     const { token: permanent } = await office.permanentToken(await office.token('manager'))
     for (const kind of ['access', 'permanent'])
       for (const [method, path, body] of requests) {
@@ -118,7 +122,7 @@ t.test('a node that has not applied a deactivation yet still refuses the user', 
 
 t.test('a node that lags behind on a key or role catches up before it refuses', async t => {
   const office = await startOffice(t, { auth: 'required' })
-  const { gateway } = office.h
+  const { gateway } = office.harness
   const key = { ...makeSigningKey(systemRandom), createdMs: 0, retiresMs: null }
   const { clusterUuid = '' } = gateway.store.reads.cluster() ?? {}
   const request = { user: office.user('reader'), key, clusterUuid, nowMs: gateway.timeMs }
@@ -141,7 +145,7 @@ t.test('a node that lags behind on a key or role catches up before it refuses', 
 t.test('at read level none, a node without contact to a leader still accepts tokens', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
-  const { gateway } = office.h
+  const { gateway } = office.harness
   gateway.leaderHeardMs = 4_999
   t.equal((await office.as(token, 'GET', `${NETWORKS}?level=none`)).status, 200)
   t.equal((await office.as(token, 'GET', `${NETWORKS}?level=none&freshness=1s`)).status, 503)
@@ -155,9 +159,9 @@ t.test('at read level none, a node without contact to a leader still accepts tok
 t.test('a node that has just started catches up before it accepts a token', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
-  const { gateway } = office.h
+  const { gateway } = office.harness
   const localRead = `${NETWORKS}?level=none`
-  office.h.raftStatus = { ...leaderlessFollower, leaderHeardMs: null }
+  office.harness.raftStatus = { ...leaderlessFollower, leaderHeardMs: null }
   gateway.unapplied.push({ type: 'user.update', id: 3, ifRevision: null, set: { isActive: false } })
   t.equal((await office.as(token, 'GET', localRead)).status, 401, 'deactivated while it was down')
 })
@@ -165,9 +169,9 @@ t.test('a node that has just started catches up before it accepts a token', asyn
 t.test('a node without a leader still serves its metrics and status', async t => {
   const office = await startOffice(t, { auth: 'required' })
   const token = await office.token('reader')
-  office.h.gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
+  office.harness.gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
   for (const leaderId of [0, 2]) {
-    office.h.raftStatus = { ...leaderlessFollower, leaderId }
+    office.harness.raftStatus = { ...leaderlessFollower, leaderId }
     for (const path of ['/metrics', '/api/v1/cluster/status'])
       t.equal((await office.as(token, 'GET', path)).status, 200, path)
     t.equal((await office.as(token, 'GET', NETWORKS)).status, 503)
@@ -180,7 +184,7 @@ t.test(
     const office = await startOffice(t)
     const page = { 'sec-fetch-site': 'cross-site', origin: 'https://elsewhere.example' }
     const token = await office.token('reader')
-    t.equal((await office.h.call('POST', NETWORKS, CIDR, page)).status, 403)
+    t.equal((await office.harness.call('POST', NETWORKS, CIDR, page)).status, 403)
     t.equal(statusAndCode(await office.login('reader', 'x', page)), '403 FOREIGN_PAGE')
     t.equal((await office.as(token, 'POST', NETWORKS, CIDR, page)).status, 201)
   },
@@ -195,45 +199,45 @@ t.test('from another machine, only admins may change members or take backups', a
   }
   const office = await startOffice(t, { listen: [{ host: '0.0.0.0', port: 0 }] })
   const keep = ['POST', '/api/v1/cluster/keep', { node_id: 9 }] as const
-  t.equal((await office.h.call(...keep)).status, 404, 'from this machine')
+  t.equal((await office.harness.call(...keep)).status, 404, 'from this machine')
   const [admin, manager] = [await office.token('admin'), await office.token('manager')]
-  office.h.url = `http://${outer.address}:${office.h.port}`
+  office.harness.url = `http://${outer.address}:${office.harness.port}`
   for (const [method, path, body] of [
     keep,
     ['DELETE', '/api/v1/cluster/nodes/9', undefined],
     ['GET', '/api/v1/backup', undefined],
   ] as const) {
-    t.equal((await office.h.call(method, path, body)).status, 401, `${path} without a token`)
+    t.equal((await office.harness.call(method, path, body)).status, 401, `${path} without a token`)
     t.equal((await office.as(manager, method, path, body)).status, 403, `${path} as manager`)
     const { status } = await office.as(admin, method, path, body)
     t.notOk([401, 403].includes(status), `${path} as admin: ${status}`)
   }
   t.equal((await office.as(admin, ...keep)).status, 404)
-  t.equal((await office.h.call('GET', NETWORKS)).status, 200, 'everything else is open')
+  t.equal((await office.harness.call('GET', NETWORKS)).status, 200, 'everything else is open')
 })
 
 t.test('a watch ends when its user is deactivated or logs out', async t => {
   const office = await startOffice(t, { watchHeartbeatMs: 20 })
-  const { h } = office
+  const { harness } = office
   let text = ''
   const begin = async (token: string) => {
-    const response = await fetch(`${h.url}/api/v1/watch`, {
+    const response = await fetch(`${harness.url}/api/v1/watch`, {
       headers: { authorization: `Bearer ${token}` },
     })
     for await (const chunk of response.body ?? []) text += Buffer.from(chunk).toString()
   }
   const watched = begin(await office.token('reader'))
-  await until(() => h.gateway.readsAsked.length > 1)
-  h.gateway.apply({ type: 'vrf.create', name: 'seen', description: null })
+  await until(() => harness.gateway.readsAsked.length > 1)
+  harness.gateway.apply({ type: 'vrf.create', name: 'seen', description: null })
   await until(() => text.includes('"seen"'))
-  h.gateway.apply(deactivate(office, 'reader'))
-  h.gateway.apply({ type: 'vrf.create', name: 'unseen', description: null })
+  harness.gateway.apply(deactivate(office, 'reader'))
+  harness.gateway.apply({ type: 'vrf.create', name: 'unseen', description: null })
   await watched
   t.match(text, /"seen"/)
   t.notMatch(text, /unseen/)
   t.match(text, /event: end\ndata: .*"reason":"signed-out"/)
   const token = await office.token('manager')
-  const socket = new WebSocket(`${h.url.replace('http', 'ws')}/api/v1/watch`, {
+  const socket = new WebSocket(`${harness.url.replace('http', 'ws')}/api/v1/watch`, {
     headers: { authorization: `Bearer ${token}` },
   })
   const closed = new Promise<number>(resolve => socket.once('close', resolve))
@@ -253,7 +257,7 @@ t.test('every GET route that needs a token declares `reads` or `direct`', async 
 t.test('a token is refused once its key was dropped', async t => {
   const office = await startOffice(t)
   const token = await office.token('admin')
-  rotateKey(office.h)
+  rotateKey(office.harness)
   t.equal(statusAndCode(await office.as(token, 'GET', '/api/users')), '401 TOKEN_INVALID')
 })
 

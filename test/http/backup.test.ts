@@ -14,16 +14,16 @@ const STATE = randomBytes((5 << 20) + 77)
 const start = harnessStarter()
 
 t.test('a backup contains at least every write acknowledged before it', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   let released = 0
-  h.gateway.takeCopy = index => ({ ...copyOf(index + 5, STATE), release: () => released++ })
+  harness.gateway.takeCopy = index => ({ ...copyOf(index + 5, STATE), release: () => released++ })
   for (const level of ['linearizable', 'none'] as const) {
-    const response = await fetch(`${h.url}/api/v1/backup?level=${level}`)
+    const response = await fetch(`${harness.url}/api/v1/backup?level=${level}`)
     t.match(response, { status: 200 })
     const file = Buffer.from(await response.arrayBuffer())
     t.equal(response.headers.get('content-length'), String(file.length))
     t.equal(response.headers.get('ipam-revision'), '6')
-    t.match(h.gateway.readsAsked.at(-1), { level })
+    t.match(harness.gateway.readsAsked.at(-1), { level })
     const reader = new BackupReader()
     t.ok(Buffer.from(reader.push(file)).subarray(0, STATE.length).equals(STATE))
     t.match(reader.end(), { index: 6, term: 3, clusterUuid: 'c-1', clusterId: 100, nodeId: 1 })
@@ -32,13 +32,13 @@ t.test('a backup contains at least every write acknowledged before it', async t 
 })
 
 t.test('only one backup runs at a time, and a client that disconnects frees the slot', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   let reads = 0
   let release = () => {}
   const released = new Promise<void>(resolve => {
     release = resolve
   })
-  h.gateway.takeCopy = index => {
+  harness.gateway.takeCopy = index => {
     const copy = copyOf(index, STATE)
     const read = (offset: number, bytes: number) => {
       reads++
@@ -46,65 +46,68 @@ t.test('only one backup runs at a time, and a client that disconnects frees the 
     }
     return { ...copy, read, release }
   }
-  const socket = connect(h.port, '127.0.0.1')
+  const socket = connect(harness.port, '127.0.0.1')
   socket.on('error', () => {})
   socket.pause()
   socket.write('GET /api/v1/backup HTTP/1.1\r\nHost: x\r\n\r\n')
   while (reads === 0) await new Promise(resolve => setTimeout(resolve, 5))
-  const refused = await h.call('GET', '/api/v1/backup')
+  const refused = await harness.call('GET', '/api/v1/backup')
   t.match(refused, { status: 429, json: { reason: 'backup-under-way' } })
   t.ok(refused.headers.get('retry-after'))
   t.ok(reads < 6, 'backpressure stops the reading of the copy')
   socket.destroy()
   await released
-  const next = await fetch(`${h.url}/api/v1/backup`)
+  const next = await fetch(`${harness.url}/api/v1/backup`)
   t.equal(next.status, 200)
   await next.arrayBuffer()
 })
 
 t.test('a client that reads nothing is disconnected', async t => {
-  const h = await start(t, { answerStallMs: 50 })
+  const harness = await start(t, { answerStallMs: 50 })
   let release = () => {}
   const released = new Promise<void>(resolve => {
     release = resolve
   })
   // More than the buffers of both sockets hold.
-  h.gateway.takeCopy = index => ({ ...copyOf(index, Buffer.alloc(32 << 20)), release })
-  const socket = connect(h.port, '127.0.0.1')
+  harness.gateway.takeCopy = index => ({ ...copyOf(index, Buffer.alloc(32 << 20)), release })
+  const socket = connect(harness.port, '127.0.0.1')
   socket.on('error', () => {})
   socket.pause()
   socket.write('GET /api/v1/backup HTTP/1.1\r\nHost: x\r\n\r\n')
   await released
-  t.match(h.logged.at(-1), { message: 'a backup download did not finish' })
+  t.match(harness.logged.at(-1), { message: 'a backup download did not finish' })
   socket.destroy()
 })
 
 t.test('an error gives an error response, or aborts a download that has begun', async t => {
-  const h = await start(t)
-  h.gateway.takeCopy = () => Promise.reject(new NoRoomError('There is no room for a copy.'))
-  t.match(await h.call('GET', '/api/v1/backup'), {
+  const harness = await start(t)
+  harness.gateway.takeCopy = () => Promise.reject(new NoRoomError('There is no room for a copy.'))
+  t.match(await harness.call('GET', '/api/v1/backup'), {
     status: 507,
     json: { reason: 'no-room', error: /no room for a copy\. Ask another node/ },
   })
-  h.gateway.takeCopy = index => {
+  harness.gateway.takeCopy = index => {
     const read = () => Promise.reject(new Error('the disk is gone'))
     return { ...copyOf(index, STATE), read }
   }
-  await t.rejects(fetch(`${h.url}/api/v1/backup`).then(response => response.arrayBuffer()))
-  h.gateway.takeCopy = index => copyOf(index, STATE)
-  const head = await fetch(`${h.url}/api/v1/backup`, { method: 'HEAD' })
+  await t.rejects(fetch(`${harness.url}/api/v1/backup`).then(response => response.arrayBuffer()))
+  harness.gateway.takeCopy = index => copyOf(index, STATE)
+  const head = await fetch(`${harness.url}/api/v1/backup`, { method: 'HEAD' })
   t.match(head, { status: 200 })
   t.ok(Number(head.headers.get('content-length')) > STATE.length)
 })
 
 t.test('effects are shown and switched', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const path = '/api/v1/effects'
-  t.match(await h.call('GET', path), { status: 200, json: { enabled: true } })
-  t.match(await h.call('POST', path, { enabled: false }), { status: 200, json: { enabled: false } })
-  t.match(await h.call('GET', path), { json: { enabled: false } })
-  t.match((await h.call('GET', '/api/v1/audit?limit=1')).json, [
+  t.match(await harness.call('GET', path), { status: 200, json: { enabled: true } })
+  t.match(await harness.call('POST', path, { enabled: false }), {
+    status: 200,
+    json: { enabled: false },
+  })
+  t.match(await harness.call('GET', path), { json: { enabled: false } })
+  t.match((await harness.call('GET', '/api/v1/audit?limit=1')).json, [
     { action: 'effects_switched', details: 'Switched effects off', resource: 'cluster' },
   ])
-  t.match(await h.call('POST', path, {}), { status: 400 })
+  t.match(await harness.call('POST', path, {}), { status: 400 })
 })

@@ -87,7 +87,7 @@ t.test(
     const manager = await office.token('manager')
     await office.as(manager, 'POST', TAGS, production)
     await office.as(manager, 'POST', FIELDS, department)
-    t.match(office.h.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
+    t.match(office.harness.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
     const reader = await office.token('reader')
     for (const [path, body, update] of [
       [TAGS, { name: 'x' }, { color: null }],
@@ -95,7 +95,7 @@ t.test(
     ] as const) {
       for (const read of [path, `${path}/1`]) {
         t.equal((await office.as(reader, 'GET', read)).status, 200, read)
-        t.equal(statusAndCode(await office.h.call('GET', read)), '401 UNAUTHORIZED', read)
+        t.equal(statusAndCode(await office.harness.call('GET', read)), '401 UNAUTHORIZED', read)
       }
       for (const [method, target, sent] of [
         ['POST', path, body],
@@ -104,7 +104,7 @@ t.test(
       ] as const) {
         const refused = await office.as(reader, method, target, sent)
         t.equal(statusAndCode(refused), '403 INSUFFICIENT_PERMISSIONS', `${method} ${target}`)
-        t.equal(statusAndCode(await office.h.call(method, target, sent)), '401 UNAUTHORIZED')
+        t.equal(statusAndCode(await office.harness.call(method, target, sent)), '401 UNAUTHORIZED')
       }
     }
   },
@@ -176,9 +176,9 @@ t.test(
     await office.as(admin, 'POST', TAGS, production)
     await office.as(admin, 'POST', FIELDS, department)
     await office.as(admin, 'PUT', '/api/system/config', { smtp_port: 25 })
-    const { text } = await office.h.call('GET', '/api/v1/audit')
+    const { text } = await office.harness.call('GET', '/api/v1/audit')
     t.notMatch(text, /tag|production|department|smtp/)
-    const actions = office.h.gateway.rows.changes().map(({ action }) => action)
+    const actions = office.harness.gateway.rows.changes().map(({ action }) => action)
     t.strictSame(actions.slice(-3), ['tag.created', 'custom-field.created', 'settings.updated'])
   },
 )

@@ -4,10 +4,10 @@ import { startOffice } from './office.js'
 
 t.test('many addresses are checked a few at a time, and others are served between', async t => {
   const office = await startOffice(t)
-  const { h } = office
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/28' })
-  await h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip: '10.0.0.2' })
-  const { reads } = h.gateway.store
+  const { harness } = office
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/28' })
+  await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip: '10.0.0.2' })
+  const { reads } = harness.gateway.store
   const lookUp = reads.occupants.bind(reads)
   let [lookUpsThisTurn, maxPerTurn] = [0, 0]
   const slowLookUp: typeof lookUp = (...args) => {

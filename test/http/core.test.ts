@@ -6,8 +6,8 @@ import { Harness, harnessStarter } from './harness.js'
 const start = harnessStarter()
 
 t.test('the basic workflow, from creating a network to deleting it', async t => {
-  const h = await start(t)
-  const network = await h.call('POST', '/api/v1/networks', {
+  const harness = await start(t)
+  const network = await harness.call('POST', '/api/v1/networks', {
     cidr: '10.0.0.0/24',
     description: 'Test network',
   })
@@ -19,7 +19,7 @@ t.test('the basic workflow, from creating a network to deleting it', async t => 
     tags: [],
     created_at: '2024-01-15T10:30:00Z',
   })
-  const allocation = await h.call('POST', '/api/v1/allocations', {
+  const allocation = await harness.call('POST', '/api/v1/allocations', {
     network_id: network.json.id,
     hostname: 'test-server',
   })
@@ -35,7 +35,7 @@ t.test('the basic workflow, from creating a network to deleting it', async t => 
     expires_at: null,
     released_at: null,
   })
-  const stats = await h.call('GET', '/api/v1/networks/net-1/stats')
+  const stats = await harness.call('GET', '/api/v1/networks/net-1/stats')
   t.same(stats.json, {
     network_id: 'net-1',
     total_ips: 254,
@@ -46,24 +46,24 @@ t.test('the basic workflow, from creating a network to deleting it', async t => 
     first_available: '10.0.0.2',
     last_allocated: '10.0.0.1',
   })
-  const inUse = await h.call('DELETE', '/api/v1/networks/net-1')
+  const inUse = await harness.call('DELETE', '/api/v1/networks/net-1')
   t.equal(inUse.status, 409)
   t.match(inUse.json, { code: 409, reason: 'network-in-use' })
-  const released = await h.call('POST', '/api/v1/allocations/alloc-1/release')
+  const released = await harness.call('POST', '/api/v1/allocations/alloc-1/release')
   t.equal(released.status, 204)
   t.equal(released.text, '')
-  const again = await h.call('POST', '/api/v1/allocations/alloc-1/release')
+  const again = await harness.call('POST', '/api/v1/allocations/alloc-1/release')
   t.match(again, { status: 409, json: { reason: 'allocation-ended' } })
-  const past = await h.call('GET', '/api/v1/allocations/alloc-1')
+  const past = await harness.call('GET', '/api/v1/allocations/alloc-1')
   t.match(past.json, { status: 'released', released_at: '2024-01-15T10:30:00Z' })
-  t.equal((await h.call('DELETE', '/api/v1/networks/net-1')).status, 204)
-  t.equal((await h.call('GET', '/api/v1/networks/net-1')).status, 404)
+  t.equal((await harness.call('DELETE', '/api/v1/networks/net-1')).status, 204)
+  t.equal((await harness.call('GET', '/api/v1/networks/net-1')).status, 404)
 })
 
 t.test('a count allocates one contiguous range, and the statistics reflect it', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '192.168.1.0/24' })
-  const run = await h.call('POST', '/api/v1/allocations', {
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '192.168.1.0/24' })
+  const run = await harness.call('POST', '/api/v1/allocations', {
     network_id: 'net-1',
     count: 45,
     ttl_hours: 24,
@@ -73,7 +73,7 @@ t.test('a count allocates one contiguous range, and the statistics reflect it', 
     end_ip: '192.168.1.45',
     expires_at: '2024-01-16T10:30:00Z',
   })
-  const stats = await h.call('GET', '/api/v1/networks/net-1/stats')
+  const stats = await harness.call('GET', '/api/v1/networks/net-1/stats')
   t.match(stats.json, {
     total_ips: 254,
     allocated_ips: 45,
@@ -85,9 +85,9 @@ t.test('a count allocates one contiguous range, and the statistics reflect it', 
 })
 
 t.test('large IPv6 figures are exact integers', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '2001:db8::/32' })
-  const stats = await h.call('GET', '/api/v1/networks/net-1/stats')
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '2001:db8::/32' })
+  const stats = await harness.call('GET', '/api/v1/networks/net-1/stats')
   t.match(stats.text, `"total_ips":${2n ** 96n - 1n},`)
   t.match(stats.text, '"first_available":"2001:db8::1"')
 })
@@ -95,70 +95,80 @@ t.test('large IPv6 figures are exact integers', async t => {
 t.test(
   'an allocation can be a specific address or a block, and be tagged, changed and renewed',
   async t => {
-    const h = await start(t)
-    await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16', tags: ['prod', 'site=lab'] })
-    const address = await h.call('POST', '/api/v1/allocations', {
+    const harness = await start(t)
+    await harness.call('POST', '/api/v1/networks', {
+      cidr: '10.0.0.0/16',
+      tags: ['prod', 'site=lab'],
+    })
+    const address = await harness.call('POST', '/api/v1/allocations', {
       network_id: 'net-1',
       ip: '10.0.7.9',
       count: 1,
       tags: ['web'],
     })
     t.match(address.json, { ip: '10.0.7.9', tags: ['web'], allocated_cidr: null })
-    const block = await h.call('POST', '/api/v1/allocations', {
+    const block = await harness.call('POST', '/api/v1/allocations', {
       network_id: 'net-1',
       prefix_length: 24,
     })
     t.match(block.json, { ip: '10.0.1.0', end_ip: '10.0.1.255', allocated_cidr: '10.0.1.0/24' })
-    const changed = await h.call('PATCH', '/api/v1/allocations/alloc-1', {
+    const changed = await harness.call('PATCH', '/api/v1/allocations/alloc-1', {
       hostname: 'db-1.example.com',
       tags: null,
     })
     t.match(changed.json, { hostname: 'db-1.example.com', tags: [] })
-    const renewed = await h.call('POST', '/api/v1/allocations/alloc-1/renew', { ttl_hours: 0.5 })
+    const renewed = await harness.call('POST', '/api/v1/allocations/alloc-1/renew', {
+      ttl_hours: 0.5,
+    })
     t.match(renewed.json, { expires_at: '2024-01-15T11:00:00Z' })
-    const kept = await h.call('POST', '/api/v1/allocations/alloc-1/renew', { ttl_hours: null })
+    const kept = await harness.call('POST', '/api/v1/allocations/alloc-1/renew', {
+      ttl_hours: null,
+    })
     t.match(kept.json, { expires_at: null })
   },
 )
 
 t.test('a network can be the next free child, in a VRF, and be changed', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
-  const child = await h.call('POST', '/api/v1/networks', { parent: 'net-1', prefix_length: 24 })
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
+  const child = await harness.call('POST', '/api/v1/networks', {
+    parent: 'net-1',
+    prefix_length: 24,
+  })
   t.match(child, { status: 201, json: { cidr: '10.0.0.0/24', vrf: 'default' } })
-  const changed = await h.call('PATCH', '/api/v1/networks/net-2', {
+  const changed = await harness.call('PATCH', '/api/v1/networks/net-2', {
     hold_hours: 2,
     description: 'x',
   })
   t.match(changed, { status: 200, json: { hold_hours: 2, description: 'x' } })
-  const longest = await h.call('PATCH', '/api/v1/networks/net-2', {
+  const longest = await harness.call('PATCH', '/api/v1/networks/net-2', {
     hold_hours: HOLD_HOURS_MAX,
   })
   t.match(longest, { status: 200, json: { hold_hours: 87_600 } })
-  const vrf = await h.call('POST', '/api/v1/vrfs', { name: 'blue' })
+  const vrf = await harness.call('POST', '/api/v1/vrfs', { name: 'blue' })
   t.match(vrf, { status: 201, json: { id: 'vrf-2', name: 'blue' } })
-  const twin = await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16', vrf: 'blue' })
+  const twin = await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16', vrf: 'blue' })
   t.match(twin, { status: 201, json: { vrf: 'blue' } })
-  const listed = await h.call('GET', '/api/v1/networks?vrf=blue')
+  const listed = await harness.call('GET', '/api/v1/networks?vrf=blue')
   t.same(
     listed.json.map((network: { id: string }) => network.id),
     [twin.json.id],
   )
-  t.equal((await h.call('GET', '/api/v1/networks?vrf=red')).status, 404)
-  t.match(await h.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'green' }), {
+  t.equal((await harness.call('GET', '/api/v1/networks?vrf=red')).status, 404)
+  t.match(await harness.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'green' }), {
     json: { name: 'green' },
   })
-  t.match(await h.call('GET', '/api/v1/vrfs/vrf-2'), { json: { name: 'green' } })
-  t.equal((await h.call('GET', '/api/v1/vrfs')).json.length, 2)
-  t.equal((await h.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 409)
-  t.equal((await h.call('DELETE', `/api/v1/networks/${twin.json.id}`)).status, 204)
-  t.equal((await h.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 204)
+  t.match(await harness.call('GET', '/api/v1/vrfs/vrf-2'), { json: { name: 'green' } })
+  t.equal((await harness.call('GET', '/api/v1/vrfs')).json.length, 2)
+  t.equal((await harness.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 409)
+  t.equal((await harness.call('DELETE', `/api/v1/networks/${twin.json.id}`)).status, 204)
+  t.equal((await harness.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 204)
 })
 
 t.test('a bulk request applies all of its steps or none', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/29' })
-  const done = await h.call('POST', '/api/v1/allocations/bulk', {
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/29' })
+  const done = await harness.call('POST', '/api/v1/allocations/bulk', {
     steps: [
       { allocate: { network_id: 'net-1', hostname: 'a' } },
       { allocate: { network_id: 'net-1', count: 2 } },
@@ -174,47 +184,47 @@ t.test('a bulk request applies all of its steps or none', async t => {
       ['10.0.0.1', 'released'],
     ],
   )
-  const refused = await h.call('POST', '/api/v1/allocations/bulk', {
+  const refused = await harness.call('POST', '/api/v1/allocations/bulk', {
     steps: [{ allocate: { network_id: 'net-1' } }, { allocate: { network_id: 'net-1', count: 6 } }],
   })
   t.match(refused, {
     status: 409,
     json: { reason: 'step-refused', step: 1, step_reason: 'no-space' },
   })
-  t.equal((await h.call('GET', '/api/v1/allocations')).json.length, 1)
+  t.equal((await harness.call('GET', '/api/v1/allocations')).json.length, 1)
 })
 
 t.test('host bits are cleared and the canonical form is returned', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   for (const [input, canonical] of [
     ['10.1.2.3/8', '10.0.0.0/8'],
     ['2001:0DB8:0:0::1/64', '2001:db8::/64'],
     ['192.0.2.1/32', '192.0.2.1/32'],
     ['0.0.0.0/0', '0.0.0.0/0'],
   ] as const) {
-    const created = await h.call('POST', '/api/v1/networks', { cidr: input })
+    const created = await harness.call('POST', '/api/v1/networks', { cidr: input })
     t.equal(created.json.cidr, canonical, input)
   }
 })
 
 t.test('the audit log describes each change, newest first', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '192.168.1.0/24', hold_hours: 1 })
-  await h.call('POST', '/api/v1/allocations', {
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '192.168.1.0/24', hold_hours: 1 })
+  await harness.call('POST', '/api/v1/allocations', {
     network_id: 'net-1',
     hostname: 'web-server-01',
     ttl_hours: 1,
   })
-  await h.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 3 })
-  await h.call('POST', '/api/v1/allocations', { network_id: 'net-1', prefix_length: 28 })
-  await h.call('PATCH', '/api/v1/allocations/alloc-2', { description: 'x' })
-  await h.call('POST', '/api/v1/allocations/alloc-2/renew', { ttl_hours: 3 })
-  await h.call('POST', '/api/v1/allocations/alloc-2/release')
-  h.gateway.timeMs += 3_600_000
-  h.gateway.apply({ type: 'expire', rowsMax: 100 })
-  h.gateway.timeMs += 3_600_000
-  h.gateway.apply({ type: 'expire', rowsMax: 100 })
-  const audit = await h.call('GET', '/api/v1/audit')
+  await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 3 })
+  await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', prefix_length: 28 })
+  await harness.call('PATCH', '/api/v1/allocations/alloc-2', { description: 'x' })
+  await harness.call('POST', '/api/v1/allocations/alloc-2/renew', { ttl_hours: 3 })
+  await harness.call('POST', '/api/v1/allocations/alloc-2/release')
+  harness.gateway.timeMs += 3_600_000
+  harness.gateway.apply({ type: 'expire', rowsMax: 100 })
+  harness.gateway.timeMs += 3_600_000
+  harness.gateway.apply({ type: 'expire', rowsMax: 100 })
+  const audit = await harness.call('GET', '/api/v1/audit')
   const lines = audit.json.map(
     (entry: { action: string; resource: string; details: string }) =>
       `${entry.action} ${entry.resource} ${entry.details}`,
@@ -234,16 +244,20 @@ t.test('the audit log describes each change, newest first', async t => {
   ])
   t.match(lines.at(-1), /^ip_hold_ended alloc-1 Freed 192.168.1.1,/)
   t.equal(audit.json[0].user, 'system')
-  t.equal((await h.call('GET', '/api/v1/audit?limit=2')).json.length, 2)
+  t.equal((await harness.call('GET', '/api/v1/audit?limit=2')).json.length, 2)
   for (const limit of ['0', '-1', 'abc', '10001', '1.5'])
-    t.equal((await h.call('GET', `/api/v1/audit?limit=${limit}`)).status, 400, `limit=${limit}`)
+    t.equal(
+      (await harness.call('GET', `/api/v1/audit?limit=${limit}`)).status,
+      400,
+      `limit=${limit}`,
+    )
 })
 
 t.test('the audit log returns up to `limit` entries, 100 by default', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
   for (let count = 0; count < 600; count++)
-    h.gateway.apply({
+    harness.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
       place: { count: 1 },
@@ -252,15 +266,15 @@ t.test('the audit log returns up to `limit` entries, 100 by default', async t =>
       tags: [],
       ttlMs: null,
     })
-  const audit = await h.call('GET', '/api/v1/audit?limit=10000')
+  const audit = await harness.call('GET', '/api/v1/audit?limit=10000')
   t.equal(audit.json.length, 603)
-  t.equal((await h.call('GET', '/api/v1/audit')).json.length, 100)
+  t.equal((await harness.call('GET', '/api/v1/audit')).json.length, 100)
 })
 
 t.test('cluster status shows this node, the members and the leader', async t => {
-  const h = new Harness()
-  h.raftStatus = {
-    ...h.raftStatus,
+  const harness = new Harness()
+  harness.raftStatus = {
+    ...harness.raftStatus,
     role: 'leader',
     term: 7,
     leaderId: 1,
@@ -268,8 +282,8 @@ t.test('cluster status shows this node, the members and the leader', async t => 
     lastIndex: 44,
     membership: { voters: [1, 2], votersOutgoing: [], learners: [3], learnersNext: [] },
   }
-  h.gateway.view = {
-    ...h.gateway.view,
+  harness.gateway.view = {
+    ...harness.gateway.view,
     lastIndex: 44,
     progress: [
       { nodeId: 1, state: 'replicate', match: 44, active: true },
@@ -277,10 +291,10 @@ t.test('cluster status shows this node, the members and the leader', async t => 
       { nodeId: 3, state: 'snapshot', match: 0, active: false },
     ],
   }
-  await h.start()
-  t.teardown(() => h.server.close())
+  await harness.start()
+  t.teardown(() => harness.server.close())
   for (const path of ['/api/v1/cluster/status', '/cluster/status']) {
-    const status = await h.call('GET', path)
+    const status = await harness.call('GET', path)
     t.match(status.json, {
       node_id: 1,
       cluster_id: 100,
@@ -298,7 +312,7 @@ t.test('cluster status shows this node, the members and the leader', async t => 
       { node_id: 3, addr: '', role: 'learner', lag: 44, active: false, progress: 'snapshot' },
     ])
   }
-  const hash = await h.call('GET', '/api/v1/cluster/state-hash')
+  const hash = await harness.call('GET', '/api/v1/cluster/state-hash')
   t.match(hash.json, { applied_index: 1, hash: /^[0-9a-f]{64}$/ })
 })
 
@@ -308,32 +322,32 @@ t.test('every Raft role has a name in the status', async t => {
     ['candidate', 'candidate', 'StateCandidate'],
     ['pre-candidate', 'candidate', 'StatePreCandidate'],
   ] as const) {
-    const h = new Harness()
-    h.raftStatus = { ...h.raftStatus, role }
-    await h.start()
-    const { json } = await h.call('GET', '/api/v1/cluster/status')
+    const harness = new Harness()
+    harness.raftStatus = { ...harness.raftStatus, role }
+    await harness.start()
+    const { json } = await harness.call('GET', '/api/v1/cluster/status')
     t.match(json, { role: roleName, raft_state: state, leader_id: null })
-    await h.server.close()
+    await harness.server.close()
   }
 })
 
 t.test("the status shows each member's machine, and a wrong clock stands out", async t => {
-  const h = new Harness()
-  h.raftStatus = {
-    ...h.raftStatus,
+  const harness = new Harness()
+  harness.raftStatus = {
+    ...harness.raftStatus,
     membership: { voters: [1, 2, 3], votersOutgoing: [], learners: [], learnersNext: [] },
   }
   const machine = (name: string, clockAheadMs: number) => {
     return { name, diskUsedBytes: 3e9, diskTotalBytes: 8e9, clockAheadMs }
   }
-  h.gateway.facts = new Map([
+  harness.gateway.facts = new Map([
     [1, machine('rack-1', 0)],
     [2, machine('rack-2', 840)],
     [3, machine('rack-3', 843)],
   ])
-  await h.start()
-  t.teardown(() => h.server.close())
-  const { json } = await h.call('GET', '/api/v1/cluster/status')
+  await harness.start()
+  t.teardown(() => harness.server.close())
+  const { json } = await harness.call('GET', '/api/v1/cluster/status')
   t.match(json, {
     change: null,
     members: [
@@ -345,35 +359,35 @@ t.test("the status shows each member's machine, and a wrong clock stands out", a
 })
 
 t.test('a node that runs alone is a cluster of one', async t => {
-  const h = new Harness()
-  h.mode = 'standalone'
-  h.raftStatus = {
-    ...h.raftStatus,
+  const harness = new Harness()
+  harness.mode = 'standalone'
+  harness.raftStatus = {
+    ...harness.raftStatus,
     role: 'leader',
     leaderId: 1,
     membership: { voters: [1], votersOutgoing: [], learners: [], learnersNext: [] },
   }
-  await h.start()
-  t.teardown(() => h.server.close())
-  const { status, json } = await h.call('GET', '/api/v1/cluster/status')
+  await harness.start()
+  t.teardown(() => harness.server.close())
+  const { status, json } = await harness.call('GET', '/api/v1/cluster/status')
   t.equal(status, 200)
   t.match(json, { leader_id: 1, change: null, members: [{ node_id: 1, role: 'leader' }] })
   t.equal(json.members.length, 1)
 })
 
 t.test('in standalone mode the other cluster endpoints return 404', async t => {
-  const h = new Harness()
-  h.mode = 'standalone'
-  await h.start()
-  t.teardown(() => h.server.close())
+  const harness = new Harness()
+  harness.mode = 'standalone'
+  await harness.start()
+  t.teardown(() => harness.server.close())
   for (const [method, path, body] of [
     ['GET', '/cluster/status', undefined],
     ['GET', '/api/v1/cluster/state-hash', undefined],
     ['POST', '/api/v1/cluster/nodes', { node_id: 4, addr: 'n4:5004' }],
     ['DELETE', '/api/v1/cluster/nodes/4', undefined],
   ] as const) {
-    const answer = await h.call(method, path, body)
+    const answer = await harness.call(method, path, body)
     t.match(answer, { status: 404, json: { error: 'not in cluster mode', code: 404 } }, path)
   }
-  t.equal((await h.call('GET', '/api/v1/health')).json.cluster_mode, false)
+  t.equal((await harness.call('GET', '/api/v1/health')).json.cluster_mode, false)
 })

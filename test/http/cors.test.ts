@@ -19,18 +19,23 @@ const preflightHeaders = (origin: string, method = 'POST') => ({
 })
 
 t.test('by default no page of another site reads or writes', async t => {
-  const h = await start(t)
-  const preflight = await h.call('OPTIONS', NETWORKS, undefined, preflightHeaders(PAGE_ORIGIN))
+  const harness = await start(t)
+  const preflight = await harness.call(
+    'OPTIONS',
+    NETWORKS,
+    undefined,
+    preflightHeaders(PAGE_ORIGIN),
+  )
   t.equal(preflight.status, 204)
   for (const [name] of preflight.headers) t.notMatch(name, /^access-control/)
-  const read = await h.call('GET', NETWORKS, undefined, { origin: PAGE_ORIGIN })
+  const read = await harness.call('GET', NETWORKS, undefined, { origin: PAGE_ORIGIN })
   t.match([read.status, allowOrigin(read), read.headers.get('vary')], [200, null, null])
-  t.equal((await h.call('POST', NETWORKS, CIDR, { origin: PAGE_ORIGIN })).status, 403)
+  t.equal((await harness.call('POST', NETWORKS, CIDR, { origin: PAGE_ORIGIN })).status, 403)
 })
 
 t.test('the preflight of an allowed origin lists the methods and headers it may send', async t => {
-  const h = await start(t, { corsOrigins: ['https://other.example', PAGE_ORIGIN] })
-  const { status, headers } = await h.call(
+  const harness = await start(t, { corsOrigins: ['https://other.example', PAGE_ORIGIN] })
+  const { status, headers } = await harness.call(
     'OPTIONS',
     NETWORKS,
     undefined,
@@ -54,7 +59,7 @@ t.test('the preflight of an allowed origin lists the methods and headers it may 
   t.match(headers.get('access-control-max-age'), /^\d+$/)
   t.equal(headers.get('access-control-allow-credentials'), null)
   t.equal(headers.get('vary'), 'Origin')
-  const plain = await h.call('OPTIONS', NETWORKS, undefined, { origin: PAGE_ORIGIN })
+  const plain = await harness.call('OPTIONS', NETWORKS, undefined, { origin: PAGE_ORIGIN })
   t.equal(
     plain.headers.get('access-control-allow-methods'),
     null,
@@ -63,30 +68,30 @@ t.test('the preflight of an allowed origin lists the methods and headers it may 
 })
 
 t.test('any other origin gets no CORS headers, and cannot write', async t => {
-  const h = await start(t, { corsOrigins: [PAGE_ORIGIN] })
+  const harness = await start(t, { corsOrigins: [PAGE_ORIGIN] })
   for (const origin of [
     OTHER_ORIGIN,
     `${PAGE_ORIGIN}.evil.example`,
     'http://ipam.example.com',
     'null',
   ]) {
-    const preflight = await h.call('OPTIONS', NETWORKS, undefined, preflightHeaders(origin))
+    const preflight = await harness.call('OPTIONS', NETWORKS, undefined, preflightHeaders(origin))
     t.match([preflight.status, allowOrigin(preflight)], [204, null], origin)
     t.equal(preflight.headers.get('access-control-allow-methods'), null, origin)
-    const read = await h.call('GET', NETWORKS, undefined, { origin })
+    const read = await harness.call('GET', NETWORKS, undefined, { origin })
     t.match(
       [allowOrigin(read), read.headers.get('vary')],
       [null, 'Origin'],
       'caches keep them apart',
     )
-    t.match(await h.call('POST', NETWORKS, CIDR, { origin }), { status: 403 }, origin)
+    t.match(await harness.call('POST', NETWORKS, CIDR, { origin }), { status: 403 }, origin)
   }
 })
 
 t.test('an allowed page reads every answer, refusals too, and may write', async t => {
-  const h = await start(t, { corsOrigins: [PAGE_ORIGIN] })
+  const harness = await start(t, { corsOrigins: [PAGE_ORIGIN] })
   const page = { origin: PAGE_ORIGIN, 'sec-fetch-site': 'cross-site' }
-  const created = await h.call('POST', NETWORKS, CIDR, page)
+  const created = await harness.call('POST', NETWORKS, CIDR, page)
   t.match([created.status, allowOrigin(created)], [201, PAGE_ORIGIN])
   const exposed = created.headers.get('access-control-expose-headers')?.split(', ') ?? []
   for (const name of [
@@ -109,11 +114,11 @@ t.test('an allowed page reads every answer, refusals too, and may write', async 
     ['GET', '/api/v1/watch?level=bad'],
   ] as const)
     t.equal(
-      allowOrigin(await h.call(method, path, undefined, page)),
+      allowOrigin(await harness.call(method, path, undefined, page)),
       PAGE_ORIGIN,
       `${method} ${path}`,
     )
-  const none = await h.call('GET', NETWORKS)
+  const none = await harness.call('GET', NETWORKS)
   t.match(
     [allowOrigin(none), none.headers.get('vary')],
     [null, 'Origin'],
@@ -136,15 +141,15 @@ t.test('an allowed page signs in and uses its token', async t => {
 })
 
 t.test('an allowed page watches, as events and by WebSocket', async t => {
-  const h = await start(t, { corsOrigins: [PAGE_ORIGIN] })
-  const events = await fetch(`${h.url}/api/v1/watch`, {
+  const harness = await start(t, { corsOrigins: [PAGE_ORIGIN] })
+  const events = await fetch(`${harness.url}/api/v1/watch`, {
     headers: { accept: 'text/event-stream', origin: PAGE_ORIGIN },
   })
   t.match([events.status, allowOrigin(events)], [200, PAGE_ORIGIN])
   await events.body?.cancel()
   const outcome = (origin: string) =>
     new Promise<string>(resolve => {
-      const socket = new WebSocket(`${h.url.replace('http', 'ws')}/api/v1/watch`, { origin })
+      const socket = new WebSocket(`${harness.url.replace('http', 'ws')}/api/v1/watch`, { origin })
       socket.on('open', () => {
         socket.close()
         resolve('open')
@@ -157,10 +162,15 @@ t.test('an allowed page watches, as events and by WebSocket', async t => {
 })
 
 t.test('* allows every origin', async t => {
-  const h = await start(t, { corsOrigins: ['*'] })
-  const preflight = await h.call('OPTIONS', NETWORKS, undefined, preflightHeaders(OTHER_ORIGIN))
+  const harness = await start(t, { corsOrigins: ['*'] })
+  const preflight = await harness.call(
+    'OPTIONS',
+    NETWORKS,
+    undefined,
+    preflightHeaders(OTHER_ORIGIN),
+  )
   t.equal(allowOrigin(preflight), '*')
-  const created = await h.call('POST', NETWORKS, CIDR, { origin: 'null' })
+  const created = await harness.call('POST', NETWORKS, CIDR, { origin: 'null' })
   t.match([created.status, allowOrigin(created)], [201, '*'])
   t.equal(created.headers.get('access-control-allow-credentials'), null)
 })

@@ -10,7 +10,9 @@ const isDate = (pattern: unknown) => String(pattern).startsWith('^\\d{4}-\\d{2}-
 t.test('30 February is refused by every filter', async t => {
   const ipam = await startIpam(t)
   let tried = 0
-  for (const [path, { get }] of Object.entries(ipam.office.h.documented?.document.paths ?? {}))
+  for (const [path, { get }] of Object.entries(
+    ipam.office.harness.documented?.document.paths ?? {},
+  ))
     for (const { name, schema } of get?.parameters ?? []) {
       if (!isDate(schema.pattern)) continue
       const { status, text } = await ipam.as('admin', 'GET', `${path}?${name}=${IMPOSSIBLE.day}`)
@@ -39,7 +41,7 @@ t.test('30 February and past dates are refused by every expiry field', async t =
     const { json } = await ipam.as('manager', method, path, { [field]: end })
     t.equal(json[field], end, `${path}: to the second`)
   }
-  const { document } = ipam.office.h.documented ?? {}
+  const { document } = ipam.office.harness.documented ?? {}
   for (const [path, methods] of Object.entries(document?.paths ?? {}))
     for (const [method, { requestBody }] of Object.entries(methods)) {
       const text = JSON.stringify(requestBody ?? {})

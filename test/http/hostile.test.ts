@@ -10,20 +10,20 @@ const nested = (depth: number, open: string, close: string) =>
   open.repeat(depth) + close.repeat(depth)
 
 t.test('a deeply nested value is a 400 with a short response', async t => {
-  const h = await startHarness(t)
+  const harness = await startHarness(t)
   for (const depth of DEPTHS)
     for (const value of [
       nested(depth, '[', ']'),
       `${nested(depth / 10, '{"a":', '}').replace('}', '1}')}`,
     ]) {
       for (const text of [value, `{"cidr":${value}}`, `{"cidr":"10.0.0.0/24","tags":${value}}`]) {
-        const answer = await h.call('POST', '/api/v1/networks', text)
+        const answer = await harness.call('POST', '/api/v1/networks', text)
         t.equal(answer.status, 400, `${text.slice(0, 30)} ${depth}`)
         t.ok(answer.text.length < 1_000)
       }
     }
   t.strictSame(
-    h.logged.filter(({ level }) => level === 'error'),
+    harness.logged.filter(({ level }) => level === 'error'),
     [],
   )
 })
@@ -66,32 +66,32 @@ async function connectRaw(port: number) {
   return wire
 }
 
-async function connectionCount(h: Harness): Promise<number> {
-  const [, count] = /^http_connections (\d+)$/m.exec(await h.registry.metrics()) ?? []
+async function connectionCount(harness: Harness): Promise<number> {
+  const [, count] = /^http_connections (\d+)$/m.exec(await harness.registry.metrics()) ?? []
   return Number(count)
 }
 
 t.test('a WebSocket upgrade on an ordinary path does not keep the connection open', async t => {
-  const h = await startHarness(t)
-  const before = await connectionCount(h)
-  const wire = await connectRaw(h.port)
+  const harness = await startHarness(t)
+  const before = await connectionCount(harness)
+  const wire = await connectRaw(harness.port)
   const upgrade = 'Connection: Upgrade\r\nUpgrade: websocket\r\n'
   wire.socket.write(`GET /livez HTTP/1.1\r\nHost: x\r\n${upgrade}\r\n`)
   await wire.ended
   t.match(wire.text, /^HTTP\/1\.1 200 /)
   // The client keeps its side open and sends nothing.
-  await until('it is closed', async () => (await connectionCount(h)) === before)
-  t.equal(await connectionCount(h), before)
+  await until('it is closed', async () => (await connectionCount(harness)) === before)
+  t.equal(await connectionCount(harness), before)
   wire.socket.destroy()
 })
 
 t.test('repeated HTTP/2 upgrade offers on one connection leak no listeners', async t => {
-  const h = await startHarness(t)
+  const harness = await startHarness(t)
   const warnings: string[] = []
   const warned = ({ message }: Error) => warnings.push(message)
   process.on('warning', warned)
   t.teardown(() => process.off('warning', warned))
-  const wire = await connectRaw(h.port)
+  const wire = await connectRaw(harness.port)
   const offer = 'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AA\r\n'
   for (let at = 1; at <= 30; at += 1) {
     wire.socket.write(`GET /livez HTTP/1.1\r\nHost: x\r\n${offer}\r\n`)
@@ -103,12 +103,12 @@ t.test('repeated HTTP/2 upgrade offers on one connection leak no listeners', asy
 })
 
 t.test('a client that reads none of its responses is disconnected', async t => {
-  const h = await startHarness(t, { stallMs: 300, keepAliveMs: 200 })
-  const wire = await connectRaw(h.port)
+  const harness = await startHarness(t, { stallMs: 300, keepAliveMs: 200 })
+  const wire = await connectRaw(harness.port)
   wire.socket.pause()
   for (let at = 0; at < 100; at += 1)
     wire.socket.write('GET /openapi.json HTTP/1.1\r\nHost: x\r\n\r\n')
-  await until('the connection is given up', async () => (await connectionCount(h)) === 0)
-  t.equal(await connectionCount(h), 0)
+  await until('the connection is given up', async () => (await connectionCount(harness)) === 0)
+  t.equal(await connectionCount(harness), 0)
   wire.socket.destroy()
 })

@@ -42,7 +42,7 @@ t.test('each limit applies to the intended routes', async t => {
 
 t.test('every response has rate-limit headers, including errors', async t => {
   const ipam = await begin(t)
-  const { h } = ipam.office
+  const { harness } = ipam.office
   const nowSeconds = ipam.gateway.timeMs / 1000
   for (const [reply, status, left] of [
     [await ipam.as('reader', 'GET', '/ipam/quotas/me'), 200, '99 of 100'],
@@ -50,11 +50,11 @@ t.test('every response has rate-limit headers, including errors', async t => {
     [await ipam.as('reader', 'POST', '/ipam/webhooks', {}), 403, '19 of 20'],
     [await ipam.as('manager', 'POST', '/ipam/webhooks', {}), 400, '19 of 20'],
     [await ipam.as('reader', 'DELETE', '/api/v1/ipam/shares/none'), 404, '96 of 100'],
-    [await h.call('GET', '/ipam/quotas/me'), 401, '99 of 100'],
-    [await h.call('GET', '/ipam/nowhere'), 404, '98 of 100'],
-    [await h.call('PUT', '/ipam/quotas/me', {}), 405, '97 of 100'],
-    [await h.call('GET', '/ipam/shares/%zz'), 400, '96 of 100'],
-    [await h.call('GET', '/ipam/shares/none'), 404, '95 of 100'],
+    [await harness.call('GET', '/ipam/quotas/me'), 401, '99 of 100'],
+    [await harness.call('GET', '/ipam/nowhere'), 404, '98 of 100'],
+    [await harness.call('PUT', '/ipam/quotas/me', {}), 405, '97 of 100'],
+    [await harness.call('GET', '/ipam/shares/%zz'), 400, '96 of 100'],
+    [await harness.call('GET', '/ipam/shares/none'), 404, '95 of 100'],
   ] as const) {
     t.equal(reply.status, status, reply.text)
     t.equal(quotaLeft(reply), left, reply.text)
@@ -80,7 +80,7 @@ t.test('over an hourly limit, the 429 names the limit and when to retry', async 
   t.equal(quotaLeft(over), '0 of 1')
   t.equal((await ipam.as('manager', 'GET', '/ipam/webhooks')).status, 200, 'another operation')
   t.not((await ipam.as('admin', 'POST', '/ipam/webhooks', {})).status, 429, 'another user')
-  const { text } = await ipam.office.h.call('GET', '/metrics')
+  const { text } = await ipam.office.harness.call('GET', '/metrics')
   t.match(text, /http_rate_limited_total\{rule="ipam-webhooks"\} 1\n/)
 })
 
@@ -90,10 +90,10 @@ t.test('over the per-minute limit, requests are refused rather than queued', asy
   for (let n = 0; n < 2; n++) t.equal((await ask()).status, 200)
   const over = await ask()
   t.match(over.json, { error: 'rate_limit_exceeded', details: { limit: '2 requests per minute' } })
-  const { h } = ipam.office
-  for (let n = 0; n < 2; n++) t.equal((await h.call('GET', '/ipam/nowhere')).status, 404)
-  t.equal(statusAndCode(await h.call('GET', '/ipam/nowhere')), '429 rate_limit_exceeded')
-  t.equal(statusAndCode(await h.call('GET', '/ipam/shares/x')), '429 rate_limit_exceeded')
+  const { harness } = ipam.office
+  for (let n = 0; n < 2; n++) t.equal((await harness.call('GET', '/ipam/nowhere')).status, 404)
+  t.equal(statusAndCode(await harness.call('GET', '/ipam/nowhere')), '429 rate_limit_exceeded')
+  t.equal(statusAndCode(await harness.call('GET', '/ipam/shares/x')), '429 rate_limit_exceeded')
   t.equal(
     (await ipam.as('manager', 'GET', '/ipam/quotas/me')).status,
     200,
@@ -121,11 +121,11 @@ t.test('with limits off, nothing is refused and no headers are sent', async t =>
 
 t.test('the /ipam limits do not apply to other paths', async t => {
   const ipam = await begin(t, { perMinute: 1 })
-  const { h } = ipam.office
+  const { harness } = ipam.office
   for (const path of ['/api/v1/networks', '/nowhere', '/api/v1/nowhere'])
     for (let n = 0; n < 2; n++)
-      t.equal((await h.call('GET', path)).headers.get('x-ratelimit-limit'), null, path)
-  const { headers } = await h.call('GET', '/api/nowhere')
+      t.equal((await harness.call('GET', path)).headers.get('x-ratelimit-limit'), null, path)
+  const { headers } = await harness.call('GET', '/api/nowhere')
   t.equal(headers.get('x-ratelimit-limit'), '10', '/api has its own limit')
 })
 

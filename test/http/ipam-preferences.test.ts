@@ -20,7 +20,7 @@ const defaults = {
 t.test('a user without preferences has the defaults', async t => {
   const ipam = await startIpam(t)
   t.strictSame((await ipam.as('reader', 'GET', PATH)).json, defaults)
-  t.equal(statusAndCode(await ipam.office.h.call('GET', PATH)), '401 unauthorized')
+  t.equal(statusAndCode(await ipam.office.harness.call('GET', PATH)), '401 unauthorized')
 })
 
 t.test('changes are merged into earlier ones, over the defaults', async t => {

@@ -150,7 +150,7 @@ t.test('a 401 or 403 names the missing permission as ipam:<permission>', async t
   const body = { country: 'US', region_name: 'a' }
   const forbidden = await ipam.as('reader', 'POST', '/ipam/regions', body)
   t.strictSame(forbidden.json.details, { permission: 'ipam:allocate' })
-  const nobody = await ipam.office.h.call('GET', '/ipam/regions')
+  const nobody = await ipam.office.harness.call('GET', '/ipam/regions')
   t.strictSame([nobody.status, nobody.json.details], [401, { permission: 'ipam:read' }])
 })
 

@@ -16,7 +16,7 @@ async function begin(t: Test) {
 
 const share = (ipam: Ipam, body: object, name = 'reader', headers = {}) =>
   ipam.as(name, 'POST', '/ipam/shares', body, headers)
-const open = (ipam: Ipam, token: string) => ipam.office.h.call('GET', `/ipam/shares/${token}`)
+const open = (ipam: Ipam, token: string) => ipam.office.harness.call('GET', `/ipam/shares/${token}`)
 
 t.test('any reader can create a share, valid for seven days by default', async t => {
   const { ipam, region } = await begin(t)
@@ -25,7 +25,7 @@ t.test('any reader can create a share, valid for seven days by default', async t
   t.match(created.json, {
     share_id: /^[0-9a-f-]{36}$/,
     share_token: /^[a-z0-9]{26}$/,
-    share_url: `${ipam.office.h.url}/ipam/shares/${created.json.share_token}`,
+    share_url: `${ipam.office.harness.url}/ipam/shares/${created.json.share_token}`,
     resource_type: 'region',
     resource_id: region,
     description: null,
@@ -99,7 +99,7 @@ t.test('what cannot be shared is refused', async t => {
     ],
   ] as const)
     t.equal(statusAndCode(await share(ipam, body)), expected, JSON.stringify(body).slice(0, 100))
-  const nobody = await ipam.office.h.call('POST', '/ipam/shares', {})
+  const nobody = await ipam.office.harness.call('POST', '/ipam/shares', {})
   t.equal(statusAndCode(nobody), '401 unauthorized')
 })
 
@@ -163,7 +163,7 @@ t.test('users list their own shares, newest first, with view counts', async t =>
   await open(ipam, first.share_token)
   ipam.gateway.timeMs += 1000
   await open(ipam, first.share_token)
-  await ipam.office.h.call('HEAD', `/ipam/shares/${first.share_token}`)
+  await ipam.office.harness.call('HEAD', `/ipam/shares/${first.share_token}`)
   const { json, headers } = await ipam.as('reader', 'GET', '/ipam/shares')
   t.match(json.shares, [
     { share_id: second.share_id, view_count: 0, last_accessed: null, is_active: true },
@@ -223,7 +223,7 @@ t.test('a 500 on a share link does not log the token', async t => {
   const { json } = await share(ipam, { resource_type: 'region', resource_id: region })
   ipam.gateway.failure = new Error('a bug')
   t.equal((await open(ipam, json.share_token)).status, 500)
-  const { logged } = ipam.office.h
+  const { logged } = ipam.office.harness
   t.match(logged.at(-1), { level: 'error', fields: { url: '/ipam/shares/:share' } })
   t.notMatch(JSON.stringify(logged), json.share_token)
 })
@@ -261,7 +261,7 @@ t.test('a share URL uses the public URL, or the host forwarded by a trusted prox
     const ipam = await startIpam(t, options)
     const body = { resource_type: 'country', resource_id: 'US' }
     const { json } = await share(ipam, body, 'reader', headers)
-    const expected = `${base ?? ipam.office.h.url}/ipam/shares/${json.share_token}`
+    const expected = `${base ?? ipam.office.harness.url}/ipam/shares/${json.share_token}`
     t.equal(json.share_url, expected, JSON.stringify([options, headers]))
   }
 })

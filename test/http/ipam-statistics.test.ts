@@ -245,7 +245,7 @@ t.test('an invalid or overlong period is refused', async t => {
 
 t.test('statistics need a sign-in, and are also served under /api/v1/ipam', async t => {
   const { ipam } = await begin(t)
-  const { h } = ipam.office
-  t.equal((await h.call('GET', '/ipam/statistics/dashboard')).status, 401)
+  const { harness } = ipam.office
+  t.equal((await harness.call('GET', '/ipam/statistics/dashboard')).status, 401)
   t.equal((await ipam.as('reader', 'GET', '/api/v1/ipam/statistics/dashboard')).status, 200)
 })

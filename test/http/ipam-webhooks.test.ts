@@ -17,7 +17,7 @@ const listed = async (ipam: Ipam, name = 'manager') =>
 
 t.test('the secret is returned only on creation, and stored encrypted', async t => {
   const ipam = await startIpam(t)
-  const { sealer } = ipam.office.h
+  const { sealer } = ipam.office.harness
   const created = await createWebhook(ipam)
   t.equal(created.status, 201)
   t.match(created.json, {
@@ -78,7 +78,7 @@ t.test('an invalid URL or event list is refused', async t => {
       JSON.stringify(more),
     )
   t.equal(statusAndCode(await ipam.as('reader', 'POST', PATH, request)), '403 forbidden')
-  t.equal(statusAndCode(await ipam.office.h.call('POST', PATH, request)), '401 unauthorized')
+  t.equal(statusAndCode(await ipam.office.harness.call('POST', PATH, request)), '401 unauthorized')
 })
 
 t.test('a webhook can be partly updated, and switched off and on', async t => {
@@ -186,12 +186,12 @@ t.test('whoever may change a webhook can send it a test, even while it is off', 
   await ipam.as('manager', 'PATCH', `${PATH}/${id}`, { is_active: false })
   const delivered = await ipam.as('manager', 'POST', `${PATH}/${id}/test`)
   t.strictSame(delivered.json, { status_code: 204, response_time_ms: 12, error_message: null })
-  ipam.office.h.testDeliveryError = 'the connection was refused'
+  ipam.office.harness.testDeliveryError = 'the connection was refused'
   t.strictSame((await ipam.as('admin', 'POST', `${PATH}/${id}/test`)).json, {
     ...{ status_code: null, response_time_ms: null },
     error_message: 'the connection was refused',
   })
-  t.strictSame(ipam.office.h.testDeliveries, [request.webhook_url, request.webhook_url])
+  t.strictSame(ipam.office.harness.testDeliveries, [request.webhook_url, request.webhook_url])
   t.equal((await ipam.as('reader', 'POST', `${PATH}/${id}/test`)).status, 403)
   t.equal((await ipam.as('manager', 'POST', `${PATH}/none/test`)).status, 404)
 })

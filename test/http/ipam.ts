@@ -20,7 +20,7 @@ export class Ipam {
   }
 
   get gateway(): StoreGateway {
-    return this.office.h.gateway
+    return this.office.harness.gateway
   }
 
   /**

@@ -41,7 +41,7 @@ t.test('the lowest free address is allocated, or the one that is asked for', asy
     ip_address: '10.0.0.6',
     message: 'The IP address was allocated.',
   })
-  t.match((await office.h.call('GET', '/api/v1/allocations/alloc-1')).json, {
+  t.match((await office.harness.call('GET', '/api/v1/allocations/alloc-1')).json, {
     ip: '10.0.0.2',
     hostname: 'server01',
     assigned_to: '张三',
@@ -56,7 +56,7 @@ t.test(
     const office = await startWithSubnet(t)
     const manager = await office.token('manager')
     const path = '/api/v1/allocations'
-    const bare = await office.h.call('POST', path, { network_id: 'net-1' })
+    const bare = await office.harness.call('POST', path, { network_id: 'net-1' })
     t.notOk('mac_address' in bare.json)
     const details = {
       device_type: 'printer',
@@ -64,7 +64,7 @@ t.test(
       assigned_to: 'anna',
       custom_fields: { floor: 3 },
     }
-    const created = await office.h.call('POST', path, {
+    const created = await office.harness.call('POST', path, {
       network_id: 'net-1',
       mac_address: 'AABB.CCDD.EEFF',
       ...details,
@@ -75,7 +75,7 @@ t.test(
       allocated_by: null,
       ...details,
     })
-    const changed = await office.h.call('PATCH', `${path}/${created.json.id}`, {
+    const changed = await office.harness.call('PATCH', `${path}/${created.json.id}`, {
       mac_address: '00:00:00:00:00:01',
       location: null,
     })
@@ -98,10 +98,10 @@ t.test(
         ['PATCH', `${path}/${created.json.id}`],
       ] as const) {
         const sent = method === 'POST' ? { network_id: 'net-1', ...body } : body
-        const answer = await office.h.call(method, target, sent)
+        const answer = await office.harness.call(method, target, sent)
         t.match(answer, { status: 400, json: { reason: 'invalid', field } }, `${method} ${field}`)
       }
-    const transaction = await office.h.call('POST', '/api/v1/transactions', {
+    const transaction = await office.harness.call('POST', '/api/v1/transactions', {
       steps: [{ allocate: { network_id: 'net-1', device_type: 'phone' } }],
     })
     t.match(transaction.json.results[0], { device_type: 'phone' })
@@ -243,7 +243,7 @@ t.test('a reservation is its holder’s until it is released', async t => {
   })
   await office.as(other, 'PUT', `${PATH}/10.0.0.2/reserve`)
   t.equal((await office.as(admin, 'PUT', `${PATH}/10.0.0.2/release`)).status, 200, 'an admin may')
-  t.match(await office.h.call('GET', '/api/v1/audit?limit=1'), {
+  t.match(await office.harness.call('GET', '/api/v1/audit?limit=1'), {
     json: [{ action: 'reservation_cancelled', resource: 'reservation-2', user: 'admin' }],
   })
   for (const reserved_until of [
@@ -270,18 +270,18 @@ t.test(
     t.equal(statusAndCode(late), '412 REVISION_MISMATCH')
     const freed = await release('10.0.0.2', { 'if-match': String(created.headers.get('etag')) })
     t.match(freed.json, { id: null, status: 'available', hostname: null, subnet_id: 1 })
-    t.match((await office.h.call('GET', '/api/v1/allocations/alloc-1')).json, {
+    t.match((await office.harness.call('GET', '/api/v1/allocations/alloc-1')).json, {
       status: 'released',
       release_reason: '设备下线',
     })
-    await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 2 })
-    await office.h.call('POST', '/api/v1/ip-pools', {
+    await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 2 })
+    await office.harness.call('POST', '/api/v1/ip-pools', {
       name: 'p',
       cidr: '10.9.0.0/24',
       pool_type: 'ipv4',
     })
-    await office.h.call('POST', '/api/v1/ip-pools/p/allocate', { prefix_length: 32 })
-    await office.h.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 1 })
+    await office.harness.call('POST', '/api/v1/ip-pools/p/allocate', { prefix_length: 32 })
+    await office.harness.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 1 })
     await allocate(office, manager, { ip_address: '10.0.0.6' })
     t.match((await release('10.0.0.6')).json, {
       status: 'reserved',
@@ -322,9 +322,9 @@ t.test('each write needs its own permission, which readers lack', async t => {
       '403 INSUFFICIENT_PERMISSIONS',
       path,
     )
-    t.equal(statusAndCode(await office.h.call(method, path, body)), '401 UNAUTHORIZED', path)
+    t.equal(statusAndCode(await office.harness.call(method, path, body)), '401 UNAUTHORIZED', path)
     t.equal((await office.as(manager, method, path, body)).status, 200, path)
-    t.match(office.h.gateway.submitsAsked.at(-1)?.context.principal, { permission }, path)
+    t.match(office.harness.gateway.submitsAsked.at(-1)?.context.principal, { permission }, path)
   }
 })
 
@@ -354,7 +354,7 @@ t.test('a release sees the latest state, even on a node that lags behind', async
   const office = await startWithSubnet(t)
   const manager = await office.token('manager')
   await allocate(office, manager)
-  const { gateway } = office.h
+  const { gateway } = office.harness
   // Committed, but not yet applied on this node.
   gateway.unapplied.push({ type: 'allocation.release', id: 1, ifRevision: null })
   const answer = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`)

@@ -15,7 +15,7 @@ async function startWithAddresses(t: Parameters<typeof startOffice>[0]): Promise
   const office = await startOffice(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', '/api/subnets', { network: '10.0.0.0/28', gateway: '10.0.0.1' })
-  await office.h.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 24 })
+  await office.harness.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 24 })
   const web = {
     subnet_id: 1,
     ip_address: '10.0.0.2',
@@ -25,11 +25,11 @@ async function startWithAddresses(t: Parameters<typeof startOffice>[0]): Promise
     tags: ['env=prod'],
   }
   await office.as(manager, 'POST', `${PATH}/allocate`, web)
-  await office.h.call('PATCH', '/api/v1/allocations/alloc-1', { mac_address: '001122334466' })
+  await office.harness.call('PATCH', '/api/v1/allocations/alloc-1', { mac_address: '001122334466' })
   await office.as(manager, 'PUT', `${PATH}/10.0.0.3/reserve`, { reason: 'for the printer' })
   await office.as(manager, 'POST', `${PATH}/allocate`, { subnet_id: 1, ip_address: '10.0.0.4' })
   await office.as(manager, 'PUT', `${PATH}/10.0.0.4/release`)
-  await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 2 })
+  await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 2 })
   return office
 }
 
@@ -181,10 +181,10 @@ t.test('search looks into the fields that are named', async t => {
 t.test('a total that hits the counting limit is flagged as a minimum', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
-  office.h.gateway.finder.countedMax = 2
+  office.harness.gateway.finder.countedMax = 2
   const { json } = await office.as(reader, 'GET', `${PATH}?size=1`)
   t.match(json, { pagination: { total: 2, pages: 2 }, total_is_minimum: true })
-  office.h.gateway.finder.failure = new FinderBusyError(40)
+  office.harness.gateway.finder.failure = new FinderBusyError(40)
   const busy = await office.as(reader, 'GET', PATH, undefined, { 'accept-language': 'zh' })
   t.equal(statusAndCode(busy), '503 SEARCH_NOT_READY')
   t.equal(busy.json.error.message, '搜索索引正在建立，请稍后再试')
@@ -284,7 +284,9 @@ t.test('a conflict check reports who holds each address', async t => {
   t.equal(json.conflicts.length, 1)
   t.match(json.data[1], { is_gateway: true, conflict: false, allocation_id: null })
   t.match(json.data[2], { reservation_id: 1, reserved_by: 'manager' })
-  await office.h.call('PATCH', '/api/v1/allocations/alloc-1', { mac_address: '00:11:22:33:44:66' })
+  await office.harness.call('PATCH', '/api/v1/allocations/alloc-1', {
+    mac_address: '00:11:22:33:44:66',
+  })
   const settled = await office.as(reader, 'POST', `${PATH}/conflict-check`, { ip_addresses })
   t.strictSame(settled.json.conflicts, [], 'confirming the MAC resolves the conflict')
 })
@@ -386,7 +388,7 @@ t.test('invalid parameters are refused and named, in the language asked for', as
     const answer = await office.as(reader, 'GET', path, undefined, { 'accept-language': 'zh' })
     t.equal(statusAndCode(answer), code, path)
     t.equal(answer.json.error.message, message, path)
-    t.equal(statusAndCode(await office.h.call('GET', path)), '401 UNAUTHORIZED', path)
+    t.equal(statusAndCode(await office.harness.call('GET', path)), '401 UNAUTHORIZED', path)
   }
 })
 
@@ -402,7 +404,7 @@ t.test('addresses are sorted by each of their fields', async t => {
     const fields = Object.fromEntries(texts.map(field => [field, text]))
     const mac_address = `00:11:22:33:44:0${n}`
     await office.as(token, 'POST', `${PATH}/allocate`, { subnet_id: n + 1, mac_address, ...fields })
-    office.h.gateway.timeMs += 1000
+    office.harness.gateway.timeMs += 1000
   }
   // Sort by status last: it needs a reservation, which lacks most of the other fields.
   for (const field of [...addressOrders.filter(name => name !== 'status'), 'status']) {

@@ -8,13 +8,13 @@ type Answer = { readonly status: number; readonly text: string }
 
 /** Uses node:http, because fetch does not let the caller set the Host header. */
 function getWithHost(
-  h: Harness,
+  harness: Harness,
   host: string,
   path = '/api/v1/networks',
   headers = {},
 ): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const sent = request({ port: h.port, path, headers: { host, ...headers } }, answer => {
+    const sent = request({ port: harness.port, path, headers: { host, ...headers } }, answer => {
       let text = ''
       answer.on('data', piece => {
         text += piece
@@ -31,28 +31,32 @@ t.test('an open server answers to its own names only', async t => {
     hosts: ['ipam.internal.example.com'],
     publicUrl: 'https://tools.example.com/ipam',
   })
-  const { h } = office
+  const { harness } = office
   for (const host of [
     ...['127.0.0.1:8080', '[::1]:8080', '192.0.2.7', 'localhost:8080', 'ipam', 'a.localhost'],
     ...['IPAM.internal.example.com:80', 'ipam.internal.example.com.', 'tools.example.com'],
   ])
-    t.equal((await getWithHost(h, host)).status, 200, host)
+    t.equal((await getWithHost(harness, host)).status, 200, host)
   for (const host of ['evil.example.net:8080', 'example.com', '127.0.0.1.example.net']) {
-    const { status, text } = await getWithHost(h, host)
+    const { status, text } = await getWithHost(harness, host)
     t.equal(status, 403, host)
     t.match(JSON.parse(text), { reason: 'unknown-host', error: /add it to http\.hosts/ })
   }
   const foreign = 'ipam.other.example.com'
-  t.equal((await getWithHost(h, foreign, '/readyz')).status, 200, 'probes may use any host name')
+  t.equal(
+    (await getWithHost(harness, foreign, '/readyz')).status,
+    200,
+    'probes may use any host name',
+  )
   const authorization = `Bearer ${await office.token('reader')}`
   t.equal(
-    (await getWithHost(h, foreign, undefined, { authorization })).status,
+    (await getWithHost(harness, foreign, undefined, { authorization })).status,
     200,
     'so may requests with a token',
   )
 })
 
 t.test('where a token is required, the host name is not checked', async t => {
-  const { h } = await startOffice(t, { auth: 'required' })
-  t.equal((await getWithHost(h, 'evil.example.net')).status, 401)
+  const { harness } = await startOffice(t, { auth: 'required' })
+  t.equal((await getWithHost(harness, 'evil.example.net')).status, 401)
 })

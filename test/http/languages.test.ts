@@ -32,7 +32,7 @@ t.test('errors are translated, and Content-Language names the language', async t
   for (const [answer, message, details] of [
     [await office.login('x', 'y', zh), '用户名或密码错误', {}],
     [
-      await office.h.call('GET', '/api/users', undefined, zh),
+      await office.harness.call('GET', '/api/users', undefined, zh),
       '需要身份认证',
       { permission: 'admin' },
     ],
@@ -41,7 +41,7 @@ t.test('errors are translated, and Content-Language names the language', async t
       '权限不足',
       { permission: 'admin' },
     ],
-    [await office.h.call('GET', '/api/nothing', undefined, zh), '资源不存在', {}],
+    [await office.harness.call('GET', '/api/nothing', undefined, zh), '资源不存在', {}],
     [
       await office.as(token, 'PUT', '/api/auth/profile', { theme: 'blue' }, zh),
       '请求参数无效',
@@ -71,7 +71,7 @@ t.test('errors are translated, and Content-Language names the language', async t
 t.test('without Accept-Language the locale of the server is used', async t => {
   const office = await startOffice(t, { locale: 'zh' })
   t.equal((await office.login('x', 'y')).json.error.message, '用户名或密码错误')
-  const core = await office.h.call('GET', '/api/v1/networks/net-9')
+  const core = await office.harness.call('GET', '/api/v1/networks/net-9')
   t.match(core.json.error, /^Network net-9 not found/, '/api/v1 stays in English')
   t.equal(core.headers.get('content-language'), null)
 })
@@ -85,10 +85,14 @@ t.test('unknown paths and methods under /api get the /api error format', async t
     ['GET', '/api/users/%zz', '400 INVALID_REQUEST'],
     ['POST', '/api/auth/login', '422 INVALID_REQUEST'],
   ] as const)
-    t.equal(statusAndCode(await office.h.call(method, path)), expected, path)
+    t.equal(statusAndCode(await office.harness.call(method, path)), expected, path)
   t.equal(
-    statusAndCode(await office.h.call('POST', '/api/auth/login', '{"a"')),
+    statusAndCode(await office.harness.call('POST', '/api/auth/login', '{"a"')),
     '400 INVALID_REQUEST',
   )
-  t.equal((await office.h.call('GET', '/api/v1/nothing')).json.code, 404, 'but not under /api/v1')
+  t.equal(
+    (await office.harness.call('GET', '/api/v1/nothing')).json.code,
+    404,
+    'but not under /api/v1',
+  )
 })

@@ -9,7 +9,7 @@ import { harnessStarter } from './harness.js'
 const start = harnessStarter('10.0.0.0/24')
 
 t.test('malformed JSON is 400 and names the position', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   for (const [text, position] of [
     ['{"a":x}', 5],
     ['{a:1}', 1],
@@ -27,10 +27,10 @@ t.test('malformed JSON is 400 and names the position', async t => {
     ['[1}', 2],
     ['"abc', 4],
   ] as const) {
-    const answer = await h.call('POST', '/api/v1/networks', text)
+    const answer = await harness.call('POST', '/api/v1/networks', text)
     t.match(answer, { status: 400, json: { reason: 'malformed-json', position } }, text)
   }
-  const latin1 = await fetch(`${h.url}/api/v1/networks`, {
+  const latin1 = await fetch(`${harness.url}/api/v1/networks`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: Buffer.from('{"description":"\xe9"}', 'latin1'),
@@ -77,10 +77,10 @@ t.test('the position of an error is where the text stops being a prefix of JSON'
 })
 
 t.test('only uncompressed JSON in UTF-8 is accepted', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const body = JSON.stringify({ cidr: '10.7.0.0/24' })
   const send = (headers: Record<string, string>) =>
-    h.call('POST', '/api/v1/networks', body, headers)
+    harness.call('POST', '/api/v1/networks', body, headers)
   for (const type of [
     'text/plain',
     'application/x-www-form-urlencoded',
@@ -89,28 +89,34 @@ t.test('only uncompressed JSON in UTF-8 is accepted', async t => {
     t.match(await send({ 'content-type': type }), { status: 415, json: { code: 415 } }, type)
   t.equal((await send({ 'content-encoding': 'gzip' })).status, 415)
   t.equal((await send({ 'content-type': 'Application/JSON; charset="UTF-8"' })).status, 201)
-  const none = await fetch(`${h.url}/api/v1/networks`, { method: 'POST', body: new Blob([body]) })
+  const none = await fetch(`${harness.url}/api/v1/networks`, {
+    method: 'POST',
+    body: new Blob([body]),
+  })
   t.equal(none.status, 415)
-  t.match(await h.call('POST', '/api/v1/networks'), {
+  t.match(await harness.call('POST', '/api/v1/networks'), {
     status: 400,
     json: { reason: 'body-missing' },
   })
 })
 
 t.test('a byte order mark and the merge-patch content type are accepted', async t => {
-  const h = await start(t)
-  const created = await h.call('POST', '/api/v1/networks', '\uFEFF{"cidr":"10.1.0.0/24"}')
+  const harness = await start(t)
+  const created = await harness.call('POST', '/api/v1/networks', '\uFEFF{"cidr":"10.1.0.0/24"}')
   t.equal(created.status, 201)
   const type = { 'content-type': 'application/merge-patch+json' }
-  const changed = await h.call('PATCH', '/api/v1/networks/net-2', { description: 'x' }, type)
+  const changed = await harness.call('PATCH', '/api/v1/networks/net-2', { description: 'x' }, type)
   t.match(changed, { status: 200, json: { description: 'x' } })
 })
 
 t.test('a body that is too large is 413, and later requests still work', async t => {
-  const h = await start(t, { bodyBytesMax: 1000 })
+  const harness = await start(t, { bodyBytesMax: 1000 })
   const large = JSON.stringify({ cidr: '10.0.0.0/8', description: 'x'.repeat(1000) })
-  t.match(await h.call('POST', '/api/v1/networks', large), { status: 413, json: { code: 413 } })
-  const chunked = await fetch(`${h.url}/api/v1/networks`, {
+  t.match(await harness.call('POST', '/api/v1/networks', large), {
+    status: 413,
+    json: { code: 413 },
+  })
+  const chunked = await fetch(`${harness.url}/api/v1/networks`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: new Blob([large]).stream(),
@@ -119,36 +125,42 @@ t.test('a body that is too large is 413, and later requests still work', async t
   t.equal(chunked.status, 413)
   const endless = JSON.stringify({ description: 'x'.repeat(100_000) })
   const answer = await raw(
-    h.port,
+    harness.port,
     `POST /api/v1/networks HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 10000000\r\n\r\n${endless}`,
   )
   t.match(answer, /^HTTP\/1\.1 413 /)
   t.match(answer, /Connection: close/i)
   const atLimit = JSON.stringify({ cidr: '10.8.0.0/24', description: '' })
   const padded = atLimit.padEnd(1000, ' ')
-  t.equal((await h.call('POST', '/api/v1/networks', padded)).status, 201)
+  t.equal((await harness.call('POST', '/api/v1/networks', padded)).status, 201)
 })
 
 t.test('invalid HTTP gets a JSON error; absolute and asterisk request targets work', async t => {
-  const h = await start(t, { headerBytesMax: 2048 })
-  const nonsense = await raw(h.port, 'BLAH\r\n\r\n')
+  const harness = await start(t, { headerBytesMax: 2048 })
+  const nonsense = await raw(harness.port, 'BLAH\r\n\r\n')
   t.match(nonsense, /^HTTP\/1\.1 400 Bad Request\r\n/)
   t.match(nonsense, /"code":400/)
-  const headers = await raw(h.port, `GET / HTTP/1.1\r\nHost: x\r\nA: ${'x'.repeat(5000)}\r\n\r\n`)
+  const headers = await raw(
+    harness.port,
+    `GET / HTTP/1.1\r\nHost: x\r\nA: ${'x'.repeat(5000)}\r\n\r\n`,
+  )
   t.match(headers, /^HTTP\/1\.1 431 /)
   t.match(headers, /"code":431/)
   const absolute = await raw(
-    h.port,
+    harness.port,
     'GET http://other/api/v1/networks/net-1 HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n',
   )
   t.match(absolute, /^HTTP\/1\.1 200 /)
-  const asterisk = await raw(h.port, 'OPTIONS * HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n')
+  const asterisk = await raw(
+    harness.port,
+    'OPTIONS * HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n',
+  )
   t.match(asterisk, /^HTTP\/1\.1 204 /)
 })
 
 t.test('no body, path or query makes a 500', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
   const value = fc.oneof(
     fc.jsonValue({ maxDepth: 2 }),
     fc.constantFrom('net-1', 'alloc-1', '10.0.0.0/24', '10.0.0.7', '::/0', 1, 33, 1e308, -0, ''),
@@ -193,7 +205,7 @@ t.test('no body, path or query makes a 500', async t => {
   await fc.assert(
     fc.asyncProperty(targets, body, async (target, sent) => {
       const [method = '', path = ''] = target.split(' ')
-      const answer = await h.call(method, path, JSON.stringify(sent))
+      const answer = await harness.call(method, path, JSON.stringify(sent))
       return answer.status < 500 || answer.status === 501
     }),
     { numRuns: 250 },
@@ -222,7 +234,7 @@ t.test('no body, path or query makes a 500', async t => {
     fc.asyncProperty(paths, fc.string({ maxLength: 12 }), query, async (path, tail, pairs) => {
       const search = new URLSearchParams(pairs)
       const suffix = tail === '' ? '' : `/${encodeURIComponent(tail)}`
-      const answer = await h.call('GET', `/api/v1/${path}${suffix}?${search}`)
+      const answer = await harness.call('GET', `/api/v1/${path}${suffix}?${search}`)
       return answer.status < 500
     }),
     { numRuns: 250 },

@@ -7,11 +7,11 @@ import { startHarness } from './harness.js'
 type HeaderList = readonly (readonly [name: string, value: string])[]
 
 async function start(t: Test, options: Partial<HttpOptions> = {}) {
-  const h = await startHarness(t, options, '10.0.0.0/24')
+  const harness = await startHarness(t, options, '10.0.0.0/24')
   const send = (method: string, path: string, headers: HeaderList) =>
     new Promise<{ status: number; text: string }>((resolve, reject) => {
       // node:http rather than fetch, so that duplicate headers are sent separately and in order.
-      const sent = request(`${h.url}${path}`, { method, agent: false }, response => {
+      const sent = request(`${harness.url}${path}`, { method, agent: false }, response => {
         let text = ''
         response.on('data', piece => {
           text += piece
@@ -26,7 +26,7 @@ async function start(t: Test, options: Partial<HttpOptions> = {}) {
       sent.on('error', reject)
       sent.end()
     })
-  return { h, send }
+  return { harness, send }
 }
 
 /** Filler headers followed by `last`, making `count` in total with the client's own Host and Connection. */
@@ -44,7 +44,7 @@ t.test('a hundred headers are read to the last one', async t => {
 t.test(
   'a request with more than a hundred is refused on every path, and has no effect',
   async t => {
-    const { h, send } = await start(t, { trustedProxies: ['127.0.0.1'] })
+    const { harness, send } = await start(t, { trustedProxies: ['127.0.0.1'] })
     for (const count of [101, 128, 129, 500])
       for (const [method, path] of [
         ['DELETE', '/api/v1/networks/net-1'],
@@ -59,7 +59,7 @@ t.test(
         t.equal(status, 431, `${count} headers: ${method} ${path}`)
         t.match(text, 'more than 100 headers')
       }
-    t.equal((await h.call('GET', '/api/v1/networks/net-1')).status, 200)
+    t.equal((await harness.call('GET', '/api/v1/networks/net-1')).status, 200)
   },
 )
 

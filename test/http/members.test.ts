@@ -8,20 +8,24 @@ import { type Harness, leaderlessFollower, startHarness } from './harness.js'
 const NODES = '/api/v1/cluster/nodes'
 
 async function start(t: Test): Promise<Harness> {
-  const h = await startHarness(t)
+  const harness = await startHarness(t)
   for (const nodeId of [2, 3])
-    await h.call('POST', NODES, { node_id: nodeId, addr: `n${nodeId}:500${nodeId}` })
-  return h
+    await harness.call('POST', NODES, { node_id: nodeId, addr: `n${nodeId}:500${nodeId}` })
+  return harness
 }
 
-const lastCommand = (h: Harness): Command | undefined => h.gateway.submitsAsked.at(-1)?.command
+const lastCommand = (harness: Harness): Command | undefined =>
+  harness.gateway.submitsAsked.at(-1)?.command
 
 t.test('a node is added through either path, and an invalid body is refused', async t => {
-  const h = await start(t)
-  const added = await h.call('POST', '/cluster/nodes', { node_id: 4, addr: '[2001:db8::4]:5004' })
+  const harness = await start(t)
+  const added = await harness.call('POST', '/cluster/nodes', {
+    node_id: 4,
+    addr: '[2001:db8::4]:5004',
+  })
   t.match(added, { status: 204, text: '' })
-  t.match(lastCommand(h), { type: 'member.add', nodeId: 4, apiAddress: '', replaces: null })
-  t.match(await h.call('POST', NODES, { node_id: 4, addr: 'n4:5004' }), {
+  t.match(lastCommand(harness), { type: 'member.add', nodeId: 4, apiAddress: '', replaces: null })
+  t.match(await harness.call('POST', NODES, { node_id: 4, addr: 'n4:5004' }), {
     status: 409,
     json: { code: 409, reason: 'member-exists', error: /Node 4 .*2001:db8::4/ },
   })
@@ -36,107 +40,110 @@ t.test('a node is added through either path, and an invalid body is refused', as
     { node_id: 4, addr: 'n4:5004', api_addr: 'x' },
     { addr: 'n4:5004' },
   ])
-    t.equal((await h.call('POST', NODES, body)).status, 400, JSON.stringify(body))
+    t.equal((await harness.call('POST', NODES, body)).status, 400, JSON.stringify(body))
 })
 
 t.test('a removal is answered when the leader has carried it out', async t => {
-  const h = await start(t)
-  const removal = h.call('DELETE', `${NODES}/3`)
-  while (lastCommand(h)?.type !== 'member.remove')
+  const harness = await start(t)
+  const removal = harness.call('DELETE', `${NODES}/3`)
+  while (lastCommand(harness)?.type !== 'member.remove')
     await new Promise(resolve => setTimeout(resolve, 5))
-  const status = await h.call('GET', '/cluster/status')
+  const status = await harness.call('GET', '/cluster/status')
   t.match(status.json.members, [{ node_id: 1 }, { node_id: 2 }, { node_id: 3, leaving: true }])
-  const other = await h.call('DELETE', `${NODES}/2`)
+  const other = await harness.call('DELETE', `${NODES}/2`)
   t.match(other, { status: 409, json: { reason: 'member-change-under-way' } })
-  h.gateway.apply({ type: 'member.forget', nodeId: 3 })
+  harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
   t.equal((await removal).status, 204)
-  t.match(await h.call('DELETE', `${NODES}/3`), { status: 404, json: { code: 404 } })
-  t.equal((await h.call('DELETE', `${NODES}/x`)).status, 400)
-  t.match(await h.call('POST', NODES, { node_id: 3, addr: 'n3:5003' }), {
+  t.match(await harness.call('DELETE', `${NODES}/3`), { status: 404, json: { code: 404 } })
+  t.equal((await harness.call('DELETE', `${NODES}/x`)).status, 400)
+  t.match(await harness.call('POST', NODES, { node_id: 3, addr: 'n3:5003' }), {
     status: 409,
     json: { reason: 'member-id-used' },
   })
 })
 
 t.test('a removal that times out is a 503 with unknown outcome, and continues', async t => {
-  const h = await start(t)
-  const slow = await h.call('DELETE', `${NODES}/3`, undefined, { 'request-timeout': '0.1' })
+  const harness = await start(t)
+  const slow = await harness.call('DELETE', `${NODES}/3`, undefined, { 'request-timeout': '0.1' })
   t.match(slow, { status: 503, json: { reason: 'timeout', outcome: 'unknown' } })
-  t.equal(h.gateway.ledger.cluster()?.members[2]?.leaving, true)
+  t.equal(harness.gateway.ledger.cluster()?.members[2]?.leaving, true)
 })
 
 t.test('a removal that would leave no live majority is refused, unless forced', async t => {
-  const h = await start(t)
-  const { progress } = h.gateway.view
+  const harness = await start(t)
+  const { progress } = harness.gateway.view
   const dead = (nodeId: number) =>
     progress.map(peer => (peer.nodeId === nodeId ? { ...peer, active: false } : peer))
-  h.gateway.view = { ...h.gateway.view, progress: dead(2) }
-  t.match(await h.call('DELETE', `${NODES}/3`), {
+  harness.gateway.view = { ...harness.gateway.view, progress: dead(2) }
+  t.match(await harness.call('DELETE', `${NODES}/3`), {
     status: 409,
     json: { reason: 'quorum-at-risk', voters: [1, 2], live: [1], error: /only 1/ },
   })
-  t.not(lastCommand(h)?.type, 'member.remove')
-  const forced = h.call('DELETE', `${NODES}/3?force=true`)
-  while (lastCommand(h)?.type !== 'member.remove')
+  t.not(lastCommand(harness)?.type, 'member.remove')
+  const forced = harness.call('DELETE', `${NODES}/3?force=true`)
+  while (lastCommand(harness)?.type !== 'member.remove')
     await new Promise(resolve => setTimeout(resolve, 5))
-  t.match(lastCommand(h), { nodeId: 3, forced: true })
-  h.gateway.apply({ type: 'member.forget', nodeId: 3 })
+  t.match(lastCommand(harness), { nodeId: 3, forced: true })
+  harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
   t.equal((await forced).status, 204)
-  h.gateway.view = { ...h.gateway.view, voters: [1], progress: dead(2) }
-  t.match(await h.call('DELETE', `${NODES}/1`), { status: 409, json: { reason: 'quorum-at-risk' } })
-  const removal = h.call('DELETE', `${NODES}/2`)
-  while (h.gateway.ledger.cluster()?.members[1]?.leaving !== true)
+  harness.gateway.view = { ...harness.gateway.view, voters: [1], progress: dead(2) }
+  t.match(await harness.call('DELETE', `${NODES}/1`), {
+    status: 409,
+    json: { reason: 'quorum-at-risk' },
+  })
+  const removal = harness.call('DELETE', `${NODES}/2`)
+  while (harness.gateway.ledger.cluster()?.members[1]?.leaving !== true)
     await new Promise(resolve => setTimeout(resolve, 5))
-  h.gateway.apply({ type: 'member.forget', nodeId: 2 })
+  harness.gateway.apply({ type: 'member.forget', nodeId: 2 })
   t.equal((await removal).status, 204, 'a dead learner may go')
 })
 
 t.test('a removal that is on hold shows the reason, and can be cancelled', async t => {
-  const h = await start(t)
-  h.raftStatus = { ...leaderlessFollower, leaderId: 1 }
+  const harness = await start(t)
+  harness.raftStatus = { ...leaderlessFollower, leaderId: 1 }
   const holdReason = async (nodeId: number): Promise<string | null> => {
-    const { members } = (await h.call('GET', '/cluster/status')).json
+    const { members } = (await harness.call('GET', '/cluster/status')).json
     return members.find((member: { node_id: number }) => member.node_id === nodeId).held
   }
-  h.gateway.apply({ type: 'member.remove', nodeId: 3 })
+  harness.gateway.apply({ type: 'member.remove', nodeId: 3 })
   t.equal(await holdReason(3), null)
-  const { progress } = h.gateway.view
+  const { progress } = harness.gateway.view
   const silent = progress.map(peer => (peer.nodeId === 2 ? { ...peer, active: false } : peer))
-  h.gateway.view = { ...h.gateway.view, progress: silent }
+  harness.gateway.view = { ...harness.gateway.view, progress: silent }
   t.equal(
     await holdReason(3),
     'without it the voters would be 1, 2, and the leader can reach only 1 of them: no majority',
   )
   t.equal(await holdReason(2), null)
   const keep = '/api/v1/cluster/keep'
-  t.equal((await h.call('POST', keep, { node_id: 3 })).status, 204)
+  t.equal((await harness.call('POST', keep, { node_id: 3 })).status, 204)
   t.equal(await holdReason(3), null)
-  t.match(await h.call('POST', '/cluster/keep', { node_id: 3 }), {
+  t.match(await harness.call('POST', '/cluster/keep', { node_id: 3 }), {
     status: 409,
     json: { reason: 'member-not-leaving' },
   })
-  t.equal((await h.call('POST', keep, { node_id: 9 })).status, 404)
-  t.equal((await h.call('POST', keep, {})).status, 400)
-  h.gateway.apply({ type: 'member.remove', nodeId: 3, forced: true })
+  t.equal((await harness.call('POST', keep, { node_id: 9 })).status, 404)
+  t.equal((await harness.call('POST', keep, {})).status, 400)
+  harness.gateway.apply({ type: 'member.remove', nodeId: 3, forced: true })
   t.equal(await holdReason(3), null, 'a forced removal is never on hold')
 
-  h.gateway.apply({ type: 'member.forget', nodeId: 3 })
+  harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
   const body = { old_node_id: 2, node_id: 4, addr: 'n4:5004' }
-  t.equal((await h.call('POST', '/cluster/replace', body)).status, 204)
-  h.gateway.view = { ...h.gateway.view, voters: [1, 2], learners: [4], progress }
+  t.equal((await harness.call('POST', '/cluster/replace', body)).status, 204)
+  harness.gateway.view = { ...harness.gateway.view, voters: [1, 2], learners: [4], progress }
   t.equal(await holdReason(2), 'node 4 has to catch up first')
   t.match(await holdReason(4), /does not answer the leader/)
   const alone = { nodeId: 4, state: 'replicate', match: 1, active: true } as const
-  h.gateway.view = { ...h.gateway.view, voters: [1, 2, 5], progress: [alone] }
+  harness.gateway.view = { ...harness.gateway.view, voters: [1, 2, 5], progress: [alone] }
   t.match(await holdReason(4), /with it the voters would be 1, 5, 4, .* only 4 of them/)
 })
 
 t.test(
   'the status shows the software and command version of each member and of the cluster',
   async t => {
-    const h = await start(t)
-    h.programs.set(2, { program: '0.9.0', commandVersion: 1 })
-    t.match((await h.call('GET', '/cluster/status')).json, {
+    const harness = await start(t)
+    harness.programs.set(2, { program: '0.9.0', commandVersion: 1 })
+    t.match((await harness.call('GET', '/cluster/status')).json, {
       // A new cluster starts at the newest command version.
       command_version: COMMAND_VERSION,
       members: [
@@ -149,13 +156,13 @@ t.test(
 )
 
 t.test('a node is replaced by one request', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const replace = '/api/v1/cluster/replace'
   const body = { old_node_id: 2, node_id: 4, addr: 'n4:5004' }
-  t.equal((await h.call('POST', replace, { ...body, old_node_id: 9 })).status, 404)
-  t.equal((await h.call('POST', replace, { ...body, addr: 'n4' })).status, 400)
-  t.equal((await h.call('POST', replace, body)).status, 204)
-  t.match((await h.call('GET', '/cluster/status')).json.members, [
+  t.equal((await harness.call('POST', replace, { ...body, old_node_id: 9 })).status, 404)
+  t.equal((await harness.call('POST', replace, { ...body, addr: 'n4' })).status, 400)
+  t.equal((await harness.call('POST', replace, body)).status, 204)
+  t.match((await harness.call('GET', '/cluster/status')).json.members, [
     {},
     { node_id: 2, leaving: true },
     {},
@@ -164,23 +171,23 @@ t.test('a node is replaced by one request', async t => {
 })
 
 t.test('a node that lost its disk is replaced at its own address', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const replace = '/api/v1/cluster/replace'
   const body = { old_node_id: 2, node_id: 4, addr: 'n3:5003' }
-  t.match(await h.call('POST', replace, body), {
+  t.match(await harness.call('POST', replace, body), {
     status: 409,
     json: { reason: 'member-address-taken' },
   })
-  h.gateway.failure = new GatewayError('version-gate', 'known', 'older programs')
-  t.match(await h.call('POST', replace, { ...body, addr: 'n2:5002' }), {
+  harness.gateway.failure = new GatewayError('version-gate', 'known', 'older programs')
+  t.match(await harness.call('POST', replace, { ...body, addr: 'n2:5002' }), {
     status: 409,
     json: { error: /another port, or upgrade/ },
   })
-  t.equal((await h.call('POST', replace, { ...body, addr: 'n4:5004' })).status, 503)
-  h.gateway.failure = null
-  t.equal((await h.call('POST', replace, { ...body, addr: 'n2:5002' })).status, 204)
-  t.match(lastCommand(h), { raftAddress: 'n2:5002', replaces: 2, inPlace: true })
-  t.match((await h.call('GET', '/cluster/status')).json.members, [
+  t.equal((await harness.call('POST', replace, { ...body, addr: 'n4:5004' })).status, 503)
+  harness.gateway.failure = null
+  t.equal((await harness.call('POST', replace, { ...body, addr: 'n2:5002' })).status, 204)
+  t.match(lastCommand(harness), { raftAddress: 'n2:5002', replaces: 2, inPlace: true })
+  t.match((await harness.call('GET', '/cluster/status')).json.members, [
     {},
     { node_id: 2, leaving: true },
     {},
@@ -189,44 +196,44 @@ t.test('a node that lost its disk is replaced at its own address', async t => {
 })
 
 t.test('leadership goes to the requested node, or else to the most up-to-date voter', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const transfer = '/api/v1/cluster/transfer'
-  const answer = h.call('POST', transfer, { node_id: 3 })
-  while (h.transfers.length === 0) await new Promise(resolve => setTimeout(resolve, 5))
-  h.raftStatus = { ...leaderlessFollower, leaderId: 3 }
+  const answer = harness.call('POST', transfer, { node_id: 3 })
+  while (harness.transfers.length === 0) await new Promise(resolve => setTimeout(resolve, 5))
+  harness.raftStatus = { ...leaderlessFollower, leaderId: 3 }
   t.equal((await answer).status, 204)
-  const view = h.gateway.view
-  h.gateway.view = {
+  const view = harness.gateway.view
+  harness.gateway.view = {
     ...view,
     leaderId: 3,
     voters: [1, 3],
     progress: view.progress.map(peer => ({ ...peer, match: peer.nodeId })),
   }
-  t.equal((await h.call('POST', transfer, { node_id: 3 })).status, 204, 'it leads already')
-  h.raftStatus = { ...leaderlessFollower, leaderId: 1 }
-  t.equal((await h.call('POST', transfer)).status, 204)
-  t.same(h.transfers, [3, 1], 'node 2 is no voter')
+  t.equal((await harness.call('POST', transfer, { node_id: 3 })).status, 204, 'it leads already')
+  harness.raftStatus = { ...leaderlessFollower, leaderId: 1 }
+  t.equal((await harness.call('POST', transfer)).status, 204)
+  t.same(harness.transfers, [3, 1], 'node 2 is no voter')
   for (const [body, status] of [
     [{ node_id: 9 }, 404],
     [{ node_id: 2 }, 409],
     [{ node_id: 'x' }, 400],
   ] as const)
-    t.equal((await h.call('POST', transfer, body)).status, status)
-  h.gateway.view = { ...h.gateway.view, progress: [] }
-  t.match(await h.call('POST', transfer), { status: 409, json: { reason: 'not-electable' } })
+    t.equal((await harness.call('POST', transfer, body)).status, status)
+  harness.gateway.view = { ...harness.gateway.view, progress: [] }
+  t.match(await harness.call('POST', transfer), { status: 409, json: { reason: 'not-electable' } })
 })
 
 t.test('a transfer request is repeated to a leader elected in the meantime', async t => {
-  const h = await start(t)
-  h.raftStatus = { ...h.raftStatus, term: 4, leaderId: 1 }
-  const answer = h.call('POST', '/api/v1/cluster/transfer', { node_id: 3 })
+  const harness = await start(t)
+  harness.raftStatus = { ...harness.raftStatus, term: 4, leaderId: 1 }
+  const answer = harness.call('POST', '/api/v1/cluster/transfer', { node_id: 3 })
   const untilTransfers = async (times: number) => {
-    while (h.transfers.length < times) await new Promise(resolve => setTimeout(resolve, 5))
+    while (harness.transfers.length < times) await new Promise(resolve => setTimeout(resolve, 5))
   }
   await untilTransfers(1)
-  h.raftStatus = { ...h.raftStatus, term: 5, leaderId: 2 }
+  harness.raftStatus = { ...harness.raftStatus, term: 5, leaderId: 2 }
   await untilTransfers(2)
-  h.raftStatus = { ...h.raftStatus, term: 6, leaderId: 3 }
+  harness.raftStatus = { ...harness.raftStatus, term: 6, leaderId: 3 }
   t.equal((await answer).status, 204)
-  t.same(h.transfers, [3, 3])
+  t.same(harness.transfers, [3, 3])
 })

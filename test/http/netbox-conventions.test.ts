@@ -5,12 +5,12 @@ import { startNetBox } from './netbox.js'
 t.test('the API version can be read with or without a token', async t => {
   const { office, url, ask } = bound(await startNetBox(t))
   for (const path of ['/api/', '/api/status/', '/api/status']) {
-    const { status, headers } = await office.h.call('GET', path)
+    const { status, headers } = await office.harness.call('GET', path)
     t.match({ status, version: headers.get('api-version') }, { status: 200, version: '4.6' }, path)
   }
   t.equal((await ask('GET', '')).json.ipam, `${url}/api/ipam/`)
   t.match((await ask('GET', 'status/')).json['netbox-version'], /^4\.6\.5-ipam-1\.0\.0$/)
-  const refused = await office.h.call('GET', '/api/ipam/vrfs/')
+  const refused = await office.harness.call('GET', '/api/ipam/vrfs/')
   t.match(refused, { status: 403, json: { detail: /^Authentication required/ } })
   t.equal(refused.headers.get('api-version'), '4.6')
   t.equal(refused.headers.get('www-authenticate'), null)
@@ -140,7 +140,10 @@ t.test('OPTIONS describes the fields, and a CORS preflight still works', async t
   )
   t.match(await ask('OPTIONS', 'ipam/vrfs/'), { status: 200, json: { actions: { POST: {} } } })
   const headers = { origin: 'https://tools.example.com', 'access-control-request-method': 'POST' }
-  const preflight = await fetch(`${office.h.url}/api/ipam/vrfs/`, { method: 'OPTIONS', headers })
+  const preflight = await fetch(`${office.harness.url}/api/ipam/vrfs/`, {
+    method: 'OPTIONS',
+    headers,
+  })
   t.equal(preflight.status, 204)
   t.match(preflight.headers.get('access-control-allow-methods'), /POST/)
 })

@@ -5,7 +5,7 @@ import { startNetBox } from './netbox.js'
 
 t.test('filters compare normalized values', async t => {
   const netbox = await startNetBox(t)
-  netbox.office.h.gateway.timeMs = Date.parse('2030-01-15T10:30:00.250Z')
+  netbox.office.harness.gateway.timeMs = Date.parse('2030-01-15T10:30:00.250Z')
   const { id: vlan } = await netbox.create('ipam/vlans/', { vid: 3, name: 'web' })
   const cidrs = ['9.0.0.0/24', '10.0.0.0/24', '2001:db8::/32']
   await netbox.create(

@@ -55,13 +55,13 @@ t.test('one custom field can apply to both addresses and prefixes', async t => {
 t.test('a name and a password get a token that works', async t => {
   const { office, url } = await startNetBox(t)
   const provision = (password: string) =>
-    office.h.call('POST', '/api/users/tokens/provision/', { username: 'manager', password })
+    office.harness.call('POST', '/api/users/tokens/provision/', { username: 'manager', password })
   t.match(await provision('wrong'), { status: 403, json: { detail: String } })
   const { status, json } = await provision(PASSWORD)
   t.match({ status, json }, { status: 201, json: { version: 1, key: /^ipam_/ } })
   t.ok(json.url.startsWith(`${url}/api/users/tokens/`))
   const headers = { authorization: `Token ${json.key}` }
-  const fetched = await office.h.call('GET', new URL(json.url).pathname, undefined, headers)
+  const fetched = await office.harness.call('GET', new URL(json.url).pathname, undefined, headers)
   t.match(fetched, { status: 200, json: { id: json.id, user: { username: 'manager' } } })
   t.notMatch(fetched.text, json.key)
 })
@@ -111,12 +111,13 @@ t.test('device lists are empty, and Prometheus discovery lists active host names
 })
 
 t.test('a token gets the requested restrictions, or is refused', async t => {
-  const { h } = (await startNetBox(t)).office
+  const { harness } = (await startNetBox(t)).office
   const user = { username: 'manager', password: PASSWORD }
   const provision = (limits: object) =>
-    h.call('POST', '/api/users/tokens/provision/', { ...user, ...limits })
+    harness.call('POST', '/api/users/tokens/provision/', { ...user, ...limits })
   const statusWith = async ({ key }: { key: string }) =>
-    (await h.call('GET', '/api/ipam/vrfs/', undefined, { authorization: `Token ${key}` })).status
+    (await harness.call('GET', '/api/ipam/vrfs/', undefined, { authorization: `Token ${key}` }))
+      .status
   const { json: localToken } = await provision({
     expires: '2030-01-15T12:00:00+01:00',
     allowed_ips: ['127.0.0.1'],
@@ -126,7 +127,7 @@ t.test('a token gets the requested restrictions, or is refused', async t => {
   t.equal(await statusWith((await provision({ allowed_ips: ['192.0.2.0/24'] })).json), 403)
   for (const wrong of [{ write_enabled: false }, { expires: '2020-01-01' }, { allowed_ips: ['x'] }])
     t.same(Object.keys((await provision(wrong)).json), Object.keys(wrong))
-  h.gateway.timeMs = Date.parse(localToken.expires)
+  harness.gateway.timeMs = Date.parse(localToken.expires)
   t.equal(await statusWith(localToken), 403)
 })
 

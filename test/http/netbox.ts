@@ -18,7 +18,7 @@ export class NetBox {
    */
   ask(method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
     const authorization = `Token ${this.token}`
-    return this.office.h.call(method, `/api/${path}`, body, { authorization, ...headers })
+    return this.office.harness.call(method, `/api/${path}`, body, { authorization, ...headers })
   }
 
   /**
@@ -27,7 +27,7 @@ export class NetBox {
    */
   callNativeApi(method: string, path: string, body?: unknown): Promise<Reply> {
     const authorization = `Bearer ${this.token}`
-    return this.office.h.call(method, `/api/v1/${path}`, body, { authorization })
+    return this.office.harness.call(method, `/api/v1/${path}`, body, { authorization })
   }
 
   /**
@@ -41,7 +41,7 @@ export class NetBox {
   }
 
   get url(): string {
-    return this.office.h.url
+    return this.office.harness.url
   }
 }
 
@@ -56,6 +56,8 @@ export async function startNetBox(
   const harness = new Harness(gateway)
   const office = await startOffice(t, { auth: 'required', ...options }, harness)
   const { token } = await office.permanentToken(await office.token(role))
-  office.h.documented = await OpenApiValidator.at(`${office.h.url}/api/schema/?format=json`)
+  office.harness.documented = await OpenApiValidator.at(
+    `${office.harness.url}/api/schema/?format=json`,
+  )
   return new NetBox(office, token)
 }

@@ -6,7 +6,7 @@ import { startIpam } from './ipam.js'
 t.test('every filter of every list may be empty', async t => {
   const ipam = await startIpam(t)
   ipam.hosts(ipam.region(5, 23), 'a')
-  const { document } = ipam.office.h.documented ?? {}
+  const { document } = ipam.office.harness.documented ?? {}
   const lists = Object.entries(document?.paths ?? {}).filter(
     ([path, { get }]) => get !== undefined && !path.includes('{') && !path.endsWith('/watch'),
   )

@@ -8,8 +8,8 @@ const POOLS = '/api/v1/number-pools'
 const vlan = { name: 'office', kind: 'vlan', range_start: 100, range_end: 102 }
 
 t.test('VLAN ids: allocating a specific one or the lowest free one, and releasing', async t => {
-  const h = await start(t)
-  const created = await h.call('POST', POOLS, { ...vlan, admin_value: 'building 7' })
+  const harness = await start(t)
+  const created = await harness.call('POST', POOLS, { ...vlan, admin_value: 'building 7' })
   t.equal(created.status, 201)
   t.same(created.json, {
     id: 'numpool-1',
@@ -29,7 +29,7 @@ t.test('VLAN ids: allocating a specific one or the lowest free one, and releasin
     revision: 2,
   })
   const named = { value: '101', description: 'printers', allocated_to: 'it' }
-  const second = await h.call('POST', `${POOLS}/office/allocate`, named)
+  const second = await harness.call('POST', `${POOLS}/office/allocate`, named)
   t.same(second.json, {
     id: 'num-1',
     value: '101',
@@ -44,40 +44,40 @@ t.test('VLAN ids: allocating a specific one or the lowest free one, and releasin
     revision: 3,
   })
   t.equal(second.status, 201)
-  const next = async () => (await h.call('GET', `${POOLS}/office`)).json.next_free
+  const next = async () => (await harness.call('GET', `${POOLS}/office`)).json.next_free
   t.equal(await next(), '100')
-  t.equal((await h.call('POST', `${POOLS}/office/allocate`)).json.value, '100')
+  t.equal((await harness.call('POST', `${POOLS}/office/allocate`)).json.value, '100')
   t.equal(await next(), '102', 'the explicitly allocated id is skipped')
-  t.equal((await h.call('POST', `${POOLS}/office/allocate`, {})).json.value, '102')
+  t.equal((await harness.call('POST', `${POOLS}/office/allocate`, {})).json.value, '102')
   t.equal(await next(), null)
-  t.match(await h.call('POST', `${POOLS}/office/allocate`), {
+  t.match(await harness.call('POST', `${POOLS}/office/allocate`), {
     status: 409,
     json: { code: 409, reason: 'pool-exhausted', error: /'office'/ },
   })
-  t.match(await h.call('POST', `${POOLS}/office/allocate`, { value: '101' }), {
+  t.match(await harness.call('POST', `${POOLS}/office/allocate`, { value: '101' }), {
     status: 409,
     json: { reason: 'number-taken', holder: /it/ },
   })
-  t.equal((await h.call('GET', `${POOLS}/office/allocations`)).json.length, 3)
-  const page = await h.call('GET', `${POOLS}/office/allocations?limit=2`)
+  t.equal((await harness.call('GET', `${POOLS}/office/allocations`)).json.length, 3)
+  const page = await harness.call('GET', `${POOLS}/office/allocations?limit=2`)
   t.equal(page.json.length, 2)
   t.match(page.headers.get('link'), 'rel="next"')
   const path = `${POOLS}/office/release`
-  t.equal((await h.call('POST', path, { value: '101', revision: 2 })).status, 412)
+  t.equal((await harness.call('POST', path, { value: '101', revision: 2 })).status, 412)
   t.equal(
-    (await h.call('POST', path, { value: '101', revision: 3 }, { 'if-match': '"2"' })).status,
+    (await harness.call('POST', path, { value: '101', revision: 3 }, { 'if-match': '"2"' })).status,
     400,
   )
-  t.equal((await h.call('POST', path, { value: '101', revision: 3 })).status, 204)
-  t.match(await h.call('POST', path, { value: '101' }), {
+  t.equal((await harness.call('POST', path, { value: '101', revision: 3 })).status, 204)
+  t.match(await harness.call('POST', path, { value: '101' }), {
     status: 404,
     json: { reason: 'number-not-found' },
   })
-  t.match((await h.call('GET', `${POOLS}/office`)).json, { allocated_count: 2 })
+  t.match((await harness.call('GET', `${POOLS}/office`)).json, { allocated_count: 2 })
 })
 
 t.test('pools of all kinds are listed, or filtered by kind', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const route = { format_type: 0, admin_value: '65000', range_start: 1, range_end: 9 }
   for (const body of [
     vlan,
@@ -85,24 +85,24 @@ t.test('pools of all kinds are listed, or filtered by kind', async t => {
     { name: 'rt', kind: 'rt', ...route },
     { name: 'rd', kind: 'rd', ...route },
   ])
-    t.equal((await h.call('POST', POOLS, body)).status, 201, body.name)
+    t.equal((await harness.call('POST', POOLS, body)).status, 201, body.name)
   const namesOf = async (path: string) =>
-    (await h.call('GET', path)).json.map(({ name }: { name: string }) => name)
+    (await harness.call('GET', path)).json.map(({ name }: { name: string }) => name)
   t.same(await namesOf(POOLS), ['office', 'as', 'rt', 'rd'])
   t.same(await namesOf(`${POOLS}?kind=asn`), ['as'])
   t.same(await namesOf('/api/v1/rtrd-pools'), ['rt', 'rd'])
-  t.equal((await h.call('POST', `${POOLS}/rt/allocate`)).json.value, '65000:1')
-  t.equal((await h.call('POST', '/api/v1/rtrd-pools/rt/allocate')).json.value, '65000:2')
-  t.equal((await h.call('POST', `${POOLS}/as/allocate`)).json.value, '4200000000')
-  const changed = await h.call('PATCH', `${POOLS}/as`, { description: 'private' })
+  t.equal((await harness.call('POST', `${POOLS}/rt/allocate`)).json.value, '65000:1')
+  t.equal((await harness.call('POST', '/api/v1/rtrd-pools/rt/allocate')).json.value, '65000:2')
+  t.equal((await harness.call('POST', `${POOLS}/as/allocate`)).json.value, '4200000000')
+  const changed = await harness.call('PATCH', `${POOLS}/as`, { description: 'private' })
   t.match(changed, { status: 200, json: { description: 'private' } })
-  t.equal((await h.call('DELETE', `${POOLS}/as`)).status, 204)
-  t.match(await h.call('GET', `${POOLS}/as`), { status: 404, json: { code: 404 } })
+  t.equal((await harness.call('DELETE', `${POOLS}/as`)).status, 204)
+  t.match(await harness.call('GET', `${POOLS}/as`), { status: 404, json: { code: 404 } })
 })
 
 t.test('bad input is 400 and names field and value', async t => {
-  const h = await start(t)
-  await h.call('POST', POOLS, vlan)
+  const harness = await start(t)
+  await harness.call('POST', POOLS, vlan)
   const asn = { name: 'q', kind: 'asn', range_start: 1, range_end: 9 }
   for (const [path, body, field, value] of [
     [POOLS, { ...vlan, name: 'q', kind: 'mac' }, 'kind', 'mac'],
@@ -119,22 +119,22 @@ t.test('bad input is 400 and names field and value', async t => {
     [`${POOLS}/office/allocate`, { value: 100 }, 'value', '100'],
     [`${POOLS}/office/release`, {}, 'value', ''],
   ] as const) {
-    const answer = await h.call('POST', path, body)
+    const answer = await harness.call('POST', path, body)
     const row = `${path} ${JSON.stringify(body)}: ${answer.text}`
     t.match(answer, { status: 400, json: { code: 400, field } }, row)
     t.ok(answer.json.error.includes(value), row)
   }
-  t.equal((await h.call('GET', `${POOLS}?kind=mac`)).status, 400)
+  t.equal((await harness.call('GET', `${POOLS}?kind=mac`)).status, 400)
 })
 
 t.test('the audit log and the watch stream report number changes', async t => {
-  const h = await start(t)
-  await h.call('POST', POOLS, vlan)
-  await h.call('PATCH', `${POOLS}/office`, { description: 'x' })
-  await h.call('POST', `${POOLS}/office/allocate`, { allocated_to: 'it' })
-  await h.call('POST', `${POOLS}/office/release`, { value: '100' })
-  await h.call('DELETE', `${POOLS}/office`)
-  const lines = (await h.call('GET', '/api/v1/audit')).json.map(
+  const harness = await start(t)
+  await harness.call('POST', POOLS, vlan)
+  await harness.call('PATCH', `${POOLS}/office`, { description: 'x' })
+  await harness.call('POST', `${POOLS}/office/allocate`, { allocated_to: 'it' })
+  await harness.call('POST', `${POOLS}/office/release`, { value: '100' })
+  await harness.call('DELETE', `${POOLS}/office`)
+  const lines = (await harness.call('GET', '/api/v1/audit')).json.map(
     (entry: { action: string; resource: string; details: string }) =>
       `${entry.action} ${entry.resource} ${entry.details}`,
   )
@@ -145,7 +145,7 @@ t.test('the audit log and the watch stream report number changes', async t => {
     'number_released num-1 Released 100 of office from it',
     'number_pool_deleted numpool-1 Deleted number pool office',
   ])
-  const changes = h.gateway.store.reads.changesAfter({ revision: 3, n: 0 }, 1)
+  const changes = harness.gateway.store.reads.changesAfter({ revision: 3, n: 0 }, 1)
   t.match(
     changes.map(change => JSON.parse(watchEvent(change)?.json ?? '')),
     [

@@ -87,7 +87,7 @@ t.test('the audit log is paged', async t => {
 
 t.test('only managers and admins read the audit log; wrong filters are refused', async t => {
   const office = await startOffice(t)
-  t.equal(statusAndCode(await office.h.call('GET', LOGS)), '401 UNAUTHORIZED')
+  t.equal(statusAndCode(await office.harness.call('GET', LOGS)), '401 UNAUTHORIZED')
   const reader = await office.token('reader')
   t.equal(statusAndCode(await office.as(reader, 'GET', LOGS)), '403 INSUFFICIENT_PERMISSIONS')
   t.equal((await office.as(await office.token('admin'), 'GET', LOGS)).status, 200)
@@ -103,7 +103,7 @@ t.test('only managers and admins read the audit log; wrong filters are refused',
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', query)
     t.match(answer.json.error.details, { field, reason }, query)
   }
-  office.h.gateway.finder.failure = new FinderBusyError(40)
+  office.harness.gateway.finder.failure = new FinderBusyError(40)
   t.equal((await office.as(manager, 'GET', LOGS)).status, 503)
 })
 
@@ -128,10 +128,13 @@ t.test('nothing that is secret is in the audit log', async t => {
 
 /** Raises two alerts: a full network, and a lease with one day left. */
 async function withAlerts(office: Office): Promise<void> {
-  await office.h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/29' })
-  await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ttl_hours: 24 * 30 })
-  await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 5 })
-  office.h.gateway.timeMs += 29 * DAY_MS
+  await office.harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/29' })
+  await office.harness.call('POST', '/api/v1/allocations', {
+    network_id: 'net-1',
+    ttl_hours: 24 * 30,
+  })
+  await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 5 })
+  office.harness.gateway.timeMs += 29 * DAY_MS
   review(office)
 }
 
@@ -177,7 +180,7 @@ t.test('alerts are filtered by status and severity, and paged', async t => {
   const office = await startOffice(t)
   await withAlerts(office)
   apply(office, { type: 'allocation.release', id: 2, ifRevision: null })
-  office.h.gateway.timeMs += 60_000
+  office.harness.gateway.timeMs += 60_000
   review(office)
   const reader = await office.token('reader')
   const typesOf = async (query: string) => {

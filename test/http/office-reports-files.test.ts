@@ -13,7 +13,7 @@ const zh = { 'accept-language': 'zh-CN' }
 /** Fetches a response as bytes; the harness would decode it as text. */
 async function download(office: Office, token: string, path: string, init: RequestInit = {}) {
   const headers = { authorization: `Bearer ${token}`, ...(init.headers as object) }
-  const response = await fetch(office.h.url + path, { ...init, headers })
+  const response = await fetch(office.harness.url + path, { ...init, headers })
   const bytes = Buffer.from(await response.arrayBuffer())
   return { status: response.status, headers: response.headers, bytes }
 }
@@ -48,15 +48,15 @@ t.test(
   'a CSV begins with a byte order mark when it holds more than ASCII, or is asked for in Chinese',
   async t => {
     const office = await startOffice(t)
-    await office.h.call('POST', '/api/v1/networks', { cidr: '192.168.1.0/24' })
-    await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', hostname: 'a' })
+    await office.harness.call('POST', '/api/v1/networks', { cidr: '192.168.1.0/24' })
+    await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', hostname: 'a' })
     const reader = await office.token('reader')
     const path = `${INVENTORY}?format=csv`
     const english = (await download(office, reader, path)).bytes
     const chinese = (await download(office, reader, path, { headers: zh })).bytes
     t.equal(chinese.subarray(0, 3).toString('hex'), 'efbbbf')
     t.ok(chinese.subarray(3).equals(english))
-    await office.h.call('POST', '/api/v1/allocations', {
+    await office.harness.call('POST', '/api/v1/allocations', {
       network_id: 'net-1',
       description: 'Zürich',
     })
@@ -104,7 +104,7 @@ t.test('a PDF in Chinese embeds a font', async t => {
     t.ok(isPdf(bytes), path)
     t.match(bytes.toString('latin1'), /\/FontFile[23] /, path)
   }
-  t.strictSame(office.h.logged, [])
+  t.strictSame(office.harness.logged, [])
 })
 
 t.test('an unreadable font and missing glyphs are logged', async t => {
@@ -114,11 +114,11 @@ t.test('an unreadable font and missing glyphs are logged', async t => {
   await fill(office)
   // Characters for private use, which no font has.
   const description = '\u{F0000}\u{F0001}'
-  await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1', description })
+  await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', description })
   const reader = await office.token('reader')
   const { bytes } = await download(office, reader, `${INVENTORY}?format=pdf`)
   t.ok(isPdf(bytes))
-  t.match(office.h.logged, [
+  t.match(office.harness.logged, [
     { level: 'warn', message: 'the font for reports cannot be read' },
     { level: 'warn', message: /install fonts-wqy-microhei/, fields: { characters: 2 } },
   ])

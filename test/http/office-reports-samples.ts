@@ -9,11 +9,11 @@ export const DAY_MS = 86_400_000
  * it allocates one more address, releases the manager's allocation and reserves an address.
  */
 export async function fill(office: Office): Promise<void> {
-  const { gateway } = office.h
+  const { gateway } = office.harness
   const subnet = { gateway: '192.168.1.1', vlanId: 100, location: null, customFields: {} }
   const named = { vrf: 'default', cidr: '192.168.1.0/24', description: 'office', tags: [] }
   apply(office, { type: 'subnet.create', ...named, subnet })
-  await office.h.call('POST', '/api/v1/networks', { cidr: '2001:db8::/64' })
+  await office.harness.call('POST', '/api/v1/networks', { cidr: '2001:db8::/64' })
   await allocate(office, {
     hostname: 'server01',
     description: '=1+1',
@@ -36,13 +36,13 @@ export async function fill(office: Office): Promise<void> {
   apply(office, { type: 'reservation.create', uid: 'uid-1', vrf: 'default', ip, ...times })
 }
 
-export function apply({ h }: Office, command: Command): void {
-  const outcome = h.gateway.apply(command)
+export function apply({ harness }: Office, command: Command): void {
+  const outcome = harness.gateway.apply(command)
   if (!outcome.ok) throw new Error(JSON.stringify(outcome))
 }
 
-async function allocate({ h }: Office, body: object): Promise<void> {
-  const { status, text } = await h.call('POST', '/api/v1/allocations', {
+async function allocate({ harness }: Office, body: object): Promise<void> {
+  const { status, text } = await harness.call('POST', '/api/v1/allocations', {
     network_id: 'net-1',
     ...body,
   })

@@ -25,9 +25,9 @@ t.test(
   async t => {
     const office = await startOffice(t)
     for (const [n, cidr] of ['10.0.0.0/31', '10.0.0.4/30', '10.0.1.0/24'].entries()) {
-      await office.h.call('POST', '/api/v1/networks', { cidr })
+      await office.harness.call('POST', '/api/v1/networks', { cidr })
       const body = { network_id: `net-${n + 1}`, count: 2 }
-      t.equal((await office.h.call('POST', '/api/v1/allocations', body)).status, 201)
+      t.equal((await office.harness.call('POST', '/api/v1/allocations', body)).status, 201)
     }
     const { json } = await office.as(await office.token('reader'), 'GET', DASHBOARD)
     t.strictSame(
@@ -71,7 +71,7 @@ t.test('the dashboard is cached until the next write', async t => {
   await fill(office)
   const reader = await office.token('reader')
   let computations = 0
-  const { reads } = office.h.gateway.store
+  const { reads } = office.harness.gateway.store
   const inTreeOrder = reads.networksInTreeOrder.bind(reads)
   reads.networksInTreeOrder = vrfId => {
     computations += 1
@@ -167,9 +167,9 @@ t.test('inventory: one entry for each gateway, allocation and reservation', asyn
 
 t.test('an inventory longer than a page is complete, each entry once', async t => {
   const office = await startOffice(t)
-  await office.h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/23' })
+  await office.harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/23' })
   for (let count = 0; count < 300; count++)
-    await office.h.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
+    await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
   const { json } = await office.as(await office.token('reader'), 'GET', INVENTORY)
   t.equal(json.total_count, 300)
   const addresses = json.ip_addresses.map((entry: Record<string, string>) => entry.ip_address)
@@ -193,7 +193,7 @@ t.test('everybody reads reports; only managers and admins export them', async t 
   const reader = await office.token('reader')
   for (const path of [DASHBOARD, UTILIZATION, INVENTORY, '/api/reports/alerts']) {
     t.equal((await office.as(reader, 'GET', path)).status, 200, path)
-    t.equal(statusAndCode(await office.h.call('GET', path)), '401 UNAUTHORIZED', path)
+    t.equal(statusAndCode(await office.harness.call('GET', path)), '401 UNAUTHORIZED', path)
   }
   t.equal(
     statusAndCode(await office.as(reader, 'POST', EXPORT, exportRequest)),
@@ -285,7 +285,7 @@ t.test('an invalid parameter is refused and named, in both languages', async t =
 
 t.test('while the search index is rebuilt, only what needs it answers 503', async t => {
   const office: Office = await startOffice(t)
-  office.h.gateway.finder.failure = new FinderBusyError(40)
+  office.harness.gateway.finder.failure = new FinderBusyError(40)
   const reader = await office.token('reader')
   for (const format of ['json', 'csv', 'pdf']) {
     const answer = await office.as(reader, 'GET', `${UTILIZATION}?format=${format}`)

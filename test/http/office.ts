@@ -9,19 +9,19 @@ import { Harness, type Reply, type TestGateway } from './harness.js'
 
 export const PASSWORD = 'correct horse battery'
 
-/** Wraps the HTTP harness `h` with helpers to add users, sign in and send authenticated requests. */
+/** Wraps the HTTP harness with helpers to add users, sign in and send authenticated requests. */
 export class Office<Gateway extends TestGateway = FakeGateway> {
-  constructor(readonly h: Harness<Gateway>) {}
+  constructor(readonly harness: Harness<Gateway>) {}
 
   get identities() {
-    return this.h.gateway.store.reads.identities()
+    return this.harness.gateway.store.reads.identities()
   }
 
   /** Adds a user with `PASSWORD`, directly in the ledger rather than over HTTP. */
   async add(username: string, role: Role): Promise<User> {
-    const passwordHash = await this.h.hasher.hash(PASSWORD)
+    const passwordHash = await this.harness.hasher.hash(PASSWORD)
     const email = `${username}@example.com`
-    this.h.gateway.apply({
+    this.harness.gateway.apply({
       type: 'user.create',
       username,
       email,
@@ -39,7 +39,7 @@ export class Office<Gateway extends TestGateway = FakeGateway> {
   }
 
   login(username: string, password = PASSWORD, headers = {}): Promise<Reply> {
-    return this.h.call('POST', '/api/auth/login', { username, password }, headers)
+    return this.harness.call('POST', '/api/auth/login', { username, password }, headers)
   }
 
   /** Signs in and returns the access token. */
@@ -59,7 +59,7 @@ export class Office<Gateway extends TestGateway = FakeGateway> {
 
   /** Sends a request with a bearer token. */
   as(token: string, method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
-    return this.h.call(method, path, body, { authorization: `Bearer ${token}`, ...headers })
+    return this.harness.call(method, path, body, { authorization: `Bearer ${token}`, ...headers })
   }
 }
 
@@ -80,8 +80,8 @@ export async function startOffice(
   harness = new Harness(),
 ): Promise<Office> {
   const office = new Office(await harness.start(options))
-  t.teardown(() => office.h.server.close())
-  rotateKey(office.h)
+  t.teardown(() => office.harness.server.close())
+  rotateKey(office.harness)
   await office.add('admin', 'admin')
   await office.add('manager', 'manager')
   await office.add('reader', 'user')

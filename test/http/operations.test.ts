@@ -13,8 +13,9 @@ t.test(
   'the OpenAPI document states which endpoints need a token, and which permission',
   async t => {
     for (const auth of ['open', 'required'] as const) {
-      const h = await start(t, { auth })
-      const { components, paths } = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
+      const harness = await start(t, { auth })
+      const { components, paths } = (await harness.call('GET', '/openapi.json'))
+        .json as OpenApiDocument
       t.match(components.securitySchemes, {
         bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' },
       })
@@ -33,18 +34,18 @@ t.test(
 )
 
 t.test('readyz names every check and the first that fails; health agrees with it', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const failures: { [name: string]: string | null } = {
     started: null,
     leader: null,
     database: null,
   }
   for (const name of Object.keys(failures))
-    h.checks.push({ name, check: () => failures[name] ?? null })
-  const ready = await h.call('GET', '/readyz?verbose')
+    harness.checks.push({ name, check: () => failures[name] ?? null })
+  const ready = await harness.call('GET', '/readyz?verbose')
   t.equal(ready.status, 200)
   t.equal(ready.text, '[+]serving ok\n[+]started ok\n[+]leader ok\n[+]database ok\nready\n')
-  const healthy = await h.call('GET', '/api/v1/health')
+  const healthy = await harness.call('GET', '/api/v1/health')
   t.match(healthy, {
     status: 200,
     json: { status: 'healthy', service: 'ipam', cluster_mode: true },
@@ -53,26 +54,26 @@ t.test('readyz names every check and the first that fails; health agrees with it
   t.same(Object.keys(healthy.json), ['status', 'service', 'cluster_mode', 'version', 'uptime'])
   failures.leader = 'none for 12 s'
   failures.database = 'it does not answer'
-  const notReady = await h.call('GET', '/readyz')
+  const notReady = await harness.call('GET', '/readyz')
   t.equal(notReady.status, 503)
   t.match(
     notReady.text,
     '[-]leader failed: none for 12 s\n[-]database failed: it does not answer\n',
   )
   t.match(notReady.text, /not ready: leader: none for 12 s\n$/)
-  t.match(await h.call('GET', '/api/v1/health'), {
+  t.match(await harness.call('GET', '/api/v1/health'), {
     status: 503,
     json: { status: 'unhealthy', reason: 'leader: none for 12 s' },
   })
-  t.equal((await h.call('GET', '/livez')).text, 'ok\n', 'alive all the same')
+  t.equal((await harness.call('GET', '/livez')).text, 'ok\n', 'alive all the same')
 })
 
 t.test('metrics count by route and status, never by path', async t => {
-  const h = await start(t)
-  await h.call('GET', '/api/v1/networks/net-1')
-  await h.call('HEAD', '/api/v1/networks/net-2')
-  await h.call('GET', '/some/where')
-  const { text, headers } = await h.call('GET', '/metrics')
+  const harness = await start(t)
+  await harness.call('GET', '/api/v1/networks/net-1')
+  await harness.call('HEAD', '/api/v1/networks/net-2')
+  await harness.call('GET', '/some/where')
+  const { text, headers } = await harness.call('GET', '/metrics')
   t.match(headers.get('content-type'), 'text/plain')
   t.match(text, 'http_requests_total{method="GET",route="/api/v1/networks/:id",status="404"} 2')
   t.match(text, 'http_requests_total{method="GET",route="none",status="404"} 1')
@@ -85,36 +86,36 @@ t.test('metrics count by route and status, never by path', async t => {
 })
 
 t.test('the documentation pages and all their assets are served by this server', async t => {
-  const h = await start(t)
-  const docs = await h.call('GET', '/docs')
+  const harness = await start(t)
+  const docs = await harness.call('GET', '/docs')
   const assetPaths = [...docs.text.matchAll(/(?:src|href)="([^"]+)"/g)].map(
     ([, path]) => path ?? '',
   )
   t.equal(assetPaths.length, 4)
   for (const path of assetPaths) {
     t.match(path, /^\/docs\//)
-    const asset = await h.call('GET', path)
+    const asset = await harness.call('GET', path)
     t.equal(asset.status, 200, path)
     t.match(asset.headers.get('content-type'), /css|javascript|png/)
   }
   t.match(docs.headers.get('content-security-policy'), "script-src 'self'")
-  t.match((await h.call('GET', '/docs/initializer.js')).text, 'url: "/openapi.json"')
-  t.equal((await h.call('GET', '/docs/package.json')).status, 404)
-  t.equal((await h.call('GET', '/docs/..%2fpackage.json')).status, 404)
-  const page = await h.call('GET', '/redoc')
+  t.match((await harness.call('GET', '/docs/initializer.js')).text, 'url: "/openapi.json"')
+  t.equal((await harness.call('GET', '/docs/package.json')).status, 404)
+  t.equal((await harness.call('GET', '/docs/..%2fpackage.json')).status, 404)
+  const page = await harness.call('GET', '/redoc')
   t.match(page.headers.get('content-type'), 'text/html')
   for (const text of ['POST</span>/api/v1/allocations', 'NewAllocation', 'Idempotency-Key'])
     t.ok(page.text.includes(text), text)
   t.notMatch(page.text, /undefined|\[object/)
   t.notMatch(page.text + docs.text, /(src|href)="https?:/)
-  t.match((await h.call('GET', '/version')).json, { version: '1.0.0', service: 'ipam' })
+  t.match((await harness.call('GET', '/version')).json, { version: '1.0.0', service: 'ipam' })
 })
 
 t.test(
   'the OpenAPI document is consistent: unique ids, resolvable references, valid schemas',
   async t => {
-    const h = await start(t)
-    const document = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
+    const harness = await start(t)
+    const document = (await harness.call('GET', '/openapi.json')).json as OpenApiDocument
     t.match(document.openapi, /^3\.1\./)
     t.match(document.info, { title: 'IPAM', version: '1.0.0' })
     const ids = new Set<string>()
@@ -161,8 +162,8 @@ t.test(
 )
 
 t.test('the main /api/v1 and pool endpoints are documented', async t => {
-  const h = await start(t)
-  const { paths } = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
+  const harness = await start(t)
+  const { paths } = (await harness.call('GET', '/openapi.json')).json as OpenApiDocument
   for (const line of [
     'get /api/v1/networks',
     'post /api/v1/networks',
@@ -196,9 +197,9 @@ t.test('the main /api/v1 and pool endpoints are documented', async t => {
 })
 
 t.test('the documentation includes the reference tables for pools', async t => {
-  const h = await start(t)
-  const { tags } = (await h.call('GET', '/openapi.json')).json as OpenApiDocument
-  const page = (await h.call('GET', '/redoc')).text
+  const harness = await start(t)
+  const { tags } = (await harness.call('GET', '/openapi.json')).json as OpenApiDocument
+  const page = (await harness.call('GET', '/redoc')).text
   for (const [tag, rows] of [
     ['IP pools', ['| /30 | 4 | 255.255.255.252 |', '| /16 | 65536 |', '| /64 | 2^64 |']],
     ['RT/RD pools', ['| 1-65535 | 0-4294967295 |', '| 4200000000:100 |']],

@@ -254,7 +254,7 @@ t.test('in every list, each row that remains appears exactly once', async t => {
     t.strictSame([...seen].sort(), [...stayed].sort(), name)
     t.ok(stayed.length >= size, `${name}: ${stayed.length} rows stayed`)
   }
-  const paths = Object.entries(ipam.office.h.documented?.document.paths ?? {})
+  const paths = Object.entries(ipam.office.harness.documented?.document.paths ?? {})
   for (const [path, { get }] of paths)
     if (get?.parameters?.some(({ name }) => name === 'page'))
       t.ok(

@@ -8,10 +8,10 @@ const RT = '/api/v1/rtrd-pools/rt'
 const MANY = 450
 
 async function start(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
-  const h = await startHarness(t, options)
+  const harness = await startHarness(t, options)
   const pool = { name: 'p', pool_type: 'ipv4', cidr: '10.0.0.0/16' }
-  await h.call('POST', '/api/v1/ip-pools', pool)
-  await h.call('POST', '/api/v1/rtrd-pools', {
+  await harness.call('POST', '/api/v1/ip-pools', pool)
+  await harness.call('POST', '/api/v1/rtrd-pools', {
     name: 'rt',
     pool_type: 'rt',
     format_type: 0,
@@ -19,8 +19,8 @@ async function start(t: Test, options: Partial<HttpOptions> = {}): Promise<Harne
     range_start: 1,
     range_end: 9999,
   })
-  for (let count = 0; count < MANY; count++) allocateBlockAndNumber(h)
-  return h
+  for (let count = 0; count < MANY; count++) allocateBlockAndNumber(harness)
+  return harness
 }
 
 function allocateBlockAndNumber({ gateway }: Harness): void {
@@ -34,40 +34,45 @@ const upTo = (last: number) => Array.from({ length: last }, (_, index) => index 
 const idsOf = (items: readonly Item[]) => items.map(({ id }) => id)
 
 t.test('lists and details of large pools are complete and in order', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   for (const path of [IP, RT]) {
-    const list = await h.call('GET', `${path}/allocations`)
+    const list = await harness.call('GET', `${path}/allocations`)
     t.same(Object.keys(list.json), ['pool_name', 'total_allocations', 'allocations'])
     t.equal(list.json.total_allocations, MANY)
     t.same(idsOf(list.json.allocations), upTo(MANY), path)
-    const detail = await h.call('GET', path)
+    const detail = await harness.call('GET', path)
     t.equal(detail.status, 200)
     t.ok(detail.headers.get('etag'), path)
     t.same(detail.json.allocations, list.json.allocations)
   }
-  t.equal((await h.call('GET', '/api/v1/number-pools/rt/allocations')).json.length, MANY)
+  t.equal((await harness.call('GET', '/api/v1/number-pools/rt/allocations')).json.length, MANY)
 })
 
 t.test('total_allocations is the number of items, also while others write', async t => {
-  const h = await start(t)
-  h.gateway.beforeSlice = async () => {
-    allocateBlockAndNumber(h)
-    h.gateway.apply({ type: 'number.release', pool: 'rt', value: '65000:7', ifRevision: null })
+  const harness = await start(t)
+  harness.gateway.beforeSlice = async () => {
+    allocateBlockAndNumber(harness)
+    harness.gateway.apply({
+      type: 'number.release',
+      pool: 'rt',
+      value: '65000:7',
+      ifRevision: null,
+    })
   }
   for (let round = 0; round < 5; round++)
     for (const path of [IP, RT]) {
-      const { json } = await h.call('GET', `${path}/allocations`)
+      const { json } = await harness.call('GET', `${path}/allocations`)
       t.equal(json.allocations.length, json.total_allocations, path)
     }
 })
 
 t.test('every page has the overall total and links to the next', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   for (const path of [IP, RT]) {
     const seen: number[] = []
     let next: string | null = `${path}/allocations?limit=200`
     while (next !== null) {
-      const page = await h.call('GET', next)
+      const page = await harness.call('GET', next)
       t.equal(page.json.total_allocations, MANY)
       seen.push(...idsOf(page.json.allocations))
       next = /^<([^>]+)>; rel="next"$/.exec(page.headers.get('link') ?? '')?.[1] ?? null
@@ -77,43 +82,44 @@ t.test('every page has the overall total and links to the next', async t => {
 })
 
 t.test('a list that fails midway is aborted', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   let slices = 0
-  h.gateway.beforeSlice = async () => {
+  harness.gateway.beforeSlice = async () => {
     if (++slices === 3) throw new Error('disk broken')
   }
-  await t.rejects(h.call('GET', `${IP}/allocations`))
-  h.gateway.beforeSlice = () => Promise.reject(new Error('disk broken'))
-  t.match(await h.call('GET', IP), { status: 500, json: { detail: /request id/ } })
+  await t.rejects(harness.call('GET', `${IP}/allocations`))
+  harness.gateway.beforeSlice = () => Promise.reject(new Error('disk broken'))
+  t.match(await harness.call('GET', IP), { status: 500, json: { detail: /request id/ } })
 })
 
 t.test('a list that has become empty is still valid JSON', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const none = async function* () {}
-  h.gateway.store.scans.blocks = none
-  t.same((await h.call('GET', `${IP}/allocations`)).json, {
+  harness.gateway.store.scans.blocks = none
+  t.same((await harness.call('GET', `${IP}/allocations`)).json, {
     pool_name: 'p',
     total_allocations: 0,
     allocations: [],
   })
-  t.same((await h.call('GET', IP)).json.allocations, [])
+  t.same((await harness.call('GET', IP)).json.allocations, [])
 })
 
 t.test('long lists of pools are streamed, and a pool deleted meanwhile is left out', async t => {
-  const h = await startHarness(t)
+  const harness = await startHarness(t)
   for (let index = 0; index < 250; index++)
-    h.gateway.apply({
+    harness.gateway.apply({
       type: 'pool.create',
       name: `p${index}`,
       cidr: `10.0.${index}.0/24`,
       description: null,
       strategy: 'first',
     })
-  t.same(idsOf((await h.call('GET', '/api/v1/ip-pools')).json), upTo(250))
+  t.same(idsOf((await harness.call('GET', '/api/v1/ip-pools')).json), upTo(250))
   let slices = 0
-  h.gateway.beforeSlice = async () => {
-    if (++slices === 2) h.gateway.apply({ type: 'pool.delete', name: 'p249', ifRevision: null })
+  harness.gateway.beforeSlice = async () => {
+    if (++slices === 2)
+      harness.gateway.apply({ type: 'pool.delete', name: 'p249', ifRevision: null })
   }
-  t.same(idsOf((await h.call('GET', '/api/v1/ip-pools')).json), upTo(249))
-  t.equal((await h.call('GET', '/api/v1/ip-pools?limit=7')).json.length, 7)
+  t.same(idsOf((await harness.call('GET', '/api/v1/ip-pools')).json), upTo(249))
+  t.equal((await harness.call('GET', '/api/v1/ip-pools?limit=7')).json.length, 7)
 })

@@ -17,15 +17,15 @@ const rt = {
   range_end: 9,
 }
 
-async function withPools(h: Harness): Promise<Harness> {
-  await h.call('POST', IP, ip)
-  await h.call('POST', IP, { name: 'six', pool_type: 'ipv6', cidr: '2001:db8::/48' })
-  await h.call('POST', RTRD, rt)
-  return h
+async function withPools(harness: Harness): Promise<Harness> {
+  await harness.call('POST', IP, ip)
+  await harness.call('POST', IP, { name: 'six', pool_type: 'ipv6', cidr: '2001:db8::/48' })
+  await harness.call('POST', RTRD, rt)
+  return harness
 }
 
 t.test('bad input is 400 and names field and value', async t => {
-  const h = await withPools(await start(t))
+  const harness = await withPools(await start(t))
   const rows: readonly [string, object, string, string][] = [
     [IP, { ...ip, cidr: '10.0.0.0/33' }, 'cidr', '10.0.0.0/33'],
     [IP, { ...ip, cidr: '300.0.0.0/8' }, 'cidr', '300.0.0.0/8'],
@@ -87,7 +87,7 @@ t.test('bad input is 400 and names field and value', async t => {
     [`${RTRD}/rt/allocate`, { value: '65000:5' }, 'value', 'value'],
   ]
   for (const [path, body, field, value] of rows) {
-    const answer = await h.call('POST', path, body)
+    const answer = await harness.call('POST', path, body)
     const row = `${path} ${JSON.stringify(body).slice(0, 120)}`
     t.equal(answer.status, 400, row)
     t.equal(answer.json.field, field, `${row}: ${answer.text}`)
@@ -100,13 +100,17 @@ t.test('bad input is 400 and names field and value', async t => {
     [`${RTRD}/rt`, {}],
     [`${RTRD}/rt`, { strategy: 'last' }],
   ] as const)
-    t.equal((await h.call('PATCH', path, body)).status, 400, `${path} ${JSON.stringify(body)}`)
+    t.equal(
+      (await harness.call('PATCH', path, body)).status,
+      400,
+      `${path} ${JSON.stringify(body)}`,
+    )
 })
 
 t.test('a missing pool, block or value is a 404 with a specific message', async t => {
-  const h = await withPools(await start(t))
-  await h.call('POST', `${IP}/p/allocate`, { prefix_length: 28 })
-  await h.call('POST', `${RTRD}/rt/allocate`, {})
+  const harness = await withPools(await start(t))
+  await harness.call('POST', `${IP}/p/allocate`, { prefix_length: 28 })
+  await harness.call('POST', `${RTRD}/rt/allocate`, {})
   const rows: readonly [string, string, object | undefined, string, RegExp][] = [
     ['GET', `${IP}/no`, undefined, 'pool-not-found', /^Pool not found: .*'no'/],
     ['GET', `${IP}/no/allocations`, undefined, 'pool-not-found', /^Pool not found/],
@@ -159,37 +163,37 @@ t.test('a missing pool, block or value is a 404 with a specific message', async 
     ['POST', `${RTRD}/rt/release`, { value: '65000:2' }, 'number-not-found', /^Value not found/],
   ]
   for (const [method, path, body, reason, detail] of rows) {
-    const answer = await h.call(method, path, body)
+    const answer = await harness.call(method, path, body)
     t.match(answer, { status: 404, json: { reason, detail } }, `${method} ${path}`)
   }
   const cidr = { allocated_cidr: '10.0.0.0/28' }
-  t.equal((await h.call('POST', `${IP}/p/release`, cidr)).status, 200)
-  t.equal((await h.call('POST', `${IP}/p/release`, cidr)).status, 404, 'released twice')
-  t.equal((await h.call('POST', `${RTRD}/rt/release`, { value: '65000:1' })).status, 200)
-  t.equal((await h.call('POST', `${RTRD}/rt/release`, { value: '65000:1' })).status, 404)
+  t.equal((await harness.call('POST', `${IP}/p/release`, cidr)).status, 200)
+  t.equal((await harness.call('POST', `${IP}/p/release`, cidr)).status, 404, 'released twice')
+  t.equal((await harness.call('POST', `${RTRD}/rt/release`, { value: '65000:1' })).status, 200)
+  t.equal((await harness.call('POST', `${RTRD}/rt/release`, { value: '65000:1' })).status, 404)
 })
 
 t.test('a duplicate or exhausted pool is a 409 with a specific message', async t => {
-  const h = await withPools(await start(t))
-  t.match(await h.call('POST', IP, { ...ip, cidr: '10.9.0.0/24' }), {
+  const harness = await withPools(await start(t))
+  t.match(await harness.call('POST', IP, { ...ip, cidr: '10.9.0.0/24' }), {
     status: 409,
     json: { reason: 'pool-exists', existing_id: 1, detail: /^Pool name already exists: .*'p'/ },
   })
-  t.match(await h.call('POST', IP, { ...ip, name: 'twin' }), {
+  t.match(await harness.call('POST', IP, { ...ip, name: 'twin' }), {
     status: 409,
     json: { reason: 'network-has-pool', pool: 'p', network_id: 'net-1', detail: /10\.0\.0\.0\/24/ },
   })
-  t.match(await h.call('POST', RTRD, rt), {
+  t.match(await harness.call('POST', RTRD, rt), {
     status: 409,
     json: { reason: 'pool-exists', existing_id: 1, detail: /^Pool name already exists: .*'rt'/ },
   })
   t.equal(
-    (await h.call('POST', RTRD, { ...rt, name: 'p' })).status,
+    (await harness.call('POST', RTRD, { ...rt, name: 'p' })).status,
     201,
     'IP pools and number pools have separate names',
   )
-  await h.call('POST', `${IP}/p/allocate`, { prefix_length: 25 })
-  t.match(await h.call('POST', `${IP}/p/allocate`, { prefix_length: 24 }), {
+  await harness.call('POST', `${IP}/p/allocate`, { prefix_length: 25 })
+  t.match(await harness.call('POST', `${IP}/p/allocate`, { prefix_length: 24 }), {
     status: 409,
     json: {
       reason: 'pool-exhausted',
@@ -198,15 +202,15 @@ t.test('a duplicate or exhausted pool is a 409 with a specific message', async t
       detail: /^Pool exhausted - no available blocks: .*\/24/,
     },
   })
-  for (let count = 0; count < 9; count++) await h.call('POST', `${RTRD}/rt/allocate`)
-  t.match(await h.call('POST', `${RTRD}/rt/allocate`), {
+  for (let count = 0; count < 9; count++) await harness.call('POST', `${RTRD}/rt/allocate`)
+  t.match(await harness.call('POST', `${RTRD}/rt/allocate`), {
     status: 409,
     json: { reason: 'pool-exhausted', detail: /^Pool exhausted - no available values: .*'rt'/ },
   })
 })
 
 t.test('bad methods, paths, bodies and names also get a {detail} body', async t => {
-  const h = await withPools(await start(t))
+  const harness = await withPools(await start(t))
   for (const [method, path, status, body] of [
     ['PUT', `${IP}/p`, 405, {}],
     ['GET', `${IP}/p/allocate`, 405, undefined],
@@ -222,7 +226,7 @@ t.test('bad methods, paths, bodies and names also get a {detail} body', async t 
     ['POST', '/', 405, {}],
     ['POST', '/health', 405, {}],
   ] as const) {
-    const response = await fetch(h.url + path, {
+    const response = await fetch(harness.url + path, {
       method,
       ...(body === undefined
         ? {}
@@ -237,13 +241,13 @@ t.test('bad methods, paths, bodies and names also get a {detail} body', async t 
 })
 
 t.test('when a token is required, health and the front page stay open', async t => {
-  const h = await start(t, { auth: 'required' })
+  const harness = await start(t, { auth: 'required' })
   for (const [method, path] of [
     ['GET', IP],
     ['POST', `${RTRD}/x/allocate`],
     ['DELETE', `${IP}/x`],
   ] as const)
-    t.match(await h.call(method, path), { status: 401, json: { detail: /token/ } }, path)
-  t.equal((await h.call('GET', '/')).status, 200)
-  t.equal((await h.call('GET', '/health')).status, 200)
+    t.match(await harness.call(method, path), { status: 401, json: { detail: /token/ } }, path)
+  t.equal((await harness.call('GET', '/')).status, 200)
+  t.equal((await harness.call('GET', '/health')).status, 200)
 })

@@ -33,7 +33,7 @@ t.test('a profile is read, and updated with If-Match', async t => {
   t.match((await office.as(token, 'PUT', PROFILE, { theme: 'light' })).json, {
     email: 'new@example.com',
   })
-  const [change] = office.h.gateway.rows.changes().slice(-1)
+  const [change] = office.harness.gateway.rows.changes().slice(-1)
   t.match(change?.origin, { actor: 'reader', userId: 3 })
 })
 
@@ -155,7 +155,7 @@ t.test(
       expires_at: '2024-01-15T11:00:00+00:00',
     })
     t.equal(statusAndCode(await office.as(token, 'POST', TOKENS, {})), '403 ACCESS_TOKEN_NEEDED')
-    office.h.gateway.timeMs += 30 * 60_000 + 1
+    office.harness.gateway.timeMs += 30 * 60_000 + 1
     t.equal(statusAndCode(await office.as(token, 'GET', TOKENS)), '401 TOKEN_EXPIRED')
     const elsewhere = await office.permanentToken(access, { ip_restrictions: ['10.0.0.0/8'] })
     t.equal(

@@ -4,16 +4,16 @@ import { ipam } from '../support/command-line.js'
 import { startImports } from '../support/import-server.js'
 
 async function start(t: Test) {
-  const { harness: h } = await startImports(t)
-  const runCli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: h.url })
+  const { harness } = await startImports(t)
+  const runCli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: harness.url })
   await runCli('network add 10.0.0.0/24')
-  return { h, runCli }
+  return { harness, runCli }
 }
 
 t.test('a range is allocated from its first address to its last', async t => {
-  const { h, runCli } = await start(t)
+  const { harness, runCli } = await start(t)
   const allocate = (body: object) =>
-    h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ...body })
+    harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', ...body })
   const range = { ip: '10.0.0.1', end_ip: '10.0.0.9' }
   t.match(await allocate(range), { status: 201, json: range })
   t.equal((await allocate({ ip: '10.0.0.9', end_ip: '10.0.0.12' })).status, 409)
@@ -42,29 +42,29 @@ t.test('a reserved CIDR is not allocated until the reservation is cancelled', as
 })
 
 t.test('the command line lists reservations beyond the first page', async t => {
-  const { h, runCli } = await start(t)
+  const { harness, runCli } = await start(t)
   await runCli('network add 10.1.0.0/16')
   for (let third = 0; third < 5; third++) {
     const steps = Array.from({ length: 250 }, (_, n) => ({
       reserve: { network_id: 'net-2', ip: `10.1.${third}.${n + 1}` },
     }))
-    await h.call('POST', '/api/v1/allocations/bulk', { steps })
+    await harness.call('POST', '/api/v1/allocations/bulk', { steps })
   }
   t.equal(JSON.parse((await runCli('reservation list -o json')).out).length, 1250)
 })
 
 t.test('fe80::1 is the gateway of any IPv6 network, and takes none of its addresses', async t => {
-  const { h, runCli } = await start(t)
+  const { harness, runCli } = await start(t)
   const gateway = 'fe80::1'
-  const setGateway = (id: string) => h.call('PATCH', `/api/v1/networks/${id}`, { gateway })
+  const setGateway = (id: string) => harness.call('PATCH', `/api/v1/networks/${id}`, { gateway })
   t.equal((await setGateway('net-1')).status, 409, 'but not of an IPv4 network')
   await runCli('network add 2001:db8::/63')
   t.match(await setGateway('net-2'), { status: 200, json: { gateway } })
   t.match(await runCli('network stats net-2'), { out: /allocated_ips: +0\n/ })
-  await h.call('POST', '/api/v1/networks/net-2/split', { prefix_length: 64 })
-  t.match((await h.call('GET', '/api/v1/networks')).json, [{}, { gateway }, { gateway }])
-  const merged = await h.call('POST', '/api/v1/networks/net-2/merge', { with: ['net-3'] })
+  await harness.call('POST', '/api/v1/networks/net-2/split', { prefix_length: 64 })
+  t.match((await harness.call('GET', '/api/v1/networks')).json, [{}, { gateway }, { gateway }])
+  const merged = await harness.call('POST', '/api/v1/networks/net-2/merge', { with: ['net-3'] })
   t.match(merged.json, { cidr: '2001:db8::/63', gateway })
-  const all = await h.call('POST', '/api/v1/networks/net-2/resize', { cidr: '::/0' })
+  const all = await harness.call('POST', '/api/v1/networks/net-2/resize', { cidr: '::/0' })
   t.match(all, { status: 400, text: /fe80::1/ }, 'the network cannot grow to contain it')
 })

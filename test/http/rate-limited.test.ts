@@ -22,7 +22,7 @@ t.test('every response has rate-limit headers; over the limit it is a 429', asyn
   t.equal(first.headers.get('x-ratelimit-limit'), '3')
   t.equal(remaining(first), '2', 'the login counted against the address, not the user')
   const resetSeconds = Number(first.headers.get('x-ratelimit-reset'))
-  const maxSeconds = Math.ceil((office.h.gateway.timeMs + HOUR) / 1000)
+  const maxSeconds = Math.ceil((office.harness.gateway.timeMs + HOUR) / 1000)
   t.ok(resetSeconds > maxSeconds - 3600 && resetSeconds <= maxSeconds, `${resetSeconds}`)
   const refused = await office.as(token, 'GET', '/api/users/999')
   t.match([refused.status, remaining(refused)], [403, '1'], 'refused requests count too')
@@ -38,7 +38,7 @@ t.test('every response has rate-limit headers; over the limit it is a 429', asyn
   const other = await office.token('reader')
   t.equal((await office.as(other, 'GET', PROFILE)).status, 200, 'another user, the same address')
   t.match(
-    (await office.h.call('GET', '/metrics')).text,
+    (await office.harness.call('GET', '/metrics')).text,
     /http_rate_limited_total\{rule="api"\} 1\n/,
   )
 })
@@ -48,7 +48,7 @@ t.test('a request without a valid token counts against its address', async t => 
   const token = await office.token('manager')
   const bad = await office.as(`${token.slice(0, -4)}AAAA`, 'GET', PROFILE)
   t.match([bad.status, remaining(bad)], [401, '3'])
-  t.match(remaining(await office.h.call('GET', PROFILE)), '2', 'no token at all')
+  t.match(remaining(await office.harness.call('GET', PROFILE)), '2', 'no token at all')
   const badTimeout = { 'request-timeout': 'soon' }
   t.match(
     remaining(await office.as(token, 'GET', PROFILE, undefined, badTimeout)),
@@ -57,7 +57,7 @@ t.test('a request without a valid token counts against its address', async t => 
   )
   t.match(remaining(await office.login('manager', 'wrong one')), '0')
   t.equal(statusAndCode(await office.login('manager')), '429 RATE_LIMITED')
-  t.equal(statusAndCode(await office.h.call('GET', PROFILE)), '429 RATE_LIMITED')
+  t.equal(statusAndCode(await office.harness.call('GET', PROFILE)), '429 RATE_LIMITED')
   const { status, headers } = await office.as(token, 'GET', PROFILE)
   t.match(
     [status, headers.get('x-ratelimit-remaining')],
@@ -68,13 +68,19 @@ t.test('a request without a valid token counts against its address', async t => 
 
 t.test('the body of a rate-limited request is not parsed', async t => {
   const office = await begin(t, 1)
-  t.equal(statusAndCode(await office.h.call('POST', '/api/auth/login', '{')), '400 INVALID_REQUEST')
-  t.equal(statusAndCode(await office.h.call('POST', '/api/auth/login', '{')), '429 RATE_LIMITED')
+  t.equal(
+    statusAndCode(await office.harness.call('POST', '/api/auth/login', '{')),
+    '400 INVALID_REQUEST',
+  )
+  t.equal(
+    statusAndCode(await office.harness.call('POST', '/api/auth/login', '{')),
+    '429 RATE_LIMITED',
+  )
 })
 
 t.test('/api/v1, probes and health checks have no limits', async t => {
   const office = await begin(t, 1)
-  const { h } = office
+  const { harness } = office
   const token = await office.token('manager')
   t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
   t.equal((await office.as(token, 'GET', PROFILE)).status, 429)
@@ -83,7 +89,7 @@ t.test('/api/v1, probes and health checks have no limits', async t => {
       const answer = await office.as(token, 'GET', path)
       t.match([answer.status, remaining(answer)], [200, null], path)
     }
-  t.equal((await h.call('OPTIONS', PROFILE)).status, 204, 'nor has a preflight')
+  t.equal((await harness.call('OPTIONS', PROFILE)).status, 204, 'nor has a preflight')
 })
 
 t.test('with limits off, nothing is refused and no headers are sent', async t => {
@@ -106,7 +112,7 @@ t.test('a request does not wait longer than its Request-Timeout', async t => {
 
 t.test('a request over the limit waits, and is served in the next window', async t => {
   const office = await begin(t, 1, { waitMs: 250_000 })
-  const { h } = office
+  const { harness } = office
   const token = await office.token('manager')
   const startedMs = Date.now()
   let aheadMs = 0
@@ -114,8 +120,8 @@ t.test('a request over the limit waits, and is served in the next window', async
   t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
   aheadMs = HOUR - 200_000
   const timers: (() => void)[] = []
-  const { after } = h
-  h.after = (_delayMs, callback) => {
+  const { after } = harness
+  harness.after = (_delayMs, callback) => {
     timers.push(callback)
     return () => undefined
   }
@@ -126,6 +132,6 @@ t.test('a request over the limit waits, and is served in the next window', async
   t.equal(statusAndCode(next), '429 RATE_LIMITED', 'the next window allows only one')
   aheadMs = HOUR + 10
   for (const fire of timers) fire()
-  h.after = after
+  harness.after = after
   t.match([(await waiting).status, remaining(await waiting)], [200, '0'])
 })

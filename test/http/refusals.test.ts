@@ -9,7 +9,7 @@ import { harnessStarter } from './harness.js'
 const start = harnessStarter('10.0.0.0/29')
 
 t.test('bad input is 400 and names field and value', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const net = { network_id: 'net-1' }
   const rows: readonly [string, string, object, string, string][] = [
     ['POST', '/networks', { cidr: '300.1.1.1/8' }, 'cidr', '300.1.1.1/8'],
@@ -106,7 +106,7 @@ t.test('bad input is 400 and names field and value', async t => {
     ['GET', '/allocations?netwrok_id=net-1', {}, 'netwrok_id', ''],
   ]
   for (const [method, path, body, field, value] of rows) {
-    const answer = await h.call(method, `/api/v1${path}`, method === 'GET' ? undefined : body)
+    const answer = await harness.call(method, `/api/v1${path}`, method === 'GET' ? undefined : body)
     const row = `${method} ${path} ${JSON.stringify(body).slice(0, 80)}`
     t.equal(answer.status, 400, row)
     t.equal(answer.json.code, 400, row)
@@ -117,7 +117,7 @@ t.test('bad input is 400 and names field and value', async t => {
 })
 
 t.test('what does not exist is 404 and named, however malformed its id', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   for (const id of [
     'net-99',
     'net-0',
@@ -128,7 +128,7 @@ t.test('what does not exist is 404 and named, however malformed its id', async t
     'alloc-1',
     'net-99999999999999999999',
   ]) {
-    const answer = await h.call('GET', `/api/v1/networks/${id}`)
+    const answer = await harness.call('GET', `/api/v1/networks/${id}`)
     t.match(answer, { status: 404, json: { code: 404 } }, id)
     t.ok(answer.json.error.includes(`${id} not found`), answer.json.error)
   }
@@ -150,20 +150,20 @@ t.test('what does not exist is 404 and named, however malformed its id', async t
     ['GET', '/vrfs/vrf-9'],
     ['DELETE', '/vrfs/vrf-9'],
   ] as const)
-    t.equal((await h.call(method, `/api/v1${path}`, body)).status, 404, `${method} ${path}`)
+    t.equal((await harness.call(method, `/api/v1${path}`, body)).status, 404, `${method} ${path}`)
   for (const id of ['net-9', 'x', ''])
-    t.same((await h.call('GET', `/api/v1/allocations?network_id=${id}`)).json, [], id)
+    t.same((await harness.call('GET', `/api/v1/allocations?network_id=${id}`)).json, [], id)
 })
 
 t.test('conflicts are 409 and name what they conflict with', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const path = '/api/v1/allocations'
-  await h.call('POST', path, { network_id: 'net-1', ip: '10.0.0.2', hostname: 'web' })
-  t.match(await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.3/29' }), {
+  await harness.call('POST', path, { network_id: 'net-1', ip: '10.0.0.2', hostname: 'web' })
+  t.match(await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.3/29' }), {
     status: 409,
     json: { reason: 'network-exists', existing_id: 'net-1', error: /10\.0\.0\.0\/29.*net-1/ },
   })
-  t.match(await h.call('POST', path, { network_id: 'net-1', ip: '10.0.0.2' }), {
+  t.match(await harness.call('POST', path, { network_id: 'net-1', ip: '10.0.0.2' }), {
     status: 409,
     json: {
       reason: 'address-taken',
@@ -178,15 +178,15 @@ t.test('conflicts are 409 and name what they conflict with', async t => {
     [{ count: 7 }, 'larger-than-network'],
     [{ prefix_length: 28 }, 'larger-than-network'],
   ] as const)
-    t.match(await h.call('POST', path, { network_id: 'net-1', ...body }), {
+    t.match(await harness.call('POST', path, { network_id: 'net-1', ...body }), {
       status: 409,
       json: { code: 409, reason },
     })
-  t.match(await h.call('DELETE', '/api/v1/vrfs/vrf-1'), {
+  t.match(await harness.call('DELETE', '/api/v1/vrfs/vrf-1'), {
     status: 409,
     json: { reason: 'vrf-fixed' },
   })
-  t.match(await h.call('POST', '/api/v1/vrfs', { name: 'default' }), {
+  t.match(await harness.call('POST', '/api/v1/vrfs', { name: 'default' }), {
     status: 409,
     json: { reason: 'vrf-exists', existing_id: 'vrf-1' },
   })
@@ -344,14 +344,14 @@ const officeOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
 ])
 
 t.test('every refusal has a status, a full sentence and a reason code', async t => {
-  const h = await start(t)
-  const { documented } = h
+  const harness = await start(t)
+  const { documented } = harness
   for (const refusal of Object.values(samples)) {
     const message = messageOf(refusal, formatId)
     t.match(message, /^[A-Z1-9].*\.$/s, refusal.code)
-    h.documented = officeOnly.has(refusal.code) ? null : documented
-    h.gateway.submit = async () => ({ revision: 9, originalRevision: 9, ok: false, refusal })
-    const answer = await h.call('PATCH', '/api/v1/allocations/alloc-1', { description: 'x' })
+    harness.documented = officeOnly.has(refusal.code) ? null : documented
+    harness.gateway.submit = async () => ({ revision: 9, originalRevision: 9, ok: false, refusal })
+    const answer = await harness.call('PATCH', '/api/v1/allocations/alloc-1', { description: 'x' })
     t.equal(answer.status, statusOf(refusal, {}), refusal.code)
     t.equal(answer.headers.get('ipam-revision'), '9')
     t.match(answer.json, { error: message, code: answer.status, reason: refusal.code })

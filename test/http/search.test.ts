@@ -8,8 +8,8 @@ import { startOffice } from './office.js'
 t.test('an address, a part of a name, a MAC and a network are found', async t => {
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
-  const { h } = await startOffice(t, {}, new Harness(gateway))
-  const create = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
+  const { harness } = await startOffice(t, {}, new Harness(gateway))
+  const create = (path: string, body: object) => harness.call('POST', `/api/v1/${path}`, body)
   await create('networks', { cidr: '10.64.0.0/16', description: 'Frankfurt' })
   await create('networks', { cidr: '10.64.5.0/24', description: 'Storage', tags: ['fra'] })
   await create('allocations', {
@@ -19,7 +19,7 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
     mac_address: '02:00:5e:10:00:2a',
   })
   const find = async (q: string) => {
-    const { json } = await h.call('GET', `/api/v1/search?q=${encodeURIComponent(q)}`)
+    const { json } = await harness.call('GET', `/api/v1/search?q=${encodeURIComponent(q)}`)
     return json.map((row: { kind: string; ip?: string; cidr: string }) => row.ip ?? row.cidr)
   }
   const enclosingNetworks = ['10.64.0.0/16', '10.64.5.0/24']
@@ -31,9 +31,9 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
   t.same(await find('storage fra'), ['10.64.5.0/24'])
   t.same(await find('10.64.5.0/24'), ['10.64.5.0/24'])
   t.same(await find('nobody'), [])
-  const { json: inside } = await h.call('GET', '/api/v1/search?q=nas&network=net-1')
+  const { json: inside } = await harness.call('GET', '/api/v1/search?q=nas&network=net-1')
   t.same(inside, [], 'only in the network that was named')
-  t.equal((await h.call('GET', '/api/v1/search?q=nas&network=net-2')).json.length, 1)
+  t.equal((await harness.call('GET', '/api/v1/search?q=nas&network=net-2')).json.length, 1)
   await create('allocations', { network_id: 'net-2', ip: '10.64.5.20', hostname: 'later' })
   t.same(
     await find('10.64.5.2'),
@@ -41,24 +41,24 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
     'addresses with that prefix match too',
   )
   t.same(await find('10.64.5.2:53'), ['10.64.5.2', ...enclosingNetworks])
-  await h.call('PATCH', '/api/v1/allocations/alloc-2', { tags: ['x,y', 'env=later'] })
+  await harness.call('PATCH', '/api/v1/allocations/alloc-2', { tags: ['x,y', 'env=later'] })
   for (const text of ['x,y', 'env', 'env=later']) t.same(await find(text), ['10.64.5.20'], text)
   const spellings = ['B\u00fcro', 'Bu\u0308ro']
   for (const description of spellings) {
-    await h.call('PATCH', '/api/v1/allocations/alloc-2', { description })
-    await h.call('PATCH', '/api/v1/networks/net-1', { description })
+    await harness.call('PATCH', '/api/v1/allocations/alloc-2', { description })
+    await harness.call('PATCH', '/api/v1/networks/net-1', { description })
     for (const text of spellings)
       t.same(await find(text), ['10.64.5.20', '10.64.0.0/16'], 'letters composed either way')
   }
-  const [free] = (await h.call('GET', '/api/v1/search?q=10.64.5.9')).json
+  const [free] = (await harness.call('GET', '/api/v1/search?q=10.64.5.9')).json
   t.match(free, { kind: 'address', network_id: 'net-2', taken: null })
-  const [taken] = (await h.call('GET', '/api/v1/search?q=nas')).json
+  const [taken] = (await harness.call('GET', '/api/v1/search?q=nas')).json
   t.match(taken, { taken: { hostname: 'nas-01.fra', allocation: 'alloc-1' }, vrf: 'default' })
 })
 
 t.test('many address hits do not crowd out networks, and all VRFs are searched', async t => {
-  const h = await startHarness(t)
-  const create = (path: string, body: object) => h.call('POST', `/api/v1/${path}`, body)
+  const harness = await startHarness(t)
+  const create = (path: string, body: object) => harness.call('POST', `/api/v1/${path}`, body)
   await create('vrfs', { name: 'lab' })
   await create('networks', { cidr: '10.64.5.0/24', description: 'Storage' })
   await create('networks', { cidr: '10.64.5.0/24', description: 'Storage lab', vrf: 'lab' })
@@ -67,7 +67,7 @@ t.test('many address hits do not crowd out networks, and all VRFs are searched',
   }))
   await create('allocations/bulk', { steps })
   const find = async (query: string) => {
-    const { json } = await h.call('GET', `/api/v1/search?${query}`)
+    const { json } = await harness.call('GET', `/api/v1/search?${query}`)
     return json.map((row: Found) => row.taken?.hostname ?? row.description)
   }
   type Found = { taken?: { hostname: string }; description: string }
@@ -77,27 +77,27 @@ t.test('many address hits do not crowd out networks, and all VRFs are searched',
 })
 
 t.test('the history of an address is listed newest first, per VRF', async t => {
-  const h = await startHarness(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.64.5.0/24' })
-  await h.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip: '10.64.5.2' })
-  await h.call('PATCH', '/api/v1/allocations/alloc-1', { hostname: 'nas-01' })
-  await h.call('POST', '/api/v1/allocations/alloc-1/release', {})
-  const { json } = await h.call('GET', '/api/v1/addresses/10.64.5.2/history')
+  const harness = await startHarness(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.64.5.0/24' })
+  await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip: '10.64.5.2' })
+  await harness.call('PATCH', '/api/v1/allocations/alloc-1', { hostname: 'nas-01' })
+  await harness.call('POST', '/api/v1/allocations/alloc-1/release', {})
+  const { json } = await harness.call('GET', '/api/v1/addresses/10.64.5.2/history')
   t.match(json, [
     { action: 'ip_released', resource: 'alloc-1' },
     { action: 'ip_updated', before: { hostname: null }, after: { hostname: 'nas-01' } },
     { action: 'ip_allocated' },
   ])
-  t.same((await h.call('GET', '/api/v1/addresses/10.64.5.3/history')).json, [])
-  t.match((await h.call('GET', '/api/v1/addresses/nas/history')).json, { field: 'ip' })
+  t.same((await harness.call('GET', '/api/v1/addresses/10.64.5.3/history')).json, [])
+  t.match((await harness.call('GET', '/api/v1/addresses/nas/history')).json, { field: 'ip' })
 
-  await h.call('POST', '/api/v1/vrfs', { name: 'lab' })
-  await h.call('POST', '/api/v1/networks', { cidr: '10.64.5.0/24', vrf: 'lab' })
+  await harness.call('POST', '/api/v1/vrfs', { name: 'lab' })
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.64.5.0/24', vrf: 'lab' })
   const there = { network_id: 'net-2', ip: '10.64.5.2', hostname: 'bench' }
-  await h.call('POST', '/api/v1/allocations', there)
-  const inLab = await h.call('GET', '/api/v1/addresses/10.64.5.2/history?vrf=lab')
+  await harness.call('POST', '/api/v1/allocations', there)
+  const inLab = await harness.call('GET', '/api/v1/addresses/10.64.5.2/history?vrf=lab')
   t.match(inLab.json, [{ action: 'ip_allocated', after: { hostname: 'bench' } }])
   t.equal(inLab.json.length, 1)
-  t.equal((await h.call('GET', '/api/v1/addresses/10.64.5.2/history')).json.length, 3)
-  t.equal((await h.call('GET', '/api/v1/addresses/10.64.5.2/history?vrf=none')).status, 404)
+  t.equal((await harness.call('GET', '/api/v1/addresses/10.64.5.2/history')).json.length, 3)
+  t.equal((await harness.call('GET', '/api/v1/addresses/10.64.5.2/history?vrf=none')).status, 404)
 })

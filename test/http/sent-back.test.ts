@@ -194,7 +194,7 @@ t.test('every resource can be sent back as it was read, with one field changed',
     t.ok([400, 422].includes(other.status), `${method} ${path} with another ${fixed}`)
     t.match(other.text, fixed)
   }
-  const { document } = ipam.office.h.documented ?? {}
+  const { document } = ipam.office.harness.documented ?? {}
   for (const [pattern, operations] of Object.entries(document?.paths ?? {}))
     for (const method of ['put', 'patch']) {
       const name = `${method.toUpperCase()} ${pattern}`

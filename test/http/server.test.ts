@@ -47,10 +47,10 @@ class Wire {
 const get = (path: string, more = '') => `GET ${path} HTTP/1.1\r\nHost: x\r\n${more}\r\n`
 
 t.test('a head or body that does not arrive in time is given up with 408', async t => {
-  const h = await startHarness(t, { headersTimeoutMs: 200, requestTimeoutMs: 600 })
-  const head = await Wire.open(h.port)
+  const harness = await startHarness(t, { headersTimeoutMs: 200, requestTimeoutMs: 600 })
+  const head = await Wire.open(harness.port)
   head.socket.write('GET /livez HTTP/1.1\r\nHost: ')
-  const body = await Wire.open(h.port)
+  const body = await Wire.open(harness.port)
   body.socket.write(
     'POST /api/v1/networks HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 50\r\n\r\n{"cidr"',
   )
@@ -62,13 +62,13 @@ t.test('a head or body that does not arrive in time is given up with 408', async
 })
 
 t.test('connections above the bound are dropped, those below it are served', async t => {
-  const h = await startHarness(t, { connectionsMax: 3 })
+  const harness = await startHarness(t, { connectionsMax: 3 })
   const wires: Wire[] = []
   // Close the harness's own keep-alive connection, which would count against the limit.
   const noKeepAlive = { connection: 'close' }
-  await h.call('GET', '/livez', undefined, noKeepAlive)
+  await harness.call('GET', '/livez', undefined, noKeepAlive)
   for (let opened = 0; opened < 8; opened++) {
-    const wire = await Wire.open(h.port)
+    const wire = await Wire.open(harness.port)
     wire.socket.write(get('/livez'))
     wires.push(wire)
   }
@@ -76,15 +76,15 @@ t.test('connections above the bound are dropped, those below it are served', asy
   const served = wires.filter(wire => wire.answer.endsWith('ok\n'))
   t.ok(served.length >= 1 && served.length <= 3, `${served.length} served`)
   for (const wire of wires) if (!served.includes(wire)) t.equal(wire.answer, '')
-  t.match(await h.registry.metrics(), /http_connections_dropped_total [5-7]/)
+  t.match(await harness.registry.metrics(), /http_connections_dropped_total [5-7]/)
   for (const wire of wires) wire.socket.destroy()
 })
 
 t.test('a thousand silent connections hold nobody up', async t => {
-  const h = await new Harness().start()
+  const harness = await new Harness().start()
   const silent: Socket[] = []
   for (let batch = 0; batch < 10; batch++) {
-    const opened = Array.from({ length: 100 }, () => connect(h.port, '127.0.0.1'))
+    const opened = Array.from({ length: 100 }, () => connect(harness.port, '127.0.0.1'))
     await Promise.all(opened.map(socket => new Promise(resolve => socket.once('connect', resolve))))
     for (const socket of opened) {
       socket.on('error', () => undefined)
@@ -92,16 +92,16 @@ t.test('a thousand silent connections hold nobody up', async t => {
     }
     silent.push(...opened)
   }
-  t.equal((await h.call('GET', '/api/v1/networks')).status, 200)
+  t.equal((await harness.call('GET', '/api/v1/networks')).status, 200)
   for (const socket of silent) socket.destroy()
-  await h.server.close()
+  await harness.server.close()
 })
 
 t.test('an HTTP/2 upgrade offer is ignored and the request served, body included', async t => {
-  const h = await startHarness(t)
+  const harness = await startHarness(t)
   const offer =
     'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n'
-  const wire = await Wire.open(h.port)
+  const wire = await Wire.open(harness.port)
   const body = '{"cidr":"10.0.0.0/24"}'
   wire.socket.write(
     `POST /api/v1/networks HTTP/1.1\r\nHost: x\r\n${offer}Content-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n${body.slice(0, 9)}`,
@@ -118,8 +118,8 @@ t.test('an HTTP/2 upgrade offer is ignored and the request served, body included
 })
 
 t.test('pipelined requests are answered in order', async t => {
-  const h = await startHarness(t)
-  const wire = await Wire.open(h.port)
+  const harness = await startHarness(t)
+  const wire = await Wire.open(harness.port)
   wire.socket.write(get('/api/v1/networks') + get('/version') + get('/livez'))
   await wire.until(/ok\n$/)
   t.match(wire.answer, /\[\][\s\S]*"service":"ipam"[\s\S]*ok\n$/)
@@ -129,23 +129,23 @@ t.test('pipelined requests are answered in order', async t => {
 t.test(
   'closing finishes running requests, refuses new ones, and waits for no idle client',
   async t => {
-    const h = await new Harness().start()
+    const harness = await new Harness().start()
     let answer: () => void = () => undefined
     const held = new Promise<number>(resolve => {
       answer = () => resolve(1)
     })
-    h.gateway.read = () => held
-    const busy = await Wire.open(h.port)
+    harness.gateway.read = () => held
+    const busy = await Wire.open(harness.port)
     busy.socket.write(get('/api/v1/networks'))
-    const idle = await Wire.open(h.port)
+    const idle = await Wire.open(harness.port)
     idle.socket.write(get('/livez'))
     await idle.until(/ok\n$/)
-    const silent = await Wire.open(h.port)
-    while (!(await h.registry.metrics()).match(/http_connections [3-9]/))
+    const silent = await Wire.open(harness.port)
+    while (!(await harness.registry.metrics()).match(/http_connections [3-9]/))
       await new Promise(resolve => setImmediate(resolve))
-    const closed = h.server.close()
+    const closed = harness.server.close()
     await Promise.all([idle.ended, silent.ended])
-    const late = connect(h.port, '127.0.0.1')
+    const late = connect(harness.port, '127.0.0.1')
     const refused = await new Promise(resolve => {
       late.once('error', () => resolve(true))
       late.once('connect', () => resolve(false))
@@ -162,52 +162,52 @@ t.test(
 t.test(
   'a draining server still responds, then closes the connection, and reports not ready',
   async t => {
-    const h = await startHarness(t)
-    const kept = await Wire.open(h.port)
+    const harness = await startHarness(t)
+    const kept = await Wire.open(harness.port)
     kept.socket.write(get('/livez'))
     await kept.until(/ok\n$/)
-    h.server.drain()
+    harness.server.drain()
     kept.socket.write(get('/api/v1/networks'))
     await kept.ended
     t.match(kept.answer, /HTTP\/1\.1 200 [\s\S]*Connection: close[\s\S]*\[\]$/i)
-    const late = await h.call('GET', '/readyz')
+    const late = await harness.call('GET', '/readyz')
     t.equal(late.status, 503)
     t.match(late.text, /^not ready: serving: the server is closing$/m)
   },
 )
 
 t.test('a client that is connected when the server closes still gets a response', async t => {
-  const h = await new Harness().start()
+  const harness = await new Harness().start()
   const request = 'GET /api/v1/networks HTTP/1.1\r\nHost: x\r\n\r\n'
-  const sockets = Array.from({ length: 50 }, () => connect(h.port, '127.0.0.1'))
+  const sockets = Array.from({ length: 50 }, () => connect(harness.port, '127.0.0.1'))
   const wires = sockets.map(socket => new Wire(socket))
   for (const socket of sockets) socket.once('connect', () => socket.write(request))
   await new Promise(resolve => sockets.at(-1)?.once('connect', resolve))
   // The kernel has completed these connections, but the server has accepted only a few.
-  await h.server.close()
+  await harness.server.close()
   await Promise.all(wires.map(wire => wire.ended))
   for (const { answer } of wires) t.match(answer, /^HTTP\/1\.1 200 /)
 })
 
 t.test('closing does not wait for ever', async t => {
-  const h = await new Harness().start({ closeTimeoutMs: 50 })
-  const stuck = await Wire.open(h.port)
+  const harness = await new Harness().start({ closeTimeoutMs: 50 })
+  const stuck = await Wire.open(harness.port)
   const readStarted = new Promise<void>(resolve => {
-    h.gateway.read = () => {
+    harness.gateway.read = () => {
       resolve()
       return new Promise(() => undefined)
     }
   })
   stuck.socket.write(get('/api/v1/networks'))
   await readStarted
-  await h.server.close()
+  await harness.server.close()
   await stuck.ended
-  t.match(h.logged.at(-1), { level: 'warn', message: 'requests still running were aborted' })
+  t.match(harness.logged.at(-1), { level: 'warn', message: 'requests still running were aborted' })
 })
 
 t.test('an address in use is an error, and several addresses are all served', async t => {
-  const h = await startHarness(t)
-  await t.rejects(new Harness().start({ listen: [{ host: '127.0.0.1', port: h.port }] }), {
+  const harness = await startHarness(t)
+  await t.rejects(new Harness().start({ listen: [{ host: '127.0.0.1', port: harness.port }] }), {
     code: 'EADDRINUSE',
   })
   const two = await new Harness().start({

@@ -9,13 +9,16 @@ function cookieOf({ headers }: Reply): string {
 }
 
 t.test('a browser signs in, works, stays signed in and signs out', async t => {
-  const { h } = await startOffice(t)
-  const open = await h.call('GET', '/api/v1/session')
+  const { harness } = await startOffice(t)
+  const open = await harness.call('GET', '/api/v1/session')
   t.match(open.json, { user: null, open: true, local_only: true })
 
-  const wrong = await h.call('POST', '/api/v1/session', { username: 'admin', password: 'wrong' })
+  const wrong = await harness.call('POST', '/api/v1/session', {
+    username: 'admin',
+    password: 'wrong',
+  })
   t.equal(wrong.status, 401)
-  const signedIn = await h.call('POST', '/api/v1/session', {
+  const signedIn = await harness.call('POST', '/api/v1/session', {
     username: 'admin',
     password: PASSWORD,
   })
@@ -24,43 +27,43 @@ t.test('a browser signs in, works, stays signed in and signs out', async t => {
   t.match(setCookie, /^ipam_[\w-]+=[^;]+; Path=\/; Max-Age=3600; HttpOnly; SameSite=Strict$/)
   const headers = { cookie: `other=1; ${setCookie.split(';', 1)[0]}` }
 
-  t.match((await h.call('GET', '/api/v1/session', undefined, headers)).json, {
+  t.match((await harness.call('GET', '/api/v1/session', undefined, headers)).json, {
     user: { username: 'admin' },
   })
-  t.equal((await h.call('GET', '/api/users', undefined, headers)).status, 200)
-  t.equal((await h.call('GET', '/api/users')).status, 401, 'nothing without the cookie')
+  t.equal((await harness.call('GET', '/api/users', undefined, headers)).status, 200)
+  t.equal((await harness.call('GET', '/api/users')).status, 401, 'nothing without the cookie')
   const elsewhere = { ...headers, origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' }
   const network = { cidr: '10.0.0.0/24' }
-  t.match(await h.call('POST', '/api/v1/networks', network, elsewhere), {
+  t.match(await harness.call('POST', '/api/v1/networks', network, elsewhere), {
     status: 403,
     json: { reason: 'foreign-page' },
   })
-  const created = await h.call('POST', '/api/v1/networks', network, headers)
+  const created = await harness.call('POST', '/api/v1/networks', network, headers)
   t.equal(created.status, 201)
 
-  const out = await h.call('DELETE', '/api/v1/session', undefined, headers)
+  const out = await harness.call('DELETE', '/api/v1/session', undefined, headers)
   t.match(out.headers.get('set-cookie'), /^ipam_[\w-]+=; Path=\/; Max-Age=0;/)
-  t.match((await h.call('GET', '/api/v1/session', undefined, headers)).json, { user: null })
-  t.equal((await h.call('GET', '/api/users', undefined, headers)).status, 401)
+  t.match((await harness.call('GET', '/api/v1/session', undefined, headers)).json, { user: null })
+  t.equal((await harness.call('GET', '/api/users', undefined, headers)).status, 401)
 })
 
 t.test('an active session is renewed, and an idle one expires', async t => {
-  const { h } = await startOffice(t)
-  const signedIn = await h.call('POST', '/api/v1/session', {
+  const { harness } = await startOffice(t)
+  const signedIn = await harness.call('POST', '/api/v1/session', {
     username: 'admin',
     password: PASSWORD,
   })
   const first = cookieOf(signedIn)
-  h.gateway.timeMs += 29 * 60_000
-  t.equal(cookieOf(await h.call('GET', '/api/v1/networks', undefined, { cookie: first })), '')
-  h.gateway.timeMs += 2 * 60_000
+  harness.gateway.timeMs += 29 * 60_000
+  t.equal(cookieOf(await harness.call('GET', '/api/v1/networks', undefined, { cookie: first })), '')
+  harness.gateway.timeMs += 2 * 60_000
   const background = { cookie: first, 'ipam-background': 'true' }
-  const polled = await h.call('GET', '/api/v1/networks', undefined, background)
+  const polled = await harness.call('GET', '/api/v1/networks', undefined, background)
   t.equal(cookieOf(polled), '', 'background polling does not renew the session')
-  const later = await h.call('GET', '/api/v1/networks', undefined, { cookie: first })
+  const later = await harness.call('GET', '/api/v1/networks', undefined, { cookie: first })
   const second = cookieOf(later)
   t.match(second, /^ipam_/, 'renewed in the second half of its lifetime')
-  h.gateway.timeMs += 40 * 60_000
-  t.equal((await h.call('GET', '/api/users', undefined, { cookie: first })).status, 401)
-  t.equal((await h.call('GET', '/api/users', undefined, { cookie: second })).status, 200)
+  harness.gateway.timeMs += 40 * 60_000
+  t.equal((await harness.call('GET', '/api/users', undefined, { cookie: first })).status, 401)
+  t.equal((await harness.call('GET', '/api/users', undefined, { cookie: second })).status, 200)
 })

@@ -20,9 +20,9 @@ t.test('a login returns an access token and the user', async t => {
     theme: 'light',
   })
   t.match(headers.get('cache-control'), 'no-store')
-  t.equal(office.user('admin').lastLoginMs, office.h.gateway.timeMs)
+  t.equal(office.user('admin').lastLoginMs, office.harness.gateway.timeMs)
   t.equal(
-    office.h.gateway.readsAsked[0]?.level,
+    office.harness.gateway.readsAsked[0]?.level,
     'linearizable',
     'the node catches up with the log first',
   )
@@ -41,7 +41,7 @@ t.test(
     const office = await startOffice(t)
     const gone = await office.add('gone', 'user')
     const command = { type: 'user.update', id: gone.id, ifRevision: null } as const
-    office.h.gateway.apply({ ...command, set: { isActive: false } })
+    office.harness.gateway.apply({ ...command, set: { isActive: false } })
     const answers = []
     for (const [name, password] of [
       ['admin', 'wrong password'],
@@ -49,10 +49,10 @@ t.test(
       ['gone', PASSWORD],
       ['', ''],
     ] as const) {
-      const before = office.h.verifications
+      const before = office.harness.verifications
       const { status, text, headers } = await office.login(name, password)
       answers.push(`${status} ${text} ${headers.get('www-authenticate')}`)
-      t.equal(office.h.verifications - before, 1, `one password is verified for "${name}"`)
+      t.equal(office.harness.verifications - before, 1, `one password is verified for "${name}"`)
     }
     t.equal(new Set(answers).size, 1)
     t.match(answers[0], /^401 .*INVALID_CREDENTIALS/)
@@ -62,7 +62,7 @@ t.test(
 t.test('an overlong password is refused without hashing', async t => {
   const office = await startOffice(t)
   t.equal(statusAndCode(await office.login('admin', 'x'.repeat(513))), '422 INVALID_REQUEST')
-  t.equal(office.h.verifications, 0)
+  t.equal(office.harness.verifications, 0)
 })
 
 t.test(
@@ -76,14 +76,14 @@ t.test(
           '401 INVALID_CREDENTIALS',
           `${n}`,
         )
-      const before = office.h.verifications
+      const before = office.harness.verifications
       const answer = await office.login(name)
       t.equal(statusAndCode(answer), '429 RATE_LIMITED')
       t.equal(answer.headers.get('retry-after'), '60')
-      t.equal(office.h.verifications, before, 'no password is verified')
+      t.equal(office.harness.verifications, before, 'no password is verified')
     }
     t.equal((await office.login('admin')).status, 200, 'other names are unaffected')
-    office.h.gateway.timeMs += MINUTE + 1
+    office.harness.gateway.timeMs += MINUTE + 1
     t.equal((await office.login('manager')).status, 200, 'a minute later')
   },
 )
@@ -112,12 +112,12 @@ t.test(
     const office = await startOffice(t)
     const texts = []
     for (const name of ['manager', 'nobody']) {
-      const startMs = office.h.gateway.timeMs
+      const startMs = office.harness.gateway.timeMs
       for (let n = 0; n < 10; n++) {
-        if (n === 5) office.h.gateway.timeMs += MINUTE + 1
+        if (n === 5) office.harness.gateway.timeMs += MINUTE + 1
         t.equal(statusAndCode(await office.login(name, 'wrong one')), '401 INVALID_CREDENTIALS')
       }
-      office.h.gateway.timeMs += MINUTE + 1
+      office.harness.gateway.timeMs += MINUTE + 1
       const locked = await office.login(name)
       t.equal(
         statusAndCode(locked),
@@ -125,9 +125,9 @@ t.test(
         'whatever the password, and from everywhere',
       )
       texts.push(`${locked.text} ${locked.headers.get('retry-after')}`)
-      office.h.gateway.timeMs = startMs + 13 * MINUTE
+      office.harness.gateway.timeMs = startMs + 13 * MINUTE
       t.equal(statusAndCode(await office.login(name)), '429 RATE_LIMITED')
-      office.h.gateway.timeMs = startMs + 17 * MINUTE
+      office.harness.gateway.timeMs = startMs + 17 * MINUTE
     }
     t.equal(texts[0], texts[1])
     t.equal((await office.login('manager')).status, 200)
@@ -149,13 +149,13 @@ t.test('an admin unlocks by activating', async t => {
 
 t.test('a login waits until a signing key and a user exist', async t => {
   const office = new Office(await new Harness().start())
-  t.teardown(() => office.h.server.close())
+  t.teardown(() => office.harness.server.close())
   const soon = { 'request-timeout': '0.2' }
   const answer = await office.login('admin', PASSWORD, soon)
   t.equal(statusAndCode(answer), '503 NO_USERS_YET')
   t.ok(answer.headers.get('retry-after'))
   const patient = office.login('admin')
-  rotateKey(office.h)
+  rotateKey(office.harness)
   t.equal(statusAndCode(await office.login('admin', PASSWORD, soon)), '503 NO_USERS_YET')
   await office.add('admin', 'admin')
   t.equal((await patient).status, 200)
@@ -165,7 +165,7 @@ t.test('a hash with outdated parameters is replaced at the next login', async t 
   const office = await startOffice(t)
   const old = await nativeArgon2.hash(PASSWORD, argon2Defaults)
   const user = { username: 'old', email: 'old@example.com', theme: 'light', role: 'user' } as const
-  office.h.gateway.apply({ type: 'user.create', ...user, passwordHash: old })
+  office.harness.gateway.apply({ type: 'user.create', ...user, passwordHash: old })
   t.equal((await office.login('old')).status, 200)
   const renewed = office.user('old').passwordHash
   t.not(renewed, old)
@@ -177,9 +177,9 @@ t.test('a hash with outdated parameters is replaced at the next login', async t 
 t.test('a login fails if the password is changed while it is in progress', async t => {
   const office = await startOffice(t)
   const { id } = office.user('admin')
-  const passwordHash = await office.h.hasher.hash('another password')
-  const { submit } = office.h.gateway
-  office.h.gateway.submit = async function (command, context) {
+  const passwordHash = await office.harness.hasher.hash('another password')
+  const { submit } = office.harness.gateway
+  office.harness.gateway.submit = async function (command, context) {
     if (command.type === 'login.record')
       this.apply({ type: 'user.update', id, ifRevision: null, set: { passwordHash } })
     return submit.call(this, command, context)
@@ -189,7 +189,7 @@ t.test('a login fails if the password is changed while it is in progress', async
 
 t.test('when the password hasher is overloaded, a login is a 503 with Retry-After', async t => {
   const office = await startOffice(t)
-  office.h.hasher.verify = () => Promise.reject(new TooBusyError('queue-full', 64))
+  office.harness.hasher.verify = () => Promise.reject(new TooBusyError('queue-full', 64))
   const answer = await office.login('admin')
   t.equal(statusAndCode(answer), '503 OVERLOADED')
   t.equal(answer.headers.get('retry-after'), '1')
@@ -212,13 +212,13 @@ t.test('logging out revokes only the token that was used', async t => {
 t.test('a valid token can be refreshed, and stays valid itself', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
-  office.h.gateway.timeMs += 30 * MINUTE
+  office.harness.gateway.timeMs += 30 * MINUTE
   const { status, json } = await office.as(token, 'POST', '/api/auth/refresh')
   t.equal(status, 200)
   t.strictSame(Object.keys(json), ['access_token', 'token_type', 'expires_in'])
   t.not(json.access_token, token)
   t.equal((await office.as(token, 'GET', '/api/auth/profile')).status, 200)
-  office.h.gateway.timeMs += 31 * MINUTE
+  office.harness.gateway.timeMs += 31 * MINUTE
   t.equal(statusAndCode(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_EXPIRED')
   t.equal(statusAndCode(await office.as(token, 'POST', '/api/auth/refresh')), '401 TOKEN_EXPIRED')
   t.equal((await office.as(json.access_token, 'GET', '/api/auth/profile')).status, 200)
@@ -232,7 +232,7 @@ t.test('a valid token can be refreshed, and stays valid itself', async t => {
 t.test('the log entry of a failed login contains neither name nor password', async t => {
   const office = await startOffice(t)
   await office.login('secret-name', 'secret password')
-  const { command, context } = office.h.gateway.submitsAsked.at(-1) ?? {}
+  const { command, context } = office.harness.gateway.submitsAsked.at(-1) ?? {}
   t.equal(command?.type, 'login.fail')
   t.equal(context?.principal, null)
   t.equal(context?.idempotency, null)

@@ -20,9 +20,9 @@ const ROW_BYTES = 1000
 async function withLongAnswers(t: Test): Promise<Harness> {
   const directory = t.testdir()
   const readAhead = { aheadAfterMs: 50, directory }
-  const h = await startHarness(t, { answerStallMs: STALL_MS, readAhead }, '10.0.0.0/16')
+  const harness = await startHarness(t, { answerStallMs: STALL_MS, readAhead }, '10.0.0.0/16')
   for (let count = 0; count < ROWS; count++)
-    h.gateway.apply({
+    harness.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
       place: { count: 1 },
@@ -31,12 +31,12 @@ async function withLongAnswers(t: Test): Promise<Harness> {
       tags: [],
       ttlMs: null,
     })
-  h.gateway.store.scans.allocations = async function* (_filter, signal) {
-    const page = h.gateway.rows.allocations()
+  harness.gateway.store.scans.allocations = async function* (_filter, signal) {
+    const page = harness.gateway.rows.allocations()
     for (let sent = 0; sent < BYTES && !signal.aborted; sent += ROWS * ROW_BYTES) yield page
   }
-  h.gateway.takeCopy = index => copyOf(index, randomBytes(BYTES))
-  return h
+  harness.gateway.takeCopy = index => copyOf(index, randomBytes(BYTES))
+  return harness
 }
 
 type Reading = { readonly bytes: number; readonly tookMs: number; readonly isWhole: boolean }
@@ -45,9 +45,9 @@ type Reading = { readonly bytes: number; readonly tookMs: number; readonly isWho
  * Downloads `path` over a raw socket.
  * @param pauseMs the pause after each half MiB; null to never read
  */
-function read(h: Harness, path: string, pauseMs: number | null): Promise<Reading> {
+function read(harness: Harness, path: string, pauseMs: number | null): Promise<Reading> {
   const beganMs = performance.now()
-  const socket = connect(h.port, '127.0.0.1')
+  const socket = connect(harness.port, '127.0.0.1')
   socket.write(`GET ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n`)
   let bytes = 0
   let last = Buffer.alloc(0)
@@ -74,32 +74,32 @@ function read(h: Harness, path: string, pauseMs: number | null): Promise<Reading
 }
 
 t.test('a slow but steady client gets the whole list', async t => {
-  const h = await withLongAnswers(t)
-  const { bytes, tookMs, isWhole } = await read(h, '/api/v1/allocations', 50)
+  const harness = await withLongAnswers(t)
+  const { bytes, tookMs, isWhole } = await read(harness, '/api/v1/allocations', 50)
   t.ok(isWhole, 'to its end')
   t.ok(bytes >= BYTES)
   t.ok(tookMs > STALL_MS, `it took ${Math.round(tookMs)} ms`)
-  t.match(await h.registry.metrics(), 'http_lists_cut_total 0')
+  t.match(await harness.registry.metrics(), 'http_lists_cut_total 0')
 })
 
 t.test('a slow but steady client gets the whole backup', async t => {
-  const h = await withLongAnswers(t)
-  const { bytes, tookMs } = await read(h, '/api/v1/backup', 50)
+  const harness = await withLongAnswers(t)
+  const { bytes, tookMs } = await read(harness, '/api/v1/backup', 50)
   t.ok(bytes > BYTES)
   t.ok(tookMs > STALL_MS, `it took ${Math.round(tookMs)} ms`)
 })
 
 for (const path of ['/api/v1/allocations', '/api/v1/backup'])
   t.test(`a client that stops reading is disconnected: ${path}`, async t => {
-    const h = await withLongAnswers(t)
-    const stopped = read(h, path, null)
-    while (!(await h.registry.metrics()).includes('http_lists_cut_total 1'))
+    const harness = await withLongAnswers(t)
+    const stopped = read(harness, path, null)
+    while (!(await harness.registry.metrics()).includes('http_lists_cut_total 1'))
       await new Promise(resolve => setTimeout(resolve, 20))
-    t.match(h.logged, [
+    t.match(harness.logged, [
       { level: 'warn', message: 'a client stopped reading its response; connection closed' },
     ])
     void stopped
-    t.equal((await h.call('GET', '/api/v1/networks')).status, 200, 'the server goes on')
+    t.equal((await harness.call('GET', '/api/v1/networks')).status, 200, 'the server goes on')
   })
 
 async function* numbers(count: number, onRead: (at: number) => void = () => undefined) {

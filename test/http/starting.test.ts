@@ -11,20 +11,20 @@ async function starting(t: Test): Promise<Harness> {
 }
 
 t.test('an early request waits, and is answered on the same connection', async t => {
-  const h = await starting(t)
+  const harness = await starting(t)
   const answers = [
-    h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' }),
-    h.call('GET', '/api/v1/networks'),
-    h.call('GET', '/api/v1/networks?level=none'),
-    h.call('GET', '/api/v1/ip-pools'),
-    h.call('GET', '/docs'),
-    h.call('GET', '/there-is-nothing-here'),
+    harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' }),
+    harness.call('GET', '/api/v1/networks'),
+    harness.call('GET', '/api/v1/networks?level=none'),
+    harness.call('GET', '/api/v1/ip-pools'),
+    harness.call('GET', '/docs'),
+    harness.call('GET', '/there-is-nothing-here'),
   ]
-  const socket = new WebSocket(`${h.url.replace('http', 'ws')}/api/v1/watch`)
+  const socket = new WebSocket(`${harness.url.replace('http', 'ws')}/api/v1/watch`)
   const opened = new Promise(resolve => socket.once('open', resolve))
   const first = await Promise.race([Promise.any(answers), wait(100)])
   t.equal(first, undefined, 'nobody is answered before the node serves')
-  await h.serve()
+  await harness.serve()
   t.same(
     (await Promise.all(answers)).map(({ status }) => status),
     [201, 200, 200, 200, 200, 404],
@@ -34,14 +34,14 @@ t.test('an early request waits, and is answered on the same connection', async t
 })
 
 t.test('a request that times out gets a 503 in the error format of its API', async t => {
-  const h = await starting(t)
+  const harness = await starting(t)
   const soon = { 'request-timeout': '0.3' }
   const startMs = performance.now()
   const [core, office, chinese, ipam] = await Promise.all([
-    h.call('GET', '/api/v1/networks', undefined, soon),
-    h.call('GET', '/api/subnets', undefined, soon),
-    h.call('GET', '/api/subnets', undefined, { ...soon, 'accept-language': 'zh' }),
-    h.call('GET', '/ipam/regions', undefined, soon),
+    harness.call('GET', '/api/v1/networks', undefined, soon),
+    harness.call('GET', '/api/subnets', undefined, soon),
+    harness.call('GET', '/api/subnets', undefined, { ...soon, 'accept-language': 'zh' }),
+    harness.call('GET', '/ipam/regions', undefined, soon),
   ])
   t.ok(performance.now() - startMs >= 290)
   for (const { status, headers } of [core, office, chinese, ipam]) {
@@ -54,55 +54,59 @@ t.test('a request that times out gets a 503 in the error format of its API', asy
   t.equal(office.json.error.code, 'NOT_IN_SERVICE')
   t.match(chinese.json.error.message, /启动/)
   t.match(ipam.json, { success: false, error: 'not_in_service' })
-  await h.serve()
-  t.equal((await h.call('GET', '/api/v1/networks')).status, 200)
+  await harness.serve()
+  t.equal((await harness.call('GET', '/api/v1/networks')).status, 200)
 })
 
 t.test('time spent waiting counts against the request timeout', async t => {
-  const h = await starting(t)
+  const harness = await starting(t)
   let givenMs = 0
-  h.gateway.read = async ({ timeoutMs }) => {
+  harness.gateway.read = async ({ timeoutMs }) => {
     givenMs = timeoutMs
     return 0
   }
-  const answer = h.call('GET', '/api/v1/networks', undefined, { 'request-timeout': '5' })
+  const answer = harness.call('GET', '/api/v1/networks', undefined, { 'request-timeout': '5' })
   await wait(200)
-  await h.serve()
+  await harness.serve()
   t.equal((await answer).status, 200)
   t.ok(givenMs > 1000 && givenMs <= 4850, `${givenMs} ms`)
 })
 
 t.test('probes are answered at once, and say why', async t => {
-  const h = await starting(t)
-  t.equal((await h.call('GET', '/livez?x=1')).status, 200)
-  t.equal((await h.call('HEAD', '/livez')).status, 200)
-  t.match((await h.call('GET', '/version')).json, { service: 'ipam', version: '1.0.0' })
+  const harness = await starting(t)
+  t.equal((await harness.call('GET', '/livez?x=1')).status, 200)
+  t.equal((await harness.call('HEAD', '/livez')).status, 200)
+  t.match((await harness.call('GET', '/version')).json, { service: 'ipam', version: '1.0.0' })
   const paths = ['/readyz', '/health', '/api/health', '/api/v1/health', '/']
   const before = new Map<string, string>()
   for (const path of paths) {
-    const { status, text, json } = await h.call('GET', path)
+    const { status, text, json } = await harness.call('GET', path)
     t.equal(status, 503, path)
     t.match(text, /waiting for node 2 of the new cluster/, path)
     if (json !== null) before.set(path, shape(json))
   }
-  h.checks.push({ name: 'node', check: () => 'waiting for nobody' })
-  await h.serve()
+  harness.checks.push({ name: 'node', check: () => 'waiting for nobody' })
+  await harness.serve()
   for (const [path, fields] of before)
-    t.equal(shape((await h.call('GET', path)).json), fields, `${path} has the same fields later`)
+    t.equal(
+      shape((await harness.call('GET', path)).json),
+      fields,
+      `${path} has the same fields later`,
+    )
 })
 
 t.test(
   'a client may disconnect while waiting, and a shutdown releases waiting requests',
   async t => {
-    const h = await starting(t)
-    const gone = request(`${h.url}/api/v1/networks`, { method: 'POST' })
+    const harness = await starting(t)
+    const gone = request(`${harness.url}/api/v1/networks`, { method: 'POST' })
     gone.on('error', () => undefined)
     gone.end()
     await wait(50)
     gone.destroy()
-    const held = h.call('GET', '/api/v1/networks')
+    const held = harness.call('GET', '/api/v1/networks')
     await wait(50)
-    const [answer] = await Promise.all([held, h.server.close()])
+    const [answer] = await Promise.all([held, harness.server.close()])
     t.equal(answer.status, 503)
     t.match(answer.json.error, /stopping/)
   },

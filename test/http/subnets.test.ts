@@ -67,7 +67,7 @@ t.test('a subnet is a network under /api/v1, and the other way round', async t =
   const office = await startOffice(t)
   const manager = await office.token('manager')
   await office.as(manager, 'POST', PATH, { ...branch, custom_fields: { floor: 3 } })
-  t.match((await office.h.call('GET', '/api/v1/networks/net-1')).json, {
+  t.match((await office.harness.call('GET', '/api/v1/networks/net-1')).json, {
     cidr: '192.168.2.0/24',
     description: '新办公网络',
     tags: ['office', 'branch'],
@@ -76,7 +76,7 @@ t.test('a subnet is a network under /api/v1, and the other way round', async t =
     location: '分部',
     custom_fields: { floor: 3 },
   })
-  const bare = await office.h.call('POST', '/api/v1/networks', {
+  const bare = await office.harness.call('POST', '/api/v1/networks', {
     cidr: '2001:db8::/64',
     description: 'lab',
   })
@@ -96,7 +96,9 @@ t.test('a subnet is a network under /api/v1, and the other way round', async t =
   })
   t.equal(created.status, 201, 'the existing network gains the subnet fields')
   t.match(created.json, { id: 2, gateway: '2001:db8::1', description: null })
-  t.match((await office.h.call('GET', '/api/v1/networks/net-2')).json, { gateway: '2001:db8::1' })
+  t.match((await office.harness.call('GET', '/api/v1/networks/net-2')).json, {
+    gateway: '2001:db8::1',
+  })
 })
 
 t.test('lists are filtered, sorted and paged', async t => {
@@ -138,7 +140,7 @@ t.test('validate says whether a subnet could be created, and lists overlaps', as
   const manager = await office.token('manager')
   await office.as(manager, 'POST', PATH, { network: '10.0.0.0/8' })
   await office.as(manager, 'POST', PATH, { network: '10.1.0.0/24' })
-  await office.h.call('POST', '/api/v1/networks', { cidr: '10.2.0.0/16' })
+  await office.harness.call('POST', '/api/v1/networks', { cidr: '10.2.0.0/16' })
   const reader = await office.token('reader')
   const verdict = async (network: string, headers = {}) =>
     (await office.as(reader, 'POST', `${PATH}/validate`, { network }, headers)).json
@@ -313,10 +315,10 @@ t.test(
     const office = await startOffice(t)
     const manager = await office.token('manager')
     const reader = await office.token('reader')
-    await office.h.call('POST', '/api/v1/vrfs', { name: 'red' })
-    await office.h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', vrf: 'red' })
+    await office.harness.call('POST', '/api/v1/vrfs', { name: 'red' })
+    await office.harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', vrf: 'red' })
     await office.as(manager, 'POST', PATH, branch)
-    t.match(office.h.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
+    t.match(office.harness.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
     for (const [method, path, body] of [
       ['GET', PATH, undefined],
       ['GET', `${PATH}/2`, undefined],
@@ -324,7 +326,11 @@ t.test(
       ['POST', `${PATH}/validate`, { network: '10.0.0.0/8' }],
     ] as const) {
       t.equal((await office.as(reader, method, path, body)).status, 200, path)
-      t.equal(statusAndCode(await office.h.call(method, path, body)), '401 UNAUTHORIZED', path)
+      t.equal(
+        statusAndCode(await office.harness.call(method, path, body)),
+        '401 UNAUTHORIZED',
+        path,
+      )
     }
     for (const [method, path, body] of [
       ['POST', PATH, branch],
@@ -333,7 +339,7 @@ t.test(
     ] as const) {
       const answer = await office.as(reader, method, path, body)
       t.equal(statusAndCode(answer), '403 INSUFFICIENT_PERMISSIONS', `${method} ${path}`)
-      t.equal(statusAndCode(await office.h.call(method, path, body)), '401 UNAUTHORIZED')
+      t.equal(statusAndCode(await office.harness.call(method, path, body)), '401 UNAUTHORIZED')
     }
     t.equal((await office.as(reader, 'GET', PATH)).json.pagination.total, 1)
     for (const [method, path, body] of [
@@ -371,7 +377,7 @@ t.test('a retry with the same idempotency key gets the same response', async t =
 t.test('searching thousands of subnets does not block other requests', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
-  const { gateway } = office.h
+  const { gateway } = office.harness
   const facts = { vrf: 'default', description: null, tags: [], holdHours: 0 }
   for (let index = 0; index < 5000; index += 1) {
     const cidr = `10.${index >> 8}.${index & 255}.0/24`
@@ -379,7 +385,7 @@ t.test('searching thousands of subnets does not block other requests', async t =
   }
   const [{ json }, quick] = await Promise.all([
     office.as(reader, 'GET', `${PATH}?search=10.19.13&size=2`),
-    office.h.call('GET', '/livez'),
+    office.harness.call('GET', '/livez'),
   ])
   t.equal(quick.status, 200)
   t.strictSame(json.pagination, { page: 1, size: 2, total: 7, pages: 4 })

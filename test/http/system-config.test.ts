@@ -51,7 +51,7 @@ t.test('what was read may be sent back: the mask of a password changes nothing',
   const { json } = await office.as(admin, 'GET', PATH)
   t.match(json, { smtp_user: 'ipam', smtp_password: '********' })
   t.strictSame((await office.as(admin, 'PUT', PATH, json)).json, json)
-  const settings = () => office.h.gateway.ledger.catalogue().settings()
+  const settings = () => office.harness.gateway.ledger.catalogue().settings()
   t.equal(settings().smtpPassword, 'hunter2')
   const cleared = await office.as(admin, 'PUT', PATH, { smtp_password: null })
   t.equal(cleared.json.smtp_password, null)
@@ -64,7 +64,7 @@ t.test(
     const harness = new Harness()
     harness.sealer = new Sealer('a secret for tests only', systemRandom)
     const office = await startOffice(t, {}, harness)
-    const { gateway, sealer } = office.h
+    const { gateway, sealer } = office.harness
     const admin = await office.token('admin')
     const settings = () => gateway.ledger.catalogue().settings()
     for (const password of ['hunter2', '\u{1f511}'.repeat(512), 'sealed.1.no.thing']) {
@@ -102,8 +102,8 @@ t.test('only admins read and change the settings', async t => {
       t.equal(statusAndCode(answer), '403 INSUFFICIENT_PERMISSIONS', `${name} ${method}`)
     }
   }
-  t.equal(statusAndCode(await office.h.call('GET', PATH)), '401 UNAUTHORIZED')
-  t.equal(statusAndCode(await office.h.call('PUT', PATH, example)), '401 UNAUTHORIZED')
+  t.equal(statusAndCode(await office.harness.call('GET', PATH)), '401 UNAUTHORIZED')
+  t.equal(statusAndCode(await office.harness.call('PUT', PATH, example)), '401 UNAUTHORIZED')
 })
 
 t.test('invalid fields are refused and named; a password is not echoed', async t => {
@@ -145,14 +145,14 @@ t.test('the password appears in no log, history, response or stored outcome', as
   for (const password of ['hunter2-one', 'hunter2-two'])
     texts.push((await office.as(admin, 'PUT', PATH, { smtp_password: password }, key)).text)
   texts.push((await office.as(admin, 'GET', PATH)).text)
-  office.h.gateway.failure = new Error('broken')
+  office.harness.gateway.failure = new Error('broken')
   texts.push((await office.as(admin, 'PUT', PATH, { smtp_password: 'hunter2-three' })).text)
-  const { rows } = office.h.gateway
+  const { rows } = office.harness.gateway
   const outcomes = rows.image().sessions.map(session => [...session.outcomes])
-  const logged = JSON.stringify(office.h.logged, (_, value) =>
+  const logged = JSON.stringify(office.harness.logged, (_, value) =>
     value instanceof Error ? `${value.stack}` : value,
   )
-  t.ok(office.h.logged.some(({ level }) => level === 'error'))
+  t.ok(office.harness.logged.some(({ level }) => level === 'error'))
   t.notMatch([...texts, JSON.stringify([rows.changes(), outcomes]), logged].join('\n'), 'hunter2')
 })
 
@@ -160,7 +160,7 @@ t.test('an admin can send a test mail, and gets the error if it fails', async t 
   const office = await startOffice(t)
   const admin = await office.token('admin')
   t.strictSame((await office.as(admin, 'POST', `${PATH}/test`)).json, { error_message: null })
-  office.h.testDeliveryError = 'smtp_host and alert_email are not set'
+  office.harness.testDeliveryError = 'smtp_host and alert_email are not set'
   t.strictSame((await office.as(admin, 'POST', `${PATH}/test`)).json, {
     error_message: 'smtp_host and alert_email are not set',
   })

@@ -16,12 +16,12 @@ const rt = {
 }
 const rd = { ...rt, name: 'rd', kind: 'rd' }
 
-const transact = (h: Harness, ...steps: object[]) => h.call('POST', PATH, { steps })
+const transact = (harness: Harness, ...steps: object[]) => harness.call('POST', PATH, { steps })
 
 t.test('one step of each kind, each with the result its own endpoint would return', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const created = await transact(
-    h,
+    harness,
     { create_pool: pool },
     { create_number_pool: rt },
     { create_number_pool: rd },
@@ -42,10 +42,10 @@ t.test('one step of each kind, each with the result its own endpoint would retur
     { id: 'num-1', value: '65000:1', allocated_to: 'r1' },
     { id: 'num-2', value: '65000:5', pool_name: 'rd' },
   ])
-  t.equal(h.gateway.submitsAsked.length, 1, 'a single Raft log entry')
-  t.equal((await h.call('GET', '/api/v1/ip-pools/p/allocations')).json.total_allocations, 1)
+  t.equal(harness.gateway.submitsAsked.length, 1, 'a single Raft log entry')
+  t.equal((await harness.call('GET', '/api/v1/ip-pools/p/allocations')).json.total_allocations, 1)
   const released = await transact(
-    h,
+    harness,
     { release: { id: 'alloc-1' } },
     { release_block: { pool: 'p', allocated_cidr: '10.0.0.0/30' } },
     { release_number: { pool: 'rt', value: '65000:1' } },
@@ -58,9 +58,9 @@ t.test('one step of each kind, each with the result its own endpoint would retur
 })
 
 t.test('a network is created from a block that an earlier step allocated', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const created = await transact(
-    h,
+    harness,
     { create_pool: { ...pool, pool_type: 'ipv4', strategy: 'first' } },
     { allocate_block: { pool: { step: 0 }, prefix_length: 28 } },
     { create_network: { cidr: { step: 1 } } },
@@ -84,9 +84,9 @@ t.test('a network is created from a block that an earlier step allocated', async
 })
 
 t.test('a refused step rolls everything back, and the error has its status and index', async t => {
-  const h = await start(t)
-  await transact(h, { create_pool: pool })
-  const before = (await h.call('GET', '/api/v1/audit')).text
+  const harness = await start(t)
+  await transact(harness, { create_pool: pool })
+  const before = (await harness.call('GET', '/api/v1/audit')).text
   const good = { allocate_block: { pool: 'p', prefix_length: 30 } }
   const stale = { pool: 'p', allocated_cidr: '10.0.0.0/30', revision: 1 }
   for (const [step, status, reason] of [
@@ -101,18 +101,18 @@ t.test('a refused step rolls everything back, and the error has its status and i
     [{ allocate: { network_id: { step: 7 } } }, 400, 'invalid'],
     [{ create_network: { cidr: '10.0.0.0/24' } }, 409, 'network-exists'],
   ] as const) {
-    const answer = await transact(h, good, step)
+    const answer = await transact(harness, good, step)
     const row = `${JSON.stringify(step)}: ${answer.text}`
     t.match(answer, { status, json: { code: status, reason: 'step-refused', step: 1 } }, row)
     t.equal(answer.json.step_reason, reason, row)
     t.match(answer.json.error, /^Step 1 was refused, so nothing was done\. /, row)
   }
-  t.equal((await transact(h, good, { create_pool: pool })).json.existing_id, 'pool-1')
-  t.equal((await h.call('GET', '/api/v1/audit')).text, before)
+  t.equal((await transact(harness, good, { create_pool: pool })).json.existing_id, 'pool-1')
+  t.equal((await harness.call('GET', '/api/v1/audit')).text, before)
 })
 
 t.test('bad input is refused before anything is submitted, with the path of the field', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const rows: readonly [object, number, string | undefined, string][] = [
     [{}, 400, 'steps[0]', '{}'],
     [{ allocate: { network_id: 'net-1' }, release: { id: 'alloc-1' } }, 400, 'steps[0]', ''],
@@ -153,27 +153,27 @@ t.test('bad input is refused before anything is submitted, with the path of the 
     ],
   ]
   for (const [step, status, field, value] of rows) {
-    const answer = await transact(h, step)
+    const answer = await transact(harness, step)
     const row = `${JSON.stringify(step)}: ${answer.text}`
     t.equal(answer.status, status, row)
     t.equal(answer.json.field, field, row)
     t.ok(answer.json.error.includes(value), row)
   }
-  t.equal((await transact(h)).status, 400, 'no steps')
+  t.equal((await transact(harness)).status, 400, 'no steps')
   const many = Array(401).fill({ release: { id: 'alloc-1' } })
-  t.equal((await transact(h, ...many)).status, 400)
-  t.match(await transact(h, { release: { id: 'x' } }), { json: { step: 0 } })
-  t.equal(h.gateway.submitsAsked.length, 0)
+  t.equal((await transact(harness, ...many)).status, 400)
+  t.match(await transact(harness, { release: { id: 'x' } }), { json: { step: 0 } })
+  t.equal(harness.gateway.submitsAsked.length, 0)
 })
 
 t.test('a retry with the same key changes nothing more', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const key = { 'idempotency-key': 'tx' }
   const body = {
     steps: [{ create_pool: pool }, { allocate_block: { pool: 'p', prefix_length: 30 } }],
   }
-  const first = await h.call('POST', PATH, body, key)
-  const second = await h.call('POST', PATH, body, key)
+  const first = await harness.call('POST', PATH, body, key)
+  const second = await harness.call('POST', PATH, body, key)
   t.equal(second.text, first.text)
   t.equal(second.status, 201)
   t.ok(second.headers.get('ipam-original-revision'))

@@ -39,7 +39,7 @@ t.test('history records the forwarded address only if the proxy is trusted', asy
     const token = await office.token('admin')
     const headers = { 'x-forwarded-for': '203.0.113.7, 198.51.100.1' }
     await office.as(token, 'POST', '/api/tags', { name: 'a' }, headers)
-    const { context } = office.h.gateway.submitsAsked.at(-1) ?? {}
+    const { context } = office.harness.gateway.submitsAsked.at(-1) ?? {}
     t.equal(context?.origin.clientAddress, clientAddress)
   }
 })
@@ -57,15 +57,17 @@ t.test('a forwarded IPv4-mapped address is recorded as plain IPv4', async t => {
   const token = await office.token('admin')
   const headers = { 'x-forwarded-for': '::ffff:198.51.100.1' }
   await office.as(token, 'POST', '/api/tags', { name: 'a' }, headers)
-  const { context } = office.h.gateway.submitsAsked.at(-1) ?? {}
+  const { context } = office.harness.gateway.submitsAsked.at(-1) ?? {}
   t.equal(context?.origin.clientAddress, '198.51.100.1')
 })
 
 t.test('a request forwarded by a proxy on this machine does not count as local', async t => {
-  const h = await new Harness().start({ trustedProxies: ['127.0.0.1'] })
-  t.teardown(() => h.server.close())
+  const harness = await new Harness().start({ trustedProxies: ['127.0.0.1'] })
+  t.teardown(() => harness.server.close())
   const path = '/api/v1/cluster/nodes/2'
-  const answer = await h.call('DELETE', path, undefined, { 'x-forwarded-for': '198.51.100.1' })
+  const answer = await harness.call('DELETE', path, undefined, {
+    'x-forwarded-for': '198.51.100.1',
+  })
   t.equal(answer.status, 401, 'only local clients may change members without a login')
-  t.not((await h.call('DELETE', path)).status, 401)
+  t.not((await harness.call('DELETE', path)).status, 401)
 })

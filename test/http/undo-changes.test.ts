@@ -5,47 +5,50 @@ import { type Harness, harnessStarter } from './harness.js'
 const start = harnessStarter()
 const PATH = '/api/v1/allocations'
 
-const undo = (h: Harness, revision: number) =>
-  h.call('POST', `/api/v1/changes/${revision}/undo`, {})
-const lastRevision = async (h: Harness): Promise<number> =>
-  (await h.call('GET', '/api/v1/audit?limit=1')).json[0].revision
+const undo = (harness: Harness, revision: number) =>
+  harness.call('POST', `/api/v1/changes/${revision}/undo`, {})
+const lastRevision = async (harness: Harness): Promise<number> =>
+  (await harness.call('GET', '/api/v1/audit?limit=1')).json[0].revision
 
 t.test('a bulk request is undone as a whole, and the undo can be undone too', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', hold_hours: 24 })
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', hold_hours: 24 })
   const reserve = (ip: string) => ({ reserve: { network_id: 'net-1', ip, reason: 'later' } })
   const allocate = { allocate: { network_id: 'net-1', hostname: 'web' } }
   const steps = [allocate, allocate, reserve('10.0.0.9'), reserve('10.0.0.8')]
-  t.equal((await h.call('POST', `${PATH}/bulk`, { steps })).status, 201)
+  t.equal((await harness.call('POST', `${PATH}/bulk`, { steps })).status, 201)
   const figures = async () => {
-    const { json } = await h.call('GET', '/api/v1/networks/net-1/stats')
+    const { json } = await harness.call('GET', '/api/v1/networks/net-1/stats')
     return [json.allocated_ips, json.reserved_ips]
   }
-  const undone = await undo(h, await lastRevision(h))
+  const undone = await undo(harness, await lastRevision(harness))
   t.match(undone, { status: 200, json: { results: { length: 4 } } }, undone.text)
   t.strictSame(await figures(), [0, 0], 'no address is left on hold')
-  t.equal((await undo(h, await lastRevision(h))).status, 200)
+  t.equal((await undo(harness, await lastRevision(harness))).status, 200)
   t.strictSame(await figures(), [2, 2])
-  t.match((await h.call('GET', `${PATH}/alloc-2`)).json, { status: 'allocated', hostname: 'web' })
+  t.match((await harness.call('GET', `${PATH}/alloc-2`)).json, {
+    status: 'allocated',
+    hostname: 'web',
+  })
 })
 
 t.test('undoing an edit restores the previous values', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', description: 'Web' })
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', description: 'Web' })
   const fields = { hostname: 'web', mac_address: '02:00:00:00:00:01', custom_fields: { rack: 7 } }
-  const created = await h.call('POST', PATH, { network_id: 'net-1', ttl_hours: 5, ...fields })
+  const created = await harness.call('POST', PATH, { network_id: 'net-1', ttl_hours: 5, ...fields })
   const change = { mac_address: '02:00:00:00:00:02', custom_fields: { rack: 8, unit: 1 } }
-  await h.call('PATCH', `${PATH}/alloc-1`, { ...change, hostname: null, tags: ['x'] })
-  t.equal((await undo(h, await lastRevision(h))).status, 200)
-  const now = (await h.call('GET', `${PATH}/alloc-1`)).json
+  await harness.call('PATCH', `${PATH}/alloc-1`, { ...change, hostname: null, tags: ['x'] })
+  t.equal((await undo(harness, await lastRevision(harness))).status, 200)
+  const now = (await harness.call('GET', `${PATH}/alloc-1`)).json
   t.strictSame(now, { ...created.json, revision: now.revision })
-  await h.call('POST', `${PATH}/alloc-1/renew`, { ttl_hours: null })
-  t.equal((await undo(h, await lastRevision(h))).status, 200)
-  t.equal((await h.call('GET', `${PATH}/alloc-1`)).json.expires_at, created.json.expires_at)
+  await harness.call('POST', `${PATH}/alloc-1/renew`, { ttl_hours: null })
+  t.equal((await undo(harness, await lastRevision(harness))).status, 200)
+  t.equal((await harness.call('GET', `${PATH}/alloc-1`)).json.expires_at, created.json.expires_at)
   const edit = { description: 'DB', gateway: '10.0.0.254', vlan_id: 7 }
-  t.equal((await h.call('PATCH', '/api/v1/networks/net-1', edit)).status, 200)
-  t.equal((await undo(h, await lastRevision(h))).status, 200)
-  t.match((await h.call('GET', '/api/v1/networks/net-1')).json, {
+  t.equal((await harness.call('PATCH', '/api/v1/networks/net-1', edit)).status, 200)
+  t.equal((await undo(harness, await lastRevision(harness))).status, 200)
+  t.match((await harness.call('GET', '/api/v1/networks/net-1')).json, {
     description: 'Web',
     gateway: null,
     vlan_id: null,
@@ -53,55 +56,60 @@ t.test('undoing an edit restores the previous values', async t => {
 })
 
 t.test('a number allocation is undone and redone', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const vlans = { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 101 }
-  await h.call('POST', '/api/v1/number-pools', vlans)
-  const next = async () => (await h.call('GET', '/api/v1/number-pools/vlans')).json.next_free
-  await h.call('POST', '/api/v1/number-pools/vlans/allocate', { allocated_to: 'r1' })
-  t.equal((await undo(h, await lastRevision(h))).status, 200)
+  await harness.call('POST', '/api/v1/number-pools', vlans)
+  const next = async () => (await harness.call('GET', '/api/v1/number-pools/vlans')).json.next_free
+  await harness.call('POST', '/api/v1/number-pools/vlans/allocate', { allocated_to: 'r1' })
+  t.equal((await undo(harness, await lastRevision(harness))).status, 200)
   t.equal(await next(), '100')
-  t.match((await undo(h, await lastRevision(h))).json.results, [
+  t.match((await undo(harness, await lastRevision(harness))).json.results, [
     { value: '100', allocated_to: 'r1' },
   ])
 })
 
 t.test('an undo never overwrites a later change, and a refusal says why', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
-  const networkCreated = await lastRevision(h)
-  t.match(await undo(h, networkCreated), { status: 409, json: { reason: 'not-undoable' } })
-  await h.call('POST', PATH, { network_id: 'net-1' })
-  const allocated = await lastRevision(h)
-  await h.call('PATCH', `${PATH}/alloc-1`, { hostname: 'web' })
-  t.match(await undo(h, allocated), { status: 409, json: { reason: 'changed-since' } })
-  t.equal((await undo(h, 999)).status, 404)
-  t.equal((await undo(h, 0)).status, 400)
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
+  const networkCreated = await lastRevision(harness)
+  t.match(await undo(harness, networkCreated), { status: 409, json: { reason: 'not-undoable' } })
+  await harness.call('POST', PATH, { network_id: 'net-1' })
+  const allocated = await lastRevision(harness)
+  await harness.call('PATCH', `${PATH}/alloc-1`, { hostname: 'web' })
+  t.match(await undo(harness, allocated), { status: 409, json: { reason: 'changed-since' } })
+  t.equal((await undo(harness, 999)).status, 404)
+  t.equal((await undo(harness, 0)).status, 400)
 })
 
 t.test('a VLAN gets its name back', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   const pool = { name: 'lab', kind: 'vlan', range_start: 10, range_end: 20 }
-  await h.call('POST', '/api/v1/number-pools', pool)
-  await h.call('POST', '/api/v1/number-pools/lab/allocate', { name: 'cameras' })
-  await undo(h, await lastRevision(h))
-  t.equal((await undo(h, await lastRevision(h))).status, 200)
-  t.match((await h.call('GET', '/api/v1/number-pools/lab/allocations')).json, [{ name: 'cameras' }])
+  await harness.call('POST', '/api/v1/number-pools', pool)
+  await harness.call('POST', '/api/v1/number-pools/lab/allocate', { name: 'cameras' })
+  await undo(harness, await lastRevision(harness))
+  t.equal((await undo(harness, await lastRevision(harness))).status, 200)
+  t.match((await harness.call('GET', '/api/v1/number-pools/lab/allocations')).json, [
+    { name: 'cameras' },
+  ])
 })
 
 t.test('undoing an old reservation leaves a newer one of the same address', async t => {
-  const h = await start(t)
-  await h.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
-  const reserve = () => h.call('POST', '/api/v1/reservations', { cidr: '10.0.0.9' })
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
+  const reserve = () => harness.call('POST', '/api/v1/reservations', { cidr: '10.0.0.9' })
   const { id, revision } = (await reserve()).json
-  await h.call('DELETE', `/api/v1/reservations/${id}`)
+  await harness.call('DELETE', `/api/v1/reservations/${id}`)
   await reserve()
-  t.match(await undo(h, revision), { status: 409, text: /changed-since/ })
+  t.match(await undo(harness, revision), { status: 409, text: /changed-since/ })
 })
 
 t.test('undoing a new name does not release the VLAN', async t => {
-  const h = await start(t)
-  const { id } = (await h.call('POST', '/api/ipam/vlans/', { vid: 10, name: 'cameras' })).json
-  t.equal((await h.call('PATCH', `/api/ipam/vlans/${id}/`, { name: 'doors' })).status, 200)
-  t.match(await undo(h, await lastRevision(h)), { status: 409, json: { reason: 'not-undoable' } })
-  t.match((await h.call('GET', `/api/ipam/vlans/${id}/`)).json, { vid: 10, name: 'doors' })
+  const harness = await start(t)
+  const { id } = (await harness.call('POST', '/api/ipam/vlans/', { vid: 10, name: 'cameras' })).json
+  t.equal((await harness.call('PATCH', `/api/ipam/vlans/${id}/`, { name: 'doors' })).status, 200)
+  t.match(await undo(harness, await lastRevision(harness)), {
+    status: 409,
+    json: { reason: 'not-undoable' },
+  })
+  t.match((await harness.call('GET', `/api/ipam/vlans/${id}/`)).json, { vid: 10, name: 'doors' })
 })

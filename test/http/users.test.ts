@@ -155,12 +155,12 @@ t.test(
     const another = { ...newcomer, email: 'another@example.com' }
     const reused = await office.as(admin, 'POST', USERS, another, key)
     t.equal(statusAndCode(reused), '422 IDEMPOTENCY_KEY_REUSED')
-    const hashes = office.h.gateway.submitsAsked
+    const hashes = office.harness.gateway.submitsAsked
       .slice(-3)
       .map(({ context }) => context.idempotency?.requestHash)
     const guessed = { ...newcomer, password: 'another password' }
     await office.as(admin, 'POST', USERS, guessed, { 'idempotency-key': 'k-2' })
-    const { idempotency } = office.h.gateway.submitsAsked.at(-1)?.context ?? {}
+    const { idempotency } = office.harness.gateway.submitsAsked.at(-1)?.context ?? {}
     t.equal(idempotency?.requestHash, hashes[0], 'it is the same whatever the password')
     t.not(hashes[2], hashes[0])
   },
@@ -195,18 +195,18 @@ t.test('no log, no history and no answer has a password, a token or a hash', asy
   await ask(`${permanent.token.slice(0, -1)}_`, 'GET', USERS)
   await ask(admin, 'GET', USERS)
   await ask(admin, 'GET', '/api/v1/audit')
-  office.h.gateway.failure = new Error('broken')
+  office.harness.gateway.failure = new Error('broken')
   await ask(admin, 'PUT', '/api/auth/password', {
     old_password: PASSWORD,
     new_password: 'third one!',
   })
   await office.login('admin')
-  const changes = office.h.gateway.rows.changes()
-  t.ok(office.h.logged.some(({ level }) => level === 'error'))
+  const changes = office.harness.gateway.rows.changes()
+  t.ok(office.harness.logged.some(({ level }) => level === 'error'))
   const allOutput = [
     ...texts,
     JSON.stringify(changes),
-    JSON.stringify(office.h.logged, (_, value) =>
+    JSON.stringify(office.harness.logged, (_, value) =>
       value instanceof Error ? `${value.stack}` : value,
     ),
   ].join('\n')

@@ -9,9 +9,9 @@ type Event = { readonly id: string; readonly event: string; readonly data: Recor
 
 const start = harnessStarter('10.0.0.0/16')
 
-function allocate(h: Harness, times: number): void {
+function allocate(harness: Harness, times: number): void {
   for (let index = 0; index < times; index++)
-    h.gateway.apply({
+    harness.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
       place: { count: 1 },
@@ -37,9 +37,9 @@ class Stream {
     this.#abort = abort
   }
 
-  static async open(t: Test, h: Harness, search = '', headers = {}): Promise<Stream> {
+  static async open(t: Test, harness: Harness, search = '', headers = {}): Promise<Stream> {
     const abort = new AbortController()
-    const response = await fetch(`${h.url}/api/v1/watch${search}`, {
+    const response = await fetch(`${harness.url}/api/v1/watch${search}`, {
       headers,
       signal: abort.signal,
     })
@@ -85,9 +85,9 @@ class Stream {
 }
 
 t.test('from a revision on, every change comes in order, old and new alike', async t => {
-  const h = await start(t)
-  allocate(h, 3)
-  const stream = await Stream.open(t, h, '?from=2')
+  const harness = await start(t)
+  allocate(harness, 3)
+  const stream = await Stream.open(t, harness, '?from=2')
   t.match(stream.response.headers.get('content-type'), 'text/event-stream')
   t.equal(stream.response.headers.get('ipam-revision'), '5')
   const old = await stream.take(4)
@@ -127,7 +127,7 @@ t.test('from a revision on, every change comes in order, old and new alike', asy
     },
     user: 'system',
   })
-  await h.call('POST', '/api/v1/allocations/alloc-2/release')
+  await harness.call('POST', '/api/v1/allocations/alloc-2/release')
   t.match(await stream.take(1), [
     { id: '6.0', event: 'ip_released', data: { before: { status: 'allocated' } } },
   ])
@@ -136,13 +136,13 @@ t.test('from a revision on, every change comes in order, old and new alike', asy
 t.test(
   'the default is from now, a future revision waits, an event id resumes exactly after',
   async t => {
-    const h = await start(t)
-    allocate(h, 2)
-    const now = await Stream.open(t, h)
-    const future = await Stream.open(t, h, '?from=6')
-    const resumed = await Stream.open(t, h, '?from=1', { 'last-event-id': '3.0' })
-    const after = await Stream.open(t, h, '?after=3.0')
-    allocate(h, 2)
+    const harness = await start(t)
+    allocate(harness, 2)
+    const now = await Stream.open(t, harness)
+    const future = await Stream.open(t, harness, '?from=6')
+    const resumed = await Stream.open(t, harness, '?from=1', { 'last-event-id': '3.0' })
+    const after = await Stream.open(t, harness, '?after=3.0')
+    allocate(harness, 2)
     t.same(
       (await now.take(2)).map(event => event.id),
       ['5.0', '6.0'],
@@ -162,12 +162,12 @@ t.test(
 t.test(
   'the changes of one revision are told apart, and resuming between them loses none',
   async t => {
-    const h = await start(t)
+    const harness = await start(t)
     const step = { network_id: 'net-1' }
-    await h.call('POST', '/api/v1/allocations/bulk', {
+    await harness.call('POST', '/api/v1/allocations/bulk', {
       steps: [{ allocate: step }, { allocate: step }, { allocate: step }],
     })
-    const stream = await Stream.open(t, h, '', { 'last-event-id': '3.0' })
+    const stream = await Stream.open(t, harness, '', { 'last-event-id': '3.0' })
     t.same(
       (await stream.take(2)).map(event => event.id),
       ['3.1', '3.2'],
@@ -176,12 +176,12 @@ t.test(
 )
 
 t.test('many watchers and a long history: no gaps and no duplicates', async t => {
-  const h = await start(t)
-  allocate(h, 700)
+  const harness = await start(t)
+  allocate(harness, 700)
   const streams = await Promise.all(
-    ['?from=1', '?from=300', '', '?from=703'].map(search => Stream.open(t, h, search)),
+    ['?from=1', '?from=300', '', '?from=703'].map(search => Stream.open(t, harness, search)),
   )
-  allocate(h, 700)
+  allocate(harness, 700)
   // 700 + 700 allocations after revision 2 make 1402 the last revision.
   const wanted = (first: number) =>
     Array.from({ length: 1403 - first }, (_, index) => `${first + index}.0`)
@@ -195,92 +195,95 @@ t.test('many watchers and a long history: no gaps and no duplicates', async t =>
 })
 
 t.test('a pruned position is a 410 that names the oldest revision kept', async t => {
-  const h = await start(t)
-  allocate(h, 3)
-  h.gateway.pruneAll()
+  const harness = await start(t)
+  allocate(harness, 3)
+  harness.gateway.pruneAll()
   for (const search of ['?from=2', '?after=3.0', '?from=0'])
-    t.match(await h.call('GET', `/api/v1/watch${search}`), {
+    t.match(await harness.call('GET', `/api/v1/watch${search}`), {
       status: 410,
       json: { reason: 'history-pruned', oldest_revision: 6 },
     })
-  const stream = await Stream.open(t, h, '?from=6')
-  allocate(h, 1)
+  const stream = await Stream.open(t, harness, '?from=6')
+  allocate(harness, 1)
   t.match(await stream.take(1), [{ id: '6.0' }])
 })
 
 t.test('a watcher that keeps up is not disturbed by pruning', async t => {
-  const h = await start(t)
-  const stream = await Stream.open(t, h)
-  allocate(h, 2)
+  const harness = await start(t)
+  const stream = await Stream.open(t, harness)
+  allocate(harness, 2)
   t.equal((await stream.take(2)).length, 2)
-  h.gateway.pruneAll()
-  allocate(h, 1)
+  harness.gateway.pruneAll()
+  allocate(harness, 1)
   t.match(await stream.take(1), [{ id: '5.0' }])
 })
 
 t.test('an invalid position is a 400', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   for (const search of ['?from=-1', '?from=x', '?after=3', '?after=a.b', '?since=3'])
-    t.equal((await h.call('GET', `/api/v1/watch${search}`)).status, 400, search)
-  const header = await h.call('GET', '/api/v1/watch', undefined, { 'last-event-id': 'x' })
+    t.equal((await harness.call('GET', `/api/v1/watch${search}`)).status, 400, search)
+  const header = await harness.call('GET', '/api/v1/watch', undefined, { 'last-event-id': 'x' })
   t.equal(header.status, 400)
 })
 
 t.test('an idle stream sends heartbeats', async t => {
-  const h = await start(t, { watchHeartbeatMs: 20 })
-  const stream = await Stream.open(t, h)
+  const harness = await start(t, { watchHeartbeatMs: 20 })
+  const stream = await Stream.open(t, harness)
   t.match(await stream.nextComment(), /^: heartbeat/)
   t.match(await stream.nextComment(), /^: heartbeat/)
 })
 
 t.test('the number of watchers is limited, and one that leaves frees its slot', async t => {
-  const h = await start(t, { watchersMax: 1 })
-  const first = await Stream.open(t, h)
-  t.match(await h.call('GET', '/api/v1/watch'), { status: 503, json: { reason: 'overloaded' } })
+  const harness = await start(t, { watchersMax: 1 })
+  const first = await Stream.open(t, harness)
+  t.match(await harness.call('GET', '/api/v1/watch'), {
+    status: 503,
+    json: { reason: 'overloaded' },
+  })
   first.close()
-  let next = await fetch(`${h.url}/api/v1/watch`)
+  let next = await fetch(`${harness.url}/api/v1/watch`)
   while (next.status === 503) {
     await next.text()
-    next = await fetch(`${h.url}/api/v1/watch`)
+    next = await fetch(`${harness.url}/api/v1/watch`)
   }
   t.equal(next.status, 200)
   await next.body?.cancel()
 })
 
 t.test('a client that stops reading is dropped, others are not held up', async t => {
-  const h = await start(t, { watchStallMs: 1_000 })
-  const stuck = connect(h.port, '127.0.0.1')
+  const harness = await start(t, { watchStallMs: 1_000 })
+  const stuck = connect(harness.port, '127.0.0.1')
   stuck.pause()
   stuck.on('error', () => undefined)
   stuck.write('GET /api/v1/watch?from=1 HTTP/1.1\r\nHost: x\r\n\r\n')
-  const stream = await Stream.open(t, h)
-  while (!(await h.registry.metrics()).includes('http_watchers 2'))
+  const stream = await Stream.open(t, harness)
+  while (!(await harness.registry.metrics()).includes('http_watchers 2'))
     await new Promise(resolve => setTimeout(resolve, 20))
-  while (!(await h.registry.metrics()).includes('http_watchers_dropped_total 1')) {
-    allocate(h, 100)
+  while (!(await harness.registry.metrics()).includes('http_watchers_dropped_total 1')) {
+    allocate(harness, 100)
     // Keep reading, or this stream would stall and be dropped too.
     t.equal((await stream.take(100)).length, 100)
   }
-  t.match(await h.registry.metrics(), 'http_watchers 1')
+  t.match(await harness.registry.metrics(), 'http_watchers 1')
   stuck.destroy()
 })
 
 t.test('closing the server ends streams with an explicit event or close code', async t => {
-  const h = await new Harness().start()
-  const stream = await Stream.open(t, h)
-  const socket = new WebSocket(`${h.url.replace('http', 'ws')}/api/v1/watch`)
+  const harness = await new Harness().start()
+  const stream = await Stream.open(t, harness)
+  const socket = new WebSocket(`${harness.url.replace('http', 'ws')}/api/v1/watch`)
   await new Promise(resolve => socket.once('open', resolve))
   const closed = new Promise<number>(resolve => socket.once('close', resolve))
-  await h.server.close()
+  await harness.server.close()
   t.match(await stream.take(2), [{ event: 'end', data: { reason: 'closing' } }])
   t.equal(await closed, 1001)
 })
 
 t.test('a WebSocket carries the same JSON, one message per change', async t => {
-  const h = await start(t, { watchHeartbeatMs: 200 })
-  allocate(h, 300)
-  const stream = await Stream.open(t, h, '?from=2')
-  const socket = new WebSocket(`${h.url.replace('http', 'ws')}/api/v1/watch?from=2`)
+  const harness = await start(t, { watchHeartbeatMs: 200 })
+  allocate(harness, 300)
+  const stream = await Stream.open(t, harness, '?from=2')
+  const socket = new WebSocket(`${harness.url.replace('http', 'ws')}/api/v1/watch?from=2`)
   const messages: string[] = []
   let pings = 0
   socket.on('ping', () => pings++)
@@ -291,7 +294,7 @@ t.test('a WebSocket carries the same JSON, one message per change', async t => {
     })
   })
   await new Promise(resolve => socket.once('open', resolve))
-  allocate(h, 30)
+  allocate(harness, 30)
   await done
   const events = await stream.take(331)
   t.same(
@@ -304,10 +307,10 @@ t.test('a WebSocket carries the same JSON, one message per change', async t => {
 })
 
 t.test('a refused WebSocket gets an ordinary answer', async t => {
-  const h = await start(t, { watchersMax: 1 })
+  const harness = await start(t, { watchersMax: 1 })
   const refused = (path: string, options = {}) =>
     new Promise<number>(resolve => {
-      const socket = new WebSocket(`${h.url.replace('http', 'ws')}${path}`, options)
+      const socket = new WebSocket(`${harness.url.replace('http', 'ws')}${path}`, options)
       socket.on('unexpected-response', (request, response) => {
         resolve(response.statusCode ?? 0)
         request.destroy()
@@ -318,38 +321,38 @@ t.test('a refused WebSocket gets an ordinary answer', async t => {
   t.equal(await refused('/nope'), 404)
   t.equal(await refused('/api/v1/networks'), 200, 'any other path is served as plain HTTP')
   t.equal(await refused('/api/v1/watch', { origin: 'http://evil.example' }), 403)
-  h.gateway.pruneAll()
+  harness.gateway.pruneAll()
   t.equal(await refused('/api/v1/watch?from=1'), 410)
-  await Stream.open(t, h)
+  await Stream.open(t, harness)
   t.equal(await refused('/api/v1/watch'), 503)
 })
 
 t.test('a stream starts with an id, so a client can resume before the first event', async t => {
-  const h = await start(t)
+  const harness = await start(t)
   for (const search of ['', '?from=2', '?from=1000']) {
     const abort = new AbortController()
-    const response = await fetch(`${h.url}/api/v1/watch${search}`, { signal: abort.signal })
+    const response = await fetch(`${harness.url}/api/v1/watch${search}`, { signal: abort.signal })
     const reader = (response.body as ReadableStream<Uint8Array>).getReader()
     const text = Buffer.from((await reader.read()).value ?? []).toString()
     const [, id = ''] = /^id: (\S+)$/m.exec(text) ?? []
     abort.abort()
     t.notMatch(text.split('\n\n')[0] ?? '', /^data/m, 'the first block is not an event')
-    allocate(h, 1)
-    const missed = await Stream.open(t, h, '', { 'last-event-id': id })
+    allocate(harness, 1)
+    const missed = await Stream.open(t, harness, '', { 'last-event-id': id })
     if (search === '?from=1000') t.equal(id, '999.999999999')
     else t.match(await missed.take(1), [{ id: /^\d+\.\d+$/ }], `${search}: ${id}`)
   }
 })
 
 t.test('a heartbeat carries the current event id', async t => {
-  const h = await start(t, { watchHeartbeatMs: 20 })
-  const stream = await Stream.open(t, h)
+  const harness = await start(t, { watchHeartbeatMs: 20 })
+  const stream = await Stream.open(t, harness)
   t.match(await stream.nextComment(), /^: heartbeat\nid: \d+\.\d+/)
 })
 
 t.test('HEAD of every stream is answered', async t => {
-  const h = await start(t)
-  allocate(h, 300)
+  const harness = await start(t)
+  allocate(harness, 300)
   for (const [path, status] of [
     ['/api/v1/watch', 200],
     ['/api/v1/watch?after=nonsense', 400],
@@ -357,14 +360,14 @@ t.test('HEAD of every stream is answered', async t => {
     ['/api/v1/backup', 200],
   ] as const) {
     const signal = AbortSignal.timeout(5000)
-    const answer = await fetch(h.url + path, { method: 'HEAD', signal })
+    const answer = await fetch(harness.url + path, { method: 'HEAD', signal })
     t.equal(answer.status, status, path)
   }
 })
 
 t.test('an unresponsive WebSocket client does not delay a shutdown', async t => {
-  const h = await new Harness().start()
-  const socket = connect(h.port, '127.0.0.1')
+  const harness = await new Harness().start()
+  const socket = connect(harness.port, '127.0.0.1')
   t.teardown(() => socket.destroy())
   const key = Buffer.alloc(16).toString('base64')
   const upgrade = `Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ${key}\r\n`
@@ -372,6 +375,6 @@ t.test('an unresponsive WebSocket client does not delay a shutdown', async t => 
   await new Promise(resolve => socket.once('data', resolve))
   socket.pause()
   const fromMs = performance.now()
-  await h.server.close()
+  await harness.server.close()
   t.ok(performance.now() - fromMs < 8000, 'well before the close timeout')
 })

@@ -15,7 +15,7 @@ import {
   usableRange,
 } from '../../src/ledger/index.js'
 import { imageOf } from '../../src/ledger/records/record.js'
-import { Reservation } from '../../src/ledger/reservations/nouns.js'
+import { Reservation } from '../../src/ledger/reservations/entities.js'
 import { History } from './history.js'
 import { Model } from './model.js'
 import { checkQueries, same } from './model-queries.js'

@@ -11,7 +11,7 @@ import {
   networkRange,
   type Reservation,
 } from '../../src/ledger/index.js'
-import type { Country } from '../../src/ledger/regions/nouns.js'
+import type { Country } from '../../src/ledger/regions/entities.js'
 import { nextRegion } from '../../src/ledger/regions/region-queries.js'
 import { UndoList } from '../../src/ledger/undo-list.js'
 import { reserveCidr } from './office.js'

@@ -1,5 +1,5 @@
 // The storage interface for alerts.
-import type { Alert } from './nouns.js'
+import type { Alert } from './entities.js'
 
 export interface AlertRows {
   /** Open alerts about the network itself or about the allocation, in id order. */

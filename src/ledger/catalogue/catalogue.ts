@@ -8,7 +8,7 @@ import {
   type FieldEntity,
   type Settings,
   type Tag,
-} from './nouns.js'
+} from './entities.js'
 import type { CatalogueRows } from './rows.js'
 
 /** The read-only part of the catalogue. */

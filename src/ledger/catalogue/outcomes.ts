@@ -1,5 +1,5 @@
 // Refusals for catalogue commands. Their results are defined in kinds.ts.
-import type { FieldEntity } from './nouns.js'
+import type { FieldEntity } from './entities.js'
 
 export type CatalogueRefusal =
   | { readonly code: 'tag-not-found'; readonly id: number }

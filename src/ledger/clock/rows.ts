@@ -1,5 +1,5 @@
 // Lists of expiry times that a clock correction may shift. They are empty except for a while after a `clock.set`.
-import type { Expiry } from './nouns.js'
+import type { Expiry } from './entities.js'
 
 /** `recent`: set since the last downtime. `moving`: still to be shifted. */
 export type ExpiryList = 'recent' | 'moving'

@@ -8,7 +8,7 @@ import type {
   Revocation,
   SigningKey,
   User,
-} from './nouns.js'
+} from './entities.js'
 
 type Rows = Pick<PlainRows, 'users' | 'apiTokens' | 'signingKeys' | 'revocations' | 'loginFailures'>
 

@@ -1,5 +1,5 @@
 // Results and refusals for identity commands.
-import type { Permission } from './nouns.js'
+import type { Permission } from './entities.js'
 
 export type IdentityRefusal =
   | { readonly code: 'user-not-found'; readonly id: number }

@@ -1,5 +1,5 @@
 // Refusals for import commands.
-import type { ImportState } from './nouns.js'
+import type { ImportState } from './entities.js'
 
 export type ImportRefusal =
   | { readonly code: 'import-not-found'; readonly uid: string }

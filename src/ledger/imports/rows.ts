@@ -1,6 +1,6 @@
 // The storage interface for imports.
 import type { RecordRows } from '../records/rows.js'
-import type { Import, ImportPart } from './nouns.js'
+import type { Import, ImportPart } from './entities.js'
 
 export interface ImportRows {
   readonly imports: RecordRows<Import, string> & {

@@ -2,7 +2,7 @@
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, number } from '../records/field.js'
 import { listOf } from '../records/record.js'
-import { TagItem, tagOperationFields } from './nouns.js'
+import { TagItem, tagOperationFields } from './entities.js'
 
 export const TAGGED_AT_ONCE_MAX = 100
 export const TAGGED_BY_JOB_MAX = 500

@@ -1,4 +1,4 @@
 // The result of bulk tagging.
-import type { TagOutcome } from './nouns.js'
+import type { TagOutcome } from './entities.js'
 
 export type JobResult = { readonly type: 'tagged'; readonly outcomes: readonly TagOutcome[] }

@@ -4,7 +4,7 @@ import { type AnyCommandOf, command } from '../records/command.js'
 import { count, flag, ids, maybe, number, oneOf, someOf, text } from '../records/field.js'
 import { channels, notificationSeverities, resourceTypes, watchedTypes } from '../records/names.js'
 import { changes, listOf, record } from '../records/record.js'
-import { Crossing } from './nouns.js'
+import { Crossing } from './entities.js'
 
 // The limits on the number of shares, filters, rules and notifications apply per user.
 export const SHARES_MAX = 1000

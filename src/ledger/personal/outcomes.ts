@@ -1,5 +1,5 @@
 // Results and refusals for per-user items.
-import type { ResourceType } from '../regions/nouns.js'
+import type { ResourceType } from '../regions/entities.js'
 
 export type PersonalRefusal =
   | {

@@ -1,6 +1,6 @@
 // The storage interface for per-user items. Lists are returned in id order.
 import type { RecordRows } from '../records/rows.js'
-import type { Crossing, Notification, NotificationRule, SavedFilter, Share } from './nouns.js'
+import type { Crossing, Notification, NotificationRule, SavedFilter, Share } from './entities.js'
 
 export interface PersonalRows {
   readonly shares: RecordRows<Share> & {

@@ -1,5 +1,5 @@
 // Decides when a notification rule fires. Shared by the ledger and the code that proposes checks to it.
-import type { Crossing, NotificationRule } from './nouns.js'
+import type { Crossing, NotificationRule } from './entities.js'
 
 /** Whether the rule applies to the resource. Always false for a disabled rule. */
 export function watches(

@@ -1,7 +1,7 @@
 // Countries, each a range of X values in 10.X.Y.0/24. They are kept in memory because there are few, and every
 // response that contains a region looks one up.
 import { defaultCountries } from './default-countries.js'
-import type { Country } from './nouns.js'
+import type { Country } from './entities.js'
 import { OCTET_VALUES } from './region-cidr.js'
 
 export class CountryTable {

@@ -1,6 +1,6 @@
 // The built-in countries, used until the table is edited. Each owns a range of X values in 10.X.Y.0/24.
 // X values 0 and 228 to 255 are unassigned.
-import type { Country } from './nouns.js'
+import type { Country } from './entities.js'
 
 type Row = readonly [code: string, name: string, continent: string, xFirst: number, xLast: number]
 

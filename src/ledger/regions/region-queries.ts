@@ -4,7 +4,7 @@ import type { AddressSpace } from '../address-space/address-space.js'
 import { lowestSite } from '../address-space/region-site.js'
 import type { LedgerRows } from '../ports.js'
 import { DEFAULT_VRF_ID } from '../rules/cluster.js'
-import type { Country } from './nouns.js'
+import type { Country } from './entities.js'
 import { REGION_PREFIX_LENGTH, rangeOfX } from './region-cidr.js'
 import { ReservationCursor } from './reservation-cursor.js'
 

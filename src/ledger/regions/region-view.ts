@@ -12,7 +12,7 @@ import { firstUsable } from '../address-space/usable-space.js'
 import type { Network } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 import type { CountryTable } from './country-table.js'
-import type { Country } from './nouns.js'
+import type { Country } from './entities.js'
 import { isRegionCidr, xOf, yOf } from './region-cidr.js'
 import { nextRegion } from './region-queries.js'
 

@@ -1,5 +1,5 @@
 // Storage queries for comments and hosts. Regions and hosts are stored as networks and allocations.
-import type { Comment } from './nouns.js'
+import type { Comment } from './entities.js'
 
 /** `hostname` is in its original case. */
 export type HostName = { readonly id: number; readonly hostname: string }

@@ -1,7 +1,7 @@
 // Results and refusals for reservation commands.
 import type { Allocation, Network } from '../entities.js'
 import type { ClaimHolder } from '../outcomes.js'
-import type { Reservation, ReservationStatus } from './nouns.js'
+import type { Reservation, ReservationStatus } from './entities.js'
 
 export type ReservationRefusal =
   | { readonly code: 'reservation-not-found'; readonly id: number }

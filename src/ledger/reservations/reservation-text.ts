@@ -2,7 +2,7 @@
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { isSingleAddress } from '../address/range.js'
-import type { Reservation } from '../reservations/nouns.js'
+import type { Reservation } from '../reservations/entities.js'
 
 /** `10.0.0.5` or `10.0.1.0/24`. */
 export function reservationText(reservation: Reservation): string {

@@ -1,7 +1,7 @@
 // The storage interface for reservations.
 import type { AddressRange } from '../address/range.js'
 import type { Family } from '../entities.js'
-import type { Reservation } from './nouns.js'
+import type { Reservation } from './entities.js'
 
 export interface ReservationRows {
   reservation(id: number): Reservation | null

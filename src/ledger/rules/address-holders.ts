@@ -8,7 +8,7 @@ import { nodeAtAddress } from '../address-space/tree-queries.js'
 import { isoTimeOrNull } from '../changes/iso-time.js'
 import type { Allocation, Network } from '../entities.js'
 import type { ClaimHolder } from '../outcomes.js'
-import type { Reservation } from '../reservations/nouns.js'
+import type { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 

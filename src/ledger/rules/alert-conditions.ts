@@ -3,7 +3,7 @@
 import { formatCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { utilizationOf } from '../address-space/utilization.js'
-import type { Alert, AlertSeverity } from '../alerts/nouns.js'
+import type { Alert, AlertSeverity } from '../alerts/entities.js'
 import { claimText } from '../changes/images.js'
 import type { Allocation, Network } from '../entities.js'
 import { DEFAULT_VRF_ID } from './cluster.js'

@@ -2,7 +2,7 @@
 // alerts as mailed.
 
 import { REVIEW_SUBJECTS_MAX } from '../alerts/commands.js'
-import { Alert } from '../alerts/nouns.js'
+import { Alert } from '../alerts/entities.js'
 import type { Command } from '../commands.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'

@@ -4,7 +4,7 @@
 import { parseMac } from '../address/mac-text.js'
 import { type AllocationFacts, factLineNames, factLines } from '../allocation-facts.js'
 import { AllocationDetails, type CustomFields } from '../entities.js'
-import type { HostFacts } from '../regions/nouns.js'
+import type { HostFacts } from '../regions/entities.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields } from './custom-values.js'

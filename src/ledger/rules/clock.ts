@@ -2,7 +2,7 @@
 // Pending expiry times ("ends") shift with it, so leases keep their length. They are queued on the `moving` list and
 // shifted in batches; the `recent` list holds those set since the cluster was last down.
 import { isoTime, TIME_MS_MAX } from '../changes/iso-time.js'
-import { type ClusterTime, UNCORRECTED_TIME } from '../clock/nouns.js'
+import { type ClusterTime, UNCORRECTED_TIME } from '../clock/entities.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { ClusterIdentity } from '../ports.js'
 import { checkRowsMax } from './checks.js'

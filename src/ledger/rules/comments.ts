@@ -2,7 +2,7 @@
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { COMMENTS_MAX } from '../regions/commands.js'
-import { Comment } from '../regions/nouns.js'
+import { Comment } from '../regions/entities.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'

@@ -1,7 +1,7 @@
 // Creates, updates and deletes custom field definitions. Existing values are not revalidated.
 
 import { CUSTOM_FIELDS_MAX, FIELD_OPTIONS_MAX } from '../catalogue/commands.js'
-import { CustomField, type FieldEntity, type FieldType } from '../catalogue/nouns.js'
+import { CustomField, type FieldEntity, type FieldType } from '../catalogue/entities.js'
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { checkLine, checkRevision } from './checks.js'

@@ -1,5 +1,5 @@
 // Validates custom field values against their definitions in the catalogue.
-import type { CustomField, FieldEntity } from '../catalogue/nouns.js'
+import type { CustomField, FieldEntity } from '../catalogue/entities.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'

@@ -7,7 +7,7 @@ import {
   PENDING_MAX,
   type ReportedAttempt,
 } from '../webhooks/commands.js'
-import type { PendingDelivery, Webhook } from '../webhooks/nouns.js'
+import type { PendingDelivery, Webhook } from '../webhooks/entities.js'
 import { comparePositions, type HistoryPosition, laterPosition } from '../webhooks/position.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'

@@ -9,7 +9,7 @@ import {
   type ReportedAttempt,
   WEBHOOKS_OF_CLUSTER_MAX,
 } from '../webhooks/commands.js'
-import { webhookEvents } from '../webhooks/nouns.js'
+import { webhookEvents } from '../webhooks/entities.js'
 import { comparePositions, type HistoryPosition, LAST_OF_ENTRY } from '../webhooks/position.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'

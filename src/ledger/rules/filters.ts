@@ -2,8 +2,8 @@
 
 import type { Command } from '../commands.js'
 import { CRITERIA_BYTES_MAX, SAVED_FILTERS_MAX } from '../personal/commands.js'
+import { SavedFilter } from '../personal/entities.js'
 import { readJsonObject } from '../personal/json.js'
-import { SavedFilter } from '../personal/nouns.js'
 import { imageOf } from '../records/record.js'
 import { checkBytes, checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'

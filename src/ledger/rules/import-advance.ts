@@ -1,9 +1,9 @@
 // Applies or undoes the next batch of an import's steps, as proposed by the leader.
 // An import is stored in parts. A part's `done` holds its undo records, and `news` the rows that did not go as planned.
 import type { Command } from '../commands.js'
-import { rolePermissions } from '../identity/nouns.js'
+import { rolePermissions } from '../identity/entities.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
-import { type Import, type ImportPart, partId } from '../imports/nouns.js'
+import { type Import, type ImportPart, partId } from '../imports/entities.js'
 import type { ImportExceptions, ImportStep, RowUndoRecord } from '../imports/steps.js'
 import type { Refusal } from '../outcomes.js'
 import type { CommandContext } from './command-context.js'

@@ -2,7 +2,7 @@
 // Its changes can be undone unless modified since. History records those changes, not the import itself.
 import type { Command } from '../commands.js'
 import { IMPORT_PARTS_MAX, IMPORTS_MAX, PART_CHARACTERS_MAX } from '../imports/commands.js'
-import { type Import, type ImportState, partId } from '../imports/nouns.js'
+import { type Import, type ImportState, partId } from '../imports/entities.js'
 import { noExceptions } from '../imports/steps.js'
 import { checkBytes } from './checks.js'
 import type { CommandContext } from './command-context.js'

@@ -1,9 +1,9 @@
 // Bulk tagging, either immediate or as a job that the leader runs in batches.
 
 import type { Command } from '../commands.js'
-import { rolePermissions } from '../identity/nouns.js'
+import { rolePermissions } from '../identity/entities.js'
 import { JOBS_MAX, TAGGED_AT_ONCE_MAX, TAGGED_BY_JOB_MAX } from '../jobs/commands.js'
-import { TagJob } from '../jobs/nouns.js'
+import { TagJob } from '../jobs/entities.js'
 import { imageOf } from '../records/record.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'

@@ -1,8 +1,8 @@
 // Records successful and failed logins in the replicated state, so limits apply across all nodes.
 import type { Command } from '../commands.js'
 import { LOGIN_FAILURES_MAX } from '../identity/commands.js'
+import type { LoginFailures, User } from '../identity/entities.js'
 import type { Identities } from '../identity/identities.js'
-import type { LoginFailures, User } from '../identity/nouns.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, refuse } from './decision.js'
 import { replaceUser } from './users.js'

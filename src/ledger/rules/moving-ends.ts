@@ -2,12 +2,12 @@
 // reservations, API tokens and share links. A "claim" is an allocation, live or on hold.
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
-import type { Expiry } from '../clock/nouns.js'
+import type { Expiry } from '../clock/entities.js'
 import type { Allocation } from '../entities.js'
-import { ApiToken } from '../identity/nouns.js'
-import { Share } from '../personal/nouns.js'
+import { ApiToken } from '../identity/entities.js'
+import { Share } from '../personal/entities.js'
 import { imageOf } from '../records/record.js'
-import { Reservation } from '../reservations/nouns.js'
+import { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
 import { recordAllocation } from './region-checks.js'
 

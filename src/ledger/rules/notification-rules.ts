@@ -3,7 +3,7 @@
 
 import type { Command } from '../commands.js'
 import { RULE_RESOURCES_MAX, RULES_MAX } from '../personal/commands.js'
-import { NotificationRule } from '../personal/nouns.js'
+import { NotificationRule } from '../personal/entities.js'
 import { imageOf } from '../records/record.js'
 import { checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'

@@ -2,7 +2,7 @@
 
 import type { Command } from '../commands.js'
 import { NOTIFICATIONS_MAX } from '../personal/commands.js'
-import { Notification } from '../personal/nouns.js'
+import { Notification } from '../personal/entities.js'
 import { imageOf } from '../records/record.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done } from './decision.js'

@@ -1,5 +1,5 @@
 // Ownership checks. A user's items appear not to exist to others, except that admins may revoke or delete them.
-import { rolePermissions } from '../identity/nouns.js'
+import { rolePermissions } from '../identity/entities.js'
 import type { PersonalRefusal } from '../personal/outcomes.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'

@@ -15,7 +15,7 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import { firstUsable, firstUsableRun, freeUsable } from '../address-space/usable-space.js'
 import type { CreateAllocationCommand } from '../commands.js'
 import type { Allocation } from '../entities.js'
-import type { Reservation } from '../reservations/nouns.js'
+import type { Reservation } from '../reservations/entities.js'
 import {
   addressTaken,
   checkOwnAddress,

@@ -1,7 +1,8 @@
 // Checks authorization again when a command is applied. The node that took the request may have missed a deactivation,
 // password change or token revocation earlier in the log.
+
+import { type Principal, rolePermissions } from '../identity/entities.js'
 import type { IdentityView } from '../identity/identities.js'
-import { type Principal, rolePermissions } from '../identity/nouns.js'
 import type { IdentityRefusal } from '../identity/outcomes.js'
 
 const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }

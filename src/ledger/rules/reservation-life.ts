@@ -6,7 +6,7 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import type { Origin } from '../entities.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
-import { Reservation } from '../reservations/nouns.js'
+import { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
 import { noteEnd } from './moving-ends.js'
 

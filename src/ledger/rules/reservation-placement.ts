@@ -8,7 +8,7 @@ import { nodeAtAddress, surroundingsOf } from '../address-space/tree-queries.js'
 import { claimText } from '../changes/images.js'
 import { COMMAND_ROWS_MAX } from '../commands.js'
 import type { ClaimHolder } from '../outcomes.js'
-import type { Reservation } from '../reservations/nouns.js'
+import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import {
   addressTaken,

@@ -3,7 +3,7 @@
 // A "crossing" is a (rule, resource) pair; it is stored while the resource is at or above the threshold.
 import type { Command } from '../commands.js'
 import { CROSSINGS_OF_REVIEW_MAX } from '../personal/commands.js'
-import type { Crossing, NotificationRule } from '../personal/nouns.js'
+import type { Crossing, NotificationRule } from '../personal/entities.js'
 import { isCrossed, watches } from '../personal/watch.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, refuse } from './decision.js'

@@ -1,7 +1,7 @@
 // Partial updates to the cluster's settings. null restores a default.
 
 import { parseAddress } from '../address/address-text.js'
-import { defaultSettings, SETTINGS_ID, Settings } from '../catalogue/nouns.js'
+import { defaultSettings, SETTINGS_ID, Settings } from '../catalogue/entities.js'
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { isSealed, sealedLength } from '../sealed.js'

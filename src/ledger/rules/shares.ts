@@ -2,7 +2,7 @@
 
 import type { Command } from '../commands.js'
 import { SHARE_TTL_MS_MAX, SHARES_MAX, VIEWS_OF_COMMAND_MAX } from '../personal/commands.js'
-import { Share } from '../personal/nouns.js'
+import { Share } from '../personal/entities.js'
 import { imageOf } from '../records/record.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'

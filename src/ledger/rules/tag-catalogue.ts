@@ -1,7 +1,7 @@
 // Creates, updates and deletes tag definitions. Being in use restricts a tag only if it has a title.
 
 import { TAGS_MAX } from '../catalogue/commands.js'
-import { Tag } from '../catalogue/nouns.js'
+import { Tag } from '../catalogue/entities.js'
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { checkLine, checkRevision, checkText } from './checks.js'

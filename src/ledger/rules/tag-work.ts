@@ -1,6 +1,6 @@
 // Tags many regions or hosts: the request is checked once, then each one succeeds or fails by itself.
 import type { Network } from '../entities.js'
-import type { TagItem, TagWork } from '../jobs/nouns.js'
+import type { TagItem, TagWork } from '../jobs/entities.js'
 import { changeAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, refuse } from './decision.js'

@@ -2,7 +2,7 @@
 
 import type { Command } from '../commands.js'
 import { USERS_MAX } from '../identity/commands.js'
-import { User } from '../identity/nouns.js'
+import { User } from '../identity/entities.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
 import { checkEmail, checkRevision } from './checks.js'

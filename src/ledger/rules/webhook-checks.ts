@@ -1,7 +1,7 @@
 // Validates a webhook's fields. The URL's destination is checked on each delivery instead.
 import { isSealed, sealedLength } from '../sealed.js'
 import { EVENTS_OF_WEBHOOK_MAX } from '../webhooks/commands.js'
-import { type Webhook, webhookEvents } from '../webhooks/nouns.js'
+import { type Webhook, webhookEvents } from '../webhooks/entities.js'
 import { checkLine, checkText } from './checks.js'
 import { type Decision, invalid } from './decision.js'
 

@@ -2,7 +2,7 @@
 // An event depends only on its Change, so every retry has the same payload.
 import type { Change, Image } from '../entities.js'
 import type { ChangeAction } from '../kinds.js'
-import type { WebhookEvent } from './nouns.js'
+import type { WebhookEvent } from './entities.js'
 
 export type RegionPayload = {
   readonly kind: 'region'

@@ -1,5 +1,5 @@
 // The storage interface for webhooks.
-import type { DeliveryAttempt, PendingDelivery, Webhook } from './nouns.js'
+import type { DeliveryAttempt, PendingDelivery, Webhook } from './entities.js'
 import type { HistoryPosition } from './position.js'
 
 export interface WebhookRows {

@@ -48,7 +48,7 @@ export class ClockSimulation {
       findings,
       trace: this.#trace.lines,
       events: {},
-      checks: { 'leases timed': this.#leases.count },
+      checks: { 'leases timed': this.#leases?.count ?? 0 },
       faults: this.#counts,
     }
   }
