@@ -72,7 +72,7 @@ export class Client {
     return new Client({ ...this.#options, servers: this.#servers, token })
   }
 
-  /** Rotates to the next server. @returns false if there is only one */
+  /** Moves the first server to the end of the list. @returns false if there is only one */
   rotateServer(): boolean {
     this.#servers.push(...this.#servers.splice(0, 1))
     return this.#servers.length > 1

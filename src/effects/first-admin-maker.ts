@@ -1,5 +1,5 @@
-// Creates the first admin, on the leader. The state shows whose proposal won, so exactly one node prints a generated
-// password, once, even if the response was lost.
+// Creates the first admin, on the leader. Successive leaders may each propose one; the stored password hash shows whose
+// proposal won. So exactly one node prints a generated password, once, even if the response was lost.
 import type { Command, IdentityView } from '../ledger/index.js'
 
 const USERNAME = 'admin'

@@ -45,6 +45,7 @@ export class App {
   readonly authContext: { readonly state: IdentityView; readonly verified: VerifiedTokens }
   readonly version: string
   readonly metrics: HttpMetrics
+  /** The Prometheus registry. */
   readonly registry: ListenDependencies['registry']
   readonly startedMs: number
   /** Headers sent with every response, as a flat name/value list. */
@@ -64,7 +65,7 @@ export class App {
   leaderText: string
   /** Remembers the pages sent to each client, so that paging stays stable while a list changes. */
   readonly pageWalks = new PageWalks()
-  /** Number of import files currently being read. */
+  /** Number of import files being parsed right now. */
   importsRead = 0
   /** Number of lists being streamed. */
   lists = 0

@@ -42,7 +42,7 @@ export type IpamLimits = {
 export type LimitOptions = {
   /** If false, only failed logins are limited. */
   readonly enabled: boolean
-  /** Per-client limit for all requests to `/api`. */
+  /** Per-client limit for all requests to `/api`: `points` requests per window. */
   readonly api: Allowance
   /** Additional limit for searches. */
   readonly search: Allowance
@@ -90,8 +90,8 @@ export type HttpOptions = {
   /** Lifetime of an access token. */
   readonly accessTtlSeconds: number
   /**
-   * For this long after startup, a `level=none` read with a token waits to hear from the leader: the token may be
-   * revoked.
+   * For this long after startup, even a local (`level=none`) read with a token waits to hear from the leader, since the
+   * token may have been revoked while this node was down.
    */
   readonly startupLeaderWaitMs: number
   readonly bodyBytesMax: number
@@ -112,7 +112,7 @@ export type HttpOptions = {
   readonly closeTimeoutMs: number
   /** How long to wait for the cluster to complete a read or write, if the client sends no Request-Timeout. */
   readonly outcomeTimeoutMs: number
-  /** Entries in a page when only a cursor is given. */
+  /** Page size for a request that gives a cursor but no limit. */
   readonly pageLimit: number
   /** A client that stops reading a long response for this long is disconnected. */
   readonly answerStallMs: number
@@ -170,7 +170,8 @@ export const defaultHttpOptions: HttpOptions = {
   closeTimeoutMs: 10_000,
   outcomeTimeoutMs: 10_000,
   pageLimit: 100,
-  // A socket becomes writable only once a third of its kernel buffer is free; at 20 kB/s that takes a minute.
+  // Long, because a slow client can look stalled: a socket becomes writable only once a third of its kernel buffer is
+  // free, which takes a minute at 20 kB/s.
   answerStallMs: 120_000,
   readAhead: { aheadAfterMs: 10_000, directory: tmpdir() },
   listsMax: 32,

@@ -1,11 +1,12 @@
-// Completes an address of which only the last octets are written (`.2`, `2`, `10-20`) from its network.
+// Expands a short address, which has only the last octets (`.2`, `2`, `10-20`), using the address of its network.
 import { type ParsedAddressCell, rangeOf, readAddress, refusal } from './address-cell.js'
 import { contains } from './cidr-cell.js'
 import type { Cell } from './sheet.js'
 import { textOf } from './sheet.js'
 
-/** Two octets need a dot in front, as `1.20` may be a number that a spreadsheet has rounded. */
+/** `2`, `x.x.x.2`, `.2` or `.1.20`. A plain `1.20` does not match: a spreadsheet may have rounded it as a number. */
 const OCTETS = '(?:(?:[x*]\\.){0,3}\\d{1,3}|(?:\\.\\d{1,3}){1,2})'
+/** One short address, or a range of two. `bis` is German for "to". */
 const SHORT = new RegExp(`^(${OCTETS})(?: ?(?:-|–|—|\\.\\.|bis|to) ?(${OCTETS}))?$`, 'i')
 
 export function isShortAddress(text: string): boolean {
@@ -26,9 +27,9 @@ export function readShortAddress(cell: Cell, network: string | null): ParsedAddr
 }
 
 /** @returns null if the result is not in the network */
-function complete(end: string, network: string): string | 'ambiguous' | null {
+function complete(lastOctets: string, network: string): string | 'ambiguous' | null {
   const [base = '', length] = network.split('/')
-  const octets = (end.match(/\d+/g) ?? []).map(Number)
+  const octets = (lastOctets.match(/\d+/g) ?? []).map(Number)
   if (Number(length) < 32 - 8 * octets.length) return 'ambiguous'
   const ip = readAddress([...base.split('.').slice(0, -octets.length), ...octets].join('.'))
   return ip !== null && contains(network, ip) ? ip : null

@@ -1,4 +1,5 @@
-// Reads generic tables, inferring from the columns what each one lists.
+// Reads generic tables, inferring from the columns what each one lists. A `Block` is one table of a sheet; its `titles`
+// are the rows above its header row (`head`). `Rows` collects the result, and carries the user's choices.
 import { readAddressLines } from './address-lines.js'
 import { type Block, blocksOf } from './blocks.js'
 import type { CellCorrection } from './choices.js'
@@ -30,7 +31,7 @@ const tableKind = (is: TableKind['is'], keeps: string): TableKind => ({
   is,
   keeps: new Set(keeps.split(' ')),
 })
-/** The first of these columns found in a table determines its kind. */
+/** The first entry whose column occurs in a table determines its kind. The column `first` is the start of a range. */
 const tableKinds: readonly (readonly [Meaning, TableKind])[] = [
   [
     'first',
@@ -68,8 +69,8 @@ export function readTables(sheets: readonly Sheet[], rows: Rows): void {
     rows.sheet = sheets.length > 1 ? sheet.name : null
     const blocks = blocksOf(sheet, rows.choices.columns)
     const corrections = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
-    const readBlocks = blocks.filter(block => readBlock(block, sheet.name, corrections, rows))
-    if (readBlocks.length === 0 && blocks.length > 0)
+    const importedBlocks = blocks.filter(block => readBlock(block, sheet.name, corrections, rows))
+    if (importedBlocks.length === 0 && blocks.length > 0)
       rows.notes.push(
         `${sheet.name === null ? 'The table' : `Sheet '${sheet.name}'`} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
       )
@@ -87,7 +88,7 @@ function readBlock(
   const kind = tableKinds.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
   if (kind === undefined) return false
   // For each column, its index among all columns of the file; -1 if it has no header.
-  const places = block.columns.map(({ title, use }) => {
+  const fileColumnIndexes = block.columns.map(({ title, use }) => {
     const isKept = use !== null && (use === 'none' || kind.keeps.has(use))
     return title === '' ? -1 : rows.columns.add(title, isKept ? use : null)
   })
@@ -96,14 +97,14 @@ function readBlock(
   const lines = corrections.length === 0 ? block.rows : corrected(block, corrections)
   rows.cellsOf = row => {
     const source = lines[firstAtOrAfter(lines, row, line => line.row)]
-    return source?.row === row ? shownCells(source, places) : null
+    return source?.row === row ? shownCells(source, fileColumnIndexes) : null
   }
   const network = readTitles(titles, rows)
   if (kind.is === 'address') {
-    const expiresAt = block.columns.findIndex(({ use }) => use === 'expires')
+    const expiryColumn = block.columns.findIndex(({ use }) => use === 'expires')
     const dayOrder =
       rows.choices.dayOrder ??
-      (expiresAt < 0 ? null : inferDayOrder(lines.map(({ cells }) => cells[expiresAt])))
+      (expiryColumn < 0 ? null : inferDayOrder(lines.map(({ cells }) => cells[expiryColumn])))
     const sheetNetwork = networkInSheetName(sheetName ?? '')
     readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
   } else {

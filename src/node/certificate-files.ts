@@ -26,7 +26,7 @@ export class CertificateFiles {
   #lastError: string | null = null
   /** The expiry warning already logged for the current certificate. */
   #lastExpiryWarning: 'end' | 'nearing end' | null = null
-  #cancel: () => void
+  #cancelPoll: () => void
 
   /** @throws ConfigError when the files cannot be used */
   constructor(
@@ -39,7 +39,7 @@ export class CertificateFiles {
     this.#lastFingerprint = this.#fingerprint()
     this.#current = readCertificates(paths)
     this.#warnOfExpiry()
-    this.#cancel = clock.after(POLL_MS, () => this.#poll())
+    this.#cancelPoll = clock.after(POLL_MS, () => this.#poll())
   }
 
   get cert(): string {
@@ -83,11 +83,11 @@ export class CertificateFiles {
   }
 
   close(): void {
-    this.#cancel()
+    this.#cancelPoll()
   }
 
   #poll(): void {
-    this.#cancel = this.#clock.after(POLL_MS, () => this.#poll())
+    this.#cancelPoll = this.#clock.after(POLL_MS, () => this.#poll())
     this.#warnOfExpiry()
     // Keep retrying rejected files, because the certificate and key are not replaced atomically.
     if (this.#lastError !== null || this.#fingerprint() !== this.#lastFingerprint) this.reload()
@@ -123,7 +123,7 @@ function fingerprintOf(path: string): string {
     const { ino, mtimeMs, size } = statSync(path)
     return `${ino}:${mtimeMs}:${size}`
   } catch {
-    // Missing or forbidden: reading it will log why, and the old certificate stays in use.
+    // Missing or unreadable: reading it will log why, and the old certificate stays in use.
     return 'none'
   }
 }

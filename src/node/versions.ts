@@ -15,6 +15,7 @@ const FIRST_VERSION = 1
 export function versionLimit(view: {
   readonly nodeId: number
   readonly membership: Membership
+  /** The members as listed in the replicated state, or the initial members before the cluster has formed. */
   readonly addressBook: readonly { readonly nodeId: number }[]
   readonly peerVersions: ReadonlyMap<number, ProgramVersion>
   readonly clusterVersion: number
@@ -29,7 +30,7 @@ export function versionLimit(view: {
   return Math.max(clusterVersion, Math.min(COMMAND_VERSION, ...versions))
 }
 
-/** @throws an error with a one-sentence message for the operator */
+/** @throws if the cluster uses a newer command version than this program supports */
 export function assertKnownVersion(clusterVersion: number): void {
   if (clusterVersion <= COMMAND_VERSION) return
   throw new Error(

@@ -1,6 +1,6 @@
-// The main connection's write transaction. It spans several batches, because a commit costs more than a small batch,
-// hot pages are then written only once, and most command outcomes, kept for retries, are acknowledged before they have
-// to be stored.
+// The main connection's write transaction. It stays open for several batches of log entries, which saves commits and
+// writes hot pages only once. It also saves storing most command outcomes: they are kept only for retries, and most are
+// acknowledged before the commit.
 import type { Clock } from '../raft/index.js'
 import type { Database, Statement } from './open.js'
 

@@ -14,7 +14,8 @@ import { describe, reportFailures, SteadyLoad } from './steady-load.js'
 
 const ADDRESSES = Number(process.env.EXPORT_ADDRESSES ?? 1_000_000)
 const CLIENTS = Number(process.env.EXPORT_CLIENTS ?? 8)
-const QUIET_MS = Number(process.env.EXPORT_QUIET_SECONDS ?? 10) * 1000
+/** How long the clients are measured before the first export. */
+const BASELINE_MS = Number(process.env.EXPORT_QUIET_SECONDS ?? 10) * 1000
 const FORMATS = ['csv', 'json', 'hosts']
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-export-'))
@@ -41,7 +42,7 @@ async function run(url: string): Promise<void> {
   try {
     forgetPeaks(daemons)
     const begunMs = performance.now()
-    await sleep(QUIET_MS)
+    await sleep(BASELINE_MS)
     print(`before          ${describe(load.figures(begunMs, performance.now()))}`)
     print(`  memory, most  ${peaksOf(daemons)}`)
     for (const format of FORMATS) await exportUnderLoad(load, url, format)
@@ -56,10 +57,10 @@ async function exportUnderLoad(load: SteadyLoad, url: string, format: string): P
   const begunMs = performance.now()
   const { body } = await fetch(`${url}/api/v1/export?format=${format}&entries=address`)
   let [bytes, lines] = [0, 0]
-  for await (const piece of body ?? []) {
-    bytes += piece.length
+  for await (const chunk of body ?? []) {
+    bytes += chunk.length
     // Byte 10 is a newline.
-    for (let at = piece.indexOf(10); at >= 0; at = piece.indexOf(10, at + 1)) lines++
+    for (let at = chunk.indexOf(10); at >= 0; at = chunk.indexOf(10, at + 1)) lines++
   }
   const endMs = performance.now()
   const seconds = ((endMs - begunMs) / 1000).toFixed(1)

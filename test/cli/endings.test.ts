@@ -41,6 +41,7 @@ t.test('help works for nested commands', async t => {
   t.match(await ipam(['help', 'release']), { code: 0, out: /id-or-ip/ })
   t.match(await ipam(['network', 'help', 'add']), { code: 0, out: /Usage: ipam network add/ })
   t.match(await ipam(['help']), { code: 0, out: / network .* version /s })
+  // `__names` is a hidden command that only the shell completion scripts use.
   t.notMatch((await ipam(['help'])).out, '__names')
   t.match(await ipam(['help', 'network', 'ad']), { code: 2, err: /no command network ad/ })
   t.match(await ipam(['netwrk']), { code: 2, err: /Did you mean network/ })

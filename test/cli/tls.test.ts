@@ -23,8 +23,8 @@ t.test(
   'a server is verified against --ca, and certificate or scheme errors are explained',
   async t => {
     const directory = mkdtempSync(join(tmpdir(), 'ipam-tls-'))
-    const issue = newAuthority('the authority of this test')
-    const files = writeCertificates(directory, issue())
+    const issueCertificate = newAuthority('the authority of this test')
+    const files = writeCertificates(directory, issueCertificate())
     const server = createServer(
       { cert: readFileSync(files.cert), key: readFileSync(files.key) },
       (request, response) => response.end(request.url === '/proxied/api/v1/networks' ? '[]' : '{}'),
@@ -38,18 +38,21 @@ t.test(
     t.match(await list(url, '--ca', files.ca), { code: 0, out: 'No networks found.\n' })
     t.match(await list(url), { code: 3, err: /certificate is not trusted.*--ca/ })
     t.match(await list(url, '--ca', join(directory, 'none')), { code: 2, err: /cannot be read/ })
-    const other = join(directory, 'other.pem')
-    const another = mkdtempSync(join(directory, 'another-'))
-    writeFileSync(other, readFileSync(writeCertificates(another, newAuthority('another')()).ca))
-    t.match(await list(url, '--ca', other), { code: 3, err: /certificate is not trusted/ })
+    const otherCaFile = join(directory, 'other.pem')
+    const otherCaDirectory = mkdtempSync(join(directory, 'another-'))
+    writeFileSync(
+      otherCaFile,
+      readFileSync(writeCertificates(otherCaDirectory, newAuthority('another')()).ca),
+    )
+    t.match(await list(url, '--ca', otherCaFile), { code: 3, err: /certificate is not trusted/ })
     t.match(await list(url.replace('127.0.0.1', 'localhost'), '--ca', files.ca), {
       code: 3,
       err: /its certificate is for 127\.0\.0\.1, not for localhost/,
     })
-    const expired = await listen(t, createServer(issue(Date.now() - 60_000)))
+    const expired = await listen(t, createServer(issueCertificate(Date.now() - 60_000)))
     t.match(await list(`https://${expired}`, '--ca', files.ca), { code: 3, err: /has expired/ })
-    const plain = await startHarness(t)
-    t.match(await list(plain.url.replace('http:', 'https:')), { code: 3, err: /try http:/ })
+    const httpNode = await startHarness(t)
+    t.match(await list(httpNode.url.replace('http:', 'https:')), { code: 3, err: /try http:/ })
     t.match(await list(`http://${address}`), { code: 3, err: /try https:/ })
   },
 )

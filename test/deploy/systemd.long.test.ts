@@ -8,8 +8,8 @@ import { projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { withoutLoaders } from '../system/workflow.js'
 
-const TRIAL_MS_MAX = 600_000
-t.setTimeout(TRIAL_MS_MAX)
+const TIMEOUT_MS = 600_000
+t.setTimeout(TIMEOUT_MS)
 const here = join(projectRoot(), 'test', 'deploy')
 const units = join(projectRoot(), 'deploy', 'systemd')
 
@@ -35,22 +35,26 @@ function skipReason(): string | false {
 
 /**
  * Runs a script of this folder as a service under systemd.
- * @returns its stdout lines as `said`, and diagnostics as `told`
+ * systemd-boot.sh writes its stdout to the file `said`, and its stderr to `told`.
  */
-async function boot(t: Test, script: string): Promise<{ said: string[]; told: string }> {
+async function boot(
+  t: Test,
+  script: string,
+): Promise<{ outputLines: string[]; errorOutput: string }> {
   const results = temporaryDirectory(t)
   const command = ['--mount', join(here, 'systemd-boot.sh'), projectRoot(), join(here, script)]
-  const options = { env: withoutLoaders(), timeout: TRIAL_MS_MAX }
+  const options = { env: withoutLoaders(), timeout: TIMEOUT_MS }
   const bootError = await promisify(execFile)('unshare', [...command, results], options).then(
     () => '',
     String,
   )
   const read = (name: string) => readFileSync(join(results, name), 'utf8')
-  return { said: read('said').trim().split('\n'), told: bootError + read('told') }
+  return { outputLines: read('said').trim().split('\n'), errorOutput: bootError + read('told') }
 }
 
 t.test('the units start, reload, restart, back up and stop', { skip: skipReason() }, async t => {
-  const { said, told } = await boot(t, 'systemd-trial.sh')
+  const { outputLines, errorOutput } = await boot(t, 'systemd-trial.sh')
+  // Numbers are exit codes, except after `ready` (HTTP status), `kept` (backup files) and `restarts`.
   const expected = [
     'started: 0, ready: 200',
     'reloaded: another certificate, the same process',
@@ -63,7 +67,7 @@ t.test('the units start, reload, restart, back up and stop', { skip: skipReason(
     'backup of a node that is down: 1, failed, kept: 2',
     'wrong option: 1, failed, restarts: 0',
   ]
-  t.same(said, expected, { told })
+  t.same(outputLines, expected, { errorOutput })
 })
 
 t.test(
@@ -72,7 +76,8 @@ t.test(
     skip: skipReason(),
   },
   async t => {
-    const { said, told } = await boot(t, 'systemd-upgrade.sh')
+    const { outputLines, errorOutput } = await boot(t, 'systemd-upgrade.sh')
+    // `restarted` and `with node3 down` give the exit code of a rolling restart; `lost` counts failed writes.
     const isUpgrade = process.env.IPAM_OLDER_PROGRAM !== undefined
     const expected = [
       ...[1, 2, 3].flatMap(node => [`node${node}: restarting`, `node${node}: ready`]),
@@ -83,7 +88,7 @@ t.test(
       'with node3 down: 1',
       ...(isUpgrade ? ['the older program refuses the data'] : []),
     ]
-    t.same(said, expected, { told })
+    t.same(outputLines, expected, { errorOutput })
   },
 )
 

@@ -10,7 +10,9 @@ const EVERY_MS = 1000
 
 class ComparingCluster {
   readonly cluster = new GatewayCluster({ seed: 7, nodeIds: [1, 2, 3] })
+  /** By node id: the log index at which the node was found to differ. */
   readonly diverged = new Map<number, number>()
+  /** By node id: the log index of its latest comparison. */
   readonly comparedAt = new Map<number, number>()
   readonly #comparisons = new Map<number, StateComparison>()
   /** The schema version by node id; the default is 1. */
@@ -76,77 +78,80 @@ class ComparingCluster {
   }
 }
 
-t.test('equal states are compared at one entry while writes go on', async t => {
-  const compared = await new ComparingCluster().begin()
-  const { clock } = compared.cluster
+t.test('all nodes compare at the same log index while writes go on, and agree', async t => {
+  const fixture = await new ComparingCluster().begin()
+  const { clock } = fixture.cluster
   for (let round = 0; round < 5; round++) {
-    await compared.write(30)
+    await fixture.write(30)
     await clock.run(EVERY_MS)
   }
-  t.equal(compared.comparedAt.size, 3, 'every node took part')
-  t.equal(new Set(compared.comparedAt.values()).size, 1)
-  t.ok(Number(compared.comparedAt.get(1)) > 60, `at entry ${compared.comparedAt.get(1)}`)
-  t.equal(compared.mismatches, 0)
-  t.equal(compared.diverged.size, 0)
+  t.equal(fixture.comparedAt.size, 3, 'every node took part')
+  t.equal(new Set(fixture.comparedAt.values()).size, 1)
+  t.ok(Number(fixture.comparedAt.get(1)) > 60, `at entry ${fixture.comparedAt.get(1)}`)
+  t.equal(fixture.mismatches, 0)
+  t.equal(fixture.diverged.size, 0)
 })
 
 for (const role of ['follower', 'leader'] as const) {
-  t.test(`a ${role} whose state differs from the others' is found, and nobody else`, async t => {
-    const compared = await new ComparingCluster().begin()
-    const { cluster } = compared
-    await compared.write(10)
-    await cluster.waitUntilCaughtUp()
-    const leader = await cluster.leader()
-    const bad = role === 'leader' ? leader : cluster.nodes.find(node => node !== leader)
-    if (bad === undefined) throw new Error('there are three nodes')
-    await compared.corrupt(bad)
-    await cluster.waitUntilCaughtUp()
-    if (role === 'leader') {
-      const current = await cluster.leader()
-      if (current !== bad) current.driver.transferLeadership(bad.nodeId)
-      await cluster.clock.runUntil(() => bad.driver.status().role === 'leader')
-    }
-    await cluster.clock.runUntil(() => compared.diverged.size > 0)
-    await cluster.clock.run(EVERY_MS)
-    t.same([...compared.diverged.keys()], [bad.nodeId])
-    t.ok(compared.mismatches >= 1)
-  })
+  t.test(
+    `a ${role} whose state differs from the others' is detected, and no other node is`,
+    async t => {
+      const fixture = await new ComparingCluster().begin()
+      const { cluster } = fixture
+      await fixture.write(10)
+      await cluster.waitUntilCaughtUp()
+      const leader = await cluster.leader()
+      const bad = role === 'leader' ? leader : cluster.nodes.find(node => node !== leader)
+      if (bad === undefined) throw new Error('there are three nodes')
+      await fixture.corrupt(bad)
+      await cluster.waitUntilCaughtUp()
+      if (role === 'leader') {
+        const current = await cluster.leader()
+        if (current !== bad) current.driver.transferLeadership(bad.nodeId)
+        await cluster.clock.runUntil(() => bad.driver.status().role === 'leader')
+      }
+      await cluster.clock.runUntil(() => fixture.diverged.size > 0)
+      await cluster.clock.run(EVERY_MS)
+      t.same([...fixture.diverged.keys()], [bad.nodeId])
+      t.ok(fixture.mismatches >= 1)
+    },
+  )
 }
 
 t.test('during an upgrade, states with different schemas are not a mismatch', async t => {
-  const compared = await new ComparingCluster().begin()
-  const { cluster } = compared
-  await compared.write(10)
+  const fixture = await new ComparingCluster().begin()
+  const { cluster } = fixture
+  await fixture.write(10)
   await cluster.waitUntilCaughtUp()
   const leader = await cluster.leader()
   const [upgraded] = cluster.nodes.filter(node => node !== leader) as [GatewayNode]
-  compared.schemas.set(upgraded.nodeId, 2)
-  await compared.corrupt(upgraded)
-  await compared.write(3)
+  fixture.schemas.set(upgraded.nodeId, 2)
+  await fixture.corrupt(upgraded)
+  await fixture.write(3)
   await cluster.clock.run(3 * EVERY_MS)
-  t.ok(compared.comparedAt.size > 0, 'they were compared')
-  t.equal(compared.mismatches, 0)
-  t.equal(compared.diverged.size, 0)
+  t.ok(fixture.comparedAt.size > 0, 'they were compared')
+  t.equal(fixture.mismatches, 0)
+  t.equal(fixture.diverged.size, 0)
 })
 
 t.test('without a majority a mismatch is counted, but no node is declared diverged', async t => {
-  const compared = await new ComparingCluster().begin()
-  const { cluster } = compared
-  await compared.write(10)
+  const fixture = await new ComparingCluster().begin()
+  const { cluster } = fixture
+  await fixture.write(10)
   await cluster.waitUntilCaughtUp()
   const leader = await cluster.leader()
   const [bad, gone] = cluster.nodes.filter(node => node !== leader) as [GatewayNode, GatewayNode]
-  await compared.corrupt(bad)
+  await fixture.corrupt(bad)
   await cluster.waitUntilCaughtUp()
   await gone.crash()
-  await cluster.clock.runUntil(() => compared.mismatches > 0)
+  await cluster.clock.runUntil(() => fixture.mismatches > 0)
   await cluster.clock.run(EVERY_MS)
-  t.equal(compared.diverged.size, 0)
+  t.equal(fixture.diverged.size, 0)
 })
 
 t.test('hashAt returns the hash at exactly the requested index, or null', async t => {
-  const compared = await new ComparingCluster().begin()
-  const [node] = compared.cluster.nodes as [GatewayNode]
+  const fixture = await new ComparingCluster().begin()
+  const [node] = fixture.cluster.nodes as [GatewayNode]
   t.ok(node.store instanceof Store)
   const now = node.store.appliedIndex()
   t.equal(await node.store.hashAt(now - 1), null, 'that index has passed')
@@ -154,11 +159,11 @@ t.test('hashAt returns the hash at exactly the requested index, or null', async 
   const first = node.store.hashAt(now + 1000)
   const second = node.store.hashAt(now + 3)
   t.equal(await first, null, 'a newer request replaces the pending one')
-  await compared.write(6)
+  await fixture.write(6)
   t.match(await second, /^[0-9a-f]{64}$/)
 })
 
-t.test('a learner with the same wrong state makes no majority', async t => {
+t.test('a learner that shares a wrong state does not count towards a majority', async t => {
   const membership = { voters: [1, 2, 3], learners: [4] }
   const timers: (() => void)[] = []
   const diverged: number[] = []

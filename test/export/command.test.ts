@@ -39,8 +39,8 @@ t.test(
     await harness.call('POST', '/api/v1/vrfs', { name: 'guests' })
     const { json: network } = await harness.call('POST', '/api/v1/networks', guests)
     await cli('allocate', '-n', network.id, '-H', 'kiosk')
-    const part = await cli('export', '--format', 'hosts', '--network', network.id)
-    t.equal(part.out, '10.0.0.1\tkiosk\n', '--network also accepts an id')
+    const oneNetwork = await cli('export', '--format', 'hosts', '--network', network.id)
+    t.equal(oneNetwork.out, '10.0.0.1\tkiosk\n', '--network also accepts an id')
     t.equal((await cli('export', join(directory, 'no'), '--format', 'zone')).code, 1)
     t.same(
       readdirSync(directory).sort(),
@@ -54,23 +54,24 @@ t.test('--watch rewrites the file after each change, and runs the --run command'
   const { harness, cli, directory } = await setUp(t)
   const [file, runs] = [join(directory, 'ipam.hosts'), join(directory, 'runs')]
   const args = ['export', '--watch', directory, '--format', 'hosts', '--run', `echo >> ${runs}`]
-  const watching = spawn(process.execPath, [...process.execArgv, ipamProgram(), ...args], {
+  const watcher = spawn(process.execPath, [...process.execArgv, ipamProgram(), ...args], {
     env: { ...process.env, IPAM_SERVER: harness.url },
     stdio: 'ignore',
   })
-  const ended = once(watching, 'exit')
+  const ended = once(watcher, 'exit')
   t.teardown(async () => {
-    watching.kill()
+    watcher.kill()
     await ended
   })
-  const lines = () => (existsSync(file) ? readFileSync(file, 'utf8') : '')
+  const fileText = () => (existsSync(file) ? readFileSync(file, 'utf8') : '')
+  // Each run appends one newline.
   const runCount = () => (existsSync(runs) ? readFileSync(runs, 'utf8').length : 0)
   await until('the first export is written', async () => runCount() === 1)
-  t.equal(lines(), '10.0.0.1\tweb-1\n')
+  t.equal(fileText(), '10.0.0.1\tweb-1\n')
   await cli('allocate', '-n', 'net-1', '-H', 'web-2')
   await until(
     'the file has the new address',
-    async () => lines() === '10.0.0.1\tweb-1\n10.0.0.2\tweb-2\n',
+    async () => fileText() === '10.0.0.1\tweb-1\n10.0.0.2\tweb-2\n',
   )
   await until('the command has run again', async () => runCount() === 2)
   // An address without a host name does not change a hosts file.
@@ -78,7 +79,7 @@ t.test('--watch rewrites the file after each change, and runs the --run command'
   await cli('release', '10.0.0.1')
   await until(
     'the released address is gone from the file',
-    async () => lines() === '10.0.0.2\tweb-2\n',
+    async () => fileText() === '10.0.0.2\tweb-2\n',
   )
   await until('the command has run a third time', async () => runCount() === 3)
 })

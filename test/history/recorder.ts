@@ -25,7 +25,7 @@ export class HistoryRecorder {
   }
 }
 
-/** The revision at which an answer was decided, as its headers tell. */
+/** The revision in a response's headers. For a replayed response, that is the revision of the original request. */
 export function revisionOf(headers: Headers): number {
   const text = headers.get('ipam-original-revision') ?? headers.get('ipam-revision')
   if (text === null) throw new Error('an answer without IPAM-Revision')

@@ -4,7 +4,7 @@ import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/notifications/rules'
 
-async function begin(t: Test) {
+async function startWithRegions(t: Test) {
   const ipam = await startIpam(t)
   const regions = [ipam.uuid('region', ipam.region(5, 1)), ipam.uuid('region', ipam.region(5, 2))]
   return { ipam, regions }
@@ -12,14 +12,15 @@ async function begin(t: Test) {
 
 const createRule = (ipam: Ipam, conditions: object, more = {}) =>
   ipam.as('reader', 'POST', PATH, { rule_name: 'High utilization', conditions, ...more })
-const listed = async (ipam: Ipam, name = 'reader') => (await ipam.as(name, 'GET', PATH)).json.rules
+const listRules = async (ipam: Ipam, name = 'reader') =>
+  (await ipam.as(name, 'GET', PATH)).json.rules
 
 t.test('a rule has a threshold, the resources it watches, and a severity', async t => {
-  const { ipam, regions } = await begin(t)
+  const { ipam, regions } = await startWithRegions(t)
   const [region] = regions
-  const bare = await createRule(ipam, { utilization_threshold: 80.5 })
-  t.equal(bare.status, 201)
-  t.match(bare.json, {
+  const minimal = await createRule(ipam, { utilization_threshold: 80.5 })
+  t.equal(minimal.status, 201)
+  t.match(minimal.json, {
     rule_id: /^[0-9a-f-]{36}$/,
     rule_name: 'High utilization',
     conditions: { utilization_threshold: 80.5 },
@@ -29,47 +30,54 @@ t.test('a rule has a threshold, the resources it watches, and a severity', async
     last_triggered: null,
     created_at: '2025-11-12T10:00:00Z',
   })
-  t.strictSame(Object.keys(bare.json.conditions), ['utilization_threshold'])
+  t.strictSame(Object.keys(minimal.json.conditions), ['utilization_threshold'])
   const conditions = { utilization_threshold: 90, resource_type: 'region', resource_ids: [region] }
   const more = { severity: 'critical', notification_channels: ['in_app'] }
-  const narrow = await createRule(ipam, conditions, more)
-  t.match(narrow.json, { conditions, severity: 'critical' })
-  const ofCountry = {
+  const regional = await createRule(ipam, conditions, more)
+  t.match(regional.json, { conditions, severity: 'critical' })
+  const countryConditions = {
     utilization_threshold: 0,
     resource_type: 'country',
     resource_ids: ['US', 'in'],
   }
-  const countries = await createRule(ipam, ofCountry)
-  t.strictSame(countries.json.conditions, { ...ofCountry, resource_ids: ['US', 'IN'] })
+  const countries = await createRule(ipam, countryConditions)
+  t.strictSame(countries.json.conditions, { ...countryConditions, resource_ids: ['US', 'IN'] })
   t.strictSame(
-    (await listed(ipam)).map(({ rule_id }: { rule_id: string }) => rule_id),
-    [countries, narrow, bare].map(({ json }) => json.rule_id),
+    (await listRules(ipam)).map(({ rule_id }: { rule_id: string }) => rule_id),
+    [countries, regional, minimal].map(({ json }) => json.rule_id),
   )
-  t.strictSame(await listed(ipam, 'other'), [])
+  t.strictSame(await listRules(ipam, 'other'), [])
 })
 
 t.test('details name each invalid field once, including nested fields', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   const detailsOf = async (body: object) =>
     (await ipam.as('reader', 'POST', PATH, body)).json.details
   t.strictSame(await detailsOf({ rule_name: 'Full', conditions: {} }), {
     'conditions.utilization_threshold': 'It is missing',
   })
-  const odd = { utilization_threshold: 80, colour: 'red' }
-  t.strictSame(await detailsOf({ rule_name: '', conditions: odd, notification_channels: [] }), {
-    rule_name: 'Must not be empty',
-    'conditions.colour': 'It is not known here',
-    notification_channels: 'Must not be empty',
-  })
-  const twice = { utilization_threshold: 80, resource_type: 'country', resource_ids: ['US', 'US'] }
-  t.strictSame(await detailsOf({ rule_name: 'Full', conditions: twice }), {
+  const withUnknownField = { utilization_threshold: 80, colour: 'red' }
+  t.strictSame(
+    await detailsOf({ rule_name: '', conditions: withUnknownField, notification_channels: [] }),
+    {
+      rule_name: 'Must not be empty',
+      'conditions.colour': 'It is not known here',
+      notification_channels: 'Must not be empty',
+    },
+  )
+  const withDuplicateId = {
+    utilization_threshold: 80,
+    resource_type: 'country',
+    resource_ids: ['US', 'US'],
+  }
+  t.strictSame(await detailsOf({ rule_name: 'Full', conditions: withDuplicateId }), {
     'conditions.resource_ids': 'No two of its items may be the same',
   })
   t.strictSame(await detailsOf([]), { body: 'Must be object' })
 })
 
 t.test('invalid conditions are refused', async t => {
-  const { ipam, regions } = await begin(t)
+  const { ipam, regions } = await startWithRegions(t)
   const threshold = { utilization_threshold: 80 }
   for (const [conditions, expected] of [
     [{}, '400 validation_error'],
@@ -105,7 +113,7 @@ t.test('invalid conditions are refused', async t => {
 })
 
 t.test('an update keeps the fields it does not mention', async t => {
-  const { ipam, regions } = await begin(t)
+  const { ipam, regions } = await startWithRegions(t)
   const [one, two] = regions
   const made = await createRule(ipam, {
     utilization_threshold: 80,
@@ -118,20 +126,20 @@ t.test('an update keeps the fields it does not mention', async t => {
   const changed = await change({ is_active: false, conditions: { utilization_threshold: 90 } })
   t.strictSame(changed.json, { success: true, updated_at: '2025-11-12T10:01:00Z' })
   const conditions = { utilization_threshold: 90, resource_type: 'region', resource_ids: [one] }
-  t.match(await listed(ipam), [{ rule_name: 'High utilization', is_active: false, conditions }])
+  t.match(await listRules(ipam), [{ rule_name: 'High utilization', is_active: false, conditions }])
 
   await change({ rule_name: 'Other', conditions: { resource_ids: [one, two] } })
-  t.match(await listed(ipam), [{ rule_name: 'Other', conditions: { resource_ids: [one, two] } }])
+  t.match(await listRules(ipam), [{ rule_name: 'Other', conditions: { resource_ids: [one, two] } }])
   for (const resource_type of ['country', null]) {
     const { json } = await change({ conditions: { resource_type } })
     t.match(json, { error: 'validation_error', message: /resources of type region/ })
   }
   await change({ conditions: { resource_type: 'country', resource_ids: ['GB'] } })
-  t.match(await listed(ipam), [
+  t.match(await listRules(ipam), [
     { conditions: { resource_type: 'country', resource_ids: ['GB'], utilization_threshold: 90 } },
   ])
   await change({ conditions: { resource_type: null, resource_ids: null } })
-  t.strictSame((await listed(ipam))[0].conditions, { utilization_threshold: 90 })
+  t.strictSame((await listRules(ipam))[0].conditions, { utilization_threshold: 90 })
 
   t.equal(statusAndCode(await change({})), '400 validation_error')
   t.equal(
@@ -147,7 +155,7 @@ t.test('an update keeps the fields it does not mention', async t => {
 })
 
 t.test('a rule is deleted by whoever made it, or an admin', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   const conditions = { utilization_threshold: 80 }
   for (const name of ['reader', 'admin']) {
     const path = `${PATH}/${(await createRule(ipam, conditions)).json.rule_id}`
@@ -156,5 +164,5 @@ t.test('a rule is deleted by whoever made it, or an admin', async t => {
     t.equal(statusAndCode(await ipam.as(name, 'DELETE', path)), '404 not_found')
   }
   t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
-  t.strictSame(await listed(ipam), [])
+  t.strictSame(await listRules(ipam), [])
 })

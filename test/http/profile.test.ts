@@ -1,4 +1,5 @@
 // What users can read and change about themselves under `/api/auth`: profile, password and permanent (API) tokens.
+// `office` is a test server for `/api`; `office.as(token, ...)` sends a request with that token.
 import t from 'tap'
 import { PASSWORD, startOffice, statusAndCode } from './office.js'
 
@@ -23,11 +24,11 @@ t.test('a profile is read, and updated with If-Match', async t => {
     (await office.as(token, 'GET', PROFILE, undefined, { 'if-none-match': etag })).status,
     304,
   )
-  const dark = { email: 'new@example.com', theme: 'dark' }
-  const changed = await office.as(token, 'PUT', PROFILE, dark, { 'if-match': etag })
-  t.match(changed, { status: 200, json: { ...dark, username: 'reader' } })
+  const update = { email: 'new@example.com', theme: 'dark' }
+  const changed = await office.as(token, 'PUT', PROFILE, update, { 'if-match': etag })
+  t.match(changed, { status: 200, json: { ...update, username: 'reader' } })
   t.equal(
-    statusAndCode(await office.as(token, 'PUT', PROFILE, dark, { 'if-match': etag })),
+    statusAndCode(await office.as(token, 'PUT', PROFILE, update, { 'if-match': etag })),
     '412 REVISION_MISMATCH',
   )
   t.match((await office.as(token, 'PUT', PROFILE, { theme: 'light' })).json, {
@@ -157,9 +158,9 @@ t.test(
     t.equal(statusAndCode(await office.as(token, 'POST', TOKENS, {})), '403 ACCESS_TOKEN_NEEDED')
     office.harness.gateway.timeMs += 30 * 60_000 + 1
     t.equal(statusAndCode(await office.as(token, 'GET', TOKENS)), '401 TOKEN_EXPIRED')
-    const elsewhere = await office.permanentToken(access, { ip_restrictions: ['10.0.0.0/8'] })
+    const restricted = await office.permanentToken(access, { ip_restrictions: ['10.0.0.0/8'] })
     t.equal(
-      statusAndCode(await office.as(elsewhere.token, 'GET', TOKENS)),
+      statusAndCode(await office.as(restricted.token, 'GET', TOKENS)),
       '403 ADDRESS_NOT_ALLOWED',
     )
   },
@@ -198,9 +199,9 @@ t.test('only admins can list or revoke the permanent tokens of others', async t 
     statusAndCode(await office.as(admin, 'GET', `${TOKENS}?user_id=99`)),
     '404 RESOURCE_NOT_FOUND',
   )
-  const one = `${TOKENS}/${token_id}`
-  t.equal(statusAndCode(await office.as(reader, 'DELETE', one)), '404 RESOURCE_NOT_FOUND')
-  t.equal((await office.as(admin, 'DELETE', one)).status, 200)
+  const tokenPath = `${TOKENS}/${token_id}`
+  t.equal(statusAndCode(await office.as(reader, 'DELETE', tokenPath)), '404 RESOURCE_NOT_FOUND')
+  t.equal((await office.as(admin, 'DELETE', tokenPath)).status, 200)
   for (const text of ['1', 'pt_0', 'pt_x', 'alloc-1'])
     t.equal(
       statusAndCode(await office.as(admin, 'DELETE', `${TOKENS}/${text}`)),
@@ -208,7 +209,7 @@ t.test('only admins can list or revoke the permanent tokens of others', async t 
     )
 })
 
-t.test('a retry does not get a token that was shown before', async t => {
+t.test('a retried request does not reveal the token a second time', async t => {
   const office = await startOffice(t)
   const access = await office.token('manager')
   const key = { 'idempotency-key': 'k-1' }

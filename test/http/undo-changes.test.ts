@@ -17,15 +17,15 @@ t.test('a bulk request is undone as a whole, and the undo can be undone too', as
   const allocate = { allocate: { network_id: 'net-1', hostname: 'web' } }
   const steps = [allocate, allocate, reserve('10.0.0.9'), reserve('10.0.0.8')]
   t.equal((await harness.call('POST', `${PATH}/bulk`, { steps })).status, 201)
-  const figures = async () => {
+  const allocatedAndReserved = async () => {
     const { json } = await harness.call('GET', '/api/v1/networks/net-1/stats')
     return [json.allocated_ips, json.reserved_ips]
   }
   const undone = await undo(harness, await lastRevision(harness))
   t.match(undone, { status: 200, json: { results: { length: 4 } } }, undone.text)
-  t.strictSame(await figures(), [0, 0], 'no address is left on hold')
+  t.strictSame(await allocatedAndReserved(), [0, 0], 'no address is left on hold')
   t.equal((await undo(harness, await lastRevision(harness))).status, 200)
-  t.strictSame(await figures(), [2, 2])
+  t.strictSame(await allocatedAndReserved(), [2, 2])
   t.match((await harness.call('GET', `${PATH}/alloc-2`)).json, {
     status: 'allocated',
     hostname: 'web',
@@ -40,8 +40,8 @@ t.test('undoing an edit restores the previous values', async t => {
   const change = { mac_address: '02:00:00:00:00:02', custom_fields: { rack: 8, unit: 1 } }
   await harness.call('PATCH', `${PATH}/alloc-1`, { ...change, hostname: null, tags: ['x'] })
   t.equal((await undo(harness, await lastRevision(harness))).status, 200)
-  const now = (await harness.call('GET', `${PATH}/alloc-1`)).json
-  t.strictSame(now, { ...created.json, revision: now.revision })
+  const restored = (await harness.call('GET', `${PATH}/alloc-1`)).json
+  t.strictSame(restored, { ...created.json, revision: restored.revision })
   await harness.call('POST', `${PATH}/alloc-1/renew`, { ttl_hours: null })
   t.equal((await undo(harness, await lastRevision(harness))).status, 200)
   t.equal((await harness.call('GET', `${PATH}/alloc-1`)).json.expires_at, created.json.expires_at)
@@ -59,10 +59,11 @@ t.test('a number allocation is undone and redone', async t => {
   const harness = await start(t)
   const vlans = { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 101 }
   await harness.call('POST', '/api/v1/number-pools', vlans)
-  const next = async () => (await harness.call('GET', '/api/v1/number-pools/vlans')).json.next_free
+  const nextFree = async () =>
+    (await harness.call('GET', '/api/v1/number-pools/vlans')).json.next_free
   await harness.call('POST', '/api/v1/number-pools/vlans/allocate', { allocated_to: 'r1' })
   t.equal((await undo(harness, await lastRevision(harness))).status, 200)
-  t.equal(await next(), '100')
+  t.equal(await nextFree(), '100')
   t.match((await undo(harness, await lastRevision(harness))).json.results, [
     { value: '100', allocated_to: 'r1' },
   ])
@@ -81,7 +82,7 @@ t.test('an undo never overwrites a later change, and a refusal says why', async 
   t.equal((await undo(harness, 0)).status, 400)
 })
 
-t.test('a VLAN gets its name back', async t => {
+t.test('redoing a VLAN allocation restores its name', async t => {
   const harness = await start(t)
   const pool = { name: 'lab', kind: 'vlan', range_start: 10, range_end: 20 }
   await harness.call('POST', '/api/v1/number-pools', pool)
@@ -103,7 +104,7 @@ t.test('undoing an old reservation leaves a newer one of the same address', asyn
   t.match(await undo(harness, revision), { status: 409, text: /changed-since/ })
 })
 
-t.test('undoing a new name does not release the VLAN', async t => {
+t.test('undoing a VLAN rename is refused, and the VLAN stays allocated', async t => {
   const harness = await start(t)
   const { id } = (await harness.call('POST', '/api/ipam/vlans/', { vid: 10, name: 'cameras' })).json
   t.equal((await harness.call('PATCH', `/api/ipam/vlans/${id}/`, { name: 'doors' })).status, 200)

@@ -7,7 +7,7 @@ import type { ReadRow } from '../../src/import/rows.js'
 import { checkUnpacked } from '../../src/import/unpacked-size.js'
 import { readFile } from './read.js'
 
-/** Summarizes a row in one line. */
+/** Summarizes a row in one line, which starts with its row number. */
 function summarize(row: ReadRow): string {
   if (!('item' in row)) return `${row.row} ${row.result} ${row.value}: ${row.reason}`
   const { item } = row
@@ -143,6 +143,7 @@ t.test('an unsupported, damaged or oversized file is refused with a clear messag
 
 t.test('reading is aborted when it takes too long', async t => {
   const message = /too long/
+  // The last argument is the time limit in milliseconds.
   await t.rejects(readInThread(Buffer.from('IP,Name\n'.repeat(100_000)), undefined, 1), { message })
 })
 
@@ -151,9 +152,10 @@ t.test('reading is aborted when it takes too long', async t => {
  * offsets and values follow the MS-CFB specification.
  */
 function encryptedWorkbook(): Buffer {
-  const [sector, end, none] = [512, 0xfffffffe, 0xffffffff]
-  const file = Buffer.alloc(3 * sector)
+  const [sectorBytes, endOfChain, noEntry] = [512, 0xfffffffe, 0xffffffff]
+  const file = Buffer.alloc(3 * sectorBytes)
   Buffer.from('d0cf11e0a1b11ae1', 'hex').copy(file)
+  // Header: minor and major version, byte order, log2 of the sector size and of the mini sector size.
   for (const [at, value] of [
     [24, 0x3e],
     [26, 3],
@@ -162,28 +164,30 @@ function encryptedWorkbook(): Buffer {
     [32, 6],
   ] as const)
     file.writeUInt16LE(value, at)
+  // Header: number of FAT sectors, first directory sector, mini stream cutoff, no mini FAT, no DIFAT sectors.
   for (const [at, value] of [
     [44, 1],
     [48, 1],
     [56, 4096],
-    [60, end],
-    [68, end],
+    [60, endOfChain],
+    [68, endOfChain],
   ] as const)
     file.writeUInt32LE(value, at)
-  file.fill(0xff, 80, 2 * sector)
+  // The FAT is in sector 0, and the directory in sector 1.
+  file.fill(0xff, 80, 2 * sectorBytes)
   file.writeUInt32LE(0, 76)
-  file.writeUInt32LE(0xfffffffd, sector)
-  file.writeUInt32LE(end, sector + 4)
+  file.writeUInt32LE(0xfffffffd, sectorBytes)
+  file.writeUInt32LE(endOfChain, sectorBytes + 4)
   for (const [at, name] of ['Root Entry', 'EncryptionInfo', 'EncryptedPackage', ''].entries()) {
-    const entry = file.subarray(2 * sector + at * 128)
+    const entry = file.subarray(2 * sectorBytes + at * 128)
     entry.write(name, 'utf16le')
     entry.writeUInt16LE(name === '' ? 0 : 2 * name.length + 2, 64)
     entry.writeUInt8(name === '' ? 0 : at === 0 ? 5 : 2, 66)
     entry.writeUInt8(1, 67)
-    entry.writeUInt32LE(none, 68)
-    entry.writeUInt32LE(at === 1 ? 2 : none, 72)
-    entry.writeUInt32LE(at === 0 ? 1 : none, 76)
-    entry.writeUInt32LE(end, 116)
+    entry.writeUInt32LE(noEntry, 68)
+    entry.writeUInt32LE(at === 1 ? 2 : noEntry, 72)
+    entry.writeUInt32LE(at === 0 ? 1 : noEntry, 76)
+    entry.writeUInt32LE(endOfChain, 116)
   }
   return file
 }

@@ -12,6 +12,7 @@ const folders = ['../shared', '../../shared'].map(folder =>
 export const samplesFolder = folders.find(existsSync) ?? null
 
 export type Expected = {
+  /** The detected file format. */
   readonly kind: string
   /** The number of importable rows of each type. */
   readonly rows: { readonly [type: string]: number }
@@ -42,6 +43,7 @@ export const samples: { readonly [file: string]: Expected } = {
   'etc-hosts': { kind: 'hosts', rows: { address: 1 }, reasons: [/loopback/] },
   'aws-describe-subnets.json': { kind: 'aws', rows: { network: 2 } },
   'openwisp-subnet.xlsx': { kind: 'xlsx', rows: { network: 1, address: 8 } },
+  // The files in made-here/ were written for this project; the others are public examples.
   'made-here/netbox-export-ip-addresses.csv': {
     kind: 'table',
     rows: { address: 3, reservation: 1 },

@@ -71,8 +71,8 @@ t.test('encodings are detected without a BOM', t => {
     Buffer.from([0xfc]),
   ])
   t.match(itemsOf(read(damaged)), [{ ...host, description: /^Büro Süd äöü/ }], 'one corrupt byte')
-  const zero = 'IP;Name\n10.0.0.1;srv1\0\0\n'
-  t.match(itemsOf(read(zero)), [host], 'padded with NULs')
+  const padded = 'IP;Name\n10.0.0.1;srv1\0\0\n'
+  t.match(itemsOf(read(padded)), [host], 'padded with NULs')
   t.end()
 })
 
@@ -83,6 +83,7 @@ t.test('merged, formula and boolean cells in a workbook', t => {
     [null, '10.0.0.2', 'srv2', false],
     [null, { t: 'n', f: 'A1&".3"' }, 'srv3', null],
   ]
+  // Merges A2:A4, from start `s` to end `e`. Above, `{ t, f }` is a formula cell without a result.
   const merged = { '!merges': [{ s: { c: 0, r: 1 }, e: { c: 0, r: 3 } }] }
   const sheets = [{ name: 'Plan', data: data as unknown[][], options: merged }]
   const ods = { writeOptions: { bookType: 'ods' as const } }
@@ -118,6 +119,7 @@ t.test("the user's column mappings and cell corrections are applied", t => {
 
 t.test('dates in every notation', t => {
   const day = Date.UTC(2030, 4, 4)
+  // A date without a time is valid through the end of that day.
   const nextDay = day + 86_400_000
   const cases: readonly (readonly [string, number | null | RegExp])[] = [
     ['2030-05-04', nextDay],

@@ -1,7 +1,7 @@
 // Alerts for full networks, expiring leases and MAC conflicts. A review is the command that raises, updates and
 // resolves them. An alert's `figure` is the utilization in hundredths of a percent, the expiry time, or the number of
-// MACs.
-// world.figures() returns 'total allocated reserved available'.
+// MACs. `mails` counts the mails that are due for it, and `mailed` those that were sent.
+// A `World` is a ledger in memory; world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import {
   type Alert,
@@ -32,7 +32,8 @@ const review = (set: ReviewOptions): Command => ({
   ...{ type: 'alerts.review', networkIds: [], allocationIds: [], forgetBeforeMs: 0 },
   ...set,
 })
-const mailed = (id: number, number: number): Command => ({ type: 'alert.mailed', id, number })
+/** Marks the alert's mail with this number (1 for the first) as sent. */
+const markMailed = (id: number, number: number): Command => ({ type: 'alert.mailed', id, number })
 const update = (id: number, set: AllocationFacts): Command => ({
   ...{ type: 'allocation.update', id, ifRevision: null, set },
 })
@@ -45,7 +46,9 @@ const MAIL_SETTINGS: Command = {
 /** Runs a review and returns how many alerts changed. */
 function runReview(world: World, set: ReviewOptions): number {
   const result = world.result(review(set))
-  if (result.type !== 'slice' || result.more) throw new Error('no slice, or more of them')
+  // A slice is the result of one batch of work; `more` means that another batch is needed.
+  if (result.type !== 'slice' || result.more)
+    throw new Error('the review did not finish in one batch')
   return result.rows
 }
 
@@ -84,7 +87,7 @@ t.test('a full point-to-point link raises no alert', t => {
   t.end()
 })
 
-t.test('a network with an address left is not at 100 %', t => {
+t.test('since command version 7, a network with an address left is not at 100 %', t => {
   for (const [version, figure] of [
     [6, 10_000],
     [7, 9999],
@@ -108,7 +111,7 @@ t.test('a network with an address left is not at 100 %', t => {
 
 t.test('a network that fills up raises an alert', async t => {
   const world = new World()
-  // The child has 31 of the usable addresses; the last one was never usable.
+  // The inner /27 takes 31 usable addresses from the /22; its last address is the /22's broadcast address.
   world.network('10.0.0.0/22')
   world.allocation(allocate(1, { count: 800 }))
   world.network('10.0.3.224/27')
@@ -215,17 +218,21 @@ t.test('a utilization alert only escalates, and each escalation is mailed', asyn
   world.result(MAIL_SETTINGS)
   runReview(world, { networkIds: [1] })
   t.match(openAlerts(world), [{ severity: 'medium', figure: 8065, mails: 1, mailed: 0 }])
-  const more = (count: number) => {
+  const allocateAndReview = (count: number) => {
     const { id } = world.allocation(allocate(1, { count }))
     return { id, changed: runReview(world, { networkIds: [1] }) }
   }
-  t.equal(more(2).changed, 0, 'a little fuller')
+  t.equal(allocateAndReview(2).changed, 0, 'a little fuller')
   t.match(openAlerts(world), [{ severity: 'medium', figure: 8065, mails: 1 }])
-  const { id } = more(8)
+  const { id } = allocateAndReview(8)
   t.match(openAlerts(world), [{ id: 1, severity: 'critical', figure: 9677, mails: 2 }])
   world.result(release(id))
   t.equal(runReview(world, { networkIds: [1] }), 0, 'at 84 percent again')
-  t.equal(more(8).changed, 0, 'back up again: a fluctuating network sends no more mail')
+  t.equal(
+    allocateAndReview(8).changed,
+    0,
+    'back up again: a fluctuating network sends no more mail',
+  )
   t.match(openAlerts(world), [{ id: 1, severity: 'critical', mails: 2 }])
 })
 
@@ -275,19 +282,19 @@ t.test('a mail is marked as sent once, with a history record', async t => {
   world.allocation(allocate(1, { count: 6 }))
   runReview(world, { networkIds: [1] })
   for (const number of [0, 3, -1, 1.5])
-    t.match(world.refusal(mailed(1, number)), { code: 'invalid', field: 'number' })
-  t.strictSame(world.result(mailed(1, 1)), { type: 'none' })
+    t.match(world.refusal(markMailed(1, number)), { code: 'invalid', field: 'number' })
+  t.strictSame(world.result(markMailed(1, 1)), { type: 'none' })
   t.match(world.rows.alerts.byKey(1), { mails: 2, mailed: 1, revision: world.revision })
   t.match(world.lastChanges(), [
     { action: 'alert.changed', before: { mailed: 0 }, after: { mailed: 1, mails: 2 } },
   ])
-  world.result(mailed(1, 2))
+  world.result(markMailed(1, 2))
   for (const number of [1, 2]) {
-    world.result(mailed(1, number))
+    world.result(markMailed(1, number))
     t.strictSame(world.lastChanges(), [], 'already marked')
   }
   t.equal(world.rows.alerts.byKey(1)?.mailed, 2)
-  t.strictSame(world.result(mailed(9, 1)), { type: 'none' }, 'the alert no longer exists')
+  t.strictSame(world.result(markMailed(9, 1)), { type: 'none' }, 'the alert no longer exists')
 })
 
 t.test('old resolved alerts are deleted, 100 at a time', async t => {
@@ -371,22 +378,22 @@ t.test('a long lease raises an alert 7 days before expiry, escalated on the last
   world.network('10.0.0.0/24')
   const made = world.allocation({ ...allocate(1, { count: 3 }), ttlMs: 30 * DAY_MS })
   const endsMs = made.expiresMs ?? 0
-  const at = (leftMs: number) => {
+  const reviewWithTimeLeft = (leftMs: number) => {
     world.timeMs = endsMs - leftMs
     return runReview(world, { allocationIds: [1] })
   }
-  t.equal(at(7 * DAY_MS + 1), 0)
-  t.equal(at(7 * DAY_MS), 1)
+  t.equal(reviewWithTimeLeft(7 * DAY_MS + 1), 0)
+  t.equal(reviewWithTimeLeft(7 * DAY_MS), 1)
   t.match(openAlerts(world), [
     {
       ...{ kind: 'expiry', severity: 'medium', networkId: 1, allocationId: 1, mails: 1 },
       ...{ subject: '10.0.0.1-10.0.0.3', figure: endsMs },
     },
   ])
-  t.equal(at(DAY_MS + 1), 0)
-  t.equal(at(DAY_MS), 1)
+  t.equal(reviewWithTimeLeft(DAY_MS + 1), 0)
+  t.equal(reviewWithTimeLeft(DAY_MS), 1)
   t.match(openAlerts(world), [{ severity: 'high', mails: 2 }])
-  t.equal(at(-5), 0, 'the alert stays until the expire command ends the lease')
+  t.equal(reviewWithTimeLeft(-5), 0, 'the alert stays until the expire command ends the lease')
   world.result(renew(1, 3 * DAY_MS))
   runReview(world, { allocationIds: [1] })
   t.match(openAlerts(world), [{ severity: 'medium', figure: world.timeMs + 3 * DAY_MS, mails: 2 }])
@@ -448,18 +455,21 @@ t.test('an allocation can have both kinds of alert, resolved independently', asy
   t.match(openAlerts(world), [{ kind: 'conflict', id: 2 }])
 })
 
-t.test('an alert follows its allocation, and is resolved when its pool is deleted', async t => {
-  const world = new World()
-  world.network('10.0.0.0/24')
-  world.allocation({ ...allocate(1), ttlMs: 8 * DAY_MS })
-  world.result(pool('p', '10.1.0.0/16'))
-  world.result(block('p', 24, { ttlMs: 8 * DAY_MS }))
-  world.timeMs += 2 * DAY_MS
-  t.equal(runReview(world, { allocationIds: [1, 2] }), 2)
-  t.match(openAlerts(world), [{ networkId: 1 }, { networkId: 2, subject: '10.1.0.0/24' }])
-  const child = world.network('10.0.0.0/28')
-  world.result(deletePool('p'))
-  t.equal(runReview(world, { allocationIds: [1, 2] }), 2)
-  t.match(openAlerts(world), [{ id: 1, networkId: child.id }])
-  t.equal(openAlerts(world).length, 1)
-})
+t.test(
+  'an alert follows its allocation into an inner network; deleting a pool resolves its alerts',
+  async t => {
+    const world = new World()
+    world.network('10.0.0.0/24')
+    world.allocation({ ...allocate(1), ttlMs: 8 * DAY_MS })
+    world.result(pool('p', '10.1.0.0/16'))
+    world.result(block('p', 24, { ttlMs: 8 * DAY_MS }))
+    world.timeMs += 2 * DAY_MS
+    t.equal(runReview(world, { allocationIds: [1, 2] }), 2)
+    t.match(openAlerts(world), [{ networkId: 1 }, { networkId: 2, subject: '10.1.0.0/24' }])
+    const child = world.network('10.0.0.0/28')
+    world.result(deletePool('p'))
+    t.equal(runReview(world, { allocationIds: [1, 2] }), 2)
+    t.match(openAlerts(world), [{ id: 1, networkId: child.id }])
+    t.equal(openAlerts(world).length, 1)
+  },
+)

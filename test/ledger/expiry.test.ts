@@ -1,8 +1,9 @@
 // The expire command, which ends leases and holds that are due. A slice is one bounded batch of a longer job.
-// world.figures() returns 'total allocated reserved available'.
+// A `World` is a ledger in memory; world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from './world.js'
 
+/** The result of an expire command: how many rows it ended, and whether more are due. */
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
 t.test('due leases expire in (time, id) order, one slice at a time', async t => {
@@ -76,7 +77,11 @@ t.test('deleting a network frees its held addresses; their rows are updated late
   const next = world.allocation(allocate(1, { ip: '10.0.0.70' }))
   t.equal(next.networkId, 1)
   world.timeMs += HOUR_MS
-  t.equal(world.reopened().statistics(1)?.reserved, 0n, 'a restart ignores those holds')
+  t.equal(
+    world.reopened().statistics(1)?.reserved,
+    0n,
+    'after a restart, holds of the deleted network do not count',
+  )
   t.strictSame(world.result(expire()), slice(1, false))
   t.match(world.rows.allocation(1), { networkId: 2, heldUntilMs: null, status: 'released' })
   t.equal(world.figures(1), '254 1 0 253', 'the next holder keeps the address')

@@ -19,6 +19,7 @@ import { HOUR_MS, START_MS } from './world.js'
 
 type Addresses = fc.Arbitrary<{ readonly family: 4 | 6; readonly text: string }>
 
+/** The shortest prefix length to generate, by address family. */
 const SHORTEST = { 4: 26, 6: 124 } as const
 /** A valid region CIDR outside the range in which random networks are created. */
 const REGION = '10.0.1.0/24'
@@ -28,7 +29,10 @@ const ifRevisions = fc.constantFrom(null, null, null, null, 0, 1)
 const texts = fc.constantFrom(null, 'text')
 const times = fc.constantFrom(null, 0, START_MS, START_MS + HOUR_MS, START_MS + 3 * HOUR_MS)
 const ttls = fc.constantFrom(null, null, HOUR_MS, 2 * HOUR_MS)
-/** How to aim a CIDR: as drawn, around or inside a reservation, at half of a network, or at REGION. Passed in `uid`. */
+/**
+ * How to aim a CIDR: as drawn, around or inside a reservation, at half of a network, or at REGION. The command's `uid`
+ * carries the aim, and a random number (`at`) that picks the target, to `aimedCidr`.
+ */
 const AIMS = ['drawn', 'drawn', 'around', 'inside', 'half', 'region', 'region'] as const
 
 export function reservationCommands(addresses: Addresses): fc.Arbitrary<Command> {
@@ -53,6 +57,7 @@ export function reservationCommands(addresses: Addresses): fc.Arbitrary<Command>
   )
 }
 
+/** Commands that reserve a CIDR. `longer` is added to the shortest prefix length; 99 gives a single address. */
 function placements(addresses: Addresses): fc.Arbitrary<Command> {
   const cidrs = fc
     .tuple(addresses, fc.constantFrom(0, 1, 2, 3, 4, 5, 99, 99))
@@ -66,6 +71,7 @@ function placements(addresses: Addresses): fc.Arbitrary<Command> {
     })
 }
 
+/** The descriptive fields that regions and hosts have in common. */
 const said = { description: texts, tags: fc.constantFrom([], ['a']) }
 const conversions = fc
   .record({
@@ -166,8 +172,8 @@ function aimedCidr(
 }
 
 /**
- * Sometimes replaces `cidr` with one around, equal to or inside a reservation that is in no network. In a transaction
- * `cidr` may be a step reference, which is left alone.
+ * Sometimes replaces `cidr` with one around, equal to or inside a "waiting" reservation, which is in no network yet.
+ * In a transaction `cidr` may be a step reference, which is left alone.
  */
 export function atWaiting(cidr: string, { reservations }: Targets): string {
   if (typeof cidr !== 'string') return cidr
@@ -177,6 +183,7 @@ export function atWaiting(cidr: string, { reservations }: Targets): string {
   return found === undefined || pick > 3 ? cidr : wider(found, pick - 1)
 }
 
+/** Shortens the prefix by `bits`; a negative number lengthens it. */
 function wider({ family, first, prefixLength }: Cidr, bits: number): string {
   const length = Math.min(Math.max(prefixLength - bits, SHORTEST[family]), addressBits(family))
   const cidr = parseCidr(`${formatAddress(family, first)}/${length}`)

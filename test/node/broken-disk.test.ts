@@ -21,14 +21,14 @@ function configure(flags: { readonly [Key in OptionKey]?: unknown }): Config {
     .config
 }
 
-function surroundings({ signal }: AbortController = new AbortController()) {
+function nodeContext({ signal }: AbortController = new AbortController()) {
   return { abort: signal, environment: {}, print: () => {} }
 }
 
 /** Configurations of two nodes whose cluster is bootstrapped on disk, but has no leader yet. */
 async function bootstrappedPair(directory: string): Promise<Config[]> {
   const ports = await freePorts(4)
-  const listed = [1, 2].map(nodeId => ({
+  const addresses = [1, 2].map(nodeId => ({
     nodeId,
     raftAddress: `127.0.0.1:${ports[nodeId - 1]}`,
     apiAddress: `127.0.0.1:${ports[nodeId + 1]}`,
@@ -36,19 +36,19 @@ async function bootstrappedPair(directory: string): Promise<Config[]> {
   const secretFile = join(directory, 'secret')
   writeFileSync(secretFile, 'a secret for tests only, long enough')
   const directories = await Promise.all(
-    listed.map(({ nodeId }) => DataDirectory.open(join(directory, `${nodeId}`), { nodeId })),
+    addresses.map(({ nodeId }) => DataDirectory.open(join(directory, `${nodeId}`), { nodeId })),
   )
-  const members = listed.map((node, at) => {
+  const members = addresses.map((node, at) => {
     return { ...node, dataUuid: directories[at]?.identity.dataUuid ?? '' }
   })
   for (const opened of directories) {
     await opened.recordBootstrap(members)
     await opened.close()
   }
-  const nodes = listed.map(({ nodeId, raftAddress, apiAddress }) => {
+  const nodes = addresses.map(({ nodeId, raftAddress, apiAddress }) => {
     return { node_id: nodeId, raft_addr: raftAddress, api_addr: apiAddress }
   })
-  return listed.map(({ nodeId }) =>
+  return addresses.map(({ nodeId }) =>
     configure({
       node: nodeId,
       nodes,
@@ -72,24 +72,28 @@ t.test('a node that waits for its cluster stops when it cannot write its vote', 
   const [first, second] = await bootstrappedPair(directory)
   if (first === undefined || second === undefined) throw new Error('two nodes are configured')
   const stop = new AbortController()
-  const waiting = openNode(first, surroundings(stop))
+  const waiting = openNode(first, nodeContext(stop))
   waiting.catch(() => {})
   await untilReadyzMatches(first, /waiting for the first leader/)
   // Block the temporary file for term and vote with a directory; permissions would not stop root.
   mkdirSync(join(directory, '1', 'identity.json.new'))
-  const other = openNode(second, surroundings(stop))
+  const other = openNode(second, nodeContext(stop))
   other.catch(() => {})
 
   const error = (await waiting.then(
-    () => t.fail('the node is not in service'),
+    () => t.fail('the node should not have started'),
     reason => reason,
   )) as Error
   t.match(
     error.message,
     /stopped before its cluster was initialized: Writing identity.json in .*: EISDIR/,
   )
-  const again = openNode(first, surroundings(stop))
-  await t.rejects(again, /identity\.json|EISDIR/, 'its directory is free again, and still broken')
+  const again = openNode(first, nodeContext(stop))
+  await t.rejects(
+    again,
+    /identity\.json|EISDIR/,
+    'its directory is unlocked again, but still broken',
+  )
   stop.abort()
   await t.rejects(other, /stopped before the cluster had formed/)
 })
@@ -98,7 +102,7 @@ t.test('a node in service stops when its state can no longer be made durable', a
   const directory = temporaryDirectory(t)
   const [port] = await freePorts(1)
   const config = configure({ data_dir: directory, listen: `127.0.0.1:${port}` })
-  const node = await openNode(config, surroundings())
+  const node = await openNode(config, nodeContext())
   // Replace the write-ahead log with a Unix socket, which exists but cannot be opened: the next checkpoint fails.
   const log = join(directory, 'state', '0-0', 'state.db-wal')
   rmSync(log)

@@ -8,11 +8,11 @@ import { SimClock } from '../support/sim-clock.js'
 const HOUR_MS = 3_600_000
 /** Longer than the interval at which the files are checked. */
 const POLL_MS = 11_000
-const issue = newAuthority('an authority')
+const issueCertificate = newAuthority('an authority')
 
 function startWatching(t: Test, expiresMs?: number) {
   const directory = t.testdir()
-  const first = issue(expiresMs)
+  const first = issueCertificate(expiresMs)
   const paths = writeCertificates(directory, first)
   const sim = new SimClock()
   const logged: { readonly level: string; readonly message: string; readonly reason?: string }[] =
@@ -39,7 +39,7 @@ function startWatching(t: Test, expiresMs?: number) {
 
 t.test('replaced files are picked up automatically', async t => {
   const { directory, paths, sim, files, changes } = startWatching(t)
-  const next = issue()
+  const next = issueCertificate()
   writeFileSync(paths.cert, next.cert)
   await sim.run(POLL_MS)
   t.not(files.cert, next.cert, 'not while the key is still the old one')
@@ -52,8 +52,8 @@ t.test('replaced files are picked up automatically', async t => {
 })
 
 t.test('unusable files are ignored, and the reason is logged once', async t => {
-  const other = issue()
-  for (const [name, spoil, reason] of [
+  const other = issueCertificate()
+  for (const [name, damage, reason] of [
     ['key of another certificate', p => writeFileSync(p.key, other.key), /is not the key of/],
     ['no certificate', p => writeFileSync(p.cert, 'hello'), /contains no PEM certificate/],
     [
@@ -66,11 +66,11 @@ t.test('unusable files are ignored, and the reason is logged once', async t => {
     ],
     ['file gone', p => rmSync(p.cert), /cannot read .*tls\.pem/],
     [
-      'ended',
+      'expired',
       p => {
-        const ended = issue(Date.now() - HOUR_MS)
-        writeFileSync(p.cert, ended.cert)
-        writeFileSync(p.key, ended.key)
+        const outdated = issueCertificate(Date.now() - HOUR_MS)
+        writeFileSync(p.cert, outdated.cert)
+        writeFileSync(p.key, outdated.key)
       },
       /the certificate expired at 20/,
     ],
@@ -80,7 +80,7 @@ t.test('unusable files are ignored, and the reason is logged once', async t => {
     RegExp,
   ])[]) {
     const { first, paths, sim, logged, files, changes } = startWatching(t)
-    spoil(paths)
+    damage(paths)
     await sim.run(3 * POLL_MS)
     t.equal(files.cert, first.cert, name)
     t.equal(changes(), 0, name)

@@ -4,11 +4,12 @@ import t from 'tap'
 import type { Message } from '../../src/raft/core/index.js'
 import { LeaderContact } from '../../src/raft/leader-contact.js'
 
+/** @param compactable the index up to which every member has the log, so that it may be compacted */
 function heartbeat(from: number, term: number, commit: number, compactable: number): Message {
   return { type: 'heartbeat', from, to: 9, term, commit, round: 0, compactable }
 }
 
-t.test('a leader that was never heard has no age', async t => {
+t.test('the time since the last contact is null until a leader is heard from', async t => {
   const contact = new LeaderContact()
   t.equal(contact.ageMs(100), null)
   contact.heard({ type: 'timeout-now', from: 1, to: 9, term: 3 }, 10)
@@ -23,6 +24,7 @@ t.test('a deposed leader neither renews the contact nor sets the compactable ind
   contact.heard(heartbeat(1, 4, 90, 80), 500)
   t.equal(contact.ageMs(600), 500)
   t.equal(contact.commit, 10)
+  // The arguments are the leader's id and its term.
   t.equal(contact.compactable(2, 5), 6)
   t.equal(contact.compactable(1, 4), 0)
 })
@@ -30,8 +32,8 @@ t.test('a deposed leader neither renews the contact nor sets the compactable ind
 t.test('a new leader resets the compactable index, even to a lower one', async t => {
   const contact = new LeaderContact()
   contact.heard(heartbeat(1, 4, 90, 80), 100)
-  const at = { previousIndex: 90, previousTerm: 4 }
-  const append = { ...at, entries: [], commit: 90, quiet: true } as const
+  const previous = { previousIndex: 90, previousTerm: 4 }
+  const append = { ...previous, entries: [], commit: 90, quiet: true } as const
   contact.heard({ type: 'append', from: 2, to: 9, term: 5, ...append }, 200)
   t.equal(contact.compactable(2, 5), 0, 'the new leader has sent no heartbeat yet')
   contact.heard(heartbeat(2, 5, 91, 30), 300)

@@ -6,6 +6,7 @@ import { decodeCommand, encodeCommand } from '../../src/store/codec/command-code
 import { packAs, unpackAs } from '../../src/store/codec/packed.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 
+/** Wraps a command in the log. `session`, `sequence` and `awaitedFrom` detect retries, and do not matter here. */
 const sample: Request = {
   version: 4,
   session: { nodeId: 1, start: 1 },
@@ -16,6 +17,7 @@ const sample: Request = {
   idempotency: null,
   command: { type: 'identity.tidy', failuresBeforeMs: 5, rowsMax: 10 },
 }
+/** The principal of an access token. A user's `epoch` is a counter; raising it revokes all their access tokens. */
 const signedIn = (set: object = {}) => ({
   ...{ kind: 'access', userId: 7, permission: 'update', tokenId: 'jti', epoch: 3 },
   ...set,
@@ -23,6 +25,7 @@ const signedIn = (set: object = {}) => ({
 
 t.test('commands keep their encoding in the log', async t => {
   const target = { id: 5, ifRevision: null }
+  // Each command with its encoding, which starts with the code of the command type.
   for (const [command, values] of [
     [
       { type: 'user.bootstrap', username: 'admin', email: 'a@b', passwordHash: 'h' },
@@ -81,9 +84,10 @@ t.test('commands keep their encoding in the log', async t => {
   }
 })
 
-t.test('a request with a principal has format 2 and ends with it; otherwise format 1', async t => {
+t.test('a request has format 1, or format 2 with its principal as the last field', async t => {
   const anonymousBytes = encodeRequest(sample)
   t.equal(anonymousBytes[0], 1)
+  // Encoded as user id, permission code, token id and, for an access token, epoch.
   for (const [caller, encodedPrincipal] of [
     [signedIn(), [7, 3, 'jti', 3]],
     [{ kind: 'api', userId: 7, permission: 'read', apiTokenId: 12 }, [7, 0, 12]],

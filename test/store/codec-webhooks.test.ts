@@ -12,6 +12,7 @@ import { decodeOutcome, outcomeFields } from '../../src/store/codec/outcome-code
 import { packAs } from '../../src/store/codec/packed.js'
 import { encodeRequest } from '../../src/store/index.js'
 
+/** Wraps a command in the log. `session`, `sequence` and `awaitedFrom` detect retries, and do not matter here. */
 const sample: Request = {
   version: 6,
   session: { nodeId: 1, start: 1 },
@@ -23,10 +24,11 @@ const sample: Request = {
   command: { type: 'webhook.delete', id: 1 },
 }
 
-const aboutTags = { resourceType: 'host', operation: 'remove', tags: ['a'] } as const
-const aboutItems = { items: [{ key: 'k', id: 9 }], ...aboutTags }
+const tagFields = { resourceType: 'host', operation: 'remove', tags: ['a'] } as const
+const taggingFields = { items: [{ key: 'k', id: 9 }], ...tagFields }
 
 t.test('commands keep their encoding in the log', async t => {
+  // `position` and `seen` are places in the history: a revision, and the change's number `n` within it.
   const attempt = {
     position: { revision: 5, n: 1 },
     event: 'host.released',
@@ -37,6 +39,7 @@ t.test('commands keep their encoding in the log', async t => {
     retryMs: 4000,
   }
   const report = { webhookId: 3, seen: { revision: 6, n: 4095 }, attempts: [attempt] }
+  // Each command with its encoding, which starts with the code of the command type.
   for (const [command, values] of [
     [
       { type: 'webhook.create', url: 'u', secret: 's', events: webhookEvents, description: null },
@@ -51,8 +54,8 @@ t.test('commands keep their encoding in the log', async t => {
       { type: 'deliveries.record', reports: [report] },
       [123, [[3, 6, 4095, [[5, 1, 5, 2, null, 12, 'timed out', 4000]]]]],
     ],
-    [{ type: 'tags.apply', ...aboutItems }, [130, 2, 1, ['a'], [['k', 9]]]],
-    [{ type: 'job.create', ...aboutItems }, [131, 2, 1, ['a'], [['k', 9]]]],
+    [{ type: 'tags.apply', ...taggingFields }, [130, 2, 1, ['a'], [['k', 9]]]],
+    [{ type: 'job.create', ...taggingFields }, [131, 2, 1, ['a'], [['k', 9]]]],
     [{ type: 'job.advance', id: 3, from: 100, count: 50 }, [132, 3, 100, 50]],
   ] as unknown as [Command, unknown[]][]) {
     t.strictSame(encodeCommand(command), values)
@@ -63,11 +66,11 @@ t.test('commands keep their encoding in the log', async t => {
 t.test('a request that other nodes could not decode is refused before it is logged', async t => {
   const create = { type: 'webhook.create', url: 'u', secret: 's', events: [], description: null }
   const update = (set: object) => ({ type: 'webhook.update', id: 1, set })
-  const tags = { type: 'tags.apply', ...aboutItems }
+  const tags = { type: 'tags.apply', ...taggingFields }
   for (const [what, command] of [
     ['an unknown event', { ...create, events: ['host.renamed'] }],
     ['an unknown event in an update', update({ events: ['host.renamed'] })],
-    ['a secret in an update', update({ secret: 's' })],
+    ['a secret, which an update cannot set', update({ secret: 's' })],
     ['a number as isActive', update({ isActive: 1 })],
     ['a negative id', { type: 'webhook.delete', id: -1 }],
     ['an unsupported resource type', { ...tags, resourceType: 'country' }],
@@ -97,7 +100,7 @@ t.test('outcomes keep their stored encoding', async t => {
     ],
   ])
   const times = { createdMs: 4, startedMs: 5, completedMs: null, revision: 6 }
-  const job: TagJob = { id: 1, userId: 2, ...aboutItems, outcomes: [null], ...times }
+  const job: TagJob = { id: 1, userId: 2, ...taggingFields, outcomes: [null], ...times }
   t.strictSame(fieldsOf({ type: 'job', job }), [
     62,
     1,

@@ -29,6 +29,7 @@ const principal: fc.Arbitrary<Principal> = fc.oneof(
       ...principalFields,
       kind: fc.constant('access'),
       tokenId: fc.string(),
+      // A per-user counter; raising it revokes the user's access tokens.
       epoch: fc.maxSafeNat(),
     },
     recordOptions,
@@ -39,6 +40,7 @@ const principal: fc.Arbitrary<Principal> = fc.oneof(
   ),
 )
 
+/** `session`, `sequence` and `awaitedFrom` detect retries, and do not matter here. */
 function requestOf(command: Command, principal: Principal | null): Request {
   return {
     version: COMMAND_VERSION,
@@ -54,6 +56,7 @@ function requestOf(command: Command, principal: Principal | null): Request {
 
 for (const [type, description] of Object.entries(describedCommands)) {
   t.test(`${type} round-trips`, async t => {
+    // The command version that introduced this command.
     const { since } = description as CommandDescription<unknown>
     const fields = arbitraryOf(description as CommandDescription<object>)
     fc.assert(
@@ -70,13 +73,14 @@ for (const [type, description] of Object.entries(describedCommands)) {
   })
 }
 
+// `answers` lists the results that consist of one entity, as [stored code, property name, description].
 for (const [type, [, name, { fields }]] of Object.entries(answers)) {
   t.test(`a ${type} result round-trips, without its secrets`, async t => {
     const secrets = fields.filter(([, { isSecret }]) => isSecret).map(([name]) => name)
     fc.assert(
       fc.property(arbitraryOf({ fields }), entity => {
-        const outcome = (of: unknown) => {
-          const result = { type, [name]: of }
+        const outcome = (value: unknown) => {
+          const result = { type, [name]: value }
           return { revision: 5, originalRevision: 5, ok: true, result } as unknown as Outcome
         }
         const publicEntries = Object.entries(entity as object).filter(

@@ -55,8 +55,8 @@ async function collectCounted<Row>(slices: AsyncIterable<CountedSlice<Row>>): Pr
     totals.add(slice.total)
     rows.push(...slice.rows)
   }
-  const announced = [...totals]
-  assert.deepEqual(announced, rows.length === 0 ? [] : [rows.length])
+  const reportedTotals = [...totals]
+  assert.deepEqual(reportedTotals, rows.length === 0 ? [] : [rows.length])
   return rows
 }
 
@@ -87,44 +87,50 @@ function fill(store: Store, entries: EntryMaker): void {
 }
 
 for (const where of ['on disk', 'in memory']) {
-  t.test(`pools ${where} are read by page and by scan, in the order of their own ids`, async t => {
-    const directory = where === 'on disk' ? temporaryDirectory(t) : ':memory:'
-    const { store, entries } = await openPools(t, directory)
-    fill(store, entries)
-    const { reads, scans } = store
-    t.strictSame(poolIds(reads.poolPage({ afterId: 0, limit: 9 })), [1, 2])
-    t.strictSame(poolIds(reads.poolPage({ afterId: 1, limit: 9 })), [2])
-    t.strictSame(reads.poolPage({ afterId: 1, limit: 9 }), [reads.pool('2001:db8::/48')])
-    t.strictSame(await collect(scans.pools(neverAborted)), reads.poolPage({ afterId: 0, limit: 9 }))
+  t.test(
+    `pools ${where} are read by page and by scan, ordered by pool, block or number id`,
+    async t => {
+      const directory = where === 'on disk' ? temporaryDirectory(t) : ':memory:'
+      const { store, entries } = await openPools(t, directory)
+      fill(store, entries)
+      const { reads, scans } = store
+      t.strictSame(poolIds(reads.poolPage({ afterId: 0, limit: 9 })), [1, 2])
+      t.strictSame(poolIds(reads.poolPage({ afterId: 1, limit: 9 })), [2])
+      t.strictSame(reads.poolPage({ afterId: 1, limit: 9 }), [reads.pool('2001:db8::/48')])
+      t.strictSame(
+        await collect(scans.pools(neverAborted)),
+        reads.poolPage({ afterId: 0, limit: 9 }),
+      )
 
-    t.strictSame(blockIds(await collectCounted(scans.blocks(2, neverAborted))), range(1, BLOCKS))
-    t.strictSame(blockIds(reads.blockPage(2, { afterId: 500, limit: 3 })), [501, 502, 503])
-    t.equal(reads.blockCount(2), BLOCKS)
-    t.strictSame(await collectCounted(scans.blocks(3, neverAborted)), [], 'a pool without blocks')
-    t.match(reads.blockPage(2, { afterId: 0, limit: 1 }), [{ owner: 'router-1', kind: 'block' }])
+      t.strictSame(blockIds(await collectCounted(scans.blocks(2, neverAborted))), range(1, BLOCKS))
+      t.strictSame(blockIds(reads.blockPage(2, { afterId: 500, limit: 3 })), [501, 502, 503])
+      t.equal(reads.blockCount(2), BLOCKS)
+      t.strictSame(await collectCounted(scans.blocks(3, neverAborted)), [], 'a pool without blocks')
+      t.match(reads.blockPage(2, { afterId: 0, limit: 1 }), [{ owner: 'router-1', kind: 'block' }])
 
-    t.strictSame(ids(await collectCounted(scans.numbers(1, neverAborted))), range(1, NUMBERS))
-    t.strictSame(ids(reads.numberPage(1, { afterId: 7, limit: 2 })), [8, 9])
-    t.match(reads.numberPage(1, { afterId: 7, limit: 1 }), [{ value: 8, status: 'allocated' }])
-    for (const [kinds, wanted] of [
-      [['rt', 'rd'], [2]],
-      [
-        ['vlan', 'asn', 'asn'],
-        [1, 3],
-      ],
-      [
-        ['rt', 'rd', 'vlan', 'asn'],
-        [1, 2, 3],
-      ],
-      [['rd'], []],
-      [[], []],
-    ] as const) {
-      t.strictSame(ids(reads.numberPoolPage(kinds, { afterId: 0, limit: 9 })), wanted, `${kinds}`)
-      t.strictSame(ids(await collect(scans.numberPools(kinds, neverAborted))), wanted, `${kinds}`)
-    }
-    const page = { afterId: 1, limit: 1 }
-    t.strictSame(reads.numberPoolPage(['rt', 'asn'], page), [reads.numberPool('targets')])
-  })
+      t.strictSame(ids(await collectCounted(scans.numbers(1, neverAborted))), range(1, NUMBERS))
+      t.strictSame(ids(reads.numberPage(1, { afterId: 7, limit: 2 })), [8, 9])
+      t.match(reads.numberPage(1, { afterId: 7, limit: 1 }), [{ value: 8, status: 'allocated' }])
+      for (const [kinds, wanted] of [
+        [['rt', 'rd'], [2]],
+        [
+          ['vlan', 'asn', 'asn'],
+          [1, 3],
+        ],
+        [
+          ['rt', 'rd', 'vlan', 'asn'],
+          [1, 2, 3],
+        ],
+        [['rd'], []],
+        [[], []],
+      ] as const) {
+        t.strictSame(ids(reads.numberPoolPage(kinds, { afterId: 0, limit: 9 })), wanted, `${kinds}`)
+        t.strictSame(ids(await collect(scans.numberPools(kinds, neverAborted))), wanted, `${kinds}`)
+      }
+      const page = { afterId: 1, limit: 1 }
+      t.strictSame(reads.numberPoolPage(['rt', 'asn'], page), [reads.numberPool('targets')])
+    },
+  )
 }
 
 t.test('the total of a scan matches its rows despite concurrent writes', async t => {
@@ -166,11 +172,11 @@ t.test('pools and a pending deletion survive a reopen', async t => {
   const { store, entries } = await openPools(t, directory)
   fill(store, entries)
   store.apply([entries.command({ type: 'pool.delete', name: '10.0.0.0/16', ifRevision: null })])
-  const figures = (of: Store) => [
-    of.reads.poolFigures(3),
-    of.reads.numberFigures(1),
-    of.reads.hasPendingDeletions(),
-    of.reads.poolPage({ afterId: 0, limit: 9 }),
+  const figures = (source: Store) => [
+    source.reads.poolFigures(3),
+    source.reads.numberFigures(1),
+    source.reads.hasPendingDeletions(),
+    source.reads.poolPage({ afterId: 0, limit: 9 }),
   ]
   const before = figures(store)
   const { hash } = await store.scans.stateHash(neverAborted)
@@ -178,6 +184,7 @@ t.test('pools and a pending deletion survive a reopen', async t => {
   const again = await openStore(t, directory)
   t.strictSame(figures(again), before)
   t.equal((await again.scans.stateHash(neverAborted)).hash, hash)
+  // The 2 marks these entries as sent after the node's second start.
   const nextEntries = new EntryMaker(again.appliedIndex(), 2)
   again.apply([nextEntries.command(createPool('10.0.0.0/16'))])
   t.equal(again.reads.pool('10.0.0.0/16')?.pool?.id, 3, 'pool ids are not reused')
@@ -190,10 +197,11 @@ t.test('blocks of a deleted pool read as released before they are swept', async 
   const lists = async () => ({
     live: ids(await collect(scans.allocations({ networkId: null, ended: false }, neverAborted))),
     page: ids(reads.allocationPage({ networkId: null, ended: false }, { afterId: 0, limit: 4 })),
+    // Only those of the pool's network.
     liveOf: ids(await collect(scans.allocations({ networkId: 2, ended: false }, neverAborted))),
     blocks: ids(await collectCounted(scans.blocks(2, neverAborted))),
   })
-  const ended = { networkId: 2, ended: true }
+  const includingEnded = { networkId: 2, ended: true }
   t.equal((await lists()).liveOf.length, BLOCKS)
   store.apply([entries.command({ type: 'pool.delete', name: '10.0.0.0/16', ifRevision: null })])
   const deletedMs = START_MS + store.appliedIndex()
@@ -203,30 +211,31 @@ t.test('blocks of a deleted pool read as released before they are swept', async 
     reads.allocationPage({ networkId: 1, ended: false }, { afterId: 0, limit: 99 }),
   )
   t.equal(others.length, 12)
-  const gone = { live: others, page: others.slice(0, 4), liveOf: [], blocks: [] }
-  t.strictSame(await lists(), gone)
+  const withoutBlocks = { live: others, page: others.slice(0, 4), liveOf: [], blocks: [] }
+  t.strictSame(await lists(), withoutBlocks)
   const released = { status: 'released', releasedMs: deletedMs }
-  const last = BLOCKS + others.length
-  t.match(reads.allocation(last), { blockId: BLOCKS, ...released })
+  const lastBlockAllocationId = BLOCKS + others.length
+  t.match(reads.allocation(lastBlockAllocationId), { blockId: BLOCKS, ...released })
   t.match(reads.allocation(1), released, 'one that the deletion itself released')
   t.equal(reads.allocation(others[0] as number)?.status, 'allocated')
-  const all = await collect(scans.allocations(ended, neverAborted))
+  const all = await collect(scans.allocations(includingEnded, neverAborted))
   t.equal(all.length, BLOCKS)
   t.ok(all.every(row => row.status === 'released' && row.releasedMs === deletedMs))
-  t.strictSame(reads.allocationPage(ended, { afterId: last - 1, limit: 9 }), [
-    reads.allocation(last),
-  ])
+  t.strictSame(
+    reads.allocationPage(includingEnded, { afterId: lastBlockAllocationId - 1, limit: 9 }),
+    [reads.allocation(lastBlockAllocationId)],
+  )
 
   const outcomes: Outcome[] = []
   store.onApplied(requests => outcomes.push(...requests.map(({ outcome }) => outcome)))
   store.apply([entries.command({ type: 'sweep', rowsMax: 250 })])
-  t.strictSame(await lists(), gone, 'nothing changes for readers')
+  t.strictSame(await lists(), withoutBlocks, 'nothing changes for readers')
   store.apply([entries.command({ type: 'sweep', rowsMax: 250 })])
   t.match(outcomes, [{ result: { more: true } }, { result: { more: false } }])
   t.equal(reads.hasPendingDeletions(), false)
-  t.strictSame(await lists(), gone)
-  t.match(reads.allocation(last), { blockId: BLOCKS, ...released })
-  t.equal((await collect(scans.allocations(ended, neverAborted))).length, BLOCKS)
+  t.strictSame(await lists(), withoutBlocks)
+  t.match(reads.allocation(lastBlockAllocationId), { blockId: BLOCKS, ...released })
+  t.equal((await collect(scans.allocations(includingEnded, neverAborted))).length, BLOCKS)
 })
 
 t.test('numbers of a deleted pool are not listed, but stay taken until swept', async t => {

@@ -1,5 +1,5 @@
 // For every entity type declared by a schema (a "description"): values round-trip through database rows and packed
-// fields, and corruption is detected.
+// fields (the array that goes into the binary encoding), and corruption is detected.
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import * as fc from 'fast-check'
@@ -15,16 +15,17 @@ import { openStore, temporaryDirectory } from './support.js'
 const tables: Readonly<Record<string, RecordDescription<any, any>>> = Object.fromEntries(
   Object.entries(kinds).map(([name, kind]) => [snakeCase(name), kind]),
 )
+/** What error messages call the data being decoded. */
 const ERROR_LABEL = 'A test'
 
 for (const [table, description] of Object.entries(tables)) {
   const record = new StoredRecord(description)
-  const value = arbitraryOf(description)
+  const values = arbitraryOf(description)
 
   t.test(`${table}: rows and packed fields round-trip`, async t => {
     const secrets = description.fields.filter(([, { isSecret }]) => isSecret).map(([name]) => name)
     fc.assert(
-      fc.property(value, value => {
+      fc.property(values, value => {
         t.strictSame(record.fromRow(record.toRow(value)), value)
         const withoutSecrets = Object.fromEntries(
           Object.entries(value).filter(([name]) => !secrets.includes(name)),
@@ -45,9 +46,9 @@ for (const [table, description] of Object.entries(tables)) {
 
   t.test(`${table}: a missing or wrongly typed field throws`, async t => {
     fc.assert(
-      fc.property(value, fc.nat(), (value, number) => {
+      fc.property(values, fc.nat(), (value, pick) => {
         const packed = record.pack(value)
-        const at = number % Math.min(packed.length, requiredFieldCount)
+        const at = pick % Math.min(packed.length, requiredFieldCount)
         t.throws(
           () => record.read(new Fields(packed.with(at, { no: 'field' }), ERROR_LABEL)),
           /damaged/,

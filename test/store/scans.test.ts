@@ -19,12 +19,13 @@ import {
 } from './support.js'
 
 const ALLOCATIONS = 1234
+/** A filter for the allocations of all networks. `ended: true` would add released and expired ones. */
 const live = { networkId: null, ended: false }
 
 /** The store's clock is simulated, so timeouts fire only when a test advances it, however slow the machine is. */
-async function filledStore(t: Test, directory: string, set = {}) {
+async function filledStore(t: Test, directory: string, options = {}) {
   const time = new SimClock()
-  const store = await openStore(t, directory, set, { clock: time.node() })
+  const store = await openStore(t, directory, options, { clock: time.node() })
   const entries = new EntryMaker()
   const batch: ApplyEntry[] = [
     entries.command(genesis),
@@ -63,11 +64,14 @@ for (const where of ['on disk', 'in memory']) {
       entries.command(releaseAllocation(2)),
       entries.command(releaseAllocation(1000)),
     ])
-    const left = range(3, ALLOCATIONS).filter(id => id !== 1000)
-    t.strictSame((await collect(store.scans.allocations(live, neverAborted))).ids, left)
-    const ofOne = { networkId: 1, ended: false }
+    const remaining = range(3, ALLOCATIONS).filter(id => id !== 1000)
+    t.strictSame((await collect(store.scans.allocations(live, neverAborted))).ids, remaining)
+    const inNetwork1 = { networkId: 1, ended: false }
     const odd = (ids: number[]) => ids.filter(id => id % 2 === 1)
-    t.strictSame((await collect(store.scans.allocations(ofOne, neverAborted))).ids, odd(left))
+    t.strictSame(
+      (await collect(store.scans.allocations(inNetwork1, neverAborted))).ids,
+      odd(remaining),
+    )
     for (const [filter, wanted] of [
       [{ networkId: null, ended: true }, range(1, ALLOCATIONS)],
       [{ networkId: 1, ended: true }, odd(range(1, ALLOCATIONS))],
@@ -82,7 +86,7 @@ for (const where of ['on disk', 'in memory']) {
   })
 }
 
-t.test('rows of a scan are the rows of a read, bigints included', async t => {
+t.test('a scan returns the same rows as a direct read, bigints included', async t => {
   const { store } = await filledStore(t, temporaryDirectory(t))
   for await (const [first] of store.scans.allocations(live, neverAborted)) {
     t.strictSame(first, store.reads.allocation((first as Allocation).id))
@@ -112,7 +116,7 @@ t.test('the state hash covers one applied index while writes continue', async t 
   const wanted = await twin.store.scans.stateHash(neverAborted)
   const hashing = store.scans.stateHash(neverAborted)
   const later = store.scans.networks(1, neverAborted)
-  t.equal((await collect(later)).ids.length, 2, 'another scan beside it')
+  t.equal((await collect(later)).ids.length, 2, 'another scan runs at the same time')
   store.apply([entries.command(releaseAllocation(5))])
   t.strictSame(await hashing, wanted)
   t.not((await store.scans.stateHash(neverAborted)).hash, wanted.hash)
@@ -154,15 +158,15 @@ t.test('a scan that is consumed too slowly times out, and frees its slot', async
 
 t.test('a state hash that times out has its own error message', async t => {
   const time = new SimClock()
-  let giveUp = (_: Error) => {}
+  let rejectHash = (_: Error) => {}
   const hanging = new Promise<never>((_, reject) => {
-    giveUp = reject
+    rejectHash = reject
   })
   /** A fake worker that hangs on a hash request until it is closed. */
   const worker = {
     call: async ({ type }: { readonly type: string }) => {
       if (type === 'hash') return hanging
-      giveUp(new Error('it was closed'))
+      rejectHash(new Error('it was closed'))
       return null as never
     },
   }
@@ -199,15 +203,15 @@ t.test('scans beyond the limit queue for a slot; a full queue refuses them', asy
   for (const scan of running) t.equal((await scan.next()).value.length, 500)
   const waiting = Array.from({ length: 64 }, begin)
   let admitted = 0
-  const firsts = waiting.map(scan => scan.next().then(() => admitted++))
+  const firstPages = waiting.map(scan => scan.next().then(() => admitted++))
   await t.rejects(begin().next(), { code: 'too-many-scans' })
   t.equal(admitted, 0)
   for (const scan of running) await scan.return?.()
-  await Promise.all(firsts.slice(0, 4))
+  await Promise.all(firstPages.slice(0, 4))
   t.equal(admitted, 4, 'one per free slot')
   // Each scan that ends frees a slot for the next.
   for (const [at, scan] of waiting.entries()) {
-    await firsts[at]
+    await firstPages[at]
     await scan.return?.()
   }
   t.equal(admitted, 64)

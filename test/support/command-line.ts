@@ -15,7 +15,7 @@ export async function ipam(
 ): Promise<Run> {
   let out = ''
   let err = ''
-  const surroundings = {
+  const io = {
     environment,
     stdout: (text: string) => {
       out += text
@@ -29,6 +29,6 @@ export async function ipam(
     },
     ...terminal,
   }
-  const code = await runProgram(createProgram(surroundings, []), args, surroundings)
+  const code = await runProgram(createProgram(io, []), args, io)
   return { code, out, err }
 }

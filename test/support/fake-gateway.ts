@@ -69,9 +69,9 @@ export class FakeGateway implements GatewayView {
   readonly readsAsked: ReadContext[] = []
   /** Every submitted command with its context, newest last. */
   readonly submitsAsked: { readonly command: Command; readonly context: SubmitContext }[] = []
-  /** Slows scans: awaited before each slice. */
+  /** Awaited before each batch of a scan, so that a test can slow it down. */
   beforeSlice: () => Promise<void> = () => Promise.resolve()
-  /** Produces a snapshot of the state. Tests replace it with their own. */
+  /** Produces a snapshot that covers at least `leastIndex`; empty unless a test replaces this function. */
   takeCopy: (leastIndex: number) => SnapshotSource | Promise<SnapshotSource> = index =>
     copyOf(index, new Uint8Array(0))
   #revision = 0
@@ -132,7 +132,7 @@ export class FakeGateway implements GatewayView {
     for (const command of this.unapplied.splice(0)) this.apply(command)
   }
 
-  /** Applies the command as the next log entry. */
+  /** Applies the command as the next log entry. `session`, `sequence` and `awaitedFrom` detect retries. */
   apply(command: Command, context?: SubmitContext): Outcome {
     const revision = ++this.#revision
     const session = { nodeId: 1, start: 1 }
@@ -153,7 +153,7 @@ export class FakeGateway implements GatewayView {
     return outcome
   }
 
-  /** Drops all history so far, as pruning slices would. */
+  /** Drops all history so far, as the retention job eventually would. */
   pruneAll(): void {
     const everything = Number.MAX_SAFE_INTEGER
     this.rows.pruneChanges({ beforeMs: everything, excess: 0, limit: everything })
@@ -326,6 +326,7 @@ export function copyOf(index: number, bytes: Uint8Array): SnapshotSource {
   }
 }
 
+/** The end of the history's hash chain while it is empty. `n` numbers the changes within one revision. */
 const noChange = { revision: 0, n: 0, hash: new Uint8Array(32) }
 
 function compare(left: ChangePosition, right: ChangePosition): number {

@@ -32,6 +32,7 @@ type AddressScope = Parameters<LedgerRows['reservationsOutside']>[0]
 
 const ended = (status: Reservation['status']) =>
   ({ status, endedMs: 1_700_000_000_500, revision: 8 }) as const
+/** The id, network and first address of each reservation in the `image`: what the ledger loads at startup. */
 const keysOf = (image: LedgerImage) =>
   [...image.reservations()].map(({ id, networkId, first }) => ({ id, networkId, first }))
 
@@ -86,40 +87,47 @@ export function testReservationRows(withRows: WithRows): void {
     t.strictSame(rows.reservationsIn(3, 0n, 99n, MANY), [])
   })
 
-  withRows('a CIDR is found by whatever overlaps it, before the addresses in it', (t, fixture) => {
-    const { rows } = fixture
-    const put = (id: number, first: bigint, prefixLength = 32, networkId = 1) =>
-      rows.insertReservation(reservationRow({ id, first, prefixLength, networkId }))
-    put(2, 16n)
-    put(1, 16n, 28)
-    put(3, 31n)
-    put(4, 32n)
-    put(5, 0n, 30)
-    put(8, 0n, 32, 3)
-    put(9, 0n, 24, 3)
-    put(6, 12n, 30, 2)
-    put(7, 48n, 29)
-    for (const [first, last, limit, expected] of [
-      [16n, 16n, MANY, [1, 2]],
-      [17n, 17n, MANY, [1]],
-      [31n, 31n, MANY, [1, 3]],
-      [32n, 32n, MANY, [4]],
-      [4n, 15n, MANY, []],
-      [3n, 16n, MANY, [5, 1, 2]],
-      [20n, 50n, MANY, [1, 3, 4, 7]],
-      [0n, IPV6_LAST, MANY, [5, 1, 2, 3, 4, 7]],
-      [20n, 50n, 2, [1, 3]],
-      [20n, 50n, 1, [1]],
-      [16n, 50n, 1, [1]],
-      [20n, 50n, 0, []],
-      [33n, 47n, MANY, []],
-      [56n, IPV6_LAST, MANY, []],
-    ] as const) {
-      const found = rows.reservationsIn(1, first, last, limit)
-      t.strictSame(ids(found), expected, `${first}..${last}, ${limit}`)
-    }
-    t.strictSame(ids(rows.reservationsIn(3, 0n, 0n, 1)), [9], 'whichever was made first')
-  })
+  withRows(
+    'a reserved CIDR is found by any overlapping range, and sorts before addresses inside it',
+    (t, fixture) => {
+      const { rows } = fixture
+      const put = (id: number, first: bigint, prefixLength = 32, networkId = 1) =>
+        rows.insertReservation(reservationRow({ id, first, prefixLength, networkId }))
+      put(2, 16n)
+      put(1, 16n, 28)
+      put(3, 31n)
+      put(4, 32n)
+      put(5, 0n, 30)
+      put(8, 0n, 32, 3)
+      put(9, 0n, 24, 3)
+      put(6, 12n, 30, 2)
+      put(7, 48n, 29)
+      for (const [first, last, limit, expected] of [
+        [16n, 16n, MANY, [1, 2]],
+        [17n, 17n, MANY, [1]],
+        [31n, 31n, MANY, [1, 3]],
+        [32n, 32n, MANY, [4]],
+        [4n, 15n, MANY, []],
+        [3n, 16n, MANY, [5, 1, 2]],
+        [20n, 50n, MANY, [1, 3, 4, 7]],
+        [0n, IPV6_LAST, MANY, [5, 1, 2, 3, 4, 7]],
+        [20n, 50n, 2, [1, 3]],
+        [20n, 50n, 1, [1]],
+        [16n, 50n, 1, [1]],
+        [20n, 50n, 0, []],
+        [33n, 47n, MANY, []],
+        [56n, IPV6_LAST, MANY, []],
+      ] as const) {
+        const found = rows.reservationsIn(1, first, last, limit)
+        t.strictSame(ids(found), expected, `${first}..${last}, ${limit}`)
+      }
+      t.strictSame(
+        ids(rows.reservationsIn(3, 0n, 0n, 1)),
+        [9],
+        'the CIDR comes first even if it was inserted later',
+      )
+    },
+  )
 
   withRows(
     'reservations outside any network are found by VRF and address',
@@ -200,10 +208,10 @@ export function testReservationRows(withRows: WithRows): void {
   withRows('an ended reservation may be hidden', (t, { rows }) => {
     const row = reservationRow({ id: 1, first: 0n, prefixLength: 24, networkId: null })
     rows.insertReservation(row)
-    const over = { ...row, ...ended('converted'), madeNetworkId: 5 }
-    rows.updateReservation(over)
-    rows.updateReservation({ ...over, isHidden: true, revision: 12 })
-    t.strictSame(rows.reservation(1), { ...over, isHidden: true, revision: 12 })
+    const converted = { ...row, ...ended('converted'), madeNetworkId: 5 }
+    rows.updateReservation(converted)
+    rows.updateReservation({ ...converted, isHidden: true, revision: 12 })
+    t.strictSame(rows.reservation(1), { ...converted, isHidden: true, revision: 12 })
     t.strictSame(ids(rows.dueReservations(Number.MAX_SAFE_INTEGER, MANY)), [])
   })
 
@@ -250,6 +258,7 @@ export function testReservationRows(withRows: WithRows): void {
 
   withRows('a rolled-back savepoint leaves no trace', (t, { rows, image }) => {
     rows.insertReservation(reservationRow({ id: rows.nextId('reservation'), first: 1n }))
+    // Returning false rolls the changes back.
     rows.atomically(() => {
       rows.updateReservation(reservationRow({ id: 1, first: 1n, ...ended('cancelled') }))
       rows.insertReservation(reservationRow({ id: rows.nextId('reservation'), first: 2n }))

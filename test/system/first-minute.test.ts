@@ -11,8 +11,9 @@ import { isTaken, NpmProgram } from './npm-program.js'
 import { runBash, runWorkflow, WORKFLOW_PORT, workflowText } from './workflow.js'
 import { checkTraces, checkWorkflow } from './workflow-checks.js'
 
-/** Where the original API specifications are, if available; the example is at the lines given below. */
+/** The API specifications, which are optional and outside the repository. */
 const SPECIFICATIONS = join(projectRoot(), '..', 'shared', 'seeds')
+/** The lines of the example workflow in the specification whose file name starts with 002. */
 const FIRST_LINE = 408
 const LAST_LINE = 432
 const PASSWORD_LINE = /^ipam: sign in as admin with the password \w{20}$/m
@@ -57,8 +58,8 @@ t.test('npm start serves the example workflow, and keeps its data across a resta
   await program.prints(PASSWORD_LINE)
   await checkWorkflow(t, await runWorkflow(port), { url })
 
-  const [, tryLine] = await program.prints(/^try: {2}(curl .*)$/m)
-  const tried = await runBash(tryLine as string)
+  const [, suggestedCommand] = await program.prints(/^try: {2}(curl .*)$/m)
+  const tried = await runBash(suggestedCommand as string)
   t.match(
     JSON.parse(tried.printed),
     { id: 'net-2', cidr: '10.0.0.0/24' },
@@ -72,6 +73,7 @@ t.test('npm start serves the example workflow, and keeps its data across a resta
   const again = await npmStart(t, dataDirectory)
   const urlAgain = `http://127.0.0.1:${again.port}`
   t.same(await readAllData(urlAgain), before, 'after a restart everything is still there')
+  // The workflow deleted its network, but the released allocation and the history remain.
   await checkTraces(t, { url: urlAgain, networkId: 'net-1', allocationId: 'alloc-1' })
   const next = await call(urlAgain, '/api/v1/networks', {
     method: 'POST',

@@ -1,14 +1,15 @@
 // Tests the web console's basic flows in a real browser against a real node: sign-in, allocating, undo and permissions.
+// In a page's URL, `?a=` selects an address.
 import t from 'tap'
 import { findingsOf } from './axe.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
-  const world = await BrowserFixture.start(t)
-  const { url } = world.daemon
+  const fixture = await BrowserFixture.start(t)
+  const { url } = fixture.daemon
 
   await t.test('a user signs in to an empty system and creates the first network', async t => {
-    const page = await world.open(t)
+    const page = await fixture.open(t)
     await page.goto(`${url}/ui/`)
     await page.getByLabel('User name').fill('admin')
     await page.getByLabel('Password').fill('wrong')
@@ -20,12 +21,12 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByLabel('Network', { exact: true }).fill('10.88.0.0/16')
     await page.keyboard.press('Enter')
     await page.getByRole('link', { name: '10.88.0.0/16' }).waitFor()
-    t.match(await world.get('api/v1/networks'), [{ cidr: '10.88.0.0/16' }])
+    t.match(await fixture.get('api/v1/networks'), [{ cidr: '10.88.0.0/16' }])
   })
 
   await t.test('a network is created from a free block in the tree, then opened', async t => {
-    const page = await world.openAs(t, 'admin')
-    await world.post('api/v1/networks', { cidr: '10.88.1.0/24' })
+    const page = await fixture.openAs(t, 'admin')
+    await fixture.post('api/v1/networks', { cidr: '10.88.1.0/24' })
     await page.getByRole('button', { name: 'Take /24 10.88.0.0/24' }).click()
     await page.keyboard.type('Web')
     await page.keyboard.press('Enter')
@@ -36,24 +37,24 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     t.match(page.url(), /\/ui\/networks\/net-\d+$/)
   })
 
-  const networks = (await world.get('api/v1/networks?cidr=10.88.0.0/24')) as { id: string }[]
+  const networks = (await fixture.get('api/v1/networks?cidr=10.88.0.0/24')) as { id: string }[]
   const webId = networks[0]?.id ?? ''
-  const [outer] = (await world.get('api/v1/networks?cidr=10.88.0.0/16')) as { id: string }[]
+  const [outer] = (await fixture.get('api/v1/networks?cidr=10.88.0.0/16')) as { id: string }[]
   const outerId = outer?.id ?? ''
 
   await t.test('clicking a free address and typing a name allocates and copies it', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${webId}`)
+    const page = await fixture.openAs(t, 'admin', `networks/${webId}`)
     await page.getByRole('button', { name: '10.88.0.77 free' }).click()
     t.equal(await page.locator(':focus').getAttribute('name'), 'hostname')
     await page.keyboard.type('web-1')
     await page.keyboard.press('Enter')
     await page.getByRole('button', { name: '10.88.0.77 used, web-1' }).waitFor()
     t.equal(await page.evaluate('navigator.clipboard.readText()'), '10.88.0.77')
-    t.match(await world.get('api/v1/allocations?ip=10.88.0.77'), [{ hostname: 'web-1' }])
+    t.match(await fixture.get('api/v1/allocations?ip=10.88.0.77'), [{ hostname: 'web-1' }])
   })
 
   await t.test('a released address can be restored or allocated again at once', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${webId}?a=10.88.0.77`)
+    const page = await fixture.openAs(t, 'admin', `networks/${webId}?a=10.88.0.77`)
     await page.getByRole('button', { name: 'Release' }).click()
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click()
     await page.getByRole('button', { name: '10.88.0.77 used, web-1' }).waitFor()
@@ -64,10 +65,10 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByRole('button', { name: '10.88.0.77 used, web-1' }).waitFor()
   })
 
-  await t.test('if the address is taken first, Enter allocates the next free one', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${webId}?a=10.88.0.80`)
+  await t.test('if someone else takes the address first, the next free one is offered', async t => {
+    const page = await fixture.openAs(t, 'admin', `networks/${webId}?a=10.88.0.80`)
     await page.getByLabel('Host name').fill('mine')
-    await world.post('api/v1/allocations', {
+    await fixture.post('api/v1/allocations', {
       network_id: webId,
       ip: '10.88.0.80',
       hostname: 'theirs',
@@ -80,7 +81,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
   })
 
   await t.test('an address is found and allocated by keyboard alone', async t => {
-    const page = await world.openAs(t, 'admin')
+    const page = await fixture.openAs(t, 'admin')
     await page.getByRole('link', { name: '10.88.0.0/24' }).waitFor()
     await page.keyboard.press('/')
     await page.keyboard.type('http://10.88.0.85:8080/status')
@@ -95,7 +96,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
   })
 
   await t.test('a form keeps its input when the session expires', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${webId}?a=10.88.0.90`)
+    const page = await fixture.openAs(t, 'admin', `networks/${webId}?a=10.88.0.90`)
     await page.getByLabel('Host name').fill('typed-before')
     await page.context().clearCookies()
     await page.keyboard.press('Enter')
@@ -105,21 +106,21 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
   })
 
   await t.test('a write waits for a killed node to restart, and is applied once', async t => {
-    const page = await world.openAs(t, 'admin', `networks/${webId}?a=10.88.0.100`)
+    const page = await fixture.openAs(t, 'admin', `networks/${webId}?a=10.88.0.100`)
     await page.getByLabel('Host name').fill('patient')
-    await world.daemon.end('SIGKILL')
+    await fixture.daemon.end('SIGKILL')
     await page.keyboard.press('Enter')
     await page.getByText('This node is not responding.').waitFor()
-    world.daemon.start()
+    fixture.daemon.start()
     await page.getByRole('button', { name: '10.88.0.100 used, patient' }).waitFor()
     await page.getByText('This node is not responding.').waitFor({ state: 'detached' })
-    t.match(await world.get('api/v1/allocations?ip=10.88.0.100'), [{ hostname: 'patient' }])
+    t.match(await fixture.get('api/v1/allocations?ip=10.88.0.100'), [{ hostname: 'patient' }])
   })
 
   await t.test('a read-only user sees no buttons that change anything', async t => {
     const reader = { username: 'rita', email: 'rita@example.com', role: 'user', password: PASSWORD }
-    await world.post('api/users', reader)
-    const page = await world.openAs(t, 'rita', `networks/${webId}?a=10.88.0.77`)
+    await fixture.post('api/users', reader)
+    const page = await fixture.openAs(t, 'rita', `networks/${webId}?a=10.88.0.77`)
     await page.getByRole('complementary', { name: '10.88.0.77' }).waitFor()
     for (const name of ['Release', 'Edit', 'Renew', 'Next free'])
       t.equal(await page.getByRole('button', { name }).count(), 0, name)
@@ -141,7 +142,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
       'overview',
     ]
     for (const colorScheme of ['light', 'dark']) {
-      const page = await world.openAs(t, 'admin', '', { colorScheme })
+      const page = await fixture.openAs(t, 'admin', '', { colorScheme })
       for (const path of paths) {
         await page.goto(`${url}/ui/${path}`)
         await page.getByRole('heading').first().waitFor()

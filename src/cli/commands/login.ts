@@ -16,7 +16,7 @@ import {
   writeProfiles,
 } from '../profiles.js'
 
-const TOKENS = '/api/auth/permanent-tokens'
+const TOKENS_PATH = '/api/auth/permanent-tokens'
 const DEFAULT_NAME = 'default'
 const DEFAULT_TOKEN_DAYS = 90
 const DAY_MS = 86_400_000
@@ -44,8 +44,8 @@ export function loginCommand(io: ProcessIo): Command {
       givenToken === undefined
         ? await signIn(client.withToken(null), { ...options, oldProfile, io })
         : await verifyToken(client, givenToken)
-    // Revoke the old token using that token itself: in a new cluster at the same address, its id could belong to
-    // another token.
+    // The request to revoke the old token authenticates with that token. If a new cluster now runs at this address, the
+    // request then fails, instead of revoking an unrelated token with the same id.
     if (
       oldProfile !== null &&
       oldProfile.token_id !== null &&
@@ -76,15 +76,15 @@ async function signIn(
   const { oldProfile, io, days } = options
   const user = options.user ?? (await readAnswer(io, 'User name', oldProfile?.user ?? 'admin'))
   const password = await readPassword(io, `Password for ${user}`)
-  const { access_token: access } = await client.call<LoginAnswer>({
+  const { access_token: accessToken } = await client.call<LoginAnswer>({
     method: 'POST',
     path: '/api/auth/login',
     body: { username: user, password },
   })
-  const signedIn = client.withToken(access)
+  const signedIn = client.withToken(accessToken)
   const { token, token_id } = await signedIn.call<TokenAnswer>({
     method: 'POST',
-    path: TOKENS,
+    path: TOKENS_PATH,
     body: {
       description: `ipam login on ${hostname()}`.slice(0, 200),
       expires_at: new Date(Date.now() + days * DAY_MS),
@@ -95,16 +95,18 @@ async function signIn(
 
 /** Checks that the server accepts a token passed with --token. */
 async function verifyToken(client: Client, token: string): Promise<Credentials> {
-  await client.call({ method: 'GET', path: TOKENS })
+  await client.call({ method: 'GET', path: TOKENS_PATH })
   return { token, token_id: null, user: null }
 }
 
 /** Best effort. @returns whether the server confirmed it */
 function revoke(client: Client, tokenId: string): Promise<boolean> {
-  return client.call({ method: 'DELETE', path: `${TOKENS}/${encodeURIComponent(tokenId)}` }).then(
-    () => true,
-    () => false,
-  )
+  return client
+    .call({ method: 'DELETE', path: `${TOKENS_PATH}/${encodeURIComponent(tokenId)}` })
+    .then(
+      () => true,
+      () => false,
+    )
 }
 
 export function logoutCommand(io: ProcessIo): Command {

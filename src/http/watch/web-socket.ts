@@ -27,7 +27,8 @@ const webSocketServer = new WebSocketServer({
 
 /**
  * Completes the handshake and starts a watch. Errors thrown by `begin` are still answered as plain HTTP.
- * @param begin starts the watch on the sink from `open`; returns a function to call when the connection closes
+ * @param begin starts the watch and returns its cleanup function. It calls `open` to complete the handshake and get the
+ * sink to write changes to (null if the handshake failed).
  */
 export function acceptWebSocket(
   call: Call,
@@ -42,6 +43,7 @@ export function acceptWebSocket(
     return webSocket === undefined ? null : openSink(webSocket, call.app.clock)
   })
   const [webSocket] = opened
+  // Records the response in the HTTP metrics.
   countAnswer(call, webSocket === undefined ? 400 : 101)
   webSocket?.on('close', onClose)
   // An unhandled 'error' would crash the process. The 'close' event that follows does the cleanup.
@@ -71,7 +73,7 @@ function openSink(socket: WebSocket, clock: HttpClock): WatchSink {
       return !isBackedUp
     },
     heartbeat: () => {
-      // Two heartbeats without a pong: the client is gone.
+      // No pong since the previous heartbeat: the client is gone.
       if (!gotPong) socket.terminate()
       gotPong = false
       socket.ping()

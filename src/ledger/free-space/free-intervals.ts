@@ -19,7 +19,7 @@ export function* allIntervals(space: FreeSpace): Generator<AddressRange> {
 
 export type FreePart = { readonly part: AddressRange; readonly around: AddressRange }
 
-/** The free parts of the range in address order, each with its enclosing free interval. */
+/** The free parts of the range in address order. `around` is the whole free interval, which may extend beyond it. */
 export function freeParts(space: FreeSpace, range: AddressRange): FreePart[] {
   const found: FreePart[] = []
   for (let at = range.first; at <= range.last; ) {

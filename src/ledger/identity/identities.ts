@@ -29,6 +29,7 @@ export interface IdentityView {
   loginFailures(key: string): LoginFailures | null
   /**
    * Whether any key, token, revocation or login failure has expired, so that the `identity.tidy` command can delete it.
+   * @param times.failuresBeforeMs a count of failed logins that began before this time has expired
    */
   hasExpired(times: { readonly timeMs: number; readonly failuresBeforeMs: number }): boolean
 }
@@ -53,6 +54,7 @@ export class Identities implements IdentityView {
     this.#rows = rows
   }
 
+  /** Fills the cache at startup. `image` holds all stored rows. */
   load(image: IdentityImage): void {
     for (const user of image.users) this.#putUser(user)
     for (const token of image.apiTokens) this.#putApiToken(token)

@@ -45,6 +45,7 @@ export function checkRowsKept(field: string, retainedMax: number | null): Decisi
   return ok ? null : invalid(field, retainedMax, 'must be a whole number from 0 on')
 }
 
+/** @param bits the length of an address: 32 or 128 */
 export function checkPrefixLength(prefixLength: number, bits: number): Decision | null {
   const ok = Number.isInteger(prefixLength) && prefixLength >= 0 && prefixLength <= bits
   return ok

@@ -13,6 +13,7 @@ import type {
 import type { Result } from '../outcomes.js'
 import { type Decision, invalid } from './decision.js'
 
+/** A step whose references have been replaced by values. */
 export type StepCommand =
   | Command<'network.create'>
   | CreateAllocationCommand

@@ -33,18 +33,20 @@ export function convertReservation(
   context: CommandContext,
   { id, ifRevision, to }: Command<'reservation.convert'>,
 ): Decision {
-  const found = context.rows.reservation(id)
-  if (found === null || !isHeldByCaller(context, found)) {
+  const reservation = context.rows.reservation(id)
+  if (reservation === null || !isHeldByCaller(context, reservation)) {
     return refuse({ code: 'reservation-not-found', id })
   }
-  const { status } = found
+  const { status } = reservation
   if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
-  const refused = checkRevision(ifRevision, found.revision) ?? checkKind(found, to)
+  const refused = checkRevision(ifRevision, reservation.revision) ?? checkKind(reservation, to)
   if (refused !== null) return refused
-  return 'region' in to ? toRegion(context, found, to.region) : toHost(context, found, to.host)
+  return 'region' in to
+    ? toRegion(context, reservation, to.region)
+    : toHost(context, reservation, to.host)
 }
 
-/** The refusal names the missing field, or the one that does not apply to this reservation. */
+/** Only a 10.X.Y.0/24 can become a region, and only a single address can become a host. */
 function checkKind(reservation: Reservation, to: ConversionTarget): Decision | null {
   const isRegion = reservation.vrfId === DEFAULT_VRF_ID && isRegionCidr(reservation)
   const isHost = isSingleAddress(reservation)
@@ -60,6 +62,7 @@ function checkKind(reservation: Reservation, to: ConversionTarget): Decision | n
 function toRegion(context: CommandContext, source: Reservation, facts: RegionFacts): Decision {
   const description = facts.description ?? defaultDescription(source)
   const plan = planRegion(context, source, { ...facts, description }, source)
+  // Only a Decision has `ok`; here it is a refusal.
   if ('ok' in plan) return plan
   freeReserved(context, source)
   const network = makeRegion(context, plan)
@@ -84,8 +87,8 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
   if (refused !== null) return refused
   freeReserved(context, source)
   const { first } = source
-  const chosen = { first, last: first, kind: 'address', prefixLength: null } as const
-  const allocation: Allocation = claimPlace(context, node, chosen, {
+  const place = { first, last: first, kind: 'address', prefixLength: null } as const
+  const allocation: Allocation = claimPlace(context, node, place, {
     hostname,
     description: facts.description ?? defaultDescription(source),
     owner: parsed.facts.owner ?? callerName(context),
@@ -98,7 +101,10 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
   return answer({ type: 'conversion', reservation, network: null, allocation })
 }
 
-/** Finds the host's network. An enclosing reservation is reported first, since converting it creates a network. */
+/**
+ * Finds the host's network. Refuses if the address lies inside a reserved CIDR; that is checked first, since converting
+ * that CIDR would create the missing network.
+ */
 function findHostNetwork(
   context: CommandContext,
   reservation: Reservation,

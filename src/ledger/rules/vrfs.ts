@@ -18,7 +18,7 @@ export function createVrf(context: CommandContext, command: Command<'vrf.create'
   const { name, description } = command
   const refused = checkName(context, name, null)
   if (refused !== null) return refused
-  // There was no limit before version 7, and VRFs created then are kept.
+  // There was no limit before command version 7, and VRFs created then are kept.
   if (context.version >= 7 && context.vrfs.size >= VRFS_MAX)
     return refuse({ code: 'too-many-vrfs', max: VRFS_MAX })
   const merged = changeDetails(context, null, command.details)
@@ -68,7 +68,7 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
   return done()
 }
 
-/** @param ownId the VRF that may have the name already; null when it is new. */
+/** @param ownId the VRF being updated, which may keep its name; null for a new VRF */
 function checkName(context: CommandContext, name: string, ownId: number | null): Decision | null {
   if (name === '') return invalid('name', name, 'must not be empty')
   const existing = context.vrfs.named(name)

@@ -16,6 +16,7 @@ export type LinkContext = HandshakeContext & {
   readonly random: Random
   readonly log: Log
   readonly counters: TransportCounters
+  /** Logs refused connections. */
   readonly refusals: RefusalLog
 }
 

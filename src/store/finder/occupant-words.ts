@@ -17,7 +17,7 @@ export function wordsIn(text: string): readonly string[] {
   return [...new Set(all.filter(word => word !== ''))].slice(0, WORDS_MAX)
 }
 
-/** @returns a test for whether every word occurs in an occupant's name, description, tags, address or MAC */
+/** @returns a predicate: whether every word occurs in an occupant's name, description, tags, address or MAC */
 export function occupantMatcher(text: string): (occupant: Occupant) => boolean {
   const words = wordsIn(text)
   return occupant => hasWords(toIndexed(occupant), words)

@@ -5,9 +5,9 @@ const TRIGRAM_LENGTH = 3
 /** Maximum trigrams per word. The rest of a long word is checked only against the row. */
 const TRIGRAMS_MAX = 24
 /** Marks the start of a MAC, so that prefix searches do not match its middle. */
-const MAC_MARK = '^'
+const MAC_START_MARK = '^'
 const MAC_END_MARK = '$'
-/** Pads two letters to a trigram, for scripts in which two letters make a word. */
+/** Pads two letters to a trigram, for languages such as Chinese, where two characters make a word. */
 const PADDING = '\u0001'
 const ASCII_MAX = 0x7f
 
@@ -18,7 +18,7 @@ export function indexedText(
   mac: string | null,
 ): string {
   const parts = [hostname ?? '', description]
-  if (mac !== null) parts.push(MAC_MARK + mac + MAC_END_MARK)
+  if (mac !== null) parts.push(MAC_START_MARK + mac + MAC_END_MARK)
   return [...parts, nonAsciiPairs(hostname ?? ''), nonAsciiPairs(description)].join('\n')
 }
 
@@ -39,7 +39,8 @@ export function wordQuery(word: string): string | null {
 }
 
 /**
- * Like `wordQuery`, for two letters in a hostname. They always start a trigram, as a letter or newline follows.
+ * Like `wordQuery`, for a two-letter word in a hostname. In the indexed text another letter or a newline always follows
+ * the pair, so it is the start of some trigram.
  * @param terms all indexed trigrams that start with the two letters
  */
 export function pairQuery(terms: readonly string[]): string {
@@ -48,7 +49,7 @@ export function pairQuery(terms: readonly string[]): string {
 
 /** @param digits a prefix or suffix of a MAC */
 export function macQuery(digits: string): string | null {
-  const [begins, ends] = [wordQuery(MAC_MARK + digits), wordQuery(digits + MAC_END_MARK)]
+  const [begins, ends] = [wordQuery(MAC_START_MARK + digits), wordQuery(digits + MAC_END_MARK)]
   return begins === null || ends === null ? null : `(${begins}) OR (${ends})`
 }
 

@@ -40,6 +40,7 @@ export type NumberRaw = [
 export function liveNumberOf(raw: NumberRaw): NumberClaim {
   const [id, poolId, value, description, owner, allocatedMs, revision, name, ...detailColumns] = raw
   const live = { status: 'allocated', releasedMs: null } as const
+  // The tags column is null only if there are no details at all. `packedOnly.details` converts the three columns.
   const details = detailColumns[1] === null ? null : packedOnly.details.fromRow(detailColumns)
   return { id, poolId, value, description, owner, allocatedMs, ...live, revision, name, details }
 }
@@ -49,8 +50,8 @@ export class NumberRows {
   readonly #insertPast: Statement
   readonly #updateLive: Statement
   readonly #deleteLive: Statement<[number]>
-  readonly #live: Statement<[number, number], NumberRaw>
-  readonly #liveInPool: Statement<[number, number], NumberRaw>
+  readonly #selectLive: Statement<[number, number], NumberRaw>
+  readonly #selectLiveInPool: Statement<[number, number], NumberRaw>
 
   constructor(db: Database) {
     this.#insertLive = db.prepare(
@@ -72,19 +73,19 @@ export class NumberRows {
           `SELECT ${NUMBER_COLUMNS} FROM number_claims ${clauses}`,
         )
         .raw() as Statement<[number, number], NumberRaw>
-    this.#live = select('INDEXED BY number_claims_by_value WHERE pool_id = ? AND value = ?')
-    this.#liveInPool = select(
+    this.#selectLive = select('INDEXED BY number_claims_by_value WHERE pool_id = ? AND value = ?')
+    this.#selectLiveInPool = select(
       'INDEXED BY number_claims_by_pool WHERE pool_id = ? ORDER BY id LIMIT ?',
     )
   }
 
   claim(poolId: number, value: number): NumberClaim | null {
-    const raw = this.#live.get(poolId, value)
+    const raw = this.#selectLive.get(poolId, value)
     return raw === undefined ? null : liveNumberOf(raw)
   }
 
   claims(poolId: number, limit: number): NumberClaim[] {
-    return this.#liveInPool.all(poolId, limit).map(liveNumberOf)
+    return this.#selectLiveInPool.all(poolId, limit).map(liveNumberOf)
   }
 
   insert(claim: NumberClaim): void {

@@ -13,7 +13,7 @@ import { RenewMenu } from './RenewMenu'
 import { extend, reserve, unreserve } from './reservations'
 import type { Holder, TakenIndex } from './taken'
 
-/** The most steps the node accepts in one bulk request. */
+/** The most steps (here, one per address) that the node accepts in one bulk request. */
 const STEPS_MAX = 400n
 
 type Props = {
@@ -26,11 +26,12 @@ type Props = {
 export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode {
   const { id, version } = network
   const [mayAllocate, mayRelease] = [useMay('allocate'), useMay('release')]
-  const [hostnameTemplate, setName] = useState('')
+  const [hostnameTemplate, setHostnameTemplate] = useState('')
   const isTooMany = range.last - range.first >= STEPS_MAX
   const freeIps = isTooMany
     ? []
     : freeIn(taken, range).map(address => formatAddress(version, address))
+  // The occupants of the range: allocations, reservations, the gateway and child networks.
   const holders = taken.between(range.first, range.last)
   const allocationIds = isTooMany ? [] : holders.flatMap(({ record }) => record?.allocation ?? [])
   const leases = isTooMany ? [] : holders.flatMap(leaseOf)
@@ -55,6 +56,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
     </Button>
   )
   const reserveFree = (): Promise<void> => {
+    // The host name input doubles as the reason for a reservation.
     const reason = hostnameTemplate.trim() || null
     return reserve(
       id,
@@ -74,7 +76,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
             aria-label={t('hostName')}
             placeholder="batch-{n}"
             value={hostnameTemplate}
-            onChange={event => setName(event.currentTarget.value)}
+            onChange={event => setHostnameTemplate(event.currentTarget.value)}
             spellCheck={false}
           />
           <FormButtons action={t('allocateN', { n: freeIps.length })} isBusy={isBusy}>
@@ -121,6 +123,7 @@ function leaseOf({ record }: Holder): Lease[] {
   return id === undefined || ends === null ? [] : [{ id, ends }]
 }
 
+/** Only reservations of a single address; reserved ranges are skipped. */
 function reservationOf({ state, record }: Holder) {
   if (!record || state !== 'reserved' || record.end_ip !== null) return []
   return [{ ip: record.ip, reason: record.description, until: record.ends_at }]

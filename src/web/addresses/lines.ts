@@ -1,4 +1,4 @@
-// The lines of a grid: rows of cells, and in a large network a heading for every 256 addresses.
+// The lines of the address grid: rows of cells, and in a large network a heading for each "page" of 256 addresses.
 import type { Network } from '../networks/tree'
 
 /** Addresses per page. */

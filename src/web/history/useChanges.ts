@@ -51,7 +51,7 @@ export function useChanges(filter: string, isReading: boolean): Changes {
     if (!isReading) setShownUpToId(latestId)
   }, [isReading, latestId])
   const { refetch } = older
-  // There may be more new entries than fit in the newest page.
+  // If the whole newest page is new, entries may be missing between it and the loaded ones.
   const hasGap = fresh.length === NEWEST_PAGE_SIZE
   useEffect(() => {
     if (hasGap) void refetch()

@@ -1,4 +1,4 @@
-// Lists the user's public links; admins see everyone's.
+// Lists the user's public links (shares); admins see everyone's. `pageOf` gives the URL that a link's visitors open.
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { Link } from '../look/Link'

@@ -13,6 +13,7 @@ type Tag = {
   readonly description: string | null
 }
 
+/** Creates, updates and deletes tags, with undo. The functions give a tag's name, and the body that recreates it. */
 const tags = new Catalogue<Tag>(
   'api/tags',
   ({ name }) => name,

@@ -85,6 +85,7 @@ const columns = (): Column<Webhook>[] => [
       ),
   },
   {
+    // The "State" column: failed deliveries, or that the webhook is switched off.
     title: t('arrives'),
     cell: ({ is_active: isActive, failure_count: failures }) =>
       isActive ? (

@@ -1,4 +1,6 @@
 // Tests that damage to the log's files is refused with a clear error, including damage that LevelDB itself ignores.
+// Entries are stored in "groups", one run of entries per LevelDB value. The "head" record holds the term, the vote and
+// the last entry. LevelDB writes to a .log file first, and later compacts that into .ldb table files.
 import { mkdir, open, readFile, rm, truncate, writeFile } from 'node:fs/promises'
 import { Level } from 'level'
 import t, { type Test } from 'tap'
@@ -38,9 +40,9 @@ async function writtenLog(t: Test, perBatch: number): Promise<string> {
   return directory
 }
 
-async function onlyFile(directory: string, end: string): Promise<string> {
-  const [file, ...others] = await filesEnding(directory, end)
-  if (file === undefined || others.length > 0) throw new Error(`One ${end} file was expected.`)
+async function onlyFile(directory: string, suffix: string): Promise<string> {
+  const [file, ...others] = await filesEnding(directory, suffix)
+  if (file === undefined || others.length > 0) throw new Error(`One ${suffix} file was expected.`)
   return file
 }
 
@@ -58,7 +60,7 @@ function openDatabase(directory: string): Database {
 }
 
 /** Moves everything from the .log into one .ldb, as LevelDB does sooner or later. */
-async function intoTable(directory: string): Promise<string> {
+async function compactIntoTable(directory: string): Promise<string> {
   const database = openDatabase(directory)
   await database.open()
   // The types of `level` leave out what only LevelDB itself has.
@@ -90,14 +92,14 @@ t.test('one flipped bit in the middle of the .log is refused, at every start', a
     )
     t.ok(error instanceof LogDamagedError, `${attempt} start: ${error}`)
     t.equal(error.code, 'entries-missing')
-    t.ok(error.index > 1 && error.index < ENTRY_COUNT, `the place is ${error.index}`)
+    t.ok(error.index > 1 && error.index < ENTRY_COUNT, `the damage is at index ${error.index}`)
     t.match(error.message, /Entries \d+ to \d+ are missing/)
     t.match(error.message, /Remove this node from the cluster and add it again under a new id/)
     t.ok(error.message.includes(directory))
   }
 })
 
-t.test('a .log cut to half is refused by the applied index', async t => {
+t.test('a .log cut in half is refused, because it ends before the applied index', async t => {
   const directory = await writtenLog(t, 1)
   const file = await onlyFile(directory, '.log')
   await truncate(file, Math.floor((await readFile(file)).byteLength / 2))
@@ -116,7 +118,7 @@ t.test('a .log cut to half is refused by the applied index', async t => {
   await store.close()
 })
 
-t.test('a deleted .log is refused by the term, before anything was applied', async t => {
+t.test('a deleted .log is detected by its missing term, even if nothing was applied', async t => {
   for (const applied of [0, ENTRY_COUNT]) {
     const directory = await writtenLog(t, 100)
     await rm(await onlyFile(directory, '.log'))
@@ -127,7 +129,7 @@ t.test('a deleted .log is refused by the term, before anything was applied', asy
 
 t.test('a flipped byte in an uncompressed .ldb is refused with the entry named', async t => {
   const directory = await writtenLog(t, 1)
-  const file = await intoTable(directory)
+  const file = await compactIntoTable(directory)
   const intact = await readFile(file)
   const middle = intact.indexOf(Buffer.from('entry 1000 of term'))
   t.ok(middle > 0, 'the data is there uncompressed')
@@ -141,7 +143,7 @@ t.test('a flipped byte in an uncompressed .ldb is refused with the entry named',
 
 t.test('an entry that is damaged after the start is refused when it is read', async t => {
   const directory = await writtenLog(t, 50)
-  const file = await intoTable(directory)
+  const file = await compactIntoTable(directory)
   const { store } = await openLog(directory)
   const position = (await readFile(file)).indexOf(Buffer.from('entry 1000 of term'))
   const handle = await open(file, 'r+')
@@ -158,14 +160,14 @@ t.test('after a random bit flip in any file the log is refused or intact', async
   const seed = 20_251
   const random = seededRandom(seed)
   const outcomes = { refused: 0, whole: 0 }
-  const forms = [
+  const layouts = [
     { perBatch: 40, table: false },
     { perBatch: 1, table: true },
     { perBatch: 40, table: true },
   ]
-  for (const { perBatch, table } of forms) {
+  for (const { perBatch, table } of layouts) {
     const directory = await writtenLog(t, perBatch)
-    if (table) await intoTable(directory)
+    if (table) await compactIntoTable(directory)
     const files = new Map<string, Buffer>()
     for (const end of ['.log', '.ldb', 'CURRENT', 'MANIFEST-000002', 'MANIFEST-000004']) {
       for (const file of await filesEnding(directory, end)) files.set(file, await readFile(file))
@@ -175,7 +177,7 @@ t.test('after a random bit flip in any file the log is refused or intact', async
       const copy = await temporaryDirectory(t)
       const [chosen, bytes] = nonEmpty[Math.floor(random() * nonEmpty.length)] ?? ['', Buffer.of()]
       const position = Math.floor(random() * bytes.byteLength)
-      await restore(copy, directory, files)
+      await writeCopies(copy, directory, files)
       await flipBit(chosen.replace(directory, copy), position, Math.floor(random() * 8))
       const what = `seed ${seed}, round ${round}, ${perBatch} a batch, byte ${position} of ${chosen}`
       try {
@@ -192,7 +194,7 @@ t.test('after a random bit flip in any file the log is refused or intact', async
   t.ok(outcomes.refused > 20, `most were refused: ${JSON.stringify(outcomes)}`)
 })
 
-async function restore(
+async function writeCopies(
   copy: string,
   directory: string,
   files: ReadonlyMap<string, Buffer>,
@@ -217,7 +219,7 @@ t.test('opening reports each kind of missing or misplaced record', async t => {
       ['the last group', { code: 'entries-missing', index: 1901 }, db => db.del(key(1901))],
       ['the first group', { code: 'entries-missing', index: 1 }, db => db.del(key(1))],
       [
-        'a head of noise',
+        'a zeroed head',
         { code: 'head-damaged', index: null },
         db => db.put(head, new Uint8Array(93)),
       ],
@@ -227,7 +229,7 @@ t.test('opening reports each kind of missing or misplaced record', async t => {
         async db => db.put(key(450), (await db.get(key(401))) ?? head),
       ],
       [
-        'a group under the next key',
+        'a group overwritten by the next one',
         { code: 'group-damaged', index: 401 },
         async db => db.put(key(401), (await db.get(key(501))) ?? head),
       ],
@@ -237,10 +239,10 @@ t.test('opening reports each kind of missing or misplaced record', async t => {
         async db => db.put(key(2001), (await db.get(key(1901))) ?? head),
       ],
     ]
-  for (const [what, expected, harm] of cases) {
+  for (const [what, expected, damage] of cases) {
     const directory = await writtenLog(t, 100)
     const database = openDatabase(directory)
-    await harm(database)
+    await damage(database)
     await database.close()
     await t.rejects(openLog(directory), { name: 'LogDamagedError', ...expected }, what)
   }
@@ -275,7 +277,7 @@ t.test('a log that was copied from another data directory is refused', async t =
   await t.rejects(openLog(directory, { dataUuid }), { code: 'foreign-log' })
 })
 
-t.test('a database without its CURRENT file is refused and not made anew', async t => {
+t.test('a database without its CURRENT file is refused, not recreated', async t => {
   const directory = await writtenLog(t, 500)
   await rm(`${directory}/CURRENT`)
   await t.rejects(openLog(directory), { name: 'LogDamagedError', code: 'database-corrupt' })

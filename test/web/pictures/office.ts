@@ -73,6 +73,7 @@ export async function openOffice(
   return { network, webhook, ...(await createRegions(admin, jonas, mara)) }
 }
 
+/** @returns the id of the network "Web" */
 async function createNetworks(jonas: ApiUser, mara: ApiUser): Promise<string> {
   await jonas.post('api/v1/networks', {
     cidr: '10.64.0.0/16',
@@ -104,8 +105,8 @@ async function createNetworks(jonas: ApiUser, mara: ApiUser): Promise<string> {
 }
 
 async function createPools(jonas: ApiUser, priya: ApiUser): Promise<void> {
-  const ip = { pool_type: 'ipv4', description: 'Point-to-point links between sites' }
-  await jonas.post('api/v1/ip-pools', { ...ip, name: 'links', cidr: '10.100.0.0/24' })
+  const linkPool = { pool_type: 'ipv4', description: 'Point-to-point links between sites' }
+  await jonas.post('api/v1/ip-pools', { ...linkPool, name: 'links', cidr: '10.100.0.0/24' })
   const kubernetes = { pool_type: 'ipv6', description: 'One /64 a cluster', strategy: 'sparse' }
   await jonas.post('api/v1/ip-pools', {
     ...{ ...kubernetes, name: 'kubernetes-v6', cidr: '2001:db8:ff00::/40' },
@@ -119,12 +120,12 @@ async function createPools(jonas: ApiUser, priya: ApiUser): Promise<void> {
     await priya.post('api/v1/ip-pools/kubernetes-v6/allocate', {
       ...{ prefix_length: 64, allocated_to: name },
     })
-  const numbers = [
+  const numberPools = [
     { name: 'vlan-frankfurt', kind: 'vlan', range_start: 700, range_end: 720 },
     { name: 'private-as', kind: 'asn', range_start: 64_512, range_end: 65_534 },
     { name: 'customers-rt', kind: 'rt', admin_value: '64512', range_start: 1, range_end: 5000 },
   ]
-  for (const pool of numbers) {
+  for (const pool of numberPools) {
     const format = pool.kind === 'rt' ? { format_type: 0 } : {}
     await jonas.post('api/v1/number-pools', { ...pool, ...format })
   }
@@ -135,6 +136,7 @@ async function createPools(jonas: ApiUser, priya: ApiUser): Promise<void> {
     await priya.post('api/v1/number-pools/private-as/allocate', { allocated_to: name })
 }
 
+/** @returns the webhook's id */
 async function createSettings(
   admin: ApiUser,
   [smtpPort = 0, webhookPort = 0]: readonly number[],
@@ -187,8 +189,8 @@ async function createRegions(
     await jonas.post('ipam/regions', { country_code, region_name })
   const [first] = regions
   const id = String(first?.region_id)
-  const steps = Array.from({ length: 3 }, (_, index) => ({ hostname: `app-${index + 1}.fra` }))
-  for (const step of steps) await mara.post('ipam/hosts', { region_id: id, ...step })
+  const hosts = Array.from({ length: 3 }, (_, index) => ({ hostname: `app-${index + 1}.fra` }))
+  for (const host of hosts) await mara.post('ipam/hosts', { region_id: id, ...host })
   await mara.post(`ipam/regions/${id}/comments`, { text: 'Rack A4 moves on Friday.' })
   await jonas.post(`ipam/regions/${id}/comments`, { text: 'Done; the old switch is off.' })
   await jonas.post('ipam/reservations', {

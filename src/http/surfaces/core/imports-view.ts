@@ -20,6 +20,7 @@ export type ImportMetadata = {
   readonly encoding: string | null
   readonly notes: readonly string[]
   readonly columns: readonly FileColumn[]
+  /** For each part, how many rows were planned with each result, in the order of `results`. */
   readonly counts: Counts
 }
 
@@ -28,6 +29,7 @@ export type NumberedRow = { readonly id: number; readonly row: ShownRow }
 type RowOutcome = {
   readonly result: RowResult
   readonly reason: string
+  /** The result that was expected; null for a row that an undo left in place. */
   readonly planned: RowResult | null
 }
 
@@ -46,7 +48,7 @@ export class ImportView {
     const isUnderWay = stored.state === 'applying' || stored.state === 'undoing'
     // `taken` counts the steps run, `made` those that changed something, and `kept` those that an undo skipped.
     if (isUnderWay || (stored.taken === stored.made && stored.refused + stored.kept === 0)) return
-    // `news` returns each part's exceptions as JSON.
+    // `news` returns, as JSON for each part, the rows that did not go as planned.
     for (const text of reads.imports.news(stored.uid))
       this.#recordOutcomes(JSON.parse(text) as ImportExceptions)
   }
@@ -90,8 +92,8 @@ export class ImportView {
     }
   }
 
-  #actualResultOf(row: number): Partial<ShownRow> {
-    const outcome = this.#outcomes.get(row)
+  #actualResultOf(rowIndex: number): Partial<ShownRow> {
+    const outcome = this.#outcomes.get(rowIndex)
     return outcome === undefined ? {} : { result: outcome.result, reason: outcome.reason }
   }
 

@@ -10,6 +10,7 @@ import { type PageAsked, windowOf } from './pages.js'
 import { octetsOf } from './region-view.js'
 import { newestFirst, TopK } from './top-k.js'
 
+/** The query parameters. */
 export type AskedRegions = PageAsked & {
   readonly country?: string
   readonly country_code?: string
@@ -38,12 +39,13 @@ export async function findRegions(
 
 function filterOf(call: Call, query: AskedRegions): (network: Region) => boolean {
   const { status, country, country_code } = query
+  // `fold` normalizes text for comparing without regard to case.
   const [name, owner] = [fold(query.region_name ?? ''), fold(query.owner ?? '')]
   const countryTexts = [country, country_code].filter(text => text !== undefined)
   const countries = countryTexts.map(text => countryNamed(call, text))
   const isInCountry = (network: Network) => {
     const { x } = octetsOf(network)
-    return countries.every(match => match !== null && match.xFirst <= x && x <= match.xLast)
+    return countries.every(found => found !== null && found.xFirst <= x && x <= found.xLast)
   }
   return network =>
     (status === undefined || network.region.status === status) &&

@@ -72,6 +72,7 @@ export const Forecast = Type.Object(
   { title: 'IpamForecast', ...strict },
 )
 
+/** The query parameters of a request for trends. `momentText` is a date or a time; `countryNamed` a code or a name. */
 export const AskedTrends = Type.Object({
   group_by: Type.Optional(
     Type.String({

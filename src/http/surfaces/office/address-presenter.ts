@@ -64,7 +64,7 @@ export function presentOccupant(reads: RevisionTimes, occupant: Occupant) {
   }
 }
 
-/** Renders one address out of those that an occupant covers. */
+/** Renders a single address within an occupant's range. */
 export function presentTaken(reads: RevisionTimes, occupant: Occupant, address: bigint) {
   if (occupant.kind === 'allocation') return presentAllocation(reads, occupant.allocation, address)
   if (occupant.kind === 'hold') return presentHold(occupant.allocation, address)

@@ -12,8 +12,8 @@ export function findSubnet(call: Call, id: number): Network {
 }
 
 /**
- * Finds the subnet for a write.
- * @returns null if it is missing even from the latest state; the request may still be an idempotent retry
+ * Finds the subnet for a write. If this node does not know it, waits for the latest state and looks again.
+ * @returns null if it does not exist. That is not an error yet: the request may be a retry with a stored result.
  * @throws ApiError 404 for a network of another VRF
  */
 export async function subnetToChange(call: Call, id: number): Promise<Network | null> {

@@ -48,6 +48,7 @@ const allocateIp = defineRoute({
   answers: { 200: { description: 'What was allocated.', ...changedSchema } },
   handle: async (call, { body }) => {
     const ip = canonicalOrNull('ip_address', body.ip_address)
+    // Rejects a network outside the default VRF.
     await subnetToChange(call, body.subnet_id)
     const command = {
       type: 'allocation.create',
@@ -59,13 +60,13 @@ const allocateIp = defineRoute({
       ttlMs: null,
       facts: readNewFacts(body),
     } as const
-    const decided = await submit(call, command, body)
-    const allocation = expectAllocation(decided.result)
+    const submitted = await submit(call, command, body)
+    const allocation = expectAllocation(submitted.result)
     const occupant = { kind: 'allocation', allocation } as const
     const entry = presentOccupant(call.app.store.reads, occupant)
-    decided.headers.push('Location', `${IPS_PATH}/${entry.ip_address}`)
+    submitted.headers.push('Location', `${IPS_PATH}/${entry.ip_address}`)
     const message = localize(call, 'The IP address was allocated.', 'IP地址分配成功')
-    return changedAnswer(decided, allocation, { ...entry, message })
+    return changedAnswer(submitted, allocation, { ...entry, message })
   },
 })
 
@@ -85,6 +86,7 @@ const reserveIp = defineRoute({
   handle: async (call, { body }) => {
     const ip = canonicalAddress(addressOf(call))
     const { reserved_until: until } = body
+    // Only a free address can be reserved, and it has no ETag, so If-Match can never match.
     if (ifMatchRevision(call) !== null)
       throw new ApiError(
         412,
@@ -99,11 +101,11 @@ const reserveIp = defineRoute({
       reason: body.reason || null,
       expiresMs: until ? parseFutureTime('reserved_until', until, call.app.nowMs()) : null,
     } as const
-    const decided = await submit(call, command, body)
-    const { reservation } = resultOf(decided.result, 'reservation')
+    const submitted = await submit(call, command, body)
+    const { reservation } = resultOf(submitted.result, 'reservation')
     const entry = presentReservation(call.app.store.reads, reservation, reservation.first)
     const message = localize(call, 'The IP address was reserved.', 'IP地址保留成功')
-    return changedAnswer(decided, reservation, { ...entry, message })
+    return changedAnswer(submitted, reservation, { ...entry, message })
   },
 })
 
@@ -149,7 +151,8 @@ async function release(
   await call.awaitNewest()
   const commandOrError = releaseCommandOrError(call, address, ifRevision, body.reason || null)
   if (commandOrError instanceof ApiError && !mayBeRetry) throw commandOrError
-  // Submit a dummy release anyway: the state machine may have a stored result for this Idempotency-Key.
+  // With nothing to release, this may be a retry of a release that succeeded. Submitting a dummy release then returns
+  // the result stored for the Idempotency-Key.
   const command = commandOrError instanceof ApiError ? dummyRelease : commandOrError
   try {
     return await submit(call, command, body)

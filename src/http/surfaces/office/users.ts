@@ -65,9 +65,9 @@ const createUser = defineRoute({
     requireValidPassword('password', password, username)
     const passwordHash = await call.app.identity.hasher.hash(password)
     const identity = { username, email, passwordHash }
-    const decided = await submit(call, { type: 'user.create', ...identity, role, theme }, body)
-    decided.headers.push('Location', `/api/users/${resultOf(decided.result, 'user').user.id}`)
-    return changedUserAnswer(decided, schemas.User, 201)
+    const submitted = await submit(call, { type: 'user.create', ...identity, role, theme }, body)
+    submitted.headers.push('Location', `/api/users/${resultOf(submitted.result, 'user').user.id}`)
+    return changedUserAnswer(submitted, schemas.User, 201)
   },
 })
 
@@ -165,6 +165,7 @@ const readPermissions = defineRoute({
   answers: { 200: { description: 'The permissions of their role.', schema: schemas.Permissions } },
   handle: async call => {
     const { id, username, role } = await readAsAdminOrSelf(call)
+    // `functions` are the actions of `/api`, such as 'view IPs', each with whether the role allows it.
     const functions = Object.entries(officePermissions).map(([name, permission]) => [
       fieldOf(name as OfficeFunction),
       permits(role, permission),
@@ -181,7 +182,10 @@ const readPermissions = defineRoute({
   },
 })
 
-/** Reads the user in the path at the requested consistency level. @throws ApiError 404, or whatever `requirePermission` throws */
+/**
+ * Reads the user whose id is in the path. Only admins may read other users.
+ * @throws ApiError 404, or whatever `requirePermission` throws
+ */
 async function readAsAdminOrSelf(call: Call): Promise<User> {
   const id = userIdOf(call)
   if (id !== callerOf(call).user.id) await requirePermission(call, 'admin')

@@ -9,6 +9,7 @@ import { withAllocations } from './schemas.js'
 type FoundPool<Item> = {
   /** As JSON text, without its allocations. */
   readonly pool: string
+  /** Reads and renders the pool's allocations. */
   readonly allocations: Omit<InnerListSource<Item>, 'head'>
 }
 
@@ -23,6 +24,7 @@ export function poolResourceWithAllocations<Item>(
       if (!Array.isArray(sent)) return JSON.parse(pool)
       // Fetch one more than the client sent, to detect an incomplete list.
       const page = allocations.page({ afterId: 0, limit: sent.length + 1 })
+      // `withAllocations` leaves the list and the object open, so both are closed here.
       return JSON.parse(`${withAllocations(pool)}${listedText(page, allocations)}]}`)
     },
   }
