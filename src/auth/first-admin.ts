@@ -8,7 +8,7 @@ export const FIRST_ADMIN_VARIABLE = 'IPAM_ADMIN_PASSWORD'
 /** Omits look-alikes (0 O o, 1 I l i, 2 Z, 5 S, 8 B). 20 of these 49 characters give 112 bits. */
 const ALPHABET = '34679ACDEFGHJKLMNPQRTUVWXYabcdefghjkmnpqrstuvwxyz'
 const GENERATED_CHARS = 20
-/** Enough for the longest allowed password in UTF-8, plus a newline. */
+/** Enough for the longest allowed password (PASSWORD_UNITS_MAX UTF-16 code units) in UTF-8, plus a newline. */
 const FILE_BYTES_MAX = PASSWORD_UNITS_MAX * 4
 /** World-readable or world-writable. */
 const MODE_OTHERS = 0o006
@@ -86,7 +86,7 @@ function worldReadableWarning(path: string): string {
   return `The file with the first admin's password, ${path}, is open to every user of this machine; chmod 600 it, or delete it now.`
 }
 
-/** Reads at most FILE_BYTES_MAX. A truncated password is still too long, so it is refused. */
+/** Reads at most FILE_BYTES_MAX. A password that is cut off here is still over the length limit, so it is refused. */
 function readFileStart(path: string): { readonly text: string; readonly mode: number } {
   const descriptor = openSync(path, 'r')
   try {

@@ -40,10 +40,11 @@ export function openMailer(
   server: MailServer,
   { needsTls, onPlaintextLogin }: PasswordPolicy,
 ): Mailer {
+  // With a login, insist on STARTTLS at first. If that fails, retry without insisting, unless `needsTls` forbids it.
   let requireTls = server.user !== null && server.port !== IMPLICIT_TLS_PORT
   let transport: Promise<Transporter> | null = null
   const close = () => void transport?.then(transporter => transporter.close())
-  const send = async (mail: Mail, signal: AbortSignal): Promise<void> => {
+  const sendOnce = async (mail: Mail, signal: AbortSignal): Promise<void> => {
     transport ??= openTransport(server, requireTls)
     const transporter = await transport
     await withDeadline(signal, deadline =>
@@ -53,14 +54,14 @@ export function openMailer(
   return {
     async send(mail, signal) {
       try {
-        await send(mail, signal)
+        await sendOnce(mail, signal)
       } catch (error) {
         if (!requireTls || signal.aborted || !isTlsFailure(error)) throw error
         if (needsTls) throw Object.assign(new Error(TLS_REQUIRED_MESSAGE), { code: 'ETLS' })
         close()
         transport = null
         requireTls = false
-        await send(mail, signal)
+        await sendOnce(mail, signal)
         onPlaintextLogin()
       }
     },

@@ -17,21 +17,24 @@ export type Block = {
   readonly rows: readonly SheetRow[]
 }
 
+/** The most title rows above a table. */
 const TITLES_MAX = 20
 
 /** @param chosen the user's column mappings */
 export function blocksOf({ rows }: Sheet, chosen: ChosenUses): Block[] {
+  // An address written as four columns, one per octet, becomes one column.
   const nonEmptyRows = withOctetsJoined(rows.filter(row => !isEmptyRow(row)))
-  const heads = headerRowIndexes(nonEmptyRows, chosen)
-  if (heads.length === 0)
+  const headerIndexes = headerRowIndexes(nonEmptyRows, chosen)
+  if (headerIndexes.length === 0)
     return nonEmptyRows.length === 0 ? [] : [blockWithoutHeader(nonEmptyRows, chosen)]
-  const starts = heads.map((head, n) =>
-    n === 0 ? 0 : firstTitleIndex(nonEmptyRows, head, heads[n - 1]),
+  const starts = headerIndexes.map((head, n) =>
+    n === 0 ? 0 : firstTitleIndex(nonEmptyRows, head, headerIndexes[n - 1]),
   )
-  return heads.flatMap((at, n) => {
+  return headerIndexes.flatMap((at, n) => {
     const head = nonEmptyRows[at] as SheetRow
     const body = nonEmptyRows.slice(at + 1, starts[n + 1])
     const headers = headersOf(head, body)
+    // Tables may stand side by side. A span is the range of columns of one of them.
     const spans = spansOf(head)
     const titles = titlesBySpan(nonEmptyRows.slice(starts[n], at), spans)
     return spans.map(({ start, end }, index) => {
@@ -44,12 +47,14 @@ export function blocksOf({ rows }: Sheet, chosen: ChosenUses): Block[] {
 
 /** The indexes of the header rows. */
 function headerRowIndexes(nonEmptyRows: readonly SheetRow[], chosen: ChosenUses): number[] {
-  const heads = nonEmptyRows.flatMap((row, at) =>
+  const headerIndexes = nonEmptyRows.flatMap((row, at) =>
     isHeaderRow(row, nonEmptyRows[at + 1], chosen) ? [at] : [],
   )
-  // In a row such as "10, Network, Server", the number shows that the words are not headers.
+  // A row such as "10, Network, Server" is data, with 10 as the last octet of an address. So rows with such a number
+  // count as headers only if the first header row has one too.
   const hasNumber = (at = 0) => nonEmptyRows[at]?.cells.some(cell => isShortAddress(textOf(cell)))
-  if (heads.length > 0) return hasNumber(heads[0]) ? heads : heads.filter(at => !hasNumber(at))
+  if (headerIndexes.length > 0)
+    return hasNumber(headerIndexes[0]) ? headerIndexes : headerIndexes.filter(at => !hasNumber(at))
   const single = nonEmptyRows
     .slice(0, TITLES_MAX)
     .findIndex((row, at) => isSingleHeader(row, nonEmptyRows[at + 1], chosen))
@@ -63,8 +68,8 @@ function isHeaderRow({ cells }: SheetRow, next: SheetRow | undefined, chosen: Ch
   if (cells.some(startsAsAddress)) return false
   const uses = cells.map((cell, at) => {
     const title = textOf(cell)
-    const isLabelled = startsAsAddress(next?.cells[at]) && addressLabelOf(title) !== null
-    return useOf(title, chosen) ?? (isLabelled ? 'address' : null)
+    const isAddressHeader = startsAsAddress(next?.cells[at]) && addressLabelOf(title) !== null
+    return useOf(title, chosen) ?? (isAddressHeader ? 'address' : null)
   })
   const known = new Set(uses.filter(use => use !== null))
   if (known.size < 2 || ![...known].some(use => keyMeanings.has(use as Meaning))) return false

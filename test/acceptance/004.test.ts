@@ -87,7 +87,8 @@ async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<(s
 }
 
 /**
- * The request path for caller `n`. Sends the endpoint's `before` request, if any, and puts the new id in for `{made}`.
+ * The request path for the caller with role `roles[n]`. If the endpoint has a `before` request, sends it first and
+ * replaces `{made}` in the path with the id of the object it created.
  */
 async function pathFor(
   cluster: SignedInCluster,
@@ -96,8 +97,8 @@ async function pathFor(
 ): Promise<string> {
   const path = endpoint.path?.(n) ?? endpoint.endpoint
   if (endpoint.before === undefined) return path
-  const [method, to, body] = endpoint.before(n)
-  const answer = await ask(cluster.urls[0] ?? '', cluster.admin, method, to, body)
+  const [method, setupPath, body] = endpoint.before(n)
+  const answer = await ask(cluster.urls[0] ?? '', cluster.admin, method, setupPath, body)
   return path.replace('{made}', String(Reflect.get(answer.body as object, 'id')))
 }
 

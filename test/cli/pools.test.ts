@@ -1,4 +1,4 @@
-// Tests `ipam pool`, `ipam rtrd` and `ipam number` against a real HTTP server.
+// Tests `ipam pool`, `ipam rtrd` (route targets and route distinguishers) and `ipam number` against a real HTTP server.
 import t from 'tap'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'

@@ -10,13 +10,17 @@ const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 const START_MS = Date.UTC(2027, 0, 1)
 
-/** A leader of a cluster with an older member. */
+/**
+ * A leader whose commands are all refused, because a member runs an older version. `differenceMs` is how far the nodes'
+ * clocks are ahead of cluster time.
+ */
 async function leaderWithOlderMember(reading: { differenceMs: number; standstillMs: number }) {
   const clock = new SimClock()
   const node = clock.node()
   const submitted: Command[] = []
   const warnings: string[] = []
   const job = new ClockJob(
+    // Check every second, and act on a difference above ten minutes once it has been steady for a minute.
     { everyMs: 1_000, steadyMs: 60_000, stepMs: 600_000 },
     {
       gateway: {
@@ -78,6 +82,7 @@ t.test('history is not pruned by age for a week after expiry dates were shifted'
   const time = (set: Partial<ClusterTime>): ClusterTime => ({ ...UNCORRECTED_TIME, ...set })
   t.ok(mayForgetByAge(null, START_MS))
   t.ok(mayForgetByAge(time({ setMs: START_MS }), START_MS), 'after a standstill')
+  // `movedMs` is when expiry times were shifted, and `addedMs` how far cluster time is ahead of that uncorrected clock.
   const moved = time({ movedMs: START_MS, addedMs: 3650 * DAY_MS })
   t.notOk(mayForgetByAge(moved, START_MS + 3650 * DAY_MS + 7 * DAY_MS - 1))
   t.ok(mayForgetByAge(moved, START_MS + 3650 * DAY_MS + 7 * DAY_MS))

@@ -1,4 +1,5 @@
-// Test deliveries (a trial webhook or mail that a user requests), against a real receiver and a real mail server.
+// Tests the trial webhook call and trial mail that a user can request ("test deliveries"), against a real receiver and
+// a real mail server.
 import t from 'tap'
 import {
   openMailer,
@@ -23,10 +24,11 @@ const noSettings: Settings = {
 }
 
 function deliveriesWith(settings: Settings = noSettings): TestDeliveries {
-  const open = (sealed: string) => (sealed.startsWith('sealed ') ? sealed.slice(7) : null)
+  // Stands in for decryption: the sealed (encrypted) form of `x` is `sealed x`.
+  const unseal = (sealed: string) => (sealed.startsWith('sealed ') ? sealed.slice(7) : null)
   return new TestDeliveries({
-    openSecret: open,
-    openPassword: open,
+    openSecret: unseal,
+    openPassword: unseal,
     openTransport: () =>
       openWebhookTransport({ timeoutMs: 5_000, policy: new TargetPolicy({ deny: [], allow: [] }) }),
     openMailer: server => openMailer(server, { needsTls: false, onPlaintextLogin: () => {} }),
@@ -69,9 +71,9 @@ t.test('a test mail goes to the alert address', async t => {
   const server = await new MailServer().open()
   t.teardown(() => server.close())
   const settings = { ...noSettings, smtpHost: '127.0.0.1', smtpPort: server.port }
-  const trials = deliveriesWith({ ...settings, alertEmail: 'network@example.com' })
-  t.equal(await trials.mail(signal), null)
+  const deliveries = deliveriesWith({ ...settings, alertEmail: 'network@example.com' })
+  t.equal(await deliveries.mail(signal), null)
   t.match(server.taken, [{ to: ['network@example.com'], subject: '[IPAM] Test' }])
   server.judgeRecipient = () => ({ code: 550, text: 'nobody here' })
-  t.match(await trials.mail(signal), /nobody here/)
+  t.match(await deliveries.mail(signal), /nobody here/)
 })

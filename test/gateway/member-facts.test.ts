@@ -14,8 +14,13 @@ function nodes(machine: (nodeId: number) => Promise<MachineFacts>) {
     const sendApplication = (to: number, frame: Uint8Array) => {
       if (to !== 3) all.get(to)?.onFrame(nodeId, frame)
     }
-    const parts = { raft: { sendApplication }, clock: clock.node(), machine: () => machine(nodeId) }
-    all.set(nodeId, new MemberFacts({ nodeId, sessionStart: 4 }, parts))
+    const dependencies = {
+      raft: { sendApplication },
+      clock: clock.node(),
+      machine: () => machine(nodeId),
+    }
+    // `sessionStart` numbers the runs of a node's process. A response must carry the same number as its request.
+    all.set(nodeId, new MemberFacts({ nodeId, sessionStart: 4 }, dependencies))
   }
   return { clock, first: all.get(1) as MemberFacts }
 }
@@ -42,7 +47,8 @@ t.test('unavailable facts are null, and unrelated frames are ignored', async t =
   const { first } = nodes(() => Promise.reject(new Error('no such disk')))
   const facts = await first.ask([1, 2], 500)
   t.match(facts.get(2), { name: null, diskUsedBytes: null, diskTotalBytes: null })
-  // A response (frame type 6) to an unknown request is consumed and ignored.
+  // A frame is [type, sessionStart, request id, body]. A response (type 6) to an unknown request is consumed and
+  // ignored.
   t.equal(first.onFrame(2, packr.pack([6, 4, 99, [1, 'late', 1, 1]])), true)
   t.equal(first.onFrame(2, packr.pack([4, 4, 1, []])), false, 'a frame of another type')
   t.equal(first.onFrame(2, new Uint8Array([1, 2])), false, 'not a frame')

@@ -1,4 +1,5 @@
-// The forecast of when a network will be full, on daily allocation counts whose result can be worked out by hand.
+// Tests the forecast of when a network will be full, with daily allocation counts simple enough to check by hand.
+// `points` is the number of allocations that a forecast is based on.
 import t from 'tap'
 import { forecastOf } from '../../src/http/commands/forecast.js'
 import type { RegionDay } from '../../src/store/index.js'
@@ -36,7 +37,7 @@ t.test(
 )
 
 t.test('days without allocations count too', async t => {
-  // In use over the fifteen days: seven times 7, then eight times 14. The least-squares slope is 196 / 280.
+  // 7 addresses are in use for seven days, then 14 for eight days. The least-squares slope is 196 / 280.
   const result = forecast(series(7, 0, 0, 0, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0, 0), 14)
   t.equal(result?.perDay, 0.7)
   t.equal(result?.daysLeft, Math.floor(240 / 0.7))
@@ -61,7 +62,7 @@ t.test('releases offset allocations', async t => {
   t.match(falling, { perDay: -1, daysLeft: null })
 })
 
-t.test('fewer than ten allocations, or less than seven days between them, are too few', async t => {
+t.test('a forecast needs at least ten allocations, spread over at least seven days', async t => {
   t.equal(forecast([], 0), null)
   t.equal(forecast(series(9, 0, 0, 0, 0, 0, 0, 0), 9), null, 'one day')
   t.equal(forecast(series(4, 0, 0, 0, 0, 0, 0, 5), 9), null, 'nine allocations')

@@ -7,6 +7,7 @@ import { Harness, harnessStarter } from './harness.js'
 
 type Event = { readonly id: string; readonly event: string; readonly data: Record<string, unknown> }
 
+/** Each server starts with two revisions: 1 creates the cluster, and 2 this network. */
 const start = harnessStarter('10.0.0.0/16')
 
 function allocate(harness: Harness, times: number): void {
@@ -134,7 +135,7 @@ t.test('from a revision on, every change comes in order, old and new alike', asy
 })
 
 t.test(
-  'the default is from now, a future revision waits, an event id resumes exactly after',
+  'a stream starts now by default, waits for a future revision, and resumes after an event id',
   async t => {
     const harness = await start(t)
     allocate(harness, 2)
@@ -187,6 +188,7 @@ t.test('many watchers and a long history: no gaps and no duplicates', async t =>
     Array.from({ length: 1403 - first }, (_, index) => `${first + index}.0`)
   for (const [index, first] of [2, 300, 703, 703].entries()) {
     const stream = streams[index] as Stream
+    // The first stream also gets the two changes of revision 1.
     const skip = index === 0 ? 2 : 0
     await stream.take(skip)
     const ids = (await stream.take(1403 - first)).map(event => event.id)
@@ -306,9 +308,9 @@ t.test('a WebSocket carries the same JSON, one message per change', async t => {
   socket.close()
 })
 
-t.test('a refused WebSocket gets an ordinary answer', async t => {
+t.test('a refused WebSocket upgrade gets an ordinary HTTP response', async t => {
   const harness = await start(t, { watchersMax: 1 })
-  const refused = (path: string, options = {}) =>
+  const upgradeStatus = (path: string, options = {}) =>
     new Promise<number>(resolve => {
       const socket = new WebSocket(`${harness.url.replace('http', 'ws')}${path}`, options)
       socket.on('unexpected-response', (request, response) => {
@@ -317,14 +319,14 @@ t.test('a refused WebSocket gets an ordinary answer', async t => {
       })
       socket.on('error', () => undefined)
     })
-  t.equal(await refused('/api/v1/watch?from=x'), 400)
-  t.equal(await refused('/nope'), 404)
-  t.equal(await refused('/api/v1/networks'), 200, 'any other path is served as plain HTTP')
-  t.equal(await refused('/api/v1/watch', { origin: 'http://evil.example' }), 403)
+  t.equal(await upgradeStatus('/api/v1/watch?from=x'), 400)
+  t.equal(await upgradeStatus('/nope'), 404)
+  t.equal(await upgradeStatus('/api/v1/networks'), 200, 'any other path is served as plain HTTP')
+  t.equal(await upgradeStatus('/api/v1/watch', { origin: 'http://evil.example' }), 403)
   harness.gateway.pruneAll()
-  t.equal(await refused('/api/v1/watch?from=1'), 410)
+  t.equal(await upgradeStatus('/api/v1/watch?from=1'), 410)
   await Stream.open(t, harness)
-  t.equal(await refused('/api/v1/watch'), 503)
+  t.equal(await upgradeStatus('/api/v1/watch'), 503)
 })
 
 t.test('a stream starts with an id, so a client can resume before the first event', async t => {
@@ -339,6 +341,7 @@ t.test('a stream starts with an id, so a client can resume before the first even
     t.notMatch(text.split('\n\n')[0] ?? '', /^data/m, 'the first block is not an event')
     allocate(harness, 1)
     const missed = await Stream.open(t, harness, '', { 'last-event-id': id })
+    // 999.999999999 stands for the end of revision 999.
     if (search === '?from=1000') t.equal(id, '999.999999999')
     else t.match(await missed.take(1), [{ id: /^\d+\.\d+$/ }], `${search}: ${id}`)
   }

@@ -93,18 +93,20 @@ t.test('an explicit range is allocated entirely or not at all', async t => {
 t.test('the lowest address, run or block that is free is chosen', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
-  const first = (place: Place) => Number(world.allocation(allocate(1, place)).first & 0xffn)
-  t.equal(first({ count: 1 }), 1)
-  t.equal(first({ count: 3 }), 2)
-  t.equal(first({ ip: '10.0.0.6' }), 6)
-  t.equal(first({ count: 1 }), 5)
-  t.equal(first({ count: 2 }), 7)
-  t.equal(first({ prefixLength: 30 }), 12, '8 is taken, so the block at 8 is not free')
-  t.equal(first({ prefixLength: 32 }), 9)
-  t.equal(first({ count: 3 }), 16, '10 and 11 are too few')
-  t.equal(first({ count: 2 }), 10)
+  /** Allocates, and returns the last octet of the allocation's first address. */
+  const allocatedOctet = (place: Place) =>
+    Number(world.allocation(allocate(1, place)).first & 0xffn)
+  t.equal(allocatedOctet({ count: 1 }), 1)
+  t.equal(allocatedOctet({ count: 3 }), 2)
+  t.equal(allocatedOctet({ ip: '10.0.0.6' }), 6)
+  t.equal(allocatedOctet({ count: 1 }), 5)
+  t.equal(allocatedOctet({ count: 2 }), 7)
+  t.equal(allocatedOctet({ prefixLength: 30 }), 12, '8 is taken, so the block at 8 is not free')
+  t.equal(allocatedOctet({ prefixLength: 32 }), 9)
+  t.equal(allocatedOctet({ count: 3 }), 16, '10 and 11 are too few')
+  t.equal(allocatedOctet({ count: 2 }), 10)
   world.result(release(1))
-  t.equal(first({ count: 1 }), 1, 'a released address is the lowest again')
+  t.equal(allocatedOctet({ count: 1 }), 1, 'a released address is the lowest again')
   t.strictSame(
     world.rows
       .claimsIn(1, 0n, 0xffffffffn, 4)
@@ -149,8 +151,8 @@ t.test('impossible allocations are refused with details', async t => {
   const invalid = (field: string, value: string, reason: string) => {
     return { code: 'invalid', field, value, reason }
   }
-  const whole = 'must be a whole number above 0'
-  const length = 'must be a whole number from 0 to 32'
+  const notWholeReason = 'must be a whole number above 0'
+  const badLengthReason = 'must be a whole number from 0 to 32'
   const notUsable = (ip: string, networkId: number, reason: string) => {
     return { code: 'address-not-usable', ip, networkId, reason }
   }
@@ -164,17 +166,17 @@ t.test('impossible allocations are refused with details', async t => {
   }
   const cases: [number, Place, object][] = [
     [9, { count: 1 }, { code: 'network-not-found', id: 9 }],
-    [1, { count: 0 }, invalid('count', '0', whole)],
-    [1, { count: -3 }, invalid('count', '-3', whole)],
-    [1, { count: 1.5 }, invalid('count', '1.5', whole)],
-    [1, { count: Number.NaN }, invalid('count', 'NaN', whole)],
-    [1, { count: 2 ** 60 }, invalid('count', String(2 ** 60), whole)],
+    [1, { count: 0 }, invalid('count', '0', notWholeReason)],
+    [1, { count: -3 }, invalid('count', '-3', notWholeReason)],
+    [1, { count: 1.5 }, invalid('count', '1.5', notWholeReason)],
+    [1, { count: Number.NaN }, invalid('count', 'NaN', notWholeReason)],
+    [1, { count: 2 ** 60 }, invalid('count', String(2 ** 60), notWholeReason)],
     [1, { count: 255 }, { code: 'larger-than-network', wanted: '255', size: '254' }],
     [1, { count: 254 }, noSpace('254')],
     [1, { count: 97 }, noSpace('97')],
-    [1, { prefixLength: 33 }, invalid('prefixLength', '33', length)],
-    [1, { prefixLength: -1 }, invalid('prefixLength', '-1', length)],
-    [1, { prefixLength: 24.5 }, invalid('prefixLength', '24.5', length)],
+    [1, { prefixLength: 33 }, invalid('prefixLength', '33', badLengthReason)],
+    [1, { prefixLength: -1 }, invalid('prefixLength', '-1', badLengthReason)],
+    [1, { prefixLength: 24.5 }, invalid('prefixLength', '24.5', badLengthReason)],
     [1, { prefixLength: 23 }, { code: 'larger-than-network', wanted: '/23', size: '/24' }],
     [1, { prefixLength: 24 }, noSpace('/24')],
     [1, { prefixLength: 25 }, noSpace('/25')],
@@ -235,12 +237,12 @@ t.test('TTLs are validated', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   const live = world.allocation(allocate(1)).id
-  const whole = 'must be a whole number of milliseconds above 0'
+  const notWholeReason = 'must be a whole number of milliseconds above 0'
   const cases = [
-    [0, whole],
-    [-1, whole],
-    [0.5, whole],
-    [Number.POSITIVE_INFINITY, whole],
+    [0, notWholeReason],
+    [-1, notWholeReason],
+    [0.5, notWholeReason],
+    [Number.POSITIVE_INFINITY, notWholeReason],
     [253_402_300_800_000 - world.timeMs, 'must end before the year 10000'],
   ] as const
   for (const [ttlMs, reason] of cases) {
@@ -307,7 +309,7 @@ t.test('an update changes only the given fields', async t => {
   t.equal(world.refusal(update(1, { tags: ['k=1', 'k=2'] })).code, 'invalid')
 })
 
-t.test('a renewal counts from the time of its log entry, and beats a pending expiry', async t => {
+t.test('a renewal counts from the time of its log entry, and saves an overdue lease', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation(allocate(1, { count: 1 }, { ttlMs: 1000 }))
@@ -316,7 +318,11 @@ t.test('a renewal counts from the time of its log entry, and beats a pending exp
   t.match(world.lastChanges(), [{ action: 'allocation.renewed' }])
   t.strictSame(world.result(expire()), { type: 'slice', rows: 0, more: false })
   t.match(world.allocation(renew(1, null)), { expiresMs: null })
-  t.strictSame(world.refusal(renew(1, 1, 1)), { code: 'revision-mismatch', expected: 1, actual: 6 })
+  t.strictSame(world.refusal(renew(1, 1, 1)), {
+    code: 'revision-mismatch',
+    expected: 1,
+    actual: 6,
+  })
   t.strictSame(world.refusal(renew(9, 1)), { code: 'allocation-not-found', id: 9 })
 })
 

@@ -21,7 +21,8 @@ type Report = Reports[number]
 
 const EVENTS_MAX = 200
 const positionAt = (n: number) => ({ revision: 2, n })
-const report = (...reports: Reports): Command => ({ type: 'deliveries.record', reports })
+const recordCommand = (...reports: Reports): Command => ({ type: 'deliveries.record', reports })
+/** By default, a successful first attempt to deliver event `n`. */
 const attempt = (n: number, set: Partial<ReportedAttempt> = {}): ReportedAttempt => ({
   position: positionAt(n),
   event: 'host.allocated',
@@ -32,8 +33,13 @@ const attempt = (n: number, set: Partial<ReportedAttempt> = {}): ReportedAttempt
   retryMs: 2000,
   ...set,
 })
-const failed = (n: number, number = 1): ReportedAttempt =>
-  attempt(n, { attempt: number, statusCode: 500, error: 'HTTP 500', retryMs: number * 2000 })
+const failed = (n: number, attemptNumber = 1): ReportedAttempt =>
+  attempt(n, {
+    attempt: attemptNumber,
+    statusCode: 500,
+    error: 'HTTP 500',
+    retryMs: attemptNumber * 2000,
+  })
 const reportOf = (
   attempts: readonly ReportedAttempt[],
   seen = attempts.at(-1)?.position,
@@ -51,17 +57,18 @@ function worldOfWebhook(set: Partial<Webhook> = {}): World {
 
 /** Submits the reports and returns how many attempts were accepted. */
 function recordAttempts(world: World, ...reports: Reports): number {
-  const result = world.result(report(...reports))
+  const result = world.result(recordCommand(...reports))
   if (result.type !== 'slice' || result.more) throw new Error('no slice, or more of them')
   return result.rows
 }
 
 const webhook = (world: World) => world.rows.webhooks.webhook(1)
-const waiting = (world: World) => {
+/** Each as [event, attempts so far]. */
+const pendingRetries = (world: World) => {
   const rows = world.rows.webhooks.pendingDeliveries(1)
   return rows.map(({ position, attempts }) => [position.n, attempts])
 }
-const history = (attempts: readonly DeliveryAttempt[]) =>
+const summarize = (attempts: readonly DeliveryAttempt[]) =>
   attempts.map(({ position, attempt, statusCode }) => [position.n, attempt, statusCode])
 
 t.test('a success is stored and advances the cursor', async t => {
@@ -83,12 +90,12 @@ t.test('a success is stored and advances the cursor', async t => {
   ])
   t.match(webhook(world), { failures: 0, lastDeliveryMs: world.timeMs, seen: positionAt(6) })
   t.equal(webhook(world)?.revision, 7, 'deliveries do not change its revision')
-  t.strictSame(waiting(world), [])
+  t.strictSame(pendingRetries(world), [])
   t.strictSame(world.lastChanges(), [])
 })
 
 t.test('success is 2xx and nothing else', async t => {
-  for (const [statusCode, waits] of [
+  for (const [statusCode, isRetried] of [
     [200, false],
     [299, false],
     [199, true],
@@ -98,8 +105,8 @@ t.test('success is 2xx and nothing else', async t => {
   ] as const) {
     const world = worldOfWebhook()
     recordAttempts(world, reportOf([attempt(1, { statusCode })]))
-    t.equal(world.rows.webhooks.pendingCount(1), waits ? 1 : 0, String(statusCode))
-    t.equal(webhook(world)?.lastDeliveryMs, waits ? null : world.timeMs)
+    t.equal(world.rows.webhooks.pendingCount(1), isRetried ? 1 : 0, String(statusCode))
+    t.equal(webhook(world)?.lastDeliveryMs, isRetried ? null : world.timeMs)
   }
 })
 
@@ -116,9 +123,9 @@ t.test('a failure is retried, up to three attempts in all', async t => {
   ])
   t.equal(webhook(world)?.failures, 0)
   recordAttempts(world, reportOf([failed(1, 3)]))
-  t.strictSame(waiting(world), [])
+  t.strictSame(pendingRetries(world), [])
   t.match(webhook(world), { failures: 1, isActive: true, lastDeliveryMs: null })
-  t.strictSame(history(world.rows.webhooks.attempts()), [
+  t.strictSame(summarize(world.rows.webhooks.attempts()), [
     [1, 1, 500],
     [1, 2, 500],
     [1, 3, 500],
@@ -130,7 +137,7 @@ t.test('a success on retry clears the pending delivery and the failure count', a
   recordAttempts(world, reportOf([failed(1)]))
   t.equal(webhook(world)?.failures, 9, 'the event is still being retried')
   recordAttempts(world, reportOf([attempt(1, { attempt: 2 })]))
-  t.strictSame(waiting(world), [])
+  t.strictSame(pendingRetries(world), [])
   t.equal(webhook(world)?.failures, 0)
 })
 
@@ -152,7 +159,7 @@ t.test('duplicate and out-of-order reports are ignored', async t => {
     2,
     'twice in one report',
   )
-  t.strictSame(waiting(world), [
+  t.strictSame(pendingRetries(world), [
     [1, 2],
     [3, 2],
   ])
@@ -176,7 +183,7 @@ t.test('ten abandoned events in a row disable the webhook', async t => {
   const attempts = [failed(1, 3), failed(2, 3), attempt(4), failed(5)]
   t.equal(recordAttempts(world, reportOf(attempts)), 3, 'pending retries are dropped')
   t.match(webhook(world), { isActive: false, seen: positionAt(5), revision: world.revision })
-  t.strictSame(waiting(world), [])
+  t.strictSame(pendingRetries(world), [])
   t.match(world.lastChanges(), [
     {
       action: 'webhook.disabled',
@@ -185,7 +192,7 @@ t.test('ten abandoned events in a row disable the webhook', async t => {
       after: { is_active: false, revision: world.revision },
     },
   ])
-  t.strictSame(history(world.rows.webhooks.attempts()).slice(-3), [
+  t.strictSame(summarize(world.rows.webhooks.attempts()).slice(-3), [
     [1, 3, 500],
     [4, 1, 200],
     [5, 1, 500],
@@ -196,7 +203,7 @@ t.test('a disabled webhook records first attempts once and schedules no retries'
   const world = worldOfWebhook({ isActive: false, failures: 4 })
   t.equal(recordAttempts(world, reportOf([failed(1), failed(1, 2), failed(2)])), 2)
   t.equal(recordAttempts(world, reportOf([failed(1), failed(2)])), 0)
-  t.strictSame(waiting(world), [])
+  t.strictSame(pendingRetries(world), [])
   t.match(webhook(world), { isActive: false, failures: 4, seen: positionAt(2) })
 })
 
@@ -211,37 +218,39 @@ t.test('pending retries are limited; later events count once there is space', as
   const world = worldOfWebhook()
   const all = Array.from({ length: PENDING_MAX }, (_, n) => failed(n))
   t.equal(recordAttempts(world, reportOf(all)), PENDING_MAX)
-  const late = [attempt(PENDING_MAX), failed(PENDING_MAX + 1), attempt(PENDING_MAX + 2)]
-  t.equal(recordAttempts(world, reportOf(late)), 1, 'a success needs no retry slot')
+  const laterEvents = [attempt(PENDING_MAX), failed(PENDING_MAX + 1), attempt(PENDING_MAX + 2)]
+  t.equal(recordAttempts(world, reportOf(laterEvents)), 1, 'a success needs no retry slot')
   t.strictSame(webhook(world)?.seen, positionAt(PENDING_MAX), 'the cursor skips no event')
-  t.equal(recordAttempts(world, reportOf([attempt(0, { attempt: 2 }), ...late])), 3)
+  t.equal(recordAttempts(world, reportOf([attempt(0, { attempt: 2 }), ...laterEvents])), 3)
   t.equal(world.rows.webhooks.pendingCount(1), PENDING_MAX)
   t.strictSame(webhook(world)?.seen, positionAt(PENDING_MAX + 2))
 })
 
 t.test('an invalid attempt is refused with the field name', async t => {
   const world = worldOfWebhook()
-  const one = (set: Partial<ReportedAttempt>) => [reportOf([attempt(1, set)], positionAt(1))]
+  const reportsWith = (set: Partial<ReportedAttempt>) => [
+    reportOf([attempt(1, set)], positionAt(1)),
+  ]
   const outOfOrder = [reportOf([attempt(2), attempt(1)])]
   for (const [reports, field] of [
     [[reportOf([], { revision: 99, n: 0 })], 'seen'],
     [[reportOf([], { revision: 1, n: 4096 })], 'seen'],
     [[reportOf([], { revision: 1.5, n: 0 })], 'seen'],
-    [one({ position: { revision: 99, n: 0 } }), 'position'],
-    [one({ position: { revision: 2, n: -1 } }), 'position'],
-    [one({ event: 'host.renamed' as 'host.updated' }), 'event'],
-    [one({ attempt: 0 }), 'attempt'],
-    [one({ attempt: ATTEMPTS_MAX + 1 }), 'attempt'],
-    [one({ statusCode: 99 }), 'status_code'],
-    [one({ statusCode: 1000 }), 'status_code'],
-    [one({ responseMs: -1 }), 'response_ms'],
-    [one({ error: 'x'.repeat(501) }), 'error'],
-    [one({ error: '\ud800' }), 'error'],
-    [one({ retryMs: -1 }), 'retry_ms'],
-    [one({ retryMs: Number.MAX_SAFE_INTEGER }), 'retry_ms'],
+    [reportsWith({ position: { revision: 99, n: 0 } }), 'position'],
+    [reportsWith({ position: { revision: 2, n: -1 } }), 'position'],
+    [reportsWith({ event: 'host.renamed' as 'host.updated' }), 'event'],
+    [reportsWith({ attempt: 0 }), 'attempt'],
+    [reportsWith({ attempt: ATTEMPTS_MAX + 1 }), 'attempt'],
+    [reportsWith({ statusCode: 99 }), 'status_code'],
+    [reportsWith({ statusCode: 1000 }), 'status_code'],
+    [reportsWith({ responseMs: -1 }), 'response_ms'],
+    [reportsWith({ error: 'x'.repeat(501) }), 'error'],
+    [reportsWith({ error: '\ud800' }), 'error'],
+    [reportsWith({ retryMs: -1 }), 'retry_ms'],
+    [reportsWith({ retryMs: Number.MAX_SAFE_INTEGER }), 'retry_ms'],
     [outOfOrder, 'attempts'],
   ] as [Reports, string][])
-    t.match(world.refusal(report(...reports)), { code: 'invalid', field }, field)
+    t.match(world.refusal(recordCommand(...reports)), { code: 'invalid', field }, field)
   t.equal(
     recordAttempts(world, reportOf([attempt(1, { error: 'x'.repeat(500), responseMs: null })])),
     1,
@@ -253,13 +262,13 @@ t.test('the number of attempts and reports per command is limited', async t => {
   const halfOfLimit = Array.from({ length: REPORTED_ATTEMPTS_MAX / 2 }, (_, n) => attempt(n))
   const [rows, rowsMax] = [REPORTED_ATTEMPTS_MAX + 1, REPORTED_ATTEMPTS_MAX]
   t.strictSame(
-    world.refusal(report(reportOf(halfOfLimit), reportOf([...halfOfLimit, attempt(100)]))),
+    world.refusal(recordCommand(reportOf(halfOfLimit), reportOf([...halfOfLimit, attempt(100)]))),
     {
       ...{ code: 'too-many-rows', rows, rowsMax },
     },
   )
   const many = Array.from({ length: 501 }, () => reportOf([]))
-  t.match(world.refusal(report(...many)), { code: 'too-many-rows', rows: 501, rowsMax: 500 })
+  t.match(world.refusal(recordCommand(...many)), { code: 'too-many-rows', rows: 501, rowsMax: 500 })
 })
 
 /** A simulated Raft leader. It attempts deliveries based on current state; its reports may arrive after another's. */
@@ -269,6 +278,7 @@ class Leader {
   constructor(
     readonly world: World,
     readonly eventCount: number,
+    /** Whether the webhook's receiver accepts the next delivery. */
     readonly isUp: () => boolean,
   ) {}
 
@@ -277,24 +287,24 @@ class Leader {
     const { world, eventCount } = this
     const repeated = world.rows.webhooks
       .pendingDeliveries(1)
-      .map(({ position, attempts }) => this.#tried(position.n, attempts + 1))
+      .map(({ position, attempts }) => this.#attemptDelivery(position.n, attempts + 1))
     const seen = webhook(world)?.seen ?? positionAt(0)
     const from = seen.revision < 2 ? 0 : seen.n + 1
     const to = Math.min(eventCount, from + span)
-    const first = Array.from({ length: to - from }, (_, n) => this.#tried(from + n, 1))
+    const first = Array.from({ length: to - from }, (_, n) => this.#attemptDelivery(from + n, 1))
     this.#unsent.push(reportOf([...repeated, ...first], to === from ? seen : positionAt(to - 1)))
   }
 
   /** Submits one unsent report. @param twice the response was lost, so the report is proposed again */
   report(which: number, twice: boolean): void {
-    const [made] = this.#unsent.splice(which % Math.max(1, this.#unsent.length), 1)
-    if (made === undefined) return
-    recordAttempts(this.world, made)
-    if (twice) recordAttempts(this.world, made)
+    const [chosen] = this.#unsent.splice(which % Math.max(1, this.#unsent.length), 1)
+    if (chosen === undefined) return
+    recordAttempts(this.world, chosen)
+    if (twice) recordAttempts(this.world, chosen)
   }
 
-  #tried(n: number, number: number): ReportedAttempt {
-    return this.isUp() ? attempt(n, { attempt: number }) : failed(n, number)
+  #attemptDelivery(n: number, attemptNumber: number): ReportedAttempt {
+    return this.isUp() ? attempt(n, { attempt: attemptNumber }) : failed(n, attemptNumber)
   }
 }
 
@@ -306,7 +316,7 @@ const step = fc.record({
   twice: fc.boolean(),
 })
 
-t.test('however reports of two leaders interleave, each event ends once, in order', async t => {
+t.test('with two leaders reporting, each event is delivered or given up exactly once', async t => {
   fc.assert(
     fc.property(
       fc.array(step, { maxLength: 60 }),
@@ -330,14 +340,14 @@ t.test('however reports of two leaders interleave, each event ends once, in orde
 
 /** Lets one leader deliver all remaining events, then submits any reports still unsent. */
 function finish(world: World, leaders: readonly Leader[]): void {
-  const [last] = leaders
-  const isOver = () =>
-    (webhook(world)?.seen.n ?? 0) + 1 >= (last?.eventCount ?? 0) &&
+  const [finisher] = leaders
+  const isFinished = () =>
+    (webhook(world)?.seen.n ?? 0) + 1 >= (finisher?.eventCount ?? 0) &&
     webhook(world)?.seen.revision === 2 &&
     world.rows.webhooks.pendingCount(1) === 0
-  for (let round = 0; !isOver() && webhook(world)?.isActive; round += 1) {
+  for (let round = 0; !isFinished() && webhook(world)?.isActive; round += 1) {
     if (round > 2000) throw new Error('it comes to no end')
-    last?.try(20)
+    finisher?.try(20)
     for (const leader of leaders) leader.report(0, round % 3 === 0)
   }
   for (const leader of leaders) for (let n = 0; n < 70; n += 1) leader.report(n, true)
@@ -346,8 +356,8 @@ function finish(world: World, leaders: readonly Leader[]): void {
 function checkEvents(t: Test, world: World, eventCount: number): void {
   const attempts = world.rows.webhooks.attempts()
   const firsts = attempts.filter(({ attempt }) => attempt === 1).map(({ position }) => position.n)
-  const isOn = webhook(world)?.isActive === true
-  if (isOn) t.strictSame(firsts, [...Array(eventCount).keys()])
+  const isEnabled = webhook(world)?.isActive === true
+  if (isEnabled) t.strictSame(firsts, [...Array(eventCount).keys()])
   else
     t.strictSame(
       firsts,
@@ -355,23 +365,23 @@ function checkEvents(t: Test, world: World, eventCount: number): void {
     )
   const wrong = firsts.filter(n => {
     const eventAttempts = attempts.filter(({ position }) => position.n === n)
-    return !isOver(eventAttempts, isOn)
+    return !isComplete(eventAttempts, isEnabled)
   })
   t.strictSame(
     wrong,
     [],
-    'attempts 1 to the last, each once; delivered, or given up after the third',
+    "each event's attempts are numbered without gaps, and end with a success or the third failure",
   )
   t.equal(failuresInARow(attempts), webhook(world)?.failures)
 }
 
 /** Whether one event's attempts are in order and complete. A disabled webhook may leave them incomplete. */
-function isOver(attempts: readonly DeliveryAttempt[], isOn: boolean): boolean {
+function isComplete(attempts: readonly DeliveryAttempt[], isEnabled: boolean): boolean {
   const successes = attempts.filter(({ statusCode }) => statusCode === 200)
-  const isInOrder = attempts.every(({ attempt }, before) => attempt === before + 1)
+  const isInOrder = attempts.every(({ attempt }, index) => attempt === index + 1)
   const isDelivered = successes.length === 1 && attempts.at(-1) === successes[0]
   const isGivenUp = successes.length === 0 && attempts.length === ATTEMPTS_MAX
-  return isInOrder && (isDelivered || isGivenUp || !isOn)
+  return isInOrder && (isDelivered || isGivenUp || !isEnabled)
 }
 
 /** Events given up since the last success. */

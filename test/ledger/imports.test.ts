@@ -1,4 +1,6 @@
-// Imports in the ledger: stored in parts, applied step by step exactly once, and undone.
+// Imports in the ledger: stored in parts, applied step by step exactly once, and undone. A step is one command.
+// An import counts the steps run so far (`taken`), the entities created or changed (`made`), and those that an undo
+// skipped because they were modified since (`kept`).
 import t from 'tap'
 import {
   type Command,
@@ -19,11 +21,11 @@ const stepsJson = (commands: readonly ImportCommand[], from = 0) =>
   JSON.stringify(commands.map((command, at) => ({ row: from + at, command })))
 
 function create(commands: readonly ImportCommand[], set: object = {}): Command {
-  const about = { uid: UID, name: 'plan.csv', about: '{}', rows: '' }
+  const fileFields = { uid: UID, name: 'plan.csv', about: '{}', rows: '' }
   const counts = { partCount: 1, stepCount: commands.length }
   return {
     type: 'import.create',
-    ...about,
+    ...fileFields,
     ...counts,
     steps: stepsJson(commands),
     ...set,
@@ -31,6 +33,7 @@ function create(commands: readonly ImportCommand[], set: object = {}): Command {
 }
 
 const storedImport = (world: World, uid = UID) => world.rows.imports.imports.byKey(uid) as Import
+/** The rows that did not go as planned: `refused`, `same` (already existed) and `kept` (could not be undone). */
 const exceptionsOf = (world: World, part = 0) =>
   JSON.parse(world.rows.imports.parts.byKey(partId(UID, part))?.news ?? '{}') as ImportExceptions
 
@@ -39,6 +42,7 @@ function runToEnd(world: World): number {
   for (let count = 1; ; count++) {
     const { part, step } = storedImport(world)
     const result = world.result({ type: 'import.advance', uid: UID, part, step })
+    // A `slice` is the result of one batch: how many `rows` it handled, and whether `more` remain.
     if (result.type !== 'slice' || !result.more) return count
   }
 }
@@ -98,11 +102,22 @@ t.test('undo keeps anything that was modified after the import', t => {
   world.result(network('10.1.0.0/24', { holdHours: 24 }))
   world.result(allocate(1, { ip: '10.1.0.9' }, { hostname: 'old' }))
   const set = { hostname: 'new', description: 'said', customFields: { rack: '1' } }
-  const change = { type: 'allocation.update', id: 1, ifRevision: null, set } as const
-  const describe = { description: 'Office', customFields: { rack: '1' } }
-  const network1 = { type: 'subnet.update', id: 1, ifRevision: null, set: describe } as const
+  const updateHost = { type: 'allocation.update', id: 1, ifRevision: null, set } as const
+  const networkChanges = { description: 'Office', customFields: { rack: '1' } }
+  const updateNetwork = {
+    type: 'subnet.update',
+    id: 1,
+    ifRevision: null,
+    set: networkChanges,
+  } as const
   world.result(
-    create([host('10.1.0.1', 'a'), host('10.1.0.2', 'b'), host('10.1.0.3', 'c'), change, network1]),
+    create([
+      host('10.1.0.1', 'a'),
+      host('10.1.0.2', 'b'),
+      host('10.1.0.3', 'c'),
+      updateHost,
+      updateNetwork,
+    ]),
   )
   world.result({ type: 'import.apply', uid: UID })
   runToEnd(world)
@@ -129,10 +144,16 @@ t.test('existing and invalid rows do not stop the other rows', t => {
   const world = new World()
   world.result(network('10.0.0.0/24'))
   world.result(allocate(1, { ip: '10.0.0.5' }))
-  const again = { type: 'vrf.create', name: 'default', description: null } as const
-  const late = { ...host('10.0.0.8', 'd'), expiresMs: 1 } as ImportCommand
+  const existingVrf = { type: 'vrf.create', name: 'default', description: null } as const
+  const expiredHost = { ...host('10.0.0.8', 'd'), expiresMs: 1 } as ImportCommand
   world.result(
-    create([again, host('10.0.0.5', 'a'), host('10.9.0.1', 'b'), host('10.0.0.7', 'c'), late]),
+    create([
+      existingVrf,
+      host('10.0.0.5', 'a'),
+      host('10.9.0.1', 'b'),
+      host('10.0.0.7', 'c'),
+      expiredHost,
+    ]),
   )
   world.result({ type: 'import.apply', uid: UID })
   runToEnd(world)
@@ -155,8 +176,9 @@ t.test('a large import runs in small commands and resumes at the exact step', t 
     host(`10.2.${1 + (at >> 8)}.${at & 255}`, `h${at}`),
   )
   world.result(create(hosts.slice(0, 300), { partCount: 2, stepCount: 600 }))
-  const state = refusalOf(world.run({ type: 'import.apply', uid: UID }))
-  t.match(state, { code: 'import-state', state: 'filling' })
+  const refusal = refusalOf(world.run({ type: 'import.apply', uid: UID }))
+  t.match(refusal, { code: 'import-state', state: 'filling' })
+  // The import is `filling` until all its parts have arrived. Sending a part twice does no harm.
   const second = { uid: UID, part: 1, rows: '', steps: stepsJson(hosts.slice(300), 300) }
   world.result({ type: 'import.fill', ...second })
   world.result({ type: 'import.fill', ...second })

@@ -1,4 +1,5 @@
-// Resizing, splitting, merging and moving networks in use. Their allocations and reservations are preserved.
+// Resizing, splitting, merging and moving networks in use. Their allocations and reservations are preserved: a change
+// that would leave one of them or a gateway outside its network is refused with `left-outside`.
 import t, { type Test } from 'tap'
 import { type Command, formatCidr } from '../../src/ledger/index.js'
 import { cancel, subnet } from './office.js'
@@ -98,6 +99,7 @@ t.test('a network is split, and merged again', t => {
   )
   t.match(world.ledger.statistics(1), { allocated: 4n, reserved: 1n })
   checkAfterRestart(t, world, 'merged')
+  // The reservation can still be cancelled.
   world.result(cancel(1))
   t.end()
 })
@@ -109,6 +111,7 @@ t.test('a split or merge that would strand a range or a gateway is refused', t =
   world.result(allocate(1, { first: '10.0.0.120', last: '10.0.0.130' }))
   t.match(world.refusal(split(1, 25)), { code: 'left-outside', what: '10.0.0.120-10.0.0.130' })
   t.match(world.refusal(merge(1, 2)), { code: 'left-outside', what: '10.0.1.1' })
+  // A pool cannot be resized.
   world.result(pool('blocks', '10.5.0.0/16'))
   t.match(world.refusal(resize(3, '10.4.0.0/15')), { code: 'network-fixed', facet: 'pool' })
   checkAfterRestart(t, world, 'nothing was done')

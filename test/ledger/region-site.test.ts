@@ -37,8 +37,8 @@ const COUNTRY: Country = {
 
 /** Offsets within the first four sites, so that the random steps collide. */
 const offset = fc.integer({ min: 0, max: 1023 })
-const length = fc.constantFrom(22, 23, 24, 25, 26, 30, 31, 32)
-const cidr = fc.tuple(offset, length).map(([at, prefixLength]) => {
+const anyPrefixLength = fc.constantFrom(22, 23, 24, 25, 26, 30, 31, 32)
+const cidr = fc.tuple(offset, anyPrefixLength).map(([at, prefixLength]) => {
   const bits = BigInt(32 - prefixLength)
   const first = ((BASE + BigInt(at)) >> bits) << bits
   return formatCidr({ family: 4, first, prefixLength })
@@ -54,14 +54,14 @@ const step = fc.oneof(
 
 /** Brute force: the lowest site with no network (/24 or smaller), allocation or reservation in it. */
 function lowestFree({ rows }: World): bigint | undefined {
-  const inside = rows.image().networks.filter(({ prefixLength }) => prefixLength >= 24)
+  const smallNetworks = rows.image().networks.filter(({ prefixLength }) => prefixLength >= 24)
   const reserved: Reservation[] = []
   for (let id = 1; ; id += 1) {
     const one = rows.reservation(id)
     if (one === null) break
     reserved.push(one)
   }
-  const taken = [...[...inside, ...reserved].map(networkRange), ...rows.allocations()]
+  const taken = [...[...smallNetworks, ...reserved].map(networkRange), ...rows.allocations()]
   return SITES.find(
     site => !taken.some(({ first, last }) => first < site + SITE_SIZE && site <= last),
   )
@@ -89,9 +89,9 @@ t.test('reservations outside any network are read in pages', async t => {
   let queryCount = 0
   const rows = {
     ...world.rows,
-    reservationsOutside: (...site: Parameters<World['rows']['reservationsOutside']>) => {
+    reservationsOutside: (...args: Parameters<World['rows']['reservationsOutside']>) => {
       queryCount += 1
-      return world.rows.reservationsOutside(...site)
+      return world.rows.reservationsOutside(...args)
     },
   } as unknown as World['rows']
   const space = new AddressSpace(new UndoList())
@@ -103,23 +103,24 @@ t.test('reservations outside any network are read in pages', async t => {
 
 t.test('a country full of small allocations or networks is not scanned one by one', async t => {
   const world = new World()
-  const around: Network = world.network('10.0.0.0/8')
+  const outer: Network = world.network('10.0.0.0/8')
   const crowded = new AddressSpace(new UndoList())
-  crowded.addNetwork(around, [], 'none')
-  const node = crowded.node(around.id)
+  // It takes over no allocations (`[]`) and lies in no allocated block ('none').
+  crowded.addNetwork(outer, [], 'none')
+  const node = crowded.node(outer.id)
   if (node === null) throw new Error('the network was just made')
   for (let at = 0n; at < 200_000n; at += 2n) {
     const first = 0x0a010000n + at
     crowded.claim(node, { first, last: first, kind: 'address' })
   }
-  const claims = stepsToNextRegion(crowded, world.rows)
-  t.ok(claims < 100, `${claims} steps with every other address taken`)
+  const crowdedSteps = stepsToNextRegion(crowded, world.rows)
+  t.ok(crowdedSteps < 100, `${crowdedSteps} steps with every other address taken`)
 
   const divided = new AddressSpace(new UndoList())
   for (let at = 0; at < 60_000; at += 1) {
     const first = 0x0a010000n + BigInt(at)
-    divided.addNetwork({ ...around, id: 1000 + at, first, prefixLength: 32 }, [], 'none')
+    divided.addNetwork({ ...outer, id: 1000 + at, first, prefixLength: 32 }, [], 'none')
   }
-  const networks = stepsToNextRegion(divided, world.rows)
-  t.ok(networks < 10_000, `${networks} steps with networks of one address`)
+  const dividedSteps = stepsToNextRegion(divided, world.rows)
+  t.ok(dividedSteps < 10_000, `${dividedSteps} steps with networks of one address`)
 })

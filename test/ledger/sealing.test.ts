@@ -19,24 +19,25 @@ t.test('signing keys and the SMTP password are sealed without a history record',
       .identities()
       .signingKeys()
       .map(({ secret }) => secret)
+  // `keepMs` is how long older keys stay valid. `onlyFirst` would add the key only if there were none yet.
   const rotate = { type: 'signing-key.rotate', keepMs: 1000, onlyFirst: false } as const
   world.result({ ...rotate, id: 'a', secret: 'clear' })
   world.result({ type: 'settings.update', ifRevision: null, set: { smtpPassword: 'clear' } })
-  const setRevision = world.revision
+  const passwordRevision = world.revision
   world.result(seal('signing-key', 'a', 'sealed.1.x'))
   t.strictSame(world.lastChanges(), [])
   t.strictSame(keys(), ['sealed.1.x'])
   // The SMTP password is identified by the revision at which it was set.
-  world.result(seal('smtp-password', `${setRevision - 1}`, 'sealed.1.old'))
+  world.result(seal('smtp-password', `${passwordRevision - 1}`, 'sealed.1.old'))
   t.equal(
     world.ledger.catalogue().settings().smtpPassword,
     'clear',
     'a newer password is not overwritten',
   )
-  world.result(seal('smtp-password', `${setRevision}`, 'sealed.1.y'))
+  world.result(seal('smtp-password', `${passwordRevision}`, 'sealed.1.y'))
   t.match(world.reopened().catalogue().settings(), {
     smtpPassword: 'sealed.1.y',
-    revision: setRevision,
+    revision: passwordRevision,
   })
   for (const what of ['signing-key', 'webhook'] as const) world.result(seal(what, '99', 'x'))
   t.strictSame(keys(), ['sealed.1.x'], 'unknown ids are ignored')

@@ -34,12 +34,12 @@ t.test('an invalid password aborts the start before anything is opened', async t
   const data_dir = join(directory, 'data')
   const flags = { data_dir, listen: ['127.0.0.1:0'] }
   const { config } = loadConfig({ file: null, environment: {}, flags })
-  const surroundings = {
+  const processContext = {
     abort: new AbortController().signal,
     environment: { IPAM_ADMIN_PASSWORD: 'aaaaaaaaaaaa' },
     print: (text: string) => t.fail(text),
   }
-  await t.rejects(openNode(config, surroundings), {
+  await t.rejects(openNode(config, processContext), {
     message:
       "The first admin's password from IPAM_ADMIN_PASSWORD is refused: a password is not one character repeated.",
   })

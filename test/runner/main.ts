@@ -9,6 +9,7 @@ const { values, positionals } = parseArgs({
   options: {
     all: { type: 'boolean' },
     'without-quick': { type: 'boolean' },
+    // Prints the time that each file took.
     costs: { type: 'boolean' },
   },
   allowPositionals: true,
@@ -23,7 +24,7 @@ if (files.length === 0) {
   process.exit(2)
 }
 
-// Calls `exit`, whose listeners kill the test processes.
+// Exit explicitly on a signal, so that the 'exit' listeners run and kill the test processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1))
 
 const report = new Report(process.stdout, files.length)
@@ -40,7 +41,7 @@ async function work(): Promise<void> {
   }
 }
 
-// One more than there are processors, as tests also wait for timers and disks.
+// Runs one worker more than there are processors, as tests also wait for timers and disks.
 await Promise.all(Array.from({ length: availableParallelism() + 1 }, work))
 report.end({ costs: values.costs ?? false })
 process.exitCode = report.ok ? 0 : 1

@@ -19,6 +19,7 @@ export function inspectShape(sources: Sources): string[] {
     }
     for (const specifier of importsOf(text)) findings.push(...checkImport(path, room, specifier))
     if (pureRooms.includes(room)) findings.push(...checkPurity(path, text))
+    // `vocabulary` is the path of the one file that may use `export *`.
     if (path !== vocabulary && /^\s*export \* from/m.test(text))
       findings.push(`${path}: export * hides what it exports`)
     if (/^\s*export default/m.test(text)) findings.push(`${path}: a default export has no name`)
@@ -58,6 +59,7 @@ function checkImport(path: string, room: string, specifier: string): string[] {
   const targetRoom = roomOf(target)
   if (targetRoom === room) return []
   if (targetRoom === null) return [`${path}: imports ${specifier}, which is in no room`]
+  // `arrows` maps each room to the rooms it may import.
   if (!(arrows[room] ?? []).includes(targetRoom)) {
     return [`${path}: ${room} may not import ${targetRoom} (${specifier})`]
   }

@@ -68,6 +68,7 @@ export const impureWords: readonly { readonly pattern: RegExp; readonly what: st
 export const linesMax = 400
 
 /**
- * The only file that may use `export *`, as all modules share the ledger's types. Elsewhere it hides what is exported.
+ * The only file that may use `export *`: it exports the ledger's types, the vocabulary that all modules share.
+ * Elsewhere `export *` is forbidden, because it hides what is exported.
  */
 export const vocabulary = 'src/ledger/index.ts'

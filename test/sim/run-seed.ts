@@ -1,5 +1,5 @@
-// Each seed runs three simulations: leases under wrong clocks and suspended machines, the main one with reliable disks,
-// and one in which disks are restored from older backups.
+// Each seed runs three simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
+// is the main one, with reliable disks, and PutBackSimulation restores disks from older backups.
 import { PutBackSimulation } from './put-back/put-back-simulation.js'
 import { type SeedReport, Totals } from './report.js'
 import { Simulation } from './simulation.js'
@@ -10,8 +10,8 @@ export async function runSeed(seed: number): Promise<SeedReport> {
   const totals = new Totals()
   const trace: string[] = []
   let findings: readonly string[] = []
-  for (const World of [ClockSimulation, Simulation, PutBackSimulation]) {
-    const report = await new World(seed).run()
+  for (const SimulationClass of [ClockSimulation, Simulation, PutBackSimulation]) {
+    const report = await new SimulationClass(seed).run()
     totals.add(report)
     trace.push(...report.trace)
     findings = report.findings

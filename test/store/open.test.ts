@@ -1,5 +1,5 @@
-// Opening a data directory, whose CURRENT file names the folder of the active state. Anything invalid is refused with a
-// clear error.
+// Opening a data directory, whose CURRENT file names the folder of the active state (`state/<index>-<term>`). Anything
+// invalid is refused with a clear error.
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'

@@ -17,7 +17,11 @@ import {
   temporaryDirectory,
 } from './support.js'
 
-async function history(t: Parameters<typeof openStore>[0]) {
+/**
+ * Applies log entries 1 to 7; entry i has the time START_MS + i. Network 1 holds released addresses for an hour.
+ * Entry 4 is refused as a duplicate, so it writes no history.
+ */
+async function storeWithHistory(t: Parameters<typeof openStore>[0]) {
   const store = await openStore(t, ':memory:')
   const entries = new EntryMaker()
   store.apply([
@@ -36,7 +40,7 @@ const positions = (rows: readonly { readonly revision: number; readonly n: numbe
   rows.map(row => `${row.revision}.${row.n}`)
 
 t.test('history is read by position, forwards and backwards', async t => {
-  const { reads } = (await history(t)).store
+  const { reads } = (await storeWithHistory(t)).store
   const all = ['2.0', '2.1', '3.0', '5.0', '6.0', '7.0', '7.1']
   t.strictSame(positions(reads.changesAfter({ revision: 0, n: 0 }, 100)), all)
   t.strictSame(positions(reads.changesAfter({ revision: 2, n: 0 }, 2)), ['2.1', '3.0'])
@@ -60,7 +64,7 @@ t.test('history is read by position, forwards and backwards', async t => {
 })
 
 t.test('a partly pruned revision does not count as the oldest one kept', async t => {
-  const { store, entries } = await history(t)
+  const { store, entries } = await storeWithHistory(t)
   const prune = (rowsMax: number) => ({
     type: 'prune' as const,
     changesBeforeMs: START_MS + 100,
@@ -77,12 +81,12 @@ t.test('a partly pruned revision does not count as the oldest one kept', async t
   t.equal(store.reads.oldestRevision(), 5)
 })
 
-t.test('kept() gives the count and oldest time of history and idempotency keys', async t => {
+t.test('retentionStats() gives count and oldest time of changes and idempotency keys', async t => {
   const empty = await openStore(t, ':memory:')
   const nothing = { count: 0, oldestMs: null }
   t.strictSame(empty.reads.retentionStats(), { changes: nothing, idempotency: nothing })
 
-  const { store, entries } = await history(t)
+  const { store, entries } = await storeWithHistory(t)
   t.strictSame(store.reads.retentionStats().changes, { count: 7, oldestMs: START_MS + 2 })
   const keyed = (scopeHash: string) =>
     entries.command(createAllocation(1), { idempotency: { scopeHash, requestHash: 'r' } })
@@ -107,7 +111,7 @@ t.test('kept() gives the count and oldest time of history and idempotency keys',
 })
 
 t.test('the next due time is that of the earliest lease or hold', async t => {
-  const { store, entries } = await history(t)
+  const { store, entries } = await storeWithHistory(t)
   t.equal(store.reads.nextDueMs(), START_MS + 6 + 3000)
   store.apply([entries.command(releaseAllocation(2))])
   t.equal(store.reads.nextDueMs(), START_MS + 5 + 5000, 'the lease, and not the longer hold')
@@ -118,7 +122,7 @@ t.test('the next due time is that of the earliest lease or hold', async t => {
 })
 
 t.test('pages continue after an id', async t => {
-  const { store, entries } = await history(t)
+  const { store, entries } = await storeWithHistory(t)
   const { reads } = store
   const live = { networkId: 1, ended: false }
   const ids = (rows: readonly { readonly id: number }[]) => rows.map(row => row.id)

@@ -19,6 +19,7 @@ export function webhookRow(set: Partial<Webhook> & { id: number }): Webhook {
     isActive: true,
     failures: 0,
     lastDeliveryMs: null,
+    // The webhook's cursor in the history: past every change of revision 7 (`n` is at most 4095).
     seen: { revision: 7, n: 4095 },
     createdMs: 1_700_000_000_000,
     updatedMs: 1_700_000_000_001,
@@ -73,6 +74,7 @@ export function userRow(id: number): User {
     theme: 'light',
     isActive: true,
     passwordHash: '$',
+    // Counts how often all of the user's sessions were ended.
     epoch: 0,
     lastLoginMs: null,
     failedLogins: 0,
@@ -164,6 +166,7 @@ export function testWebhookRows(withRows: WithRows): void {
       [5, 3, 5],
     ] as const)
       webhooks.insertAttempt(attemptRow({ id, webhookId, attemptedMs }))
+    // Inserting a duplicate id throws. If the id was missing, this check adds it.
     const isThere = (id: number) => {
       try {
         webhooks.insertAttempt(attemptRow({ id }))
@@ -193,12 +196,13 @@ export function testWebhookRows(withRows: WithRows): void {
       webhooks.savePendingDelivery(pendingRow(id, 8))
       jobs.save(jobRow({ id, userId }))
     }
-    const left = () => [1, 2, 3].map(id => webhooks.pendingCount(id))
+    // Only user 2 exists. Each pending delivery, webhook and job of the others counts as one deleted row.
+    const pendingCounts = () => [1, 2, 3].map(id => webhooks.pendingCount(id))
     t.equal(tidy(rows, {}, 1), 1)
-    t.strictSame(left(), [2, 2, 1])
-    t.equal(webhooks.pendingDelivery(3, { revision: 8, n: 0 }), null, 'the first in history')
+    t.strictSame(pendingCounts(), [2, 2, 1])
+    t.equal(webhooks.pendingDelivery(3, { revision: 8, n: 0 }), null, 'the oldest goes first')
     t.equal(tidy(rows, {}, 2), 2)
-    t.strictSame([left(), webhooks.webhook(3)], [[2, 2, 0], null])
+    t.strictSame([pendingCounts(), webhooks.webhook(3)], [[2, 2, 0], null])
     t.equal(tidy(rows, {}, 4), 4)
     t.strictSame(
       [1, 2, 3].map(id => webhooks.webhook(id)?.id ?? null),
@@ -218,15 +222,15 @@ export function testWebhookRows(withRows: WithRows): void {
 export function testJobRows(withRows: WithRows): void {
   withRows('a job comes back as it was written, and as it was replaced', (t, { rows }) => {
     const { jobs } = rows
-    const begun = jobRow({
+    const finished = jobRow({
       id: 2 ** 40,
       outcomes: [null, 'Resource not found'],
       startedMs: 1_700_000_000_001,
       completedMs: 1_700_000_000_002,
     })
-    jobs.save(begun)
+    jobs.save(finished)
     jobs.save(jobRow({ id: 1, resourceType: 'region', operation: 'replace', tags: [] }))
-    t.strictSame(jobs.byKey(2 ** 40), begun)
+    t.strictSame(jobs.byKey(2 ** 40), finished)
     t.equal(jobs.byKey(2), null)
     const replaced = jobRow({ id: 1, operation: 'remove', outcomes: [null], revision: 8 })
     jobs.save(replaced)
@@ -255,11 +259,11 @@ export function testJobRows(withRows: WithRows): void {
       [4, 20],
     ] as const)
       jobs.save(jobRow({ id, completedMs }))
-    const left = () => [1, 2, 3, 4].filter(id => jobs.byKey(id) !== null)
+    const remainingIds = () => [1, 2, 3, 4].filter(id => jobs.byKey(id) !== null)
     t.equal(tidy(rows, { jobsMs: 10 }), 0, 'the cutoff is exclusive')
     t.equal(tidy(rows, { jobsMs: 30 }, 1), 1)
-    t.strictSame(left(), [1, 3, 4])
+    t.strictSame(remainingIds(), [1, 3, 4])
     t.equal(tidy(rows, { jobsMs: 99 }), 2)
-    t.strictSame(left(), [3], 'one that is under way stays')
+    t.strictSame(remainingIds(), [3], 'one that is under way stays')
   })
 }

@@ -1,5 +1,6 @@
-// Makes test/fixtures/golden-log-4.jsonl, once: countries, regions, hosts, reserved CIDRs, webhooks, bulk tagging and
-// per-user data (command version 6), from scripted chapters without randomness.
+// Records test/fixtures/golden-log-4.jsonl, a log that later versions must replay with the same result. It covers
+// command version 6: countries, regions, hosts, reserved CIDRs, webhooks, bulk tagging and per-user data. Each topic is
+// a "chapter": a function that adds a fixed sequence of commands.
 // Run: node --import tsx test/support/make-golden-log-4.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { identities } from './golden-chapters/identities.js'
@@ -14,17 +15,17 @@ const script = new GoldenScript()
 
 function record(): readonly ApplyEntry[] {
   script.begin()
-  const cast = identities(script)
-  regions(script, cast)
+  const users = identities(script)
+  regions(script, users)
   const last = script.entries.length
   script.retryEntry(last)
   script.restart()
-  reservedRanges(script, cast)
+  reservedRanges(script, users)
   script.restart()
-  webhooks(script, cast)
-  tagging(script, cast)
+  webhooks(script, users)
+  tagging(script, users)
   script.restart()
-  personal(script, cast)
+  personal(script, users)
   return script.entries
 }
 

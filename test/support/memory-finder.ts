@@ -38,6 +38,7 @@ export class MemoryFinder implements Finder {
   async addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>> {
     this.#throwIfFailing(signal)
     const found = this.#occupants(query.networkId)
+      // `isClaimed` asks to leave gateways out.
       .filter(({ kind }) => kind !== 'gateway' || !query.isClaimed)
       .filter(occupant => query.status === null || statusOf(occupant) === query.status)
       .filter(occupant => hasText(occupant, query))
@@ -45,6 +46,7 @@ export class MemoryFinder implements Finder {
     return this.#page(sorted(found, query.order, query.descending), query)
   }
 
+  /** Searches the VRFs other than the default one. */
   async elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
     this.#throwIfFailing(signal)
     return [...this.reads.ledger.vrfs()]
@@ -80,9 +82,9 @@ export class MemoryFinder implements Finder {
       if (query.networkId !== null && networkId !== query.networkId) continue
       const key = `${day} ${networkId}`
       const count = counts.get(key) ?? { networkId, day, ...none }
-      const sum = field === 'allocated' ? 'addressesAllocated' : 'addressesReleased'
+      const sumField = field === 'allocated' ? 'addressesAllocated' : 'addressesReleased'
       const size = addressCountOf(change.after ?? {})
-      counts.set(key, { ...count, [field]: count[field] + 1, [sum]: count[sum] + size })
+      counts.set(key, { ...count, [field]: count[field] + 1, [sumField]: count[sumField] + size })
     }
     return [...counts.values()].sort((a, b) => a.day - b.day || a.networkId - b.networkId)
   }

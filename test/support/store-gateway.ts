@@ -1,5 +1,5 @@
-// A gateway without Raft or a log that applies commands straight to the real SQLite store, for API tests that need more
-// queries than FakeGateway supports. The test controls the time.
+// A gateway that applies commands straight to the real SQLite store, without Raft or a log. It is for API tests that
+// need more queries than FakeGateway supports. The test controls the time.
 import type {
   GatewayView,
   LeaderView,
@@ -92,8 +92,10 @@ export class StoreGateway implements GatewayView {
     const sequence = ++this.#sequence
     const data = encodeRequest({
       version: Math.max(commandVersionOf(command), context?.version ?? 1),
+      // The first run of node 1's process.
       session: { nodeId: 1, start: 1 },
       sequence,
+      // No earlier request still awaits a response.
       awaitedFrom: sequence,
       origin: context?.origin ?? SYSTEM_ORIGIN,
       principal: context?.principal ?? null,

@@ -19,7 +19,7 @@ import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const CLIENTS = 8
-const ACKNOWLEDGED = 400
+const ALLOCATIONS_BEFORE_CRASH = 400
 
 t.test('the last node of three is recovered, and a new node joins it', async t => {
   const { directory, daemons, urls } = await startCluster(t)
@@ -27,7 +27,7 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
   const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
   await until('enough allocations are acknowledged', async () => {
     const { body } = await call(urls[0] as string, `/api/v1/networks/${network.id}/stats`)
-    return (body as { allocated_ips: number }).allocated_ips >= ACKNOWLEDGED
+    return (body as { allocated_ips: number }).allocated_ips >= ALLOCATIONS_BEFORE_CRASH
   })
   for (const daemon of daemons) daemon.signal('SIGKILL')
   const acknowledged = (await writers.stop()).flatMap(report => report.allocations)
@@ -35,12 +35,20 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
 
   const plans = await Promise.all(
     daemons.map(async daemon => {
-      const place = dataDirectoryOf(daemon)
-      const dryRun = await runIpam('cluster', 'recover', '--data-dir', place, '--dry-run', '--json')
+      const dataDirectory = dataDirectoryOf(daemon)
+      const dryRun = await runIpam(
+        'cluster',
+        'recover',
+        '--data-dir',
+        dataDirectory,
+        '--dry-run',
+        '--json',
+      )
       t.equal(dryRun.code, 0, dryRun.text)
-      return { daemon, place, plan: JSON.parse(dryRun.text) as RecoveryPlan }
+      return { daemon, place: dataDirectory, plan: JSON.parse(dryRun.text) as RecoveryPlan }
     }),
   )
+  // The node with the most recent log survives. One loses its data, and one comes back later with its old data.
   plans.sort(({ plan: a }, { plan: b }) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex)
   const [survivor, lost, returning] = plans as [StoppedNode, StoppedNode, StoppedNode]
   rmSync(lost.place, { recursive: true })
@@ -55,6 +63,7 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
     code: 1,
     text: /is the only voter of its cluster and needs no recovery: just start it/,
   })
+  // A recovery skips far ahead in the log, so that no revision of the old cluster is reused.
   t.match(await checkDirectory(survivor.place), {
     ok: true,
     state: { appliedIndex: survivor.plan.lastIndex + REVISIONS_SKIPPED },
@@ -66,6 +75,7 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
   await checkNothingLost(t, [daemon.url], acknowledged)
   const next = await allocate(daemon.url, { network_id: network.id })
   t.notOk(acknowledged.some(({ ip }) => ip === next.ip))
+  // Unlike after a restore, the leader's jobs ("effects") stay on.
   t.match((await call(daemon.url, '/api/v1/effects')).body, { enabled: true })
   returning.daemon.start()
   await until('the node that comes back is refused', () =>
@@ -90,6 +100,7 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
     const { clusterUuid, index } = await recoverDirectory(completed)
     const before = await readIdentity(place)
     if (before === null) throw new Error('the node has an identity')
+    // A recovery first marks the node's identity file, and removes the mark when it is done.
     const recovering = { ...before, recovering: { clusterUuid } }
 
     const afterMarking = join(directory, 'begun')

@@ -6,6 +6,7 @@ import { bashScript, fishScript } from './completion-scripts.js'
 /** Completions after a command or option: fixed words, or names that `ipam __names` looks up. */
 export type Completions = {
   readonly words: readonly string[]
+  /** The kind of name to look up, such as `networks`; null if none. */
   readonly names: string | null
   /** Offered once a `-` is typed. */
   readonly flags: readonly string[]
@@ -25,7 +26,10 @@ export type CompletionTable = {
   readonly options: readonly OptionCompletions[]
 }
 
-export function completionCommand({ stdout }: ProcessIo, tree: () => Promise<Command>): Command {
+export function completionCommand(
+  { stdout }: ProcessIo,
+  loadProgram: () => Promise<Command>,
+): Command {
   return new Command('completion')
     .addArgument(new Argument('<shell>').choices(['bash', 'zsh', 'fish']))
     .addHelpText(
@@ -33,7 +37,7 @@ export function completionCommand({ stdout }: ProcessIo, tree: () => Promise<Com
       '\nbash, zsh: eval "$(ipam completion bash)" in ~/.bashrc, or with zsh in ~/.zshrc\nfish:      ipam completion fish > ~/.config/fish/completions/ipam.fish',
     )
     .action(async (shell: string) => {
-      const table = completionTableOf(await tree())
+      const table = completionTableOf(await loadProgram())
       if (shell === 'fish') stdout(fishScript(table))
       else stdout(`${shell === 'zsh' ? ZSH_START : ''}${bashScript(table)}`)
     })
@@ -75,6 +79,7 @@ function completionTableOf(program: Command): CompletionTable {
     const choices = command.registeredArguments.flatMap(({ argChoices }) => argChoices ?? [])
     commands.set(path, { words: [...children, ...choices], names, flags: [...flags, '--help'] })
     for (const { long, short, required, argChoices = [] } of command.options) {
+      // In commander, `required` means that the option takes a value.
       if (!required) continue
       const completions = { words: argChoices, names: optionNames[long ?? ''] ?? null, flags: [] }
       for (const flag of [long, short]) {

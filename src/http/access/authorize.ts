@@ -22,9 +22,10 @@ const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 /** @returns null if there is nothing to await @throws (or rejects with) ApiError 401, 403; Refused; GatewayError */
 export function authorize(call: Call, route: Route): Promise<void> | null {
   const bearer = bearerOf(call)
+  // Without a bearer token, a write or a WebSocket upgrade could come from another site's page (CSRF).
   if (bearer === null && (route.method !== 'GET' || call.upgrade !== null)) refuseCrossSite(call)
   if (route.permission === 'open') return null
-  if (bearer !== null) return signIn(call, route, route.permission, bearer)
+  if (bearer !== null) return authorizeToken(call, route, route.permission, bearer)
   const session = sessionTokenOf(call)
   if (session !== null) return continueSession(call, route, route.permission, session)
   if (needsToken(call, route)) throw unauthorized(route.permission)
@@ -49,7 +50,7 @@ async function continueSession(
   permission: LedgerPermission,
   token: string,
 ): Promise<void> {
-  await signIn(call, route, permission, token)
+  await authorizeToken(call, route, permission, token)
   await renewSession(call)
 }
 
@@ -75,14 +76,14 @@ function bearerOf({ request, surface }: Call): string | null {
 
 /**
  * With the option `auth.core: open`, a token is needed only by APIs that always require sign-in, and by sensitive
- * routes (such as backup) when called from another machine.
+ * routes (`guarded`, such as backup) when called from another machine.
  */
 function needsToken(call: Call, route: Route): boolean {
   if (call.surface.signIn === 'always' || call.app.options.auth === 'required') return true
   return route.guarded === true && !isLoopback(clientAddressOf(call) ?? '')
 }
 
-async function signIn(
+async function authorizeToken(
   call: Call,
   route: Route,
   permission: LedgerPermission,
@@ -120,8 +121,8 @@ function mayBeStale(failure: AuthenticationFailure): boolean {
 }
 
 /**
- * For routes that concern only this node. No later command or read verifies their caller, so catch up with the leader
- * now. GET requests, such as status, still work without a leader.
+ * For routes that concern only this node (`direct`). No later command or read verifies their caller, so catch up with
+ * the leader now. GET requests, such as status, still work without a leader.
  */
 async function verifyOnLocalRoute(call: Call, route: Route): Promise<void> {
   if (route.method !== 'GET') return call.awaitNewest()

@@ -7,6 +7,7 @@ import type { TextFormat } from './format.js'
 import { addScope, type Scope } from './scopes.js'
 
 type Statement = {
+  /** The line number in the file. */
   readonly row: number
   readonly words: readonly string[]
   /** The statement's block; null if it ends with a semicolon. */
@@ -30,14 +31,14 @@ export const dhcpdLeases: TextFormat = {
   read(text, rows) {
     // The file is append-only, so the last entry for an address or host wins.
     const leases = new Map<string, Statement>()
-    const fixed = new Map<string, Statement>()
+    const hosts = new Map<string, Statement>()
     for (const statement of parse(text)) {
       const [word, name = ''] = statement.words
       if (word === 'lease') leases.set(name, statement)
-      if (word === 'host') fixed.set(name, statement)
+      if (word === 'host') hosts.set(name, statement)
     }
     for (const [ip, lease] of leases) readLease(ip, lease, rows)
-    for (const host of fixed.values()) if (find(host, 'deleted') === null) readHost(host, rows)
+    for (const host of hosts.values()) if (find(host, 'deleted') === null) readHost(host, rows)
   },
 }
 
@@ -70,8 +71,9 @@ function readConf(statements: readonly Statement[], scope: Scope | null, rows: R
     else if (word === 'host') readHost(statement, rows)
     else if ((word === 'subnet' || word === 'subnet6') && inside !== null) {
       const empty = { name: '', comment: '', ranges: [], exclusions: [], reservations: [] }
-      const [address = '', length = third] = first.split('/')
-      const subnetScope: Scope = { row, address, mask: length, gateway: null, ...empty }
+      // `subnet6 2001:db8::/64`, or `subnet 10.0.0.0 netmask 255.255.255.0`.
+      const [address = '', mask = third] = first.split('/')
+      const subnetScope: Scope = { row, address, mask, gateway: null, ...empty }
       readConf(inside, subnetScope, rows)
       addScope(subnetScope, rows)
     } else if ((word === 'range' || word === 'range6') && scope !== null) {

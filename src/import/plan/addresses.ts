@@ -1,4 +1,6 @@
-// Plans a file's addresses, reservations and ranges: finds each one's network and detects duplicates.
+// Plans a file's addresses, reservations and ranges: finds each one's network and detects duplicates. A network is
+// either `known` (it already exists) or `made` (this import creates it). Each row gets a verdict: `add`, `change`,
+// `same` (nothing to do), `leftOut` or `refused`.
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Address,
@@ -43,7 +45,8 @@ export class Addresses {
   }
 
   /**
-   * Indexes an address in an early pass, so that ranges earlier in the file leave it out.
+   * Notes an address before any range is planned, so that a range leaves it out even if the range comes first in the
+   * file.
    * @returns a row for its network, if that must be created
    */
   indexEarly(at: number, wanted: ItemRow, vrf: string, item: Item): PlannedRow[] {
@@ -72,6 +75,7 @@ export class Addresses {
     const first = addressFrom(item.type === 'range' ? item.first : item.ip)
     const network = this.networks.at(vrf, first)
     const planned: PlannedRow[] = []
+    // `knownOnly`: no network is created for this address.
     if (network !== null || (item.type === 'address' && item.knownOnly))
       return { first, network, planned }
     const last = item.type === 'range' ? addressFrom(item.last).value : first.value
@@ -98,8 +102,8 @@ export class Addresses {
     this.networks.add(vrf, made)
     const step = networkStep(made)
     const reason = 'for addresses that lie in no network yet'
-    const what = { row, sheet, type: 'network', value: text } as const
-    return { ...what, result: 'add', reason, step, changes: [], cells: null }
+    const rowFields = { row, sheet, type: 'network', value: text } as const
+    return { ...rowFields, result: 'add', reason, step, changes: [], cells: null }
   }
 
   #planAddress(
@@ -113,8 +117,8 @@ export class Addresses {
       if (asGateway !== null) return asGateway
     }
     const range = { first: address.value, last: address.value }
-    const block = this.prefixes.blockAt(vrf, network.cidr, range)
-    if (block !== null) return refused(`it lies in the block of row ${block}`)
+    const blockRow = this.prefixes.blockAt(vrf, network.cidr, range)
+    if (blockRow !== null) return refused(`it lies in the block of row ${blockRow}`)
     const [holder] = 'known' in network ? this.state.holders(network.known, range, 1) : []
     if (holder === undefined) {
       return add(
@@ -123,7 +127,7 @@ export class Addresses {
           : reserveStep(vrf, item),
       )
     }
-    if (holder.kind !== 'allocation') return verdictForHeld(holder.kind, item)
+    if (holder.kind !== 'allocation') return verdictForUnavailable(holder.kind, item)
     const { allocation } = holder
     if (item.type === 'reservation')
       return leftOut(`it is in use here ${nameOf(allocation)}`.trim())
@@ -188,8 +192,8 @@ export class Addresses {
       return `it leaves ${cidr}, in which it begins`
     if (!rangeContains(usableRange(network.cidr), range))
       return `it has the first or last address of ${cidr}, which no host can use`
-    const block = this.prefixes.blockAt(vrf, network.cidr, range)
-    if (block !== null) return `some of it is in the block of row ${block}`
+    const blockRow = this.prefixes.blockAt(vrf, network.cidr, range)
+    if (blockRow !== null) return `some of it is in the block of row ${blockRow}`
     const inside = this.networks.inside(vrf, network.cidr, range)
     return inside === null ? null : `the network ${formatCidr(inside.cidr)} is in it`
   }
@@ -215,8 +219,9 @@ export class Addresses {
     const key = `${vrf} ${first.family}`
     const ranges = this.#ranges.get(key) ?? new Ranges()
     this.#ranges.set(key, ranges)
-    const other = ranges.take({ ...range, row })
-    if (other !== null) return refused(`some of it is in the range of row ${other}`)
+    const overlappingRow = ranges.take({ ...range, row })
+    if (overlappingRow !== null)
+      return refused(`some of it is in the range of row ${overlappingRow}`)
     const [holder] = 'known' in network ? this.state.holders(network.known, range, 1) : []
     return holder === undefined
       ? add(claimStep(vrf, item))
@@ -239,6 +244,7 @@ function verdictForExisting(
   item: AddressItem,
   mergeMode: MergeMode,
 ): Verdict {
+  // `kept` describes the differences that the merge mode leaves unchanged.
   const { set, changes, kept } = compareAddress(allocation, item, mergeMode)
   if (set !== null) {
     const command = { type: 'allocation.update', id: allocation.id, ifRevision: null, set } as const
@@ -262,7 +268,10 @@ function nameIn(item: ItemRow['item']): string {
 }
 
 /** The verdict for an address that is a gateway, is reserved, or is on hold after its release. */
-function verdictForHeld(kind: Exclude<Holder['kind'], 'allocation'>, { type }: Item): Verdict {
+function verdictForUnavailable(
+  kind: Exclude<Holder['kind'], 'allocation'>,
+  { type }: Item,
+): Verdict {
   return kind === 'reservation' && type === 'reservation'
     ? same()
     : refused(`it is ${holderWords[kind]}`)

@@ -22,7 +22,7 @@ export type LedgerState = {
   readonly catalogue: Catalogue
   readonly tagUses: TagUses
   readonly numbers: NumberSpaces
-  /** Needs no undo: no bulk or transaction changes it. */
+  /** Not covered by `undo`, because no bulk command or transaction changes countries. */
   readonly countries: CountryTable
   readonly deletions: DeletionTable
   /** Rolls back `space`, `numbers` and `tagUses` when a bulk or transaction is refused partway. */
@@ -41,12 +41,15 @@ export class CommandContext {
   readonly catalogue: Catalogue
   readonly tagUses: TagUses
   readonly numbers: NumberSpaces
-  /** Claims ended in this entry. A pool created later in the entry must count them, as it would after a restart. */
+  /**
+   * Claims that ended in this log entry. A pool created later in the same entry must take them into account, to end up
+   * in the same state as when it is reloaded after a restart.
+   */
   private endedClaims: (EndedClaim & { readonly networkId: number })[] = []
   private changeCount = 0
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
   private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
-  /** The entry's uncorrected timestamp, which never decreases. */
+  /** The log entry's own timestamp: `timeMs` without the offset from clock corrections. It never decreases. */
   readonly stampMs: number
 
   constructor(
@@ -67,8 +70,8 @@ export class CommandContext {
   }
 
   /**
-   * The expiry cutoff for leases and reservations. After the whole cluster was down, it is earlier by the length of the
-   * downtime until the grace period ends.
+   * Leases and reservations that end by this time have expired. Normally this is `timeMs`. For a grace period after the
+   * whole cluster was down, the downtime (`waitingMs`) is subtracted, so that clients have time to renew.
    */
   get expiryCutoffMs(): number {
     return this.timeMs - (this.state.cluster?.time?.waitingMs ?? 0)

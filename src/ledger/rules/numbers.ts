@@ -1,6 +1,6 @@
 // Allocates, updates and releases numbers (VLAN ids, ASNs, route targets and distinguishers). An allocated number is a
 // "claim". Unless the caller names one, it gets the lowest number that is free in the pool and in all overlapping
-// pools.
+// pools. Helpers return either a value or a `Decision` that refuses the command; `'ok' in x` detects the refusal.
 
 import { assert } from '../../lib/index.js'
 import { numberImage } from '../changes/images.js'
@@ -116,11 +116,12 @@ function requestedNumber(
     const ends = [formatNumber(pool, rangeStart), formatNumber(pool, rangeEnd)]
     return invalid('value', text, `must be from ${ends.join(' to ')}, in that spelling`)
   }
-  const holder = context.numbers.holder(pool, number, context.version)
-  if (holder === null && context.version >= 7 && isReserved(pool, number))
+  const holderPoolId = context.numbers.holder(pool, number, context.version)
+  // Before command version 7, reserved AS numbers could be allocated, and old logs must replay the same way.
+  if (holderPoolId === null && context.version >= 7 && isReserved(pool, number))
     return invalid('value', text, 'is a reserved AS number, which nobody may use')
-  if (holder === null) return number
-  const taken = { value: text, holder: holderText(context, holder, number) }
+  if (holderPoolId === null) return number
+  const taken = { value: text, holder: holderText(context, holderPoolId, number) }
   return refuse({ code: 'number-taken', pool: pool.name, ...taken })
 }
 

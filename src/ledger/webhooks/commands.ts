@@ -10,6 +10,7 @@ export const WEBHOOKS_MAX = 50
 /** The limit across all users, needed because the leader checks every history record against each webhook. */
 export const WEBHOOKS_OF_CLUSTER_MAX = 500
 export const EVENTS_OF_WEBHOOK_MAX = 10
+/** Delivery attempts per event, including the first. */
 export const ATTEMPTS_MAX = 3
 /** A webhook is disabled after this many consecutive events fail all their attempts. */
 export const FAILURES_MAX = 10
@@ -36,6 +37,7 @@ const ReportedAttempt = record({
 })
 export type ReportedAttempt = RecordOf<typeof ReportedAttempt>
 
+/** `command` takes the command's code in the log, the command version that introduced it, and its fields. */
 export const webhookCommands = {
   'webhook.create': command(120, 6, {
     url: webhookFields.url,
@@ -51,9 +53,10 @@ export const webhookCommands = {
   /** Also deletes pending retries. `personal.tidy` deletes the recorded attempts later. */
   'webhook.delete': command(122, 6, { id: count }),
   /**
-   * Proposed by the leader to record delivery attempts; a 2xx status means success. An attempt counts only if it is the
-   * first for an event after the webhook's `seen` position, or the next for a pending delivery; others are duplicates
-   * and are skipped. For a disabled webhook, first attempts are recorded but not retried.
+   * Proposed by the leader to record delivery attempts; a 2xx status means success. A first attempt counts only if its
+   * event lies after `seen`, the webhook's cursor in the history. A retry counts only if it is the next attempt of a
+   * pending delivery. Anything else is skipped as a duplicate. For a disabled webhook, first attempts are recorded but
+   * not retried.
    */
   'deliveries.record': command(123, 6, {
     reports: listOf(

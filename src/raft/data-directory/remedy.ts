@@ -1,5 +1,5 @@
 // The advice included in every error about a node whose disk cannot be trusted.
 
-/** What this node lost is unknown, but the rest of the cluster still has it. */
+/** No repair is attempted: we cannot tell what this node lost, and the other nodes still have all the data. */
 export const rejoinRemedy =
   'Nothing was repaired. Remove this node from the cluster and add it again under a new id with an empty data directory.'

@@ -1,5 +1,6 @@
 // Encodes and decodes Raft messages as compact arrays. Sender and receiver are implied by the connection and are not
-// sent. Every other field is validated here, so the code behind the link can trust the types.
+// sent. Every other field is validated here, so the receiving code can trust the types.
+// The fields (`pre`, `quiet`, `round`, `compactable`, ...) are explained in ../core/types.ts.
 import { unreachable } from '../../lib/index.js'
 import type { Entry, Membership, Message, NodeId, SnapshotMark, Term } from '../core/index.js'
 import { decodeEntries, encodeEntries } from '../entry-codec.js'

@@ -22,7 +22,8 @@ type Span = { readonly network: Network; readonly first: bigint; readonly last: 
 /** @returns how many live claims were verified. */
 export function checkClaims(db: Database, findings: Findings): number {
   const networks = readAll(db, stored.networks)
-  const walk = new SpaceWalk(networks, findings)
+  const sweep = new ClaimSweep(networks, findings)
+  // The reader also lists deleted networks, whose rows are removed in the background.
   const { networks: deleted } = deletedPoolsReader(db)()
   // SQLite sorts in memory, so select only ids rather than whole rows.
   const sorted = db.prepare<[], number>(
@@ -35,15 +36,15 @@ export function checkClaims(db: Database, findings: Findings): number {
   for (const id of sorted.pluck().iterate()) {
     const claim = allocationOf(read.get(id) as AllocationRaw)
     if (deleted.has(claim.networkId)) continue
-    walk.visit(claim)
+    sweep.visit(claim)
     count++
   }
-  checkHolds(db, findings)
+  checkOverlapsIncludingHolds(db, findings)
   return count
 }
 
 /** Claims in a network, including holds, must not overlap; the allocator relies on it. */
-function checkHolds(db: Database, findings: Findings): void {
+function checkOverlapsIncludingHolds(db: Database, findings: Findings): void {
   const overlaps = db.prepare<[], { id: number; network_id: number }>(
     `SELECT id, network_id FROM (
        SELECT id, network_id, first, lag(last) OVER (PARTITION BY network_id ORDER BY first) AS before
@@ -55,8 +56,11 @@ function checkHolds(db: Database, findings: Findings): void {
   }
 }
 
-/** Expects live claims ordered by VRF, family, first address, and last address descending. */
-class SpaceWalk {
+/**
+ * Checks each live claim against the networks and claims that enclose it. Claims must be visited in order of VRF,
+ * family, first address, and last address descending.
+ */
+class ClaimSweep {
   readonly #findings: Findings
   readonly #spans: readonly Span[]
   readonly #byId: ReadonlyMap<number, Span>
@@ -154,6 +158,7 @@ function isPoolBlock(claim: Allocation, { network }: Span): boolean {
   return claim.kind === 'block' && network.pool !== null
 }
 
+/** An address space: one IP family in one VRF. */
 type Space = { readonly vrfId: number; readonly family: number }
 
 function sameSpace(a: Space, b: Space): boolean {

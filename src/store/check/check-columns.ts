@@ -8,9 +8,12 @@ import type { Findings } from './findings.js'
 import { ipamColumns, ipamConsistencyRules } from './ipam-columns.js'
 
 const GATEWAY_BYTES = 16
-/** The `details` array holds every field except the MACs. Fields added in later versions may be missing. */
+/**
+ * The `details` column is a JSON array of every field except the first two, the MACs. Fields added in later versions
+ * may be missing.
+ */
 const detailsFields = AllocationDetails.fields.slice(2)
-const FIELDS_MIN = detailsFields.filter(([, { addedLater: later }]) => later === null).length
+const FIELDS_MIN = detailsFields.filter(([, { addedLater }]) => addedLater === null).length
 const FIELDS_MAX = detailsFields.length
 /** Length of the nested array of host fields, if present. */
 const HOST_FIELDS = HostFacts.fields.length

@@ -36,15 +36,16 @@ export type RowSource = {
 
 /** Keyed by entity kind. Excludes the cluster, which has no rows. */
 export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
-  const user = db.prepare<[unknown], unknown>('SELECT 1 FROM users WHERE id = ?')
-  const hasNoUser = ({ user_id }: RowImage) => user.get(user_id) === undefined
+  const selectUser = db.prepare<[unknown], unknown>('SELECT 1 FROM users WHERE id = ?')
+  const hasNoUser = ({ user_id }: RowImage) => selectUser.get(user_id) === undefined
   /** These rows are deleted with their user, and history records only the user's deletion. */
   const userOwned = (name: keyof typeof kinds) => ({
     ...tableSource(db, name),
     mayBeMissing: hasNoUser,
   })
   const state = readState(db)
-  // If the clock was set back, rows already deleted as expired may have expiry times in the future.
+  // `cluster.time` is set once the clock has been corrected. It may have been set back, so a row that was deleted as
+  // expired may then have any expiry time.
   const latestMs =
     state.cluster?.time === undefined ? clusterTimeMsOf(state) : Number.MAX_SAFE_INTEGER
   const isExpired = ({ expires_at }: RowImage) => Date.parse(String(expires_at)) <= latestMs
@@ -77,10 +78,13 @@ export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
 
 /** Entity kinds that need no special handling. */
 function plainRows(db: Database): Readonly<Record<string, RowSource>> {
-  const names = new Map(Object.entries(kinds).map(([name, kind]) => [kind as unknown, name]))
-  // `answers` maps each entity kind to its record description, and `kinds` maps table names to the same descriptions.
-  const rows = Object.entries(answers).flatMap(([entity, [, , kind]]) => {
-    const name = names.get(kind)
+  const names = new Map(
+    Object.entries(kinds).map(([name, description]) => [description as unknown, name]),
+  )
+  // `answers` maps each entity kind to [code, property name, record description]. `kinds` maps table names to the same
+  // descriptions.
+  const rows = Object.entries(answers).flatMap(([entity, [, , description]]) => {
+    const name = names.get(description)
     return name === undefined
       ? []
       : [[entity, tableSource(db, name as keyof typeof kinds)] as const]

@@ -14,24 +14,25 @@ import type { Fields } from './fields.js'
 
 type Changes = Readonly<Record<string, unknown>>
 
-const facts = changesForm(allocationFacts)
+const factsCodec = changesForm(allocationFacts)
+/** `of` is the description of the record that `allocationFacts` holds. */
 const factNames = new Set((allocationFacts.of?.fields ?? []).map(([name]) => name))
 
 export function packFacts(values: AllocationFacts): unknown {
-  return facts.toPacked(values as never)
+  return factsCodec.toPacked(values as never)
 }
 
 /** @throws a readable error if the data is corrupt */
 export function readFacts(fields: Fields): AllocationFacts {
-  return facts.read(fields) as AllocationFacts
+  return factsCodec.read(fields) as AllocationFacts
 }
 
 /** @param hostname the type of the hostname field, which is nullable in some commands only */
 export function updatePacker(hostname: Field<string | null> | Field<string>) {
-  const others = changesForm(changes({ hostname, description: maybe(text), tags: texts }))
+  const basicCodec = changesForm(changes({ hostname, description: maybe(text), tags: texts }))
   return {
     /** Splits the changed fields into the basic ones and the packed facts, which are null if none changed. */
-    pack: (set: object): [others: object, facts: unknown] => {
+    pack: (set: object): [basic: object, facts: unknown] => {
       const isFact = ([name]: [string, unknown]) => factNames.has(name)
       const values = Object.entries(set).filter(isFact)
       if (values.length === 0) return [set, null]
@@ -40,7 +41,8 @@ export function updatePacker(hostname: Field<string | null> | Field<string>) {
     },
     /** @throws a readable error if the data is corrupt */
     read: (fields: Fields): Changes => {
-      const set = others.read(fields) as Changes
+      const set = basicCodec.read(fields) as Changes
+      // The facts may be missing or null.
       return fields.more() && !fields.skipNull() ? { ...set, ...readFacts(fields) } : set
     },
   }

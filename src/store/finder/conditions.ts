@@ -32,7 +32,7 @@ export type FindEnclosing = (span: AddressSpan) => readonly number[]
 /** One condition for each of the first ten words. */
 export function wordConditions(
   { text, fields }: AddressQuery,
-  covering: FindEnclosing,
+  findEnclosing: FindEnclosing,
 ): Condition[] {
   // A NUL would truncate the full-text query.
   const words = new Set(
@@ -42,7 +42,9 @@ export function wordConditions(
   )
   const searchedFields = new Set<SearchField>(fields)
   const isSearched = (field: SearchField) => searchedFields.size === 0 || searchedFields.has(field)
-  return [...words].slice(0, WORDS_MAX).map(word => anyOf(alternatives(word, isSearched, covering)))
+  return [...words]
+    .slice(0, WORDS_MAX)
+    .map(word => anyOf(alternatives(word, isSearched, findEnclosing)))
 }
 
 /** Matches any of the tags. */
@@ -69,11 +71,15 @@ export function factsCheck(table: string, groups: readonly (readonly number[])[]
 /** Selects, in id order, the occupants with at least one code from each group; null if none can match. */
 export function factsQuery(groups: readonly (readonly number[])[]): Sql | null {
   if (groups.some(codes => codes.length === 0)) return null
+  // `facts_of` is a full-text index of each occupant's fact codes.
   const query = groups.map(codes => `(${codes.join(' OR ')})`).join(' AND ')
   return sql('SELECT rowid AS id FROM facts_of WHERE facts_of MATCH ?', query)
 }
 
-/** Per-row checks only: network and status have their own counts and indexes to supply candidates. */
+/**
+ * Per-row checks of the network, status and kind (`isClaimed` leaves gateways out). They come without sources, because
+ * network and status have their own indexes.
+ */
 export function placeChecks(query: AddressQuery, deletedNetworks: readonly number[]): Sql[] {
   const checks: Sql[] = []
   if (query.networkId !== null) checks.push(sql('o.network_id = ?', query.networkId))
@@ -130,13 +136,13 @@ function wordSources(query: string | null): Sources | null {
 function alternatives(
   word: string,
   isSearched: (field: SearchField) => boolean,
-  covering: FindEnclosing,
+  findEnclosing: FindEnclosing,
 ): Condition[] {
   const conditions: Condition[] = []
   const texts = (['hostname', 'description'] as const).filter(isSearched)
   if (texts.length > 0) conditions.push(textCondition(word, texts))
   if (isSearched('mac_address') && MAC_PART.test(word)) conditions.push(macCondition(word))
-  if (isSearched('ip_address')) conditions.push(...addressConditions(word, covering))
+  if (isSearched('ip_address')) conditions.push(...addressConditions(word, findEnclosing))
   if (isSearched('ip_address') && ADDRESS_PART.test(word))
     conditions.push(addressPartCondition(word))
   return conditions
@@ -155,17 +161,18 @@ function macCondition(word: string): Condition {
   return { check: joined([begins, ends], ' OR ', '0'), sources: wordSources(macQuery(digits)) }
 }
 
-function addressConditions(word: string, covering: FindEnclosing): Condition[] {
+function addressConditions(word: string, findEnclosing: FindEnclosing): Condition[] {
+  // `covered` is set if the word is a complete address or CIDR. Larger ranges that contain it then match too.
   const { spans, covered } = partialAddressRanges(word)
   const conditions = spans.map(spanCondition)
-  const ids = covered === null ? [] : covering(covered)
+  const ids = covered === null ? [] : findEnclosing(covered)
   if (ids.length > 0) conditions.push(idCondition(ids))
   return conditions
 }
 
 /** Matches a substring of an IPv4 address that starts at a dot. No index applies, so rows are scanned in order. */
 function addressPartCondition(word: string): Condition {
-  // An IPv4 row id is the address times a constant, plus a small code.
+  // An IPv4 row id is the address times a constant, plus a small code. IPv6 row ids start at IPV6_IDS.
   const address = `o.id / ${ipv4Id(1n, 0)}`
   const octets = [24, 16, 8, 0].map(bits => `((${address}) >> ${bits} & 255)`)
   const check = sql(`o.id < ${IPV6_IDS} AND instr(${octets.join(" || '.' || ")}, ?) > 0`, word)

@@ -1,6 +1,8 @@
 // Schema 6: data for the `/api` endpoints: subnet attributes of networks, allocation details, reservations and alerts.
 // Codes: status of a reservation 0 active, 1 expired, 2 converted, 3 cancelled; kind of alert 0 utilization, 1 expiry,
 // 2 conflict; severity 0 low, 1 medium, 2 high, 3 critical.
+// In an alert, `figure` is the value behind it (utilization, expiry time or number of MACs), `mails` is the number of
+// mails due so far, and `mailed` the number sent.
 
 /** Columns shared by active and ended reservations. */
 const reservationColumns = `

@@ -15,8 +15,8 @@ import { stateFolderName } from '../snapshot/snapshot-files.js'
 import { clusterTimeMsOf, readState } from '../tables/state-row.js'
 
 /**
- * Skipped so that revisions the lost cluster already issued (in ETags and watch positions) are not reused. Covers a day
- * at 10,000 writes a second.
+ * The new cluster's log index jumps ahead by this much, so that it reuses no revision that the lost cluster issued (in
+ * ETags and watch positions). That is enough for a day of lost writes at 10,000 a second.
  */
 export const REVISIONS_SKIPPED = 1_000_000_000
 
@@ -110,6 +110,7 @@ export async function adoptState(
   rmSync(dirname(path), { recursive: true, force: true })
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await rename(databasePath, path)
+  // Makes the directory's CURRENT file name the new state.
   await pointAt(directory, path)
 }
 

@@ -56,8 +56,8 @@ export class ScanSlots {
   }
 
   /**
-   * Takes a slot for a brief read, ignoring the limit. Waits only if a WAL reset is pending and no full scan is
-   * blocking it.
+   * Takes a slot for a brief read, ignoring the limit. Waits while a WAL reset is pending, unless a running scan is
+   * delaying the reset anyway.
    * @throws the signal's reason
    */
   async takeBriefly(signal: AbortSignal): Promise<() => void> {

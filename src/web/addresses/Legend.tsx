@@ -19,6 +19,7 @@ type Props = {
   readonly network: Network
   /** The occupied ranges; undefined if only part of the network is loaded. */
   readonly taken: TakenIndex | undefined
+  /** The state whose cells are highlighted. */
   readonly chosen: State | undefined
   readonly onChoose: (state: State | undefined) => void
 }

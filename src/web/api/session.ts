@@ -34,6 +34,7 @@ export async function signIn(username: string, password: string): Promise<void> 
     sessionKey,
     await call<Session>('POST', 'api/v1/session', body, { isSessionRequest: true }),
   )
+  // Resumes the requests that are waiting for the user to sign in, if any.
   pendingSignIn.get()?.(true)
 }
 

@@ -1,5 +1,6 @@
 // Tests that disruptive nodes do not disturb a healthy cluster. Numbers are sections of Ongaro's thesis: 9.6
-// (pre-vote), 6.2 (check quorum), 4.2.3 (leader stickiness).
+// (pre-vote), 6.2 (check quorum), 4.2.3 (leader stickiness). `nodeWithLog` creates node 1 from the terms of its log
+// entries, and `drain` returns the messages that a node wants to send.
 import t from 'tap'
 import { encodeMembershipChange } from '../../../src/raft/core/membership-codec.js'
 import { CoreCluster } from './core-cluster.js'
@@ -40,6 +41,7 @@ t.test(
       node.core.step(vote({ from: 3, term: 5, pre }))
       t.same(drain(node), [], `pre: ${pre}`)
     }
+    // `force` marks a vote request that is part of a leadership transfer.
     node.core.step(vote({ from: 3, term: 5, force: true }))
     t.match(drain(node), [{ granted: true, term: 5 }])
   },
@@ -79,7 +81,7 @@ t.test('followers whose links to the leader broke elect another without waiting'
   }
 })
 
-t.test('of two pre-candidates the one with the lesser log gives way, whatever its id', async t => {
+t.test('of two pre-candidates, the one whose log is behind gives way, whatever its id', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.isolate(3)
   cluster.propose(1, 'only on 1 and 2')
@@ -101,7 +103,7 @@ t.test('a node whose own link broke is refused by those that hear the leader', a
   t.equal(cluster.core(1).status().role, 'leader')
 })
 
-t.test('6.2: a leader that hears no majority for an election time steps down', async t => {
+t.test('6.2: a leader that hears no majority for an election timeout steps down', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.isolate(2)
   cluster.tick(30, [1, 3])
@@ -112,8 +114,9 @@ t.test('6.2: a leader that hears no majority for an election time steps down', a
   t.equal(cluster.propose(1, 'too late'), 'not-leader')
 })
 
-t.test('6.2: learners do not keep a leader in office', async t => {
+t.test('6.2: a leader that hears only from learners steps down', async t => {
   const node = nodeWithLog([])
+  // Node 1 becomes leader with the vote of node 2.
   electAlone(node, [2])
   const change = { type: 'learner', nodeId: 4 } as const
   node.core.step({
@@ -187,7 +190,7 @@ t.test(
 t.test(
   'a vote response advances the commit index only to an entry that this node holds',
   async t => {
-    const learned = (commit: number, commitTerm: number) => {
+    const commitAfterResponse = (commit: number, commitTerm: number) => {
       const node = nodeWithLog([1, 2, 2], { commit: 1 })
       node.core.campaign()
       node.core.step(
@@ -195,10 +198,10 @@ t.test(
       )
       return node.core.status().commit
     }
-    t.equal(learned(3, 2), 3)
-    t.equal(learned(2, 1), 1, 'a different entry is at that index')
-    t.equal(learned(4, 2), 1, 'the entry is not in this log yet')
-    t.equal(learned(0, 0), 1)
+    t.equal(commitAfterResponse(3, 2), 3)
+    t.equal(commitAfterResponse(2, 1), 1, 'a different entry is at that index')
+    t.equal(commitAfterResponse(4, 2), 1, 'the entry is not in this log yet')
+    t.equal(commitAfterResponse(0, 0), 1)
   },
 )
 

@@ -1,4 +1,6 @@
-// Tests the binary encoding of log entries, entry groups and the log's head record: round trips and corrupt input.
+// Tests the binary encoding of the log: round trips and corrupt input. A group is a run of entries stored as one value.
+// The head is the record that holds Raft's hard state and where the log begins and ends.
+// `entries(first, last, term)` makes entries with consecutive indexes.
 import { deepStrictEqual, ok } from 'node:assert/strict'
 import fc from 'fast-check'
 import t from 'tap'
@@ -60,8 +62,8 @@ t.test('bytes that are cut anywhere are refused, or give the entries before the 
   const ends = written.map((_, position) => encodedBytes(written.slice(0, position)))
   for (let length = 0; length < encoded.byteLength; length++) {
     const cut = encoded.subarray(0, length)
-    const whole = ends.indexOf(length)
-    if (whole >= 0) t.strictSame(decodeEntries(cut), written.slice(0, whole))
+    const completeCount = ends.indexOf(length)
+    if (completeCount >= 0) t.strictSame(decodeEntries(cut), written.slice(0, completeCount))
     else t.throws(() => decodeEntries(cut), EntryFormatError, `cut at ${length}`)
   }
 })
@@ -93,7 +95,7 @@ t.test('entries out of order are refused when written and when read', async t =>
   t.throws(() => encodeEntries([unsafe]), { name: 'AssertionError' }, 'half a millisecond')
 })
 
-t.test('a group comes back as it was, and no single flipped bit goes unseen', async t => {
+t.test('a group survives a round trip, and any single flipped bit is detected', async t => {
   const written = entries(11, 16, 3)
   const { value, lastCrc } = encodeGroup(written, 77)
   const group = decodeGroup(11, value)
@@ -123,7 +125,7 @@ t.test('the checksum chain does not depend on how entries are grouped', async t 
   t.equal(second.lastCrc, whole.lastCrc)
 })
 
-t.test('splitting keeps every entry in order and every bound', async () => {
+t.test('splitting into groups keeps the entries in order and respects the limits', async () => {
   const bounds = fc.record({
     entriesMax: fc.integer({ min: 1, max: 6 }),
     bytesMax: fc.integer({ min: 1, max: 300 }),
@@ -142,7 +144,7 @@ t.test('splitting keeps every entry in order and every bound', async () => {
   )
 })
 
-t.test('a head comes back as it was, and no single flipped bit goes unseen', async t => {
+t.test('a head survives a round trip, and any single flipped bit is detected', async t => {
   const head = {
     dataUuid: DATA_UUID,
     hardState: { term: 2 ** 40, vote: 3, commit: 17 },

@@ -22,9 +22,12 @@ export function identityOf(nodeId: NodeId, changes: Partial<NodeIdentity> = {}):
     raftAddress: `${HOST}:1`,
     apiAddress: `${HOST}:2`,
     logEmpty: true,
+    // The software version.
     program: '1.0.0',
     commandVersion: 2,
+    // The nodes in this node's configuration.
     listed: [],
+    // The cluster's initial members; null before bootstrap.
     beginning: null,
     ...changes,
   }
@@ -32,6 +35,7 @@ export function identityOf(nodeId: NodeId, changes: Partial<NodeIdentity> = {}):
 
 export type LogLine = { readonly level: string; readonly fields: object; readonly message: string }
 
+/** A logger that collects its lines, except those at debug level. */
 export function keptLog(): { readonly log: Log; readonly lines: LogLine[] } {
   const lines: LogLine[] = []
   const keep = (level: string) => (fields: object, message: string) =>
@@ -47,6 +51,7 @@ export type NodeSetup = {
   readonly tls?: PeerTls
   readonly limits?: Partial<LinkLimits>
   readonly identity?: Partial<NodeIdentity>
+  /** Returns the reason to refuse a peer, or null to accept it. */
   readonly judge?: (peer: NodeIdentity) => Refusal | null
 }
 
@@ -61,6 +66,7 @@ export type TestNode = {
     readonly refusal: Refusal
     readonly by: string
   }[]
+  /** The peers whose link broke. */
   readonly lost: NodeId[]
   readonly lines: LogLine[]
   readonly messages: { readonly from: NodeId; readonly message: Message }[]
@@ -72,7 +78,7 @@ export type TestNode = {
   readonly meet: (...others: readonly TestNode[]) => void
 }
 
-/** A node with its transport made and not started. */
+/** Creates a node without starting its transport. */
 export function makeNode(setup: NodeSetup): TestNode {
   const { log, lines } = keptLog()
   const accepted: NodeIdentity[] = []
@@ -150,6 +156,7 @@ export function heartbeat(from: NodeId, to: NodeId, commit: number): Message {
   return { type: 'heartbeat', from, to, term: 1, commit, round: 0, compactable: 0 }
 }
 
+/** The commit index of each heartbeat received; -1 for any other message. */
 export function commits(node: TestNode): number[] {
   return node.messages.map(({ message }) => (message.type === 'heartbeat' ? message.commit : -1))
 }

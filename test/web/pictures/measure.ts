@@ -19,7 +19,7 @@ const INSTRUMENT_PAGE = `
   for (const name of Object.keys(pressed))
     addEventListener(name, event => { if (event.isTrusted) pressed[name]++ }, true)`
 
-/** A browser function that enters a search text, and returns the ms until the first result contains it. */
+/** Runs in the browser: enters a search text, and returns the time in ms until the first result contains it. */
 const TIME_SEARCH = `text => new Promise(done => {
   const field = document.querySelector('dialog.search input')
   const begun = performance.now()

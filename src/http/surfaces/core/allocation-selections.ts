@@ -6,6 +6,7 @@ import { answerPage } from '../../lists/lists.js'
 import type { Answer } from '../../route.js'
 import { Allocation } from './views.js'
 
+/** `EndingQuery` has the parameters of a list sorted by expiry: `expires_before`, `limit` and `cursor`. */
 type Query = EndingQuery & {
   readonly sort?: string
   readonly conflict?: boolean

@@ -67,6 +67,7 @@ export function exportFilter({ q, tags, state, expires_before: before }: Conditi
 
 function stateMatcher(text: string): (occupant: Occupant) => boolean {
   const states = new Set(text.split(','))
+  // `presentTaken` builds the occupant's API representation, so the states are the ones that lists show.
   return occupant => states.has(presentTaken(occupant).state)
 }
 

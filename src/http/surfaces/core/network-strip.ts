@@ -8,8 +8,8 @@ const PARTS = 32n
 /** 0 = free, f = full. */
 const LEVEL_MAX = 15n
 /**
- * Below this many free ranges (true of any /24), one read gets them all. Bounded, as one request may cover thousands of
- * networks.
+ * The most free ranges read at once, which is more than any /24 has. The limit matters because one request may cover
+ * thousands of networks.
  */
 const RANGES_MAX = 256
 /** In a more fragmented network, this many free ranges are read per part and the rest is extrapolated. */

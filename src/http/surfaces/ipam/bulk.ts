@@ -12,6 +12,7 @@ import { IPAM_PATH, ipamPaths } from './paths.js'
 import { tagListOf, tagMap, tagMapOf } from './tag-map.js'
 import { idOf, uuidOf } from './uuids.js'
 
+/** The OpenAPI tag of these routes. */
 const tag = 'Bulk operations'
 
 const bulkTags = defineRoute({
@@ -51,7 +52,9 @@ const readJob = defineRoute({
   summary: "Read a job's progress",
   description: "Your own; admins can read anyone's. Kept for 7 days after it ends.",
   permission: 'read',
+  // Accepts the read consistency parameters.
   reads: true,
+  // The response has no ETag.
   tagged: false,
   answers: { 200: { description: "The job's current state.", schema: schemas.BulkJob.schema } },
   handle: async call => {
@@ -67,7 +70,8 @@ type Body = Static<typeof schemas.NewBulkTags>
 const checkTags = compileCheck(Type.Object({ tags: tagMap }), 'body')
 
 /**
- * Validates only new tags, as existing ones may come from endpoints that allow more characters.
+ * Validates the tags, except those that one of the items already has: they may come from endpoints that allow more
+ * characters.
  * @throws ApiError 400
  */
 function checkNewTags(call: Call, body: Body, items: readonly TagItem[]): void {

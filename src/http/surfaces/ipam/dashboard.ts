@@ -1,5 +1,6 @@
 // Computes the statistics of the /ipam dashboard. A region is a network 10.X.Y.0/24, and each country owns a range of
-// X; `RegionTotals` holds counts indexed by X.
+// X. `RegionTotals` holds counts indexed by X: `regions`, `hosts`, `allocated` (addresses in use) and `full` (regions
+// that are at least 80% full).
 import { HOSTS_OF_REGION, type RegionTotals } from '../../../ledger/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
@@ -16,7 +17,7 @@ const X_MAX = 255
 
 const writeDashboard = jsonWriter(schemas.Dashboard)
 
-/** Returns JSON. Call `awaitRead` first. */
+/** Returns the dashboard as JSON. The caller must first wait for `call.awaitRead()`, so that the state is fresh. */
 export async function dashboardText(call: Call): Promise<string> {
   const { app } = call
   const nowMs = app.nowMs()

@@ -29,6 +29,7 @@ export type CatalogueKind = {
   /** The part of the tag before `=`, such as `tenant`; null for plain tags. */
   readonly key: EntryKey
   readonly path: string
+  /** NetBox's name for the type; `nouns` is its plural. */
   readonly noun: string
   readonly nouns: string
   /** In addition to name and slug. */
@@ -82,6 +83,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
     nouns,
     fields: { name: text(NAME_CHARACTERS_MAX, true), slug, ...kind.fields },
     unique: ['slug'],
+    // The fields of NetBox's short form of an object (`?brief=1`).
     brief: ['name', 'slug', ...(key === null ? ['color'] : [])],
     filters: {
       name: byText(({ name }) => name),
@@ -112,7 +114,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
     create: input => createCommand(input as Input),
     update: (entry, input) => {
       const { name = entry.name, slug = entry.slug, description, color } = input as Input
-      // The tag is in use but not in the catalogue yet, so create its entry under the same name.
+      // Revision 0 means that the tag is in use but not in the catalogue yet, so create its entry under the same name.
       if (entry.revision === 0) {
         if (slug !== entry.slug)
           throw new WrongFields({ slug: ['It is in use and cannot be changed.'] })
