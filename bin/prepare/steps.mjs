@@ -43,7 +43,10 @@ export class Steps {
     }
   }
 
-  /** Runs a tool and logs its output. On failure, throws a short message naming the cause and the log file. */
+  /**
+   * Runs a tool and logs its output. On failure, throws a short message naming the cause and the log file.
+   * `what` names the step in that message, such as 'building'.
+   */
   async run(command, args, { environment = {}, what }) {
     const log = this.#openLog()
     writeSync(log, `\n$ ${command} ${args.join(' ')}\n`)
@@ -64,7 +67,7 @@ export class Steps {
         }
       })
     }
-    const outcome = await new Promise(resolve => {
+    const failure = await new Promise(resolve => {
       child.once('error', error => resolve(error.message))
       child.once('close', (code, signal) =>
         resolve(code === 0 ? null : (signal ?? `exit code ${code}`)),
@@ -73,8 +76,8 @@ export class Steps {
     this.#children.delete(child)
     const output = Buffer.concat(printed).toString()
     // npm only warns about files it could not write, and still succeeds.
-    if (outcome === null && !output.includes('TAR_ENTRY_ERROR ENOSPC')) return
-    throw new Error(explain(what, outcome ?? 'files are missing', output, logFile))
+    if (failure === null && !output.includes('TAR_ENTRY_ERROR ENOSPC')) return
+    throw new Error(explain(what, failure ?? 'files are missing', output, logFile))
   }
 
   end() {

@@ -10,7 +10,7 @@ export type RoundsOptions = {
   readonly pauseMs: number
   /** If it fails, the next round retries. */
   readonly work: () => Promise<unknown>
-  /** Logged when `work` fails. */
+  /** Logged when `work` fails with anything but a GatewayError. */
   readonly warning: string
 }
 

@@ -17,7 +17,7 @@ export class Call {
   caller: Caller | null = null
   /** The highest permission that the request needed so far. */
   permission: Permission = 'read'
-  /** Value of IPAM-Revision; -1 = the applied index at the time the response is sent. */
+  /** Value of the IPAM-Revision response header; -1 = the applied index at the time the response is sent. */
   revision = -1
   /** Set when the client asked for a WebSocket. */
   upgrade: Upgrade | null = null

@@ -22,9 +22,10 @@ export const sealingCommands = {
    * Proposed by the leader to re-encrypt a value with the cluster's secret, if it was plaintext or encrypted with one
    * node's secret. Users see no change, so it is not recorded in history.
    */
+  // 170 is the command's code in the log, and 7 the command version that introduced it.
   'secret.seal': command(170, 7, {
     what: oneOf(secretKinds),
-    /** The key's or webhook's id. For the mail password, the revision at which it was set. */
+    /** The id of the signing key or webhook. For the mail password, the revision at which it was set. */
     id: text,
     sealed: text,
   }),

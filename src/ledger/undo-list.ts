@@ -1,4 +1,4 @@
-// Rolls back in-memory state when a bulk or transaction is refused partway.
+// Rolls back in-memory state when a bulk command or transaction is refused partway.
 // All state shares one list, since changes must be undone in reverse order.
 import { assert } from '../lib/index.js'
 

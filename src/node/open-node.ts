@@ -58,6 +58,7 @@ export async function openNode(
       { clock: systemClock, random: Math.random, log },
       certificates.peers,
     )
+    // The tools for authentication: password hasher, signing keys and token cache.
     const identity = await openIdentity(config)
     const registry = createRegistry()
     let isStateLoaded = false
@@ -76,6 +77,7 @@ export async function openNode(
     const members = await join(joining, closing, nodeEnvironment.abort)
     const state = await openState(config, nodeLog, members, { log, closing, fail })
     isStateLoaded = true
+    // From now on, peer addresses come from the replicated member list. Closing unsubscribes from it.
     closing.add('address book', joining.useState(state.store))
     const failed = failure.promise
     const parts = { nodeLog, joining, members, state, identity, http, registry }
@@ -98,6 +100,7 @@ function warnOfPlainHttp({ httpTls, listen, publicUrl }: Config, log: Log): void
   )
 }
 
+/** Connects to the peers and waits until this node is part of a cluster. Returns the cluster's initial members. */
 async function join(
   { transport, bootstrap }: Joining,
   closing: Closing,
@@ -111,13 +114,14 @@ async function join(
   return unlessAborted(Promise.race([bootstrap.begun, rejectOnFinalRefusal(bootstrap)]), abort)
 }
 
+/** Starts Raft and the leader's jobs, then serves HTTP requests once the cluster is initialized. */
 async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
   let unavailable: string | null = null
   await unlessAborted(unlessFailed(waitForGenesis(state.store), failed), nodeEnvironment.abort)
-  // A single node becomes leader immediately, so wait for the time check before accepting writes.
+  // A new leader checks the cluster's time. A single node leads at once, so wait for that before accepting writes.
   const { voters } = member.driver.status().membership
   if (voters.length === 1 && voters[0] === config.nodeId)
     await unlessAborted(unlessFailed(clockChecked, failed), nodeEnvironment.abort)
@@ -165,11 +169,13 @@ function httpDependencies(
       heardMs: nodeId => msSinceLastContact(joining, nodeId),
       removed: () => joining.removed() !== null,
     },
+    // Sends test webhooks and test mails.
     testSender: createTestDeliveries(opened, () => driver.entryTimeMs()),
     checks: readinessChecks({
       raft: driver,
       store,
       clock: systemClock,
+      // `conflicts` detects that this node's disk was rolled back; `comparison`, that its state differs from others'.
       unavailable: () =>
         unavailable() ?? joining.removed() ?? conflicts.reason() ?? comparison.diverged(),
     }),

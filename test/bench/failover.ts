@@ -12,7 +12,7 @@ import { type EtcdCluster, startEtcd } from './etcd-cluster.js'
 import { at, milliseconds, print } from './figures.js'
 
 const KILLS = Number(process.env.FAILOVER_KILLS ?? 20)
-/** A write without an answer for so long is given up, and the next one sent. */
+/** A write with no response after this long is abandoned, and the next one is sent. */
 const WRITE_TIMEOUT_MS = 50
 /** The pause after a failed write. */
 const REFUSED_PAUSE_MS = 5
@@ -20,6 +20,7 @@ const REFUSED_PAUSE_MS = 5
 const QUIET_MS = 1_000
 const QUIET_MS_SPREAD = 200
 
+/** A cluster under test. Nodes are identified by their position in `urls`. */
 type Contestant = {
   readonly name: string
   readonly urls: readonly string[]
@@ -49,13 +50,14 @@ async function run(contestants: readonly Contestant[]): Promise<void> {
   if (etcd === null) print('etcd is not installed: there is nothing to compare with')
   const medians: number[] = []
   const times = contestants.map((): number[] => [])
-  for (let kill = 0; kill < KILLS; kill++) {
+  for (let round = 0; round < KILLS; round++) {
     for (const [n, contestant] of contestants.entries()) {
-      times[n]?.push(await killLeader(contestant, kill))
+      times[n]?.push(await killLeader(contestant, round))
     }
   }
   for (const [n, { name }] of contestants.entries()) {
     const sorted = (times[n] ?? []).toSorted((a, b) => a - b)
+    // `at` returns a percentile, given as a fraction.
     medians.push(at(sorted, 0.5))
     print(
       `${name}: median ${milliseconds(at(sorted, 0.5))}, longest ${milliseconds(at(sorted, 1))}`,
@@ -68,10 +70,11 @@ async function run(contestants: readonly Contestant[]): Promise<void> {
 }
 
 /** @returns ms from the kill to the answer of the first write that was accepted at another node */
-async function killLeader(contestant: Contestant, kill: number): Promise<number> {
+async function killLeader(contestant: Contestant, round: number): Promise<number> {
   const { urls, write } = contestant
   const leader = await contestant.leader()
-  const target = (leader + 1 + (kill % 2)) % urls.length
+  // Alternate between the two followers.
+  const target = (leader + 1 + (round % 2)) % urls.length
   const url = `${urls[target]}${write.path}`
   // Warm up the target node's code and open the connection.
   for (let n = 0; n < 20; n++) await isAccepted(url, write.body)

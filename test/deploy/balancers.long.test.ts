@@ -23,6 +23,7 @@ for (const balancer of ['haproxy', 'nginx'] as const) {
   const skip = spawnSync(balancer, ['-v']).status === 0 ? false : `${balancer} is not installed`
   t.test(`${balancer}: a node is killed, another restarts`, { skip }, async t => {
     const { daemons, urls, directory } = await startCluster(t)
+    // Starts the load balancer in front of the nodes.
     const { url, ca } = await startFront(t, balancer, { directory, urls })
     const { id: networkId } = await createNetwork(url, '10.0.0.0/16')
 
@@ -38,11 +39,11 @@ for (const balancer of ['haproxy', 'nginx'] as const) {
     const writers = startWriters({ urls: [url], networkId, clients: CLIENTS })
     t.teardown(() => writers.stop())
     await downloadSlowly()
-    const plan = join(directory, 'plan.csv')
+    const csvFile = join(directory, 'plan.csv')
     const remark = 'x'.repeat(25_000)
     const rows = Array.from({ length: 100 }, (_, at) => `10.9.0.${at + 1},host-${at},${remark}`)
-    writeFileSync(plan, `IP,Hostname,Whatever\n${rows.join('\n')}\n`)
-    const preview = await runIpam('import', plan, '--dry-run', '--server', url, '--ca', ca)
+    writeFileSync(csvFile, `IP,Hostname,Whatever\n${rows.join('\n')}\n`)
+    const preview = await runIpam('import', csvFile, '--dry-run', '--server', url, '--ca', ca)
     t.match(preview, { code: 0, text: /101 add/ }, 'a 2.5 MB upload gets through')
     const [first, second] = daemons
     await first?.end('SIGKILL')

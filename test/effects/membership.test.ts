@@ -1,4 +1,5 @@
 // A simulated cluster on virtual time: members are added, removed and replaced while leaders crash and clients write.
+// The address book is the replicated member list. The leader's membership job makes the Raft configuration follow it.
 import t from 'tap'
 import { MemberJob } from '../../src/effects/index.js'
 import type { Command } from '../../src/ledger/index.js'
@@ -63,6 +64,7 @@ class GrowingCluster {
         this.cluster.nodes.flatMap(({ nodeId, alive }) => {
           const [address, dataUuid] = [`${nodeId}`, `data-${nodeId}`]
           const addresses = { raftAddress: address, apiAddress: address }
+          // `named`: the addresses come from the node's configured list of nodes.
           return alive ? [{ nodeId, dataUuid, ...addresses, named: true }] : []
         }),
       clock: process,
@@ -81,15 +83,17 @@ class GrowingCluster {
   async write(pick: number): Promise<void> {
     const name = `host-${++this.#hostCount}`
     const node = await this.anyMember(pick)
+    // `ending` is null until the watched promise settles, then holds its value or error.
     const submit = watch(node.submit(allocate(this.networkId, name), { timeoutMs: 2_000 }))
     await this.cluster.clock.runUntil(() => submit.ending !== null || !node.alive, 10_000)
     if (submit.ending !== null && 'value' in submit.ending) {
+      // Throws if the command was refused.
       allocationOf(submit.ending.value)
       this.acknowledged.push(name)
     }
   }
 
-  /** Resubmits the command until the leader's address book (the replicated member list) shows its effect. */
+  /** Resubmits the command until the leader's address book shows its effect. */
   async submitUntil(
     command: Command,
     isApplied: (book: readonly number[]) => boolean,
@@ -100,7 +104,7 @@ class GrowingCluster {
       const submit = watch(leader.submit(command, { timeoutMs: 2_000 }))
       await this.cluster.clock.runUntil(() => submit.ending !== null || !leader.alive, 10_000)
     }
-    throw new Error(`it was never heard: ${JSON.stringify(command)}`)
+    throw new Error(`the command never took effect: ${JSON.stringify(command)}`)
   }
 
   /** The ids in the node's address book, without members that are leaving. */
@@ -165,20 +169,20 @@ for (let seed = 1; seed <= 6; seed++) {
         'its data directory is recorded',
       )
 
-      const gone = (await cluster.leader()).nodeId
-      await world.submitUntil(remove(gone), book => !book.includes(gone))
+      const removedId = (await cluster.leader()).nodeId
+      await world.submitUntil(remove(removedId), book => !book.includes(removedId))
       await disturb()
-      const three = [1, 2, 3, 4].filter(id => id !== gone)
+      const three = [1, 2, 3, 4].filter(id => id !== removedId)
       await world.settled(three)
-      await cluster.node(gone).crash()
+      await cluster.node(removedId).crash()
 
-      const [old] = three as [number]
-      await world.submitUntil(add(5, old), book => book.includes(5))
+      const [replacedId] = three as [number]
+      await world.submitUntil(add(5, replacedId), book => book.includes(5))
       await disturb()
-      const last = await world.settled([...three.slice(1), 5])
-      t.same(last.store.reads.cluster()?.removed, [gone, old].sort())
+      const finalLeader = await world.settled([...three.slice(1), 5])
+      t.same(finalLeader.store.reads.cluster()?.removed, [removedId, replacedId].sort())
       await world.write(random())
-      const names = new Set(last.allocations().map(({ hostname }) => hostname))
+      const names = new Set(finalLeader.allocations().map(({ hostname }) => hostname))
       t.same(
         world.acknowledged.filter(name => !names.has(name)),
         [],
@@ -198,7 +202,7 @@ t.test('a leader that is removed hands over before it goes', async t => {
   const next = await world.settled([1, 2, 3].filter(id => id !== leader.nodeId))
   t.equal(next.driver.status().term, term + 1, 'one election, caused by the transfer')
   await cluster.clock.run(5_000)
-  t.equal(next.driver.status().term, term + 1, 'and the removed node unseats nobody')
+  t.equal(next.driver.status().term, term + 1, 'the removed node causes no further election')
 })
 
 t.test('a follower fetches the replication progress from the leader', async t => {
@@ -225,7 +229,7 @@ t.test('a follower fetches the replication progress from the leader', async t =>
 })
 
 t.test(
-  'a removal that would lose the live majority is on hold until the dead voter is back',
+  'a removal that would leave no live majority waits until the crashed voter is back',
   async t => {
     const world = await new GrowingCluster(7).begin()
     const { cluster } = world

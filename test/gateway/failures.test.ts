@@ -1,5 +1,6 @@
 // Tests the errors of failed submits. An error's outcome is `known` only if the command was not applied and never will
-// be; otherwise it is `unknown`.
+// be; otherwise it is `unknown`. `watch(promise).ending` is null until the promise settles, then holds its value or
+// error. `allocationOf` throws unless the command made an allocation, so it also serves as an assertion.
 import t from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import {
@@ -12,7 +13,7 @@ import {
   watch,
 } from '../support/gateway-cluster.js'
 
-/** A leader, and a follower that knows it. */
+/** Starts the cluster with one network. Returns the network's id, the leader and both followers. */
 async function begin(cluster: GatewayCluster) {
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
@@ -29,7 +30,7 @@ function hostnames(node: GatewayNode): (string | null)[] {
 }
 
 t.test(
-  'without a leader until the deadline nothing happens, and nothing happens later',
+  'a command that finds no leader before its deadline fails, and is never applied later',
   async t => {
     const cluster = new GatewayCluster()
     const { networkId, leader, follower, other } = await begin(cluster)
@@ -77,7 +78,7 @@ t.test('forwarded, then cut off: the outcome is unknown, and the command may be 
 })
 
 t.test(
-  'appended by a leader that is cut off: unknown, and overwritten by the next one',
+  'appended by an isolated leader: the outcome is unknown, and the next leader overwrites it',
   async t => {
     const cluster = new GatewayCluster()
     const { networkId, leader, follower } = await begin(cluster)
@@ -140,7 +141,7 @@ t.test(
       }
       t.ok(
         done.length > 1 && done.length < 60,
-        `${done.length} of 60 found room, from the ${where}`,
+        `${done.length} of 60 submitted to the ${where} were applied`,
       )
       await cluster.clock.run(LONG_MS)
       for (const node of cluster.nodes) t.strictSame(hostnames(node), done)
@@ -184,11 +185,11 @@ t.test(
   async t => {
     const cluster = new GatewayCluster({ gateway: { pendingMax: 3 } })
     const { networkId, follower } = await begin(cluster)
-    const taken = ['a', 'b', 'c'].map(name => follower.submit(allocate(networkId, name)))
+    const accepted = ['a', 'b', 'c'].map(name => follower.submit(allocate(networkId, name)))
     t.equal(follower.gateway.pendingCount(), 3)
     const above = follower.submit(allocate(networkId, 'd'))
     await t.rejects(above, { code: 'overloaded', outcome: 'known' })
-    await cluster.outcome(Promise.all(taken))
+    await cluster.outcome(Promise.all(accepted))
     allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'e'))))
     await cluster.waitUntilCaughtUp()
     for (const node of cluster.nodes) t.strictSame(hostnames(node), ['a', 'b', 'c', 'e'])
@@ -200,14 +201,14 @@ t.test(
   async t => {
     const cluster = new GatewayCluster()
     const { networkId, leader, follower, other } = await begin(cluster)
-    const handed = watch(follower.submit(allocate(networkId, 'handed')))
+    const forwarded = watch(follower.submit(allocate(networkId, 'handed')))
     await cluster.clock.run(0)
-    // Not sent yet: it would go with the next turn's frame.
+    // Not forwarded yet: that would happen in the next turn of the event loop.
     const waiting = watch(follower.submit(allocate(networkId, 'waiting')))
     follower.gateway.close()
     t.equal(follower.gateway.pendingCount(), 0)
     await cluster.clock.run(LONG_MS)
-    t.match(handed.ending, { error: { code: 'stopping', outcome: 'unknown' } })
+    t.match(forwarded.ending, { error: { code: 'stopping', outcome: 'unknown' } })
     t.match(waiting.ending, { error: { code: 'stopping', outcome: 'known' } })
     for (const node of [leader, other]) t.strictSame(hostnames(node), ['handed'])
     const refused = { code: 'stopping', outcome: 'known' }
@@ -251,12 +252,18 @@ t.test(
   },
 )
 
-t.test('a request that could not be decoded from the log fails only for its caller', async t => {
-  const cluster = new GatewayCluster()
-  const { follower } = await begin(cluster)
-  const unreadable = follower.submit({ ...createNetwork('10.1.0.0/24'), holdHours: 'one' } as never)
-  const error = await unreadable.catch((error: unknown) => error)
-  t.ok(error instanceof Error && !(error instanceof GatewayError))
-  t.equal(follower.gateway.pendingCount(), 0)
-  t.match(await cluster.outcome(follower.submit(release(1))), { ok: false })
-})
+t.test(
+  'a malformed command, which would be unreadable in the log, fails only for its caller',
+  async t => {
+    const cluster = new GatewayCluster()
+    const { follower } = await begin(cluster)
+    const unreadable = follower.submit({
+      ...createNetwork('10.1.0.0/24'),
+      holdHours: 'one',
+    } as never)
+    const error = await unreadable.catch((error: unknown) => error)
+    t.ok(error instanceof Error && !(error instanceof GatewayError))
+    t.equal(follower.gateway.pendingCount(), 0)
+    t.match(await cluster.outcome(follower.submit(release(1))), { ok: false })
+  },
+)

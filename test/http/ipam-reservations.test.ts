@@ -139,6 +139,7 @@ t.test('every invalid field is reported', async t => {
 
 t.test('taken addresses cannot be reserved', async t => {
   const ipam = await startIpam(t)
+  // Creates the region 10.5.23.0/24, and the host 'a' at its first address.
   ipam.hosts(ipam.region(5, 23), 'a')
   for (const body of [regionRequest, { ...hostRequest, z_octet: 1 }]) {
     const answer = await reserve(ipam, body)
@@ -149,7 +150,11 @@ t.test('taken addresses cannot be reserved', async t => {
     statusAndCode(await reserve(ipam, { ...regionRequest, y_octet: 24 }, 'admin')),
     '409 conflict',
   )
-  t.equal((await reserve(ipam, { ...hostRequest, y_octet: 24 })).status, 201, 'within one’s own')
+  t.equal(
+    (await reserve(ipam, { ...hostRequest, y_octet: 24 })).status,
+    201,
+    'a host within a region that the same user reserved',
+  )
   const others = await reserve(ipam, { ...hostRequest, y_octet: 24, z_octet: 7 }, 'admin')
   t.equal(statusAndCode(others), '409 conflict')
   t.match(others.json.details.holder, {
@@ -166,7 +171,7 @@ t.test('converting a host reservation outside any region is a conflict', async t
   t.equal(statusAndCode(refused), '409 conflict')
   await ipam.as('manager', 'POST', '/api/v1/networks', { cidr: '10.5.23.0/24' })
   const again = await ipam.as('manager', 'POST', `${PATH}/${id}/convert`, { hostname: 'a' })
-  t.equal(statusAndCode(again), '409 conflict', 'a network alone is no region')
+  t.equal(statusAndCode(again), '409 conflict', 'a plain network is not a region')
   t.match(again.json.message, /10\.5\.23\.100 is not in any region/)
   const region = { x_octet: 5, y_octet: 23, region_name: 'Production' }
   await ipam.as('manager', 'POST', '/ipam/regions', region)
@@ -179,9 +184,9 @@ t.test('a refused conversion names the missing step or field', async t => {
   const region = (await reserve(ipam, regionRequest)).json.reservation_id
   const address = (await reserve(ipam, hostRequest)).json.reservation_id
   const path = `${PATH}/${address}/convert`
-  const covered = await ipam.as('manager', 'POST', path, { hostname: 'a' })
-  t.equal(statusAndCode(covered), '409 conflict')
-  t.equal(covered.json.details.reservation_id, region)
+  const tooEarly = await ipam.as('manager', 'POST', path, { hostname: 'a' })
+  t.equal(statusAndCode(tooEarly), '409 conflict', 'the region must be converted first')
+  t.equal(tooEarly.json.details.reservation_id, region)
   const body = { region_name: 'Production' }
   for (const [wrong, field, expectedMessage] of [
     [{}, 'region_name', /^Missing field region_name/],
@@ -215,8 +220,8 @@ t.test("only an admin can see another user's reservation", async t => {
   t.equal(statusAndCode(await ipam.as('manager', 'GET', `${PATH}?all=true`)), '403 forbidden')
   const myPath = `${PATH}/${mine.reservation_id}`
   t.strictSame((await ipam.as('admin', 'GET', myPath)).json, mine)
-  const taken = await ipam.as('admin', 'POST', `${myPath}/convert`, { region_name: 'x' })
-  t.equal(statusAndCode(taken), '404 not_found', 'even an admin cannot convert it')
+  const byAdmin = await ipam.as('admin', 'POST', `${myPath}/convert`, { region_name: 'x' })
+  t.equal(statusAndCode(byAdmin), '404 not_found', 'even an admin cannot convert it')
   t.equal((await ipam.as('admin', 'DELETE', myPath)).status, 204)
 })
 

@@ -1,4 +1,4 @@
-// Forms and typed clients send fields that have no value. An empty filter is ignored, and null for an optional field is
+// Forms and API clients send fields without a value. An empty filter is ignored, and null for an optional field is
 // the same as omitting it.
 import t from 'tap'
 import { startIpam } from './ipam.js'
@@ -14,6 +14,7 @@ t.test('every filter of every list may be empty', async t => {
   for (const [path, { get }] of lists) {
     const parameters = get?.parameters ?? []
     const optional = parameters.filter(({ in: place, required }) => place === 'query' && !required)
+    // Skip endpoints that have no query parameters, or a required one.
     if (optional.length === 0 || optional.length < parameters.filter(p => p.in === 'query').length)
       continue
     const query = optional.map(({ name }) => `${name}=`).join('&')

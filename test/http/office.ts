@@ -88,6 +88,7 @@ export async function startOffice(
   return office
 }
 
+/** Installs a new key for signing access tokens. Tokens signed with earlier keys stop working at once. */
 export function rotateKey({ gateway }: { readonly gateway: TestGateway }): void {
   const key = makeSigningKey(systemRandom)
   gateway.apply({ type: 'signing-key.rotate', ...key, keepMs: 0, onlyFirst: false })

@@ -26,7 +26,7 @@ const names = [
   ':name',
 ]
 
-/** Creates, uses and deletes a pool. Returns the name from four responses, or the last two bodies on failure. */
+/** Creates, uses and deletes a pool. Returns its name as four responses gave it, or the last two bodies on failure. */
 async function runLifecycle(
   harness: Harness,
   name: string,

@@ -1,5 +1,5 @@
-// Errors of the IP and RT/RD pool endpoints. The body has a message in `detail`, and fields such as `reason` for
-// programs.
+// Errors of the endpoints for IP pools and RT/RD (route target, route distinguisher) pools. The body has a message in
+// `detail`, and fields such as `reason` for programs.
 import t from 'tap'
 import { type Harness, harnessStarter } from './harness.js'
 
@@ -8,6 +8,7 @@ const IP = '/api/v1/ip-pools'
 const RTRD = '/api/v1/rtrd-pools'
 
 const ip = { name: 'p', pool_type: 'ipv4', cidr: '10.0.0.0/24' }
+/** Hands out 65000:1 to 65000:9. `admin_value` is the part before the colon, and `format_type` says what that is. */
 const rt = {
   name: 'rt',
   pool_type: 'rt',
@@ -26,7 +27,7 @@ async function withPools(harness: Harness): Promise<Harness> {
 
 t.test('bad input is 400 and names field and value', async t => {
   const harness = await withPools(await start(t))
-  const rows: readonly [string, object, string, string][] = [
+  const rows: readonly [path: string, body: object, field: string, textInMessage: string][] = [
     [IP, { ...ip, cidr: '10.0.0.0/33' }, 'cidr', '10.0.0.0/33'],
     [IP, { ...ip, cidr: '300.0.0.0/8' }, 'cidr', '300.0.0.0/8'],
     [IP, { ...ip, cidr: '10.0.0.0' }, 'cidr', '10.0.0.0'],

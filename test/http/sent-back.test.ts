@@ -40,7 +40,7 @@ async function createResources(ipam: Ipam): Promise<Row[]> {
     mac_address: '00:11:22:33:44:55',
     ttl_hours: 5,
   })
-  const { id: bareHost } = await manager('POST', '/api/ips/allocate', {
+  const { id: unnamedHostId } = await manager('POST', '/api/ips/allocate', {
     subnet_id: 1,
     device_type: 'toaster',
     description: 'x'.repeat(3000),
@@ -69,6 +69,7 @@ async function createResources(ipam: Ipam): Promise<Row[]> {
     events: ['region.created'],
   })
   await manager('POST', '/ipam/preferences/filters', { name: 'mine', criteria: { x: 5 } })
+  // Add a host to the region and have the rule evaluated, which creates a notification.
   ipam.hosts(1, 'a')
   ipam.gateway.apply({
     type: 'rules.review',
@@ -133,7 +134,7 @@ async function createResources(ipam: Ipam): Promise<Row[]> {
     { method: 'PATCH', path: `/ipam/regions/${region}`, change: { owner: 'x' }, fixed: 'cidr' },
     {
       method: 'PATCH',
-      path: `/ipam/hosts/${ipam.uuid('host', bareHost)}`,
+      path: `/ipam/hosts/${ipam.uuid('host', unnamedHostId)}`,
       change: { owner: 'x' },
       fixed: 'ip_address',
     },
@@ -152,15 +153,15 @@ async function createResources(ipam: Ipam): Promise<Row[]> {
     {
       method: 'PATCH',
       path: `/ipam/notifications/rules/${rule.rule_id}`,
-      read: async one =>
-        (await one.as('manager', 'GET', '/ipam/notifications/rules')).json.rules[0],
+      read: async client =>
+        (await client.as('manager', 'GET', '/ipam/notifications/rules')).json.rules[0],
       change: { severity: 'critical' },
       fixed: 'created_at',
     },
     {
       method: 'PATCH',
       path: `/ipam/webhooks/${webhook.webhook_id}`,
-      read: async one => (await one.as('manager', 'GET', '/ipam/webhooks')).json.webhooks[0],
+      read: async client => (await client.as('manager', 'GET', '/ipam/webhooks')).json.webhooks[0],
       change: { is_active: false },
       fixed: 'created_by',
     },
@@ -187,13 +188,14 @@ t.test('every resource can be sent back as it was read, with one field changed',
     t.equal(same.status, 200, `${method} ${path} unchanged: ${same.text}`)
     const changed = await ipam.as(username, method, path, { ...(await fetchCurrent()), ...change })
     t.equal(changed.status, 200, `${method} ${path}: ${changed.text}`)
-    const now = await fetchCurrent()
-    t.match(now, change, path)
+    const updated = await fetchCurrent()
+    t.match(updated, change, path)
     if (fixed === '') continue
-    const other = await ipam.as(username, method, path, { ...now, [fixed]: 'another' })
+    const other = await ipam.as(username, method, path, { ...updated, [fixed]: 'another' })
     t.ok([400, 422].includes(other.status), `${method} ${path} with another ${fixed}`)
     t.match(other.text, fixed)
   }
+  // Every PUT and PATCH in the OpenAPI document must have a row above.
   const { document } = ipam.office.harness.documented ?? {}
   for (const [pattern, operations] of Object.entries(document?.paths ?? {}))
     for (const method of ['put', 'patch']) {
@@ -208,7 +210,7 @@ t.test('every resource can be sent back as it was read, with one field changed',
 })
 
 t.test(
-  'timestamps may be sent back in another notation, or from before one’s own last change',
+  'timestamps may be sent back in another notation, and updated_at may predate the last change',
   async t => {
     const ipam = await startIpam(t)
     const path = '/api/subnets/1'
@@ -229,12 +231,15 @@ t.test(
   },
 )
 
-t.test('a host that is sent back whole as Released is released', async t => {
-  const ipam = await startIpam(t)
-  const [id = 0] = ipam.hosts(ipam.region(5, 23), 'a')
-  const path = `/ipam/hosts/${ipam.uuid('host', id)}`
-  const host = (await ipam.as('manager', 'GET', path)).json
-  const other = { ...host, status: 'Released', owner: 'x' }
-  t.equal((await ipam.as('manager', 'PATCH', path, other)).status, 400)
-  t.equal((await ipam.as('manager', 'PATCH', path, { ...host, status: 'Released' })).status, 200)
-})
+t.test(
+  'sending a host back with status Released works only if nothing else is changed',
+  async t => {
+    const ipam = await startIpam(t)
+    const [id = 0] = ipam.hosts(ipam.region(5, 23), 'a')
+    const path = `/ipam/hosts/${ipam.uuid('host', id)}`
+    const host = (await ipam.as('manager', 'GET', path)).json
+    const other = { ...host, status: 'Released', owner: 'x' }
+    t.equal((await ipam.as('manager', 'PATCH', path, other)).status, 400)
+    t.equal((await ipam.as('manager', 'PATCH', path, { ...host, status: 'Released' })).status, 200)
+  },
+)

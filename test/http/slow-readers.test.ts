@@ -50,16 +50,16 @@ function read(harness: Harness, path: string, pauseMs: number | null): Promise<R
   const socket = connect(harness.port, '127.0.0.1')
   socket.write(`GET ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n`)
   let bytes = 0
-  let last = Buffer.alloc(0)
-  let untilPause = CHUNK_BYTES
+  let tail = Buffer.alloc(0)
+  let bytesUntilPause = CHUNK_BYTES
   if (pauseMs === null) socket.pause()
   else
     socket.on('data', data => {
       bytes += data.length
-      last = Buffer.concat([last, data]).subarray(-7)
-      untilPause -= data.length
-      if (untilPause > 0) return
-      untilPause = CHUNK_BYTES
+      tail = Buffer.concat([tail, data]).subarray(-7)
+      bytesUntilPause -= data.length
+      if (bytesUntilPause > 0) return
+      bytesUntilPause = CHUNK_BYTES
       socket.pause()
       setTimeout(() => socket.resume(), pauseMs)
     })
@@ -68,7 +68,7 @@ function read(harness: Harness, path: string, pauseMs: number | null): Promise<R
     socket.on('close', () => {
       const tookMs = performance.now() - beganMs
       // A complete chunked response ends with a zero-length chunk.
-      resolve({ bytes, tookMs, isWhole: last.toString('latin1') === '\r\n0\r\n\r\n' })
+      resolve({ bytes, tookMs, isWhole: tail.toString('latin1') === '\r\n0\r\n\r\n' })
     })
   })
 }
@@ -76,7 +76,7 @@ function read(harness: Harness, path: string, pauseMs: number | null): Promise<R
 t.test('a slow but steady client gets the whole list', async t => {
   const harness = await withLongAnswers(t)
   const { bytes, tookMs, isWhole } = await read(harness, '/api/v1/allocations', 50)
-  t.ok(isWhole, 'to its end')
+  t.ok(isWhole, 'the response is complete')
   t.ok(bytes >= BYTES)
   t.ok(tookMs > STALL_MS, `it took ${Math.round(tookMs)} ms`)
   t.match(await harness.registry.metrics(), 'http_lists_cut_total 0')
@@ -99,7 +99,11 @@ for (const path of ['/api/v1/allocations', '/api/v1/backup'])
       { level: 'warn', message: 'a client stopped reading its response; connection closed' },
     ])
     void stopped
-    t.equal((await harness.call('GET', '/api/v1/networks')).status, 200, 'the server goes on')
+    t.equal(
+      (await harness.call('GET', '/api/v1/networks')).status,
+      200,
+      'the server still responds',
+    )
   })
 
 async function* numbers(count: number, onRead: (at: number) => void = () => undefined) {
@@ -134,15 +138,15 @@ t.test('data read ahead of the client arrives in order, and leaves no file behin
     'before the timer fires, data passes straight through',
   )
 
-  let readTo = 0
+  let lastReadIndex = 0
   const source = numbers(300, at => {
-    readTo = at
+    lastReadIndex = at
   })
   const slow = readAhead(source, options, clock)
   let text = String((await slow.next()).value)
-  t.ok(readTo < 3, 'at first the source is read at the pace of the client')
+  t.ok(lastReadIndex < 3, 'at first the source is read at the pace of the client')
   fireTimer()
-  while (readTo < 299) await new Promise(resolve => setImmediate(resolve))
+  while (lastReadIndex < 299) await new Promise(resolve => setImmediate(resolve))
   text += await textOf(slow)
   t.equal(text, wanted)
   t.same(readdirSync(directory), [])

@@ -4,9 +4,10 @@ import t from 'tap'
 import { startIpam } from './ipam.js'
 
 const tags = ['ü/ü', 'a b=1+1', 'x,y', 'env=prod']
+/** The same tags as `/ipam` shows them. */
 const asMap = { 'ü/ü': '', 'a b': '1+1', 'x,y': '', env: 'prod' }
 
-t.test('host tags and device types set through /api/v1', async t => {
+t.test('host tags and device types set through /api/v1 stay usable in the other APIs', async t => {
   const ipam = await startIpam(t)
   ipam.region(5, 23)
   const as = (method: string, path: string, body?: object) => ipam.as('manager', method, path, body)
@@ -54,7 +55,7 @@ t.test('host tags and device types set through /api/v1', async t => {
   t.equal((await as('POST', '/ipam/bulk/tags', added)).status, 400)
 })
 
-t.test('tags of a network that is a region', async t => {
+t.test('tags set on a region through /api/v1 stay usable in the other APIs', async t => {
   const ipam = await startIpam(t)
   const as = (method: string, path: string, body?: object) => ipam.as('manager', method, path, body)
   const region = `/ipam/regions/${ipam.uuid('region', ipam.region(5, 23))}`

@@ -7,10 +7,12 @@ import { History } from './history.js'
 import { histories } from './model-requests.js'
 import { GENESIS, World } from './world.js'
 
+/** `at` is the entry's log index and timestamp. */
 type Entry = { readonly request: Request; readonly at: Placement }
 
-/** Plays a random history and returns its log with the resulting outcomes and state. */
-function recorded(steps: Parameters<History['play']>[0]) {
+/** Plays a random sequence of requests. Returns the log, the outcomes, the state and query results (`seen`). */
+function playAndRecord(steps: Parameters<History['play']>[0]) {
+  // false: the genesis command is not applied here but sent below, so that it is in the log.
   const world = new World(false)
   const log: Entry[] = []
   const outcomes: Outcome[] = []
@@ -41,6 +43,7 @@ function stateOf(rows: MemoryRows) {
 
 function loadLedger(rows: MemoryRows): Ledger {
   const ledger = new Ledger(rows)
+  // Loading is a generator that works in slices. Run it to its end.
   const slices = ledger.load(rows.image())
   while (!slices.next().done);
   return ledger
@@ -83,7 +86,7 @@ function queryAll(ledger: Ledger, rows: MemoryRows) {
 t.test('the same log gives the same answers, rows and history on every node', async t => {
   fc.assert(
     fc.property(histories, fc.integer({ min: 1, max: 9 }), (steps, reopenEvery) => {
-      const { log, ...wanted } = recorded(steps)
+      const { log, ...wanted } = playAndRecord(steps)
       t.strictSame(replay(log, 0), wanted, 'without restarts')
       t.strictSame(replay(log, reopenEvery), wanted, 'with repeated restarts')
     }),

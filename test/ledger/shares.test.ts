@@ -55,9 +55,9 @@ t.test('only existing countries, regions and hosts can be shared', async t => {
   const innerHost = world.allocation(allocate(inner.id, { count: 3 }))
   const gone = world.allocation(allocate(regionId))
   world.result(release(gone.id))
-  let made = 0
+  let tokenCount = 0
   const shareOf = (resourceType: 'country' | 'region' | 'host', resourceId: number) =>
-    share({ resourceType, resourceId, token: token(++made) })
+    share({ resourceType, resourceId, token: token(++tokenCount) })
   for (const command of [shareOf('country', 1), shareOf('region', regionId)])
     t.ok(asUser(world, ANNA, command).ok)
   for (const { id } of [host, innerHost]) t.ok(asUser(world, ANNA, shareOf('host', id)).ok)
@@ -103,7 +103,7 @@ t.test('tokens, times and descriptions out of bounds are refused', async t => {
     t.match(refusal, { code: 'invalid', field }, JSON.stringify(set))
     t.notMatch(JSON.stringify(refusal), TOKEN)
   }
-  t.equal(createShare(world, ANNA).id, 1, 'nothing was made')
+  t.equal(createShare(world, ANNA).id, 1, 'the refused commands created no share')
   t.match(refusalFor(world, BEN, share({ token: token(0) })), { code: 'invalid', field: 'token' })
   const longest = share({ token: token(1), ttlMs: SHARE_TTL_MS_MAX, description: 'x'.repeat(500) })
   t.ok(asUser(world, ANNA, longest).ok)
@@ -159,6 +159,7 @@ t.test('views are counted without history; unknown shares are ignored', async t 
   t.equal(world.rows.personal.shares.byKey(1)?.viewCount, 5)
   world.result(viewed([view(1, Number.MAX_SAFE_INTEGER)]))
   t.equal(world.rows.personal.shares.byKey(1)?.viewCount, Number.MAX_SAFE_INTEGER)
+  // One more entry than a single command may carry.
   const many = Array.from({ length: VIEWS_OF_COMMAND_MAX + 1 }, () => view(9, 1))
   t.match(world.refusal(viewed(many)), { code: 'too-many-rows', rows: VIEWS_OF_COMMAND_MAX + 1 })
 })

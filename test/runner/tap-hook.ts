@@ -3,13 +3,14 @@ import type { ResolveHook } from 'node:module'
 
 export const resolve: ResolveHook = (specifier, context, next) => {
   const from = context.parentURL ?? ''
-  if (specifier === 'async-hook-domain') return inPlace('./quiet-domain.js')
+  // tap uses this to trace uncaught errors to a test, which is slow. The stand-in is cheaper.
+  if (specifier === 'async-hook-domain') return resolveTo('./quiet-domain.js')
   // A `t` for each test file, so that time limits and teardowns end with the file.
   if (specifier === 'tap' && from.endsWith('.test.js'))
-    return inPlace(`./tap-of-file.js?of=${from}`)
+    return resolveTo(`./tap-of-file.js?of=${from}`)
   return next(specifier, context)
 }
 
-function inPlace(path: string) {
+function resolveTo(path: string) {
   return { url: new URL(path, import.meta.url).href, format: 'module', shortCircuit: true } as const
 }

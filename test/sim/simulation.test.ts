@@ -43,10 +43,12 @@ t.test('the same seed gives the same trace', async t => {
 
 t.test('clients do not get stuck on nodes that are not members', async t => {
   const plan = drawPlan(1, seededRandom(1))
+  // 'book': members are changed through the replicated member list, as in production.
   const world = new World({ ...plan, members: 'book', nodeIds: [1, 2, 3], spareIds: [4, 5, 6] })
   await world.begin()
   const nonMember = world.node(4)
   await nonMember.start()
+  // `pickAsked` picks a random node for a client's next request.
   const pickedIds = () => new Set(Array.from({ length: 100 }, () => world.pickAsked()?.nodeId))
   await t.rejects(
     nonMember.submit(createNetwork('10.2.0.0/24')),
@@ -56,6 +58,7 @@ t.test('clients do not get stuck on nodes that are not members', async t => {
   t.same([...pickedIds()].sort(), [1, 2, 3, 4], 'clients pick any running node')
   world.asksMembersOnly = true
   t.same([...pickedIds()].sort(), [1, 2, 3], 'with asksMembersOnly they pick only members')
+  // Clean up. 'log' means that only the log survives, so the state need not be saved.
   for (const node of world.living) await node.crash('log')
 })
 
@@ -77,6 +80,7 @@ t.test('findings from parallel runners are reported in seed order', async t => {
     secondsMax: null,
     runners: [1, 2, 3].map(() => ({ run, close: () => {} })),
     showsTrace: false,
+    // A stand-in for the replay command, which is printed as `again: COMMAND --seed N`.
     command: 'again',
     print: line => lines.push(line),
   })

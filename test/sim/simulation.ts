@@ -1,5 +1,5 @@
 // The main simulation of one seed: a cluster runs under faults and client load and is then healed. It must never
-// violate an invariant, and must make progress again in the end.
+// violate an invariant, and must make progress again in the end. A finding is a violation that was detected.
 
 import type { ReadContext } from '../../src/gateway/index.js'
 import { checkClaim, newClaimCounts } from '../gateway/claims.js'
@@ -30,9 +30,13 @@ const MEMBERS_ONLY_AFTER_MS = 30_000
 export class Simulation {
   readonly #world: World
   readonly #faults: Faults
+  /** Every allocation that the `#clients` requested, and what became of it. */
   readonly #claims: Claim[] = []
+  /** Clients that allocate and release single addresses. */
   readonly #clients: readonly Client[]
+  /** General-purpose clients, which send every kind of command. */
   readonly #roamers: readonly Roamer[]
+  /** Requests membership changes. */
   readonly #administrator: Administrator
   readonly #claimCounts = newClaimCounts()
 
@@ -54,11 +58,12 @@ export class Simulation {
     trace.add('world', `seed ${plan.seed}: ${JSON.stringify(plan)}`)
     try {
       await this.#world.begin()
-      await this.#underFaults()
-      if (!findings.any) await this.#healed()
+      await this.#runWithFaults()
+      if (!findings.any) await this.#healAndCheck()
     } catch (error) {
       findings.report(error instanceof Error ? (error.stack ?? error.message) : String(error))
     }
+    // Clean up. 'log' means that only the log survives, so the state need not be saved.
     for (const node of this.#world.living) await node.crash('log')
     return this.#report()
   }
@@ -67,20 +72,21 @@ export class Simulation {
     return this.#world.findings.any
   }
 
-  async #underFaults(): Promise<void> {
+  async #runWithFaults(): Promise<void> {
     const { clock, plan, random } = this.#world
     for (let passedMs = 0; passedMs < plan.faultyMs && !this.#hasFindings; passedMs += STEP_MS) {
       if (random() < plan.faultRate) await this.#faults.strike()
       for (const client of [...this.#clients, ...this.#roamers]) client.step()
+      // 'book': members are changed through the replicated member list, as in production.
       if (plan.members === 'book') await this.#administrator.step()
       if (random() < plan.readRate) for (const node of this.#world.living) this.#read(node)
       for (const node of this.#world.living) if (random() < CHECKPOINT_RATE) node.checkpoint()
       await clock.run(STEP_MS)
-      this.#noteFatal()
+      this.#reportStoppedNodes()
     }
   }
 
-  async #healed(): Promise<void> {
+  async #healAndCheck(): Promise<void> {
     const { clock, findings, trace } = this.#world
     await this.#faults.heal()
     for (const client of [...this.#clients, ...this.#roamers]) client.isFinishing = true
@@ -92,7 +98,7 @@ export class Simulation {
       for (const client of [...this.#clients, ...this.#roamers]) client.step()
       await this.#administrator.step()
       await clock.run(STEP_MS)
-      this.#noteFatal()
+      this.#reportStoppedNodes()
     }
     if (this.#hasFindings) return
     for (const what of this.#unmetConditions()) findings.report(what)
@@ -115,6 +121,7 @@ export class Simulation {
     const leader = world.leaderNow()
     if (unmet.length > 0 || leader === undefined) return unmet
     const { store, driver } = leader
+    // The last condition: no webhook delivery is outstanding.
     return world.observer.webhooks.owed(store.reads, driver.entryTimeMs())
   }
 
@@ -127,11 +134,13 @@ export class Simulation {
     const { ledger, webhooks } = this.#world.observer
     for (const node of members)
       findings.guard(() => {
+        // `look` and `hasAll` compare the node with the reference model.
         node.look()
         ledger.hasAll(node.nodeId, node.store.reads)
+        // The world creates two webhooks, with ids 1 and 2.
         webhooks.inOrder(node.store.reads, [1, 2])
       })
-    // All have the same state: one is enough.
+    // Run the checks of `ipam check` on a serialized state. All states are equal, so one is enough.
     const image = members[0]?.store.serialize()
     if (image !== undefined) checkImage(image).forEach(findings.report)
     const { membership } = this.#world.observer.members
@@ -147,7 +156,7 @@ export class Simulation {
   }
 
   /** Reports every node that stopped for any reason other than an injected disk error. */
-  #noteFatal(): void {
+  #reportStoppedNodes(): void {
     for (const node of this.#world.living) {
       // No disk is rolled back in this simulation, so any history conflict is a false alarm.
       for (const conflict of node.record.conflicts)
@@ -161,6 +170,7 @@ export class Simulation {
   #client(at: number): Client {
     const world = this.#world
     return new Client(
+      // All clients but the first send idempotency keys.
       { name: `client${at}`, hasKeys: at > 0 },
       {
         get networkId() {
@@ -191,12 +201,13 @@ export class Simulation {
     minRevision: number,
   ): Promise<void> {
     const { clock, claims, networkId, random } = this.#world
-    const from = clock.nowMs
+    const startedMs = clock.nowMs
     const isRecorded = level === 'linearizable' && random() < RECORDED_RATE
+    // This also compares the result with the reference model.
     const read = await node.readAndLook(level, minRevision)
     if (isRecorded)
       claims.listed(
-        from,
+        startedMs,
         read.revision,
         read.claims.filter(claim => claim.networkId === networkId),
       )
@@ -213,12 +224,14 @@ export class Simulation {
 
   #report(): SeedReport {
     const { plan, findings, trace, network, observer, nodes, meddled } = this.#world
+    // `meddled` counts the faults injected into snapshot streams, by kind.
     const streams = [...meddled].map(([what, count]) => [`stream: ${what}`, count] as const)
     return {
       seed: plan.seed,
       findings: findings.list,
       trace: trace.lines,
       events: {
+        // `led` is the set of terms that had a leader.
         elections: observer.led.size,
         'snapshots installed': nodes.reduce((sum, { installs }) => sum + installs, 0),
         'membership changes': observer.members.changes,

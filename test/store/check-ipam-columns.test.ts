@@ -14,10 +14,11 @@ const region = (cidr: string, name: string): Command => ({
   ...{ type: 'region.create', place: { cidr } },
   region: { name, owner: null, description: null, tags: [] },
 })
-const place = (cidr: string): Command => ({
+const reservation = (cidr: string): Command => ({
   ...{ type: 'reservation.place', uid: cidr, vrf: 'default' },
   ...{ cidr, reason: null, ttlMs: null },
 })
+/** `{ revision: 11, n: 0 }` is the first change of entry 11. `seen` is how far the webhook has processed history. */
 const failedDelivery: Command = {
   type: 'deliveries.record',
   reports: [
@@ -45,6 +46,7 @@ const commands: readonly Command[] = [
     ...{ type: 'rule.create', name: 'any', threshold: 0, severity: 'info', channels: ['in_app'] },
     ...{ resourceType: 'region', resourceIds: [1] },
   },
+  // A crossing is a resource that has reached a rule's threshold. This one causes a notification.
   { type: 'rules.review', crossings: [{ ruleId: 1, resourceType: 'region', resourceId: 1 }] },
   { type: 'preferences.merge', patch: '{"a":1}' },
   { type: 'filter.create', name: 'full', criteria: '{"b":1}' },
@@ -58,8 +60,8 @@ const commands: readonly Command[] = [
     ...{ type: 'job.create', resourceType: 'region', operation: 'add', tags: ['a'] },
     items: [{ key: 'k', id: 1 }],
   },
-  place('10.1.9.0/24'),
-  place('10.1.10.0/24'),
+  reservation('10.1.9.0/24'),
+  reservation('10.1.10.0/24'),
   { type: 'reservation.cancel', id: 2, ifRevision: null, reason: null },
   { type: 'country.delete', code: 'AU', ifRevision: null },
 ]
@@ -79,6 +81,7 @@ async function makeState(t: Test): Promise<string> {
 t.test('unreadable and impossible column values are reported', async t => {
   const directory = await makeState(t)
   t.strictSame(checkState(directory).findings, [])
+  // `checkAfter` runs the SQL on a copy of the state, then checks the copy.
   for (const [sql, expectedFinding] of [
     [
       'UPDATE preferences SET document = \'{"a":1]\'',

@@ -1,5 +1,6 @@
 // Taking, transferring and installing Raft snapshots. A crash during an install leaves either the old state or the new
-// one. A snapshot's `mark` identifies the log position that it covers.
+// one. A snapshot's `mark` identifies the log position that it covers. `take(n)` returns a snapshot at index n or
+// later, and may reuse an existing one.
 
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -149,13 +150,13 @@ t.test('a snapshot that does not fit on the disk is refused up front', async t =
   let free = bytes + spareBytes - 1
   const room = { freeBytes: async () => free, spareBytes }
   const behind = await openStore(t, directory, {}, { room })
-  const wanted = `${bytes + spareBytes} bytes are needed, .* and ${free} are free`
+  const sizesPattern = `${bytes + spareBytes} bytes are needed, .* and ${free} are free`
   await t.rejects(behind.receive(source.header), {
     name: 'NoRoomError',
-    message: new RegExp(`Not enough disk space for the snapshot: ${wanted}`),
+    message: new RegExp(`Not enough disk space for the snapshot: ${sizesPattern}`),
   })
-  const received = () => readdirSync(join(directory, 'receiving'))
-  t.same(received(), [], 'no partial file is left')
+  const partialFiles = () => readdirSync(join(directory, 'receiving'))
+  t.same(partialFiles(), [], 'no partial file is left')
 
   free += 1
   const sink = await behind.receive(source.header)
@@ -167,7 +168,7 @@ t.test('a snapshot that does not fit on the disk is refused up front', async t =
     { name: 'NoRoomError' },
     'the disk filled up during the transfer',
   )
-  t.same(received(), [], 'the partial file is deleted, to leave space for the log')
+  t.same(partialFiles(), [], 'the partial file is deleted, to leave space for the log')
   behind.apply(entries.slice(0, 50))
   free = bytes + spareBytes
   t.equal(
@@ -266,6 +267,7 @@ function foreignDatabase(t: Test): { sha256: string; foreign: Uint8Array } {
   return { foreign, sha256: createHash('sha256').update(foreign).digest('hex') }
 }
 
+/** The steps of an install, in order. The pointer is the file that names the current state's folder. */
 const steps = [
   'make-folder',
   'move-file',
@@ -282,27 +284,28 @@ t.test('a crash at any install step leaves the old or the new state intact', asy
   const entries = sampleEntries(60)
   const ahead = await openStore(t, temporaryDirectory(t))
   ahead.apply(entries)
-  for (const last of [...steps, null]) {
+  for (const crashBefore of [...steps, null]) {
     const directory = temporaryDirectory(t)
     const behind = await openStore(t, directory, {}, { onInstallStep: step => die(step) })
     const die = (step: string) => {
-      if (last === null) seen.push(step)
-      if (step === last) throw new Error('killed')
+      if (crashBefore === null) seen.push(step)
+      if (step === crashBefore) throw new Error('killed')
     }
     behind.apply(entries.slice(0, 20))
     // Otherwise it would depend on timing whether these entries are committed when the process dies.
     await behind.checkpoint()
     const old = behind.reads.chainHead()
     const { mark } = await transfer(await ahead.take(60), behind)
-    if (last === null) await behind.install(mark)
+    if (crashBefore === null) await behind.install(mark)
     else {
       await t.rejects(behind.install(mark), /killed/)
       t.throws(() => behind.reads, /The state of this node failed: /)
     }
     await behind.close()
     const again = await openStore(t, directory)
-    const isInstalled = last === null || steps.indexOf(last) > steps.indexOf('rename-pointer')
-    t.equal(again.appliedIndex(), isInstalled ? 60 : 20, `killed before ${last}`)
+    const isInstalled =
+      crashBefore === null || steps.indexOf(crashBefore) > steps.indexOf('rename-pointer')
+    t.equal(again.appliedIndex(), isInstalled ? 60 : 20, `killed before ${crashBefore}`)
     t.same(again.reads.chainHead(), isInstalled ? ahead.reads.chainHead() : old)
     t.equal(readdirSync(join(directory, 'state')).length, 1, 'leftovers are gone')
     t.notOk(existsSync(join(directory, 'receiving')))

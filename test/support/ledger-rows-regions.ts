@@ -58,6 +58,7 @@ export const hostFacts: HostFacts = {
   notes: 'two\nlines',
 }
 
+/** @param withRows runs a named test on fresh rows; its `image()` returns what a ledger would load from them */
 export function testRegionRows(withRows: WithRows): void {
   withRows('countries are null until the first country id is issued', (t, { rows, image }) => {
     t.equal(image().countries, null)
@@ -79,7 +80,7 @@ export function testRegionRows(withRows: WithRows): void {
     ])
   })
 
-  withRows('comments are counted by what they are about', (t, { rows: { comments, regions } }) => {
+  withRows('comments are counted per region or host', (t, { rows: { comments, regions } }) => {
     const host = { resourceType: 'host', userId: 3 } as const
     for (const id of [1, 2]) comments.save(commentRow({ id }))
     comments.save(commentRow({ id: 3, ...host }))
@@ -89,14 +90,15 @@ export function testRegionRows(withRows: WithRows): void {
   })
 
   withRows('host names come from live addresses and ranges only', (t, { rows }) => {
-    const row = (id: number, set: object) =>
+    const insert = (id: number, set: object) =>
       rows.insertAllocation(allocationRow({ id, first: 0x0a000000n + BigInt(100 - id), ...set }))
-    row(1, { hostname: 'Web', networkId: 4 })
-    row(2, { hostname: 'run', kind: 'run', networkId: 4 })
-    row(3, { hostname: 'block', kind: 'block', prefixLength: 32, networkId: 4 })
-    row(4, { hostname: 'held', ...ended(2_000_000_000_000), networkId: 4 })
-    row(5, { hostname: null, networkId: 4 })
-    row(6, { hostname: 'other', networkId: 5 })
+    insert(1, { hostname: 'Web', networkId: 4 })
+    insert(2, { hostname: 'run', kind: 'run', networkId: 4 })
+    insert(3, { hostname: 'block', kind: 'block', prefixLength: 32, networkId: 4 })
+    // Released, and on hold until the given time.
+    insert(4, { hostname: 'held', ...ended(2_000_000_000_000), networkId: 4 })
+    insert(5, { hostname: null, networkId: 4 })
+    insert(6, { hostname: 'other', networkId: 5 })
     t.strictSame(rows.regions.hostNames(4), [
       { id: 2, hostname: 'run' },
       { id: 1, hostname: 'Web' },
@@ -126,9 +128,9 @@ export function testRegionRows(withRows: WithRows): void {
     const live = allocationRow({ id: 1, first: 1n, details: detailsOf({ host: hostFacts }) })
     rows.insertAllocation(live)
     t.strictSame(rows.allocation(1), live)
-    const past = { ...live, ...ended(null) }
-    rows.updateAllocation(past)
-    t.strictSame(rows.allocation(1), past)
+    const released = { ...live, ...ended(null) }
+    rows.updateAllocation(released)
+    t.strictSame(rows.allocation(1), released)
     rows.insertAllocation(allocationRow({ id: 2, first: 2n, details: detailsOf() }))
     t.equal(rows.allocation(2)?.details?.host, null)
   })

@@ -1,4 +1,4 @@
-// ImportRows in plain Maps.
+// An in-memory ImportRows: file imports and their parts, which are batches of the file's rows.
 import type { Import, ImportPart, ImportRows } from '../../src/ledger/index.js'
 import { MemoryRecordRows } from './memory-record-rows.js'
 
@@ -12,8 +12,8 @@ class MemoryImports extends MemoryRecordRows<Import, string> {
   }
 
   oldestIdle(): Import | null {
-    const atRest = this.all().filter(({ state }) => state !== 'applying' && state !== 'undoing')
-    const [oldest = null] = atRest.sort(
+    const idle = this.all().filter(({ state }) => state !== 'applying' && state !== 'undoing')
+    const [oldest = null] = idle.sort(
       (a, b) => a.createdMs - b.createdMs || a.revision - b.revision || (a.uid < b.uid ? -1 : 1),
     )
     return oldest
@@ -25,6 +25,7 @@ class MemoryParts extends MemoryRecordRows<ImportPart, string> {
     super(({ id }) => id)
   }
 
+  /** Deletes all parts of the import. */
   deleteOf(uid: string): void {
     for (const id of [...this.map.keys()]) if (id.startsWith(`${uid}/`)) this.map.delete(id)
   }

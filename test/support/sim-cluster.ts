@@ -9,13 +9,14 @@ export type ClusterOptions = {
   readonly nodeIds: readonly number[]
   /** Nodes that are not in the first membership. */
   readonly spareIds: readonly number[]
+  /** How long a disk write takes. */
   readonly diskMs: number
   readonly driver: Partial<RaftDriverOptions>
   readonly core: Partial<RaftNodeOptions>
   readonly network: Partial<NetworkOptions>
   /** Whether nodes that can make snapshots send them to each other. */
   readonly snapshots: boolean
-  /** Whether the node runs a version new enough to send history reports to its peers. */
+  /** Whether the node's version is new enough to send the reports with which peers detect a rolled-back disk. */
   readonly reports: (nodeId: number) => boolean
 }
 

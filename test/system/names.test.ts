@@ -31,13 +31,14 @@ t.test(
     const { id: networkId } = await createNetwork(url, '10.0.0.0/16')
     const resolver = await startNameServer(t, cluster)
 
-    const waiting = new Set<Acknowledged>()
+    const unresolved = new Set<Acknowledged>()
     const all: Acknowledged[] = []
     const stop = new AbortController()
     const onAllocated = (one: Acknowledged) => {
-      waiting.add(one)
+      unresolved.add(one)
       if (all.push(one) >= NAMES) stop.abort()
     }
+    // One client per node. `first` is the index of the node that it starts with.
     const clients = cluster.urls.map((_, first) =>
       allocateUntil(stop.signal, {
         ...{ urls: cluster.urls, first, networkId, pauseMs: PAUSE_MS, onAllocated },
@@ -45,9 +46,9 @@ t.test(
     )
     const delays: number[] = []
     const polling = (async () => {
-      while (!stop.signal.aborted || waiting.size > 0) {
-        for (const one of await resolvable(resolver, [...waiting])) {
-          waiting.delete(one)
+      while (!stop.signal.aborted || unresolved.size > 0) {
+        for (const one of await resolvable(resolver, [...unresolved])) {
+          unresolved.delete(one)
           delays.push(performance.now() - one.atMs)
         }
         await sleep(POLL_MS)

@@ -13,9 +13,10 @@ async function networkCidrs({ url }: Daemon): Promise<readonly string[]> {
   return (body as Network[]).map(({ cidr }) => cidr)
 }
 
-t.test('disks restored from different moments never serve different data', async t => {
+t.test('disks restored from different moments never make nodes serve conflicting data', async t => {
   const { daemons } = await startCluster(t)
   const [one, two, newest] = daemons as [Daemon, Daemon, Daemon]
+  // Create a network before copying each node's disk, so that each copy has one more network than the previous one.
   for (const [at, daemon] of daemons.entries()) {
     const { url } = daemons[(at + 1) % 3] as Daemon
     await createNetwork(url, `10.${at + 1}.0.0/24`)

@@ -9,6 +9,7 @@ import { commaSeparated, positiveNumber, wholeNumber } from '../parse.js'
 
 const PATH = '/api/v1/allocations'
 
+// In a narrow terminal, `text` columns are truncated and `optional` ones dropped. `wide` ones need `-o wide`.
 const columns: readonly Column<AllocationAnswer>[] = [
   { title: 'ID', value: row => row.id },
   { title: 'IP', value: rangeOf },
@@ -153,14 +154,14 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Al
     vrf: ip === undefined ? undefined : vrf,
   }
   const { conflict, expiresBefore } = options
-  // The server applies these two filters across all networks, so the network is filtered here.
+  // The server cannot combine these two filters with a network, so rows of other networks are dropped here.
   const rows =
     conflict || expiresBefore
       ? await client
           .pages<AllocationAnswer>(PATH, { conflict, expires_before: expiresBefore })
           .then(all => all.filter(row => !id || row.network_id === id))
       : await client.call<AllocationAnswer[]>({ method: 'GET', path: PATH, query })
-  // An unknown network must not look like an empty one.
+  // This request fails if the network does not exist, which would otherwise look like an empty list.
   if (rows.length === 0 && id)
     await client.call({ method: 'GET', path: `/api/v1/networks/${encodeURIComponent(id)}` })
   const vrfNetworkIds = vrf === undefined || id || ip ? null : await networkIdsInVrf(client, vrf)

@@ -16,6 +16,7 @@ type Reservation = {
   readonly expires_at: string | null
 }
 
+// In a narrow terminal, `text` columns are truncated and `optional` ones dropped.
 const columns: readonly Column<Reservation>[] = [
   { title: 'ID', value: row => row.id },
   { title: 'IP', value: row => row.cidr ?? row.ip },

@@ -37,6 +37,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'cluster_recovered',
     details: image => `Recovered cluster ${image.cluster_id} from one node`,
   },
+  // Effects are the leader's automatic jobs (expiry, pruning, mail, webhooks), which can be switched on or off.
   'effects.switched': {
     office: 'UPDATE',
     event: 'effects_switched',
@@ -53,6 +54,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
     details: (image, change) =>
       `Set the time from ${wholeSeconds(String(change.before?.time))} to ${wholeSeconds(String(image.time))}`,
   },
+  // The decision about what ran out while all nodes were off: `kept` extends it, otherwise it expires.
   'clock.settled': {
     office: 'SET_CLOCK',
     event: 'clock_settled',
@@ -115,7 +117,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'network_deleted',
     details: image => `Deleted network ${image.cidr}`,
   },
-  // A pool is stored as part of its network, so these count as updates.
+  // A pool is stored as part of its network, so /api shows all three as updates of the network.
   'pool.created': {
     office: 'UPDATE',
     event: 'pool_created',

@@ -11,7 +11,7 @@ export const identityRefusals = {
     status: 409,
     english: ({ username, id }) => `A user named ${username} already exists: ${id}.`,
     chinese: '用户名已存在',
-    fields: ({ id }, spell) => ({ existing_id: spell.other('user', id) }),
+    fields: ({ id }, idFormat) => ({ existing_id: idFormat.other('user', id) }),
   },
   'last-admin': {
     status: 409,

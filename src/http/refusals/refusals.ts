@@ -44,11 +44,11 @@ export const refusals: RefusalTable = {
   },
   'step-refused': {
     status: 409,
-    english: (refusal, spell) =>
-      `Step ${refusal.step} was refused, so nothing was done. ${messageOf(refusal.refusal, spell)}`,
+    english: (refusal, idFormat) =>
+      `Step ${refusal.step} was refused, so nothing was done. ${messageOf(refusal.refusal, idFormat)}`,
     chinese: '某一步骤被拒绝，未做任何更改',
-    fields: (refusal, spell) => ({
-      ...fieldsOf(refusal.refusal, spell),
+    fields: (refusal, idFormat) => ({
+      ...fieldsOf(refusal.refusal, idFormat),
       step: refusal.step,
       step_reason: refusal.refusal.code,
     }),
@@ -81,11 +81,11 @@ export function statusOf(refusal: Refusal, overrides: StatusOverrides): number {
   return overrides[refusal.code] ?? refusals[refusal.code].status
 }
 
-export function messageOf(refusal: Refusal, spell: IdFormat): string {
+export function messageOf(refusal: Refusal, idFormat: IdFormat): string {
   // The cast is safe: the table's type ties each entry to its code.
-  return refusals[refusal.code].english(refusal as never, spell)
+  return refusals[refusal.code].english(refusal as never, idFormat)
 }
 
-export function fieldsOf(refusal: Refusal, spell: IdFormat): ErrorFields {
-  return refusals[refusal.code].fields?.(refusal as never, spell) ?? {}
+export function fieldsOf(refusal: Refusal, idFormat: IdFormat): ErrorFields {
+  return refusals[refusal.code].fields?.(refusal as never, idFormat) ?? {}
 }

@@ -44,7 +44,7 @@ export function jsonErrorPosition(text: string): number {
       const isString = character === '"'
       if (!isString && expected === 'key') return offset
       const end: number | null = isString ? stringEnd(text, offset) : skip(LITERAL, text, offset)
-      if (end === null) return isString ? stringStop(text, offset) : offset
+      if (end === null) return isString ? scanString(text, offset) : offset
       offset = end
       expected = expected === 'key' ? 'colon' : 'after'
     }
@@ -59,12 +59,12 @@ function skip(pattern: RegExp, text: string, offset: number): number | null {
 
 /** @returns the offset after the closing quote of the string starting at `offset`; null if the string is invalid */
 function stringEnd(text: string, offset: number): number | null {
-  const stop = stringStop(text, offset)
+  const stop = scanString(text, offset)
   return text[stop] === '"' ? stop + 1 : null
 }
 
 /** @returns the offset of the closing quote or first invalid character; the text's length if unterminated */
-function stringStop(text: string, offset: number): number {
+function scanString(text: string, offset: number): number {
   let position = offset + 1
   while (position < text.length) {
     const character = text[position]

@@ -13,13 +13,14 @@ export const netsh: TextFormat = {
     const scopes = new Map<string, Scope>()
     for (const [at, line] of text.split('\n').entries()) {
       const words = wordsOf(LINE.exec(line)?.[1] ?? '')
-      const [first = '', id = ''] = words
-      if (/^add$/i.test(first) && /^scope$/i.test(id)) {
+      // A line is either `Add Scope ADDRESS MASK NAME COMMENT` or `Scope ADDRESS COMMAND...`.
+      const [first = '', second = ''] = words
+      if (/^add$/i.test(first) && /^scope$/i.test(second)) {
         const [, , address = '', mask = '', name = '', comment = ''] = words
         const empty = { ranges: [], exclusions: [], reservations: [], gateway: null }
         scopes.set(address, { row: at + 1, address, mask, name, comment, ...empty })
       }
-      const scope = /^scope$/i.test(first) ? scopes.get(id) : undefined
+      const scope = /^scope$/i.test(first) ? scopes.get(second) : undefined
       if (scope !== undefined) applyCommand(scope, words.slice(2), at + 1)
     }
     for (const scope of scopes.values()) addScope(scope, rows)
@@ -31,27 +32,34 @@ function applyCommand(
   [verb = '', noun = '', ...args]: readonly string[],
   row: number,
 ): void {
-  const [one = '', two = '', three = '', four = ''] = args
   switch (`${verb} ${noun}`.toLowerCase()) {
-    case 'add iprange':
-      scope.ranges.push({ row, first: one, last: two })
+    case 'add iprange': {
+      const [first = '', last = ''] = args
+      scope.ranges.push({ row, first, last })
       break
-    case 'add excluderange':
-      scope.exclusions.push({ row, first: one, last: two })
+    }
+    case 'add excluderange': {
+      const [first = '', last = ''] = args
+      scope.exclusions.push({ row, first, last })
       break
-    case 'add reservedip':
+    }
+    case 'add reservedip': {
+      const [ip = '', mac = '', hostname = '', description = ''] = args
       scope.reservations.push({
         row,
-        ip: one,
-        mac: readMac(two).mac,
-        hostname: three || null,
-        description: four || null,
+        ip,
+        mac: readMac(mac).mac,
+        hostname: hostname || null,
+        description: description || null,
       })
       break
-    case 'set optionvalue':
+    }
+    case 'set optionvalue': {
+      const [option = '', , value = ''] = args
       // DHCP option 3 is the router.
-      if (one === '3') scope.gateway = readAddress(three)
+      if (option === '3') scope.gateway = readAddress(value)
       break
+    }
   }
 }
 

@@ -36,7 +36,8 @@ export class TakenNumbers {
     let total = 0
     let from = first
     let end = last + 1
-    for (const takenAt of [this.numbers(), ...this.counts.map(countLookup)]) {
+    // At each level, count the unaligned groups at both ends of the range, then pass the rest to the level above.
+    for (const takenAt of [this.numberLookup(), ...this.counts.map(countLookup)]) {
       for (; from < end && from % FAN_OUT !== 0; from += 1) total += takenAt(from)
       for (; from < end && end % FAN_OUT !== 0; end -= 1) total += takenAt(end - 1)
       if (from === end) return total
@@ -48,7 +49,7 @@ export class TakenNumbers {
   }
 
   /** The lookup for the lowest level, where each number counts as 0 or 1. */
-  private numbers(): (number: number) => number {
+  private numberLookup(): (number: number) => number {
     return number => (this.holders.has(number) ? 1 : 0)
   }
 

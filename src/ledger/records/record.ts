@@ -21,6 +21,7 @@ export type RecordDescription<Value, Shown = Value> = {
   readonly fields: readonly (readonly [name: string, field: Field<unknown>])[]
   /** Type-level only; never set at runtime. */
   readonly value?: Value
+  /** Likewise: the type without its secret fields. */
   readonly shown?: Shown
 }
 
@@ -46,12 +47,12 @@ export function listOf<Value>(of: RecordDescription<Value, unknown>): Field<read
   return { ...field('list'), of }
 }
 
-/** Nests a record, inlining its fields in the parent. */
+/** Nests a record. In the packed form, its fields are inlined in the parent's array. */
 export function spread<Value>(of: RecordDescription<Value, unknown>): Field<Value> {
   return { ...field('spread'), of, historyProperties: nestedHistory(of) }
 }
 
-/** Nests a record as its own array. */
+/** Nests a record. In the packed form, it is an array of its own. */
 export function part<Value>(of: RecordDescription<Value, unknown>): Field<Value> {
   return { ...field('part'), of, historyProperties: nestedHistory(of) }
 }
@@ -69,7 +70,10 @@ function nestedHistory({
   )
 }
 
-/** Builds a record's history image. Key order is part of the storage format, since history entries are hashed. */
+/**
+ * Builds a record's history image. Key order is part of the storage format, since history entries are hashed.
+ * @param parent the record; each field's `as` function gets it along with the value to convert
+ */
 export function imageOf<Value>(
   { fields }: RecordDescription<Value, unknown>,
   parent: Value,

@@ -23,6 +23,7 @@ export function addMember(context: CommandContext, command: AddMemberCommand): D
   const book = new AddressBook(context)
   if (context.state.cluster === null)
     return invalid('node_id', nodeId, 'the cluster is not founded yet')
+  // `inPlace`: the new member takes over the address of the one it replaces.
   const addressSharedWith = command.inPlace === true ? replaces : null
   const refused =
     checkNewMember(book, nodeId) ?? checkAddresses(book, [nodeId, addressSharedWith], command)
@@ -36,8 +37,8 @@ export function addMember(context: CommandContext, command: AddMemberCommand): D
   }
   const old = book.find(replaces)
   if (old === null) return refuse({ code: 'member-not-found', nodeId: replaces })
-  const full = book.checkRemovedLimit()
-  if (full !== null) return full
+  const overLimit = book.checkRemovedLimit()
+  if (overLimit !== null) return overLimit
   book.put({ ...member, replaces }, 'member.added')
   book.put({ ...old, leaving: true }, 'member.leaving')
   return done()
@@ -76,7 +77,10 @@ export function updateMember(context: CommandContext, command: Command<'member.u
   return done()
 }
 
-/** Idempotent. */
+/**
+ * Marks the member as leaving; the leader then takes it out of the Raft configuration. With `forced` it does so even if
+ * no reachable majority remains. Idempotent.
+ */
 export function removeMember(context: CommandContext, command: RemoveMemberCommand): Decision {
   const { nodeId } = command
   const forced = command.forced === true ? ({ forced: true } as const) : {}
@@ -88,8 +92,8 @@ export function removeMember(context: CommandContext, command: RemoveMemberComma
       book.put({ ...existing, ...forced }, 'member.leaving')
     return done()
   }
-  const full = book.checkRemovedLimit()
-  if (full !== null) return full
+  const overLimit = book.checkRemovedLimit()
+  if (overLimit !== null) return overLimit
   const { replaces, ...member } = existing
   const replaced = replaces === undefined ? null : book.find(replaces)
   if (replaced === null) {
@@ -113,8 +117,9 @@ export function keepMember(context: CommandContext, { nodeId }: Command<'member.
   book.put(withoutRemoval(existing), 'member.changed')
   const successor = book.members.find(member => member.replaces === nodeId)
   if (successor === undefined) return done()
-  const full = book.checkRemovedLimit()
-  if (full !== null) return full
+  // The old node stays, so the one that was to replace it must leave.
+  const overLimit = book.checkRemovedLimit()
+  if (overLimit !== null) return overLimit
   const { replaces: _, ...member } = successor
   book.put({ ...member, leaving: true }, 'member.leaving')
   return done()

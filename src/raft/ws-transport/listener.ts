@@ -1,4 +1,5 @@
 // Accepts peer connections and runs the handshake, limiting unauthenticated ones by count, time and bytes.
+// The counter `strangersClosed` counts those that were closed for exceeding a limit or failing TLS.
 import { createServer, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
@@ -134,11 +135,11 @@ export class PeerListener {
       socket,
       clock.after(limits.handshakeMs, () => reject(socket)),
     )
-    socket.on('close', () => this.#release(socket))
+    socket.on('close', () => this.#forgetUnauthenticated(socket))
     socket.on('error', () => socket.destroy())
   }
 
-  #release(socket: Socket): void {
+  #forgetUnauthenticated(socket: Socket): void {
     this.#unauthenticated.get(socket)?.()
     this.#unauthenticated.delete(socket)
   }
@@ -153,7 +154,7 @@ export class PeerListener {
       socket.destroy()
     }
     socket.on('data', countBytes)
-    // Never removed: an unhandled 'error' would crash the process. The 'close' that follows notifies the owner.
+    // Never removed: an unhandled 'error' would crash the process. The 'close' event that follows does the cleanup.
     ws.on('error', error => this.#onError(error, socket))
     const handshake = new AcceptorHandshake(this.#context)
     const onMessage = (data: Buffer, isBinary: boolean) => {
@@ -164,13 +165,14 @@ export class PeerListener {
       // last handshake frame.
       bytesLeft = Number.POSITIVE_INFINITY
       socket.off('data', countBytes)
-      this.#release(socket)
+      this.#forgetUnauthenticated(socket)
       this.#onAuthenticated(ws, step.peer, step.channel)
     }
     ws.on('message', onMessage)
     ws.send(handshake.challenge)
   }
 
+  /** Sends the step's reply. If either side refused the handshake (`by` says which), closes the connection. */
   #proceed(
     ws: WebSocket,
     socket: Socket,

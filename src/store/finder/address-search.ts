@@ -67,15 +67,15 @@ type Driver = {
 
 export class AddressSearch {
   readonly #db: Database
-  readonly #covering: FindEnclosing
-  readonly #facts: FactCodes
+  readonly #findEnclosing: FindEnclosing
+  readonly #tagCodes: FactCodes
   readonly #counts: Statement<[number], [number, number]>
   readonly #reference: Statement<[number], [number, number]>
 
   constructor(db: Database) {
     this.#db = db
-    this.#covering = coveringReader(db)
-    this.#facts = new FactCodes(db)
+    this.#findEnclosing = coveringReader(db)
+    this.#tagCodes = new FactCodes(db)
     this.#counts = db
       .prepare('SELECT status, count FROM counts WHERE network_id = ?')
       .raw() as Statement<[number], [number, number]>
@@ -85,17 +85,22 @@ export class AddressSearch {
     >
   }
 
-  /** @param deletedNetworks deleted networks: their occupants no longer count */
+  /**
+   * @param deletedNetworks their occupants may still be in the index, and are ignored
+   * @param tick called periodically; throws if the query was cancelled or timed out
+   */
   find(query: AddressQuery, deletedNetworks: readonly number[], tick: Tick): FoundIds {
     if (query.networkId !== null && deletedNetworks.includes(query.networkId)) return NO_RESULTS
-    const conditions = wordConditions(query, this.#covering)
-    if (query.tags.length > 0) conditions.push(tagCondition(query.tags, this.#facts))
+    const conditions = wordConditions(query, this.#findEnclosing)
+    if (query.tags.length > 0) conditions.push(tagCondition(query.tags, this.#tagCodes))
     if (conditions.some(neverMatches)) return NO_RESULTS
+    // `placeChecks` tests an occupant's network, status and kind.
     const check = joined(
       [...placeChecks(query, deletedNetworks), ...conditions.map(condition => condition.check)],
       ' AND ',
       '1',
     )
+    // `isClaimed` excludes gateways, which the stored counts include.
     const hasStoredCount = conditions.length === 0 && !query.isClaimed
     const total = hasStoredCount ? this.#storedCount(query, deletedNetworks) : null
     if (total === 0) return NO_RESULTS
@@ -192,6 +197,7 @@ export class AddressSearch {
     }
   }
 
+  /** Statements that, read one after another, yield the candidates in the requested order. */
   #streams(query: AddressQuery, check: Sql, drivers: readonly Driver[]): Stream[] {
     const { order, descending } = query
     const [mostSelective] = drivers
@@ -209,6 +215,7 @@ export class AddressSearch {
       const from = 'occupants o INDEXED BY occupants_by_status WHERE o.status = ?'
       return [this.#stream(check, from, query, [statusCode(query.status ?? 'allocated')])]
     }
+    // IPv4 rows have ids below IPV6_IDS, in address order. Only IPv6 rows have their address in the column `first`.
     const ipv4 =
       mostSelective?.kind === 'indexed'
         ? this.#indexedStream(query, check, mostSelective.ids)

@@ -1,5 +1,6 @@
-// Searches history, newest first, driven by the most selective condition. A position identifies a change in the
-// history. The `audit` table has one row per change, and `places` has the address ranges that it affected.
+// Searches history, newest first. The most selective condition (the "driver") supplies candidate rows, and the others
+// filter them. A position identifies a change in the history. The `audit` table has one row per change, `places` has
+// the address ranges that it affected, and `names` maps the names of actions and entities to numeric codes.
 import { type Address, type Cidr, networkRange } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import type { ChangeQuery } from '../reads.js'
@@ -21,30 +22,34 @@ type Range = { readonly from: number; readonly before: number }
 export class ChangeSearch {
   readonly #db: Database
   readonly #code: Statement<[string], number>
-  readonly #clockSets: Statement<[number], number>
-  readonly #timeFrom: Statement<[number], [position: number, timeMs: number]>
-  readonly #classes: (space: Space) => number[]
+  readonly #clockSetPositions: Statement<[number], number>
+  readonly #nextChangeTime: Statement<[number], [position: number, timeMs: number]>
+  readonly #sizeClasses: (space: Space) => number[]
 
   constructor(db: Database) {
     this.#db = db
-    this.#classes = classReader(db, 'places')
+    this.#sizeClasses = classReader(db, 'places')
     this.#code = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
       number
     >
-    this.#clockSets = db
+    this.#clockSetPositions = db
       .prepare(
         `SELECT position FROM audit INDEXED BY audit_by_action
          WHERE action = (SELECT code FROM names WHERE name = 'clock.set') AND position > ?
          ORDER BY position`,
       )
       .pluck() as Statement<[number], number>
-    this.#timeFrom = db
+    this.#nextChangeTime = db
       .prepare('SELECT position, time_ms FROM audit WHERE position >= ? ORDER BY position LIMIT 1')
       .raw() as Statement<[number], [position: number, timeMs: number]>
   }
 
-  /** @param retained the retained history: `count` changes after position `after` @returns positions */
+  /**
+   * @param retained the retained history: `count` changes after position `after`
+   * @param tick called periodically; throws if the query was cancelled or timed out
+   * @returns positions
+   */
   find(
     query: ChangeQuery,
     retained: { readonly after: number; readonly count: number },
@@ -75,7 +80,10 @@ export class ChangeSearch {
   #ranges({ fromMs, beforeMs }: ChangeQuery, retainedAfter: number): Range[] {
     const whole = { from: retainedAfter + 1, before: Number.MAX_SAFE_INTEGER }
     if (fromMs === null && beforeMs === null) return [whole]
-    const ends = [...this.#clockSets.all(retainedAfter).map(position => position + 1), whole.before]
+    const ends = [
+      ...this.#clockSetPositions.all(retainedAfter).map(position => position + 1),
+      whole.before,
+    ]
     const ranges = ends.map((before, index) => {
       const part = { from: ends[index - 1] ?? whole.from, before }
       return {
@@ -91,7 +99,7 @@ export class ChangeSearch {
     let [low, high] = [from, before]
     while (low < high) {
       const middle = low + Math.floor((high - low) / 2)
-      const [position = before, foundMs = timeMs] = this.#timeFrom.get(middle) ?? []
+      const [position = before, foundMs = timeMs] = this.#nextChangeTime.get(middle) ?? []
       if (position >= before || foundMs >= timeMs) high = middle
       else low = position + 1
     }
@@ -121,14 +129,14 @@ export class ChangeSearch {
   /** Ranges are grouped by size class, which bounds how far before the address a covering range can start. */
   #addressCondition({ family, value }: Address, vrfId: number): Condition {
     const key = addressKey(family, value)
-    const arms = this.#classes({ vrfId, family }).map(spanClass => {
-      const earliest = earliestFirst(spanClass, value)
-      if (earliest === value) {
+    const arms = this.#sizeClasses({ vrfId, family }).map(spanClass => {
+      const lowestStart = earliestFirst(spanClass, value)
+      if (lowestStart === value) {
         return sql('SELECT position FROM places WHERE class = ? AND first = ?', spanClass, key)
       }
       const text = `SELECT position FROM places
         WHERE class = ? AND first BETWEEN ? AND ? AND last >= ?`
-      return sql(text, spanClass, addressKey(family, earliest), key, key)
+      return sql(text, spanClass, addressKey(family, lowestStart), key, key)
     })
     return placesCondition(arms)
   }
@@ -136,7 +144,7 @@ export class ChangeSearch {
   #networkCondition(cidr: Cidr, vrfId: number): Condition {
     const { family } = cidr
     const { first, last } = networkRange(cidr)
-    const arms = this.#classes({ vrfId, family }).map(spanClass =>
+    const arms = this.#sizeClasses({ vrfId, family }).map(spanClass =>
       sql(
         'SELECT position FROM places WHERE class = ? AND first BETWEEN ? AND ?',
         spanClass,

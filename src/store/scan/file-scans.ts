@@ -1,4 +1,5 @@
 // Scans (long reads) of a state on disk. They run in a worker thread, one page at a time, as the caller iterates.
+// Each scan holds one of a limited number of slots.
 import type { Clock } from '../../raft/index.js'
 import { ScanError, type ScanSlots } from './scan-slots.js'
 import type { ScanRow, ScanSource } from './scan-source.js'
@@ -79,6 +80,7 @@ export class FileScans extends ScansBySource {
     for await (const { rows } of this.slices<Row>(source, signal)) yield rows
   }
 
+  /** Like `pages`, but each page comes with the total row count, or 0 if the source does not count. */
   protected async *slices<Row extends ScanRow>(
     source: ScanSource,
     signal: AbortSignal,
@@ -132,7 +134,7 @@ export class FileScans extends ScansBySource {
       isOpen = false
       scope.signal.removeEventListener('abort', end)
       scope.end()
-      // Release on failure too: a dead worker has nothing open.
+      // Release the slot even if the call fails: a dead worker has nothing open.
       this.#worker.call({ type: 'close', scan }).then(release, release)
     }
     scope.signal.addEventListener('abort', end)

@@ -1,5 +1,6 @@
 // The history table: changes are appended to the hash chain, read by position and pruned oldest first. The head is the
-// newest change, and the anchor the last pruned one.
+// newest change, and the anchor the last pruned one. A position packs a revision and `n`, the change's number within
+// that log entry, into one sortable number. A line is the change as stored text.
 import type { Change, PruneSlice } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { lineOf, nextHash, parseChangeLine, positionOf } from './change-line.js'
@@ -54,6 +55,7 @@ export class ChangeRows {
   /** Hash of the last change at or before the revision, which covers all earlier ones; null if pruned. */
   hashAt(revision: number): Uint8Array | null {
     const { headPosition, headHash, anchorPosition, anchorHash } = this.#state
+    // n = -1 is the position just before a revision's first change.
     const end = positionOf({ revision: revision + 1, n: -1 })
     if (headPosition <= end) return headHash
     if (anchorPosition > end) return null

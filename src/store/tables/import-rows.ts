@@ -44,6 +44,7 @@ class ImportTable extends RecordTable<Import, string> {
     return this.#underWay.all(limit)
   }
 
+  /** All imports, newest first. */
   newest(): Import[] {
     return this.#newest.all()
   }
@@ -68,12 +69,13 @@ class PartTable extends RecordTable<ImportPart, string> {
     return this.#news.all(...partIdRange(uid))
   }
 
+  /** Deletes all parts of the import. */
   deleteOf(uid: string): void {
     this.#deleteParts.run(...partIdRange(uid))
   }
 }
 
-/** The range of ids that an import's parts can have. */
+/** The range of ids that an import's parts can have. A part's id looks like `uid/0007`. */
 function partIdRange(uid: string): [first: string, last: string] {
   return [`${uid}/`, `${uid}/9999`]
 }

@@ -1,4 +1,5 @@
-// The layout around every page: navigation, search, cluster health, theme switch and user menu.
+// The layout around every page: navigation, search, cluster health, theme switch and user menu. `Trouble` is a banner
+// for connection problems, and `Notice` confirms the last action and offers to undo it.
 import { ActionIcon, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { Icon } from '../look/Icon'

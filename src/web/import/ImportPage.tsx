@@ -5,6 +5,6 @@ import type { PageProps } from '../look/route'
 import { ImportStart } from './Begin'
 import { ImportDetails } from './OneImport'
 
-export function ImportPage({ subpath: rest }: PageProps): ReactNode {
-  return rest === '' ? <ImportStart /> : <ImportDetails id={rest} />
+export function ImportPage({ subpath: importId }: PageProps): ReactNode {
+  return importId === '' ? <ImportStart /> : <ImportDetails id={importId} />
 }

@@ -3,7 +3,7 @@ import { useMay } from '../api/session'
 import { t } from '../look/words'
 import { NewNetworkForm } from './NewNetworkForm'
 
-/** The empty state, which prompts the user to create a network. */
+/** The empty state, which prompts the user to create a network or, without permission, to ask someone who may. */
 export function FirstNetwork(): ReactNode {
   const mayCreate = useMay('update')
   return (

@@ -3,6 +3,7 @@ import { type ReactNode, useMemo } from 'react'
 import { Link } from '../look/Link'
 import type { Row } from './tree'
 
+/** In pixels. The breadcrumbs cover this much of the top of the list. */
 const HEIGHT = 28
 
 type Props = {

@@ -23,9 +23,9 @@ export function gradientOf({ network, children }: Branch): string {
   } else {
     // `strip` has one hex digit per segment, from 0 (empty) to f (full).
     for (const [index, digit] of [...network.strip].entries()) {
-      const share = Number.parseInt(digit, 16) / HEX_MAX
+      const fullness = Number.parseInt(digit, 16) / HEX_MAX
       const segmentWidth = 100 / network.strip.length
-      if (share > 0) paint(index * segmentWidth, (index + 1) * segmentWidth, share)
+      if (fullness > 0) paint(index * segmentWidth, (index + 1) * segmentWidth, fullness)
     }
   }
   return stops.length === 0 ? 'none' : `linear-gradient(90deg, ${stops.join(', ')})`

@@ -57,6 +57,7 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
           defaultValue={before?.continent ?? 'Europe'}
           required
         />
+        {/* `firstSecond` and `lastSecond` label the first and last value of X, the second octet. */}
         <Field
           name="x_start"
           label={t('firstSecond')}

@@ -4,7 +4,7 @@ import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/Act'
 import { markRead, useUnreadNotifications } from './notices'
 
-/** The user's unread notifications. */
+/** The user's unread notifications. `told` is the text key of the section's label, "For you". */
 export function ForYou(): ReactNode {
   const unread = useUnreadNotifications()
   if (unread.length === 0) return null

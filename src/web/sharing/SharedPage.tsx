@@ -32,6 +32,7 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
       }),
   })
   if (isError) return <Card title={t('linkIsOver')} />
+  // `Trouble` is a banner for connection problems.
   if (!data)
     return (
       <>

@@ -151,8 +151,8 @@ function randomReservationOrGateway(random: (below: number) => number): Command 
 }
 
 function randomQuery(random: (below: number) => number): AddressQuery {
-  const maybe = <T>(odds: number, list: readonly T[], other: T): T =>
-    random(100) < odds ? pick(random, list) : other
+  const maybe = <T>(percent: number, list: readonly T[], fallback: T): T =>
+    random(100) < percent ? pick(random, list) : fallback
   return {
     networkId: maybe<number | null>(25, [1, 2, 3, 4, 5, 6, 7, 99], null),
     status: maybe<AddressQuery['status']>(25, ['allocated', 'reserved'], null),
@@ -174,6 +174,7 @@ function randomQuery(random: (below: number) => number): AddressQuery {
   }
 }
 
+/** The second argument of `createNetwork` is the hold in hours. */
 const setup: readonly Command[] = [
   genesis,
   createNetwork('10.1.0.0/16', 1),
@@ -191,11 +192,11 @@ async function compare(t: Test, store: Store, random: (below: number) => number)
     const { rows, total, totalIsExact } = await retryWhileBusy(() =>
       store.finder.addresses(query, neverAborted),
     )
-    const wanted = answerOf(occupants, query)
+    const bruteForce = answerOf(occupants, query)
     const label = JSON.stringify(query)
-    t.strictSame(rows.map(keyOfOccupant), wanted.rows, label)
-    if (totalIsExact) t.equal(total, wanted.total, label)
-    else t.ok(total <= wanted.total && total >= query.skip + rows.length, label)
+    t.strictSame(rows.map(keyOfOccupant), bruteForce.rows, label)
+    if (totalIsExact) t.equal(total, bruteForce.total, label)
+    else t.ok(total <= bruteForce.total && total >= query.skip + rows.length, label)
   }
 }
 
@@ -231,10 +232,10 @@ t.test('queries that match thousands of rows return the right page', async t => 
     )
     store.apply(commands.map(command => entries.command(command)))
     const released = Array.from({ length: 100 }, () => random(7000))
-    const commandsOfRelease = released.map(
+    const releaseCommands = released.map(
       (id): Command => ({ type: 'allocation.release', id: 1 + id, ifRevision: null }),
     )
-    store.apply(commandsOfRelease.map(command => entries.command(command)))
+    store.apply(releaseCommands.map(command => entries.command(command)))
   }
   await compare(t, store, random)
 })

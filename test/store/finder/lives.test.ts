@@ -31,7 +31,7 @@ const everything: AddressQuery = {
   limit: 1000,
 }
 
-function fill(store: Store, entries: EntryMaker, count: number): void {
+function addAllocations(store: Store, entries: EntryMaker, count: number): void {
   const claims = Array.from({ length: count }, () => entries.command(createAllocation(1)))
   store.apply(claims)
 }
@@ -44,7 +44,7 @@ async function countMatches(store: Store, set: Partial<AddressQuery> = {}): Prom
 
 async function initialize(store: Store, entries: EntryMaker, count: number): Promise<void> {
   store.apply([entries.command(genesis), entries.command(createNetwork('10.0.0.0/8'))])
-  fill(store, entries, count)
+  addAllocations(store, entries, count)
 }
 
 t.test('the index is not created until the first query', async t => {
@@ -64,7 +64,7 @@ t.test('a query sees everything applied before it', async t => {
   const entries = new EntryMaker()
   await initialize(store, entries, 0)
   for (let count = 1; count <= 30; count++) {
-    fill(store, entries, 1)
+    addAllocations(store, entries, 1)
     t.equal(await countMatches(store), count)
   }
   store.apply([entries.command(releaseAllocation(7))])
@@ -78,7 +78,7 @@ t.test('concurrent queries during writes are all answered', async t => {
   await initialize(store, entries, 100)
   const totals: Promise<number>[] = []
   for (let round = 0; round < 20; round++) {
-    fill(store, entries, 10)
+    addAllocations(store, entries, 10)
     totals.push(countMatches(store))
     await setTimeout(1)
   }
@@ -94,7 +94,7 @@ t.test('a restarted node reuses the index file, or rebuilds a missing one', asyn
   const first = await openStore(t, directory)
   await initialize(first, entries, 10)
   t.equal(await countMatches(first), 10)
-  fill(first, entries, 5)
+  addAllocations(first, entries, 5)
   await first.close()
   const inode = statSync(join(directory, 'finder.db')).ino
   const second = await openStore(t, directory)
@@ -133,7 +133,7 @@ t.test('an existing index is updated without a query, after a restart or a snaps
   t.equal(await countMatches(first), 10)
   await first.close()
   const second = await openStore(t, directory)
-  fill(second, entries, 5)
+  addAllocations(second, entries, 5)
   await waitUntilIndexed(directory, 15)
   const source = await openStore(t, temporaryDirectory(t))
   const others = new EntryMaker()
@@ -157,7 +157,11 @@ t.test('a corrupt or foreign index file is rebuilt', async t => {
     const store = await openStore(t, directory)
     // Corruption that is only detected during a read may fail this one query, but no later one.
     await store.finder.addresses(everything, neverAborted).catch(() => {})
-    t.equal(await countMatches(store, { text: 'web-1' }), 10, `of ${damaged.length} bytes`)
+    t.equal(
+      await countMatches(store, { text: 'web-1' }),
+      10,
+      `damaged file of ${damaged.length} bytes`,
+    )
     await store.close()
   }
 })
@@ -173,17 +177,17 @@ t.test('an index file from another state is not trusted', async t => {
   await initialize(second, entries, 3)
   writeFileSync(join(two, 'finder.db'), readFileSync(join(one, 'finder.db')))
   t.equal(await countMatches(second), 3)
-  fill(second, entries, 20)
+  addAllocations(second, entries, 20)
   t.equal(await countMatches(second), 23)
 })
 
 for (const where of ['on disk', 'in memory']) {
   t.test(`after a snapshot is installed ${where}, queries see the new state`, async t => {
-    const place = () => (where === 'on disk' ? temporaryDirectory(t) : ':memory:')
-    const source = await openStore(t, place())
+    const location = () => (where === 'on disk' ? temporaryDirectory(t) : ':memory:')
+    const source = await openStore(t, location())
     const entries = new EntryMaker()
     await initialize(source, entries, 40)
-    const target = await openStore(t, place())
+    const target = await openStore(t, location())
     await initialize(target, new EntryMaker(), 5)
     t.equal(await countMatches(target), 5)
     const pending = target.finder.addresses(everything, neverAborted)
@@ -192,7 +196,7 @@ for (const where of ['on disk', 'in memory']) {
     const { total } = await pending
     t.ok(total === 5 || total === 40, 'a query during the install sees the old or the new state')
     t.equal(await countMatches(target), 40)
-    fill(target, entries, 2)
+    addAllocations(target, entries, 2)
     t.equal(await countMatches(target), 42)
   })
 }
@@ -222,11 +226,12 @@ t.test('pruned history is removed from the index too', async t => {
   ])
   const { rows, total } = await changes()
   t.equal(total, rows.length)
-  const place = ({ revision, n }: { readonly revision: number; readonly n: number }) => [
+  // `n` numbers the changes within one revision.
+  const positionOf = ({ revision, n }: { readonly revision: number; readonly n: number }) => [
     revision,
     n,
   ]
-  t.strictSame(rows.map(place), store.reads.changesBefore(null, 1000).map(place))
+  t.strictSame(rows.map(positionOf), store.reads.changesBefore(null, 1000).map(positionOf))
   t.ok(total < 30)
   t.equal(await countMatches(store), 50)
 })

@@ -18,6 +18,7 @@ export class RegionHit implements Sortable {
 
   constructor(
     call: Call,
+    /** The network. Its own `region` property holds the region's name, owner and status. */
     readonly region: Region,
     query: SearchQuery,
   ) {
@@ -46,6 +47,7 @@ export class RegionHit implements Sortable {
     return this.#country?.code ?? null
   }
 
+  /** The number of addresses in use. */
   get allocated(): number {
     return this.#usage.allocated
   }

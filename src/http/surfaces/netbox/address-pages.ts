@@ -1,5 +1,5 @@
-// Pages of addresses. Lists of whole VRFs or prefixes are counted from memory, text and tag filters use the search
-// index, and anything else scans the networks.
+// Pagination of NetBox's address list. For a whole VRF or prefix, the total comes from in-memory counters. Text and tag
+// filters use the search index, and anything else scans the networks.
 import type { Allocation, Cidr, Network } from '../../../ledger/index.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { searchAddresses } from './address-search.js'
@@ -69,6 +69,7 @@ export async function pageOfAll(
   if (hasPartialNetwork) return null
   const items: Allocation[] = []
   if (window.skip >= total) return { items, total }
+  // `window.after` is the sort key of the last address on the previous page.
   const after = window.after === null ? null : parseCidrSortKey(String(window.after[0]))
   const rows = addressesFrom(reads, vrfIds, { after, skip: window.skip, cidr })
   await visitInSlices(call, upToLimit(rows, items, window.count), item => {

@@ -25,13 +25,14 @@ export function changedDetails(
   input: Input,
   storedFields: StoredFieldDefaults = {},
 ): DetailChanges {
-  const { custom_fields: others, comments, role, rir } = input
+  const { custom_fields: userFields, comments, role, rir } = input
   const inputByField = new Map<string, unknown>(Object.entries(input))
   const values = Object.entries(storedFields).flatMap(([field, defaultValue]) => {
     const value = inputByField.get(field)
     return value === undefined ? [] : [[field, value === defaultValue ? null : value]]
   })
-  const customFields = mergeBuiltInFields(others, { comments, ...Object.fromEntries(values) })
+  const customFields = mergeBuiltInFields(userFields, { comments, ...Object.fromEntries(values) })
+  // Status, tenant, site, role and RIR are stored as tags, such as `tenant=acme`.
   const tags = tagsAfter(old?.tags ?? [], input, { role, rir })
   return {
     ...(tags === undefined ? {} : { tags }),
@@ -55,8 +56,8 @@ export function storedFieldValues(
 
 /** The tags and custom fields, without the custom fields that back NetBox's built-in ones. */
 export function userDetails(details: Details | null, storedFields: StoredFieldDefaults = {}) {
-  const others = Object.entries(details?.customFields ?? {}).filter(
+  const userFields = Object.entries(details?.customFields ?? {}).filter(
     ([field]) => !Object.hasOwn(storedFields, field),
   )
-  return { tags: details?.tags ?? [], customFields: Object.fromEntries(others) as CustomFields }
+  return { tags: details?.tags ?? [], customFields: Object.fromEntries(userFields) as CustomFields }
 }

@@ -1,7 +1,7 @@
 // ETags include a hash of the body, because related names and counts can change without a new revision.
 import { createHash } from 'node:crypto'
 
-/** If-Match is parsed as `revision-hash` with at most 15 decimal digits each, and six bytes fit in that. */
+/** The If-Match parser accepts a hash of at most 15 decimal digits. A six-byte number always fits. */
 const HASH_BYTES = 6
 
 /** Returns the ETag without quotes. If-Match compares only its revision. @param body the response body */

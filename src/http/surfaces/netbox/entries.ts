@@ -1,5 +1,6 @@
 // Presents the tag catalogue's entries as NetBox tenants, sites, roles, RIRs and tags. A tag that is in use but not in
-// the catalogue gets an implicit entry, whose id is a hash of the tag.
+// the catalogue gets an implicit entry, whose id is a hash of the tag. The catalogue holds the tags that were created
+// explicitly, with a colour and a description.
 
 import { type Details, TAGS_MAX, type Tag } from '../../../ledger/index.js'
 import { fold } from '../../../lib/index.js'
@@ -17,7 +18,7 @@ export type LinkKey = keyof typeof linkPaths
 /** Tags with these keys hold the `status` and `role` fields, so they are not listed as tags. */
 const fieldKeys: ReadonlySet<string> = new Set(['status', 'ip-role'])
 
-/** The part of a tag before `=`; null for a plain tag. */
+/** The part of a tag before `=` if it is one of `linkPaths`; null for any other (plain) tag. */
 export type EntryKey = LinkKey | null
 
 export type Entry = {

@@ -1,4 +1,5 @@
-// Request and response schemas for users and tokens.
+// Request and response schemas for users and tokens. A view defines a response: for each field, its schema and a
+// function that reads its value.
 import { Type } from '@sinclair/typebox'
 import type { IssuedToken } from '../../../auth/index.js'
 import { type ApiToken, roles, themes, type User as UserRow } from '../../../ledger/index.js'
@@ -152,6 +153,7 @@ export const Permissions = Type.Object(
 
 export const NewPermanentToken = Type.Object(
   {
+    // `line` is one line of text, with a minimum and maximum length.
     description: Type.Optional(Type.String({ ...line(0, DESCRIPTION_CHARS_MAX), nullable: true })),
     ip_restrictions: Type.Optional(
       Type.Array(Type.String({ maxLength: 64, examples: ['10.0.0.0/8'] }), {
@@ -160,6 +162,7 @@ export const NewPermanentToken = Type.Object(
         description: 'Addresses and CIDRs from which it may be used; empty: from anywhere.',
       }),
     ),
+    // `endText` is the schema of an expiry time.
     expires_at: Type.Optional(endText('To the second; null or left out: never.')),
   },
   { title: 'NewPermanentToken', ...strict },

@@ -85,9 +85,9 @@ const createSubnet = defineRoute({
         customFields: newCustomFields(body.custom_fields),
       },
     } as const
-    const decided = await submit(call, command, body)
-    decided.headers.push('Location', `${PATH}/${expectNetwork(decided.result).id}`)
-    return changedSubnetAnswer(call, decided, 201)
+    const submitted = await submit(call, command, body)
+    submitted.headers.push('Location', `${PATH}/${expectNetwork(submitted.result).id}`)
+    return changedSubnetAnswer(call, submitted, 201)
   },
 })
 
@@ -124,10 +124,11 @@ const updateSubnet = defineRoute({
   handle: async (call, { body }) => {
     const [id, ifRevision] = [idOf(call, noSuchSubnet), ifMatchRevision(call)]
     const set = changesOf(body)
+    // null if the subnet does not exist. The command is still submitted, since it may be an idempotent retry.
     const network = await subnetToChange(call, id)
     if (body.network !== undefined && network !== null) requireSameCidr(network, body.network)
-    const decided = await submit(call, { type: 'subnet.update', id, ifRevision, set }, body)
-    return changedSubnetAnswer(call, decided, 200)
+    const submitted = await submit(call, { type: 'subnet.update', id, ifRevision, set }, body)
+    return changedSubnetAnswer(call, submitted, 200)
   },
 })
 
@@ -162,6 +163,7 @@ const deleteSubnet = defineRoute({
   answers: { 200: { description: 'Deleted.', schema: Message } },
   handle: async call => {
     const [id, ifRevision] = [idOf(call, noSuchSubnet), ifMatchRevision(call)]
+    // Throws 404 for a network of another VRF.
     await subnetToChange(call, id)
     const { headers } = await submit(call, { type: 'network.delete', id, ifRevision }, null)
     return messageAnswer(call, { en: 'The subnet was deleted.', zh: '网段删除成功' }, headers)
