@@ -32,6 +32,7 @@ if (folder === null) {
   }
   add('quorum', runQuorumCases(folder))
   add('confchange', runConfchangeCases(folder))
+  /** Each deliberate difference from etcd, as a sentence, with the cases (file and line) that run into it. */
   const differences = new Map<string, string[]>()
   for (const suite of interactionSuites) {
     const results = runInteractionCases(folder, suite)

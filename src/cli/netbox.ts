@@ -21,7 +21,7 @@ const ENDPOINTS = [
 /** NetBox's default maximum page size. */
 const PAGE_ROWS = 1000
 const PAGE_TIMEOUT_MS = 60_000
-/** Maximum number of times to back up in one list because rows were deleted. */
+/** How often `readList` may step back in one list because rows were deleted while it was reading. */
 const STEPS_BACK_MAX = 1000
 /** Every NetBox version has this endpoint; older versions lack some of the other ENDPOINTS. */
 const REQUIRED_ENDPOINT = 'ipam/prefixes'
@@ -43,7 +43,7 @@ export async function readNetBox(
 
 /**
  * Pages overlap by one row. If a page starts with a row we have not seen, deletions have shifted the offsets and rows
- * may have been missed, so we back up.
+ * may have been missed, so we step back half a page.
  */
 async function readList(
   netbox: NetBox,

@@ -1,5 +1,6 @@
-// Maintains cluster time on the leader. The job records whole-cluster downtime. If the voters' wall clocks stay far
-// from cluster time, it makes the time jump ("step") to them, and shifts all pending expiry times to match.
+// Maintains cluster time, the replicated clock by which leases expire. The job runs on the leader and records any
+// "standstill": a period in which all nodes were down. If the voters' wall clocks stay far from cluster time, it makes
+// the time jump ("step") to them, and shifts all pending expiry times to match.
 import type { GatewayView } from '../gateway/index.js'
 import { type ClusterTime, type Command, DOWNTIME_GRACE_MS, graceEndMs } from '../ledger/index.js'
 import { deferred, roughDuration } from '../lib/index.js'
@@ -18,7 +19,7 @@ export const clockJobDefaults = { everyMs: 1_000, steadyMs: 60_000 } as const
 
 /** The difference counts as stable while it varies by no more than this. */
 const TOLERANCE_MS = 30_000
-/** How long history is not pruned by age after expiry times were shifted. */
+/** After expiry times were shifted, pruning history by age pauses for this long. */
 const AGE_PRUNING_PAUSE_MS = 7 * 86_400_000
 /** Expiry times shifted per command, to keep each apply short. */
 const BATCH_ROWS_MAX = 250
@@ -40,7 +41,7 @@ export type ClockJobDependencies = {
   /** The listener fires when this node becomes leader, and possibly at other times. Returns an unsubscribe function. */
   readonly onStatus: (listener: () => void) => () => void
   readonly reading: () => ClockReading | null
-  /** null before the cluster's first command. */
+  /** The corrections made to cluster time so far; null before the cluster's first command. */
   readonly time: () => ClusterTime | null
   /** The cluster's time, ms since 1970. */
   readonly timeMs: () => number
@@ -247,7 +248,7 @@ export class ClockJob {
     )
   }
 
-  /** Lets whatever fell due during downtime expire, once the clocks have been right for long enough. */
+  /** Once the grace period after downtime is over, lets the leases that ran out during the downtime expire. */
   async #endGracePeriod(time: ClusterTime): Promise<void> {
     const { gateway, effectsOff, timeMs } = this.#dependencies
     const dueMs = graceEndMs(time)
@@ -255,6 +256,7 @@ export class ClockJob {
       await submitStep(gateway, { type: 'clock.settle', keep: false })
   }
 
+  /** The command carries the number of `corrections` so far, so that two leaders cannot correct the same error. */
   async #submitClockSet(termState: TermState, command: Command<'clock.set'>): Promise<void> {
     try {
       await submitStep(this.#dependencies.gateway, command satisfies Command)
@@ -283,5 +285,6 @@ function leaseCountText(count: number): string {
 /** For a week after expiry times were shifted, history is pruned by row count only, in case the clocks were wrong. */
 export function mayForgetByAge(time: ClusterTime | null, timeMs: number): boolean {
   if (time === null || time.movedMs === null) return true
+  // `movedMs`, the time of the last shift, is a log timestamp. Cluster time is ahead of those by `addedMs`.
   return timeMs - time.addedMs - time.movedMs >= AGE_PRUNING_PAUSE_MS
 }

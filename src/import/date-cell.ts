@@ -6,7 +6,10 @@ import { wordOf } from './words.js'
 export const dayOrders = ['day-first', 'month-first'] as const
 export type DayOrder = (typeof dayOrders)[number]
 
-/** `ms` is null for "never". A date without a time means the end of that day; a time without a zone is UTC. */
+/**
+ * A parsed time, or the reason (`fault`) why the cell is not one. `ms` is null for "never".
+ * A date without a time means the end of that day; a time without a zone is UTC.
+ */
 export type Moment = { readonly ms: number | null } | { readonly fault: string }
 
 const DAY_MS = 86_400_000
@@ -30,10 +33,14 @@ export function readMoment(cell: Cell | undefined, order: DayOrder | null): Mome
   const text = textOf(cell).replace(/年|月/g, '-').replace(/日/g, '')
   if (NEVER.test(wordOf(text))) return { ms: null }
   const fault = { fault: `'${text.slice(0, 60)}' is not a date` }
-  const named = DATE_WITH_MONTH_NAME.exec(text)
-  if (named !== null) {
-    const month = monthOf(named[2] ?? named[3] ?? '')
-    const parts = { year: Number(named[5]), month, day: Number(named[1] ?? named[4]) }
+  const withMonthName = DATE_WITH_MONTH_NAME.exec(text)
+  if (withMonthName !== null) {
+    const month = monthOf(withMonthName[2] ?? withMonthName[3] ?? '')
+    const parts = {
+      year: Number(withMonthName[5]),
+      month,
+      day: Number(withMonthName[1] ?? withMonthName[4]),
+    }
     return momentOf(parts, DAY_MS) ?? fault
   }
   const match = NUMERIC_DATE.exec(text)
@@ -76,7 +83,7 @@ function dayOf(
   return order === null ? null : order === 'day-first' ? dayFirst : monthFirst
 }
 
-/** 24:00 is the end of a day, and :60 a leap second. */
+/** Checks the time in a match of NUMERIC_DATE. Accepts 24:00 (the end of a day) and :60 (a leap second). */
 function hasValidTime([
   ,
   ,

@@ -11,6 +11,7 @@ import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
 import { readWorkbook } from './workbook.js'
 
+/** What was found out about a file while reading it. */
 export type Reading = {
   /** The detected format, such as `netsh` or `table`. */
   readonly kind: string
@@ -22,20 +23,24 @@ export type Reading = {
   readonly columns: readonly FileColumn[]
 }
 
-/** @param onRow called with each row as it is read @throws FileRefused */
+/**
+ * @param choices the user's import options, such as the encoding
+ * @param onRow called with each row as it is read
+ * @throws FileRefused
+ */
 export function readFile(bytes: Buffer, choices: Choices, onRow: (row: ReadRow) => void): Reading {
   if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
   const unsupported = foreignKinds.find(({ start }) => bytes.subarray(0, 16).includes(start))
   if (unsupported !== undefined)
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
   const rows = new Rows(choices, onRow)
-  const workbook = workbookKindOf(bytes)
-  if (workbook !== null) {
+  const workbookKind = workbookKindOf(bytes)
+  if (workbookKind !== null) {
     const sheets = readWorkbook(bytes)
     const isIpamExport = sheets.length > 0 && sheets.every(sheet => isOwnTable(sheet.rows))
     if (isIpamExport) readOwnTables(sheets, rows)
     else readTables(sheets, rows)
-    return readingOf(isIpamExport ? ownTable.kind : workbook, null, rows)
+    return readingOf(isIpamExport ? ownTable.kind : workbookKind, null, rows)
   }
   const text = decode(bytes, choices.encoding)
   if (text.text.trim() === '') throw new FileRefused('file-empty', 'The file is empty.')
@@ -59,6 +64,7 @@ function requireRows({ count, notes }: Rows): void {
   throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`)
 }
 
+/** @returns the name of the detected format */
 function readText(text: string, rows: Rows): string {
   const format = textFormats.find(({ recognizes }) => recognizes(text))
   if (format !== undefined) {

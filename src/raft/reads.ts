@@ -16,6 +16,7 @@ export type ReadsOptions = {
 }
 
 export type ReadsDependencies = {
+  /** Sends a ReadIndex request with the id `context`. With `quorum`, the leader first confirms that it still leads. */
   readonly ask: (context: number, quorum: boolean) => void
   readonly clock: Clock
   readonly random: Random
@@ -28,7 +29,10 @@ type ReadRequest = {
   readonly queue: ReadQueue
 }
 
-/** The queue for one kind of read. A response is valid only for callers that arrived before the request was sent. */
+/**
+ * The queue for one kind of read: with or without a quorum check. A response is valid only for callers that arrived
+ * before the request was sent.
+ */
 type ReadQueue = {
   readonly quorum: boolean
   queued: Caller[]
@@ -50,6 +54,7 @@ export class Reads {
   readonly #queues: readonly [ReadQueue, ReadQueue]
   readonly #requests = new Map<number, ReadRequest>()
   readonly #deadlines = new Deadlines()
+  /** 0 while no leader is known. */
   #leaderId: NodeId = 0
   #nextContext: number
   #callerCount = 0
@@ -74,7 +79,7 @@ export class Reads {
     return promise
   }
 
-  /** Sends a request for all callers that arrived since the last one. Called once per turn. */
+  /** Sends a request for all callers that arrived since the last one. Called once per event loop turn. */
   flush(): void {
     const nowMs = this.#dependencies.clock.monotonicMs()
     for (const queue of this.#queues) {

@@ -14,6 +14,7 @@ export type ToPdfWorker =
 export type FromPdfWorker =
   /** Acknowledges `rows`; the next batch may be sent. */
   | { readonly type: 'laid-out' }
+  /** The next bytes of the PDF file. */
   | { readonly type: 'piece'; readonly bytes: Uint8Array }
   | { readonly type: 'font-unreadable'; readonly why: string }
   /** The final message. `lost` counts the characters that no font covers. */

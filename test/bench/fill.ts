@@ -2,22 +2,24 @@
 import { call } from '../system/http.js'
 import { print } from './figures.js'
 
-const BULK_STEPS = 400
-const BULKS_AT_ONCE = 4
+const ALLOCATIONS_PER_REQUEST = 400
+const CONCURRENT_REQUESTS = 4
 
-/** @param factsOf returns the request fields of the nth allocation, counted from 0 */
+/** @param requestFieldsOf returns the request fields of the nth allocation, counted from 0 */
 export async function fill(
   url: string,
   count: number,
-  factsOf: (n: number) => object,
+  requestFieldsOf: (n: number) => object,
 ): Promise<void> {
   const begunMs = performance.now()
   let next = 0
   const client = async (): Promise<void> => {
     while (next < count) {
       const from = next
-      next = Math.min(count, from + BULK_STEPS)
-      const steps = Array.from({ length: next - from }, (_, n) => ({ allocate: factsOf(from + n) }))
+      next = Math.min(count, from + ALLOCATIONS_PER_REQUEST)
+      const steps = Array.from({ length: next - from }, (_, n) => ({
+        allocate: requestFieldsOf(from + n),
+      }))
       const { status, body } = await call(url, '/api/v1/allocations/bulk', {
         method: 'POST',
         body: { steps },
@@ -25,6 +27,6 @@ export async function fill(
       if (status >= 300) throw new Error(`bulk: ${status} ${JSON.stringify(body)}`)
     }
   }
-  await Promise.all(Array.from({ length: BULKS_AT_ONCE }, client))
+  await Promise.all(Array.from({ length: CONCURRENT_REQUESTS }, client))
   print(`${count} addresses in ${((performance.now() - begunMs) / 1000).toFixed(1)} s`)
 }

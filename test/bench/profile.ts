@@ -1,6 +1,7 @@
 // npm run bench:profile: shows where the CPU time of a write or read goes on three nodes, by module (folder of src) and
 // by function.
-// Environment: PROFILE_CLIENTS (64), PROFILE_SECONDS (5), PROFILE_WORK (allocate | linearizable | none).
+// Environment: PROFILE_CLIENTS (64), PROFILE_SECONDS (5), PROFILE_FUNCTIONS (40), and PROFILE_WORK: `allocate` for
+// writes, or the read level (`linearizable` or `none`) for reads.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -21,11 +22,11 @@ const FUNCTIONS_SHOWN = Number(process.env.PROFILE_FUNCTIONS ?? 40)
 const TICKS_PER_SECOND = 100
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-profile-'))
-const inspectors = await freePorts(3)
+const inspectorPorts = await freePorts(3)
 const daemons = await makeCluster({ directory: join(directory, 'ipam'), nodes: 3 })
 try {
   for (const [n, daemon] of daemons.entries())
-    daemon.start([`--inspect=127.0.0.1:${inspectors[n]}`])
+    daemon.start([`--inspect=127.0.0.1:${inspectorPorts[n]}`])
   await Promise.all(daemons.map(daemon => daemon.ready()))
   await run()
   await Promise.all(daemons.map(daemon => daemon.end('SIGTERM')))
@@ -55,7 +56,7 @@ async function run(): Promise<void> {
   const read = (url: URL) => [
     requestBytes('GET', new URL(`/api/v1/allocations/alloc-1?level=${WORK}`, url)),
   ]
-  const profilers = await Promise.all(inspectors.map(port => Profiler.start(port)))
+  const profilers = await Promise.all(inspectorPorts.map(port => Profiler.start(port)))
   const before = processorSeconds()
   const figures = await measure({
     urls,
@@ -83,12 +84,12 @@ function processorSeconds(): number[] {
   return [...daemons.map((daemon: Daemon) => daemon.pid), process.pid].map(ofProcess)
 }
 
-function report(all: readonly CpuProfile[], requests: number): void {
+function report(profiles: readonly CpuProfile[], requests: number): void {
   const byModule = new Map<string, number>()
   const byFunction = new Map<string, number>()
   const add = (map: Map<string, number>, key: string, micros: number) =>
     map.set(key, (map.get(key) ?? 0) + micros)
-  for (const profile of all) {
+  for (const profile of profiles) {
     const places = placesOf(profile)
     for (const [at, id] of profile.samples.entries()) {
       const place = places.get(id)
@@ -99,9 +100,9 @@ function report(all: readonly CpuProfile[], requests: number): void {
     }
   }
   print('\nµs a request over all nodes, by room, with what it calls outside src:')
-  table(byModule, requests, 30)
+  printTable(byModule, requests, 30)
   print('\nself time by function; external code is shown with its nearest caller in our code:')
-  table(byFunction, requests, FUNCTIONS_SHOWN)
+  printTable(byFunction, requests, FUNCTIONS_SHOWN)
 }
 
 type Place = { readonly module: string; readonly name: string }
@@ -117,7 +118,7 @@ function placesOf(profile: CpuProfile): Map<number, Place> {
     const name = `${node.callFrame.functionName || '(anonymous)'} ${source ?? ''}`.trimEnd()
     const isOurs = source?.startsWith('src/') === true
     const nearest = isOurs ? name : caller
-    const module = nearest === null ? outsideOf(node.callFrame) : moduleOf(nearest)
+    const module = nearest === null ? externalCategoryOf(node.callFrame) : moduleOf(nearest)
     places.set(id, { module, name: isOurs || caller === null ? name : `${name} < ${caller}` })
     for (const child of node.children ?? []) visit(child, nearest)
   }
@@ -126,7 +127,7 @@ function placesOf(profile: CpuProfile): Map<number, Place> {
   return places
 }
 
-function table(map: ReadonlyMap<string, number>, requests: number, rows: number): void {
+function printTable(map: ReadonlyMap<string, number>, requests: number, rows: number): void {
   const sorted = [...map].sort((a, b) => b[1] - a[1]).slice(0, rows)
   for (const [key, micros] of sorted) print(`${(micros / requests).toFixed(1).padStart(8)}  ${key}`)
 }
@@ -135,7 +136,7 @@ function moduleOf(name: string): string {
   return /src\/(?:raft\/)?[^/:]+/.exec(name)?.[0] ?? name
 }
 
-function outsideOf({ functionName, url }: Frame): string {
+function externalCategoryOf({ functionName, url }: Frame): string {
   if (functionName.startsWith('(')) return functionName
   return url === '' ? 'native, not called from our code' : 'libraries, not called from our code'
 }

@@ -10,6 +10,7 @@ import { createProgram, runProgram } from '../../src/cli/index.js'
 import { Harness } from '../http/harness.js'
 import { copyOf } from '../support/fake-gateway.js'
 
+/** The content of the fake snapshot that the server sends as the backup. */
 const STATE = randomBytes((3 << 20) + 77)
 
 async function setUp(t: Test) {

@@ -28,7 +28,11 @@ export type Claim = {
   release: ClientRequest | null
 }
 
-type Attempt = { readonly node: GatewayNode; readonly life: number } & {
+type Attempt = {
+  readonly node: GatewayNode
+  /** How often the node had started when the attempt was sent. A higher count means that it has restarted since. */
+  readonly life: number
+  /** `watched.ending` is the result or error; null while the attempt is pending. */
   readonly watched: Watched<Outcome>
 }
 
@@ -43,6 +47,7 @@ export type ClientDependencies = {
   readonly random: () => number
   /** A node that a client can reach; undefined when all are dead. */
   readonly pick: () => GatewayNode | undefined
+  /** Reports a violation, which fails the test. */
   readonly report: (finding: string) => void
   /** Every claim of every client. */
   readonly claims: Claim[]
@@ -61,7 +66,7 @@ export class Client {
   isFinishing = false
   readonly #options: ClientOptions
   readonly #dependencies: ClientDependencies
-  #count = 0
+  #requestCount = 0
   #claim: Claim | null = null
   #attempt: Attempt | null = null
 
@@ -84,7 +89,7 @@ export class Client {
     if (this.#claim !== null) this.#send(this.#claim)
   }
 
-  get #mine(): readonly Claim[] {
+  get #ownClaims(): readonly Claim[] {
     const { name } = this.#options
     return this.#dependencies.claims.filter(({ hostname }) => hostname.startsWith(`${name}-`))
   }
@@ -92,7 +97,7 @@ export class Client {
   /** A claim abandoned with an unknown outcome, which a retry with the same key can resolve. */
   #unresolved(): Claim | undefined {
     if (!this.#options.hasKeys) return undefined
-    return this.#mine.find(({ wish, release }) => {
+    return this.#ownClaims.find(({ wish, release }) => {
       const last = release ?? wish
       return last.mayHaveApplied && last.ending === 'given-up'
     })
@@ -109,11 +114,12 @@ export class Client {
   #begin(): void {
     const { random, claims } = this.#dependencies
     const { name } = this.#options
-    const mine = this.#mine.filter(
+    const releasable = this.#ownClaims.filter(
       ({ allocation, release }) => allocation !== null && release === null,
     )
-    const toRelease = random() < RELEASE_RATE ? mine[Math.floor(random() * mine.length)] : undefined
-    const key = `${name}-${++this.#count}`
+    const toRelease =
+      random() < RELEASE_RATE ? releasable[Math.floor(random() * releasable.length)] : undefined
+    const key = `${name}-${++this.#requestCount}`
     const request: ClientRequest = { key, mayHaveApplied: false, attempts: 0, ending: 'open' }
     this.#dependencies.onBegin?.(request)
     if (toRelease !== undefined) {
@@ -125,11 +131,11 @@ export class Client {
     }
   }
 
-  #send({ hostname, wish: request, allocation, release: releaseRequest }: Claim): void {
+  #send({ hostname, wish: allocateRequest, allocation, release: releaseRequest }: Claim): void {
     const { networkId, random, pick } = this.#dependencies
     const node = pick()
     if (node === undefined) return
-    const current = releaseRequest ?? request
+    const current = releaseRequest ?? allocateRequest
     current.attempts += 1
     const command = allocation === null ? allocate(networkId, hostname) : release(allocation.id)
     const key = { scopeHash: current.key, requestHash: command.type }
@@ -155,8 +161,8 @@ export class Client {
     }
     if (ending === null || ending.error.outcome === 'unknown') request.mayHaveApplied = true
     const mayRetry = this.#options.hasKeys || !request.mayHaveApplied
-    const isPatient = this.isFinishing || this.#dependencies.random() > GIVE_UP_RATE
-    if (mayRetry && isPatient) return
+    const wantsToRetry = this.isFinishing || this.#dependencies.random() > GIVE_UP_RATE
+    if (mayRetry && wantsToRetry) return
     request.ending = 'given-up'
     if (request.mayHaveApplied) this.#dependencies.onEnd?.(request, claim, null)
     this.#claim = null

@@ -1,4 +1,5 @@
 // Tests that a follower that was down while the log was compacted catches up by snapshot, under various faults.
+// A node's `record` collects its log lines and fatal errors.
 import t, { type Test } from 'tap'
 import {
   allocate,
@@ -38,13 +39,13 @@ function keepWriting(cluster: GatewayCluster, networkId: number, through: () => 
 async function compactPastFollower(cluster: GatewayCluster) {
   const { networkId } = await cluster.begin('10.0.0.0/16')
   const leader = await cluster.leader()
-  const [away] = cluster.followersOf(leader)
-  if (away === undefined) throw new Error('three nodes have a follower')
-  await away.crash()
-  const followerLastIndex = away.disk.loaded().entries.at(-1)?.index ?? 0
+  const [follower] = cluster.followersOf(leader)
+  if (follower === undefined) throw new Error('three nodes have a follower')
+  await follower.crash()
+  const followerLastIndex = follower.disk.loaded().entries.at(-1)?.index ?? 0
   const writing = keepWriting(cluster, networkId, () => leader)
   await cluster.clock.runUntil(() => leader.driver.status().firstIndex > followerLastIndex + 1)
-  return { leader, away, writing, networkId }
+  return { leader, follower, writing, networkId }
 }
 
 /** Ends the load, and compares all nodes. */
@@ -57,83 +58,81 @@ async function assertStatesEqual(t: Test, cluster: GatewayCluster, writing: { ru
   for (const node of cluster.nodes) t.same(node.record.fatal, [])
 }
 
-t.test('a follower that was away while the log was cut catches up while writes go on', async t => {
+t.test('a follower that was down during log compaction catches up while writes go on', async t => {
   const cluster = new GatewayCluster(OPTIONS)
-  const { leader, away, writing } = await compactPastFollower(cluster)
-  await away.start()
-  await cluster.clock.runUntil(() => away.record.logged('snapshot installed'))
+  const { leader, follower, writing } = await compactPastFollower(cluster)
+  await follower.start()
+  await cluster.clock.runUntil(() => follower.record.logged('snapshot installed'))
   const before = writing.done
   await cluster.clock.runUntil(() => {
     const { lastIndex } = leader.driver.status()
-    return away.store.appliedIndex() >= lastIndex - 5 && writing.done > before + 100
+    return follower.store.appliedIndex() >= lastIndex - 5 && writing.done > before + 100
   })
   t.equal(writing.failed, 0)
   t.equal(leader.driver.status().term, (await cluster.leader()).driver.status().term)
   await assertStatesEqual(t, cluster, writing)
 })
 
+/** A snapshot install: note it on disk, replace the state, truncate the log, delete the note, finish. */
 const steps: readonly InstallStep[] = ['note', 'state', 'log', 'forget', 'end']
 
 t.test('a follower may crash at any step of the install', async t => {
-  for (const last of steps) {
+  for (const crashStep of steps) {
     const cluster = new GatewayCluster(OPTIONS)
-    const { away, writing } = await compactPastFollower(cluster)
+    const { follower, writing } = await compactPastFollower(cluster)
     let died: Promise<void> | null = null
-    away.onInstallStep = step => {
-      if (step !== last || died !== null) return Promise.resolve()
-      died = away.crash()
+    follower.onInstallStep = step => {
+      if (step !== crashStep || died !== null) return Promise.resolve()
+      died = follower.crash()
       return new Promise(() => {})
     }
-    await away.start()
+    await follower.start()
     await cluster.clock.runUntil(() => died !== null)
     await died
     await cluster.clock.run(300)
-    await away.start()
+    await follower.start()
     await assertStatesEqual(t, cluster, writing)
-    t.equal(writing.failed, 0, `died at ${last}`)
+    t.equal(writing.failed, 0, `died at ${crashStep}`)
   }
 })
 
-t.test('the leader may die while it sends; the next one sends its own', async t => {
+t.test('if the leader dies while sending a snapshot, the next leader sends its own', async t => {
   const cluster = new GatewayCluster({ ...OPTIONS, network: { delayMinMs: 5, delayMaxMs: 9 } })
-  const { leader, away, networkId, writing } = await compactPastFollower(cluster)
-  await away.start()
+  const { leader, follower, networkId, writing } = await compactPastFollower(cluster)
+  await follower.start()
   await cluster.clock.run(60)
   writing.running = false
   await leader.crash()
-  const next = await cluster.leader(leader.driver.status().term)
-  const again = keepWriting(cluster, networkId, () => next)
-  await cluster.clock.runUntil(() => again.done > 50)
+  const newLeader = await cluster.leader(leader.driver.status().term)
+  const newWriting = keepWriting(cluster, networkId, () => newLeader)
+  await cluster.clock.runUntil(() => newWriting.done > 50)
   await leader.start()
-  await assertStatesEqual(t, cluster, again)
+  await assertStatesEqual(t, cluster, newWriting)
 })
 
-t.test(
-  'a network that loses frames breaks streams, and the snapshot arrives all the same',
-  async t => {
-    const cluster = new GatewayCluster(OPTIONS)
-    const { away, writing } = await compactPastFollower(cluster)
-    cluster.network.options = { ...cluster.network.options, dropRate: 0.05, duplicateRate: 0.05 }
-    await away.start()
-    await cluster.clock.runUntil(() => away.record.logged('snapshot installed'), 600_000)
-    cluster.network.options = { ...cluster.network.options, dropRate: 0, duplicateRate: 0 }
-    await assertStatesEqual(t, cluster, writing)
-  },
-)
+t.test('the snapshot arrives even though lost frames interrupt the transfer', async t => {
+  const cluster = new GatewayCluster(OPTIONS)
+  const { follower, writing } = await compactPastFollower(cluster)
+  cluster.network.options = { ...cluster.network.options, dropRate: 0.05, duplicateRate: 0.05 }
+  await follower.start()
+  await cluster.clock.runUntil(() => follower.record.logged('snapshot installed'), 600_000)
+  cluster.network.options = { ...cluster.network.options, dropRate: 0, duplicateRate: 0 }
+  await assertStatesEqual(t, cluster, writing)
+})
 
 t.test('a new node gets a snapshot that lists it as a member, not an older cached one', async t => {
   const cluster = new GatewayCluster({ ...OPTIONS, nodeIds: [1, 2, 3], spareIds: [4] })
   const { networkId } = await cluster.begin('10.0.0.0/16')
   const leader = await cluster.leader()
-  const [away] = cluster.followersOf(leader).filter(({ nodeId }) => nodeId !== 4)
-  await away?.crash()
-  const followerLastIndex = away?.disk.loaded().entries.at(-1)?.index ?? 0
+  const [follower] = cluster.followersOf(leader).filter(({ nodeId }) => nodeId !== 4)
+  await follower?.crash()
+  const followerLastIndex = follower?.disk.loaded().entries.at(-1)?.index ?? 0
   const writing = keepWriting(cluster, networkId, () => leader)
   await cluster.clock.runUntil(() => leader.driver.status().firstIndex > followerLastIndex + 1)
   writing.running = false
   await cluster.clock.run(100)
-  await away?.start()
-  await cluster.clock.runUntil(() => away?.record.logged('snapshot installed') ?? false)
+  await follower?.start()
+  await cluster.clock.runUntil(() => follower?.record.logged('snapshot installed') ?? false)
   const changes = [{ type: 'learner', nodeId: 4 }] as const
   const change = { transition: 'auto', changes, context: new Uint8Array() } as const
   await cluster.outcome(leader.driver.changeMembership(change, 60_000))
@@ -145,38 +144,38 @@ t.test('a new node gets a snapshot that lists it as a member, not an older cache
 t.test('an oversized log is compacted even while a follower is installing a snapshot', async t => {
   const driver = { ...OPTIONS.driver, logBytesMax: 16 * 1024 }
   const cluster = new GatewayCluster({ ...OPTIONS, driver })
-  const { leader, away, writing } = await compactPastFollower(cluster)
+  const { leader, follower, writing } = await compactPastFollower(cluster)
   // The follower keeps receiving heartbeats, but its install hangs.
   let release = () => {}
-  away.onInstallStep = step =>
+  follower.onInstallStep = step =>
     step === 'state' ? new Promise(resolve => (release = resolve)) : Promise.resolve()
-  await away.start()
+  await follower.start()
   await cluster.clock.runUntil(() =>
     leader.record.lines.some(({ fields }) => JSON.stringify(fields).includes('grown too large')),
   )
   const { firstIndex } = leader.driver.status()
   await cluster.clock.runUntil(() => leader.driver.status().firstIndex > firstIndex + 40)
-  away.onInstallStep = () => Promise.resolve()
+  follower.onInstallStep = () => Promise.resolve()
   release()
   await assertStatesEqual(t, cluster, writing)
 })
 
 t.test('a node that is installing a snapshot knows how far behind it is', async t => {
   const cluster = new GatewayCluster(OPTIONS)
-  const { away, writing } = await compactPastFollower(cluster)
+  const { follower, writing } = await compactPastFollower(cluster)
   let release = () => {}
-  let isHeld = false
-  away.onInstallStep = step => {
+  let isInstallBlocked = false
+  follower.onInstallStep = step => {
     if (step !== 'state') return Promise.resolve()
-    isHeld = true
+    isInstallBlocked = true
     return new Promise(resolve => {
       release = resolve
     })
   }
-  await away.start()
-  await cluster.clock.runUntil(() => isHeld)
-  const { leaderCommit } = away.driver.status()
-  t.ok(leaderCommit > away.store.appliedIndex() + 20, 'so it does not report itself ready')
+  await follower.start()
+  await cluster.clock.runUntil(() => isInstallBlocked)
+  const { leaderCommit } = follower.driver.status()
+  t.ok(leaderCommit > follower.store.appliedIndex() + 20, 'so it does not report itself ready')
   release()
   await assertStatesEqual(t, cluster, writing)
 })
@@ -187,27 +186,29 @@ t.test('compaction does not wait for a member that is down', async t => {
   await cluster.clock.runUntil(() => leader.driver.status().firstIndex > 300)
   for (const node of cluster.nodes.filter(({ alive }) => alive)) {
     const { firstIndex, lastIndex } = node.driver.status()
-    t.ok(lastIndex - firstIndex < 100, `node ${node.nodeId} keeps little`)
+    t.ok(lastIndex - firstIndex < 100, `node ${node.nodeId} keeps only a short log`)
   }
   writing.running = false
 })
 
 t.test('a follower without disk space refuses the snapshot, and the leader backs off', async t => {
   const cluster = new GatewayCluster(OPTIONS)
-  const { leader, away, writing } = await compactPastFollower(cluster)
-  away.noRoom = new Error('There is no room for the snapshot: 3 bytes are needed, and 2 are free.')
-  await away.start()
+  const { leader, follower, writing } = await compactPastFollower(cluster)
+  follower.noRoom = new Error(
+    'There is no room for the snapshot: 3 bytes are needed, and 2 are free.',
+  )
+  await follower.start()
   await cluster.clock.run(60_000)
-  const tries = (node: GatewayNode, message: string) =>
+  const logLines = (node: GatewayNode, message: string) =>
     node.record.lines.filter(line => line.message === message)
-  const refused = tries(leader, 'a snapshot could not be sent; will retry')
+  const refused = logLines(leader, 'a snapshot could not be sent; will retry')
   t.ok(refused.length >= 5 && refused.length <= 15, `${refused.length} tries in a minute`)
-  t.match(refused.at(-1)?.fields, { peer: away.nodeId, reason: /no room/, retryMs: 10_000 })
-  const lines = tries(away, 'a snapshot did not arrive')
+  t.match(refused.at(-1)?.fields, { peer: follower.nodeId, reason: /no room/, retryMs: 10_000 })
+  const lines = logLines(follower, 'a snapshot did not arrive')
   t.equal(lines.length, refused.length)
   t.match(lines.at(-1)?.fields, { from: leader.nodeId, error: /no room/ })
-  t.same(away.record.fatal, [], 'the follower keeps running')
-  t.equal(away.driver.status().leaderId, leader.nodeId, 'and still follows the leader')
-  away.noRoom = null
+  t.same(follower.record.fatal, [], 'the follower keeps running')
+  t.equal(follower.driver.status().leaderId, leader.nodeId, 'and still follows the leader')
+  follower.noRoom = null
   await assertStatesEqual(t, cluster, writing)
 })

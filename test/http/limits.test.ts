@@ -69,8 +69,8 @@ t.test('the number of keys is limited; the least recently used is evicted', asyn
   const windows = new Windows({ points: 1, windowMs: HOUR }, 3, clock)
   for (const key of ['a', 'b', 'c', 'a', 'd']) await windows.take(key)
   t.equal(windows.keyCount, 3)
-  t.notOk((await windows.take('a')).allowed, 'asked again, and so not the oldest')
-  t.ok((await windows.take('b')).allowed, 'forgotten, and so new')
+  t.notOk((await windows.take('a')).allowed, 'a was used again, so it was not evicted')
+  t.ok((await windows.take('b')).allowed, 'b was evicted, so its count starts again')
   for (let n = 0; n < 1000; n++) await windows.take(`flood ${n}`)
   t.equal(windows.keyCount, 3)
 })
@@ -87,13 +87,17 @@ t.test('keys whose window is over are not kept', async t => {
 t.test('requests over the limit wait for the next window, unless that is full too', async t => {
   const clock = new ManualClock(t)
   const queues = makeQueues(clock, 2)
-  const turns = Array.from({ length: 5 }, () => queues.take('a', HOUR))
-  t.match(await turns[4], { allowed: false, remaining: 0, resetMs: HOUR }, 'at once')
+  const results = Array.from({ length: 5 }, () => queues.take('a', HOUR))
+  t.match(
+    await results[4],
+    { allowed: false, remaining: 0, resetMs: HOUR },
+    'the fifth is refused at once',
+  )
   t.ok((await queues.take('b', HOUR)).allowed, 'other keys are unaffected')
   clock.pass(HOUR + 10)
-  t.same(allowedFlags(await Promise.all(turns)), [true, true, true, true, false])
+  t.same(allowedFlags(await Promise.all(results)), [true, true, true, true, false])
   t.match(
-    await turns[3],
+    await results[3],
     { remaining: 0, resetMs: HOUR },
     'the status is that of the window that admitted it',
   )
@@ -122,11 +126,11 @@ t.test('a request that would wait longer than its timeout is refused', async t =
   const queues = makeQueues(clock, 1)
   await queues.take('a', HOUR)
   t.notOk((await queues.take('a', HOUR - 1)).allowed)
-  const patient = queues.take('a', HOUR)
+  const waitsLongEnough = queues.take('a', HOUR)
   await new Promise(setImmediate)
   t.notOk((await queues.take('a', HOUR - 1)).allowed, 'also while another request waits')
   clock.pass(HOUR + 10)
-  t.ok((await patient).allowed)
+  t.ok((await waitsLongEnough).allowed)
 })
 
 t.test('when too many requests wait across all keys, further ones are refused', async t => {
@@ -141,7 +145,7 @@ t.test('when too many requests wait across all keys, further ones are refused', 
   const next = queues.take('a', HOUR)
   await new Promise(setImmediate)
   clock.pass(HOUR + 10)
-  t.ok((await next).allowed, 'the places are free again')
+  t.ok((await next).allowed, 'requests may wait again once the queues have drained')
 })
 
 t.test('an IPv4 address is counted by itself, an IPv6 address by its /64', async t => {
@@ -194,6 +198,7 @@ const limitedSurface: Surface = {
   ],
 }
 
+/** A route's "gate" enforces its limits: `gate.pass(call, signIn)` authenticates, then counts the request. */
 function makeLimits(clock: ManualClock, enabled = true) {
   const limited = new Counter({ name: 'x_total', help: 'x', labelNames: ['rule'], registers: [] })
   const options = { ...defaultHttpOptions.limits, enabled }
@@ -257,7 +262,7 @@ t.test('failed authentication gives its own error until the limit is hit, then a
   await gate?.pass(fakeCall(clock, null, '192.0.2.2').call, () => null)
 })
 
-t.test('a client that has disconnected by its turn is not served', async t => {
+t.test('a client that disconnects before it is admitted is not served', async t => {
   const clock = new ManualClock(t)
   const gate = makeLimits(clock).limits.gateOf(limitedSurface, route)
   const { call } = fakeCall(clock, 7)
@@ -271,11 +276,11 @@ t.test('routes without a limit get no gate', async t => {
   for (const surface of [coreSurface, poolsSurface])
     for (const candidate of surface.routes)
       t.equal(limits.gateOf(surface, candidate), null, `${candidate.method} ${candidate.paths[0]}`)
-  const free = officeSurface.routes.filter(
+  const unlimited = officeSurface.routes.filter(
     candidate => limits.gateOf(officeSurface, candidate) === null,
   )
   t.same(
-    free.map(({ id }) => id),
+    unlimited.map(({ id }) => id),
     ['officeHealth'],
   )
   t.equal(makeLimits(clock, false).limits.gateOf(officeSurface, route), null, 'limits are off')

@@ -4,6 +4,7 @@ import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()
 const POOLS = '/api/v1/ip-pools'
+/** A pool for a data centre. */
 const dc = { name: 'dc', pool_type: 'ipv4', cidr: '10.100.0.0/24' }
 
 t.test('a pool is created, read, listed and deleted, with exactly these fields', async t => {
@@ -26,7 +27,7 @@ t.test('a pool is created, read, listed and deleted, with exactly these fields',
   t.match(again, { status: 201, json: { id: 2, description: null } }, 'ids are never used again')
 })
 
-t.test('blocks are aligned, lowest first, and released exactly', async t => {
+t.test('blocks are aligned, allocated lowest first, and released by their CIDR', async t => {
   const harness = await start(t)
   await harness.call('POST', POOLS, dc)
   const body = { prefix_length: 30, description: 'link', allocated_to: 'router-01' }
@@ -82,7 +83,7 @@ t.test('IPv6 figures are exact, and a /64 lists no addresses', async t => {
   t.match((await harness.call('POST', POOLS, all)).text, `"total_addresses":${2n ** 128n},`)
 })
 
-t.test('of a block of 1,024 all addresses are listed, of a larger one none', async t => {
+t.test('a block of 1,024 addresses lists them all; a larger one lists none', async t => {
   const harness = await start(t)
   await harness.call('POST', POOLS, { name: 'big', pool_type: 'ipv4', cidr: '10.0.0.0/8' })
   const listed = await harness.call('POST', `${POOLS}/big/allocate`, { prefix_length: 22 })
@@ -158,13 +159,13 @@ t.test(
         json: { reason: 'block-in-use', network_ids: [child.json.id] },
       },
     )
-    const beside = await harness.call('POST', '/api/v1/allocations', {
+    const nextBlock = await harness.call('POST', '/api/v1/allocations', {
       network_id: 'net-1',
       prefix_length: 30,
     })
-    t.match(beside.json, { allocated_cidr: '10.100.0.64/30' })
+    t.match(nextBlock.json, { allocated_cidr: '10.100.0.64/30' })
     t.equal((await harness.call('GET', `${POOLS}/dc/allocations`)).json.total_allocations, 2)
-    const path = `/api/v1/allocations/${beside.json.id}/release`
+    const path = `/api/v1/allocations/${nextBlock.json.id}/release`
     t.equal((await harness.call('POST', path)).status, 204)
     t.equal((await harness.call('GET', `${POOLS}/dc/allocations`)).json.total_allocations, 1)
   },
@@ -207,23 +208,23 @@ t.test('ETags, idempotency keys and read levels work as in the other endpoints',
   t.ok(second.headers.get('ipam-original-revision'))
   const other = await harness.call('POST', `${POOLS}/dc/allocate`, { prefix_length: 31 }, key)
   t.match(other, { status: 422, json: { reason: 'idempotency-key-reused', detail: /new key/ } })
-  const tag = first.headers.get('etag') ?? ''
+  const blockEtag = first.headers.get('etag') ?? ''
   const cidr = { allocated_cidr: '10.100.0.0/30' }
   const stale = await harness.call('POST', `${POOLS}/dc/release`, cidr, { 'if-match': '"1"' })
   t.match(stale, { status: 412, json: { reason: 'revision-mismatch' } })
   t.equal(
-    (await harness.call('POST', `${POOLS}/dc/release`, cidr, { 'if-match': tag })).status,
+    (await harness.call('POST', `${POOLS}/dc/release`, cidr, { 'if-match': blockEtag })).status,
     200,
   )
-  const poolTag = (await harness.call('GET', `${POOLS}/dc`)).headers.get('etag') ?? ''
+  const poolEtag = (await harness.call('GET', `${POOLS}/dc`)).headers.get('etag') ?? ''
   t.equal(
     (await harness.call('DELETE', `${POOLS}/dc`, undefined, { 'if-match': '"1"' })).status,
     412,
   )
   const patch = { description: 'new' }
-  const changed = await harness.call('PATCH', `${POOLS}/dc`, patch, { 'if-match': poolTag })
+  const changed = await harness.call('PATCH', `${POOLS}/dc`, patch, { 'if-match': poolEtag })
   t.equal(changed.status, 200)
-  t.not(changed.headers.get('etag'), poolTag)
+  t.not(changed.headers.get('etag'), poolEtag)
   await harness.call('GET', `${POOLS}/dc?level=weak&min_revision=2`)
   t.match(harness.gateway.readsAsked.at(-1), { level: 'weak', minRevision: 2 })
   t.equal((await harness.call('GET', `${POOLS}?level=strong`)).status, 400)

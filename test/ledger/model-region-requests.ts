@@ -1,5 +1,5 @@
 // Random country, region and host commands for the model tests. A region is a 10.X.Y.0/24 network; X identifies its
-// country. Values are drawn blindly, then "aimed": rewritten to refer to entities that exist.
+// country. Values are drawn without looking at the state, then "aimed": rewritten to refer to entities that exist.
 import fc from 'fast-check'
 import type { Command, TagItem } from '../../src/ledger/index.js'
 import type { Targets } from './model-requests.js'
@@ -23,10 +23,11 @@ const CIDRS = [
   '10.1.0.0/24',
   '10.0.0.0/25',
 ]
-/** Code of a test country for X = 0, which no default country covers. */
+/** Code of a test country for X = 0, where most of the CIDRS are. No default country covers that X. */
 const NEAR = 'ZZ'
 
 const facts = { description: texts, tags }
+// In the generators below, `said` is the drawn fields of a command.
 const regions = fc
   .record({
     place: fc.oneof(

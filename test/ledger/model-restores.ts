@@ -12,6 +12,7 @@ import { refuse } from './model-refused.js'
 import { isFree, isHeld, isLive, type ModelSpace } from './model-space.js'
 import { endedSince } from './model-strategies.js'
 
+/** Restores the allocation and returns it. `claims.now` has the revision and time of the command being applied. */
 export function restored(claims: ModelClaims, command: Command<'allocation.restore'>): Allocation {
   const { now, space } = claims
   const { id, ifRevision, ttlMs } = command
@@ -28,6 +29,7 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
   }
   checkMayAllocate(space, network)
   if (!isHeld(found)) checkPlace(claims, network, found)
+  // A block in a pool needs a block id. It has none if it ended before its network became a pool.
   const isNumbered = found.kind !== 'block' || found.blockId !== null || network.pool === null
   return claims.put({
     ...found,
@@ -41,6 +43,7 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
   })
 }
 
+/** Refuses unless the allocation's addresses can be taken again. A "cell" is the state of one address. */
 function checkPlace(claims: ModelClaims, network: Network, found: Allocation): void {
   const { space } = claims
   const cells = space.cells(network)
@@ -49,10 +52,12 @@ function checkPlace(claims: ModelClaims, network: Network, found: Allocation): v
     const isUsable = cell?.usable || network.pool !== null
     if (cell !== undefined && isFree(cell) && isUsable) continue
     const ip = formatAddress(network.family, address)
+    // `own` refuses an address that is in a child network or that hosts cannot use.
     if (cell === undefined || cell.claim === null) claims.own(network, ip)
     if (cell !== undefined) refuse(takenAt(network, cell, ip))
   }
   if (found.kind === 'block' || !isLastOfAny(space, network, found)) return
+  // The pool hands out what has been free longest, and restoring would erase this release from its history.
   refuse({ code: 'allocation-rests', id: found.id, pool: network.pool?.name ?? '' })
 }
 

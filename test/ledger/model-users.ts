@@ -17,6 +17,7 @@ export class ModelUsers {
   users: readonly User[] = []
   private lastId = 0
 
+  /** @param now the revision and time of the command being applied */
   constructor(private readonly now: Now) {}
 
   /** @returns the refusal, or null if the caller is allowed. API tokens and logouts are not modelled. */
@@ -25,6 +26,7 @@ export class ModelUsers {
     if (principal.kind !== 'access') throw new Error('the test makes no permanent tokens')
     const { userId, permission, epoch } = principal
     const user = this.user(userId)
+    // An access token carries the user's `epoch` at sign-in. Raising the epoch ends all of the user's sessions.
     if (!user?.isActive || user.epoch !== epoch) return { code: 'not-signed-in' }
     const may = rolePermissions[user.role].has(permission)
     return may ? null : { code: 'not-permitted', permission, userId }
@@ -49,8 +51,10 @@ export class ModelUsers {
   update({ id, ifRevision, set }: Of<'user.update'>): Result {
     const old = this.user(id) ?? refuse({ code: 'user-not-found', id })
     this.checkRevision(ifRevision, old)
+    // Whether this change ends the user's sessions.
     const ends = set.passwordHash !== undefined || (old.isActive && set.isActive === false)
     const unlocks = set.passwordHash !== undefined || set.isActive === true
+    // `edited` sets the new time and revision, unless nothing changed.
     const user: User = edited(this.now, old, {
       ...old,
       ...set,

@@ -1,4 +1,5 @@
 // API tokens, signing keys, revoked access tokens, and the permission check made when a command is applied.
+// An access token carries its user's `epoch`, which a password change or deactivation raises to end all sessions.
 import t from 'tap'
 import { type Command, commandVersionOf, type Principal } from '../../src/ledger/index.js'
 import { HOUR_MS, network, World } from './world.js'
@@ -19,11 +20,13 @@ const token = (set: Partial<Extract<Command, { type: 'api-token.create' }>> = {}
   ttlMs: null,
   ...set,
 })
+/** Deletes expired tokens, revocations and keys in batches. Its result, a `slice`, says whether `more` are left. */
 const tidy = (rowsMax = 100, failuresBeforeMs = 0): Command => ({
   type: 'identity.tidy',
   failuresBeforeMs,
   rowsMax,
 })
+/** Adds a signing key; older keys still verify for `keepMs`. With `onlyFirst`, does nothing if a key exists. */
 const rotate = (id: string, onlyFirst = false): Command => ({
   type: 'signing-key.rotate',
   id,
@@ -78,7 +81,7 @@ t.test('the newest key signs; the one before it verifies for a while', async t =
       .identities()
       .signingKeys()
       .map(({ id, retiresMs }) => [id, retiresMs])
-  t.strictSame(keys(), [['k1', null]], 'a first key is made once')
+  t.strictSame(keys(), [['k1', null]], 'with onlyFirst, no second key is added')
   world.result(rotate('k0'))
   t.strictSame(keys(), [
     ['k1', world.timeMs + HOUR_MS],

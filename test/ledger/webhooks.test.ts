@@ -1,5 +1,5 @@
-// Creating, updating and deleting webhooks. `seen` is a webhook's cursor in the history; n = 4095 is the end of a
-// revision.
+// Creating, updating and deleting webhooks. `seen` is a webhook's cursor in the history: a revision, and the number
+// `n` of a change within it. n = 4095 is the highest, so it means the end of that revision.
 import t from 'tap'
 import {
   type Command,
@@ -194,8 +194,8 @@ t.test('disabling drops pending deliveries; enabling resets failures and the cur
   })
   t.equal(webhooks.pendingCount(1), 0)
   world.result({ type: 'vrf.create', name: 'lab', description: null })
-  const on = runForWebhook(world, ANN, update(1, { isActive: true }))
-  t.match(on, { isActive: true, failures: 0, seen: { revision: world.revision, n: 4095 } })
+  const enabled = runForWebhook(world, ANN, update(1, { isActive: true }))
+  t.match(enabled, { isActive: true, failures: 0, seen: { revision: world.revision, n: 4095 } })
 })
 
 t.test('deleting a webhook deletes its pending deliveries', async t => {

@@ -1,5 +1,5 @@
 // Finding the secrets that an older version stored in plaintext, so that they can be sealed (encrypted) one by one.
-// Webhooks that are done are not scanned again.
+// Webhooks whose secret has been sealed are not scanned again.
 import t from 'tap'
 import { Sealer, systemRandom } from '../../src/auth/index.js'
 import { SecretsToSeal } from '../../src/node/secret-to-seal.js'
@@ -8,8 +8,9 @@ import { StoreGateway } from '../support/store-gateway.js'
 t.test('each secret is sealed once, including those of webhooks added later', async t => {
   const gateway = await StoreGateway.open()
   const { reads } = gateway.store
-  const hash = { passwordHash: 'hash', email: 'root@example.com' }
-  gateway.apply({ type: 'user.bootstrap', username: 'root', ...hash })
+  const credentials = { passwordHash: 'hash', email: 'root@example.com' }
+  gateway.apply({ type: 'user.bootstrap', username: 'root', ...credentials })
+  // Root, signed in with an access token. `epoch` must equal the user's, which starts at 1.
   const principal = {
     kind: 'access',
     userId: 1,
@@ -17,7 +18,7 @@ t.test('each secret is sealed once, including those of webhooks added later', as
     tokenId: 'j',
     epoch: 1,
   } as const
-  const webhook = (secret: string) => {
+  const createWebhook = (secret: string) => {
     const facts = { url: 'https://hooks.example.com', events: ['host.allocated'] } as const
     const context = { origin: { actor: 'root', clientAddress: null, userAgent: null }, principal }
     const outcome = gateway.apply(
@@ -26,9 +27,10 @@ t.test('each secret is sealed once, including those of webhooks added later', as
     )
     if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
   }
+  // The cluster's first key for signing access tokens.
   const key = { id: 'k', secret: 'clear', keepMs: 1, onlyFirst: true }
   gateway.apply({ type: 'signing-key.rotate', ...key })
-  for (const secret of ['first', 'second']) webhook(secret)
+  for (const secret of ['first', 'second']) createWebhook(secret)
   gateway.apply({ type: 'settings.update', ifRevision: null, set: { smtpPassword: 'clear' } })
   const scannedAfterIds: number[] = []
   const { webhooks } = reads
@@ -50,7 +52,7 @@ t.test('each secret is sealed once, including those of webhooks added later', as
   t.match(sealAll(), ['signing-key k', 'webhook 1', 'webhook 2', /^smtp-password /])
   t.strictSame(sealAll(), [])
   t.equal(scannedAfterIds.at(-1), 2)
-  webhook('third')
+  createWebhook('third')
   t.strictSame(sealAll(), ['webhook 3'])
   t.equal(new SecretsToSeal(new Sealer(null, systemRandom)).next(reads), null)
 })

@@ -3,6 +3,10 @@ import t from 'tap'
 import type { MemberChange, MembershipChange } from '../../src/raft/core/index.js'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 
+/**
+ * @param transition `auto` uses a joint configuration only if needed. `implicit` always does, and leaves it
+ * automatically. `explicit` stays in it until an empty change.
+ */
 function change(
   transition: MembershipChange['transition'],
   ...changes: readonly MemberChange[]
@@ -18,6 +22,7 @@ function requestChange(
   return node.driver.changeMembership(wanted, node.process.monotonicMs() + timeoutMs)
 }
 
+/** Three members that have committed the command 'before'. Node 4 is running but is not yet a member. */
 async function clusterWithSpare(): Promise<{ cluster: RaftCluster; leader: ClusterNode }> {
   const cluster = await new RaftCluster({ spareIds: [4] }).start()
   const leader = await cluster.leader()
@@ -40,19 +45,19 @@ t.test('a learner is added, catches up, and becomes a voter', async t => {
   )
 })
 
-t.test('a joint replacement is done when the joint configuration was left', async t => {
+t.test('replacing a voter resolves only after the joint configuration has been left', async t => {
   const { cluster, leader } = await clusterWithSpare()
-  const [gone] = cluster.followersOf(leader)
-  if (gone === undefined) throw new Error('three nodes have a follower')
+  const [replaced] = cluster.followersOf(leader)
+  if (replaced === undefined) throw new Error('three nodes have a follower')
   const replace = change(
     'implicit',
     { type: 'voter', nodeId: 4 },
-    { type: 'remove', nodeId: gone.nodeId },
+    { type: 'remove', nodeId: replaced.nodeId },
   )
   await cluster.outcome(requestChange(leader, replace))
   const { membership } = leader.driver.status()
   t.same(membership.votersOutgoing, [])
-  t.notOk(membership.voters.includes(gone.nodeId))
+  t.notOk(membership.voters.includes(replaced.nodeId))
   t.ok(membership.voters.includes(4))
   leader.propose('with the new one')
   await cluster.applied('with the new one', [cluster.node(4)])
@@ -101,8 +106,8 @@ t.test('a change that a new leader overwrote is reported as lost, not as done', 
   const { cluster, leader } = await clusterWithSpare()
   cluster.network.isolate(leader.nodeId)
   const lost = requestChange(leader, change('auto', { type: 'learner', nodeId: 4 }), 60_000)
-  const next = await cluster.leader(leader.driver.status().term)
-  next.propose('instead')
+  const newLeader = await cluster.leader(leader.driver.status().term)
+  newLeader.propose('instead')
   cluster.network.heal()
   await t.rejects(cluster.outcome(lost), { code: 'no-leader' })
   t.same(leader.driver.status().membership.learners, [])
@@ -111,6 +116,6 @@ t.test('a change that a new leader overwrote is reported as lost, not as done', 
 t.test('a change without a quorum ends at its deadline', async t => {
   const { cluster, leader } = await clusterWithSpare()
   for (const node of cluster.followersOf(leader)) node.crash()
-  const hopeless = requestChange(leader, change('auto', { type: 'learner', nodeId: 4 }), 300)
-  await t.rejects(cluster.outcome(hopeless), { code: 'deadline' })
+  const withoutQuorum = requestChange(leader, change('auto', { type: 'learner', nodeId: 4 }), 300)
+  await t.rejects(cluster.outcome(withoutQuorum), { code: 'deadline' })
 })

@@ -12,7 +12,7 @@ async function read(cluster: RaftCluster, node: ClusterNode, timeoutMs: number):
   return cluster.outcome(state)
 }
 
-t.test('every node reads what was acknowledged before', async t => {
+t.test('a read on any node sees every write acknowledged before it', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   for (let number = 0; number < 5; number++) {
@@ -44,13 +44,17 @@ t.test('a leader that is cut off serves no linearizable read, and steps down', a
   oldLeader.propose('old')
   await cluster.applied('old')
   cluster.network.isolate(oldLeader.nodeId)
-  const stale = oldLeader.readIndex(5_000)
-  const early = oldLeader.readIndex(50)
-  await t.rejects(cluster.outcome(early), { code: 'deadline' }, 'it still believes that it leads')
+  const longRead = oldLeader.readIndex(5_000)
+  const shortRead = oldLeader.readIndex(50)
+  await t.rejects(
+    cluster.outcome(shortRead),
+    { code: 'deadline' },
+    'it still believes that it leads',
+  )
   const newLeader = await cluster.leader(oldLeader.driver.status().term)
   newLeader.propose('new')
   await cluster.applied('new', cluster.followersOf(oldLeader))
-  await t.rejects(cluster.outcome(stale), { code: 'no-leader' })
+  await t.rejects(cluster.outcome(longRead), { code: 'no-leader' })
   t.not(oldLeader.driver.status().role, 'leader')
   cluster.network.heal()
   t.same(await read(cluster, oldLeader, 5_000), ['old', 'new'])
@@ -75,7 +79,7 @@ t.test('a leader stopped for ten seconds serves no stale read when it wakes', as
   t.ok(oldLeader.logged('this process stalled'))
 })
 
-t.test('reads around a pause see at least the state from when they began', async t => {
+t.test('reads begun before or during a pause see at least the state at their start', async t => {
   const cluster = await new RaftCluster().start()
   const oldLeader = await cluster.leader()
   oldLeader.propose('old')
@@ -86,10 +90,10 @@ t.test('reads around a pause see at least the state from when they began', async
   const newLeader = await cluster.leader(oldLeader.driver.status().term)
   newLeader.propose('new')
   await cluster.applied('new', cluster.followersOf(oldLeader))
-  const afterwards = oldLeader.readIndex(60_000)
+  const readDuringPause = oldLeader.readIndex(60_000)
   oldLeader.process.resume()
   t.ok((await reading).includes('old'))
-  const index = await cluster.outcome(afterwards)
+  const index = await cluster.outcome(readDuringPause)
   t.ok(
     index >= (newLeader.state.commands.at(-1)?.index ?? 0),
     'a read begun during the pause sees the new write',
@@ -122,7 +126,7 @@ t.test('a read is retried if its request was lost', async t => {
   await cluster.clock.run(150)
   cluster.network.heal()
   await cluster.outcome(reading)
-  t.equal(contexts.size, 2, 'with a fresh context')
+  t.equal(contexts.size, 2, 'the retry has a new request id (context)')
 })
 
 t.test('a read without a quorum check still needs a leader', async t => {
@@ -140,7 +144,7 @@ t.test('a read without a quorum check still needs a leader', async t => {
   await t.rejects(cluster.outcome(leader.readIndex(500, false)), { code: 'no-leader' })
 })
 
-t.test('a node knows how long ago it heard its leader', async t => {
+t.test('a node knows how long ago it heard from its leader', async t => {
   const cluster = await new RaftCluster().start()
   t.equal(cluster.node(1).driver.status().leaderHeardMs, null, 'never')
   const leader = await cluster.leader()

@@ -2,6 +2,10 @@
 import { type Import, partId } from '../../src/ledger/index.js'
 import type { WithRows } from './ledger-rows-samples.js'
 
+/**
+ * An import that has not run yet. Its steps are stored in chunks ("parts"). It counts parts received (`filled`),
+ * steps run (`taken`), entities created or changed (`made`), and entities that an undo skipped (`kept`).
+ */
 export function importRow(set: Partial<Import> = {}): Import {
   return {
     ...{ uid: 'a', userId: null, name: null, about: '{}', state: 'planned' },
@@ -27,8 +31,9 @@ export function testImportRows(withRows: WithRows): void {
 
   withRows('deleting the parts of one import leaves the others', (t, { rows }) => {
     const { parts } = rows.imports
-    const part = (uid: string, at: number) => ({
-      ...{ id: partId(uid, at), rows: 'r', steps: '[]', done: '[]', news: '{}' },
+    // `done` holds a part's undo records, and `news` its rows that did not go as planned.
+    const part = (uid: string, partNumber: number) => ({
+      ...{ id: partId(uid, partNumber), rows: 'r', steps: '[]', done: '[]', news: '{}' },
     })
     for (const uid of ['a', 'ab']) for (const at of [0, 7, 999]) parts.save(part(uid, at))
     t.strictSame(parts.byKey('a/0007'), part('a', 7))

@@ -1,4 +1,4 @@
-// The program `ipam` as a process of its own: with piped input, or at a real terminal that a test types into.
+// Runs `ipam` as a child process: with piped input, or at a real terminal that a test types into.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { ipamProgram } from './processes.js'
 
@@ -43,13 +43,13 @@ export class Terminal {
     this.#collected = collect(this.#child)
   }
 
-  /** Types as soon as the text is on the screen. */
+  /** Waits until `question` is on the screen, then types `typed`. */
   async answer(question: string, typed: string): Promise<void> {
     await this.#collected.seen(question)
     this.#child.stdin?.write(typed)
   }
 
-  /** `out` is all that was on the screen. */
+  /** Resolves when the program exits. `out` is everything that appeared on the screen. */
   ended(): Promise<Ended> {
     return this.#collected.ended
   }
@@ -74,6 +74,7 @@ function collect(child: ChildProcess) {
   const ended = new Promise<Ended>(resolve => {
     child.once('close', code => resolve({ code, out, err }))
   })
+  /** Resolves once the program has printed `text`. */
   const seen = (text: string) =>
     new Promise<void>((resolve, reject) => {
       const check = () => {

@@ -19,56 +19,61 @@ t.setTimeout((KILLS * SECONDS_PER_KILL + 600) * 1000)
 
 type Outcome = 'done' | 'refused' | 'unknown'
 
-t.test(`transactions under ${KILLS} kills of the leader (seed ${SEED})`, async t => {
-  const random = seededRandom(SEED)
-  const cluster = await startCluster(t)
-  const { urls, daemons } = cluster
-  const networkId = await prepare(urls[0] as string)
-  const outcomes = new Map<string, Outcome>()
-  for (let kill = 0; kill < KILLS; kill++) {
-    const leader = await leaderAmong(daemons)
-    const names = Array.from({ length: TRANSACTIONS_PER_KILL }, (_, n) => `t-${kill}-${n}`)
-    const sent = names.map((name, n) =>
-      send(urls[n % urls.length] as string, name, transaction(networkId, name, n)),
+t.test(
+  `transactions stay atomic while the leader is killed ${KILLS} times (seed ${SEED})`,
+  async t => {
+    const random = seededRandom(SEED)
+    const cluster = await startCluster(t)
+    const { urls, daemons } = cluster
+    const networkId = await prepare(urls[0] as string)
+    const outcomes = new Map<string, Outcome>()
+    for (let kill = 0; kill < KILLS; kill++) {
+      const leader = await leaderAmong(daemons)
+      const names = Array.from({ length: TRANSACTIONS_PER_KILL }, (_, n) => `t-${kill}-${n}`)
+      const sent = names.map((name, n) =>
+        send(urls[n % urls.length] as string, name, transaction(networkId, name, n)),
+      )
+      await sleep(random() * KILL_AFTER_MS_MAX)
+      const ended = leader.end('SIGKILL')
+      for (const [n, outcome] of (await Promise.all(sent)).entries())
+        outcomes.set(names[n] as string, outcome)
+      await ended
+      await restart(cluster, leader)
+    }
+    const counts = await countByName(cluster, networkId)
+    const partial = [...outcomes.keys()].filter(
+      name => ![0, 4].includes(counts.get(name)?.size ?? 0),
     )
-    await sleep(random() * KILL_AFTER_MS_MAX)
-    const ended = leader.end('SIGKILL')
-    for (const [n, outcome] of (await Promise.all(sent)).entries())
-      outcomes.set(names[n] as string, outcome)
-    await ended
-    await restart(cluster, leader)
-  }
-  const counts = await countByName(cluster, networkId)
-  const partial = [...outcomes.keys()].filter(name => ![0, 4].includes(counts.get(name)?.size ?? 0))
-  t.same(partial, [], 'each transaction was applied completely or not at all')
-  const lost = [...outcomes].filter(
-    ([name, outcome]) => outcome === 'done' && counts.get(name)?.size !== 4,
-  )
-  t.same(lost, [], 'acknowledged transactions are present')
-  const refusedButApplied = [...outcomes].filter(
-    ([name, outcome]) => outcome === 'refused' && counts.has(name),
-  )
-  t.same(refusedButApplied, [], 'refused transactions left nothing behind')
-  const duplicated = [...counts].filter(([, kinds]) =>
-    [...kinds.values()].some(count => count !== 1),
-  )
-  t.same(duplicated, [], 'nothing happened twice')
-  const tally = (outcome: Outcome) =>
-    [...outcomes.values()].filter(value => value === outcome).length
-  t.ok(tally('done') > 0, 'some were acknowledged')
-  t.comment(
-    `transactions ${outcomes.size}: acknowledged ${tally('done')}, refused ${tally('refused')}, unknown ${tally('unknown')}; kills ${KILLS}`,
-  )
-})
+    t.same(partial, [], 'each transaction was applied completely or not at all')
+    const lost = [...outcomes].filter(
+      ([name, outcome]) => outcome === 'done' && counts.get(name)?.size !== 4,
+    )
+    t.same(lost, [], 'acknowledged transactions are present')
+    const refusedButApplied = [...outcomes].filter(
+      ([name, outcome]) => outcome === 'refused' && counts.has(name),
+    )
+    t.same(refusedButApplied, [], 'refused transactions left nothing behind')
+    const duplicated = [...counts].filter(([, kinds]) =>
+      [...kinds.values()].some(count => count !== 1),
+    )
+    t.same(duplicated, [], 'nothing happened twice')
+    const tally = (outcome: Outcome) =>
+      [...outcomes.values()].filter(value => value === outcome).length
+    t.ok(tally('done') > 0, 'some were acknowledged')
+    t.comment(
+      `transactions ${outcomes.size}: acknowledged ${tally('done')}, refused ${tally('refused')}, unknown ${tally('unknown')}; kills ${KILLS}`,
+    )
+  },
+)
 
 /** @returns the id of the network from which addresses are taken */
 async function prepare(url: string): Promise<string> {
   const { id } = await createNetwork(url, '10.0.0.0/16')
-  const number = { admin_value: '65000', format_type: 0, range_start: 1, range_end: 60_000 }
+  const numberRange = { admin_value: '65000', format_type: 0, range_start: 1, range_end: 60_000 }
   for (const [path, body] of [
     ['/api/v1/ip-pools', { name: 'links', pool_type: 'ipv4', cidr: '10.1.0.0/16' }],
-    ['/api/v1/rtrd-pools', { name: 'targets', pool_type: 'rt', ...number }],
-    ['/api/v1/rtrd-pools', { name: 'routes', pool_type: 'rd', ...number }],
+    ['/api/v1/rtrd-pools', { name: 'targets', pool_type: 'rt', ...numberRange }],
+    ['/api/v1/rtrd-pools', { name: 'routes', pool_type: 'rd', ...numberRange }],
   ] as const) {
     const { status, body: answer } = await call(url, path, { method: 'POST', body })
     if (status !== 201) throw new Error(`${path} answered ${status}: ${JSON.stringify(answer)}`)

@@ -21,6 +21,7 @@ t.setTimeout(SECONDS_MAX * 1000 + 600_000)
 
 t.test('every example of the API page works unmodified', { skip: noBrowser }, async t => {
   const daemon = await startNewSystem(t)
+  // Starts stub servers for the nodes that the examples add to the cluster.
   const withStubAddresses = await startNewMachines(t)
   const page = await (await BrowserFixture.attachTo(t, daemon)).open(t)
   page.setDefaultTimeout(TIMEOUT_MS)

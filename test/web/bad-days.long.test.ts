@@ -37,7 +37,7 @@ t.test('failures and edge cases on a single node', { skip: noBrowser }, async t 
     const page = await world.openAs(t, 'mara', `networks/${id}?a=10.89.0.30`)
     await page.getByLabel('Host name').fill('typed-before')
     await page.context().request.delete(`${url}/api/v1/session`)
-    // The next change makes the node close the signed-out WebSocket, so the page asks for a sign-in.
+    // At the next change the node closes the ended session's WebSocket, so the page asks the user to sign in.
     await allocate('10.89.0.31', { hostname: 'somebody-else' })
     await page.getByLabel('Password').fill(PASSWORD)
     await page.keyboard.press('Enter')

@@ -1,4 +1,4 @@
-// Tests countries, regions (a country's /24 networks) and public links in the console, in a real browser and node.
+// Tests countries, regions (a country's /24 networks) and public links in the console, with a real browser and node.
 import t, { type Test } from 'tap'
 import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser } from './world.js'
@@ -10,6 +10,7 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
     const page = await open(t, 'places/new')
     await page.getByLabel('Code').fill('de')
     await page.getByLabel('Name', { exact: true }).fill('Germany')
+    // X is the second octet in 10.X.Y.0/24. The first attempt overlaps other countries, so it is refused.
     await page.getByLabel('First X').fill('1')
     await page.getByLabel('Last X').fill('239')
     await page.keyboard.press('Enter')

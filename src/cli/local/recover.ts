@@ -1,4 +1,5 @@
-// ipam cluster recover: turns a surviving node into a new cluster after quorum is lost. Only previews without --yes.
+// ipam cluster recover: turns a surviving node into a new cluster after quorum is lost. Without --yes, it only
+// shows what would happen.
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { RecoveryPlan } from '../../node/index.js'
@@ -37,7 +38,7 @@ export function recoverCommand({ stdout }: ProcessIo): Command {
 function describe(plan: RecoveryPlan): string {
   const { nodeId, clusterId, clusterUuid, others, lastIndex, lastTerm, committedIndex } = plan
   const uncommitted = lastIndex - committedIndex
-  const uncertain =
+  const uncommittedNote =
     uncommitted <= 0
       ? 'its whole log is known to be committed'
       : `${uncommitted} ${uncommitted === 1 ? 'entry' : 'entries'} up to ${lastIndex} will count as committed, although this node was never told that a majority had ${uncommitted === 1 ? 'it' : 'them'}`
@@ -49,7 +50,7 @@ function describe(plan: RecoveryPlan): string {
     `has:     all up to entry ${lastIndex} of term ${lastTerm}; applied up to ${plan.appliedIndex}, ${new Date(plan.appliedTimeMs).toISOString()}`,
     'compare: of the nodes that are left, recover the one whose last entry has the highest term, then the highest number',
     `lost:    whatever the others acknowledged after entry ${lastIndex} without this node`,
-    `kept:    all up to there; ${uncertain}`,
+    `kept:    all up to there; ${uncommittedNote}`,
     `others:  ${others.length === 0 ? 'none' : `nodes ${others.join(', ')} are refused if they come back; their ids are not used again`}`,
   ].join('\n')
 }

@@ -1,4 +1,4 @@
-// Tells systemd that the node is ready, so that `systemctl start` and `restart` return no sooner (Type=notify).
+// Tells systemd that the node is ready, so that `systemctl start` and `restart` wait until then (Type=notify).
 import { execFile } from 'node:child_process'
 import type { ProcessIo } from '../index.js'
 

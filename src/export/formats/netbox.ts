@@ -57,7 +57,7 @@ export const netboxPrefixes = netboxFormat(
   () => {
     const seen = new Set<string>()
     const blocks: Entry[] = []
-    const rowOf = (entry: Entry, prefix: string): Cells[] => {
+    const rowsForPrefix = (entry: Entry, prefix: string): Cells[] => {
       const key = `${prefix} ${entry.vrf}`
       // NetBox does not accept a /0 prefix.
       if (seen.has(key) || prefix.endsWith('/0')) return []
@@ -66,11 +66,12 @@ export const netboxPrefixes = netboxFormat(
     }
     return {
       rowsOf(entry) {
-        if (entry.entry === 'network') return rowOf(entry, String(entry.network))
+        // `entry.entry` is the entry's kind. Blocks wait until all networks have been seen.
+        if (entry.entry === 'network') return rowsForPrefix(entry, String(entry.network))
         blocks.push(entry)
         return []
       },
-      flush: () => blocks.flatMap(block => rowOf(block, String(block.block))),
+      flush: () => blocks.flatMap(block => rowsForPrefix(block, String(block.block))),
     }
   },
 )

@@ -1,7 +1,7 @@
 // Writes a long response with backpressure. Only a client that reads nothing at all is disconnected.
 import type { Call } from '../call.js'
 
-/** With larger chunks, a slow client would appear stalled. */
+/** A client must read one chunk within `answerStallMs`. With larger chunks, a slow client would appear stalled. */
 const CHUNK_BYTES = 64 << 10
 
 /** Resolves once the client can accept more, or has disconnected (check `response.destroyed`). */
@@ -15,6 +15,7 @@ export async function writeAtPace(call: Call, data: string | Uint8Array): Promis
 function drained({ app, response, request, requestId }: Call): Promise<void> {
   return new Promise(resolve => {
     const cancel = app.clock.after(app.options.answerStallMs, () => {
+      // Counts every response that is cut off, not only lists.
       app.metrics.listsCut.inc()
       app.log.warn(
         { requestId, url: request.url },

@@ -36,14 +36,14 @@ export function view<Source, Context = undefined>(
   fields: ViewFields<Source, Context>,
   notes: { readonly description?: string; readonly nullable?: true } = {},
 ): View<Source, Context> {
-  const columns = Object.entries(fields)
+  const fieldEntries = Object.entries(fields)
   const schema = Type.Object(
-    Object.fromEntries(columns.map(([name, [schema]]) => [name, schema])),
+    Object.fromEntries(fieldEntries.map(([name, [schema]]) => [name, schema])),
     { ...(title === null ? {} : { title }), ...notes, ...strict },
   )
-  const show = compileRenderer(fields) as View<Source, Context>['toObject']
-  const write = jsonWriter(schema)
-  return { schema, toObject: show, toJson: (...args) => write(show(...args)) }
+  const toObject = compileRenderer(fields) as View<Source, Context>['toObject']
+  const stringify = jsonWriter(schema)
+  return { schema, toObject, toJson: (...args) => stringify(toObject(...args)) }
 }
 
 /** Generates a function that returns an object literal. Looping over the fields would take 25% longer per list item. */

@@ -24,14 +24,14 @@ export const windowsDhcp: TextFormat = {
           name: scope.textOf('Name'),
           comment: scope.textOf('Description'),
           gateway: readAddress(router?.textOf('Value') ?? ''),
-          ranges: scope.textOf('StartRange') === '' ? [] : [endsOf(scope)],
-          exclusions: [...scope.below('IPRange')].map(endsOf),
-          reservations: [...scope.below('Reservation')].map(one => ({
-            row: one.row,
-            ip: one.textOf('IPAddress'),
-            mac: readMac(one.textOf('ClientId')).mac,
-            hostname: one.textOf('Name') || null,
-            description: one.textOf('Description') || null,
+          ranges: scope.textOf('StartRange') === '' ? [] : [rangeOf(scope)],
+          exclusions: [...scope.below('IPRange')].map(rangeOf),
+          reservations: [...scope.below('Reservation')].map(reservation => ({
+            row: reservation.row,
+            ip: reservation.textOf('IPAddress'),
+            mac: readMac(reservation.textOf('ClientId')).mac,
+            hostname: reservation.textOf('Name') || null,
+            description: reservation.textOf('Description') || null,
           })),
         },
         rows,
@@ -58,7 +58,7 @@ function readLease(lease: Element, rows: Rows): void {
     })
 }
 
-function endsOf(element: Element): Ends {
+function rangeOf(element: Element): Ends {
   const { row } = element
   return { row, first: element.textOf('StartRange'), last: element.textOf('EndRange') }
 }

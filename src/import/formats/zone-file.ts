@@ -5,7 +5,7 @@ import { excerptOf } from '../fitting.js'
 import type { TextFormat } from './format.js'
 
 /** `$ORIGIN`, `$TTL` or an SOA record. */
-const SOA = /^(?:\$ORIGIN|\$TTL)\s|^\S*\s[^;\n]*\bSOA\b/m
+const ZONE_HEADER = /^(?:\$ORIGIN|\$TTL)\s|^\S*\s[^;\n]*\bSOA\b/m
 /** An address or PTR record. Needed to detect an included part of a zone, which has no SOA record. */
 const RECORD = /^\S*[ \t]+(?:\d\w*[ \t]+)?IN[ \t]+(?:A|AAAA|PTR)[ \t]/im
 /** Windows adds a timestamp, `[AGE:3636]`, to dynamic records. */
@@ -15,7 +15,7 @@ type NamedAddress = { row: number; ip: string; names: string[] }
 
 export const zoneFile: TextFormat = {
   kind: 'zone-file',
-  recognizes: text => [SOA, RECORD].some(pattern => pattern.test(text.slice(0, 20_000))),
+  recognizes: text => [ZONE_HEADER, RECORD].some(pattern => pattern.test(text.slice(0, 20_000))),
   read(text, rows) {
     const byIp = new Map<string, NamedAddress>()
     for (const { row, ip, name, value } of records(text)) {
@@ -30,6 +30,7 @@ export const zoneFile: TextFormat = {
     for (const { row, ip, names } of byIp.values()) {
       const [hostname = null, ...others] = names
       const description = others.length === 0 ? null : `also ${others.join(', ')}`
+      // `knownOnly` skips addresses that are in no known network, as zone files also list external hosts.
       rows.address(row, { ip, hostname, description, knownOnly: true })
     }
   },
@@ -39,7 +40,7 @@ function* records(text: string) {
   let origin = ''
   let owner = ''
   let openParentheses = 0
-  for (const [at, raw] of text.split('\n').entries()) {
+  for (const [lineIndex, raw] of text.split('\n').entries()) {
     const line = raw.replace(/"[^"]*"/g, '""').replace(/;.*/, '')
     const isContinuation = openParentheses > 0
     openParentheses = Math.max(0, openParentheses + line.split('(').length - line.split(')').length)
@@ -53,7 +54,12 @@ function* records(text: string) {
     const isForward = type === 'A' || type === 'AAAA'
     const ip = isForward ? readAddress(value) : type === 'PTR' ? addressOfReverseName(owner) : null
     if (ip !== null || isForward)
-      yield { row: at + 1, ip, value, name: isForward ? owner : qualifiedName(value, origin) }
+      yield {
+        row: lineIndex + 1,
+        ip,
+        value,
+        name: isForward ? owner : qualifiedName(value, origin),
+      }
   }
 }
 

@@ -1,12 +1,13 @@
-// Compares a row with an existing object. By default only empty fields are filled, and nothing is overwritten.
+// Compares an imported row with the existing network or allocation. The merge mode decides what is written: `fill` (the
+// default) sets only empty fields, `overwrite` sets all that differ, and `keep` sets none.
 import type { Allocation, Command, CustomFields, Network } from '../../ledger/index.js'
 import { formatAddress, parseAddress } from '../../ledger/index.js'
 import type { AddressItem, NetworkItem } from '../rows.js'
 import type { FieldChange, MergeMode } from './types.js'
 
-export type Difference<Set> = {
+export type Difference<Update> = {
   /** The fields to update; null if nothing changes. */
-  readonly set: Set | null
+  readonly set: Update | null
   readonly changes: readonly FieldChange[]
   /** Differences left unchanged, e.g. `hostname is a here and b in the file`. */
   readonly kept: readonly string[]
@@ -49,9 +50,9 @@ class Comparison {
     if (Object.keys(set).length > 0) this.set.customFields = set
   }
 
-  end<Set>(): Difference<Set> {
+  end<Update>(): Difference<Update> {
     const { set, changes, kept } = this
-    return { set: changes.length === 0 ? null : (set as Set), changes, kept }
+    return { set: changes.length === 0 ? null : (set as Update), changes, kept }
   }
 
   #shouldWrite(isEmpty: boolean): boolean {
@@ -70,8 +71,8 @@ export function compareNetwork(
 ): Difference<Command<'subnet.update'>['set']> {
   const comparison = new Comparison(mergeMode)
   const { subnet } = stored
-  const value = subnet?.gateway ?? null
-  const gateway = value === null ? null : formatAddress(stored.family, value)
+  const gatewayValue = subnet?.gateway ?? null
+  const gateway = gatewayValue === null ? null : formatAddress(stored.family, gatewayValue)
   comparison.value('description', stored.description, imported.description)
   comparison.value('gateway', gateway, imported.gateway)
   comparison.value('vlanId', subnet?.vlanId ?? null, imported.vlanId)

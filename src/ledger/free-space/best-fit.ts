@@ -1,4 +1,5 @@
-// The `best` strategy picks the smallest maximal aligned block that fits, keeping large blocks intact.
+// The `best` strategy picks the smallest maximal aligned block that fits, keeping large blocks intact. A free
+// aligned block is maximal if it is not part of a larger one.
 import { assert } from '../../lib/index.js'
 import type { AddressRange } from '../address/range.js'
 import { splitWords } from '../address/words.js'
@@ -19,7 +20,9 @@ import { keysOf } from './keys.js'
 export class BestFit implements BlockChoice {
   readonly strategy = 'best'
   readonly #space: FreeSpace
+  /** Keys are offsets from this address. */
   readonly #origin: bigint
+  /** The number of 32-bit words in a key. */
   readonly #width: number
   readonly #index: IndexTree
 
@@ -43,6 +46,7 @@ export class BestFit implements BlockChoice {
 
   choose(sizeLog2: number): bigint | null {
     assert(sizeLog2 >= 0, 'a block has at least one address')
+    // The summary's mark is the union of all marks, so it has every block size that is available.
     const sizes = this.#index.summary()
     const exponent = sizes === null ? -1 : this.#lowestSize(sizes, sizeLog2)
     if (exponent < 0) return null
@@ -54,6 +58,7 @@ export class BestFit implements BlockChoice {
     return interval === null ? null : this.#startIn(interval, exponent)
   }
 
+  /** This strategy ignores past releases, so it remembers none, and `ended` has nothing to record or undo. */
   remembers(): boolean {
     return false
   }
@@ -85,12 +90,14 @@ export class BestFit implements BlockChoice {
     return this.#width - (exponent >>> 5)
   }
 
+  /** @param around the free interval that `part` was taken from */
   #onTaken(part: AddressRange, around: AddressRange): void {
     if (around.first < part.first) this.#set({ first: around.first, last: part.first - 1n })
     else this.#delete(around.first)
     if (part.last < around.last) this.#set({ first: part.last + 1n, last: around.last })
   }
 
+  /** @param around the free interval that now contains `part` */
   #onFreed(part: AddressRange, around: AddressRange): void {
     if (part.last < around.last) this.#delete(part.last + 1n)
     this.#set(around)

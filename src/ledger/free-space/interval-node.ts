@@ -1,6 +1,7 @@
 // A node of the B+-tree of free intervals, with up to 64 entries in one flat array of 32-bit words.
 // An entry is [first address, longest run - 1, exponent of the largest aligned block]. In a leaf it describes one
 // interval, and in a branch it summarizes one child, so the same search works at every level.
+// A "run" is the length of a free interval, and a "slot" is an entry's position in its node.
 import { compareKeys, entryWords, type Interval, readKey } from './entry.js'
 
 export const ENTRIES_MAX = 64
@@ -26,7 +27,7 @@ export class IntervalNode {
     this.words = new Uint32Array(capacity(1, entryWords(width)) * entryWords(width))
   }
 
-  /** The last entry whose first <= key, or -1. Only the first `width` words of `key` are compared. */
+  /** The last entry whose first address is <= key, or -1. Only the first `width` words of `key` are compared. */
   slotAtOrBefore(key: Uint32Array): number {
     const stride = entryWords(this.width)
     let low = 0
@@ -39,7 +40,7 @@ export class IntervalNode {
     return low - 1
   }
 
-  /** The first entry with a run of at least `run` (size - 1, in words), or -1. */
+  /** The first entry with a run of at least `run`, or -1. `run` is encoded as in an entry: the length minus 1. */
   slotWithRun(run: Uint32Array): number {
     const stride = entryWords(this.width)
     for (let slot = 0, at = this.width; slot < this.count; slot++, at += stride) {
@@ -92,7 +93,7 @@ export class IntervalNode {
     for (let i = 0, at = slot * stride; i < stride; i++, at++) this.words[at] = entry[i] as number
   }
 
-  /** Makes room before `slot`; the caller fills it (and, in a branch, the child with it). */
+  /** Inserts a gap at `slot`. The caller writes the entry and, in a branch, inserts the child. */
   open(slot: number): void {
     const stride = entryWords(this.width)
     this.#reserve(this.count + 1)
@@ -108,7 +109,7 @@ export class IntervalNode {
     this.count--
   }
 
-  /** Puts a child before `slot`, with its summary. */
+  /** Inserts a child at `slot`, with its summary. */
   adopt(slot: number, child: IntervalNode): void {
     this.open(slot)
     this.children?.splice(slot, 0, child)
@@ -169,6 +170,7 @@ export class IntervalNode {
     const stride = entryWords(width)
     const at = slot * stride
     const { words: childWords, count } = this.#child(slot)
+    // `run` and `longest` are offsets into `childWords`: of the current entry's run, and of the longest so far.
     let longest = width
     let block = 0
     for (let i = 0, run = width; i < count; i++, run += stride) {

@@ -1,5 +1,6 @@
 // The number pools (VLANs, ASNs, RTs, RDs) in memory. Pools of the same kind, format and administrator share a "space",
-// in which a number can be taken ("claimed") only once. Callers validate first; nothing is checked here.
+// in which a number can be taken ("claimed") only once. The administrator is the part of an RT or RD before the colon,
+// or a VLAN's domain. Callers validate first; nothing is checked here.
 import { assert } from '../../lib/index.js'
 import type { NumberFigures, NumberPool } from '../entities.js'
 import type { UndoList } from '../undo-list.js'
@@ -7,12 +8,13 @@ import { type NumberSpaceId, reservedIn } from './number-format.js'
 import { NumberSpace } from './number-space.js'
 import { SameTextNumbers } from './same-text-numbers.js'
 
-type PoolNode = { pool: NumberPool; readonly space: NumberSpace; allocated: number }
+type PoolEntry = { pool: NumberPool; readonly space: NumberSpace; allocated: number }
 
 export class NumberSpaces {
   private readonly spaces = new Map<string, NumberSpace>()
-  private readonly byId = new Map<number, PoolNode>()
-  private readonly byName = new Map<string, PoolNode>()
+  private readonly byId = new Map<number, PoolEntry>()
+  private readonly byName = new Map<string, PoolEntry>()
+  /** Tracks RTs and RDs that are written the same in two formats, such as `65000:100`. */
   private readonly sameText = new SameTextNumbers()
 
   /** @param undo each change pushes its inverse onto this list */
@@ -28,7 +30,7 @@ export class NumberSpaces {
 
   /** In creation order. */
   pools(): readonly NumberPool[] {
-    return Array.from(this.byId.values(), node => node.pool)
+    return Array.from(this.byId.values(), entry => entry.pool)
   }
 
   /**
@@ -36,9 +38,9 @@ export class NumberSpaces {
    * @param version the command version in force: see `conflictsByText`
    */
   figures(pool: NumberPool, version: number): NumberFigures {
-    const node = this.byId.get(pool.id)
-    assert(node !== undefined, `number pool ${pool.id} has figures`)
-    const { space, allocated } = node
+    const entry = this.byId.get(pool.id)
+    assert(entry !== undefined, `number pool ${pool.id} has figures`)
+    const { space, allocated } = entry
     const rangeSize = pool.rangeEnd - pool.rangeStart + 1
     if (!conflictsByText(version))
       return { total: rangeSize, allocated, available: rangeSize - space.takenIn(pool) }
@@ -58,10 +60,10 @@ export class NumberSpaces {
   }
 
   /** Id of the pool that allocated the number, even if the pool was deleted; null if the number is free. */
-  holder(format: NumberSpaceId, number: number, version: number): number | null {
-    const holder = this.spaceOf(format).holder(number)
+  holder(spaceId: NumberSpaceId, number: number, version: number): number | null {
+    const holder = this.spaceOf(spaceId).holder(number)
     return holder === null && conflictsByText(version)
-      ? this.sameText.holder(format, number)
+      ? this.sameText.holder(spaceId, number)
       : holder
   }
 
@@ -71,28 +73,28 @@ export class NumberSpaces {
   }
 
   addPool(pool: NumberPool): void {
-    const node = { pool, space: this.spaceOf(pool), allocated: 0 }
-    this.put(node)
-    this.undo.push(() => this.drop(node))
+    const entry = { pool, space: this.spaceOf(pool), allocated: 0 }
+    this.put(entry)
+    this.undo.push(() => this.drop(entry))
   }
 
   /** Updates a pool's metadata. Its name, format and range never change. */
   replacePool(pool: NumberPool): void {
-    const node = this.byId.get(pool.id)
-    assert(node !== undefined, `number pool ${pool.id} is replaced and does not exist`)
-    const old = node.pool
-    node.pool = pool
+    const entry = this.byId.get(pool.id)
+    assert(entry !== undefined, `number pool ${pool.id} is replaced and does not exist`)
+    const old = entry.pool
+    entry.pool = pool
     this.undo.push(() => {
-      node.pool = old
+      entry.pool = old
     })
   }
 
   /** Its numbers stay taken until each of them is released. */
   removePool(id: number): void {
-    const node = this.byId.get(id)
-    assert(node !== undefined, `number pool ${id} is removed and does not exist`)
-    this.drop(node)
-    this.undo.push(() => this.put(node))
+    const entry = this.byId.get(id)
+    assert(entry !== undefined, `number pool ${id} is removed and does not exist`)
+    this.drop(entry)
+    this.undo.push(() => this.put(entry))
   }
 
   claim(pool: NumberPool, number: number): void {
@@ -109,46 +111,46 @@ export class NumberSpaces {
   private take(pool: NumberPool, number: number): void {
     this.spaceOf(pool).take(number, pool.id)
     this.sameText.take(pool, number)
-    const node = this.byId.get(pool.id)
-    if (node !== undefined) node.allocated += 1
+    const entry = this.byId.get(pool.id)
+    if (entry !== undefined) entry.allocated += 1
   }
 
   private free(pool: NumberPool, number: number): void {
     const space = this.spaceOf(pool)
     space.release(number)
     this.sameText.release(pool, number)
-    const node = this.byId.get(pool.id)
-    if (node !== undefined) node.allocated -= 1
+    const entry = this.byId.get(pool.id)
+    if (entry !== undefined) entry.allocated -= 1
     this.dropIfEmpty(pool, space)
   }
 
-  private put(node: PoolNode): void {
-    const { pool, space } = node
+  private put(entry: PoolEntry): void {
+    const { pool, space } = entry
     this.spaces.set(spaceKey(pool), space)
     space.pools += 1
-    this.byId.set(pool.id, node)
-    this.byName.set(pool.name, node)
+    this.byId.set(pool.id, entry)
+    this.byName.set(pool.name, entry)
   }
 
-  private drop({ pool, space }: PoolNode): void {
+  private drop({ pool, space }: PoolEntry): void {
     this.byId.delete(pool.id)
     this.byName.delete(pool.name)
     space.pools -= 1
     this.dropIfEmpty(pool, space)
   }
 
-  private spaceOf(format: NumberSpaceId): NumberSpace {
-    const key = spaceKey(format)
+  private spaceOf(spaceId: NumberSpaceId): NumberSpace {
+    const key = spaceKey(spaceId)
     let space = this.spaces.get(key)
     if (space === undefined) {
-      space = new NumberSpace(format)
+      space = new NumberSpace(spaceId)
       this.spaces.set(key, space)
     }
     return space
   }
 
-  private dropIfEmpty(format: NumberSpaceId, space: NumberSpace): void {
-    if (space.pools === 0 && space.takenCount === 0) this.spaces.delete(spaceKey(format))
+  private dropIfEmpty(spaceId: NumberSpaceId, space: NumberSpace): void {
+    if (space.pools === 0 && space.takenCount === 0) this.spaces.delete(spaceKey(spaceId))
   }
 }
 

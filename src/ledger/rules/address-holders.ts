@@ -45,10 +45,11 @@ export function reservationAt(
   address: bigint,
 ): Reservation | null {
   if (node.reservations === 0) return null
+  // There are at most two, and the enclosing one comes first.
   return context.rows.reservationsIn(node.network.id, address, address, 2).at(-1) ?? null
 }
 
-/** Refuses to allocate a reserved address to its holder while an enclosing CIDR is still reserved. */
+/** Refuses if an enclosing CIDR is also reserved ("covers" the address). Then not even its holder may allocate it. */
 export function checkUncovered(context: CommandContext, reservation: Reservation): Decision | null {
   const { id, vrfId, family, first, networkId } = reservation
   const [covering] =
@@ -64,7 +65,7 @@ export function checkUncovered(context: CommandContext, reservation: Reservation
   })
 }
 
-/** Signed-in users are compared by id, as names can be reused. */
+/** Whether the reservation is the caller's. Signed-in users are compared by id, as names can be reused. */
 export function isHeldByCaller({ origin }: CommandContext, reservation: Reservation): boolean {
   const { holder, holderId } = reservation
   if (holderId !== null) return holderId === origin.userId
@@ -120,6 +121,7 @@ export function holderOf(claim: Allocation): ClaimHolder {
   }
 }
 
+/** Describes a reservation as the holder of an address. `hostname` carries the name of whoever reserved it. */
 export function reserverOf({ id, holder, expiresMs }: Reservation): ClaimHolder {
   return { kind: 'reservation', id, hostname: holder, until: isoTimeOrNull(expiresMs) }
 }

@@ -1,5 +1,6 @@
 // Edits the country table. A country owns a range of X values in 10.X.Y.0/24.
-// The first edit also stores the default countries, keeping their timestamps at 0 so their ETags do not change.
+// The default countries exist only in memory until the first edit stores them. They are stored unchanged, with
+// timestamps of 0, so their ETags stay the same.
 
 import { assert } from '../../lib/index.js'
 import type { Command } from '../commands.js'

@@ -18,32 +18,32 @@ import { createVrf } from './vrfs.js'
 
 type UndoCommand = Command<'subnet.update'> | UpdateAllocationCommand
 
-/** `undoRecord` is null if nothing changed. */
+/** `undoRecord` names the entity that the step `made`, or has a command that changes it `back`; null if unchanged. */
 export function runImportStep(
   context: CommandContext,
   command: ImportCommand,
 ): { readonly decision: Decision; readonly undoRecord: UndoRecord | null } {
   const { revision } = context
-  const back = undoCommandFor(context, command)
-  if (back !== null && command.type === 'subnet.create' && command.pool !== undefined) {
+  const undoCommand = undoCommandFor(context, command)
+  if (undoCommand !== null && command.type === 'subnet.create' && command.pool !== undefined) {
     const reason = `was created after the preview, and did not get the pool ${command.pool.name}`
     return { decision: invalid('cidr', command.cidr, reason), undoRecord: null }
   }
-  const decision = decideImported(context, command)
+  const decision = applyCommand(context, command)
   if (!decision.ok) return { decision, undoRecord: null }
-  if (back !== null) {
+  if (undoCommand !== null) {
     const isChanged = revisionOf(decision.result) === revision
-    return { decision, undoRecord: isChanged ? { revision, back } : null }
+    return { decision, undoRecord: isChanged ? { revision, back: undoCommand } : null }
   }
   const undoRecord = undoRecordOfCreate(decision.result, revision)
   if (command.type !== 'subnet.create' || command.pool === undefined)
     return { decision, undoRecord }
-  // If the pool name has been taken since, the network is kept without a pool and the row reports why.
+  // If the pool name has been taken since the preview, the network is kept without a pool and the row reports why.
   const pool = { type: 'pool.create', cidr: command.cidr, ...command.pool } as const
   return { decision: createPool(context, pool), undoRecord }
 }
 
-function decideImported(context: CommandContext, command: ImportCommand): Decision {
+function applyCommand(context: CommandContext, command: ImportCommand): Decision {
   switch (command.type) {
     case 'vrf.create':
       return createVrf(context, command)
@@ -127,7 +127,7 @@ function previousAllocation(
   const { hostname, description, tags, owner, details } = before
   const { mac = null, deviceType = null, location = null, customFields = {} } = details ?? {}
   const previous = { hostname, description, tags, owner, mac, deviceType, location }
-  return { ...pick(previous, set), ...previousFields(customFields, set.customFields) }
+  return { ...pick(previous, set), ...previousCustomFields(customFields, set.customFields) }
 }
 
 function previousNetwork(
@@ -136,10 +136,10 @@ function previousNetwork(
 ): Command<'subnet.update'>['set'] {
   const { description, tags, holdHours, subnet, family } = before
   const { vlanId = null, location = null, customFields = {} } = subnet ?? {}
-  const value = subnet?.gateway ?? null
-  const gateway = value === null ? null : formatAddress(family, value)
+  const gatewayValue = subnet?.gateway ?? null
+  const gateway = gatewayValue === null ? null : formatAddress(family, gatewayValue)
   const previous = { description, tags, holdHours, gateway, vlanId, location }
-  return { ...pick(previous, set), ...previousFields(customFields, set.customFields) }
+  return { ...pick(previous, set), ...previousCustomFields(customFields, set.customFields) }
 }
 
 /** Picks the fields that are named in `set`. */
@@ -148,7 +148,7 @@ function pick<Facts extends object>(facts: Facts, set: object): Partial<Facts> {
   return Object.fromEntries(named) as Partial<Facts>
 }
 
-function previousFields(
+function previousCustomFields(
   before: CustomFields,
   set: CustomFieldChanges | undefined,
 ): { readonly customFields?: CustomFieldChanges } {

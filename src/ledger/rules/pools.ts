@@ -31,7 +31,7 @@ const STRATEGIES: readonly PlacementStrategy[] = [
   'sparse',
 ]
 
-/** A pool and the network that has it. */
+/** A pool and its network. */
 export type PoolNode = { readonly node: NetworkNode; readonly pool: PoolFacet }
 
 export function createPool(context: CommandContext, command: Command<'pool.create'>): Decision {
@@ -45,10 +45,10 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
   if (context.vrfs.get(DEFAULT_VRF_ID) === null) {
     return refuse({ code: 'vrf-not-found', vrf: DEFAULT_VRF_NAME })
   }
-  const site = { vrfId: DEFAULT_VRF_ID, cidr }
-  const { exact } = context.space.locate(site.vrfId, cidr)
+  const location = { vrfId: DEFAULT_VRF_ID, cidr }
+  const { exact } = context.space.locate(location.vrfId, cidr)
   if (exact !== null) return checkPoolable(exact) ?? addPool(context, exact.network, command)
-  const plan = planNetwork(context, site, null)
+  const plan = planNetwork(context, location, null)
   if ('ok' in plan) return plan
   const facts = { description, tags: [], holdHours: 0, subnet: null, region: null }
   const network = makeNetwork(context, plan, facts)
@@ -84,7 +84,7 @@ export function updatePool(context: CommandContext, command: Command<'pool.updat
 
 /**
  * Releases the pool's blocks and deletes its network, unless that is also a subnet or region.
- * Networks inside the blocks remain and move up.
+ * Networks inside the blocks remain, and become children of the deleted network's parent.
  */
 export function deletePool(context: CommandContext, command: Command<'pool.delete'>): Decision {
   const { name, ifRevision } = command
@@ -95,11 +95,13 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   if (refused !== null) return refused
   const allocations = node.liveClaims - node.liveBlocks
   if (allocations > 0) return refuse({ code: 'pool-in-use', pool: name, allocations })
-  if (node.network.subnet !== null || node.network.region !== null) return removePool(context, node)
+  if (node.network.subnet !== null || node.network.region !== null)
+    return removePoolKeepNetwork(context, node)
   if (node.reservations > 0) return networkInUse(node.network.id, 0, node.reservations)
   const { rows, timeMs, revision } = context
   const { id: networkId } = node.network
   const deletion: Deletion = { kind: 'network', networkId, timeMs, revision }
+  // One command releases only a limited number of blocks. The background `sweep` releases the rest.
   const blocks = rows.liveBlocks(networkId, ENDED_AT_ONCE_MAX)
   for (const block of blocks) endDeletedBlock(context, block, deletion)
   if (blocks.length < node.liveBlocks) waitForSweep(context, deletion)
@@ -111,7 +113,7 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
  * Removes the pool but keeps the network. All blocks must end now, as the background `sweep` only handles deleted
  * networks.
  */
-function removePool(context: CommandContext, node: NetworkNode): Decision {
+function removePoolKeepNetwork(context: CommandContext, node: NetworkNode): Decision {
   const { rows, space, timeMs, revision } = context
   const { network, range } = node
   const { id: networkId } = network

@@ -23,11 +23,12 @@ import { HistoryPosition } from './position.js'
 export const webhookEvents = webhookEventCodes.names
 export type WebhookEvent = NameOf<typeof webhookEventCodes>
 
+/** In these records, `count` declares a non-negative integer, and `spread` inlines the fields of another record. */
 export const Webhook = record({
   id: count,
   userId: count,
   url: text,
-  /** The signing key, shown only on creation. Encrypted if the cluster has a secret (`isSealed`). */
+  /** The signing key, shown only on creation. Encrypted if the cluster has a secret of its own. */
   secret: secret(text),
   events: codesOf(webhookEventCodes),
   description: maybe(text),

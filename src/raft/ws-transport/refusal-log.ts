@@ -1,4 +1,4 @@
-// Rate-limits the logging of refusals, since a refused peer may redial every second for days.
+// Rate-limits the logging of refused peer connections, since a refused peer may redial every second for days.
 import type { Clock, Log } from '../ports.js'
 import type { LinkLimits } from './limits.js'
 import type { Refusal } from './peer-policy.js'
@@ -18,7 +18,7 @@ export class RefusalLog {
   readonly #limits: LinkLimits
   readonly #clock: Clock
   readonly #log: Log
-  readonly #loggedMs = new Map<string, number>()
+  readonly #lastLoggedMsByKind = new Map<string, number>()
 
   constructor(limits: LinkLimits, { clock, log }: { clock: Clock; log: Log }) {
     this.#limits = limits
@@ -39,16 +39,16 @@ export class RefusalLog {
 
   /** Called once a link is up, so that the peer's next refusal is logged immediately. */
   forget(peer: string): void {
-    for (const kind of this.#loggedMs.keys())
-      if (kind.includes(` ${peer} `)) this.#loggedMs.delete(kind)
+    for (const kind of this.#lastLoggedMsByKind.keys())
+      if (kind.includes(` ${peer} `)) this.#lastLoggedMsByKind.delete(kind)
   }
 
   #isDue(kind: string): boolean {
     const nowMs = this.#clock.monotonicMs()
-    const lastMs = this.#loggedMs.get(kind)
+    const lastMs = this.#lastLoggedMsByKind.get(kind)
     if (lastMs !== undefined && nowMs - lastMs < this.#limits.refusalLogMs) return false
-    if (this.#loggedMs.size >= KINDS_MAX) this.#loggedMs.clear()
-    this.#loggedMs.set(kind, nowMs)
+    if (this.#lastLoggedMsByKind.size >= KINDS_MAX) this.#lastLoggedMsByKind.clear()
+    this.#lastLoggedMsByKind.set(kind, nowMs)
     return true
   }
 }

@@ -7,7 +7,7 @@ import { packAs, unpackAs } from './packed.js'
 import { principalFields, readPrincipal } from './principal-codec.js'
 
 const REQUEST_FORMAT = 1
-/** Format 1 with the principal appended. */
+/** Format 1 with the principal (the authenticated caller) appended. */
 const PRINCIPAL_FORMAT = 2
 
 /**
@@ -15,6 +15,8 @@ const PRINCIPAL_FORMAT = 2
  * @throws an error whose message is a full sentence
  */
 export function encodeRequest(request: Request): Uint8Array {
+  // A session is one run of a node's process, and `start` counts the runs. `sequence` numbers the session's requests;
+  // `awaitedFrom` is the lowest of them that still awaits a response.
   const { version, session, sequence, awaitedFrom, origin, idempotency, command } = request
   const fields = [
     version,
@@ -30,6 +32,7 @@ export function encodeRequest(request: Request): Uint8Array {
   ]
   const { principal } = request
   if (principal !== null) fields.push(principalFields(principal))
+  // Reading the fields back validates them.
   readRequest(fields)
   // Copied out of Node's buffer pool: a request stays in the log for a long time, and would pin the whole slab.
   return new Uint8Array(packAs(principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT, fields))
@@ -61,6 +64,7 @@ export function decodeRequest(bytes: Uint8Array): Request {
 
 function readRequest(values: unknown): Request {
   const fields = new Fields(values, 'A request')
+  // Each call reads the next field; `count` reads a non-negative integer.
   const version = fields.count()
   if (version > COMMAND_VERSION) {
     throw new Error(

@@ -16,7 +16,7 @@ export type FoundIds = {
 export type PageOptions = {
   readonly skip: number
   readonly limit: number
-  /** null if it has to be counted. */
+  /** The total number of matches if it is already known; null if it has to be counted. */
   readonly total: number | null
   /** Maximum rows to scan before the page is full; null for no limit. */
   readonly rowsMax: number | null
@@ -25,10 +25,11 @@ export type PageOptions = {
 /** Called periodically. @throws if the query was cancelled or timed out */
 export type Tick = () => void
 
-/** Each row's first column is the id if it matches, or else 0. */
+/** A query that yields candidates. Each row's first column is the id if the candidate matches, or else 0. */
 export type Stream = { readonly statement: Statement; readonly values: readonly unknown[] }
-/** Like `Stream`, but bare ids. `CHECK_DEADLINE` forces a deadline check where many rows may have been skipped. */
+/** Like `Stream`, but yields the numbers directly. */
 export type Ids = Iterable<number>
+/** `Ids` may yield this instead of an id to force a call of `tick`, for example after skipping many rows. */
 export const CHECK_DEADLINE = -1
 
 /** @returns null when `rowsMax` rows did not fill the page */

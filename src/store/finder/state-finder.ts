@@ -1,5 +1,5 @@
-// The search index of one open state. It is built on the first query and kept up to date from then on; queries wait for
-// it to catch up.
+// The search index of one open state database. It is built on the first query and kept up to date from then on; queries
+// wait for it to catch up.
 import { setImmediate } from 'node:timers/promises'
 import type { Allocation } from '../../ledger/index.js'
 import { orAborted } from '../../lib/index.js'
@@ -35,6 +35,7 @@ const CATCH_UP_INTERVAL_MS = 1000
 const NEVER_CANCELLED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 
 export type StateFinderDependencies = {
+  /** The channel to the engine that holds the index and runs the queries. */
   readonly port: FinderPort
   /** Runs work that reads the state, once all applied entries are visible to other connections. */
   readonly whileReading: <T>(work: () => Promise<T>, signal: AbortSignal) => Promise<T>
@@ -50,9 +51,11 @@ export class StateFinder implements Finder {
   readonly #deadlines = new Set<QueryDeadline>()
   /** The running catch-up, shared by all waiting queries. */
   #catchingUp: Promise<void> | null = null
+  /** How much of the index has been built. */
   #percent = 0
+  /** The log index up to which the search index is known to be current. */
   #caughtUpIndex = 0
-  #cancelFollowing: (() => void) | null = null
+  #cancelCatchUpTimer: (() => void) | null = null
 
   constructor(dependencies: StateFinderDependencies) {
     this.#dependencies = dependencies
@@ -66,10 +69,12 @@ export class StateFinder implements Finder {
     return this.#query({ type: 'changes', query }, signal)
   }
 
+  /** The days on which there was activity, with their counts. */
   days(query: DayQuery, signal: AbortSignal): Promise<readonly DayCount[]> {
     return this.#query({ type: 'days', query }, signal)
   }
 
+  /** Matches outside the default VRF. */
   elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
     return this.#query({ type: 'elsewhere', query }, signal)
   }
@@ -86,7 +91,7 @@ export class StateFinder implements Finder {
   async close(reason: Error): Promise<void> {
     this.#closing.abort(reason)
     for (const deadline of [...this.#deadlines]) deadline.abort(reason)
-    this.#cancelFollowing?.()
+    this.#cancelCatchUpTimer?.()
     await this.#dependencies.port.close()
     await Promise.allSettled([this.#catchingUp, ...this.#pendingQueries])
   }
@@ -162,6 +167,7 @@ export class StateFinder implements Finder {
       )
       this.#percent = reply.percent
       if (reply.isCurrent) this.#caughtUpIndex = index
+      // `isTidy`: the index has no cleanup left to do.
       if (reply.isCurrent && reply.isTidy) return
       await setImmediate()
     }
@@ -169,15 +175,15 @@ export class StateFinder implements Finder {
 
   /** Catches the index up once a second, starting a second from now. */
   follow(): void {
-    if (this.#cancelFollowing !== null || this.#closing.signal.aborted) return
+    if (this.#cancelCatchUpTimer !== null || this.#closing.signal.aborted) return
     const { clock, appliedIndex, log } = this.#dependencies
-    this.#cancelFollowing = clock.after(CATCH_UP_INTERVAL_MS, async () => {
+    this.#cancelCatchUpTimer = clock.after(CATCH_UP_INTERVAL_MS, async () => {
       try {
         if (appliedIndex() !== this.#caughtUpIndex) await this.#catchUp()
-        this.#cancelFollowing = null
+        this.#cancelCatchUpTimer = null
         this.follow()
       } catch (error) {
-        this.#cancelFollowing = null
+        this.#cancelCatchUpTimer = null
         if (this.#closing.signal.aborted) return
         log.warn({ error: String(error) }, 'the search index could not be updated')
       }

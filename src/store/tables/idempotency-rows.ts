@@ -1,4 +1,5 @@
-// Rows of idempotency records: the first outcome for each client key.
+// Rows of idempotency records: the outcome of the first request with each Idempotency-Key. `scopeHash`
+// identifies the key, and `requestHash` the request that used it.
 import type { IdempotencyRecord, PruneSlice } from '../../ledger/index.js'
 import { decodeOutcome, encodeOutcome } from '../codec/outcome-codec.js'
 import type { Database, Statement } from '../open.js'
@@ -47,7 +48,8 @@ export class IdempotencyRows {
   }
 
   /**
-   * Deletes up to `limit` records, oldest first: the expired ones, then more until `excess` are gone.
+   * Deletes up to `limit` records, oldest first: those older than `beforeMs`, then newer ones until `excess` (the
+   * number of records over the table's size limit) have been deleted in all.
    * @returns how many were deleted
    */
   prune({ beforeMs, excess, limit }: PruneSlice): number {

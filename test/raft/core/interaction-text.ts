@@ -3,7 +3,7 @@ import type { Entry, RaftNodeStatus } from '../../../src/raft/core/index.js'
 import { isVoter } from '../../../src/raft/core/membership.js'
 import { decodeMembershipChange } from '../../../src/raft/core/membership-codec.js'
 
-const letters = { voter: 'v', learner: 'l', remove: 'r', update: 'u' } as const
+const changeLetters = { voter: 'v', learner: 'l', remove: 'r', update: 'u' } as const
 
 export const roleNames = {
   follower: 'StateFollower',
@@ -20,11 +20,11 @@ const progressNames = {
 
 /** term/index, kind and content. etcd's two membership change formats are treated as one. */
 export function describeEntry({ term, index, kind, data }: Entry): string {
-  const place = `${term}/${index}`
-  if (kind !== 'membership') return `${place} EntryNormal "${new TextDecoder().decode(data)}"`
+  const position = `${term}/${index}`
+  if (kind !== 'membership') return `${position} EntryNormal "${new TextDecoder().decode(data)}"`
   const { changes } = decodeMembershipChange(data)
-  const words = changes.map(({ type, nodeId }) => ` ${letters[type]}${nodeId}`)
-  return `${place} EntryConfChange${words.join('')}`
+  const words = changes.map(({ type, nodeId }) => ` ${changeLetters[type]}${nodeId}`)
+  return `${position} EntryConfChange${words.join('')}`
 }
 
 /** Converts an entry printed by etcd to the form of `describeEntry`; null if the line is not an entry. */
@@ -40,8 +40,8 @@ export function indexOf(entryText: string): number {
 
 export function describeState(status: RaftNodeStatus): string {
   const { nodeId, role, term, leaderId, membership } = status
-  const part = isVoter(membership, nodeId) ? 'Voter' : 'Non-Voter'
-  return `${nodeId}: ${roleNames[role]} (${part}) Term:${term} Lead:${leaderId}`
+  const voterLabel = isVoter(membership, nodeId) ? 'Voter' : 'Non-Voter'
+  return `${nodeId}: ${roleNames[role]} (${voterLabel}) Term:${term} Lead:${leaderId}`
 }
 
 /** Each follower's replication state, match index and next index. */
@@ -51,7 +51,7 @@ export function describeProgress({ progress }: RaftNodeStatus): string[] {
   })
 }
 
-/** Strips the flags that our core does not report. Their effects show in match and next. */
+/** Strips from etcd's progress line the flags that our core lacks. Their effects show in match and next. */
 export function readProgress(line: string): string {
   return line.replace(/ (paused|inactive|pendingSnap=\d+|inflight=\d+(\[full\])?)/g, '')
 }

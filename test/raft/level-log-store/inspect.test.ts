@@ -1,4 +1,5 @@
-// `ipam check` on a stopped node's log: what it reports, and that it changes nothing.
+// `ipam check` on a stopped node's log: what it reports, and that it changes nothing. The log stores its entries in
+// groups, and its "chain head" is a running checksum over all of them. `entries` takes (first index, last index, term).
 import { createHash } from 'node:crypto'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -13,7 +14,7 @@ import {
   temporaryDirectory,
 } from './support.js'
 
-/** Names and contents of everything in a directory. */
+/** The SHA-256 of each file in a directory, by name. */
 async function fingerprintOf(directory: string): Promise<Record<string, string>> {
   const hashes: Record<string, string> = {}
   for (const name of (await readdir(directory)).sort()) {
@@ -46,7 +47,7 @@ t.test('an intact log is summarized, and nothing on disk changes', async t => {
     chainHead: /^[0-9a-f]{8}$/,
     droppedBytes: 0,
   })
-  t.same(await inspectLog(directory), report, 'the same again')
+  t.same(await inspectLog(directory), report, 'a second inspection gives the same report')
   t.same(await fingerprintOf(directory), before)
   t.same(await readdir(dirname(directory)), ['raft'], 'the temporary copy was removed')
 })
@@ -84,12 +85,12 @@ t.test('damage is reported with its index, and the files stay untouched', async 
   t.equal(report.state, 'damaged')
   if (report.state !== 'damaged') return
   t.equal(report.damage.code, 'entries-missing')
-  t.equal(report.damage.directory, directory, 'the log and not its copy is named')
+  t.equal(report.damage.directory, directory, 'names the log, not the temporary copy')
   t.ok((report.damage.index ?? 0) > 1)
   t.same(await fingerprintOf(directory), before)
 })
 
-t.test('a lost tail is seen as bytes that LevelDB drops', async t => {
+t.test('LevelDB drops a corrupt last record; the rest is intact', async t => {
   const directory = await temporaryDirectory(t)
   const { store } = await openLog(directory)
   for (let first = 1; first <= 20; first += 1)
@@ -107,7 +108,7 @@ t.test('a lost tail is seen as bytes that LevelDB drops', async t => {
   await again.close()
 })
 
-t.test('a log in which nothing was ever written is no error', async t => {
+t.test('a log that was never written to is not an error', async t => {
   const directory = await temporaryDirectory(t)
   t.same(await inspectLog(directory), { state: 'empty' })
   const { store } = await openLog(directory)

@@ -6,17 +6,20 @@ import { drawCaller, holderOf } from './callers.js'
 import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
 import type { ClientRequest } from './retried-request.js'
 
-/** The first contains the general-purpose clients' network. None contains that of the single-address clients. */
+/**
+ * The first contains the general-purpose clients' network. None contains `World.networkId`, the network that is left to
+ * the clients that only allocate single addresses. The `other…` helpers list what is outside that network.
+ */
 const REGIONS = ['10.1.0.0/24', '10.1.1.0/24', '10.1.2.0/24'] as const
 /** Reserved before its region exists, so that the region has to adopt it. */
 const INSIDE_LAST_REGION = '10.1.2.16/28'
 /** With this many regions, clients stop asking for a country's next free region. */
 const REGIONS_MAX = 4
 const RESERVED_MS_MAX = 3_000
-const plain = { description: null, tags: [] }
+const noDescriptionOrTags = { description: null, tags: [] }
 
 function newRegion(name: string, place: Command<'region.create'>['place']): Command {
-  return { type: 'region.create', place, region: { ...plain, name, owner: null } }
+  return { type: 'region.create', place, region: { ...noDescriptionOrTags, name, owner: null } }
 }
 
 export class Ipam {
@@ -35,18 +38,18 @@ export class Ipam {
   }
 
   #command(dice: number, key: string): Command | null {
-    const isWaiting = activeReservations(this.#world).some(
+    const isReservationAwaitingRegion = activeReservations(this.#world).some(
       ({ networkId, prefixLength }) => networkId === null && prefixLength === 28,
     )
-    if (isWaiting && dice < 0.7) return newRegion(key, { cidr: REGIONS[2] })
+    if (isReservationAwaitingRegion && dice < 0.7) return newRegion(key, { cidr: REGIONS[2] })
     if (dice < 0.35) return this.#reserve(key)
-    if (dice < 0.5) return this.#create(key)
-    if (dice < 0.58) return this.#update(key)
-    if (dice < 0.63) return this.#retire()
-    if (dice < 0.78) return this.#hosts(key)
+    if (dice < 0.5) return this.#createRegion(key)
+    if (dice < 0.58) return this.#updateRegion(key)
+    if (dice < 0.63) return this.#retireRegion()
+    if (dice < 0.78) return this.#createHosts(key)
     if (dice < 0.83) return this.#updateHost(key)
     if (dice < 0.93) return this.#tag()
-    if (dice < 0.95) return this.#country()
+    if (dice < 0.95) return this.#resizeCountry()
     return this.#shareOrRule(key)
   }
 
@@ -56,8 +59,8 @@ export class Ipam {
     const reservation = pick(activeReservations(this.#world))
     if (reservation === undefined) return null
     const { id } = reservation
-    const host = { ...plain, hostname: key, facts: {} }
-    const region = { ...plain, name: key, owner: null }
+    const host = { ...noDescriptionOrTags, hostname: key, facts: {} }
+    const region = { ...noDescriptionOrTags, name: key, owner: null }
     const to = isSingleAddress(reservation) ? { host } : { region }
     const command: Command =
       random() < 0.8
@@ -87,14 +90,14 @@ export class Ipam {
     return { type: 'reservation.place', uid, vrf: 'default', cidr, reason: 'later', ttlMs }
   }
 
-  #create(name: string): Command {
+  #createRegion(name: string): Command {
     const { random, pick } = this.#world
-    const isNext = random() < 0.4 && this.#regions().length < REGIONS_MAX
-    const place = isNext ? { country: 'US' } : { cidr: pick(REGIONS) ?? REGIONS[0] }
+    const takesNextFree = random() < 0.4 && this.#regions().length < REGIONS_MAX
+    const place = takesNextFree ? { country: 'US' } : { cidr: pick(REGIONS) ?? REGIONS[0] }
     return newRegion(name, place)
   }
 
-  #update(key: string): Command | null {
+  #updateRegion(key: string): Command | null {
     const { random, pick } = this.#world
     const region = pick(this.#regions())
     if (region === undefined) return null
@@ -103,7 +106,7 @@ export class Ipam {
     return { type: 'region.update', id: region.id, ifRevision: this.#ifRevision(region), set }
   }
 
-  #retire(): Command | null {
+  #retireRegion(): Command | null {
     const { random, pick } = this.#world
     const region = pick(this.#regions())
     if (region === undefined) return null
@@ -112,12 +115,18 @@ export class Ipam {
   }
 
   /** Creates two hosts. Sometimes one name duplicates an existing host's, ignoring case. */
-  #hosts(key: string): Command | null {
+  #createHosts(key: string): Command | null {
     const { random, pick } = this.#world
     const region = pick(this.#regions())
     if (region === undefined) return null
     const hostnames = [key, random() < 0.2 ? 'Twin' : `${key}-b`]
-    return { type: 'hosts.create', regionId: region.id, hostnames, ...plain, facts: {} }
+    return {
+      type: 'hosts.create',
+      regionId: region.id,
+      hostnames,
+      ...noDescriptionOrTags,
+      facts: {},
+    }
   }
 
   #updateHost(key: string): Command | null {
@@ -148,7 +157,7 @@ export class Ipam {
   }
 
   /** Shrinks or restores the range of second octets (the X in 10.X.Y.0/24) of the country that has the regions. */
-  #country(): Command {
+  #resizeCountry(): Command {
     const xLast = this.#world.random() < 0.5 ? 30 : 31
     return { type: 'country.update', code: 'US', ifRevision: null, set: { xLast } }
   }
@@ -164,6 +173,7 @@ export class Ipam {
     }
     const watched = { resourceType: 'region', resourceIds: [resourceId] } as const
     const notification = { channels: ['in_app'], severity: 'warning' } as const
+    // The threshold is in hundredths of a percent.
     return { type: 'rule.create', name: key, threshold: 300, ...watched, ...notification }
   }
 

@@ -1,5 +1,5 @@
-// Lists what the general-purpose clients may act on: everything outside the network of the single-address clients
-// (`World.networkId`).
+// Lists what the simulator's general-purpose clients may act on. "Other" means outside `World.networkId`, the network
+// that is left to the clients that only allocate single addresses.
 import {
   type Allocation,
   type Cidr,

@@ -9,8 +9,8 @@ type CreateField = Extract<Command, { type: 'custom-field.create' }>
 type UpdateField = Extract<Command, { type: 'custom-field.update' }>
 type SettingsSet = Extract<Command, { type: 'settings.update' }>['set']
 
-/** The encrypted ("sealed") length of the longest password, at four bytes per character. */
-const SEALED_LENGTH = 2778
+/** The length of the longest allowed password (at four bytes per character) once it is encrypted ("sealed"). */
+const SEALED_LENGTH_MAX = 2778
 
 function tag(name: string, set: Partial<CreateTag> = {}): Command {
   return { type: 'tag.create', name, color: null, description: null, ...set }
@@ -52,13 +52,14 @@ export function settings(set: SettingsSet, ifRevision: number | null = null): Co
 export function catalogue(script: GoldenScript, { admin }: ScriptUsers): void {
   const asAdmin = script.signedIn(admin, 'admin')
   tags(script, asAdmin)
-  definitions(script, asAdmin)
+  customFields(script, asAdmin)
   mailSettings(script, asAdmin)
 }
 
 type Caller = ReturnType<GoldenScript['signedIn']>
 
 function tags(script: GoldenScript, asAdmin: Caller): void {
+  // `env=` is normalized to `env`, so the two names conflict.
   const env = script.runForId(tag('env=', { color: '#FF00aa', description: 'Umgebung' }), asAdmin)
   const prod = script.runForId(tag('env=prod'), asAdmin)
   script.expectRefusal('tag-exists', tag('env'), asAdmin)
@@ -77,7 +78,7 @@ function tags(script: GoldenScript, asAdmin: Caller): void {
   script.expectRefusal('tag-not-found', deleteTag(env), asAdmin)
 }
 
-function definitions(script: GoldenScript, asAdmin: Caller): void {
+function customFields(script: GoldenScript, asAdmin: Caller): void {
   const options = { fieldType: 'select', fieldOptions: ['lease', 'own', 'Miete'] } as const
   const asset = script.runForId(field('asset', options), asAdmin)
   const serial = script.runForId(field('serial', { fieldType: 'number' }), asAdmin)
@@ -114,14 +115,14 @@ function mailSettings(script: GoldenScript, asAdmin: Caller): void {
     { smtpUser: '' },
     { smtpPassword: 'p'.repeat(513) },
     { smtpPassword: 'two\nlines' },
-    { smtpPassword: sealed(SEALED_LENGTH + 1) },
+    { smtpPassword: sealed(SEALED_LENGTH_MAX + 1) },
     { smtpFrom: 'ipam' },
     { alertEmail: '' },
     { backupRetentionDays: 3651 },
   ]
   for (const set of wrong) script.expectRefusal('invalid', settings(set), asAdmin)
   script.run(settings({ smtpPassword: 'clear', smtpUser: 'ipam', smtpPort: 25 }), asAdmin)
-  script.run(settings({ smtpPassword: sealed(SEALED_LENGTH) }), asAdmin)
+  script.run(settings({ smtpPassword: sealed(SEALED_LENGTH_MAX) }), asAdmin)
   script.expectRefusal('revision-mismatch', settings({ smtpPort: null }, 1), asAdmin)
   script.run(settings({ smtpPort: null, smtpPassword: null, smtpHost: '2001:db8::25' }), asAdmin)
   script.run(settings({ smtpHost: 'mail.example.net', backupRetentionDays: 7 }), asAdmin)

@@ -3,14 +3,21 @@
 import type { Command } from '../../../src/ledger/index.js'
 import type { GoldenScript } from '../golden-script.js'
 
-function add(nodeId: number, replaces: number | null = null, at = `[::1]:500${nodeId}`): Command {
-  return { type: 'member.add', nodeId, raftAddress: at, apiAddress: '', replaces }
+function add(
+  nodeId: number,
+  replaces: number | null = null,
+  raftAddress = `[::1]:500${nodeId}`,
+): Command {
+  return { type: 'member.add', nodeId, raftAddress, apiAddress: '', replaces }
 }
 const update = (nodeId: number, set: { dataUuid?: string; apiAddress?: string }): Command => {
   return { type: 'member.update', nodeId, set }
 }
+/** Marks the member as leaving. */
 const remove = (nodeId: number): Command => ({ type: 'member.remove', nodeId })
+/** Cancels a pending removal. If the member was being replaced, its replacement leaves instead. */
 const keep = (nodeId: number): Command => ({ type: 'member.keep', nodeId })
+/** Completes a removal, once the member is out of the Raft configuration. */
 const forget = (nodeId: number): Command => ({ type: 'member.forget', nodeId })
 const effects = (on: boolean): Command => ({ type: 'effects.switch', on })
 

@@ -9,14 +9,14 @@ import type { ScriptUsers } from './identities.js'
 
 const DAY_MS = 86_400_000
 
-export function personal(script: GoldenScript, cast: ScriptUsers): void {
-  const id = script.runForId(region('10.72.0.0/24', { name: 'London' }))
-  shares(script, id, cast)
-  preferences(script, cast)
-  filters(script, cast)
-  rules(script, id, cast)
-  notifications(script, id, cast)
-  cleanup(script, id, cast)
+export function personal(script: GoldenScript, users: ScriptUsers): void {
+  const regionId = script.runForId(region('10.72.0.0/24', { name: 'London' }))
+  shares(script, regionId, users)
+  preferences(script, users)
+  filters(script, users)
+  rules(script, regionId, users)
+  notifications(script, regionId, users)
+  cleanup(script, regionId, users)
 }
 
 function shares(
@@ -24,93 +24,97 @@ function shares(
   regionId: number,
   { admin, manager, reader }: ScriptUsers,
 ): void {
-  const mona = script.signedIn(manager)
+  const asManager = script.signedIn(manager)
   const asReader = script.signedIn(reader)
   const createShare = (set: Parameters<typeof share>[0] = {}) =>
     share({ resourceId: regionId, ...set })
   script.expectRefusal('not-signed-in', createShare())
-  script.expectRefusal('invalid', createShare({ token: 'short' }), mona)
-  script.expectRefusal('invalid', createShare({ ttlMs: 0 }), mona)
-  script.expectRefusal('invalid', createShare({ ttlMs: 91 * DAY_MS }), mona)
-  script.expectRefusal('invalid', createShare({ description: 'd'.repeat(501) }), mona)
+  script.expectRefusal('invalid', createShare({ token: 'short' }), asManager)
+  script.expectRefusal('invalid', createShare({ ttlMs: 0 }), asManager)
+  script.expectRefusal('invalid', createShare({ ttlMs: 91 * DAY_MS }), asManager)
+  script.expectRefusal('invalid', createShare({ description: 'd'.repeat(501) }), asManager)
   for (const resourceType of ['country', 'region', 'host'] as const)
     script.expectRefusal(
       'resource-not-found',
       createShare({ resourceType, resourceId: 9999 }),
-      mona,
+      asManager,
     )
-  const monasShare = script.runForId(createShare({ description: 'for “Süd”' }), mona)
-  script.expectRefusal('invalid', createShare(), mona)
+  const managersShare = script.runForId(createShare({ description: 'for “Süd”' }), asManager)
+  script.expectRefusal('invalid', createShare(), asManager)
   const readersShare = script.runForId(
     createShare({ token: `${TOKEN}2`, resourceType: 'country', resourceId: 5 }),
     asReader,
   )
   script.run({
     type: 'shares.viewed',
-    views: [monasShare, readersShare, 9999].map(id => ({ id, count: 3 })),
+    views: [managersShare, readersShare, 9999].map(id => ({ id, count: 3 })),
   })
-  script.expectRefusal('invalid', { type: 'shares.viewed', views: [{ id: monasShare, count: 0 }] })
-  script.expectRefusal('personal-not-found', { type: 'share.revoke', id: readersShare }, mona)
+  script.expectRefusal('invalid', {
+    type: 'shares.viewed',
+    views: [{ id: managersShare, count: 0 }],
+  })
+  script.expectRefusal('personal-not-found', { type: 'share.revoke', id: readersShare }, asManager)
   script.run({ type: 'share.revoke', id: readersShare }, script.signedIn(admin, 'admin'))
-  script.run(createShare({ token: `${TOKEN}3`, ttlMs: 1000 }), mona)
+  script.run(createShare({ token: `${TOKEN}3`, ttlMs: 1000 }), asManager)
 }
 
+/** `merge` builds a command that merges a patch into the user's preferences. */
 function preferences(script: GoldenScript, { manager, reader }: ScriptUsers): void {
-  const mona = script.signedIn(manager)
+  const asManager = script.signedIn(manager)
   script.expectRefusal('not-signed-in', merge({}))
-  script.run(merge({ theme: 'dark', table: { rows: 50, columns: ['ip', 'name'] } }), mona)
-  script.run(merge({ table: { rows: null, dense: true }, __proto__x: { 'é“': 1.5 } }), mona)
-  script.expectRefusal('invalid', { type: 'preferences.merge', patch: '[]' }, mona)
-  script.expectRefusal('invalid', { type: 'preferences.merge', patch: '{' }, mona)
-  script.expectRefusal('invalid', merge({ long: 'x'.repeat(60_000) }), mona)
+  script.run(merge({ theme: 'dark', table: { rows: 50, columns: ['ip', 'name'] } }), asManager)
+  script.run(merge({ table: { rows: null, dense: true }, __proto__x: { 'é“': 1.5 } }), asManager)
+  script.expectRefusal('invalid', { type: 'preferences.merge', patch: '[]' }, asManager)
+  script.expectRefusal('invalid', { type: 'preferences.merge', patch: '{' }, asManager)
+  script.expectRefusal('invalid', merge({ long: 'x'.repeat(60_000) }), asManager)
   script.run(merge({ notification_settings: { in_app_enabled: false } }), script.signedIn(reader))
 }
 
 function filters(script: GoldenScript, { manager, reader }: ScriptUsers): void {
-  const mona = script.signedIn(manager)
+  const asManager = script.signedIn(manager)
   const filter = (name: string, criteria = '{ "q": "\\u00fc", "n": [1, 2] }') =>
     ({ type: 'filter.create', name, criteria }) as const
   script.expectRefusal('not-signed-in', filter('x'))
-  script.expectRefusal('invalid', filter(''), mona)
-  script.expectRefusal('invalid', filter('x', '7'), mona)
-  const first = script.runForId(filter('all of them'), mona)
+  script.expectRefusal('invalid', filter(''), asManager)
+  script.expectRefusal('invalid', filter('x', '7'), asManager)
+  const first = script.runForId(filter('all of them'), asManager)
   script.expectRefusal(
     'personal-not-found',
     { type: 'filter.delete', id: first },
     script.signedIn(reader),
   )
   // The 51st filter evicts the oldest.
-  for (let at = 1; at <= 50; at++) script.run(filter(`filter ${at}`), mona)
-  script.expectRefusal('personal-not-found', { type: 'filter.delete', id: first }, mona)
-  script.run({ type: 'filter.delete', id: first + 1 }, mona)
+  for (let at = 1; at <= 50; at++) script.run(filter(`filter ${at}`), asManager)
+  script.expectRefusal('personal-not-found', { type: 'filter.delete', id: first }, asManager)
+  script.run({ type: 'filter.delete', id: first + 1 }, asManager)
 }
 
 function rules(script: GoldenScript, regionId: number, { manager, reader }: ScriptUsers): void {
-  const mona = script.signedIn(manager)
+  const asManager = script.signedIn(manager)
   script.expectRefusal('not-signed-in', rule())
-  script.expectRefusal('invalid', rule({ threshold: 10_001 }), mona)
-  script.expectRefusal('invalid', rule({ resourceIds: [regionId] }), mona)
+  script.expectRefusal('invalid', rule({ threshold: 10_001 }), asManager)
+  script.expectRefusal('invalid', rule({ resourceIds: [regionId] }), asManager)
   script.expectRefusal(
     'resource-not-found',
     rule({ resourceType: 'region', resourceIds: [9999] }),
-    mona,
+    asManager,
   )
-  const id = script.runForId(rule({ resourceType: 'region', resourceIds: [regionId] }), mona)
+  const id = script.runForId(rule({ resourceType: 'region', resourceIds: [regionId] }), asManager)
   const set = { threshold: 100, severity: 'critical', name: 'Süd' } as const
   script.expectRefusal(
     'personal-not-found',
     { type: 'rule.update', id, set },
     script.signedIn(reader),
   )
-  script.expectRefusal('invalid', { type: 'rule.update', id, set: { threshold: -1 } }, mona)
-  script.run({ type: 'rule.update', id, set }, mona)
-  const gone = script.runForId(rule({ severity: 'info' }), mona)
+  script.expectRefusal('invalid', { type: 'rule.update', id, set: { threshold: -1 } }, asManager)
+  script.run({ type: 'rule.update', id, set }, asManager)
+  const toDelete = script.runForId(rule({ severity: 'info' }), asManager)
   script.expectRefusal(
     'personal-not-found',
-    { type: 'rule.delete', id: gone },
+    { type: 'rule.delete', id: toDelete },
     script.signedIn(reader),
   )
-  script.run({ type: 'rule.delete', id: gone }, mona)
+  script.run({ type: 'rule.delete', id: toDelete }, asManager)
 }
 
 /** A rule notifies once when its threshold is crossed, and again only after usage has dropped below it. */
@@ -119,10 +123,13 @@ function notifications(
   regionId: number,
   { manager, reader }: ScriptUsers,
 ): void {
-  const mona = script.signedIn(manager)
-  const general = script.runForId(rule({ threshold: 1 }), mona)
-  const silent = script.runForId(rule({ threshold: 1 }), script.signedIn(reader))
-  const candidates: Crossing[] = [1, general, silent, 9999].flatMap(ruleId => [
+  const asManager = script.signedIn(manager)
+  // Thresholds are in hundredths of a percent. These rules name no resource, so they watch all of them.
+  const managersRule = script.runForId(rule({ threshold: 1 }), asManager)
+  // The reader has switched notifications off in `preferences`.
+  const readersRule = script.runForId(rule({ threshold: 1 }), script.signedIn(reader))
+  // The pairs of rule and resource whose usage a review compares with the threshold. Rule 1 was created in `rules`.
+  const candidates: Crossing[] = [1, managersRule, readersRule, 9999].flatMap(ruleId => [
     { ruleId, resourceType: 'region', resourceId: regionId },
     { ruleId, resourceType: 'country', resourceId: 5 },
   ])
@@ -132,7 +139,7 @@ function notifications(
   script.run(review)
   script.run(review)
   for (const read of [true, true, false])
-    script.run({ type: 'notification.read', id: 1, isRead: read }, mona)
+    script.run({ type: 'notification.read', id: 1, isRead: read }, asManager)
   script.expectRefusal(
     'personal-not-found',
     { type: 'notification.read', id: 1, isRead: true },
@@ -140,22 +147,23 @@ function notifications(
       ...script.signedIn(reader),
     },
   )
-  const last = script.runForId(hosts(regionId, ['d']))
-  for (let id = last - 3; id <= last; id++) script.run(release(id))
+  const lastHostId = script.runForId(hosts(regionId, ['d']))
+  for (let id = lastHostId - 3; id <= lastHostId; id++) script.run(release(id))
   script.run(review)
   script.run(hosts(regionId, ['e', 'f', 'g']))
   script.run(review)
-  script.run({ type: 'rule.update', id: general, set: { isActive: false } }, mona)
+  script.run({ type: 'rule.update', id: managersRule, set: { isActive: false } }, asManager)
   script.run(review)
-  script.run({ type: 'rule.update', id: general, set: { isActive: true } }, mona)
+  script.run({ type: 'rule.update', id: managersRule, set: { isActive: true } }, asManager)
   script.run(review)
-  script.run({ type: 'notification.delete', id: 2 }, mona)
-  script.expectRefusal('personal-not-found', { type: 'notification.delete', id: 2 }, mona)
+  script.run({ type: 'notification.delete', id: 2 }, asManager)
+  script.expectRefusal('personal-not-found', { type: 'notification.delete', id: 2 }, asManager)
   const crossings = Array.from({ length: 101 }, () => candidates[0] as Crossing)
   script.expectRefusal('too-many-rows', { type: 'rules.review', crossings })
 }
 
 function cleanup(script: GoldenScript, regionId: number, { admin, reader }: ScriptUsers): void {
+  // Deletes up to `rowsMax` rows that are older than `ms` or belong to deleted users.
   const tidyBefore = (ms: number, rowsMax: number): Command => ({
     type: 'personal.tidy',
     notificationsBeforeMs: ms,

@@ -52,6 +52,7 @@ const importCsv = [
   ),
 ].join('\n')
 
+/** `Office` identifies the sample company's data, which `openOffice` creates. `link` is a public link's token. */
 const screenshotsFor = ({ network, region, link, webhook }: Office): readonly Screenshot[] => [
   { name: 'overview', path: 'overview' },
   { name: 'import', path: 'import' },
@@ -114,10 +115,10 @@ const screenshotsFor = ({ network, region, link, webhook }: Office): readonly Sc
     name: 'many',
     path: `networks/${network}?view=list`,
     prepare: async page => {
-      const all = page.locator('.list-head .select-box input')
+      const selectAll = page.locator('.list-head .select-box input')
       // The checkbox may be hidden on a phone, which cannot hover.
-      if (!(await all.isVisible())) return
-      await all.check()
+      if (!(await selectAll.isVisible())) return
+      await selectAll.check()
       await page.locator('.many-bar button').first().click()
     },
   },
@@ -125,7 +126,7 @@ const screenshotsFor = ({ network, region, link, webhook }: Office): readonly Sc
 
 if (noBrowser) throw new Error(noBrowser)
 const cleanups: (() => unknown)[] = []
-/** A stand-in for tap's Test, with only the methods that World calls. */
+/** A stand-in for tap's Test, with only the methods that BrowserFixture calls. */
 const test = {
   teardown: (cleanup: () => unknown) => void cleanups.push(cleanup),
   fail: (text: string) => process.stderr.write(`${text}\n`),
@@ -133,8 +134,13 @@ const test = {
 try {
   mkdirSync(directory, { recursive: true })
   const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
-  const home = join(directory, `office-${process.pid}`)
-  const daemons = await makeCluster({ directory: home, nodes: 3, environment, ports: PORTS })
+  const clusterDirectory = join(directory, `office-${process.pid}`)
+  const daemons = await makeCluster({
+    directory: clusterDirectory,
+    nodes: 3,
+    environment,
+    ports: PORTS,
+  })
   for (const daemon of daemons) {
     cleanups.push(() => daemon.end('SIGKILL'))
     daemon.start()

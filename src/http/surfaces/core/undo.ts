@@ -14,7 +14,8 @@ import { presentResult } from './transactions.js'
 import { type NetChange, type UndoStep, undoStepsOf } from './undo-steps.js'
 
 /**
- * For ten minutes, an allocation's creator may release it without a hold period; this leaves a margin for the request.
+ * An allocation's creator may release it without a hold period for ten minutes. One minute less leaves time for the
+ * undo to be applied.
  */
 const RECENT_MS = 9 * 60_000
 /** Upper bound on the number of changes that a single command can write. */
@@ -74,20 +75,21 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   const [userId, nowMs] = [call.caller?.user.id ?? null, call.app.nowMs()]
   const [first] = changes
   const isCallersChange = (first?.origin.userId ?? null) === userId
+  // Undoing one's own recent allocation skips the hold period.
   const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
   const context = { userId, nowMs, isFresh }
   const steps = netChangesOf(changes).flatMap(change => {
     // Undoing a reservation cancels by address, so it could hit a newer reservation of the same address.
-    if (isGoneOrReplaced(call, change)) throw changedSinceError(change.revision)
-    const planned = undoStepsOf(change, context)
-    if (typeof planned !== 'string') return planned
-    throw new ApiError(409, 'not-undoable', `This cannot be undone: ${planned}.`)
+    if (isReservationGoneOrReplaced(call, change)) throw changedSinceError(change.revision)
+    const stepsOrReason = undoStepsOf(change, context)
+    if (typeof stepsOrReason !== 'string') return stepsOrReason
+    throw new ApiError(409, 'not-undoable', `This cannot be undone: ${stepsOrReason}.`)
   })
   // Steps that free something run first, as the others may need it.
   return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
 }
 
-function isGoneOrReplaced({ app }: Call, { entity, id, after }: NetChange): boolean {
+function isReservationGoneOrReplaced({ app }: Call, { entity, id, after }: NetChange): boolean {
   if (entity !== 'reservation' || after?.status !== 'active') return false
   const current = app.store.reads.reservation(id)
   return (

@@ -1,4 +1,4 @@
-// Converts the host fields of an /ipam request to "facts": the optional details stored with an allocation.
+// Converts the host fields of an /ipam request to "facts": the optional descriptive fields stored with an allocation.
 import type { AllocationFacts, HostFacts } from '../../../ledger/index.js'
 import { deviceTypes } from './host-schemas.js'
 import { type TagMap, tagListOf } from './tag-map.js'

@@ -98,6 +98,7 @@ export const NewHosts = Type.Object(
   },
   strict,
 )
+/** The response to `NewHosts`. */
 export const MadeHosts = Type.Object(
   { hosts: Type.Array(hostSchema), count: Type.Integer() },
   { title: 'IpamHostBatch', ...strict },

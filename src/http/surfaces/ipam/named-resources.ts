@@ -11,6 +11,7 @@ import { idOf, uuidOf } from './uuids.js'
 
 export const RESOURCE_ID_CHARS_MAX = 100
 
+/** Schema of a resource type: country, region or host. */
 export const resourceType = nameIn(resourceTypes)
 
 export const resourceId = Type.String({
@@ -23,7 +24,7 @@ export const resourceId = Type.String({
 /** Schema of a resource id in responses; null if the country has been deleted. */
 export const shownResourceId = Type.String({ nullable: true }) as TSchema
 
-/** Call `awaitRead` first. @returns null if the text cannot be resolved */
+/** The internal id for an id that a client sent; null if there is none. Call `call.awaitRead` first. */
 export function resourceIdOf(call: Call, type: ResourceType, text: string): number | null {
   return type === 'country' ? (countryNamed(call, text)?.id ?? null) : idOf(call, type, text)
 }

@@ -57,6 +57,7 @@ const shareFields: ViewFields<ShareRow, Call> = {
 
 export const Share = view<ShareRow, Call>('Share', shareFields)
 
+/** The response to creating a share. */
 export const MadeShare = view<ShareRow, Call>('MadeShare', {
   ...shareFields,
   share_token: [Type.String(), ({ token }) => token],
@@ -67,7 +68,7 @@ export const Shares = Type.Object(
   { title: 'Shares', ...strict },
 )
 
-/** The second argument is the resource data that the link exposes. */
+/** The response to opening a link. It is rendered from the share and the data of the shared resource. */
 export const SharedResource = view<ShareRow, object>('SharedResource', {
   resource_type: [resourceType, share => share.resourceType],
   resource_data: [SharedData, (_, data) => data],

@@ -20,7 +20,7 @@ const tag = 'Shares'
 const TOKEN_ALPHABET = 'abcdefghijklmnopqrstuvwxyz0123456789'
 /** 134 random bits. */
 const TOKEN_CHARS = 26
-/** How long a response waits for its view to be counted. */
+/** How long opening a share waits at most for its view count to be incremented. */
 const VIEW_COUNT_WAIT_MS = 1000
 
 const createShare = defineRoute({
@@ -68,6 +68,7 @@ const listShares = defineRoute({
   description: 'Inactive shares stay listed for a while.',
   permission: 'read',
   reads: true,
+  // With `?all=true`, an admin lists every user's shares.
   query: ownOrAll,
   answers: { 200: { description: 'Your shares.', schema: schemas.Shares } },
   handle: async (call, { query }) => {

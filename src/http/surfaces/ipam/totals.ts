@@ -7,7 +7,7 @@ type CacheEntry = { readonly appliedIndex: number; readonly totals: RegionTotals
 
 const cache = new WeakMap<App, CacheEntry>()
 
-/** Call `awaitRead` first. */
+/** Reads this node's state as it is, so call `call.awaitRead` first. */
 export function regionTotals({ app }: Call): RegionTotals {
   const appliedIndex = app.store.appliedIndex()
   const cached = cache.get(app)

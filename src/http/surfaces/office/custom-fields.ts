@@ -64,10 +64,10 @@ const createCustomField = defineRoute({
       isRequired: body.is_required ?? false,
       fieldOptions: body.field_options ?? null,
     } as const
-    const decided = await submit(call, command, body)
-    const { field } = resultOf(decided.result, 'custom-field')
-    decided.headers.push('Location', `${PATH}/${field.id}`)
-    return changedAnswer(decided, field, schemas.CustomField.toObject(field), 201)
+    const submitted = await submit(call, command, body)
+    const { field } = resultOf(submitted.result, 'custom-field')
+    submitted.headers.push('Location', `${PATH}/${field.id}`)
+    return changedAnswer(submitted, field, schemas.CustomField.toObject(field), 201)
   },
 })
 
@@ -105,10 +105,10 @@ const updateCustomField = defineRoute({
   answers: { 200: { description: 'The updated field.', schema: schemas.CustomField.schema } },
   handle: async (call, { body }) => {
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
-    const command = { type: 'custom-field.update', id, ifRevision, set: changesOf(body) } as const
-    const decided = await submit(call, command, body)
-    const { field } = resultOf(decided.result, 'custom-field')
-    return changedAnswer(decided, field, schemas.CustomField.toObject(field))
+    const command = { type: 'custom-field.update', id, ifRevision, set: fieldsToSet(body) } as const
+    const submitted = await submit(call, command, body)
+    const { field } = resultOf(submitted.result, 'custom-field')
+    return changedAnswer(submitted, field, schemas.CustomField.toObject(field))
   },
 })
 
@@ -130,7 +130,7 @@ const deleteCustomField = defineRoute({
   },
 })
 
-function changesOf(
+function fieldsToSet(
   body: Static<typeof schemas.CustomFieldChange>,
 ): Command<'custom-field.update'>['set'] {
   const { field_name, field_type, is_required, field_options } = body
