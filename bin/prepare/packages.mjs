@@ -6,53 +6,66 @@ import { isDeepStrictEqual } from 'node:util'
 import { root } from './steps.mjs'
 
 /** Alias for esbuild, which is needed even when --omit=dev skips all dev dependencies. */
-const TRANSLATOR = 'ipam-translator'
+const ESBUILD_ALIAS = 'ipam-translator'
 
 /** The name under which esbuild is installed, or null if it is missing. */
 export function translator() {
-  return [TRANSLATOR, 'esbuild'].find(name => existsSync(join(root, 'node_modules', name))) ?? null
+  return (
+    [ESBUILD_ALIAS, 'esbuild'].find(name => existsSync(join(root, 'node_modules', name))) ?? null
+  )
 }
 
+/**
+ * @param steps runs commands and shows their progress
+ * @param purpose what the packages are for: 'tests', 'program' (to run it) or 'package' (to pack or install it)
+ */
 export async function installPackages(steps, purpose) {
   const manifest = readJson('package.json')
   const lock = readJson('package-lock.json')
   const installed = readJson('node_modules/.package-lock.json')
   // Keep dev dependencies if they are already installed; npm would otherwise remove them.
   const forDevelopers = purpose === 'tests' || existsSync(join(root, 'node_modules', 'tap'))
-  const isLocked =
+  const isLockCurrent =
     isDeepStrictEqual(manifest.dependencies, lock?.packages[''].dependencies) &&
     isDeepStrictEqual(manifest.devDependencies, lock?.packages[''].devDependencies)
-  if (isLocked && translator() !== null && isComplete(lock, installed, forDevelopers)) return
+  if (isLockCurrent && translator() !== null && isComplete(lock, installed, forDevelopers)) return
   // Called from `npm install`, which has just installed the packages.
   if (purpose === 'package' && translator() !== null) return
 
-  const which = forDevelopers
+  const installArgs = forDevelopers
     ? ['--include=dev']
-    : ['--omit=dev', `${TRANSLATOR}@npm:esbuild@${manifest.devDependencies.esbuild}`]
-  await steps.during('installing packages', () => npmInstall(steps, isLocked, which))
+    : ['--omit=dev', `${ESBUILD_ALIAS}@npm:esbuild@${manifest.devDependencies.esbuild}`]
+  await steps.during('installing packages', () => npmInstall(steps, isLockCurrent, installArgs))
 }
 
 /** Forces a reinstall of packages that npm considers installed. */
 export async function installAgain(steps) {
-  const which = existsSync(join(root, 'node_modules', 'tap')) ? '--include=dev' : '--omit=dev'
-  await npmInstall(steps, true, ['--force', which])
+  const installArgs = existsSync(join(root, 'node_modules', 'tap')) ? '--include=dev' : '--omit=dev'
+  await npmInstall(steps, true, ['--force', installArgs])
 }
 
 /** Avoids `npm ci`, which rejects a lock file lacking optional platform packages that a registry does not carry. */
-function npmInstall(steps, isLocked, which) {
-  const save = isLocked ? ['--no-save'] : []
-  return runNpm(steps, ['install', '--ignore-scripts', ...save, ...which], { what: 'installing' })
+function npmInstall(steps, isLockCurrent, installArgs) {
+  const save = isLockCurrent ? ['--no-save'] : []
+  return runNpm(steps, ['install', '--ignore-scripts', ...save, ...installArgs], {
+    what: 'installing',
+  })
 }
 
 /** Runs the npm that started this process, if any, overriding inherited options such as --global and --dry-run. */
 export function runNpm(steps, args, options) {
-  const { npm_execpath: own = '' } = process.env
-  const [command, first] = own.endsWith('npm-cli.js') ? [process.execPath, [own]] : ['npm', []]
+  const { npm_execpath: npmPath = '' } = process.env
+  const [command, commandArgs] = npmPath.endsWith('npm-cli.js')
+    ? [process.execPath, [npmPath]]
+    : ['npm', []]
   const quiet = ['--no-audit', '--no-fund', '--no-update-notifier', '--no-progress']
-  const plain = ['--no-global', '--no-dry-run', '--no-package-lock-only']
-  // npm passes its options down as environment variables, but rejects this one if package.json also sets it.
+  const overrides = ['--no-global', '--no-dry-run', '--no-package-lock-only']
+  // npm passes its options down as environment variables, but rejects `allow_scripts` if package.json sets it too.
   const environment = { ...options.environment, npm_config_allow_scripts: undefined }
-  return steps.run(command, [...first, ...args, ...quiet, ...plain], { ...options, environment })
+  return steps.run(command, [...commandArgs, ...args, ...quiet, ...overrides], {
+    ...options,
+    environment,
+  })
 }
 
 function isComplete(lock, installed, forDevelopers) {

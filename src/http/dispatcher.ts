@@ -19,7 +19,7 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
     prepare?.(call)
     app.cors?.addHeadersTo(call)
     const { headersMax } = app.options
-    // rawHeaders holds names and values. Node silently drops excess headers, which could lose a precondition.
+    // rawHeaders has two items per header. Node silently drops excess headers, and one of them could be If-Match.
     if (request.rawHeaders.length > 2 * headersMax) {
       fail(call, tooManyHeaders(headersMax))
       return
@@ -50,7 +50,7 @@ function hasOwnOptionsRoute(mounted: Mounted, { headers }: RoutedRequest, path: 
   )
 }
 
-/** Unrouted requests are rate-limited too, by address, as they were never authenticated. */
+/** Unrouted requests are rate-limited too, by client address, as they were never authenticated. */
 async function failAfterRateLimit(gate: Gate, call: Call, failure: unknown): Promise<void> {
   try {
     await gate.pass(call, () => null)

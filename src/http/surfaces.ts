@@ -11,7 +11,10 @@ import type { Surface } from './surface.js'
 
 export type Mounted = {
   readonly surface: Surface
-  /** Routes through `Shortcuts`, then Express's Router. Calls `done` if nothing matches or the path is malformed. */
+  /**
+   * Finds the route in `Shortcuts` (a fast lookup table), or else with Express's Router, and runs it.
+   * Calls `done` if nothing matches or the path is malformed.
+   */
   readonly run: (call: Call, done: (error?: unknown) => void) => void
   readonly patterns: readonly { readonly pattern: RegExp; readonly method: string }[]
   /** Rate limits for requests that match no route; null = none. */
@@ -32,7 +35,7 @@ export class Surfaces {
       .sort((left, right) => right.prefix.length - left.prefix.length)
   }
 
-  /** The route's handler for while the node is starting; null if the request has to wait. */
+  /** The handler that answers this request while the node is starting; null if the request has to wait. */
   whileStarting(method: string, path: string): Route['whileStarting'] | null {
     if (method !== 'GET' && method !== 'HEAD') return null
     const [pathname = ''] = path.split('?', 1)

@@ -1,5 +1,6 @@
 // Commands for VRFs and networks.
 // `command(code, firstVersion, fields)` declares one. A network's "subnet facet" is its optional LAN attributes.
+// A `maybe` field may be null; an `optional` one may be absent. A `count` is a non-negative integer.
 import { detailChanges, detailsOfCreate } from './details.js'
 import { command } from './records/command.js'
 import {
@@ -43,7 +44,7 @@ export const networkCommands = {
   }),
   'vrf.delete': command(3, 1, target),
   'network.create': command(4, 1, {
-    /** VRF name; ignored when `place` names a parent (its VRF is taken). */
+    /** VRF name; ignored when `place` names a parent, whose VRF is used instead. */
     vrf: text,
     place: field<NetworkPlace>('network-place'),
     description: maybe(text),

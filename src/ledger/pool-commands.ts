@@ -1,5 +1,5 @@
 // Commands for address pools and number pools.
-// `command(code, firstVersion, fields)` declares one.
+// `command(code, firstVersion, fields)` declares one. A `maybe` field may be null; an `optional` one may be absent.
 import { detailChanges, detailsOfCreate } from './details.js'
 import { command } from './records/command.js'
 import { maybe, number, oneOf, optional, text } from './records/field.js'

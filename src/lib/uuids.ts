@@ -2,6 +2,7 @@
 // id, entity kind and cluster, so nothing is stored or looked up. Other strings match no entity.
 import { createHash } from 'node:crypto'
 
+/** A kind's position in this list is part of its UUIDs. */
 const kinds = [
   'region',
   'host',
@@ -60,7 +61,7 @@ function suffixOf(clusterUuid: string, kind: UuidKind): string {
 
 /**
  * Identifies the delivery of one history record to one webhook, across retries and leader changes.
- * Used in X-IPAM-Delivery and the delivery history.
+ * Used in X-IPAM-Delivery and the delivery history. `n` is the record's index within its revision.
  */
 export function deliveryUuid(
   clusterUuid: string,

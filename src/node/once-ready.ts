@@ -12,6 +12,7 @@ export function onceReady(
 ): () => void {
   let cancel = (): void => {}
   const poll = (): void => {
+    // A check returns null when it passes.
     if (checks.every(({ check }) => check() === null)) onReady()
     else cancel = clock.after(POLL_MS, poll)
   }

@@ -1,4 +1,6 @@
 // Implements the Raft interface: accepts proposals and reads, and settles the callers waiting for them.
+// A "turn" is one iteration of the main loop. The loop's `guard` and `attempt` run a function on the Raft core and
+// treat an exception as fatal; they return undefined if the loop is not running.
 import { assert } from '../lib/index.js'
 import { AppliedWaiters } from './applied-waiters.js'
 import type { Index, MembershipChange, NodeId, ProposeChangeResult } from './core/index.js'
@@ -17,8 +19,8 @@ import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
   readonly metrics?: RaftMetrics
   /**
-   * Enables history reports, in which nodes exchange their progress. They stop a node whose disk was rolled back. If
-   * omitted, there is no such check.
+   * Enables history reports, in which nodes exchange their progress. They detect and stop a node whose disk was rolled
+   * back. If omitted, there is no such check.
    */
   readonly history?: {
     /** Whether that node is known to run a version that supports history reports. */
@@ -35,9 +37,9 @@ export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
   readonly onFatal: (error: Error) => void
 }
 
-/** Maximum callers waiting for a read index. The same limit applies separately to an applied index. */
+/** Maximum callers waiting in `readIndex`, and separately in `waitApplied`. */
 const WAITING_READS_MAX = 10_000
-/** Maximum ReadIndex requests in flight, for each kind of read. */
+/** Maximum ReadIndex requests in flight, counted separately for reads with and without a quorum check. */
 const READ_REQUESTS_MAX = 16
 /** A ReadIndex request is retried after this many heartbeats without a response. */
 const READ_RETRY_HEARTBEATS = 4
@@ -71,6 +73,7 @@ export class RaftDriver implements Raft {
       { ...dependencies, metrics },
       {
         onTurn: () => {
+          // Set when a leader has sent an entry that differs from one that is committed here.
           if (core.contradictedAt !== null) this.#onContradicted(core.status().leaderId)
           this.#reads.flush()
         },
@@ -149,6 +152,7 @@ export class RaftDriver implements Raft {
   /** Calls the core synchronously so that the result is accurate. Proposals in one turn are still sent together. */
   propose(command: Uint8Array): 'accepted' | 'not-leader' | 'overloaded' {
     const { core } = this.#dependencies
+    // Only a leader can give an entry its timestamp ("stamp").
     const result = this.#loop.attempt(() =>
       this.#clock.canStamp ? core.propose([command], this.#clock.stampMs()) : null,
     )
@@ -235,7 +239,10 @@ export class RaftDriver implements Raft {
     this.#loop.guard(() => this.#dependencies.core.retire())
   }
 
-  /** Called when the log holds commands from a later start of this node than its disk records. */
+  /**
+   * Called when the log has commands from a run of this node that its disk does not know of, so the disk was rolled
+   * back. `start` is the number of that run.
+   */
   readonly onForgottenStart = (start: number): void => {
     this.#history?.forgot({ what: 'start', start })
   }

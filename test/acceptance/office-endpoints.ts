@@ -3,7 +3,7 @@
 
 export type OfficeEndpoint = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE'
-  /** As written in the specification; `path` supplies a concrete path if this has `{…}` parameters. */
+  /** The path as documented, with `{…}` for parameters. If `path` is given, the request goes there instead. */
   readonly endpoint: string
   /** Expected statuses for anonymous, user, manager and admin. */
   readonly statuses: string

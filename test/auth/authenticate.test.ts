@@ -1,4 +1,7 @@
 // Authenticating a bearer token (access token or API token) against users, keys and revocations.
+// A `World` overrides parts of the state, which by default holds the user `anna` (id 7, epoch 3) and one signing `key`.
+// A new password raises a user's `epoch`, which invalidates access tokens that carry the old one.
+// `viewOf(world)` builds that state, and counts look-ups in `asked`. A failed authentication has a `code`.
 import { inspect } from 'node:util'
 import t from 'tap'
 import {
@@ -21,6 +24,7 @@ import {
   type World,
 } from './identities.js'
 
+/** The cache of access tokens whose signature has been verified. */
 const verified = new VerifiedTokens()
 
 function authenticateWith(
@@ -82,8 +86,9 @@ t.test('an access token is refused after a revocation or a change to its key or 
     const fresh = { state: viewOf(world), verified: new VerifiedTokens() }
     const bearer = { text, clientAddress: null }
     t.strictSame(await authenticate(bearer, fresh, NOW_MS), failure, what)
+    // The signature of a cached token is not verified again.
     if (what === 'another secret') continue
-    t.notOk('code' in (await authenticateWith(text)), 'good before')
+    t.notOk('code' in (await authenticateWith(text)), 'the token is valid before the change')
     t.strictSame(
       await authenticateWith(text, world),
       failure,
@@ -112,7 +117,7 @@ t.test('text that is not a token is malformed', async t => {
   })
 })
 
-t.test('a megabyte is refused before anything is hashed or looked up', async t => {
+t.test('a token of a megabyte is refused before anything is hashed or looked up', async t => {
   const state = viewOf()
   const [digests, signatures] = [countCrypto('createHash'), countVerifications()]
   t.teardown(() => [digests.stop(), signatures.stop()])

@@ -27,6 +27,7 @@ type Job = {
   readonly connections: number
 }
 
+// This file runs twice: as the server, and forked as the load generator.
 if (process.send === undefined) await main()
 else process.once('message', job => drive(job as Job))
 
@@ -57,8 +58,8 @@ async function main(): Promise<void> {
 type Figures = { readonly perSecond: number; readonly cpuMicros: number }
 
 /**
- * Runs the load in a child process, so the CPU time is the server's alone. On a shared machine it says more than the
- * rate.
+ * Generates the load in a child process, so the measured CPU time is the server's alone. On a shared machine, CPU time
+ * is more reliable than requests per second.
  */
 function run(job: Job): Promise<Figures> {
   return new Promise((resolve, reject) => {
@@ -147,8 +148,8 @@ async function ourServer(): Promise<{ port: number }> {
   const allocation: Allocation | null = fake.rows.allocation(1)
   const settled = Promise.resolve(outcome)
   const revision = Promise.resolve(outcome.revision)
-  const quiet = () => undefined
-  const timer = { after: () => quiet }
+  const noop = () => undefined
+  const timer = { after: () => noop }
   const hashing = { argon2: nativeArgon2, timer, random: systemRandom }
   const hasher = await PasswordHasher.open(passwordHasherDefaults, hashing)
   const sealer = new Sealer('a secret for measurements only', systemRandom)
@@ -158,7 +159,7 @@ async function ourServer(): Promise<{ port: number }> {
     {
       node: { nodeId: 1, mode: 'standalone' },
       waitsFor: () => '',
-      log: { debug: quiet, info: quiet, warn: quiet, error: quiet },
+      log: { debug: noop, info: noop, warn: noop, error: noop },
       clock: {
         monotonicMs: () => performance.now(),
         wallMs: () => fake.timeMs,
@@ -180,7 +181,7 @@ async function ourServer(): Promise<{ port: number }> {
       memberFacts: () => fake.memberFacts(),
     },
     store: { ...fake.store, reads: { ...fake.store.reads, allocation: () => allocation } },
-    raft: { status: () => leaderlessFollower, transferLeadership: quiet, onStatus: () => quiet },
+    raft: { status: () => leaderlessFollower, transferLeadership: noop, onStatus: () => noop },
     cluster: {
       mode: 'standalone',
       nodeId: 1,

@@ -5,6 +5,7 @@ import { LeaderViews } from '../../src/gateway/leader-view.js'
 import type { Raft, RaftStatus, RoleStatus } from '../../src/raft/index.js'
 import { SimClock } from '../support/sim-clock.js'
 
+/** The leader's replication progress for one node. */
 const peer = { nodeId: 1, state: 'replicate', match: 5, active: true }
 const membership = { voters: [1, 2], votersOutgoing: [], learners: [] }
 const status = { nodeId: 1, term: 3, lastIndex: 5, membership, progress: [peer] }
@@ -15,6 +16,7 @@ function node(role: RoleStatus['role'], sent: Uint8Array[]) {
     status: () => ({ ...status, role, clocksAheadMs: 1_500 }) as unknown as RaftStatus,
     sendApplication: (_to: number, frame: Uint8Array) => sent.push(frame),
   } as unknown as Raft
+  // `sessionStart` counts the node's starts; requests and responses carry it. Any number will do.
   return new LeaderViews({ sessionStart: 7, resendMs: 100 }, { raft, clock: new SimClock().node() })
 }
 
@@ -25,18 +27,19 @@ t.test('a leader answers older nodes in the old format, and newer ones in full',
   const view = follower.ask(1_000)
   leader.onFrame(2, requests[0] as Uint8Array)
   follower.onFrame(1, responses[0] as Uint8Array)
+  // `clocksAheadMs`, the offset of the nodes' clocks from cluster time, is the field that older versions lack.
   t.match(await view, { leaderId: 1, progress: [peer], clocksAheadMs: 1_500 })
 
-  const [type, start, id] = unpackFrame(requests[0] as Uint8Array) as number[]
+  const [type, sessionStart, id] = unpackFrame(requests[0] as Uint8Array) as number[]
   // An older node's request. The response must have only the seven fields that it knows.
-  leader.onFrame(2, packr.pack([type, start, id, null]))
+  leader.onFrame(2, packr.pack([type, sessionStart, id, null]))
   const [, , , body] = unpackFrame(responses[1] as Uint8Array) as unknown[]
   t.equal((body as unknown[]).length, 7)
 
   const again = follower.ask(1_000)
   const [, , nextId] = unpackFrame(requests[1] as Uint8Array) as number[]
   // The same short body as an older leader's response (frame type 4).
-  follower.onFrame(1, packr.pack([4, start, nextId, body]))
+  follower.onFrame(1, packr.pack([4, sessionStart, nextId, body]))
   t.match(
     await again,
     { leaderId: 1, clocksAheadMs: null },

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { startOffice } from './office.js'
 
-t.test('many addresses are checked a few at a time, and others are served between', async t => {
+t.test('many addresses are checked a few at a time, so other requests are not blocked', async t => {
   const office = await startOffice(t)
   const { harness } = office
   await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/28' })
@@ -25,5 +25,5 @@ t.test('many addresses are checked a few at a time, and others are served betwee
   const reader = await office.token('reader')
   const { json } = await office.as(reader, 'POST', '/api/ips/conflict-check', { ip_addresses })
   t.match(json.data.at(-1), { status: 'allocated', allocation_id: 1 })
-  t.ok(maxPerTurn > 0 && maxPerTurn <= 32, `${maxPerTurn} in one go`)
+  t.ok(maxPerTurn > 0 && maxPerTurn <= 32, `${maxPerTurn} lookups in one turn of the event loop`)
 })

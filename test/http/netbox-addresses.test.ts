@@ -57,11 +57,11 @@ t.test('a full prefix is a 409, and a batch that does not fit allocates nothing'
   t.equal((await ask('GET', free)).json.length, 2)
   t.equal((await ask('POST', free, [{}, {}])).status, 201)
   t.equal((await ask('POST', free, {})).status, 409)
-  const gone = await ask('DELETE', `${PREFIXES}${id}/`)
-  t.match(gone, { status: 409, json: { detail: /^Unable to delete object/ } })
+  const deletion = await ask('DELETE', `${PREFIXES}${id}/`)
+  t.match(deletion, { status: 409, json: { detail: /^Unable to delete object/ } })
 })
 
-t.test('free blocks are listed and taken', async t => {
+t.test('free child prefixes are listed and allocated', async t => {
   const { ask, create } = await start(t)
   const { id } = await create(PREFIXES, { prefix: '10.30.0.0/16' })
   const free = `${PREFIXES}${id}/available-prefixes/`

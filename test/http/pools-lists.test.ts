@@ -1,10 +1,11 @@
 // Long lists of a pool's allocations are streamed in full, with the right total even while others write.
+// A list is read from the store in slices; the fake gateway calls `beforeSlice` before each one.
 import t, { type Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { type Harness, startHarness } from './harness.js'
 
-const IP = '/api/v1/ip-pools/p'
-const RT = '/api/v1/rtrd-pools/rt'
+const IP_POOL = '/api/v1/ip-pools/p'
+const RT_POOL = '/api/v1/rtrd-pools/rt'
 const MANY = 450
 
 async function start(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
@@ -35,7 +36,7 @@ const idsOf = (items: readonly Item[]) => items.map(({ id }) => id)
 
 t.test('lists and details of large pools are complete and in order', async t => {
   const harness = await start(t)
-  for (const path of [IP, RT]) {
+  for (const path of [IP_POOL, RT_POOL]) {
     const list = await harness.call('GET', `${path}/allocations`)
     t.same(Object.keys(list.json), ['pool_name', 'total_allocations', 'allocations'])
     t.equal(list.json.total_allocations, MANY)
@@ -48,7 +49,7 @@ t.test('lists and details of large pools are complete and in order', async t => 
   t.equal((await harness.call('GET', '/api/v1/number-pools/rt/allocations')).json.length, MANY)
 })
 
-t.test('total_allocations is the number of items, also while others write', async t => {
+t.test('total_allocations is the number of items, even while others write', async t => {
   const harness = await start(t)
   harness.gateway.beforeSlice = async () => {
     allocateBlockAndNumber(harness)
@@ -60,7 +61,7 @@ t.test('total_allocations is the number of items, also while others write', asyn
     })
   }
   for (let round = 0; round < 5; round++)
-    for (const path of [IP, RT]) {
+    for (const path of [IP_POOL, RT_POOL]) {
       const { json } = await harness.call('GET', `${path}/allocations`)
       t.equal(json.allocations.length, json.total_allocations, path)
     }
@@ -68,7 +69,7 @@ t.test('total_allocations is the number of items, also while others write', asyn
 
 t.test('every page has the overall total and links to the next', async t => {
   const harness = await start(t)
-  for (const path of [IP, RT]) {
+  for (const path of [IP_POOL, RT_POOL]) {
     const seen: number[] = []
     let next: string | null = `${path}/allocations?limit=200`
     while (next !== null) {
@@ -87,21 +88,21 @@ t.test('a list that fails midway is aborted', async t => {
   harness.gateway.beforeSlice = async () => {
     if (++slices === 3) throw new Error('disk broken')
   }
-  await t.rejects(harness.call('GET', `${IP}/allocations`))
+  await t.rejects(harness.call('GET', `${IP_POOL}/allocations`))
   harness.gateway.beforeSlice = () => Promise.reject(new Error('disk broken'))
-  t.match(await harness.call('GET', IP), { status: 500, json: { detail: /request id/ } })
+  t.match(await harness.call('GET', IP_POOL), { status: 500, json: { detail: /request id/ } })
 })
 
 t.test('a list that has become empty is still valid JSON', async t => {
   const harness = await start(t)
   const none = async function* () {}
   harness.gateway.store.scans.blocks = none
-  t.same((await harness.call('GET', `${IP}/allocations`)).json, {
+  t.same((await harness.call('GET', `${IP_POOL}/allocations`)).json, {
     pool_name: 'p',
     total_allocations: 0,
     allocations: [],
   })
-  t.same((await harness.call('GET', IP)).json.allocations, [])
+  t.same((await harness.call('GET', IP_POOL)).json.allocations, [])
 })
 
 t.test('long lists of pools are streamed, and a pool deleted meanwhile is left out', async t => {

@@ -55,25 +55,28 @@ t.test(
   },
 )
 
-t.test('the three formats', async t => {
-  const harness = await startServer(t)
-  for (const [format, admin, start, end, first] of [
-    [0, '65535', 4294967295, 4294967295, '65535:4294967295'],
-    [1, '10.0.0.1', 1, 65535, '10.0.0.1:1'],
-    [2, '4294967295', 0, 65535, '4294967295:0'],
-  ] as const) {
-    const body = { name: `f${format}`, pool_type: 'rd', format_type: format, admin_value: admin }
-    const created = await harness.call('POST', RTRD, {
-      ...body,
-      range_start: start,
-      range_end: end,
-    })
-    t.equal(created.status, 201, created.text)
-    t.equal(created.json.format_display, `${admin}:{${start}-${end}}`)
-    t.equal(created.json.total_values, end - start + 1)
-    t.equal((await harness.call('POST', `${RTRD}/f${format}/allocate`)).json.value, first)
-  }
-})
+t.test(
+  'values are formatted with a 2-byte AS number, an IPv4 address or a 4-byte AS number',
+  async t => {
+    const harness = await startServer(t)
+    for (const [format, admin, start, end, first] of [
+      [0, '65535', 4294967295, 4294967295, '65535:4294967295'],
+      [1, '10.0.0.1', 1, 65535, '10.0.0.1:1'],
+      [2, '4294967295', 0, 65535, '4294967295:0'],
+    ] as const) {
+      const body = { name: `f${format}`, pool_type: 'rd', format_type: format, admin_value: admin }
+      const created = await harness.call('POST', RTRD, {
+        ...body,
+        range_start: start,
+        range_end: end,
+      })
+      t.equal(created.status, 201, created.text)
+      t.equal(created.json.format_display, `${admin}:{${start}-${end}}`)
+      t.equal(created.json.total_values, end - start + 1)
+      t.equal((await harness.call('POST', `${RTRD}/f${format}/allocate`)).json.value, first)
+    }
+  },
+)
 
 t.test('overlapping pools of the same kind share their numbers', async t => {
   const harness = await startServer(t)
@@ -95,7 +98,7 @@ t.test('overlapping pools of the same kind share their numbers', async t => {
   t.equal(
     (await harness.call('POST', `${RTRD}/rd/allocate`)).json.value,
     '65000:1000',
-    'another kind',
+    'a pool of another kind has its own numbers',
   )
   const foreign = await harness.call('POST', `${RTRD}/overlapping/release`, { value: '65000:1000' })
   t.match(foreign, { status: 404, json: { reason: 'number-not-found' } })
@@ -126,7 +129,7 @@ t.test('number pools of other kinds are not visible here', async t => {
   )
 })
 
-t.test('a retry is answered as before, also when the pool is gone', async t => {
+t.test('a retry gets the same response, even after the pool is deleted', async t => {
   const harness = await startServer(t)
   await harness.call('POST', RTRD, rt)
   const key = { 'idempotency-key': 'k' }

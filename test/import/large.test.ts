@@ -9,8 +9,11 @@ import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { startImports } from '../support/import-server.js'
 
-const hosts = (count: number, more = '') =>
-  Array.from({ length: count }, (_, n) => `10.0.${n >> 7}.${(n % 128) + 1},host-${n},${more}`)
+const hosts = (count: number, description = '') =>
+  Array.from(
+    { length: count },
+    (_, n) => `10.0.${n >> 7}.${(n % 128) + 1},host-${n},${description}`,
+  )
 
 async function importLines(t: Test, lines: readonly string[]) {
   const server = await startImports(t)
@@ -31,6 +34,7 @@ t.test('overlaps and duplicates are detected between rows that are far apart', a
   ])
   t.match(rows, [{ value: '10.0.9.1-10.0.9.4' }, { value: '10.0.9.6-10.0.9.9' }])
   t.match(rows.at(-3), { result: 'refused', reason: /rows 3 and 703 .* host-0 and as other/ })
+  // The two parts of the split range, 701 single addresses, and the seven /24 networks created for them.
   t.match(summary, { add: 2 + 701 + 7, refused: 1 })
 })
 
@@ -47,7 +51,7 @@ t.test('VRFs whose names share a prefix are kept apart', async t => {
   t.match(summary, { add: 6, refused: 0 })
 })
 
-t.test('two VLAN groups may have the same id', async t => {
+t.test('two VLAN groups may contain the same VLAN id', async t => {
   const { summary, get } = await importLines(t, [
     'vid,name,group',
     '10,a,Köln',

@@ -13,7 +13,7 @@ t.test('length is counted in code points', async t => {
   t.match(checkText('text', 'x\ud800', 100), { refusal: { reason: 'must be well-formed Unicode' } })
 })
 
-t.test('a far too long text is refused without scanning it', async t => {
+t.test('a huge text is refused without being scanned', async t => {
   const text = 'x'.repeat(20_000_000)
   const began = process.cpuUsage()
   t.not(checkText('text', text, 2000), null)

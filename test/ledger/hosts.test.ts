@@ -1,4 +1,6 @@
 // Hosts: allocated addresses in a region, which is a 10.X.Y.0/24 network.
+// `World` is a ledger in memory. Its methods network(), allocation(), result() and refusal() each run a command and
+// return that kind of outcome. `hosts(regionId, hostnames)` is the command that creates hosts.
 import t from 'tap'
 import { HOSTS_OF_BATCH_MAX } from '../../src/ledger/index.js'
 import {
@@ -18,7 +20,7 @@ function worldWithRegion(): World {
   return world
 }
 
-t.test('hosts get the lowest free addresses one by one, in the order of their names', async t => {
+t.test('hosts get the lowest free addresses one by one, in the order given', async t => {
   const world = worldWithRegion()
   world.allocation(allocate(1, { ip: '10.5.23.2' }))
   t.equal(world.ledger.regions().nextHost(1)?.value, 0x0a051701n)
@@ -79,6 +81,7 @@ t.test('hostnames are unique within a region, ignoring case', async t => {
   const taken = { code: 'hostname-taken', regionId: 1 }
   t.strictSame(world.refusal(hosts(1, ['x', 'A'])), { ...taken, hostname: 'a', allocationId: 1 })
   t.match(world.refusal(hosts(1, ['db'])), { ...taken, hostname: 'db', allocationId: 2 })
+  // The duplicate is in the same batch, so it has no allocation id yet.
   t.match(world.refusal(hosts(1, ['x', 'X'])), { ...taken, hostname: 'x', allocationId: 0 })
   t.match(world.refusal(updateHost(1, { hostname: 'Db' })), { ...taken, allocationId: 2 })
   world.network(region('10.5.24.0/24', { name: 'Lab' }))

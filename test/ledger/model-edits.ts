@@ -5,7 +5,11 @@ import type { Now } from './model-refused.js'
 
 type Edited = { readonly revision: number; readonly updatedMs?: number }
 
-/** @param after the updated entity, still with the old time and revision */
+/**
+ * Gives `after` the command's time and revision, unless it equals `before`.
+ * @param now the command being applied: its log index, time and caller
+ * @param after the updated entity, still with the old time and revision
+ */
 export function edited<Thing extends Edited>(now: Now, before: Thing, after: Thing): Thing {
   if (isDeepStrictEqual(before, after)) return before
   const { timeMs: updatedMs, revision } = now

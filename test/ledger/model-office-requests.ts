@@ -1,5 +1,5 @@
-// Random subnet and gateway commands for the model tests. Values are drawn blindly, then "aimed": rewritten to refer to
-// entities that exist.
+// Random subnet and gateway commands for the model tests. Values are drawn without regard to the state,
+// then "aimed": rewritten to refer to entities that exist. `Targets` lists those entities.
 import fc from 'fast-check'
 import {
   addressBits,
@@ -29,7 +29,11 @@ const VLAN_OF_ONE = 4093
 const texts = fc.constantFrom(null, 'text')
 const fields = fc.constantFrom({}, { rack: 'A1', units: 2 })
 
-/** A creation with a non-null description is later aimed at an existing network, to turn that into a subnet. */
+/**
+ * Generates `subnet.create` and `subnet.update` commands. A non-null description marks a creation that is later aimed
+ * at an existing network, to turn that network into a subnet.
+ * @param networks `network.create` commands, from which the CIDRs are taken
+ */
 export function subnetCommands(
   networks: fc.Arbitrary<Command>,
   addresses: Addresses,
@@ -83,6 +87,7 @@ export function aimedAtOffice<Aimed extends Command>(command: Aimed, targets: Ta
       return { ...command, id: network.id, ifRevision, set: { ...command.set, ...near } }
     }
     case 'pool.delete': {
+      // Prefers a pool whose network is also a subnet or a region.
       const both = networks.find(
         ({ pool, subnet, region }) => pool !== null && (subnet !== null || region !== null),
       )?.pool
@@ -93,12 +98,13 @@ export function aimedAtOffice<Aimed extends Command>(command: Aimed, targets: Ta
   }
 }
 
-/** About half the time, replaces `ip` with a reserved address or the gateway. `ip` modulo 97 serves as the dice. */
+/** About half the time, replaces `ip` with a reserved address or the gateway. `ip` modulo 97 is the random number. */
 export function atHolder(ip: string, networkId: number, targets: Targets): string {
   const { networks, reservations } = targets
   const active = reservations.filter(one => one.status === 'active' && one.networkId === networkId)
   const network = networks.find(({ id }) => id === networkId)
   const gateway = network?.subnet?.gateway ?? null
+  // The addresses that are reserved or the gateway (not those on hold).
   const held = active.map(({ first }) => first)
   if (gateway !== null) held.push(gateway)
   const value = Number((parseAddress(ip)?.value ?? 0n) % 97n)
@@ -116,6 +122,7 @@ function atClaim(network: Network, gateway: string, { allocations }: Targets): s
   return formatAddress(claim.family, claim.first)
 }
 
+/** The fields to override in a `subnet.create`, so that it meets existing networks, gateways or reservations. */
 function aimedCreation(
   command: Extract<Command, { type: 'subnet.create' }>,
   { networks, reservations }: Targets,
@@ -123,12 +130,14 @@ function aimedCreation(
   const { description, subnet } = command
   const reserved = reservations.find(({ status }) => status === 'active')
   if (subnet.vlanId === VLAN_OF_ONE && reserved !== undefined) return at(reserved, command)
+  // An existing network, picked by using the VLAN id as a random number.
   const there = networks[(subnet.vlanId ?? 0) % Math.max(networks.length, 1)]
   if (subnet.vlanId === VLAN_OF_A_HALF) return aroundGateway(command, networks)
   const cidr = description !== null && there !== undefined ? formatCidr(there) : command.cidr
   const range = parseCidr(cidr)
   if (subnet.gateway === null || 'reason' in range) return { cidr }
   const inside = (address: bigint) => range.first <= address && address <= lastAddress(range)
+  // The gateway of an existing subnet, if one lies in the new range.
   const around = networks.find(({ family, subnet: other }) => {
     return family === range.family && other?.gateway != null && inside(other.gateway)
   })?.subnet?.gateway

@@ -1,6 +1,8 @@
 // Creating, updating and retiring (deleting) regions. A region is a 10.X.Y.0/24 network; X identifies its country. Its
 // hosts are the addresses allocated in it.
-// world.figures() returns 'total allocated reserved available'.
+// `World` is a ledger in memory. Its methods network(), allocation(), result() and refusal() each run a command and
+// return that kind of outcome. Ids count from 1 in order of creation.
+// world.figures() returns a network's address counts as 'total allocated reserved available'.
 import t from 'tap'
 import type { AddressSpace } from '../../src/ledger/address-space/address-space.js'
 import { type Command, formatCidr, type Network } from '../../src/ledger/index.js'
@@ -38,7 +40,7 @@ function reserve(ip: string): Command {
   return { type: 'reservation.create', ip, ...facts }
 }
 
-function place(cidr: string): Command {
+function reserveCidr(cidr: string): Command {
   const facts = { uid: `u ${cidr}`, vrf: 'default', reason: null, ttlMs: null }
   return { type: 'reservation.place', cidr, ...facts }
 }
@@ -193,7 +195,7 @@ t.test('the next region avoids gateways, holds and reservations of the parent ne
 t.test('reserved ranges are skipped, whether or not a network contains them', async t => {
   const world = new World()
   const cidrs = ['10.1.0.0/23', '10.1.2.9/32', '10.1.4.0/24']
-  for (const cidr of cidrs) world.result(place(cidr))
+  for (const cidr of cidrs) world.result(reserveCidr(cidr))
   t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.3.0/24')
   t.equal(runForCidr(world, region('US', { name: 'b' })), '10.1.5.0/24')
   world.network('10.0.0.0/8')
@@ -226,24 +228,31 @@ t.test('a full country is exhausted until one of its regions is retired', async 
   t.equal(runForCidr(world, region('ZZ')), '10.250.16.0/24')
 })
 
-t.test('finding the next region in a packed country takes one pass over its networks', async t => {
-  for (const around of [false, true]) {
-    const world = new World()
-    if (around) world.network('10.0.0.0/8')
-    const { space } = internalState(world)
-    for (let place = 0; place < 31 * 256 - 1; place += 1) {
-      const first = 0x0a010000n + BigInt(place) * 256n
-      space.addNetwork(plainNetwork(1000 + place, first), [], 'none')
+t.test(
+  'finding the next region in a nearly full country takes one pass over its networks',
+  async t => {
+    for (const hasParent of [false, true]) {
+      const world = new World()
+      if (hasParent) world.network('10.0.0.0/8')
+      const { space } = internalState(world)
+      // Fills the US range, 10.1.0.0 to 10.31.255.255, except for its last /24.
+      for (let index = 0; index < 31 * 256 - 1; index += 1) {
+        const first = 0x0a010000n + BigInt(index) * 256n
+        space.addNetwork(plainNetwork(1000 + index, first), [], 'none')
+      }
+      const view = world.ledger.regions()
+      t.equal(
+        formatCidr(view.nextRegion('US') ?? { family: 4, first: 0n, prefixLength: 0 }),
+        '10.31.255.0/24',
+      )
+      const steps = stepsToNextRegion(space, world.rows) / (31 * 256)
+      t.ok(
+        steps > 0.9 && steps < 4,
+        `${steps} steps for each /24, with a parent network: ${hasParent}`,
+      )
     }
-    const view = world.ledger.regions()
-    t.equal(
-      formatCidr(view.nextRegion('US') ?? { family: 4, first: 0n, prefixLength: 0 }),
-      '10.31.255.0/24',
-    )
-    const steps = stepsToNextRegion(space, world.rows) / (31 * 256)
-    t.ok(steps > 0.9 && steps < 4, `${steps} steps for each place, in a network: ${around}`)
-  }
-})
+  },
+)
 
 t.test('a Reserved region allocates nothing, nor do networks inside it', async t => {
   const world = new World()
@@ -379,15 +388,16 @@ t.test('region statistics include child networks, and totals are grouped by X', 
   t.equal(view.regionFigures(4), null)
   world.allocation(allocate(2, { count: 203 }))
   const totals = view.regionTotals()
-  const of = (x: number) => [
+  // `full` counts the regions that are at least 80% full.
+  const totalsOf = (x: number) => [
     totals.regions[x],
     totals.hosts[x],
     totals.allocated[x],
     totals.full[x],
   ]
-  t.strictSame(of(5), [2, 3, 210, 0])
-  t.strictSame(of(6), [1, 0, 0, 0])
-  t.strictSame(of(7), [0, 0, 0, 0])
+  t.strictSame(totalsOf(5), [2, 3, 210, 0])
+  t.strictSame(totalsOf(6), [1, 0, 0, 0])
+  t.strictSame(totalsOf(7), [0, 0, 0, 0])
   world.allocation(allocate(2))
   t.equal(view.regionTotals().full[5], 1)
   t.strictSame(Array.from(view.regions(), formatCidr), [

@@ -14,13 +14,13 @@ type Diagnostics = {
 
 export class Report {
   private readonly startedMs = Date.now()
-  private lineAtMs = Date.now()
+  private lastProgressMs = Date.now()
   private filesEnded = 0
   private passed = 0
   private failed = 0
   private readonly failures: string[] = []
   private readonly skipped: string[] = []
-  private readonly costs: { readonly file: string; readonly ms: number }[] = []
+  private readonly durations: { readonly file: string; readonly ms: number }[] = []
 
   constructor(
     private readonly out: NodeJS.WriteStream,
@@ -43,8 +43,9 @@ export class Report {
     this.progress()
   }
 
+  /** Records how long a file took. */
   cost(file: string, ms: number): void {
-    this.costs.push({ file, ms })
+    this.durations.push({ file, ms })
   }
 
   /** Records a test process that crashed, and so did not report all its results. */
@@ -52,47 +53,48 @@ export class Report {
     this.failure(why, `  again: node dist/test/runner/run-files.js ${files.join(' ')}\n`)
   }
 
+  /** Prints the summary; with `costs`, also how long each file took. */
   end({ costs }: { readonly costs: boolean }): void {
     this.write('')
-    if (costs) this.writeCosts()
+    if (costs) this.writeDurations()
     for (const failure of this.failures) this.write(failure)
     if (this.skipped.length > 0) this.write('\n')
     for (const test of this.skipped) this.write(`skipped ${test}\n`)
-    this.write(`\n${this.filesEnded} files in ${this.time()}\n`)
+    this.write(`\n${this.filesEnded} files in ${this.elapsedText()}\n`)
     this.write(
       `${this.passed} passed, ${this.failed} failed` +
         (this.skipped.length > 0 ? `, ${this.skipped.length} skipped\n` : '\n'),
     )
   }
 
-  private writeCosts(): void {
+  private writeDurations(): void {
     this.write('\nseconds by file\n')
-    for (const { file, ms } of this.costs.sort((a, b) => b.ms - a.ms)) {
+    for (const { file, ms } of this.durations.sort((a, b) => b.ms - a.ms)) {
       this.write(`${(ms / 1000).toFixed(2).padStart(8)}  ${file}\n`)
     }
   }
 
   /** Prints the first line now, and the details at the end of the run. */
-  private failure(what: string, more: string): void {
+  private failure(what: string, details: string): void {
     this.failed += 1
-    this.failures.push(`\nFAILED  ${what}\n${more}`)
+    this.failures.push(`\nFAILED  ${what}\n${details}`)
     this.write(`FAILED  ${what.split('\n', 1)}\n`)
   }
 
-  private time(): string {
+  private elapsedText(): string {
     const seconds = Math.round((Date.now() - this.startedMs) / 1000)
     return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')} minutes`
   }
 
   private progress(): void {
     const everyMs = this.out.isTTY ? TERMINAL_LINE_EVERY_MS : LOG_LINE_EVERY_MS
-    if (Date.now() - this.lineAtMs < everyMs) return
-    this.lineAtMs = Date.now()
-    const line = `${this.filesEnded} of ${this.fileCount} files, ${this.passed} passed, ${this.failed} failed, ${this.time()}`
+    if (Date.now() - this.lastProgressMs < everyMs) return
+    this.lastProgressMs = Date.now()
+    const line = `${this.filesEnded} of ${this.fileCount} files, ${this.passed} passed, ${this.failed} failed, ${this.elapsedText()}`
     this.out.write(this.out.isTTY ? `\r\x1b[K${line}` : `${line}\n`)
   }
 
-  /** Prints lasting text over the progress line. */
+  /** Erases the progress line and prints text that stays. */
   private write(text: string): void {
     this.out.write(this.out.isTTY ? `\r\x1b[K${text}` : text)
   }

@@ -25,8 +25,8 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
     // Its own process group, so that anything the tests start can be killed with it.
     detached: true,
   })
-  const endGroup = () => kill(child.pid)
-  process.once('exit', endGroup)
+  const killGroup = () => kill(child.pid)
+  process.once('exit', killGroup)
   const parser = new Parser()
   let failures = 0
   let filesEnded = 0
@@ -34,6 +34,7 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
     if (!result.ok && !result.todo) failures += 1
     listener.onResult(result)
   })
+  // Each file is one top-level test, so this fires once per file.
   parser.on('assert', () => {
     filesEnded += 1
     listener.onFileEnd()
@@ -43,34 +44,34 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
     if (file) listener.onCost(file, Number(ms))
   })
 
-  let errors = ''
-  let hangs = false
+  let stderrTail = ''
+  let isHung = false
   const silence = setTimeout(() => {
-    hangs = true
-    endGroup()
+    isHung = true
+    killGroup()
   }, SILENT_MS_MAX)
   child.stdout.on('data', chunk => {
     silence.refresh()
     parser.write(chunk)
   })
   child.stderr.setEncoding('utf8').on('data', text => {
-    errors = (errors + text).slice(-STDERR_CHARACTERS_MAX)
+    stderrTail = (stderrTail + text).slice(-STDERR_CHARACTERS_MAX)
   })
 
   return new Promise(resolve => {
     child.once('error', error => resolve(error.message))
     // Leftover processes would hold the pipes open, and `close` would never come.
-    child.once('exit', endGroup)
+    child.once('exit', killGroup)
     child.once('close', (code, signal) => {
       clearTimeout(silence)
-      process.off('exit', endGroup)
+      process.off('exit', killGroup)
       parser.end()
-      const ended = hangs
+      const ended = isHung
         ? `killed: nothing heard from it for ${SILENT_MS_MAX / 60_000} minutes`
         : `ended with ${signal ?? `exit code ${code}`}`
-      const whole = filesEnded >= files.length
-      if (whole && (code === 0 || failures > 0)) return resolve(null)
-      resolve(`${ended} in ${files[filesEnded] ?? 'closing'}\n${errors}`.trim())
+      const allFilesEnded = filesEnded >= files.length
+      if (allFilesEnded && (code === 0 || failures > 0)) return resolve(null)
+      resolve(`${ended} in ${files[filesEnded] ?? 'closing'}\n${stderrTail}`.trim())
     })
   })
 }

@@ -65,7 +65,8 @@ export function missingPages(texts: Texts): string[] {
 }
 
 /**
- * Finds source files that a page names, by the end of their path, but that do not exist.
+ * Finds source files that a page mentions but that do not exist. The end of a path is enough to match, and a name
+ * followed by "(new)" is skipped.
  * @param pages the Markdown files
  */
 export function missingSources(pages: Texts, texts: Texts): string[] {

@@ -22,24 +22,27 @@ const rule: Command = {
   ...{ type: 'rule.create', name: 'any', threshold: 0, severity: 'info', channels: ['in_app'] },
   ...{ resourceType: 'country', resourceIds: [1, 2] },
 }
+/** The pairs of rule and resource that `rules.review` checks for a crossed threshold. */
 const crossings = [1, 2].map(resourceId => {
   return { ruleId: 1, resourceType: 'country', resourceId } as const
 })
+/** Deletes rows older than `beforeMs`, and those of deleted users. */
 const tidy = (beforeMs: number): Command => ({
   ...{ type: 'personal.tidy', notificationsBeforeMs: beforeMs, sharesBeforeMs: beforeMs },
   ...{ deliveriesBeforeMs: beforeMs, jobsBeforeMs: beforeMs, rowsMax: 1000 },
 })
 
+/** Returns a data directory with two users and their items. @param more further commands, each with its time */
 async function makeState(t: Test, ...more: readonly (readonly [Command, number])[]) {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   const entries = new EntryMaker()
-  const anna = (command: Command) => entries.command(command, { userId: ANNA })
+  const asAnna = (command: Command) => entries.command(command, { userId: ANNA })
   store.apply([
     ...[genesis, user('anna'), user('ben')].map(command => entries.command(command)),
-    ...[share(1), share(2), rule].map(anna),
-    anna({ type: 'preferences.merge', patch: '{"a":"ü"}' }),
-    anna({ type: 'filter.create', name: 'full', criteria: '{"b":"“"}' }),
+    ...[share(1), share(2), rule].map(asAnna),
+    asAnna({ type: 'preferences.merge', patch: '{"a":"ü"}' }),
+    asAnna({ type: 'filter.create', name: 'full', criteria: '{"b":"“"}' }),
     entries.command(share(3), { userId: BEN }),
     entries.command({ type: 'rules.review', crossings }),
     entries.command({ type: 'shares.viewed', views: [{ id: 1, count: 3 }] }),
@@ -52,6 +55,7 @@ async function makeState(t: Test, ...more: readonly (readonly [Command, number])
 t.test('a valid state passes, and an edited row is reported', async t => {
   const directory = await makeState(t)
   t.strictSame(checkState(directory).findings, [])
+  // `checkAfter` runs the SQL on a copy of the directory, and checks that copy.
   for (const [sql, expectedFinding] of [
     ['UPDATE shares SET resource_id = 9 WHERE id = 1', /share 1 has resource_id 9/],
     ['UPDATE preferences SET document = \'{"a":""}\'', /preferences 1 has bytes 8/],

@@ -24,6 +24,7 @@ export async function startImports(t: Test, gateway?: StoreGateway) {
     job.close()
     return harness.server.close()
   })
+  /** Sends a request; `path` is relative to /api/v1/imports. */
   const ask = async (method: string, path: string, body?: string | FormData) => {
     const response = await fetch(`${harness.url}/api/v1/imports${path}`, {
       method,
@@ -32,6 +33,7 @@ export async function startImports(t: Test, gateway?: StoreGateway) {
     const text = await response.text()
     return { status: response.status, json: (text ? JSON.parse(text) : null) as Reply['json'] }
   }
+  /** Waits until the import has been applied or undone, and returns it. */
   const finished = async (id: string) => {
     for (;;) {
       const { json } = await ask('GET', `/${id}`)

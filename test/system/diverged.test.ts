@@ -31,7 +31,7 @@ t.test(
     await allocate(urls[0] as string, { network_id: network.id, hostname: 'the-first' })
     const writers = startWriters({ urls, networkId: network.id, clients: 4 })
     t.teardown(() => writers.stop())
-    await until('equal states are compared under load', async () => {
+    await until('the nodes have compared their states under load', async () => {
       const seen = await Promise.all(urls.map(url => metric(url, 'ipam_state_hash_compared_index')))
       return seen.every(index => index > 50)
     })

@@ -14,7 +14,7 @@ import { checkNothingLost, startWriters } from './writers.js'
 const CLIENTS = 8
 /** Makes sure that the log is compacted before the fourth node joins. */
 const environment = { IPAM_RAFT_COMPACT_ENTRIES: '100', IPAM_RAFT_TAIL_ENTRIES: '100' }
-const ENTRIES = 500
+const ENTRIES_BEFORE_JOIN = 500
 
 t.test(
   'a node joins, one is replaced and the leader is removed behind HAProxy, and no request fails',
@@ -36,7 +36,7 @@ t.test(
     const writers = startWriters({ urls: [proxyUrl], networkId: network.id, clients: CLIENTS })
     await until(
       'the log has been compacted',
-      async () => (await appliedIndexOf(proxyUrl)) > ENTRIES,
+      async () => (await appliedIndexOf(proxyUrl)) > ENTRIES_BEFORE_JOIN,
     )
     const members = new Map(daemons.map((daemon, position) => [position + 1, daemon]))
 

@@ -32,8 +32,9 @@ export type WebhookJobOptions = {
   readonly syncMs: number
   /** How long a new leader waits for its predecessor to record what it has just sent, ms. */
   readonly settleMs: number
-  /** How long finished attempts are batched before recording, ms. `recordRetryMs` is the retry delay. */
+  /** How long finished attempts are collected before they are recorded in the Raft log, ms. */
   readonly batchMs: number
+  /** Delay before a failed recording is retried, ms. */
   readonly recordRetryMs: number
   /** How long shutdown waits for running attempts, and then again for them to be recorded, ms. */
   readonly stopMs: number
@@ -76,7 +77,9 @@ export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret
 }
 
 export type WebhookJobReads = WebhookQueueReads & {
+  /** `idSpace` is the namespace of the UUIDs in events. It stays the same after a restore. */
   cluster(): { readonly clusterUuid: string; readonly idSpace?: string } | null
+  /** X is the second octet of a region's 10.X.Y.0/24. */
   readonly regions: { countryOfX(x: number): { readonly code: string } | null }
   readonly webhooks: {
     changeAt(position: HistoryPosition): Change | null
@@ -94,7 +97,7 @@ const HOUR_MS = 3_600_000
 const QUOTA_WAIT_MS = 10_000
 /** Pause after an attempt that could not be recorded, before it is repeated. */
 const UNRECORDABLE_WAIT_MS = 60_000
-/** Receivers slower than this may use only half of the delivery slots. */
+/** Receivers slower than this may use only half of the `concurrency` slots. */
 const SLOW_MS = 1_000
 /** Pause between pages of history, to let other work run. */
 const PAUSE_MS = 1
@@ -112,7 +115,7 @@ export class WebhookJob {
   readonly #abort = new AbortController()
   readonly #runningAttempts = new Set<Promise<void>>()
   #sender: WebhookSenderDependencies | null = null
-  #syncAtMs = Number.NEGATIVE_INFINITY
+  #nextSyncMs = Number.NEGATIVE_INFINITY
   #syncedTerm: number | null = null
 
   constructor(options: WebhookJobOptions, dependencies: WebhookJobDependencies) {
@@ -180,12 +183,13 @@ export class WebhookJob {
     return this.#rounds.isClosed || this.#dependencies.effectsOff() ? null : this.#gracePeriod.term
   }
 
+  /** Reloads the list of webhooks in a new term, and then every `syncMs`. */
   #sync(term: number): void {
     const nowMs = this.#dependencies.clock.monotonicMs()
-    if (term === this.#syncedTerm && nowMs < this.#syncAtMs) return
+    if (term === this.#syncedTerm && nowMs < this.#nextSyncMs) return
     this.#queues.sync(term, this.#dependencies.appliedIndex())
     this.#syncedTerm = term
-    this.#syncAtMs = nowMs + this.#options.syncMs
+    this.#nextSyncMs = nowMs + this.#options.syncMs
   }
 
   async #readChanges(): Promise<void> {
@@ -265,8 +269,9 @@ export class WebhookJob {
       this.#runningAttempts.delete(work),
     )
     this.#runningAttempts.add(work)
-    const next = () => work.then(() => this.#startAttempts())
-    void attempt(next, this.#dependencies.log, ROUND_FAILED_WARNING)
+    const startMore = () => work.then(() => this.#startAttempts())
+    // `attempt` runs a function and logs its failure. It has nothing to do with delivery attempts.
+    void attempt(startMore, this.#dependencies.log, ROUND_FAILED_WARNING)
   }
 
   /** Never rejects. */
@@ -321,7 +326,10 @@ export class WebhookJob {
     this.#startAttempts()
   }
 
-  /** Only a bug gets a report refused. Pause and reload the webhook, so no event is lost or resent in a tight loop. */
+  /**
+   * The ledger refuses a report only if there is a bug. Pauses and reloads the webhook, so that no event is lost or
+   * resent in a tight loop.
+   */
   #onRefused({ webhookId, attempts }: Command<'deliveries.record'>['reports'][number]): void {
     const queue = this.#queues.get(webhookId)
     if (queue === null) return

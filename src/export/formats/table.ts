@@ -5,7 +5,7 @@ import type { Format } from '../format.js'
 
 /** Without a BOM, Excel reads UTF-8 as the system's legacy encoding. */
 export const BYTE_ORDER_MARK = '\uFEFF'
-/** Text a spreadsheet would treat as a formula. Also matches after apostrophes, so that escaping is reversible. */
+/** Text a spreadsheet would treat as a formula. Leading apostrophes match too, so that the escape can be undone. */
 const FORMULA = /^'*[=+\-@\t\r]/
 
 export type Cells = readonly (string | number | null)[]
@@ -15,6 +15,7 @@ export function headerOf(kinds: readonly EntryKind[]): readonly string[] {
 }
 
 export function cellsOf(entry: Entry, columns: readonly EntryField[]): Cells {
+  // `entry.entry` is the kind of the entry, such as network or address.
   return [entry.entry, ...columns.map(column => cellOf(entry[column]))]
 }
 

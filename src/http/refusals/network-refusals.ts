@@ -1,4 +1,6 @@
 // Status and messages for each refusal (rejected command) about VRFs and networks.
+// `spell` formats an id the way the requested API writes it, such as `net-12` or `12`. A `holder` is the allocation,
+// hold, reservation or gateway that occupies an address.
 import type { Refusal } from '../../ledger/index.js'
 import { counted, holderFields, holderText, type Refusals } from './refusal-table.js'
 
@@ -86,6 +88,7 @@ export const networkRefusals = {
     chinese: '目标VRF中该地址范围已被占用',
     fields: ({ taken, holder }, spell) => ({ address: taken, holder: holderFields(holder, spell) }),
   },
+  // `what` is the address or range that a resize, split or merge would leave outside the network.
   'left-outside': {
     status: 409,
     english: ({ cidr, what, holder }, spell) =>

@@ -1,5 +1,6 @@
 // Status and messages for each refusal (rejected command) about countries, regions and hosts. A region is a network
 // 10.X.Y.0/24, and each country owns a range of X. The "not found" messages start with the wording of the /ipam API.
+// `spell` formats an id the way the requested API writes it, such as `net-12` or `12`.
 import type { Refusals } from './refusal-table.js'
 
 export const regionRefusals = {

@@ -28,6 +28,7 @@ export class BodyCheck {
       const cleaned = withoutNulls(this.schema, body)
       const stripped = await this.#withoutEchoedFields(call, cleaned)
       if (stripped !== null) {
+        // `remaining` is the body without the echoed fields. `changed` also omits unchanged entries of maps.
         this.#checkAllowingEmpty(stripped.changed)
         return stripped.remaining
       }

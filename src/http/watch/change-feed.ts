@@ -33,6 +33,7 @@ export class ChangeFeed {
   constructor(
     readonly store: StoreView,
     readonly render: RenderChange,
+    /** Throws if the history after that position has been pruned. */
     readonly requireRetained: (position: ChangePosition) => void,
   ) {
     this.#unsubscribe = store.onApplied(() => this.#pullSoon())
@@ -47,6 +48,7 @@ export class ChangeFeed {
   subscribe(wake: () => void): () => void {
     if (this.#watchers.size === 0) {
       this.#tail = []
+      // The position after the last change of the newest revision.
       this.#tailStart = { revision: this.store.appliedIndex(), n: WHOLE_REVISION }
     }
     this.#watchers.add(wake)

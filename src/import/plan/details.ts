@@ -2,7 +2,7 @@
 import type { DetailChanges } from '../../ledger/index.js'
 import type { ItemDetails } from '../rows.js'
 
-/** @returns `{}` if the file has no details, as nodes on older versions do not support them */
+/** @returns `{}` if the item has no details, so that nodes on older versions can still apply the command */
 export function detailsOf({ title = null, tags = [], customFields = {} }: ItemDetails): {
   readonly details?: DetailChanges
 } {

@@ -1,14 +1,15 @@
-// Refusals for catalogue commands. Their results are defined in kinds.ts.
+// Refusals for commands on the catalogue: tags and custom field definitions. Their results are defined in kinds.ts.
 import type { FieldEntity } from './entities.js'
 
 export type CatalogueRefusal =
   | { readonly code: 'tag-not-found'; readonly id: number }
   | { readonly code: 'tag-exists'; readonly name: string; readonly id: number }
-  /** The tag has a title and is still used by `uses` entities. */
+  /** A tag with a title stands for something such as a tenant. It cannot be renamed or deleted while in use. */
   | {
       readonly code: 'tag-in-use'
       readonly name: string
       readonly id: number
+      /** How many entities have the tag. */
       readonly uses: number
     }
   | { readonly code: 'too-many-tags'; readonly max: number }

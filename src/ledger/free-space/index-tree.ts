@@ -6,8 +6,8 @@ import { IndexNode, type Layout } from './index-node.js'
 import { ENTRIES_MAX, ENTRIES_MIN } from './interval-node.js'
 
 /**
- * Tests the mark at words[at ..]. A combined mark must pass exactly when one of its parts does: for example "at least
- * m" for a maximum, or "has bit b" for a union.
+ * Tests the mark that starts at `words[at]`. A branch's combined mark must pass exactly when some mark below it does:
+ * for example "at least m" for a maximum, or "has bit b" for a union.
  */
 export type MarkTest = (words: Uint32Array, at: number) => boolean
 
@@ -40,7 +40,7 @@ export class IndexTree {
     }
   }
 
-  /** The lowest entry that passes. */
+  /** The lowest entry whose mark passes the test. */
   first(test: MarkTest): Uint32Array | null {
     return firstFrom(this.root, 0, test)
   }
@@ -55,7 +55,7 @@ export class IndexTree {
     return lastBefore(this.root, key, test)
   }
 
-  /** An entry with the greatest mark among keys from..to, inclusive. Requires the `greatest` join. */
+  /** An entry with the greatest mark among keys from..to, inclusive. Requires `layout.join` to be `greatest`. */
   greatestWithin(from: Uint32Array, to: Uint32Array): Uint32Array | null {
     const found = greatestWithin(this.root, from, to)
     return found === null ? null : found.node.entryAt(found.slot)
@@ -175,6 +175,7 @@ function greatestWithin(
     return greatestOf(node, firstSlot, high)
   }
   const low = Math.max(start, 0)
+  // The best of the children that lie wholly in the range. The two at its edges are searched afterwards.
   const inner = greatestOf(node, from === null ? low : low + 1, to === null ? high : high - 1)
   const child = (slot: number) => node.children?.[slot] as IndexNode
   let best = inner === null ? null : greatestWithin(child(inner.slot), null, null)

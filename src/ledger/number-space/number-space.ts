@@ -1,4 +1,5 @@
-// One number space: the numbers of one kind (VLAN, ASN, RT or RD), format and administrator field.
+// One number space: all numbers of one kind (VLAN id, AS number, route target or route distinguisher). For the last
+// two, each format and administrator field (the part before the colon) has its own space.
 // Its pools may overlap, and a number taken in one of them is taken in all.
 import { FreeSpace } from '../free-space/free-space.js'
 import { type NumberSpaceId, numberLimits } from './number-format.js'
@@ -13,8 +14,8 @@ export class NumberSpace {
   /** How many pools use this space. A space with no pools and no taken numbers is discarded. */
   pools = 0
 
-  constructor(format: NumberSpaceId) {
-    const { first, last } = numberLimits(format)
+  constructor(spaceId: NumberSpaceId) {
+    const { first, last } = numberLimits(spaceId)
     this.free = new FreeSpace({ first: BigInt(first), last: BigInt(last) })
   }
 

@@ -1,4 +1,5 @@
-// Results and refusals for per-user items.
+// Results and refusals for what belongs to one user: shares, saved filters, notifications and their rules, webhooks,
+// jobs and preferences.
 import type { ResourceType } from '../regions/entities.js'
 
 export type PersonalRefusal =

@@ -24,8 +24,12 @@ import { type RecordOf, record } from '../records/record.js'
 export type ReservationStatus = NameOf<typeof reservationStatuses>
 
 /**
- * Covers one address or a CIDR. While active, it counts as reserved in the most specific network that contains it, or
- * waits for one to be created. Reservations never overlap, except for an address inside the same holder's CIDR.
+ * Covers one address or a CIDR. While active, it counts as reserved in the most specific network that contains it. If
+ * there is none, it moves into one that is created later. Reservations never overlap, except for an address inside
+ * the same holder's CIDR.
+ *
+ * A `count` is a non-negative integer. `historyAs` gives a field's name and form in the history. The last argument of
+ * `addedLater` gives the value for records that were stored before the field existed.
  */
 export const Reservation = record({
   id: count,

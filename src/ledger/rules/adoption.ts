@@ -1,6 +1,6 @@
 // A new network adopts its parent's claims (allocations, live or on hold) and reservations within its range, unless it
 // lies inside a block (a CIDR allocated in the parent). If the parent's gateway is in that range, the new network must
-// name the same one, and the parent loses it.
+// have the same gateway, and takes it over from the parent.
 // Without a parent, it adopts the reservations that were outside all networks.
 
 import { formatAddress } from '../address/address-text.js'
@@ -51,13 +51,13 @@ type Place = {
   readonly converting: Reservation | null
 }
 
-/** Checks that a network can be created at the place. Writes nothing. */
+/** Returns what a new network at this place would adopt, or a refusal if it cannot be created. Writes nothing. */
 export function planAdoption(context: CommandContext, place: Place): Adoption | Decision {
   const { vrfId, cidr, parent, gateway, converting } = place
   const refused = parent === null ? null : checkParentGateway(parent.network, cidr, gateway)
   if (refused !== null) return refused
   const { first, last } = networkRange(cidr)
-  // Reads one more than may move, to notice when there are too many.
+  // Reads one row more than a command may move, to detect when there are too many.
   const limit = COMMAND_ROWS_MAX + 1
   const claims = parent === null ? [] : context.rows.claimsIn(parent.network.id, first, last, limit)
   const [lowest] = claims
@@ -118,7 +118,7 @@ function checkParentGateway(
   })
 }
 
-type Content = Pick<Adoption, 'reservations'> & { readonly claims: readonly Allocation[] }
+type NetworkContents = Pick<Adoption, 'reservations'> & { readonly claims: readonly Allocation[] }
 
 /**
  * Adds the network to the address space and moves the planned claims and reservations to it.
@@ -129,7 +129,7 @@ export function adopt(
   context: CommandContext,
   network: Network,
   plan: Adoption,
-  inherited: Content = { claims: [], reservations: [] },
+  inherited: NetworkContents = { claims: [], reservations: [] },
 ): void {
   const parent = context.space.locate(network.vrfId, network).parent?.network ?? null
   if (parent !== null && gatewayIn(parent, network) !== null) clearGateway(context, parent)

@@ -15,7 +15,7 @@ const FORBIDDEN_NAME = '__proto__'
 
 type Value = CustomFields[string]
 
-/** Before this version, a command replaced all custom fields instead of patching them. */
+/** Before this command version, a command replaced all custom fields instead of patching them. */
 const PATCH_VERSION = 7
 
 /**
@@ -77,7 +77,7 @@ export function checkCustomFields(
   return null
 }
 
-/** In id order, so that all nodes name the same missing field. */
+/** The definitions by field name. They are in id order, so that all nodes report the same missing field. */
 function definitionsOf(
   { catalogue }: CommandContext,
   entityType: FieldEntity | null,

@@ -79,11 +79,14 @@ const rules: Rules = {
   genesis: decideGenesis,
   'effects.switch': switchEffects,
   'clock.set': setClock,
+  // Shifts expiry times after the cluster's time was corrected.
   'clock.move': moveEnds,
+  // Expires or extends the leases that ran out while the cluster was down.
   'clock.settle': settleClock,
   'member.add': addMember,
   'member.update': updateMember,
   'member.remove': removeMember,
+  // Cancels a pending removal.
   'member.keep': keepMember,
   'member.forget': forgetMember,
   'vrf.create': createVrf,
@@ -134,6 +137,8 @@ const rules: Rules = {
   'custom-field.delete': deleteCustomField,
   'settings.update': updateSettings,
   'secret.seal': sealSecret,
+  // `create` reserves an address in a VRF, `add` one in a given network, and `place` any CIDR.
+  // `drop` cancels a reservation by its address, `cancel` by its id.
   'reservation.create': createReservation,
   'reservation.add': addReservation,
   'reservation.drop': dropReservation,
@@ -179,6 +184,7 @@ const rules: Rules = {
   'alerts.review': reviewAlerts,
   'alert.mailed': markMailed,
   transaction: decideTransaction,
+  // Releases the claims of deleted pools, a batch at a time.
   sweep: decideSweep,
   expire: decideExpire,
   prune: decidePrune,

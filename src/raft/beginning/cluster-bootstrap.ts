@@ -1,5 +1,5 @@
-// Bootstraps a node into a cluster: tracks the peers seen, runs `decide`, and records the initial members once.
-// A node's `beginning` is that record of its cluster's initial members.
+// Bootstraps a node into a cluster: tracks the peers seen, asks `decide` what to do, and records the initial members
+// once. A node's `beginning` is that record; a node without it is "empty". `listed` is its configured list of nodes.
 import { type Deferred, deferred } from '../../lib/index.js'
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'

@@ -17,7 +17,7 @@ const PAGE_ROWS = 500
 
 export type StateHash = { readonly appliedIndex: number; readonly hash: string }
 
-/** `startKey` sorts before every row, with one value for each leading key column. */
+/** The first columns are the table's key. `startKey` has a value for each of them, and sorts before every row. */
 type Table = { readonly name: string; readonly columns: string; readonly startKey: Key }
 type Key = readonly (number | string)[]
 
@@ -35,7 +35,7 @@ function recordTable(name: keyof typeof stored, startKey = NUMBER_START_KEY): Ta
   return { name: table, columns, startKey }
 }
 
-/** Hashed in this order, each by key. The order affects the hash; nodes compare only within a schema version. */
+/** Tables are hashed in this order, and their rows in key order. Only hashes of one schema version are compared. */
 const orderedTables: readonly Table[] = [
   recordTable('vrfs'),
   { name: 'networks', columns: NETWORK_COLUMNS, startKey: NUMBER_START_KEY },
@@ -91,8 +91,9 @@ const tables: readonly Table[] = [
 ]
 
 /**
- * Runs in the caller's read transaction and yields after every page. Outcomes are hashed by session and sequence rather
- * than by row, because their rows depend on each node's batch boundaries.
+ * Runs in the caller's read transaction and yields after every page.
+ * A session holds the outcomes of the commands that one node sent since it started. They are hashed by sequence number
+ * rather than by row, because how they are split into rows depends on each node's batch boundaries.
  */
 export function* hashState(db: Database): Generator<void, StateHash, void> {
   const sha = createHash('sha256')
@@ -105,6 +106,7 @@ export function* hashState(db: Database): Generator<void, StateHash, void> {
       yield
     }
   }
+  // `start` counts the node's starts; `awaitedFrom` is the lowest sequence number whose outcome it still needs.
   for (const { nodeId, start, awaitedFrom, outcomes } of readSessions(db)) {
     sha.update(pack([nodeId, start, awaitedFrom]))
     sha.update(encodeOutcomes([...outcomes]))

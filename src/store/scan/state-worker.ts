@@ -61,6 +61,7 @@ function cloneable(error: Error & { readonly code?: unknown }): Error {
   return new Error(typeof code === 'string' ? `${message} (${code})` : message)
 }
 
+// `call` is the request's id, by which the main thread matches the reply.
 port.on('message', ({ call, request }: ToWorker) => {
   const reply = (message: FromWorker) => port.postMessage(message)
   answer(request).then(

@@ -35,15 +35,15 @@ type Props = {
 export function AddressPanel(props: Props): ReactNode {
   const { network, address, holder, onAllocate, onClose } = props
   const ip = formatAddress(network.version, address)
-  const id = holder?.record?.allocation
+  const allocationId = holder?.record?.allocation
   const { data: allocation } = useQuery({
-    queryKey: ['allocation', id],
+    queryKey: ['allocation', allocationId],
     queryFn: ({ signal }) =>
-      call<Allocation>('GET', `api/v1/allocations/${id}`, undefined, { signal }),
-    enabled: id !== undefined,
+      call<Allocation>('GET', `api/v1/allocations/${allocationId}`, undefined, { signal }),
+    enabled: allocationId !== undefined,
   })
   const [isEditing, setEditing] = useState(false)
-  const panelRef = usePanelFocus(id, isEditing)
+  const panelRef = usePanelFocus(allocationId, isEditing)
   const state = holder?.state ?? 'free'
   const name = holder?.record?.hostname ?? holder?.record?.description
   const copyAddress = async (): Promise<void> => {
@@ -119,7 +119,7 @@ type ReservationProps = { readonly network: Network; readonly record: TakenAddre
 
 function ReservationActions({ network, record }: ReservationProps): ReactNode {
   const mayReserve = useMay('allocate')
-  // A range is a single reservation, which is created and cancelled elsewhere.
+  // A reserved range cannot be extended or cancelled from the panel of one of its addresses.
   if (!mayReserve || record.end_ip !== null) return null
   const { ip, description: reason, ends_at: expiresAt } = record
   const reservation = { ip, reason, until: expiresAt }

@@ -21,7 +21,11 @@ export type LoadedAddresses = {
 export const chunkOf = (network: Network, address: bigint): bigint =>
   address - ((address - network.start) % CHUNK_SIZE)
 
-/** @param chunks start addresses of the chunks to load */
+/**
+ * Loads the occupied addresses of a network.
+ * @param branch the network's node in the tree of networks
+ * @param chunks start addresses of the chunks to load
+ */
 export function useTaken(branch: Branch, chunks: readonly bigint[]): LoadedAddresses {
   const { network } = branch
   const chunkHolders = useQueries({

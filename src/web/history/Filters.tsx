@@ -42,11 +42,13 @@ type Props = {
 
 export function Filters({ query, entries }: Props): ReactNode {
   const people = usePeople(entries)
+  // The tree of networks of each VRF.
   const forest = useForest()
   const networks = [...(forest?.byId.values() ?? [])].map(({ network }) => network)
   const vrfs = [...(forest?.roots.keys() ?? [])]
   const listId = useId()
   const [networkText, setNetworkText] = useState('')
+  // `fold` normalizes case and Unicode form.
   const matching = networks.filter(({ words: searchText }) =>
     searchText.includes(fold(networkText)),
   )
@@ -56,6 +58,7 @@ export function Filters({ query, entries }: Props): ReactNode {
     extraParams: { readonly vrf?: string } = {},
   ): void => {
     const next = new URLSearchParams(query)
+    // Closes the panel of the selected entry.
     next.delete('entry')
     for (const [field, newValue] of Object.entries({ [name]: value, ...extraParams }))
       if (newValue === '') next.delete(field)

@@ -48,6 +48,7 @@ function AuditLog(): ReactNode {
     if (isAtEnd) loadMore?.()
   }, [isAtEnd, loadMore])
 
+  // A group is the entries of one user action. Its row shows the first of them.
   const selected = groups?.find(({ revision }) => String(revision) === query.get('entry'))
   const urlOf = (revision?: number): string => {
     const next = new URLSearchParams(query)

@@ -17,6 +17,7 @@ export function Latest(): ReactNode {
       call<AuditEntry[]>('GET', `api/v1/audit?limit=${CHANGES_MAX}`, undefined, { signal }),
   })
   const today = changes.filter(({ timestamp }) => isToday(timestamp))
+  // Consecutive changes with the same user and action share a line.
   const groups = groupChanges(today.length > 0 ? today : changes)
   // The fetch limit may have truncated the oldest group.
   const isTruncated =

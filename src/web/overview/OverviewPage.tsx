@@ -17,11 +17,13 @@ import { Troubles } from './Troubles'
 export function OverviewPage(): ReactNode {
   const nearlyFullNetworks = useFilling()
   const conflicts = useConflicts()
+  // The leases and reservations that expire soonest.
   const leases = useEnding<Allocation>('allocations')
   const reservations = useEnding<Reserved>('reservations')
   const hasNetworks = useForest()?.byId.size !== 0
   // Wait for all responses, so the summary does not change while it is being read.
   if (!nearlyFullNetworks || !conflicts || !leases || !reservations) return <Loading />
+  // The parts of the summary sentence. `text` is a translation key.
   const counts = [
     { sectionId: 'full', n: nearlyFullNetworks.length, text: 'nearlyFullOnes' },
     { sectionId: 'leases', n: countOf(leases), text: 'leasesEnd' },

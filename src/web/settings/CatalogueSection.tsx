@@ -31,7 +31,7 @@ type Props<Row extends { readonly id: number | string }> = SectionProps & {
   readonly read: (readField: FieldReader) => Readonly<Record<string, unknown>>
 }
 
-/** A list with a side panel for creating, editing and deleting entries. */
+/** A list with a side panel for creating, editing and deleting entries. `sections` links to all settings pages. */
 export function CatalogueSection<Row extends { readonly id: number | string }>({
   selectedId,
   sections,

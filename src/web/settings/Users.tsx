@@ -12,6 +12,7 @@ import { roleNames, type User } from './people'
 import type { SectionProps } from './SettingsPage'
 import { Invitation, UserPanel } from './UserPanel'
 
+/** The settings page that lists the users. `sections` is the row of links to all settings pages. */
 export function Users({ selectedId, sections }: SectionProps): ReactNode {
   const users = useData<{ data: User[] }>(['users'], 'api/users')?.data
   const myUsername = useSession()?.user?.username

@@ -1,5 +1,7 @@
 // The leader's webhook job, on virtual time: every event is delivered or given up after three attempts, and first
 // attempts go out in order. The `taken` response is a 200 and `broken` a 500.
+// `world.events(n)` adds n events and returns their revisions. `revisionsOf(id)` lists those that a webhook was sent,
+// and `recorded(id, revision)` the status codes stored for one. `after(ms)` is a delayed response, by default a 200.
 import t from 'tap'
 import { webhookJobDefaults } from '../../../src/effects/index.js'
 import { GatewayError } from '../../../src/gateway/index.js'
@@ -41,7 +43,7 @@ t.test('webhooks at the same position in history share one read', async t => {
   t.ok(world.pagesRead <= 12, `${world.pagesRead} pages`)
 })
 
-t.test('a cluster without webhooks reads no history and opens nothing', async t => {
+t.test('a cluster without webhooks reads no history and opens no transport', async t => {
   const world = new WebhookWorld()
   world.events(50)
   world.start(t)
@@ -56,12 +58,12 @@ t.test(
     const id = world.webhook()
     world.start(t)
     world.answer = ({ revision, attempt }) =>
-      revision === bad || (revision === late && attempt < 3) ? broken : taken
-    const [first = 0, bad = 0, late = 0, last = 0] = world.events(4)
+      revision === bad || (revision === okOnThirdTry && attempt < 3) ? broken : taken
+    const [first = 0, bad = 0, okOnThirdTry = 0, last = 0] = world.events(4)
     await world.clock.run(SETTLED_MS + 12 * SECOND_MS)
-    t.strictSame(world.revisionsOf(id), [first, bad, late, last], 'the others do not wait')
+    t.strictSame(world.revisionsOf(id), [first, bad, okOnThirdTry, last], 'the others do not wait')
     t.strictSame(world.recorded(id, bad), [500, 500, 500])
-    t.strictSame(world.recorded(id, late), [500, 500, 200])
+    t.strictSame(world.recorded(id, okOnThirdTry), [500, 500, 200])
     const tries = world.received.filter(({ revision }) => revision === bad)
     const [firstMs = 0, secondMs = 0, thirdMs = 0] = tries.map(({ atMs }) => atMs)
     t.ok(secondMs - firstMs >= 2_000 && secondMs - firstMs < 2_500, `${secondMs - firstMs}`)
@@ -77,7 +79,7 @@ t.test(
 )
 
 t.test(
-  'ten events given up in a row switch a webhook off, and nothing is sent any more',
+  'a webhook is switched off after ten undeliverable events in a row, and is sent nothing more',
   async t => {
     const world = new WebhookWorld()
     const id = world.webhook()
@@ -94,7 +96,7 @@ t.test(
 )
 
 t.test(
-  'a webhook has one first attempt in flight; the next begins when that is recorded',
+  'a webhook is sent one new event at a time; the next waits until the attempt is recorded',
   async t => {
     const world = new WebhookWorld()
     const [slow, quick] = [world.webhook(), world.webhook()]
@@ -123,7 +125,7 @@ t.test(
 )
 
 t.test(
-  'a follower sends nothing; a new leader lets its predecessor record, then continues',
+  'a follower sends nothing; a new leader waits for its predecessor’s reports, then continues',
   async t => {
     const world = new WebhookWorld()
     const id = world.webhook()
@@ -137,6 +139,7 @@ t.test(
       ...{ position: seen, event: 'host.allocated', attempt: 1, statusCode: 200 },
       ...{ responseMs: 3, error: null, retryMs: 0 },
     }
+    // The old leader's report: committed, but not yet applied on this node.
     world.unheard = [
       { type: 'deliveries.record', reports: [{ webhookId: id, seen, attempts: [attempt] }] },
     ]
@@ -215,9 +218,9 @@ t.test(
     world.answer = answer
     world.events(40)
     await world.clock.run(45 * SECOND_MS)
-    const before = world.revisionsOf(good).length
+    const deliveredCount = world.revisionsOf(good).length
     t.ok(maxInFlight <= 8, `${maxInFlight}`)
-    t.equal(before, 40, 'the healthy receiver already has every event')
+    t.equal(deliveredCount, 40, 'the healthy receiver already has every event')
     await world.clock.run(30 * SECOND_MS)
     const tried = new Set(world.received.map(({ webhookId }) => webhookId))
     t.equal(tried.size, 20, 'each had its turn')

@@ -7,11 +7,14 @@ import { checkIndexTree } from './check-index-tree.js'
 import { seededRandom } from './numbers.js'
 
 const KEYS = 5000
+/** Steps between checks of the tree's invariants. */
 const CHECK_EVERY = 500
+/** Steps between comparisons with the model. */
 const COMPARE_EVERY = 50
 
 /** Creates a tree. `entry` splits key and mark into two words each (at 6 bits), to test multi-word comparison. */
-function open(join: 'greatest' | 'union') {
+function createTree(join: 'greatest' | 'union') {
+  // `restWords` is the payload that follows key and mark.
   const tree = new IndexTree({ keyWords: 2, markWords: 2, restWords: 1, join })
   const entry = (key: number, mark = 0) => {
     const words = new Uint32Array(strideOf(tree.layout))
@@ -30,27 +33,27 @@ type Model = { key: number; mark: number }[]
 
 /** Compares random queries with a linear scan of the model; returns the first mismatch, or null. */
 function difference(
-  { tree, entry }: ReturnType<typeof open>,
+  { tree, entry }: ReturnType<typeof createTree>,
   model: Model,
   random: (below: number) => number,
 ): string | null {
   const [a, b] = [random(KEYS), random(KEYS)].sort((x, y) => x - y) as [number, number]
-  const least = random(4096)
-  const atLeast = (words: Uint32Array, at: number) => markAt(words, at) >= least
+  const minMark = random(4096)
+  const atLeast = (words: Uint32Array, at: number) => markAt(words, at) >= minMark
   const within = model.filter(({ key }) => a <= key && key <= b).map(({ mark }) => mark)
   const greatest = tree.greatestWithin(entry(a), entry(b))
   const answers: Record<string, [unknown, unknown]> = {
     count: [tree.count, model.length],
     atOrBefore: [keyOf(tree.atOrBefore(entry(a))), model.findLast(({ key }) => key <= a)?.key],
     after: [keyOf(tree.firstAfter(entry(a), ANY_MARK)), model.find(({ key }) => key > a)?.key],
-    first: [keyOf(tree.first(atLeast)), model.find(({ mark }) => mark >= least)?.key],
+    first: [keyOf(tree.first(atLeast)), model.find(({ mark }) => mark >= minMark)?.key],
     firstAfter: [
       keyOf(tree.firstAfter(entry(a), atLeast)),
-      model.find(({ key, mark }) => key > a && mark >= least)?.key,
+      model.find(({ key, mark }) => key > a && mark >= minMark)?.key,
     ],
     lastBefore: [
       keyOf(tree.lastBefore(entry(a), atLeast)),
-      model.findLast(({ key, mark }) => key < a && mark >= least)?.key,
+      model.findLast(({ key, mark }) => key < a && mark >= minMark)?.key,
     ],
     greatestWithin: [
       greatest === null ? null : markAt(greatest, 2),
@@ -58,7 +61,8 @@ function difference(
     ],
   }
   for (const [name, [found, wanted]] of Object.entries(answers)) {
-    if (found !== (wanted ?? null)) return `${name}(${a}, ${b}, ${least}): ${found}, not ${wanted}`
+    if (found !== (wanted ?? null))
+      return `${name}(${a}, ${b}, ${minMark}): ${found}, not ${wanted}`
   }
   return null
 }
@@ -72,14 +76,14 @@ const orders: Record<string, (i: number, random: (below: number) => number) => n
 }
 
 t.test('queries match a linear scan while entries are inserted and deleted', async t => {
-  const pair = open('greatest')
-  const { tree, entry } = pair
+  const fixture = createTree('greatest')
+  const { tree, entry } = fixture
   const random = seededRandom(11)
   let model: Model = []
-  let highest = 0
+  let maxHeight = 0
   for (const [name, order] of Object.entries(orders)) {
     const compare = (what: string) => {
-      const wrong = difference(pair, model, random)
+      const wrong = difference(fixture, model, random)
       if (wrong !== null) t.fail(`${name}, ${what}: ${wrong}`)
     }
     for (let i = 0; i < KEYS; i++) {
@@ -96,21 +100,21 @@ t.test('queries match a linear scan while entries are inserted and deleted', asy
         model.splice(at < 0 ? model.length : at, present ? 1 : 0, { key, mark })
       }
       if (i % COMPARE_EVERY === 0) compare(`step ${i}`)
-      if (i % CHECK_EVERY === 0) highest = Math.max(highest, checkIndexTree(tree))
+      if (i % CHECK_EVERY === 0) maxHeight = Math.max(maxHeight, checkIndexTree(tree))
     }
     for (let i = 0; i < 100; i++) compare('at the end')
   }
-  t.ok(highest >= 3, `the tree was ${highest} levels high`)
+  t.ok(maxHeight >= 3, `the tree was ${maxHeight} levels high`)
   for (const { key } of model) tree.delete(entry(key))
   model = []
   t.equal(tree.count, 0)
   t.equal(tree.summary(), null)
-  t.equal(difference(pair, model, random), null)
+  t.equal(difference(fixture, model, random), null)
   checkIndexTree(tree)
 })
 
 t.test('a union has the bits of all marks below it', async t => {
-  const { tree, entry } = open('union')
+  const { tree, entry } = createTree('union')
   const random = seededRandom(5)
   const marks = new Map<number, number>()
   for (let i = 0; i < 5000; i++) {
@@ -133,7 +137,7 @@ t.test('a union has the bits of all marks below it', async t => {
 })
 
 t.test('an underfull node borrows entries from a full neighbour', async t => {
-  const { tree, entry } = open('greatest')
+  const { tree, entry } = createTree('greatest')
   const random = seededRandom(3)
   for (let round = 0; round < 20; round++) {
     // Random inserts leave nodes at every fill level, including full ones about to split.
@@ -151,7 +155,7 @@ t.test('an underfull node borrows entries from a full neighbour', async t => {
 })
 
 t.test('deleting a missing key throws', async t => {
-  const { tree, entry } = open('greatest')
+  const { tree, entry } = createTree('greatest')
   t.throws(() => tree.delete(entry(1)), /is not there/)
   tree.set(entry(3))
   t.throws(() => tree.delete(entry(2)), /is not there/)

@@ -1,5 +1,7 @@
 // Tests cluster bootstrap ("beginning") with handshakes, restarts and wiped disks, in fixed and random order. A node
 // becomes a member by recording the founding member list on its disk.
+// `dial` runs a handshake and returns whether both nodes accepted it. `announce` sends a node's current identity over
+// an existing link. A node's `start()` restarts it, and its `beginning` is its ClusterBootstrap.
 import fc from 'fast-check'
 import t from 'tap'
 import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
@@ -18,6 +20,7 @@ function nodes(...listed: number[]): readonly [BeginningNode, BeginningNode, Beg
   return [new BeginningNode(1, listed), new BeginningNode(2, listed), new BeginningNode(3, listed)]
 }
 
+/** Completes the nodes' pending writes of the member list. */
 async function finish(...group: readonly BeginningNode[]): Promise<void> {
   for (const node of group) node.finishRecord?.()
   await settle()
@@ -39,14 +42,14 @@ t.test('three empty nodes that meet become members with the same list', async t 
 })
 
 t.test('a node is a member only once its record is on disk', async t => {
-  const [next, two, three] = nodes(1, 2, 3)
-  dial(next, two)
-  dial(next, three)
-  t.equal(next.beginning.state().type, 'gathering')
-  t.not(next.finishRecord, null, 'the record is under way')
-  t.same(next.beginning.own().beginning?.length, 3, 'and peers no longer count it as empty')
-  await finish(next)
-  t.equal(next.beginning.state().type, 'member')
+  const [one, two, three] = nodes(1, 2, 3)
+  dial(one, two)
+  dial(one, three)
+  t.equal(one.beginning.state().type, 'gathering')
+  t.not(one.finishRecord, null, 'the record is under way')
+  t.same(one.beginning.own().beginning?.length, 3, 'and peers no longer count it as empty')
+  await finish(one)
+  t.equal(one.beginning.state().type, 'member')
 })
 
 t.test('a founder that dies before its record is on disk starts over', async t => {
@@ -61,7 +64,7 @@ t.test('a founder that dies before its record is on disk starts over', async t =
   t.equal(one.beginning.state().type, 'member')
 })
 
-t.test('a node that was away while the others began comes back as a member', async t => {
+t.test('a node that was away while the others bootstrapped comes back as a member', async t => {
   const [one, two, three] = nodes(1, 2, 3)
   dial(one, two)
   dial(one, three)
@@ -127,6 +130,7 @@ t.test('after bootstrap, the address a peer announces overrides the recorded one
   t.same(beginning.peers(), [], 'a node that was standalone has no address on record')
   beginning.onPeer(begunPeer(2, { listed: [], raftAddress: 'node2:6000' }))
   t.same(beginning.peers(), [{ nodeId: 2, raftAddress: 'node2:6000' }])
+  // `named`: whether the peer's address is in its own configured list of nodes.
   t.match(beginning.connectedPeers(), [{ nodeId: 2, named: false }])
   const listEntry = { nodeId: 2, raftAddress: 'node2:7000', apiAddress: 'node2:8080' }
   beginning.onPeer(begunPeer(2, { listed: [listEntry], raftAddress: 'node2:7000' }))
@@ -197,7 +201,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 )
 
-/** The lowest id meets the others and records, so that many histories come to a majority. */
+/** Opening steps: the lowest node meets the others and records the list, so that many runs reach a majority. */
 const FOUNDING: readonly Step[] = [
   { type: 'dial', from: 1, to: 0 },
   { type: 'dial', from: 0, to: 2 },
@@ -205,21 +209,21 @@ const FOUNDING: readonly Step[] = [
 ]
 
 async function run(group: readonly BeginningNode[], steps: readonly Step[], links: Set<string>) {
-  for (const one of steps) {
-    if ('node' in one) {
-      const node = group[one.node]
-      if (one.type === 'finish') node?.finishRecord?.()
+  for (const action of steps) {
+    if ('node' in action) {
+      const node = group[action.node]
+      if (action.type === 'finish') node?.finishRecord?.()
       else {
         node?.start()
-        for (const link of [...links]) if (link.includes(String(one.node))) links.delete(link)
+        for (const link of [...links]) if (link.includes(String(action.node))) links.delete(link)
       }
     } else {
-      const [from, to] = [group[one.from], group[one.to]]
+      const [from, to] = [group[action.from], group[action.to]]
       if (from === undefined || to === undefined || from === to) continue
-      const link = `${one.from}-${one.to}`
-      if (one.type === 'dial' && dial(from, to)) links.add(link)
-      if (one.type === 'announce' && links.has(link)) announce(from, to)
-      if (one.type === 'lose' && links.delete(link)) {
+      const link = `${action.from}-${action.to}`
+      if (action.type === 'dial' && dial(from, to)) links.add(link)
+      if (action.type === 'announce' && links.has(link)) announce(from, to)
+      if (action.type === 'lose' && links.delete(link)) {
         from.policy.lost(to.nodeId)
         to.policy.lost(from.nodeId)
       }
@@ -250,23 +254,26 @@ t.test('in any order, one list is recorded and all become members when all can m
   t.pass('150 histories')
 })
 
-t.test('one wiped disk never makes a second list once a majority has the first', async t => {
-  let majorities = 0
-  const steps = fc.array(step, { maxLength: 25 })
-  const property = fc.asyncProperty(steps, nodeIndex, steps, async (before, wiped, after) => {
-    const group = nodes(1, 2, 3)
-    const links = new Set<string>()
-    await run(group, [...FOUNDING, ...before], links)
-    const lists = recordedLists(group)
-    const majority = lists.length >= 2 ? lists[0] : undefined
-    group[wiped]?.wipe()
-    for (const link of [...links]) if (link.includes(String(wiped))) links.delete(link)
-    await run(group, after, links)
-    if (majority === undefined) return true
-    majorities += 1
-    const staysOutside = group[wiped]?.recorded === null
-    return staysOutside && recordedLists(group).every(list => list === majority)
-  })
-  await fc.assert(property, { numRuns: 300 })
-  t.ok(majorities > 10, `${majorities} of the histories had a majority`)
-})
+t.test(
+  'once a majority has recorded the member list, wiping one disk never leads to a different list',
+  async t => {
+    let majorities = 0
+    const steps = fc.array(step, { maxLength: 25 })
+    const property = fc.asyncProperty(steps, nodeIndex, steps, async (before, wiped, after) => {
+      const group = nodes(1, 2, 3)
+      const links = new Set<string>()
+      await run(group, [...FOUNDING, ...before], links)
+      const lists = recordedLists(group)
+      const majority = lists.length >= 2 ? lists[0] : undefined
+      group[wiped]?.wipe()
+      for (const link of [...links]) if (link.includes(String(wiped))) links.delete(link)
+      await run(group, after, links)
+      if (majority === undefined) return true
+      majorities += 1
+      const staysOutside = group[wiped]?.recorded === null
+      return staysOutside && recordedLists(group).every(list => list === majority)
+    })
+    await fc.assert(property, { numRuns: 300 })
+    t.ok(majorities > 10, `${majorities} of the histories had a majority`)
+  },
+)

@@ -1,4 +1,6 @@
 // Tests leader election: §5.2 and §5.4.1 of the Raft paper.
+// `nodeWithLog(terms)` is node 1, by default of three voters, with one log entry for each term given. `drain(node)`
+// completes its disk writes and returns the messages that it sends. `pre` marks a pre-vote.
 import t from 'tap'
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
@@ -7,29 +9,33 @@ import { append, drain, electAlone, nodeWithLog, vote, voteResponse } from './me
 const granted = (messages: readonly object[]): unknown =>
   (messages.at(-1) as { granted: unknown }).granted
 
-t.test('§5.2: a node that hears nobody for its timeout is elected and leads', async t => {
+t.test('§5.2: a node that hears from no leader within its timeout is elected', async t => {
   const cluster = new CoreCluster([1, 2, 3])
   cluster.tick(9)
   t.same(cluster.roles(), ['follower', 'follower', 'follower'])
   cluster.tick(1)
   t.same(cluster.roles(), ['leader', 'follower', 'follower'])
   cluster.tick(100)
-  t.match(cluster.core(3).status(), { term: 1, leaderId: 1, role: 'follower' }, 'and stays')
+  t.match(
+    cluster.core(3).status(),
+    { term: 1, leaderId: 1, role: 'follower' },
+    'node 1 stays leader',
+  )
 })
 
 t.test(
   '§5.2: the random timeout is between one and just under two times electionTicks',
   async t => {
-    for (const [drawn, ticks] of [
+    for (const [random, ticks] of [
       [0, 10],
       [0.5, 15],
       [0.9999, 19],
     ] as const) {
-      const node = new CoreNode(1, emptyDisk(membershipOf([1, 2])), {}, () => drawn)
+      const node = new CoreNode(1, emptyDisk(membershipOf([1, 2])), {}, () => random)
       for (let tick = 1; tick < ticks; tick++) node.core.tick()
-      t.equal(node.core.status().role, 'follower', `drawn ${drawn}, after ${ticks - 1} ticks`)
+      t.equal(node.core.status().role, 'follower', `random ${random}, after ${ticks - 1} ticks`)
       node.core.tick()
-      t.equal(node.core.status().role, 'pre-candidate', `drawn ${drawn}, after ${ticks} ticks`)
+      t.equal(node.core.status().role, 'pre-candidate', `random ${random}, after ${ticks} ticks`)
     }
   },
 )
@@ -82,6 +88,7 @@ t.test('§5.4.1: a vote is refused to a log that is behind', async t => {
 t.test('§5.2: a candidate gives up when it hears the leader of its term', async t => {
   const node = nodeWithLog([])
   node.core.campaign()
+  // Node 2's pre-vote makes it a candidate. The duplicate does not count as a real vote.
   for (const pre of [true, true]) {
     node.core.step(voteResponse({ from: 2, term: 1, pre }))
   }
@@ -112,6 +119,7 @@ t.test('a duplicate vote counts once, and a non-member’s vote not at all', asy
 
 t.test('§5.1: any higher term makes a leader a follower', async t => {
   const node = nodeWithLog([])
+  // Makes it leader with the vote of node 2.
   electAlone(node, [2])
   t.equal(node.core.status().role, 'leader')
   node.core.step({
@@ -157,7 +165,7 @@ t.test('a node that was removed does not campaign', async t => {
 })
 
 t.test(
-  'a node that has heard of its removal gives no vote, though its log still names it',
+  'a node that has heard of its removal does not vote, though its log still lists it as a member',
   async t => {
     const node = nodeWithLog([])
     node.core.step(vote({ from: 2, term: 1 }))

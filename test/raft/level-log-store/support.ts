@@ -13,7 +13,7 @@ import {
 export const DATA_UUID = '0b5c1f6e-92aa-4d9e-8c07-5d1e3f7a9b21'
 export const HARD_STATE: HardState = { term: 9, vote: 2, commit: 0 }
 
-/** A temporary directory that is removed when the test ends. */
+/** A path for the log, not yet created, in a temporary directory that is removed when the test ends. */
 export async function temporaryDirectory(t: Test): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'ipam-log-'))
   t.teardown(() => rm(directory, { recursive: true, force: true }))
@@ -36,7 +36,7 @@ export function entries(first: number, last: number, term: number): Entry[] {
   return Array.from({ length: last - first + 1 }, (_, offset) => entry(first + offset, term))
 }
 
-export async function filesEnding(directory: string, end: string): Promise<string[]> {
-  const names = (await readdir(directory)).filter(name => name.endsWith(end)).sort()
+export async function filesEnding(directory: string, suffix: string): Promise<string[]> {
+  const names = (await readdir(directory)).filter(name => name.endsWith(suffix)).sort()
   return names.map(name => join(directory, name))
 }

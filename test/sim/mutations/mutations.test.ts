@@ -14,7 +14,7 @@ const main = fileURLToPath(
 
 for (const { name, foundAt } of mutations) {
   t.test(`${name} is found`, async t => {
-    // The first seed finds the bug unless the code has changed; then the search continues from there.
+    // `foundAt` is a seed known to find the bug. If it no longer does, the search continues with the next seeds.
     const seeds = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--jobs', '1']
     const args = [main, '--mutation', name, ...seeds]
     const { stdout, stderr } = spawnSync(process.execPath, [...process.execArgv, ...args], {
@@ -28,7 +28,7 @@ for (const { name, foundAt } of mutations) {
     t.notMatch(
       found ?? '',
       BROKEN_RUN,
-      'by a check of the simulator or an assertion of the product',
+      'found by a check of the simulator or an assertion of the product, not by a broken run',
     )
   })
 }

@@ -42,12 +42,12 @@ export class LedgerWatch {
   /** By index, from 1 on. */
   readonly #applied: Applied[] = []
   /** The live allocations at each index, as text; [0] is before the first entry. */
-  readonly #claims: string[] = ['']
+  readonly #allocationsByIndex: string[] = ['']
   readonly #hashes = new Map<number, string>()
-  readonly #spaces = new Map<number, readonly string[]>()
+  readonly #addressUsageByIndex = new Map<number, readonly string[]>()
   readonly #commandCounts = new Map<Command['type'], number>()
 
-  /** The cluster's member list as of the newest applied entry. */
+  /** The cluster's member list (its "address book") as of the newest applied entry. */
   get book(): readonly Member[] {
     return [...(this.#model.members.book?.values() ?? [])]
   }
@@ -75,7 +75,11 @@ export class LedgerWatch {
     return this.#applied.length
   }
 
-  /** @param outcome null for entries that are not commands @throws if it differs from the model or another node */
+  /**
+   * Checks an entry that a node has applied.
+   * @param outcome null for entries that are not commands
+   * @throws if it differs from the model or another node
+   */
   applied(nodeId: number, entry: ApplyEntry, outcome: Outcome | null): void {
     const known = this.#applied[entry.index - 1]
     if (known === undefined) {
@@ -114,7 +118,7 @@ export class LedgerWatch {
 
   /** Checks a node's live allocations at that index. @throws unless the model had the same */
   read(nodeId: number, index: number, claims: readonly Allocation[]): void {
-    const expected = this.#claims[index]
+    const expected = this.#allocationsByIndex[index]
     const actual = claimsText(claims)
     check(actual === expected, `node ${nodeId} shows ${actual} at ${index}, not ${expected}`)
   }
@@ -122,7 +126,8 @@ export class LedgerWatch {
   /** @throws if the node's address usage differs from the model's at that index, or an address is used twice */
   checkAddressUsage(nodeId: number, index: number, reads: Reads): void {
     const isNewest = index === this.index
-    const expected = this.#spaces.get(index) ?? (isNewest ? spaceLines(this.space) : null)
+    const expected =
+      this.#addressUsageByIndex.get(index) ?? (isNewest ? spaceLines(this.space) : null)
     if (expected === null) return
     const actual = spaceOf(reads)
     const count = Math.max(actual.length, expected.length)
@@ -186,8 +191,9 @@ export class LedgerWatch {
       )
     }
     const live = this.#model.space.allocations.filter(({ status }) => status === 'allocated')
-    this.#claims.push(claimsText(live))
-    if (entry.index % LOOK_EVERY === 0) this.#spaces.set(entry.index, spaceLines(this.space))
+    this.#allocationsByIndex.push(claimsText(live))
+    if (entry.index % LOOK_EVERY === 0)
+      this.#addressUsageByIndex.set(entry.index, spaceLines(this.space))
   }
 }
 

@@ -1,5 +1,5 @@
 // Golden log commands for webhooks and their delivery reports, and for bulk tagging, both immediate and as a background
-// job (command version 6).
+// job (command version 6). The golden log is a fixed log that tests replay and compare with stored results.
 import type { Command, ReportedAttempt } from '../../../src/ledger/index.js'
 import { hosts, region } from '../../ledger/regions-world.js'
 import type { Caller, GoldenScript } from '../golden-script.js'
@@ -9,10 +9,10 @@ type CreateWebhook = Extract<Command, { type: 'webhook.create' }>
 type Tags = Extract<Command, { type: 'tags.apply' }>
 
 export function webhooks(script: GoldenScript, { manager, reader }: ScriptUsers): void {
-  const mona = script.signedIn(manager, 'update')
-  createAndEdit(script, mona, script.signedIn(reader))
-  delivered(script, mona)
-  switchedOff(script, mona)
+  const asManager = script.signedIn(manager, 'update')
+  createAndEdit(script, asManager, script.signedIn(reader))
+  reportDeliveries(script, asManager)
+  failUntilDisabled(script, asManager)
 }
 
 function webhook(set: Partial<CreateWebhook> = {}): CreateWebhook {
@@ -21,7 +21,7 @@ function webhook(set: Partial<CreateWebhook> = {}): CreateWebhook {
   return { type: 'webhook.create', ...where, events, description: null, ...set }
 }
 
-function createAndEdit(script: GoldenScript, mona: Caller, asReader: Caller): void {
+function createAndEdit(script: GoldenScript, asManager: Caller, asReader: Caller): void {
   script.expectRefusal('not-signed-in', webhook())
   for (const set of [
     { url: 'ftp://x' },
@@ -31,19 +31,19 @@ function createAndEdit(script: GoldenScript, mona: Caller, asReader: Caller): vo
     { events: ['host.updated', 'host.updated'] },
     { description: 'd'.repeat(501) },
   ] as const)
-    script.expectRefusal('invalid', webhook(set), mona)
-  script.run(webhook({ description: 'first' }), mona)
+    script.expectRefusal('invalid', webhook(set), asManager)
+  script.run(webhook({ description: 'first' }), asManager)
   const set = { url: 'http://[2001:db8::1]:8080/x?y=z', isActive: false }
   script.expectRefusal('personal-not-found', { type: 'webhook.update', id: 1, set }, asReader)
-  script.run({ type: 'webhook.update', id: 1, set }, mona)
-  script.run({ type: 'webhook.update', id: 1, set: { isActive: true } }, mona)
-  const gone = script.runForId(webhook(), asReader)
-  script.expectRefusal('personal-not-found', { type: 'webhook.delete', id: gone }, mona)
-  script.run({ type: 'webhook.delete', id: gone }, asReader)
+  script.run({ type: 'webhook.update', id: 1, set }, asManager)
+  script.run({ type: 'webhook.update', id: 1, set: { isActive: true } }, asManager)
+  const deletedId = script.runForId(webhook(), asReader)
+  script.expectRefusal('personal-not-found', { type: 'webhook.delete', id: deletedId }, asManager)
+  script.run({ type: 'webhook.delete', id: deletedId }, asReader)
 }
 
 /** An attempt to deliver the event of the given revision; successful by default. */
-function tried(revision: number, set: Partial<ReportedAttempt> = {}): ReportedAttempt {
+function attemptAt(revision: number, set: Partial<ReportedAttempt> = {}): ReportedAttempt {
   const answer = { statusCode: 200, responseMs: 12, error: null, retryMs: 0 }
   const delivery = { position: { revision, n: 0 }, event: 'host.allocated', attempt: 1 } as const
   return { ...delivery, ...answer, ...set }
@@ -51,10 +51,11 @@ function tried(revision: number, set: Partial<ReportedAttempt> = {}): ReportedAt
 
 function failed(revision: number, attempt: number): ReportedAttempt {
   const result = attempt === 2 ? { statusCode: 503 } : { statusCode: null, error: 'timed out' }
-  return tried(revision, { ...result, attempt, retryMs: attempt < 3 ? 2000 * attempt : 0 })
+  return attemptAt(revision, { ...result, attempt, retryMs: attempt < 3 ? 2000 * attempt : 0 })
 }
 
-function record(
+/** The command that records attempts. @param seenRevision how far the webhook has got in the history */
+function deliveryReport(
   seenRevision: number,
   attempts: readonly ReportedAttempt[],
   webhookId = 1,
@@ -63,60 +64,75 @@ function record(
   return { type: 'deliveries.record', reports: [{ webhookId, seen, attempts }] }
 }
 
-function delivered(script: GoldenScript, mona: Caller): void {
-  const id = script.runForId(region('10.88.0.0/24', { name: 'Madrid' }), mona)
-  const at = script.entries.length
-  script.run(hosts(id, ['a', 'b', 'c']), mona)
-  script.run(record(at, [tried(at, { event: 'region.created' })]))
-  const next = at + 1
-  script.run(record(next, [failed(next, 1)]))
+function reportDeliveries(script: GoldenScript, asManager: Caller): void {
+  const id = script.runForId(region('10.88.0.0/24', { name: 'Madrid' }), asManager)
+  const regionRevision = script.entries.length
+  script.run(hosts(id, ['a', 'b', 'c']), asManager)
+  script.run(
+    deliveryReport(regionRevision, [attemptAt(regionRevision, { event: 'region.created' })]),
+  )
+  const hostsRevision = regionRevision + 1
+  script.run(deliveryReport(hostsRevision, [failed(hostsRevision, 1)]))
   // Duplicate reports, and reports from a leader that is behind: each attempt counts once, and the webhook's position
   // in the history never moves back.
-  script.run(record(at, [failed(next, 1)]))
-  script.run(record(next, [failed(next, 3)]))
-  script.run(record(next, [failed(next, 2)]))
-  script.run(record(next, [failed(next, 3)]))
-  script.run(record(next, [tried(next, { attempt: 3 })]))
-  script.run(record(next, [tried(next)], 99))
-  script.expectRefusal('invalid', record(9999, []))
-  script.expectRefusal('invalid', record(next, [tried(next, { statusCode: 99 })]))
-  script.expectRefusal('invalid', record(next, [tried(next), tried(at)]))
-  script.expectRefusal('too-many-rows', record(next, Array(201).fill(tried(next))))
+  script.run(deliveryReport(regionRevision, [failed(hostsRevision, 1)]))
+  script.run(deliveryReport(hostsRevision, [failed(hostsRevision, 3)]))
+  script.run(deliveryReport(hostsRevision, [failed(hostsRevision, 2)]))
+  script.run(deliveryReport(hostsRevision, [failed(hostsRevision, 3)]))
+  script.run(deliveryReport(hostsRevision, [attemptAt(hostsRevision, { attempt: 3 })]))
+  script.run(deliveryReport(hostsRevision, [attemptAt(hostsRevision)], 99))
+  script.expectRefusal('invalid', deliveryReport(9999, []))
+  script.expectRefusal(
+    'invalid',
+    deliveryReport(hostsRevision, [attemptAt(hostsRevision, { statusCode: 99 })]),
+  )
+  script.expectRefusal(
+    'invalid',
+    deliveryReport(hostsRevision, [attemptAt(hostsRevision), attemptAt(regionRevision)]),
+  )
+  script.expectRefusal(
+    'too-many-rows',
+    deliveryReport(hostsRevision, Array(201).fill(attemptAt(hostsRevision))),
+  )
 }
 
 /** A webhook is disabled after ten events in a row could not be delivered. */
-function switchedOff(script: GoldenScript, mona: Caller): void {
+function failUntilDisabled(script: GoldenScript, asManager: Caller): void {
   const from = script.entries.length - 12
   for (let at = 0; at < 10; at++)
-    for (const attempt of [1, 2, 3]) script.run(record(from + at, [failed(from + at, attempt)]))
-  script.run(record(from + 10, [failed(from + 10, 1)]))
-  script.run({ type: 'webhook.update', id: 1, set: { isActive: true } }, mona)
-  script.run(record(script.entries.length, []))
+    for (const attempt of [1, 2, 3])
+      script.run(deliveryReport(from + at, [failed(from + at, attempt)]))
+  script.run(deliveryReport(from + 10, [failed(from + 10, 1)]))
+  script.run({ type: 'webhook.update', id: 1, set: { isActive: true } }, asManager)
+  script.run(deliveryReport(script.entries.length, []))
 }
 
 export function tagging(script: GoldenScript, { admin, manager }: ScriptUsers): void {
-  const mona = script.signedIn(manager, 'update')
-  const id = script.runForId(region('10.89.0.0/24', { name: 'Sevilla', tags: ['a=1', 'b'] }), mona)
+  const asManager = script.signedIn(manager, 'update')
+  const id = script.runForId(
+    region('10.89.0.0/24', { name: 'Sevilla', tags: ['a=1', 'b'] }),
+    asManager,
+  )
   const items = [id, 9999, 0].map(each => ({ key: `key of ${each}`, id: each }))
   const tags = (set: Partial<Tags> = {}): Tags => {
     const work = { resourceType: 'region', operation: 'add', tags: ['a=2', 'ü'] } as const
     return { type: 'tags.apply', items, ...work, ...set }
   }
   script.expectRefusal('not-signed-in', tags())
-  script.expectRefusal('invalid', tags({ items: [] }), mona)
-  script.expectRefusal('invalid', tags({ tags: ['a=1', 'a=2'] }), mona)
-  script.run(tags(), mona)
-  script.run(tags({ operation: 'remove', tags: ['b'] }), mona)
-  script.run(tags({ operation: 'replace', tags: ['only=this'] }), mona)
+  script.expectRefusal('invalid', tags({ items: [] }), asManager)
+  script.expectRefusal('invalid', tags({ tags: ['a=1', 'a=2'] }), asManager)
+  script.run(tags(), asManager)
+  script.run(tags({ operation: 'remove', tags: ['b'] }), asManager)
+  script.run(tags({ operation: 'replace', tags: ['only=this'] }), asManager)
   const many = Array.from({ length: 50 }, (_, at) => `tag-${at}`)
-  script.run(tags({ tags: many }), mona)
-  const hostId = script.runForId(hosts(id, ['x', 'y']), mona)
-  jobs(script, { mona, root: script.signedIn(admin, 'admin'), manager }, hostId)
+  script.run(tags({ tags: many }), asManager)
+  const hostId = script.runForId(hosts(id, ['x', 'y']), asManager)
+  jobs(script, { asManager, asAdmin: script.signedIn(admin, 'admin'), manager }, hostId)
 }
 
 function jobs(
   script: GoldenScript,
-  { mona, root, manager }: { mona: Caller; root: Caller; manager: number },
+  { asManager, asAdmin, manager }: { asManager: Caller; asAdmin: Caller; manager: number },
   hostId: number,
 ): void {
   const items = [hostId, hostId + 1, 9999].map(id => ({ key: `host ${id}`, id }))
@@ -125,14 +141,14 @@ function jobs(
   const advance = (id: number, from: number, count = 2) =>
     ({ type: 'job.advance', id, from, count }) as const
   script.expectRefusal('not-signed-in', create)
-  const id = script.runForId(create, mona)
+  const id = script.runForId(create, asManager)
   script.expectRefusal('invalid', advance(id, 0, 101))
   script.run(advance(id, 0))
   script.run(advance(id, 0))
   script.run(advance(id, 2))
   script.run(advance(id, 3))
-  const late = script.runForId({ ...create, operation: 'remove' }, mona)
-  script.run({ type: 'user.update', id: manager, ifRevision: null, set: { role: 'user' } }, root)
-  script.run(advance(late, 0))
-  script.run(advance(late, 2))
+  const jobOfDemotedUser = script.runForId({ ...create, operation: 'remove' }, asManager)
+  script.run({ type: 'user.update', id: manager, ifRevision: null, set: { role: 'user' } }, asAdmin)
+  script.run(advance(jobOfDemotedUser, 0))
+  script.run(advance(jobOfDemotedUser, 2))
 }

@@ -11,7 +11,7 @@ const languages = { en: 'en-GB', zh: 'zh-CN' } as const
 
 type Screenshot = {
   readonly name: string
-  /** Relative to /ui/. A network is given by its CIDR instead: "10.4.0.0/24?a=10.4.0.9". */
+  /** Relative to /ui/. A network is given by its CIDR instead, and `a` selects an address: "10.4.0.0/24?a=10.4.0.9". */
   readonly path: string
   /** Steps to perform before the screenshot. */
   readonly prepare?: (page: Page) => Promise<void>
@@ -20,6 +20,7 @@ type Screenshot = {
 const pages: readonly Screenshot[] = [
   { name: 'networks', path: '' },
   {
+    // Creating a network in a free range. `.twist` is the toggle that expands a row of the tree.
     name: 'take',
     path: '',
     prepare: async page => {
@@ -29,6 +30,7 @@ const pages: readonly Screenshot[] = [
     },
   },
   {
+    // `.tree-way` is the breadcrumb bar that appears when the tree is scrolled.
     name: 'scrolled',
     path: '',
     prepare: async page => {
@@ -44,6 +46,7 @@ const pages: readonly Screenshot[] = [
   },
   { name: 'grid', path: '10.4.0.0/24' },
   {
+    // A selection of several addresses.
     name: 'several',
     path: '10.4.0.0/24',
     prepare: async page => {
@@ -67,6 +70,7 @@ const pages: readonly Screenshot[] = [
     path: '10.4.0.0/24?a=10.4.0.251',
     prepare: page => page.locator('.panel .buttons .mantine-Button-root').nth(1).click(),
   },
+  // The form that allocates the next free address.
   { name: 'give-out', path: '10.4.0.0/24?a=next' },
   { name: 'large', path: '172.16.0.0/16' },
   { name: 'ipv6', path: '2001:db8:0:1::/64' },

@@ -41,6 +41,7 @@ const createAllocation = defineRoute({
   example: { network_id: 'net-1', hostname: 'web-1' },
   answers: { 201: { description: 'What was allocated.', schema: views.Allocation.schema } },
   handle: async (call, { body }) => {
+    // `never`: unlike in a transaction, no id can refer to an earlier step. '' is the prefix of field names in errors.
     const { result, headers } = await submit(call, allocationCommand<never>(body, ''), body)
     const allocation = expectAllocation(result)
     headers.push('Location', `/api/v1/allocations/${formatId.allocation(allocation.id)}`)
@@ -81,6 +82,7 @@ const releaseAllocation = defineRoute({
   example: {},
   answers: { 204: { description: 'The addresses are free again, or temporarily on hold.' } },
   handle: async (call, { body }) => {
+    // The expected revision comes from the body or from If-Match.
     const ifRevision = releaseRevision(call, body.revision)
     const command = releaseCommand<never>({ ...body, id: call.param('id') })
     const { headers } = await submit(call, { ...command, ifRevision }, body)

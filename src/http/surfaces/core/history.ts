@@ -24,7 +24,7 @@ export const AuditEntry = view<Change, ReturnType<typeof subjectOf>>('AuditEntry
   timestamp: [Type.String(), ({ timeMs }) => timestamp(timeMs)],
   action: [Type.String({ examples: ['network_created'] }), ({ action }) => actions[action].event],
   resource: [Type.String({ examples: ['net-123'] }), resourceOf],
-  details: [Type.String({ examples: ['Created network 192.168.1.0/24'] }), detailsOf],
+  details: [Type.String({ examples: ['Created network 192.168.1.0/24'] }), descriptionOf],
   subject: [
     Type.String({
       nullable: true,
@@ -53,9 +53,10 @@ export const WatchEvent = view<Change>('WatchEvent', {
   before: [image, change => presentImage(change, change.before)],
   after: [image, change => presentImage(change, change.after)],
   user: [Type.String(), ({ origin }) => origin.actor],
-  details: [Type.String({ description: 'A readable description of the change.' }), detailsOf],
+  details: [Type.String({ description: 'A readable description of the change.' }), descriptionOf],
 })
 
+/** @returns the entry as JSON, or null if /api/v1 does not expose the action */
 export function auditEntry(change: Change): string | null {
   if (actions[change.action].event === undefined) return null
   return JSON.stringify(AuditEntry.toObject(change, subjectOf(change)))
@@ -100,7 +101,7 @@ export function watchEvent(change: ChangeRow): { action: string; json: string } 
   return { action: event, json: JSON.stringify(WatchEvent.toObject(change)) }
 }
 
-function detailsOf(change: Change): string | undefined {
+function descriptionOf(change: Change): string | undefined {
   const entry = actions[change.action]
   if (entry.event === undefined) return undefined
   return entry.details(change.after ?? change.before ?? {}, change)

@@ -1,5 +1,5 @@
-// Builds the steps that undo a change. Most are conditional on its revision, so later changes are not overwritten. An
-// `Image` is an entity's fields as the history stores them.
+// Builds the steps that undo a change. Most apply only if the entity still has that change's revision, so later changes
+// are not overwritten. An `Image` is an entity's fields as the history stores them.
 import { randomUUID } from 'node:crypto'
 import type {
   Change,
@@ -23,7 +23,7 @@ export type NetChange = {
 export type UndoStep = {
   readonly permission: Permission
   readonly command: TransactionStep
-  /** Steps that free something run first, as others may need it. */
+  /** Whether the step frees an address or number. Such steps run first, as other steps may need what they free. */
   readonly frees: boolean
 }
 
@@ -62,6 +62,7 @@ export function mayBeUndone({ entity, before, after }: Change): boolean {
   return after?.status === 'active' || after?.status === 'cancelled'
 }
 
+/** Whether the reservation is for a single address, not a CIDR, and lies in a network. */
 function isAddressInNetwork(reservation: Image | null): boolean {
   return typeof reservation?.network_id === 'number' && reservation.cidr === undefined
 }

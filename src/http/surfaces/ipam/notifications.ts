@@ -121,6 +121,7 @@ const markNotification = defineRoute({
   exampleId: uuid => uuid('notification', 1),
   body: Type.Object({ is_read: Type.Boolean() }, { title: 'NotificationChange', ...strict }),
   example: { is_read: true },
+  // The current notification. A client may send its read-only fields back unchanged.
   shown: {
     schema: Notification.schema,
     read: async call => {

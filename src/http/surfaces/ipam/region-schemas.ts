@@ -23,7 +23,7 @@ import { userIdText, uuidOf } from './uuids.js'
 
 export const RegionPage = pageOf(regionSchema, 'IpamRegionPage')
 
-/** Query parameters of the region list. */
+/** Query parameters of the region list. `countryNamed` is the schema of a country's code or name. */
 export const Listed = Type.Object({
   country: Type.Optional({
     ...countryNamed,
@@ -123,5 +123,6 @@ export const Comment = view<CommentRow, Call>('IpamComment', {
   created_at: time(comment => comment.createdMs),
 })
 export const CommentPage = pageOf(Comment.schema, 'IpamCommentPage')
+/** Query parameters of the comment list. */
 export const Comments = Type.Object(pageQuery)
 export const NewComment = Type.Object({ text: commentText }, strict)

@@ -40,6 +40,7 @@ function routesOf(app: string, name: string, reason: string): readonly Route[] {
   const base = {
     paths: [`/api/${app}/${name}/`],
     tag: 'Not kept here',
+    // Parses the request in place of the usual schema validation.
     reader,
     bodyOptional: true,
   } as const

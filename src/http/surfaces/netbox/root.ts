@@ -31,6 +31,7 @@ const anyObject = Type.Object({}, { additionalProperties: true })
 const base = {
   method: 'GET',
   tag: 'Start',
+  // Parses the request in place of the usual schema validation.
   reader,
   query: null,
   body: null,

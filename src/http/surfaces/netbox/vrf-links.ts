@@ -10,8 +10,8 @@ import type { ListQuery } from './query.js'
 const PATH = 'ipam/vrfs'
 
 /**
- * A VRF, given as an id or as an object with an id, name or rd. An object with none of them, which Terraform sends,
- * means the default VRF.
+ * A VRF, given as an id or as an object with an id, name or rd (route distinguisher). An object with none of them,
+ * which Terraform sends, means the default VRF.
  */
 export const vrfField: Field<Vrf> = {
   responseSchema: Type.Object({}, { additionalProperties: true, nullable: true }),
@@ -32,11 +32,11 @@ export const vrfField: Field<Vrf> = {
       if (found !== undefined) return found
       throw new WrongValue(`Related object not found using rd ${JSON.stringify(rd)}.`)
     }
-    const wanted = id ?? (name === null ? DEFAULT_VRF_ID : null)
-    const found = wanted === null ? reads.vrfNamed(String(name)) : reads.vrf(Number(wanted))
+    const wantedId = id ?? (name === null ? DEFAULT_VRF_ID : null)
+    const found = wantedId === null ? reads.vrfNamed(String(name)) : reads.vrf(Number(wantedId))
     if (found !== null) return found
     throw new WrongValue(
-      `Related object not found using ${wanted === null ? 'name' : 'id'} ${wanted ?? name}.`,
+      `Related object not found using ${wantedId === null ? 'name' : 'id'} ${wantedId ?? name}.`,
     )
   },
 }

@@ -26,9 +26,13 @@ export function readAnswer(call: Call, { revision }: WithRevision, body: object)
 }
 
 /** The response to a command that created or changed a user. */
-export function changedUserAnswer(decided: CommandResult, view: View<User>, status = 200): Answer {
-  const { user } = resultOf(decided.result, 'user')
-  return changedAnswer(decided, user, view.toObject(user), status)
+export function changedUserAnswer(
+  commandResult: CommandResult,
+  view: View<User>,
+  status = 200,
+): Answer {
+  const { user } = resultOf(commandResult.result, 'user')
+  return changedAnswer(commandResult, user, view.toObject(user), status)
 }
 
 /** The response to a write, with the entity's new ETag. */

@@ -39,6 +39,7 @@ export const Summary = view<Sums>(
   { description: sumsNote },
 )
 
+/** One of the fullest subnets, for the dashboard. */
 export const SubnetUtilization = view<FullSubnet>('SubnetUtilization', {
   subnet_id: [Type.Integer(), subnet => subnet.network.id],
   network: [network, subnet => formatCidr(subnet.network)],
@@ -50,6 +51,7 @@ export const SubnetUtilization = view<FullSubnet>('SubnetUtilization', {
 export const Activity = view<ChangeRow>('Activity', {
   action: [
     Type.String({ examples: ['allocate'] }),
+    // `office` is the action's name in this API.
     ({ action }) => actions[action].office.toLowerCase(),
   ],
   ip_address: [Type.String(), ({ before, after }) => String((after ?? before)?.ip ?? '')],
@@ -140,6 +142,7 @@ export const InventoryReport = Type.Object(
 
 export type Format = 'json' | 'csv' | 'pdf'
 const format = Type.Unsafe<Format>(Type.String({ enum: ['json', 'csv', 'pdf'] }))
+/** The `format` query parameter. */
 export const formatAsked = Type.Optional(
   Type.Unsafe<Format>({ ...format, description: 'Default: json.' }),
 )

@@ -16,6 +16,7 @@ export function findIpPool(call: Call): Network {
   return network
 }
 
+/** The pool's blocks, as a list inside a JSON object. The caller adds `head`, the JSON that precedes the list. */
 export function blocksOf(call: Call, network: Network): Omit<InnerListSource<Allocation>, 'head'> {
   const { reads, scans } = call.app.store
   return {
