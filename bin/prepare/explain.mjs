@@ -1,6 +1,6 @@
 // Turns a failed tool's output into one sentence of advice.
 
-const COMPILER = `a C++ compiler, make and python3 are needed to compile SQLite.
+const MISSING_COMPILER_ADVICE = `a C++ compiler, make and python3 are needed to compile SQLite.
   Debian, Ubuntu: sudo apt-get install g++ make python3
   Fedora, RHEL:   sudo dnf install gcc-c++ make python3
   Alpine:         sudo apk add g++ make python3
@@ -19,7 +19,7 @@ const causes = [
   ],
   [
     /(make|cc|gcc|g\+\+|c\+\+|clang): (command )?not found|not found: make|find any Python|no acceptable C compiler|xcode-select/i,
-    COMPILER,
+    MISSING_COMPILER_ADVICE,
   ],
   [
     /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT|ECONNRESET|network (socket|timeout)/,
@@ -29,11 +29,15 @@ const causes = [
 
 const LAST_LINES = 10
 
-/** @param outcome exit code or signal @param printed output of the failed tool */
+/**
+ * @param what the name of the failed step
+ * @param outcome its exit code or signal
+ * @param printed its output
+ */
 export function explain(what, outcome, printed, logFile) {
   // A failed download of prebuilt SQLite is never the cause, as it falls back to compiling.
   const relevant = printed.replace(/^prebuild-install .*$/gm, '')
   const [, cause] = causes.find(([pattern]) => pattern.test(relevant)) ?? []
-  const end = printed.trimEnd().split('\n').slice(-LAST_LINES).join('\n')
-  return `${what} failed: ${cause ?? `${outcome}\n${end}`}\nAll that was printed: ${logFile}`
+  const lastLines = printed.trimEnd().split('\n').slice(-LAST_LINES).join('\n')
+  return `${what} failed: ${cause ?? `${outcome}\n${lastLines}`}\nAll that was printed: ${logFile}`
 }

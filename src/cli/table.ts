@@ -53,7 +53,7 @@ export async function table<Row>(
     .join('\n')
 }
 
-/** The table's width with every text column truncated to the minimum. */
+/** The table's width with every free-text column (`column.text`) truncated to the minimum. */
 function minimumWidth<Row>(widest: readonly number[], columns: readonly Column<Row>[]): number {
   const minimums = widest.map((width, index) =>
     columns[index]?.text ? Math.min(width, TEXT_CHARS_MIN) : width,

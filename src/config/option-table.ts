@@ -1,6 +1,5 @@
 // Every option of a node: key, type, default, help. The YAML file, the IPAM_* variables and cluster.example.yaml
 // are derived from this table.
-
 import { leaderOptions } from './leader-options.js'
 
 export type OptionType =
@@ -17,6 +16,7 @@ export type OptionType =
 
 export type OptionSpec = {
   readonly key: string
+  /** `addresses`, `origins`, `ranges` (CIDRs), `names` (host names) and `nodes` are lists. */
   readonly type: OptionType
   /** In the syntax of the configuration file; null if there is no default. */
   readonly default: string | number | boolean | null
@@ -180,6 +180,7 @@ export const optionTable = [
     type: 'integer',
     default: 10_000,
     min: 0,
+    // Once the log is larger than 32 MiB, at most a third of its entries are kept.
     help: 'Entries kept for slow followers; beyond 32 MiB, a third of the log',
   },
   {
@@ -318,6 +319,7 @@ export const optionTable = [
     max: 1_000_000,
     help: 'Dashboard requests to /ipam; they also count toward ipam_per_minute',
   },
+  // The hourly limits below apply to /ipam only, and count each user's requests separately.
   {
     key: 'limits.reservations_per_hour',
     type: 'integer',

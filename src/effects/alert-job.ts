@@ -59,24 +59,24 @@ const warning = 'checking for alerts failed; will retry'
 export class AlertJob {
   readonly #options: AlertJobOptions
   readonly #dependencies: AlertJobDependencies
-  readonly #work: LeaderWork
+  readonly #leaderWork: LeaderWork
   #schedule = newSchedule()
 
   constructor(options: AlertJobOptions, dependencies: AlertJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
     const { pollMs: everyMs } = options
-    this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#poll())
+    this.#leaderWork = new LeaderWork({ everyMs, warning }, dependencies, () => this.#poll())
   }
 
   close(): void {
-    this.#work.close()
+    this.#leaderWork.close()
   }
 
   async #poll(): Promise<void> {
     const { isLeader, clock } = this.#dependencies
     if (!isLeader()) this.#schedule = newSchedule()
-    if (!this.#work.isActive || clock.monotonicMs() < this.#schedule.reviewAtMs) return
+    if (!this.#leaderWork.isActive || clock.monotonicMs() < this.#schedule.reviewAtMs) return
     this.#schedule.reviewAtMs = clock.monotonicMs() + this.#options.everyMs
     await this.#review()
     await this.#deleteOldAlerts()
@@ -90,10 +90,11 @@ export class AlertJob {
     const isFullScan = startMs >= schedule.fullScanAtMs
     const expiriesCheckedToMs = isFullScan ? null : schedule.expiriesCheckedToMs
     const subjects = subjectsToReview(reads, { nowMs, expiriesCheckedToMs })
-    const submitted = await this.#work.submitInBatches(subjects, REVIEW_SUBJECTS_MAX, batch =>
+    const submitted = await this.#leaderWork.submitInBatches(subjects, REVIEW_SUBJECTS_MAX, batch =>
       submitStep(gateway, reviewCommand(batch, this.#retentionCutoffMs())),
     )
     if (submitted === null) return
+    // A lease raises an alert ENDS_SOON_MS before it expires, so the review looked that far ahead.
     schedule.expiriesCheckedToMs = nowMs + ENDS_SOON_MS
     if (isFullScan) schedule.fullScanAtMs = startMs + FULL_SCAN_EVERY_MS
   }
@@ -110,7 +111,7 @@ export class AlertJob {
     const countResolved = () => reads.alertCount({ open: false }) - reads.alertCount({ open: true })
     let resolved = countResolved()
     let more = resolved > 0
-    while (more && this.#work.isActive) {
+    while (more && this.#leaderWork.isActive) {
       await submitStep(gateway, reviewCommand([], this.#retentionCutoffMs()))
       const remaining = countResolved()
       more = resolved - remaining >= DELETE_BATCH_MAX

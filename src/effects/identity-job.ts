@@ -62,7 +62,7 @@ export class IdentityJob {
   readonly #firstAdmin: FirstAdminMaker
   readonly #tasks: readonly Task[]
   readonly #unsubscribe: () => void
-  #cancel: () => void = () => {}
+  #cancelTimer: () => void = () => {}
   #busy = false
   /** This node became leader during a check, which may have seen stale follower state. */
   #needsRecheck = false
@@ -77,7 +77,7 @@ export class IdentityJob {
       { isDue: state => this.#isKeyMissing(state), run: state => this.#rotate(state) },
       { isDue: state => state.userCount === 0, run: () => this.#firstAdmin.create() },
       { isDue: state => state.hasExpired(this.#cutoffs()), run: () => this.#deleteExpired() },
-      // Runs after the tasks above, because it is blocked while any member's version lacks encrypted keys.
+      // Comes after the tasks above, as it fails while any member runs a version that does not support encrypted keys.
       { isDue: state => this.#isRotationDue(state), run: state => this.#rotate(state) },
       { isDue: () => dependencies.secretToSeal() !== null, run: () => this.#reencryptSecrets() },
     ]
@@ -89,7 +89,7 @@ export class IdentityJob {
 
   close(): void {
     this.#closed = true
-    this.#cancel()
+    this.#cancelTimer()
     this.#unsubscribe()
   }
 
@@ -100,11 +100,11 @@ export class IdentityJob {
     }
     this.#busy = true
     this.#needsRecheck = false
-    this.#cancel()
+    this.#cancelTimer()
     const warning = 'a sign-in maintenance job failed; will retry'
     await attempt(() => this.#runDueTasks(), this.#dependencies.log, warning)
     this.#busy = false
-    if (!this.#closed) this.#cancel = this.#schedule()
+    if (!this.#closed) this.#cancelTimer = this.#schedule()
   }
 
   #schedule(): () => void {
@@ -159,6 +159,7 @@ export class IdentityJob {
       type: 'signing-key.rotate',
       ...key,
       keepMs,
+      // The first key is added only if there is still none when the command is applied.
       onlyFirst: newest === undefined,
     })
     if (newest !== undefined && !keys.canOpen(newest)) log.warn({ keyId: key.id }, LOST_KEY_WARNING)

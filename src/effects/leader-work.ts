@@ -3,7 +3,7 @@ import { Rounds } from './rounds.js'
 
 export type LeaderWorkDependencies = {
   readonly isLeader: () => boolean
-  /** True after a restore, until `ipam effects on`. Omit it for work that runs regardless. */
+  /** True while jobs are off: after a restore, until `ipam effects on`. Omit it for work that runs regardless. */
   readonly effectsOff?: () => boolean
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: { warn(fields: object, message: string): void }

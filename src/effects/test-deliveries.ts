@@ -29,7 +29,7 @@ export type WebhookTestResult = {
 }
 
 const SECRET_LOST = 'its secret was encrypted with another cluster secret: create the webhook again'
-const NO_ROUTE = 'smtp_host and alert_email are not set'
+const MAIL_NOT_CONFIGURED = 'smtp_host and alert_email are not set'
 const PASSWORD_LOST = 'smtp_password was encrypted with another cluster secret: set it again'
 
 export class TestDeliveries {
@@ -70,8 +70,9 @@ export class TestDeliveries {
    */
   async mail(signal: AbortSignal): Promise<string | null> {
     const { settings, openPassword, openMailer, timeMs, uuid } = this.#dependencies
+    // The mail server and the recipient, from the cluster's settings.
     const route = routeOf(settings(), openPassword)
-    if (route === null) return NO_ROUTE
+    if (route === null) return MAIL_NOT_CONFIGURED
     if (route === 'unusable-password') return PASSWORD_LOST
     const mailer = openMailer(route.server)
     try {

@@ -1,4 +1,5 @@
-// HTTP metrics. Each route caches its tallies (one histogram series per status), avoiding a label lookup per request.
+// HTTP metrics. A `Tally` is one series of a histogram: the counts for one set of labels. Each route caches its series,
+// which avoids a label lookup per request.
 import { Counter, Gauge, type Metric, type Registry } from 'prom-client'
 import { type Tally, TallyHistogram } from '../lib/index.js'
 
@@ -6,11 +7,11 @@ const SECONDS_BUCKETS = [
   0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
 ]
 
-/** The tallies of one route, by status. */
+/** The histogram series of one route, by HTTP status. */
 export type RouteMetrics = Map<number, Tally>
 
 export class HttpMetrics {
-  readonly #seconds: TallyHistogram
+  readonly #requestSeconds: TallyHistogram
   readonly #unrouted = new Map<string, Tally>()
   readonly connections: Gauge
   readonly connectionsDropped: Counter
@@ -28,7 +29,7 @@ export class HttpMetrics {
       bounds: SECONDS_BUCKETS,
     })
     registry.registerMetric(seconds as unknown as Metric)
-    this.#seconds = seconds
+    this.#requestSeconds = seconds
     new Counter({
       name: 'http_requests_total',
       help: 'Requests answered, by method, route and status.',
@@ -79,28 +80,28 @@ export class HttpMetrics {
 
   /** Records a response. @param route the path pattern, never the actual path, to keep label cardinality low */
   answered(
-    tallies: RouteMetrics,
+    seriesByStatus: RouteMetrics,
     method: string,
     route: string,
     status: number,
     elapsedMs: number,
   ): void {
-    let tally = tallies.get(status)
-    if (tally === undefined) {
-      tally = this.#seconds.add({ method, route, status: String(status) })
-      tallies.set(status, tally)
+    let series = seriesByStatus.get(status)
+    if (series === undefined) {
+      series = this.#requestSeconds.add({ method, route, status: String(status) })
+      seriesByStatus.set(status, series)
     }
-    tally.observe(elapsedMs / 1000)
+    series.observe(elapsedMs / 1000)
   }
 
   /** Records a request that matched no route. */
   unrouted(method: string, status: number, elapsedMs: number): void {
     const key = `${method} ${status}`
-    let tally = this.#unrouted.get(key)
-    if (tally === undefined) {
-      tally = this.#seconds.add({ method, route: 'none', status: String(status) })
-      this.#unrouted.set(key, tally)
+    let series = this.#unrouted.get(key)
+    if (series === undefined) {
+      series = this.#requestSeconds.add({ method, route: 'none', status: String(status) })
+      this.#unrouted.set(key, series)
     }
-    tally.observe(elapsedMs / 1000)
+    series.observe(elapsedMs / 1000)
   }
 }

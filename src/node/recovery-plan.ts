@@ -38,7 +38,7 @@ export async function planRecovery(path: string): Promise<RecoveryPlan> {
     )
   const { applied, cluster } = offlineState
   const soundLog = log.state === 'sound' ? log : null
-  const isAhead = (soundLog?.lastIndex ?? 0) > applied.index
+  const isLogAheadOfState = (soundLog?.lastIndex ?? 0) > applied.index
   return {
     nodeId: identity.nodeId,
     clusterId: cluster?.clusterId ?? 0,
@@ -49,8 +49,8 @@ export async function planRecovery(path: string): Promise<RecoveryPlan> {
     appliedIndex: applied.index,
     appliedTimeMs: offlineState.timeMs,
     committedIndex: Math.max(applied.index, soundLog?.hardState.commit ?? 0),
-    lastIndex: isAhead ? (soundLog?.lastIndex ?? 0) : applied.index,
-    lastTerm: isAhead ? (soundLog?.lastTerm ?? 0) : applied.term,
+    lastIndex: isLogAheadOfState ? (soundLog?.lastIndex ?? 0) : applied.index,
+    lastTerm: isLogAheadOfState ? (soundLog?.lastTerm ?? 0) : applied.term,
     unfinished,
   }
 }

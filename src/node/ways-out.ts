@@ -1,4 +1,5 @@
-// Factories for mail and webhook transports, shared by the leader's jobs and by test deliveries.
+// Factories for mail and webhook transports, shared by the leader's jobs and by test deliveries. `Opened` holds what
+// a started node has open: its configuration, state, log and keys.
 import { randomUUID } from 'node:crypto'
 import { SMTP_PASSWORD, WEBHOOK_SECRET } from '../auth/index.js'
 import {
@@ -37,6 +38,7 @@ export function webhookTransportFactory({
 export function createTestDeliveries(opened: Opened, timeMs: () => number): TestDeliveries {
   const { state, identity } = opened
   return new TestDeliveries({
+    // `sealer.open` decrypts a stored value; the second argument says which kind of secret it is.
     openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET),
     openPassword: sealed => identity.sealer.open(sealed, SMTP_PASSWORD),
     openTransport: webhookTransportFactory(opened),

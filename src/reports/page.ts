@@ -5,7 +5,10 @@ export const MARGIN = 40
 /** Footer height, reserved for the page number. */
 export const FOOTER_HEIGHT = 28
 
-/** `ink` is text, `rule` lines, `track` a bar's background, `band` shading, `first` and `second` the chart series. */
+/**
+ * `ink` is for text, `rule` for lines, `track` for a bar's background and `band` for shading. `head` is for headings
+ * and the background of table headers, `headInk` for the text on it. `first` and `second` are for chart series.
+ */
 export const colors = {
   ink: '#1f2933',
   faint: '#66788a',
@@ -18,6 +21,7 @@ export const colors = {
   second: '#b0bec9',
 } as const
 
+/** `line` is for the lines under the title, `label` and `figure` for a key figure, `bar` for text beside a bar. */
 export const styles = {
   title: { size: 18, weight: 'bold', color: colors.head },
   line: { size: 9, weight: 'regular', color: colors.faint },

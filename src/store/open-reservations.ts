@@ -28,6 +28,7 @@ export class OpenReservations {
     return this.#byId.all(afterId, limit).map(activeReservationFromRow)
   }
 
+  /** The reservations that expire up to `untilMs`, soonest first. @param after the last row of the previous page */
   ending(
     untilMs: number,
     after: Parameters<Reads['expiringLeasePage']>[1],
@@ -45,6 +46,7 @@ type CidrLocation = {
   readonly network: Network | null
 }
 
+/** Whether exactly this CIDR is reserved. `reservationsOutside` finds reservations that lie in no network. */
 export function hasExactReservation(
   rows: LedgerRows,
   { vrfId, cidr, network }: CidrLocation,

@@ -37,9 +37,11 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   readonly #snapshots: FileSnapshots | MemorySnapshots
   readonly #listeners = new Set<AppliedListener>()
   readonly #finder: StoreFinder
+  /** The current state: its SQLite connection, its ledger and, unless it is in memory, its `background` worker. */
   #live: LiveState
   /** States replaced by a snapshot, kept open until their last scan ends. */
   readonly #retiring = new Map<LiveState, Promise<void>>()
+  /** The pending request of `hashAt`, if any. */
   readonly #wantedHash = new WantedHash()
   /** Once set, the store is unusable, because the ledger's memory may be ahead of the rows. */
   #failure: Error | null = null
@@ -139,7 +141,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#live.appliedTimeMs
   }
 
-  /** The node's latest run: its start count, and the lowest request number whose outcome it may still need. */
+  /** The node's latest session: its start count, and the lowest request number whose outcome it may still need. */
   session(nodeId: number): { readonly start: number; readonly awaitedFrom: number } | null {
     return this.#live.session(nodeId)
   }
@@ -163,6 +165,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#live.serialize()
   }
 
+  /** Returns a snapshot that covers at least `leastIndex`. */
   async take(leastIndex: Index): Promise<SnapshotSource> {
     this.#assertUsable()
     return this.#snapshots.take(leastIndex)
@@ -173,7 +176,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#snapshots.receive(header)
   }
 
-  /** Reads use the new state; running scans finish on the old one. Listeners are called. */
+  /** Switches to the received snapshot and calls the listeners. Running scans finish on the old state. */
   async install(mark: SnapshotMark): Promise<void> {
     this.#assertUsable()
     try {

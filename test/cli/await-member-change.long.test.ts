@@ -6,6 +6,7 @@ import { type Harness, startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { freePorts } from '../support/processes.js'
 
+/** `known` means that the request certainly had no effect; `unknown`, used below, that it may have had one. */
 const NO_LEADER = new GatewayError('no-leader', 'known', 'the cluster has no leader')
 
 async function startThreeMembers(t: Test): Promise<Harness> {
@@ -39,17 +40,17 @@ function afterFirstStatusRead({ gateway }: Harness, callback: () => void): void 
   Object.assign(reads, { chainHead: hookedChainHead })
 }
 
-const cluster = (servers: string, ...args: string[]) =>
+const runCluster = (servers: string, ...args: string[]) =>
   ipam(['cluster', ...args], { IPAM_SERVER: servers })
-const removals = ({ gateway }: Harness) =>
+const submittedRemovals = ({ gateway }: Harness) =>
   gateway.submitsAsked.filter(({ command }) => command.type === 'member.remove')
 
 t.test('waits for a removal that takes longer than one request', async t => {
   const harness = await startThreeMembers(t)
   afterFirstStatusRead(harness, () => completeRemoval(harness, 3))
-  const run = await cluster(harness.url, 'remove', '3')
+  const run = await runCluster(harness.url, 'remove', '3')
   t.match(run, { code: 0, out: /Node 3 is removed/, err: 'node 3 is still leaving …\n' })
-  t.equal(removals(harness).length, 1, 'the request is not repeated once it is accepted')
+  t.equal(submittedRemovals(harness).length, 1, 'the request is not repeated once it is accepted')
 })
 
 t.test('without a leader, the request is retried with the same idempotency key', async t => {
@@ -64,10 +65,10 @@ t.test('without a leader, the request is retried with the same idempotency key',
     clearInterval(watch)
     completeRemoval(harness, 3)
   }, 20)
-  const run = await cluster(harness.url, 'remove', '3', '--force')
+  const run = await runCluster(harness.url, 'remove', '3', '--force')
   t.match(run, { code: 0, err: /has no leader.* …\n/ })
-  t.ok(removals(harness).length > 1)
-  const keys = removals(harness).map(({ context }) => context.idempotency?.scopeHash)
+  t.ok(submittedRemovals(harness).length > 1)
+  const keys = submittedRemovals(harness).map(({ context }) => context.idempotency?.scopeHash)
   t.equal(new Set(keys).size, 1)
 })
 
@@ -85,9 +86,9 @@ t.test(
       throw new GatewayError('timeout', 'unknown', 'no outcome was known before the deadline')
     }
     setTimeout(() => completeRemoval(harness, 3), 1_500)
-    t.match(await cluster(harness.url, 'remove', '3'), { code: 0, out: /Node 3 is removed/ })
+    t.match(await runCluster(harness.url, 'remove', '3'), { code: 0, out: /Node 3 is removed/ })
     gateway.view = { ...gateway.view, progress: [] }
-    t.match(await cluster(harness.url, 'remove', '2'), { code: 1, err: /no majority.*\(409\)/ })
+    t.match(await runCluster(harness.url, 'remove', '2'), { code: 1, err: /no majority.*\(409\)/ })
   },
 )
 
@@ -95,22 +96,22 @@ t.test('the node being removed may be the one the CLI talks to', async t => {
   const harness = await startThreeMembers(t)
   harness.gateway.failure = new GatewayError('removed', 'unknown', 'this node was removed')
   harness.removed = true
-  t.match(await cluster(harness.url, 'remove', '1'), { code: 0, out: /Node 1 is removed/ })
-  t.match(await cluster(harness.url, 'remove', '2'), {
+  t.match(await runCluster(harness.url, 'remove', '1'), { code: 0, out: /Node 1 is removed/ })
+  t.match(await runCluster(harness.url, 'remove', '2'), {
     code: 1,
     err: /node 1 was removed from the cluster and does not know about the change; name another --server/,
   })
   const other = await startThreeMembers(t)
   const servers = `${harness.url},${other.url}`
   setTimeout(() => completeRemoval(other, 2), 1_500)
-  t.match(await cluster(servers, 'remove', '2'), { code: 0, out: /Node 2 is removed/ })
+  t.match(await runCluster(servers, 'remove', '2'), { code: 0, out: /Node 2 is removed/ })
 })
 
 t.test('the status of a node that has not yet applied the change is ignored', async t => {
-  const behind = await startHarness(t)
+  const laggingNode = await startHarness(t)
   const harness = await startThreeMembers(t)
   afterFirstStatusRead(harness, () => void harness.server.close())
-  t.match(await cluster(`${harness.url},${behind.url}`, 'remove', '3', '--timeout', '4'), {
+  t.match(await runCluster(`${harness.url},${laggingNode.url}`, 'remove', '3', '--timeout', '4'), {
     code: 4,
     out: '',
     err: /node 1 has not heard of it yet …\nerror: not done after 4 s .*cluster status\n$/,
@@ -121,26 +122,32 @@ t.test(
   '--timeout stops the waiting but not the change; --no-wait only sends the request',
   async t => {
     const harness = await startThreeMembers(t)
-    const late = await cluster(harness.url, 'remove', '3', '--timeout', '0.5')
-    t.match(late, {
+    const timedOut = await runCluster(harness.url, 'remove', '3', '--timeout', '0.5')
+    t.match(timedOut, {
       code: 4,
       err: /not done after 0.5 s \(node 3 is still leaving\); it continues/,
     })
     t.equal(harness.gateway.ledger.cluster()?.members[2]?.leaving, true)
-    t.match(await cluster(harness.url, 'remove', '3', '--no-wait'), { code: 0, out: /under way/ })
+    t.match(await runCluster(harness.url, 'remove', '3', '--no-wait'), {
+      code: 0,
+      out: /under way/,
+    })
     completeRemoval(harness, 3)
     harness.gateway.failure = NO_LEADER
-    t.match(await cluster(harness.url, 'transfer', '2', '--timeout', '1'), {
+    t.match(await runCluster(harness.url, 'transfer', '2', '--timeout', '1'), {
       code: 4,
       err: /no node accepted it/,
     })
-    t.match(await cluster(harness.url, 'remove', '2', '--timeout', 'x'), { code: 2 })
+    t.match(await runCluster(harness.url, 'remove', '2', '--timeout', 'x'), { code: 2 })
   },
 )
 
 t.test('fails at once if no server has ever responded', async t => {
   const [port] = await freePorts(1)
-  t.match(await cluster(`http://127.0.0.1:${port}`, 'remove', '3'), { code: 3, err: /no server/ })
+  t.match(await runCluster(`http://127.0.0.1:${port}`, 'remove', '3'), {
+    code: 3,
+    err: /no server/,
+  })
 })
 
 t.test('shows why a removal is on hold, and the removal can be cancelled', async t => {
@@ -149,23 +156,27 @@ t.test('shows why a removal is on hold, and the removal can be cancelled', async
   harness.raftStatus = { ...harness.raftStatus, leaderId: 1 }
   afterFirstStatusRead(harness, async () => {
     const { progress } = gateway.view
-    const silent = progress.map(peer => (peer.nodeId === 2 ? { ...peer, active: false } : peer))
-    gateway.view = { ...gateway.view, progress: silent }
+    const withNode2Silent = progress.map(peer =>
+      peer.nodeId === 2 ? { ...peer, active: false } : peer,
+    )
+    gateway.view = { ...gateway.view, progress: withNode2Silent }
     setTimeout(async () => {
-      t.match(await cluster(harness.url, 'status'), { out: /leaving \(held: without it the vot/ })
-      t.match(await cluster(harness.url, 'keep', '3'), { code: 0, out: 'Node 3 stays.\n' })
+      t.match(await runCluster(harness.url, 'status'), {
+        out: /leaving \(held: without it the vot/,
+      })
+      t.match(await runCluster(harness.url, 'keep', '3'), { code: 0, out: 'Node 3 stays.\n' })
     }, 1_000)
   })
-  t.match(await cluster(harness.url, 'remove', '3'), {
+  t.match(await runCluster(harness.url, 'remove', '3'), {
     code: 1,
     err: /removal of node 3 is on hold: without it .* no majority \(to cancel: ipam cluster keep 3\) …\nerror: node 3 stays/,
   })
-  t.match(await cluster(harness.url, 'keep', '3'), { code: 1, err: /Node 3 is not leaving/ })
+  t.match(await runCluster(harness.url, 'keep', '3'), { code: 1, err: /Node 3 is not leaving/ })
 })
 
 t.test('a removed node that Raft still lists is shown as leaving', async t => {
   const harness = await startThreeMembers(t)
-  await cluster(harness.url, 'remove', '3', '--force', '--no-wait')
+  await runCluster(harness.url, 'remove', '3', '--force', '--no-wait')
   harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
   t.equal(harness.gateway.ledger.cluster()?.members.length, 2)
   const { json } = await harness.call('GET', '/api/v1/cluster/status')

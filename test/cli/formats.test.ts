@@ -79,8 +79,8 @@ t.test('rows are truncated to the terminal width, including double-width charact
     const lines = out.trimEnd().split('\n')
     t.equal(lines.length, 3)
     for (const line of lines) {
-      const wide = line.match(/\p{Script=Han}/gu)?.length ?? 0
-      t.ok(line.length + wide <= columns, `${columns}: ${line}`)
+      const doubleWidthCount = line.match(/\p{Script=Han}/gu)?.length ?? 0
+      t.ok(line.length + doubleWidthCount <= columns, `${columns}: ${line}`)
     }
   }
   await cli(['allocate', '-n', 'net-1', '-k', '2', '-H', 'web-1', '-d', description], 80)

@@ -1,4 +1,4 @@
-// Tests `ipam user` and `ipam token` against a real server with authentication.
+// Tests `ipam user` and `ipam token` against a real server with authentication, which `startOffice` starts.
 import t from 'tap'
 import { PASSWORD, startOffice } from '../http/office.js'
 import { ipam } from '../support/command-line.js'

@@ -64,6 +64,7 @@ t.test('filters are shown with the preferences, and are not set through them', a
 t.test('preferences that are too large, too deep or of the wrong type are refused', async t => {
   const ipam = await startIpam(t)
   const put = (body: unknown) => ipam.as('reader', 'PUT', PATH, body)
+  // Just over half of the size limit.
   const half = 'x'.repeat(26_000)
   t.equal((await put({ notes: half })).status, 200)
   t.equal(statusAndCode(await put({ more: half })), '400 validation_error', 'too large once merged')
@@ -87,5 +88,5 @@ t.test('preferences that are too large, too deep or of the wrong type are refuse
     'deep enough to overflow the stack',
   )
   const { json } = await ipam.as('reader', 'GET', PATH)
-  t.strictSame(json, { ...defaults, notes: half }, 'nothing of it was kept')
+  t.strictSame(json, { ...defaults, notes: half }, 'none of the refused changes was stored')
 })

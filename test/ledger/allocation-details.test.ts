@@ -1,6 +1,5 @@
 // Optional details of an allocation: MAC address, device type, location, custom fields and release reason. Commands
 // pass them as `facts`.
-// world.figures() returns 'total allocated reserved available'.
 import t from 'tap'
 import {
   type Allocation,
@@ -136,24 +135,29 @@ t.test('an update changes only the given fields; an owner alone creates no detai
   t.equal(world.allocation(update(1, { owner: null })).owner, null)
 })
 
-t.test('former MACs are remembered until the current one is set once more', async t => {
+t.test('former MACs are remembered until an update confirms the current one', async t => {
   const world = worldWithNetwork()
   world.allocation(allocateWith({ mac: MAC }))
-  const after = (set: AllocationFacts) => {
+  /** Updates the allocation and returns its current and former MACs. */
+  const macsAfter = (set: AllocationFacts) => {
     const { mac, formerMacs } = world.allocation(update(1, set)).details ?? {}
     return [mac, formerMacs]
   }
-  t.strictSame(after({ mac: OTHER_MAC }), [OTHER_MAC, [MAC]])
-  t.strictSame(after({ location: 'x' }), [OTHER_MAC, [MAC]], 'the update does not mention the MAC')
+  t.strictSame(macsAfter({ mac: OTHER_MAC }), [OTHER_MAC, [MAC]])
   t.strictSame(
-    after({ mac: MAC }),
+    macsAfter({ location: 'x' }),
+    [OTHER_MAC, [MAC]],
+    'the update does not mention the MAC',
+  )
+  t.strictSame(
+    macsAfter({ mac: MAC }),
     [MAC, [OTHER_MAC]],
     'the current MAC is not listed as a former one',
   )
-  t.strictSame(after({ mac: '0011.2233.4455' }), [MAC, []], 'confirmed, in another notation')
-  t.strictSame(after({ mac: OTHER_MAC }), [OTHER_MAC, [MAC]])
-  t.strictSame(after({ mac: null }), [null, []], 'the MAC is cleared')
-  t.strictSame(after({ mac: OTHER_MAC }), [OTHER_MAC, []])
+  t.strictSame(macsAfter({ mac: '0011.2233.4455' }), [MAC, []], 'confirmed, in another notation')
+  t.strictSame(macsAfter({ mac: OTHER_MAC }), [OTHER_MAC, [MAC]])
+  t.strictSame(macsAfter({ mac: null }), [null, []], 'the MAC is cleared')
+  t.strictSame(macsAfter({ mac: OTHER_MAC }), [OTHER_MAC, []])
   t.match(world.lastChanges(), [
     { before: { mac_address: null }, after: { mac_address: OTHER_MAC } },
   ])
@@ -204,7 +208,7 @@ t.test('an expired allocation keeps its details', async t => {
 t.test('invalid details are refused with the API field name, and nothing changes', async t => {
   const world = worldWithNetwork()
   world.allocation(allocateWith({ mac: MAC }))
-  const many = Object.fromEntries(Array.from({ length: 51 }, (_, n) => [`f${n}`, n]))
+  const tooManyFields = Object.fromEntries(Array.from({ length: 51 }, (_, n) => [`f${n}`, n]))
   const table: readonly (readonly [AllocationFacts, string])[] = [
     [{ mac: '' }, 'mac_address'],
     [{ mac: '00:11:22:33:44' }, 'mac_address'],
@@ -214,7 +218,7 @@ t.test('invalid details are refused with the API field name, and nothing changes
     [{ location: '房'.repeat(201) }, 'location'],
     [{ owner: 'x'.repeat(101) }, 'assigned_to'],
     [{ owner: '\ud800' }, 'assigned_to'],
-    [{ customFields: many }, 'custom_fields'],
+    [{ customFields: tooManyFields }, 'custom_fields'],
     [{ customFields: { a: Number.NaN } }, 'custom_fields.a'],
   ]
   for (const [facts, field] of table) {
@@ -223,6 +227,7 @@ t.test('invalid details are refused with the API field name, and nothing changes
     t.match(world.refusal(update(1, facts)), { code: 'invalid', field }, name)
   }
   t.match(world.refusal(releaseFor(1, 'x'.repeat(501))), { code: 'invalid', field: 'reason' })
+  // The address counts of network 1: total, allocated, reserved, available.
   t.equal(world.figures(1), '254 1 0 253')
   const longest = {
     deviceType: '😀'.repeat(50),

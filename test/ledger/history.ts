@@ -13,8 +13,10 @@ const STARTING_POOLS: readonly Command[] = [
 
 export class History {
   private readonly requests: Request[] = []
-  private start = 1
+  /** How often the sending node has started. Each start begins a new session. */
+  private startCount = 1
   private sequence = 0
+  /** The lowest sequence number whose outcome the sender still waits for. */
   private awaitedFrom = 0
 
   /** @param send applies a request to the world; called once for each step that produces a request. */
@@ -25,30 +27,31 @@ export class History {
 
   /** Creates either one network or a few pools, then plays the steps. */
   play(steps: readonly Step[]): void {
-    const start = steps.length % 2 === 0 ? [network('10.0.0.0/26')] : STARTING_POOLS
-    for (const command of start) this.take({ do: 'request', command, key: null })
-    for (const step of steps) this.take(step)
+    const setup = steps.length % 2 === 0 ? [network('10.0.0.0/26')] : STARTING_POOLS
+    for (const command of setup) this.playStep({ do: 'request', command, key: null })
+    for (const step of steps) this.playStep(step)
   }
 
-  private take(step: Step): void {
+  private playStep(step: Step): void {
     switch (step.do) {
       case 'request':
         this.request(this.aim(step.command), step.key)
         break
       case 'delegate':
-        this.delegate(step.pick, step.longer)
+        this.createNetworkInBlock(step.pick, step.longer)
         break
+      // A retry resends the identical request. A replay sends its command and idempotency key as a new request.
       case 'retry':
-        this.again(step.pick, request => request)
+        this.resend(step.pick, request => request)
         break
       case 'replay':
-        this.again(step.pick, request => ({ ...request, ...this.stamp() }))
+        this.resend(step.pick, request => ({ ...request, ...this.nextSessionFields() }))
         break
       case 'settle':
         this.awaitedFrom = this.sequence + 1
         break
       case 'start':
-        this.start += 1
+        this.startCount += 1
         this.sequence = 0
         this.awaitedFrom = 0
         break
@@ -72,7 +75,7 @@ export class History {
   }
 
   /** Creates a network at the start of a live block, with a prefix `longer` bits longer than the block's. */
-  private delegate(pick: number, longer: number): void {
+  private createNetworkInBlock(pick: number, longer: number): void {
     const blocks = this.world.rows
       .allocations()
       .filter(claim => isLive(claim) && claim.kind === 'block')
@@ -90,24 +93,26 @@ export class History {
     // Bulk tagging needs a signed-in user; one request in four has none, to test the refusal.
     const isUser = command.type === 'tags.apply' && this.sequence % 4 > 0
     const origin = { actor, clientAddress: null, userAgent: null, ...(isUser ? { userId: 7 } : {}) }
-    this.make(this.world.request(command, { ...this.stamp(), origin, idempotency }))
+    this.recordAndSend(
+      this.world.request(command, { ...this.nextSessionFields(), origin, idempotency }),
+    )
   }
 
-  /** Resends an earlier request, after passing it through `change`. */
-  private again(pick: number, change: (request: Request) => Request): void {
+  /** Resends the earlier request number `pick` (modulo their count), after passing it through `change`. */
+  private resend(pick: number, change: (request: Request) => Request): void {
     const request = this.requests[pick % Math.max(this.requests.length, 1)]
-    if (request !== undefined) this.make(change(request))
+    if (request !== undefined) this.recordAndSend(change(request))
   }
 
-  private make(request: Request): void {
+  private recordAndSend(request: Request): void {
     this.requests.push(request)
     this.send(request)
   }
 
   /** Session fields for the next request. The ledger uses them to detect retries. */
-  private stamp() {
+  private nextSessionFields() {
     this.sequence += 1
-    const { start, sequence, awaitedFrom } = this
-    return { session: { nodeId: 2, start }, sequence, awaitedFrom }
+    const { startCount, sequence, awaitedFrom } = this
+    return { session: { nodeId: 2, start: startCount }, sequence, awaitedFrom }
   }
 }

@@ -1,15 +1,20 @@
-// The parameters that a seed's simulation draws: cluster size, network and disk quality, and which faults occur. Each
-// run gets only some of the faults, so that one kind does not mask what another would reveal (swarm testing).
+// The parameters of one simulation, drawn from its seed: cluster size, network and disk quality, and which faults
+// occur. Each run gets only some of the faults, so that one kind does not mask what another would reveal (swarm
+// testing).
 import type { RaftNodeOptions } from '../../src/raft/core/index.js'
 import type { RaftDriverOptions } from '../../src/raft/index.js'
 import type { NetworkOptions } from '../support/memory-transport.js'
 
-/** The steps of a snapshot install. A crash can be injected before each. */
+/**
+ * The steps of a snapshot install: note on disk that it has begun, replace the state, cut the log, delete (`forget`)
+ * the note, end. A crash can be injected before each.
+ */
 export const installSteps = ['note', 'state', 'log', 'forget', 'end'] as const
 
 export const faultKinds = [
   'crash',
   'power-cut',
+  // A power cut on all nodes.
   'blackout',
   'crash-while-voting',
   'crash-while-writing',
@@ -17,11 +22,14 @@ export const faultKinds = [
   'isolate',
   'isolate-leader',
   'cut-one-way',
+  // A leadership transfer.
   'transfer',
   'clock',
   'slow-disk',
   'disk-error',
+  // A node forwards a command in a format that the leader does not know.
   'newer-peer',
+  // Snapshot transfers are tampered with.
   'meddle-with-streams',
   'install-crash-note',
   'install-crash-state',

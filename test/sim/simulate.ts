@@ -6,7 +6,7 @@ export type SimulateOptions = {
   /** The first seed; the others follow it. */
   readonly from: number
   readonly seeds: number
-  /** No seed begins after that; null = all are run. */
+  /** No further seed is started after this many seconds; null = no limit. */
   readonly secondsMax: number | null
   /** Each runs one seed at a time. */
   readonly runners: readonly SeedRunner[]
@@ -18,7 +18,7 @@ export type SimulateOptions = {
 
 export type Summary = {
   readonly seeds: number
-  /** The lowest seed with a finding. The run stops there. */
+  /** The lowest seed that found a bug (a "finding"). The run stops there. */
   readonly failedSeed: number | null
   readonly totals: Totals
 }
@@ -52,10 +52,10 @@ export async function simulate(options: SimulateOptions): Promise<Summary> {
   let isFailing = false
   const runAll = async (runner: SeedRunner): Promise<void> => {
     while (begun < seeds && !isFailing && secondsPassed() < (secondsMax ?? Infinity)) {
-      const at = begun++
-      const report = await runner.run(from + at)
+      const offset = begun++
+      const report = await runner.run(from + offset)
       isFailing ||= report.findings.length > 0
-      reports.set(at, report)
+      reports.set(offset, report)
       processReports()
     }
   }

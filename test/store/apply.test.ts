@@ -33,12 +33,14 @@ function history(): ApplyEntry[] {
     first.command(createAllocation(1, { place: { count: 5 }, tags: ['x=y'] })),
     first.command(createAllocation(3, { place: { prefixLength: 64 } })),
     first.command(createAllocation(2, { place: { ip: '10.0.1.9' } })),
+    // Refused: there is no network 9.
     first.command(createAllocation(9)),
     first.command(releaseAllocation(4)),
     first.membership({ ...membership, learners: [4] }),
     first.command(createAllocation(2), { idempotency: { scopeHash: 's', requestHash: 'r' } }),
     first.command(createAllocation(2), { idempotency: { scopeHash: 's', requestHash: 'r' } }),
   ]
+  // Continues the log after the sending node has restarted: 2 is its start count.
   const second = new EntryMaker(entries.length, 2)
   const steps = [createAllocation(1), releaseAllocation(1)] as never[]
   return [
@@ -64,6 +66,7 @@ async function summary(store: Store) {
   return {
     applied: { index, term, timeMs, membership },
     stateHash,
+    // The newest hash in the history's hash chain.
     head: Buffer.from(reads.chainHead().hash).toString('hex'),
     cluster: reads.cluster(),
     vrfs: reads.vrfs(),
@@ -71,6 +74,7 @@ async function summary(store: Store) {
     allocations: reads.allocationPage({ networkId: null, ended: true }, { afterId: 0, limit: 100 }),
     statistics: [1, 2, 3].map(id => reads.statistics(id)),
     changes: reads.changesAfter({ revision: 0, n: 0 }, 100).map(row => row.action),
+    // When the next lease or hold ends.
     due: reads.nextDueMs(),
   }
 }
@@ -146,10 +150,10 @@ t.test('a store reopened from an older checkpoint replays to the same state', as
   const entries = history()
   store.apply(entries.slice(0, 11))
   await store.checkpoint()
-  const at = join('state', '0-0')
-  mkdirSync(join(older, at), { recursive: true })
+  const stateFolder = join('state', '0-0')
+  mkdirSync(join(older, stateFolder), { recursive: true })
   copyFileSync(join(directory, 'CURRENT'), join(older, 'CURRENT'))
-  copyFileSync(join(directory, at, 'state.db'), join(older, at, 'state.db'))
+  copyFileSync(join(directory, stateFolder, 'state.db'), join(older, stateFolder, 'state.db'))
   store.apply(entries)
   const reopened = await openStore(t, older)
   t.equal(reopened.appliedIndex(), 11)
@@ -159,19 +163,19 @@ t.test('a store reopened from an older checkpoint replays to the same state', as
 
 t.test('entries lost in a crash are replayed; those that a scan saw are not lost', async t => {
   const directory = temporaryDirectory(t)
-  const [early, late] = [temporaryDirectory(t), temporaryDirectory(t)]
+  const [copyBeforeScan, copyAfterScan] = [temporaryDirectory(t), temporaryDirectory(t)]
   const store = await openStore(t, directory)
   const entries = history()
   for (const entry of entries) store.apply([entry])
-  cpSync(directory, early, { recursive: true })
+  cpSync(directory, copyBeforeScan, { recursive: true })
   // The summary uses another connection, which forces everything applied so far to be committed.
   const expected = await summary(store)
-  cpSync(directory, late, { recursive: true })
-  const crashed = await openStore(t, early)
+  cpSync(directory, copyAfterScan, { recursive: true })
+  const crashed = await openStore(t, copyBeforeScan)
   t.ok(crashed.appliedIndex() < store.appliedIndex(), 'the open transaction is gone')
   crashed.apply(entries)
   t.strictSame(await summary(crashed), expected)
-  t.strictSame(await summary(await openStore(t, late)), expected)
+  t.strictSame(await summary(await openStore(t, copyAfterScan)), expected)
 })
 
 t.test('an open transaction commits after a delay, or at once when it is large', async t => {
@@ -179,19 +183,19 @@ t.test('an open transaction commits after a delay, or at once when it is large',
   const clock = new SimClock()
   const store = await openStore(t, directory, {}, { clock: clock.node() })
   const entries = new EntryMaker()
-  const committed = () => {
+  const indexOnDisk = () => {
     const copy = temporaryDirectory(t)
     cpSync(directory, copy, { recursive: true })
     return openStore(t, copy).then(reopened => reopened.appliedIndex())
   }
   store.apply([entries.command(genesis), entries.command(createNetwork('10.0.0.0/16'))])
-  t.equal(await committed(), 0)
+  t.equal(await indexOnDisk(), 0)
   await clock.run(1000)
-  t.equal(await committed(), 2)
+  t.equal(await indexOnDisk(), 2)
   store.apply([entries.command(createAllocation(1))])
-  t.equal(await committed(), 2)
+  t.equal(await indexOnDisk(), 2)
   store.apply(Array.from({ length: 1100 }, () => entries.command(createAllocation(1))))
-  t.equal(await committed(), 1103)
+  t.equal(await indexOnDisk(), 1103)
 })
 
 t.test('entries at or below the applied index are skipped; a gap throws', async t => {

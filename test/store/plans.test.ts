@@ -78,25 +78,29 @@ t.test('reservations outside any network are looked up by VRF, family and addres
   db.close()
 })
 
-t.test('full reads go in key order; only the past releases of a pool are sorted', async t => {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
-  const image = readImage(db)
-  const prepared = recordStatements(db)
-  const paged = [image.claims(), image.numberClaims()].flatMap(rows => [...rows])
-  const hashing = hashState(db)
-  while (!hashing.next().done);
-  t.strictSame(paged, [])
-  t.ok(prepared.length > 12)
-  for (const [detail, sql] of plansOf(db, [...prepared])) t.notMatch(detail, /TEMP/, sql)
-  prepared.length = 0
-  t.strictSame([...image.endedClaims(1, 1)], [])
-  t.strictSame(
-    [...plansOf(db, [...prepared])].map(([detail]) => detail),
-    [
-      'SEARCH past_allocations USING INDEX past_allocations_by_network (network_id=?)',
-      'USE TEMP B-TREE FOR ORDER BY',
-    ],
-  )
-  db.close()
-})
+t.test(
+  'full reads go in key order; only the released allocations of a pool need sorting',
+  async t => {
+    const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
+    migrate(db)
+    // What the ledger loads into memory at startup.
+    const image = readImage(db)
+    const prepared = recordStatements(db)
+    const paged = [image.claims(), image.numberClaims()].flatMap(rows => [...rows])
+    const hashing = hashState(db)
+    while (!hashing.next().done);
+    t.strictSame(paged, [])
+    t.ok(prepared.length > 12)
+    for (const [detail, sql] of plansOf(db, [...prepared])) t.notMatch(detail, /TEMP/, sql)
+    prepared.length = 0
+    t.strictSame([...image.endedClaims(1, 1)], [])
+    t.strictSame(
+      [...plansOf(db, [...prepared])].map(([detail]) => detail),
+      [
+        'SEARCH past_allocations USING INDEX past_allocations_by_network (network_id=?)',
+        'USE TEMP B-TREE FOR ORDER BY',
+      ],
+    )
+    db.close()
+  },
+)

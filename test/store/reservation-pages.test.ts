@@ -24,6 +24,7 @@ function openRows(t: { teardown(close: () => void): void }) {
 const endedAs = (status: Reservation['status'], set: Partial<Reservation> = {}) =>
   ({ status, endedMs: 9, ...set }) as const
 
+/** Stores 13 reservations. Unless set otherwise, each is an active single address whose holder is user 3. */
 function openWithSamples(t: Parameters<typeof openRows>[0]) {
   const opened = openRows(t)
   const put = (id: number, set: Partial<Reservation> = {}) =>
@@ -44,25 +45,28 @@ function openWithSamples(t: Parameters<typeof openRows>[0]) {
   return opened
 }
 
-t.test('the list is newest first, within 10.0.0.0/8, without hidden or cancelled ones', async t => {
-  const { pages } = openWithSamples(t)
-  const ids = (set: Partial<ReservationFilter>, skip = 0, limit = 99) => {
-    const { rows, total } = pages.page({ ...ALL, ...set }, { skip, limit })
-    return [rows.map(({ id }) => id), total]
-  }
-  t.strictSame(ids({}), [[8, 5, 4, 3, 2, 1], 6])
-  t.strictSame(ids({}, 1, 2), [[5, 4], 6])
-  t.strictSame(ids({}, 9, 2), [[], 6])
-  t.strictSame(ids({ holderId: 3 }), [[5, 4, 2, 1], 4])
-  t.strictSame(ids({ holderId: 4 }), [[8, 3], 2])
-  t.strictSame(ids({ holderId: 5 }), [[], 0])
-  t.strictSame(ids({ status: 'active' }), [[3, 2, 1], 3])
-  t.strictSame(ids({ status: 'expired' }), [[4], 1])
-  t.strictSame(ids({ status: 'converted', holderId: 3 }), [[5], 1])
-  t.strictSame(ids({ kind: 'region' }), [[5, 4, 2], 3])
-  t.strictSame(ids({ kind: 'host', holderId: 3 }), [[1], 1])
-  t.strictSame(ids({ kind: 'host', status: 'active', holderId: 4 }), [[3], 1])
-})
+t.test(
+  'the list shows reservations in 10.0.0.0/8, newest first, except hidden or cancelled ones',
+  async t => {
+    const { pages } = openWithSamples(t)
+    const ids = (set: Partial<ReservationFilter>, skip = 0, limit = 99) => {
+      const { rows, total } = pages.page({ ...ALL, ...set }, { skip, limit })
+      return [rows.map(({ id }) => id), total]
+    }
+    t.strictSame(ids({}), [[8, 5, 4, 3, 2, 1], 6])
+    t.strictSame(ids({}, 1, 2), [[5, 4], 6])
+    t.strictSame(ids({}, 9, 2), [[], 6])
+    t.strictSame(ids({ holderId: 3 }), [[5, 4, 2, 1], 4])
+    t.strictSame(ids({ holderId: 4 }), [[8, 3], 2])
+    t.strictSame(ids({ holderId: 5 }), [[], 0])
+    t.strictSame(ids({ status: 'active' }), [[3, 2, 1], 3])
+    t.strictSame(ids({ status: 'expired' }), [[4], 1])
+    t.strictSame(ids({ status: 'converted', holderId: 3 }), [[5], 1])
+    t.strictSame(ids({ kind: 'region' }), [[5, 4, 2], 3])
+    t.strictSame(ids({ kind: 'host', holderId: 3 }), [[1], 1])
+    t.strictSame(ids({ kind: 'host', status: 'active', holderId: 4 }), [[3], 1])
+  },
+)
 
 t.test('reservations are read in full, also by UUID, whatever their status', async t => {
   const { pages, rows } = openWithSamples(t)
@@ -96,6 +100,7 @@ t.test('a reserved CIDR is split around the addresses reserved in it, on any pag
   rows.insertAllocation(allocationRow({ id: 1, first: NET_10 + 5n }))
   const occupantsBetween = (first: bigint, last: bigint, limit: number) =>
     occupantsOf(network, rows, { first: NET_10 + first, last: NET_10 + last, limit })
+  /** Each occupant as 'first-last what': last octets, then the reservation's id or the occupant's kind. */
   const describe = (found: ReturnType<typeof occupantsBetween>) =>
     found.map(occupant => {
       const { first, last } = rangeOfOccupant(occupant)

@@ -15,6 +15,7 @@ testLedgerRows(t, () => {
   const rows = new SqliteRows(db)
   return {
     rows,
+    // What the ledger would load into memory at startup.
     image: () => {
       rows.state.appliedIndex += 1
       rows.flush()

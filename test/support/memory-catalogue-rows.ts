@@ -1,4 +1,5 @@
-// The part of MemoryRows that keeps users, tokens, tags, custom fields and the settings.
+// The part of MemoryRows, the ledger's in-memory storage for tests, that keeps users, tokens and the "catalogue": tags,
+// custom fields and settings. The tables come from the base class. An `…Image` is all of their rows, read at once.
 import type {
   CatalogueImage,
   CatalogueRows,

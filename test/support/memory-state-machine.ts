@@ -22,7 +22,8 @@ export class MemoryStateMachine implements StateMachine {
   /** Every membership and the index where it was decided. */
   memberships: { readonly index: number; readonly membership: Membership }[]
   #applied: Omit<SnapshotMark, 'membership'> = { index: 0, term: 0, timeMs: 0 }
-  readonly #marks = new Map<number, Omit<SnapshotMark, 'membership'>>()
+  /** The log position after each applied index, so that a power cut can go back to it. */
+  readonly #positionsByIndex = new Map<number, Omit<SnapshotMark, 'membership'>>()
 
   constructor(membership: Membership) {
     this.memberships = [{ index: 0, membership }]
@@ -50,7 +51,7 @@ export class MemoryStateMachine implements StateMachine {
       if (kind === 'command')
         this.commands.push({ index, term, timeMs, text: Buffer.from(data).toString() })
       this.#applied = { index, term, timeMs }
-      this.#marks.set(index, this.#applied)
+      this.#positionsByIndex.set(index, this.#applied)
     }
   }
 
@@ -83,7 +84,7 @@ export class MemoryStateMachine implements StateMachine {
   /** Simulates a power cut: drops everything that was not durable. */
   fallBack(): void {
     const durable = this.durableIndex()
-    this.#applied = this.#marks.get(durable) ?? { index: 0, term: 0, timeMs: 0 }
+    this.#applied = this.#positionsByIndex.get(durable) ?? { index: 0, term: 0, timeMs: 0 }
     this.commands = this.commands.filter(command => command.index <= durable)
     this.memberships = this.memberships.filter(({ index }) => index <= durable)
   }

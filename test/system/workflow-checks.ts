@@ -3,7 +3,7 @@ import type { Test } from 'tap'
 import { call } from './http.js'
 import type { WorkflowRun } from './workflow.js'
 
-/** @param first the number in the ids that this run should get: 1 on an empty node, 2 for a second run, and so on */
+/** @param first the N in this run's ids `net-N` and `alloc-N`: 1 on an empty node, 2 for a second run, and so on */
 export async function checkWorkflow(
   t: Test,
   run: WorkflowRun,

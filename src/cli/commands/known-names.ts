@@ -10,13 +10,14 @@ const LIMIT = 1000
 type Row = { readonly [field: string]: unknown }
 type NameSource = {
   readonly path: string
+  /** The fields of a row whose values are printed as names. */
   readonly fields: readonly string[]
   /** The response field that holds the rows; absent if the response is a bare array. */
   readonly rowsField?: string
   readonly paged?: boolean
 }
 
-const nameSources: { readonly [name: string]: NameSource } = {
+const nameSources: { readonly [kind: string]: NameSource } = {
   networks: { path: '/api/v1/networks', fields: ['id', 'cidr'], paged: true },
   allocations: { path: '/api/v1/allocations', fields: ['id', 'ip'], paged: true },
   vrfs: { path: '/api/v1/vrfs', fields: ['name'] },
@@ -32,19 +33,19 @@ export function namesCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('__names')).addArgument(
     new Argument('<kind>').choices([...Object.keys(nameSources), 'profiles']),
   )
-  return command.action(async (name: string) => {
+  return command.action(async (kind: string) => {
     const { environment, stderr, stdout } = io
-    const kind = nameSources[name]
+    const source = nameSources[kind]
     const names =
-      kind === undefined
+      source === undefined
         ? Object.keys(readProfiles(environment, stderr).profiles)
-        : await namesOf(contextOf(command, io).client, kind)
-    stdout(names.map(known => `${known}\n`).join(''))
+        : await namesOf(contextOf(command, io).client, source)
+    stdout(names.map(name => `${name}\n`).join(''))
   })
 }
 
-async function namesOf(client: Client, kind: NameSource): Promise<string[]> {
-  const { path, fields, rowsField, paged } = kind
+async function namesOf(client: Client, source: NameSource): Promise<string[]> {
+  const { path, fields, rowsField, paged } = source
   const query = paged ? { limit: LIMIT } : {}
   const answer = await client.call<Row | Row[]>({ method: 'GET', path, query })
   const rows = (rowsField === undefined ? answer : (answer as Row)[rowsField]) as readonly Row[]

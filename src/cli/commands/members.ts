@@ -1,4 +1,4 @@
-// ipam cluster add | remove | replace | transfer: requests the change and shows progress until it completes.
+// ipam cluster add | remove | replace | keep | transfer: requests the change and shows progress until it completes.
 import { Command } from 'commander'
 import type { ClusterStatusAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
@@ -154,9 +154,10 @@ function removalProgress(status: ClusterStatusAnswer, id: number): string | null
   const member = findMember(status, id)
   if (member === undefined) return null
   if (!member.leaving) throw new RefusedError(409, `node ${id} stays: the removal was cancelled`)
-  return member.held == null
+  const holdReason = member.held
+  return holdReason == null
     ? `node ${id} is still leaving`
-    : `removal of node ${id} is on hold: ${member.held} (to cancel: ipam cluster keep ${id})`
+    : `removal of node ${id} is on hold: ${holdReason} (to cancel: ipam cluster keep ${id})`
 }
 
 function findMember(status: ClusterStatusAnswer, id: number): Member | undefined {

@@ -16,7 +16,7 @@ type SentPage = {
   readonly text: string
   /** Row offset of the end of that page; null = derive it from the page number. */
   readonly end: number | null
-  /** The revision it was read at; null if the page was adjusted to follow the previous one. */
+  /** The revision it was read at; null if rows may have shifted before it, so the next page is adjusted too. */
   readonly revision: number | null
   /** When this cache entry expires. */
   readonly untilMs: number
@@ -29,6 +29,7 @@ const CACHE_CHARS_MAX = 16_000_000
 /** How many rows around its old position to search for the last row sent; tried in order. */
 const SEARCH_RADII = [50, 1000]
 
+/** Remembers the pages sent to each client that is paging ("walking") through a list. */
 export class PageWalks {
   /** Key: client, query and page. */
   readonly #sentPages = new Map<string, SentPage>()
@@ -75,7 +76,11 @@ function keyOf(call: Call, query: Query, page: number): string {
 
 type NextPage = { readonly body: string; readonly sent: Omit<SentPage, 'untilMs'> }
 
-/** @param previous the previous page as it was sent @param offsetBody this page by plain offset */
+/**
+ * Builds the page that starts right after the last row of the previous one.
+ * @param previous the previous page as it was sent
+ * @param offsetBody the requested page as the handler returned it, by plain offset
+ */
 async function continueAfter(
   previous: SentPage,
   offsetBody: string,

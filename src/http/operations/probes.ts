@@ -58,6 +58,7 @@ const metrics = defineRoute({
   tag,
   summary: 'Metrics for Prometheus',
   permission: 'read',
+  // Concerns only this node, so it takes no read consistency level.
   direct: true,
   answers: { 200: { description: 'Text exposition format.', type: 'text/plain' } },
   handle: async call => {

@@ -1,4 +1,5 @@
-// All formats other than plain tables. The first one to recognize a file reads it.
+// All import formats other than plain tables. The first one to recognize a file reads it. `ownJson` and `ownTable` read
+// this program's own exports.
 import { addressList } from './address-list.js'
 import { ansibleInventory } from './ansible.js'
 import { awsSubnets } from './aws.js'
@@ -52,4 +53,5 @@ export const textFormats: readonly TextFormat[] = [
   yaml,
   hosts,
 ]
+/** Tables in the layout of a particular program. */
 export const tableFormats: readonly TableFormat[] = [ownTable, infoblox, keaLeases, nipap]

@@ -5,8 +5,9 @@ import { IMPORT_PARTS_MAX, type ImportStep, PART_CHARACTERS_MAX } from '../../le
 import { tooLarge } from '../refusal.js'
 import { type PlannedRow, results, type Step } from './types.js'
 
+/** Preview rows per part. */
 export const PART_ROWS = 500
-/** Kept small, as other writes wait while a part is applied. Raised if there would otherwise be too many parts. */
+/** Steps per part: few, as other writes wait while a part is applied. Large imports get more, to limit the parts. */
 const PART_STEPS = 100
 /**
  * Target number of parts. Leaves headroom for implicitly created networks and for parts that hit the size limit early.
@@ -35,7 +36,10 @@ export class PlanParts {
     this.#steps = { vrf: parts(), network: parts(), address: parts(), number: parts() }
   }
 
-  /** Consumes a whole plan, yielding regularly so that other work can run. @throws FileRefused */
+  /**
+   * Consumes a whole plan, yielding regularly so that other work can run. A null in `plan` is only a chance to yield.
+   * @throws FileRefused
+   */
   *fill(plan: Iterable<PlannedRow | null>): Generator<void> {
     for (const row of plan) {
       if (row !== null) this.#add(row)
@@ -104,17 +108,17 @@ class StepParts {
     const bytes = Buffer.byteLength(text) + ','.length
     const isFull =
       this.#pendingSteps.length >= this.stepsMax || this.#bytes + bytes >= PART_CHARACTERS_MAX
-    if (isFull) this.#close()
+    if (isFull) this.#finishPart()
     this.#pendingSteps.push(text)
     this.#bytes += bytes
   }
 
   finish(): readonly Uint8Array[] {
-    if (this.#pendingSteps.length > 0) this.#close()
+    if (this.#pendingSteps.length > 0) this.#finishPart()
     return this.#parts
   }
 
-  #close(): void {
+  #finishPart(): void {
     this.#parts.push(
       new Uint8Array(deflateRawSync(`[${this.#pendingSteps.join(',')}]`, FAST_COMPRESSION)),
     )

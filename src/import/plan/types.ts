@@ -29,6 +29,7 @@ export type FieldChange = {
   readonly to: string
 }
 
+/** A row of the file (`Place` is its sheet and row number), and what the import will do with it. */
 export type PlannedRow = Place & {
   readonly type: RowType
   readonly value: string
@@ -68,6 +69,7 @@ export interface State {
   networkAt(vrf: string, address: Address): Network | null
   /** Up to `limit` holders of addresses in the range, in order, excluding child networks. */
   holders(network: Network, range: AddressRange, limit: number): readonly Holder[]
+  /** The number pools of that kind. */
   numbers(kind: NumberKind): readonly NumberPoolView[]
 }
 

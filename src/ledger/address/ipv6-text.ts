@@ -66,7 +66,7 @@ export function formatIpv6(value: bigint): string {
       i += gap.length - 1
     } else {
       if (i > 0 && i !== gap.at + gap.length) text += ':'
-      text += wordGroup(i).toString(16)
+      text += groupFromWords(i).toString(16)
     }
   }
   return text
@@ -78,7 +78,7 @@ function longestZeroRun(): { at: number; length: number } {
   let length = 1
   let run = 0
   for (let i = 0; i < GROUPS; i++) {
-    run = wordGroup(i) === 0 ? run + 1 : 0
+    run = groupFromWords(i) === 0 ? run + 1 : 0
     if (run > length) {
       length = run
       at = i - run + 1
@@ -88,22 +88,22 @@ function longestZeroRun(): { at: number; length: number } {
 }
 
 /** The `i`th 16-bit group of the address in `words`. */
-function wordGroup(i: number): number {
+function groupFromWords(i: number): number {
   const word = words[i >> 1] ?? 0
   return i % 2 === 0 ? word >>> 16 : word & 0xffff
 }
 
-/** Expands the `::` at group `gapAt` (-1 if there is none) with zeros and returns the address in `groups`. */
+/** Turns the `count` parsed `groups` into an address, filling the `::` at `gapAt` (-1 if there is none) with zeros. */
 function joinGroups(count: number, gapAt: number): bigint {
   if (gapAt >= 0) {
     groups.copyWithin(GROUPS - (count - gapAt), gapAt, count)
     groups.fill(0, gapAt, GROUPS - (count - gapAt))
   }
-  return joinWords(groupWord(0), groupWord(1), groupWord(2), groupWord(3))
+  return joinWords(wordFromGroups(0), wordFromGroups(1), wordFromGroups(2), wordFromGroups(3))
 }
 
 /** The `i`th 32-bit word of the address in `groups`. */
-function groupWord(i: number): number {
+function wordFromGroups(i: number): number {
   return ((groups[i * 2] ?? 0) << 16) | (groups[i * 2 + 1] ?? 0)
 }
 

@@ -28,7 +28,7 @@ export class RegionView {
     this.table = state.countries
   }
 
-  /** In id order. Returns the defaults until the table is edited. */
+  /** In id order. Returns the built-in countries until someone edits the list. */
   countries(): readonly Country[] {
     return this.table.all()
   }
@@ -54,7 +54,7 @@ export class RegionView {
     return this.space.regions.at(xOf(first), yOf(first))?.network ?? null
   }
 
-  /** null if the network is not a region. */
+  /** The region's host and address counts; null if the network is not a region. */
   regionFigures(networkId: number): RegionFigures | null {
     const node = this.space.node(networkId)
     return node === null || node.network.region === null ? null : regionFiguresOf(node)
@@ -70,7 +70,7 @@ export class RegionView {
     return found === null ? null : nextRegion({ space: this.space, rows: this.rows }, found)
   }
 
-  /** The address that `hosts.create` would pick; null if the region is full, Reserved or unknown. */
+  /** The address that `hosts.create` would pick; null if the region is full, unknown or not `Active`. */
   nextHost(regionId: number): Address | null {
     const node = this.space.node(regionId)
     if (node?.network.region?.status !== 'Active') return null

@@ -1,6 +1,10 @@
 // Corrects cluster time, the replicated clock by which leases expire, so that it follows the voters' clocks.
 // Pending expiry times ("ends") shift with it, so leases keep their length. They are queued on the `moving` list and
 // shifted in batches; the `recent` list holds those set since the cluster was last down.
+// In `ClusterTime`, `waitingMs` is the downtime that `settleClock` has yet to deal with, and `standstillMs` the part of
+// it from the latest outage. `movingMs` is the shift still due to the `moving` list. `stampMs` is the log entry's
+// uncorrected timestamp, and cluster time is that plus `addedMs`; `setMs`, `movedMs` and `setBackMs` are the stamps of
+// the last correction, the last shift and the last shift backwards.
 import { isoTime, TIME_MS_MAX } from '../changes/iso-time.js'
 import { type ClusterTime, UNCORRECTED_TIME } from '../clock/entities.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -12,7 +16,7 @@ import { moveEnd } from './moving-ends.js'
 import { replaceUser } from './users.js'
 
 /** 2020-01-01. A clock showing an earlier time was never set. */
-const CLOCK_IS_SET_MS = 1_577_836_800_000
+const EARLIEST_PLAUSIBLE_MS = 1_577_836_800_000
 
 export function setClock(context: CommandContext, command: Command<'clock.set'>): Decision {
   const { how: reason, byMs, corrections } = command
@@ -27,6 +31,7 @@ export function setClock(context: CommandContext, command: Command<'clock.set'>)
   if (newMs < 0 || newMs > TIME_MS_MAX)
     return invalid('byMs', byMs, 'must lead to a time from 1970 to 9999')
   const corrected = { ...time, corrections: corrections + 1, setMs: context.stampMs }
+  // `standstill`: the whole cluster was down for `byMs`. `clocks`: cluster time is to be shifted by `byMs`.
   if (reason === 'standstill') recordDowntime(context, cluster, corrected, byMs)
   else if (byMs < 0 && time.waitingMs > 0) reduceDowntime(context, cluster, corrected, byMs)
   else followClocks(context, cluster, corrected, byMs)
@@ -48,7 +53,7 @@ function recordDowntime(
   })
 }
 
-/** The clocks were ahead at startup, so the downtime was overestimated. Expiry times set before it are unchanged. */
+/** The clocks were ahead at startup, so the downtime was overestimated. Only expiry times set since are shifted. */
 function reduceDowntime(
   context: CommandContext,
   cluster: ClusterIdentity,
@@ -85,11 +90,12 @@ function setTime(
 ): void {
   const { rows, timeMs } = context
   const newMs = timeMs + byMs
-  // API tokens and share links keep their dates, unless their creation time shows that the clock was wrong.
-  const validRange = { beforeMs: Math.min(CLOCK_IS_SET_MS, newMs), afterMs: newMs }
-  rows.ends.queueShares(validRange)
+  // API tokens and share links keep their dates, unless they were created before `beforeMs` or after `afterMs`, which
+  // shows that the clock was wrong then.
+  const implausible = { beforeMs: Math.min(EARLIEST_PLAUSIBLE_MS, newMs), afterMs: newMs }
+  rows.ends.queueShares(implausible)
   for (const { id, createdMs } of context.identities.apiTokens())
-    if (createdMs < validRange.beforeMs || createdMs > validRange.afterMs)
+    if (createdMs < implausible.beforeMs || createdMs > implausible.afterMs)
       rows.ends.add('moving', { kind: 'api-token', id })
   shiftAuthTimes(context, byMs)
   rows.capIdempotencyTimes(newMs)
@@ -152,6 +158,7 @@ export function settleClock(context: CommandContext, { keep }: Command<'clock.se
   const choice = keep ? 'keep' : 'count'
   if (time.movingMs !== 0)
     return invalid('standstill', choice, 'leases are still moving with the time; try again')
+  // `others` are the expiry times that are not on the `recent` list.
   if (keep) rows.ends.queueClaimsAndReservations('others')
   rows.ends.clear('recent')
   const isMoving = keep && rows.ends.list('moving', 1).length > 0

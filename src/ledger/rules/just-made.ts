@@ -1,4 +1,5 @@
-// Checks whether an allocation is new enough to be released without a hold.
+// Checks whether an allocation may be released without a hold: only if the caller created it within the last ten
+// minutes and it has not changed since.
 import type { Allocation } from '../entities.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'

@@ -1,4 +1,5 @@
-// Writes a reservation's creation, move or end to its row, the address space and history. Callers validate first.
+// Creates, moves and ends reservations, updating their rows, the address space and the history. Callers validate first.
+// `noteEnd` reports each changed expiry time (an "end") to the code that shifts such times after a clock correction.
 
 import { assert } from '../../lib/index.js'
 import { type Cidr, isSingleAddress, networkRange } from '../address/range.js'
@@ -13,7 +14,7 @@ import { noteEnd } from './moving-ends.js'
 /** The client-supplied fields. */
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'>
 
-/** A reservation's final status and the fields set with it. */
+/** A reservation's final status, with the allocation or network it was converted to, or why it was cancelled. */
 export type Ending = Partial<
   Pick<Reservation, 'allocationId' | 'madeNetworkId' | 'cancelReason'>
 > & {
@@ -54,8 +55,8 @@ export function reserve(
     revision,
   }
   rows.insertReservation(reservation)
-  const end = { kind: 'reservation', id: reservation.id } as const
-  noteEnd(context, end, { before: null, after: expiresMs })
+  const expiry = { kind: 'reservation', id: reservation.id } as const
+  noteEnd(context, expiry, { before: null, after: expiresMs })
   if (node !== null) context.space.reserve(node, networkRange(cidr))
   const after = imageOf(Reservation, reservation)
   context.record('reservation.created', 'reservation', reservation.id, null, after)
@@ -102,8 +103,8 @@ export function replaceReservation(
   after: Reservation,
 ): Reservation {
   context.rows.updateReservation(after)
-  const end = { kind: 'reservation', id: after.id } as const
-  noteEnd(context, end, { before: pendingExpiry(before), after: pendingExpiry(after) })
+  const expiry = { kind: 'reservation', id: after.id } as const
+  noteEnd(context, expiry, { before: pendingExpiry(before), after: pendingExpiry(after) })
   const images = [imageOf(Reservation, before), imageOf(Reservation, after)] as const
   context.record(action, 'reservation', after.id, ...images)
   return after

@@ -4,17 +4,17 @@ import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 
-/** The result has `more` set if the row limit was reached; the next command deletes the rest. */
+/** Deletes one batch (a `slice`). `more` is set if it reached the row limit; the next command deletes the rest. */
 export function tidyPersonal(context: CommandContext, command: Command<'personal.tidy'>): Decision {
   const { rowsMax } = command
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused
-  const before = {
+  const cutoffs = {
     notificationsMs: command.notificationsBeforeMs,
     sharesMs: command.sharesBeforeMs,
     deliveriesMs: command.deliveriesBeforeMs,
     jobsMs: command.jobsBeforeMs,
   }
-  const rows = context.rows.personal.tidyPersonal(before, rowsMax)
+  const rows = context.rows.personal.tidyPersonal(cutoffs, rowsMax)
   return answer({ type: 'slice', rows, more: rows === rowsMax })
 }

@@ -29,7 +29,7 @@ export function createWebhook(
     isActive: true,
     failures: 0,
     lastDeliveryMs: null,
-    // Only future events are delivered.
+    // The position in history up to which events count as delivered, so only future events are sent.
     seen: endOfEntry(revision),
     createdMs: timeMs,
     updatedMs: timeMs,
@@ -91,6 +91,7 @@ function findWebhook(context: CommandContext, id: number) {
 }
 
 function checkCount({ rows }: CommandContext, userId: number): Decision | null {
+  // The limit per user, then that of the whole cluster (owner null).
   for (const [max, ownerId] of [
     [WEBHOOKS_MAX, userId],
     [WEBHOOKS_OF_CLUSTER_MAX, null],

@@ -9,7 +9,10 @@ import { sameMembers } from './same-members.js'
 
 /** The member list in the replicated state. */
 export type AddressBook = {
-  /** null until the state has a membership. `dataUuid` is null for a member that has never connected. */
+  /**
+   * null until the state has a membership. `dataUuid` identifies the member's data directory; it is null if the member
+   * has never connected.
+   */
   readonly members: () => readonly { nodeId: NodeId; dataUuid: string | null }[] | null
   /** Whether the node was removed. Its id is never reused. */
   readonly isRemoved: (nodeId: NodeId) => boolean
@@ -58,8 +61,8 @@ export function judgePeer(
     const isSameData = known.dataUuid === null || known.dataUuid === peer.dataUuid
     return isSameData ? null : refuse('other-data', otherDataReason(nodeId))
   }
-  // Our state may be too far behind to list this member. It has our bootstrap record (`beginning`), so a member has
-  // accepted it.
+  // Our state may be too far behind to list this node. If it knows the same initial members (`beginning`) as we do,
+  // some member has already accepted it.
   if (peer.beginning !== null && sameMembers(peer.beginning, initialMembers)) return null
   return refuse(
     'unknown-node',

@@ -12,13 +12,15 @@ import { LogDamagedError, LogStoreFailedError } from './errors.js'
 export type LogDatabase = Level<Uint8Array, Uint8Array>
 
 /**
- * Keys start with a keyspace byte. The key of a group (a run of entries) appends its first index, big-endian, so that
- * they sort by index.
+ * Keys start with a byte that tells the kind of record. The "head" is the one record with the log's metadata: hard
+ * state, compaction mark and last entry. A "group" is a run of entries; its key continues with its first index,
+ * big-endian, so that groups sort by index.
  */
 const headSpace = 1
 const groupSpace = 2
 
 export const headKey: Uint8Array = Uint8Array.of(headSpace)
+/** Sorts after the key of every group. */
 export const groupKeysEnd: Uint8Array = Uint8Array.of(groupSpace + 1)
 
 export function groupKey(first: Index): Uint8Array {
@@ -83,7 +85,10 @@ export function writeBatch(
   return (database as unknown as RawBatchWriter)._batch(operations, { sync })
 }
 
-/** Returns true if there is no database yet. Left to itself, LevelDB would create one if only CURRENT were lost. */
+/**
+ * Creates the directory, and returns true if it holds no database yet. LevelDB's own check looks only at the file
+ * CURRENT, so it would start a new database if just that file were lost.
+ */
 async function prepareDirectory(directory: string): Promise<boolean> {
   const firstCreated = await mkdir(directory, { recursive: true, mode: 0o700 })
   if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))

@@ -1,4 +1,4 @@
-// Manages snapshot transfers. An outgoing snapshot holds back log compaction past its index.
+// Manages snapshot transfers. While a snapshot is being sent, the log is not compacted past its index.
 import { type Index, memberIds, type NodeId, type SnapshotMessage } from '../core/index.js'
 import type { RaftMetrics } from '../metrics.js'
 import type { Log, PeerStream, SnapshotSource, SnapshotStore, SnapshotStreams } from '../ports.js'
@@ -17,6 +17,7 @@ export type SnapshotTrafficDependencies = SnapshotPorts &
   Omit<ReceiveDependencies, 'store'> & {
     readonly metrics: RaftMetrics
     readonly log: Log
+    /** Tells the Raft core how a requested transfer ended. */
     readonly onReported: (to: NodeId, result: 'sent' | 'failed') => void
   }
 
@@ -144,7 +145,7 @@ export class SnapshotTraffic {
     sending: OutgoingTransfer,
   ): Promise<SnapshotSource['header']> {
     const { streams } = this.#dependencies
-    const source = await this.#take(message.to, leastIndex)
+    const source = await this.#takeSnapshotFor(message.to, leastIndex)
     try {
       sending.index = source.header.mark.index
       throwIfStopped(sending)
@@ -166,8 +167,8 @@ export class SnapshotTraffic {
     }
   }
 
-  /** Takes a new snapshot if the cached one predates the follower's membership, since the follower could not use it. */
-  async #take(to: NodeId, leastIndex: Index): Promise<SnapshotSource> {
+  /** Takes a new snapshot if the cached one is from before the follower joined: the follower could not use that one. */
+  async #takeSnapshotFor(to: NodeId, leastIndex: Index): Promise<SnapshotSource> {
     const { store } = this.#dependencies
     const source = await store.take(leastIndex)
     const { index, membership } = source.header.mark

@@ -1,6 +1,7 @@
 // Searches hosts: the live allocations in regions (10.X.Y.0/24 networks). A small candidate set is collected and
 // sorted. Otherwise hosts are scanned in the requested order until the page is full, falling back to collecting all
-// matches if that takes too many rows.
+// matches if that takes too many rows. A "source" is a SELECT of candidate ids from an index. `places` holds the
+// regions and addresses that the query is limited to, as ranges of row ids, which are in address order.
 import type { Database, Statement } from '../open.js'
 import type { HostQuery } from '../reads.js'
 import { type FindEnclosing, type Sql, sql } from './conditions.js'
@@ -25,7 +26,7 @@ export type HostLimits = {
   /** Rows, or id ranges, to scan in order before falling back to collecting all matches. */
   readonly orderedRowsMax: number
   readonly orderedRangesMax: number
-  /** Maximum id ranges in which hosts are counted to see if there are few enough to collect. */
+  /** With up to this many id ranges, their hosts are counted first, to see if there are few enough to collect. */
   readonly countedRangesMax: number
 }
 const defaultLimits: HostLimits = {
@@ -40,20 +41,21 @@ const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 type Search = {
   readonly criteria: HostCriteria
   readonly streams: HostStreams
+  /** The number of matches needed to fill the page, including the skipped ones. */
   readonly pageEnd: number
 }
 
 export class HostSearch {
   readonly #db: Database
-  readonly #bits: RegionBits
+  readonly #regionBitmap: RegionBits
   readonly #vocabulary: Vocabulary
-  readonly #covering: FindEnclosing
+  readonly #findCoveringRanges: FindEnclosing
   readonly #limits: HostLimits
 
   constructor(db: Database, limits = defaultLimits) {
     this.#db = db
     this.#limits = limits
-    this.#bits = new RegionBits(db)
+    this.#regionBitmap = new RegionBits(db)
     const terms = db
       .prepare('SELECT term FROM word_terms WHERE term >= ? AND term < ?')
       .pluck() as Statement<[string, string], string>
@@ -61,14 +63,18 @@ export class HostSearch {
       facts: new FactCodes(db),
       terms: prefix => terms.all(prefix, prefix + MAX_CODE_POINT),
     }
-    this.#covering = coveringReader(db)
+    this.#findCoveringRanges = coveringReader(db)
   }
 
-  /** @param deletedNetworks deleted networks: their allocations no longer count */
+  /**
+   * @param deletedNetworks ids of deleted networks, whose allocations no longer count
+   * @param tick called periodically; throws if the query was cancelled or timed out
+   */
   find(query: HostQuery, deletedNetworks: readonly number[], tick: Tick): FoundIds {
-    const places = new HostPlaces(query, this.#bits.read(), this.#covering)
+    const places = new HostPlaces(query, this.#regionBitmap.read(), this.#findCoveringRanges)
     if (places.ranges.length === 0) return NO_RESULTS
     const isByName = query.order === 'relevance' && (query.hostname ?? '') !== ''
+    // The text equals the host name, begins it, or first occurs later in it (`behind`).
     const matches: readonly NameMatch[] = isByName ? ['equal', 'beginning', 'behind'] : ['anywhere']
     const order: HostColumn = query.order === 'relevance' ? 'ip_address' : query.order
     const descending = query.descending && query.order !== 'relevance'
@@ -92,7 +98,7 @@ export class HostSearch {
     if (smallest?.rows === 0) return
     if (smallest !== null) yield* streams.collect(smallest.source)
     else if (this.#isSmall(places)) yield* streams.collectInRanges(places.ranges)
-    else if (places.isOrdered) yield* this.#byRank(search)
+    else if (places.isOrdered) yield* this.#byRegionOrder(search)
     else if (order !== 'ip_address') yield* this.#byColumn(search, order)
     else yield* this.#byAddress(search)
   }
@@ -104,6 +110,7 @@ export class HostSearch {
       : streams.inSourceOrder(source)
   }
 
+  /** Scans in the column's order. The stream yields 0 for each row that does not match. */
   *#byColumn({ streams, criteria, pageEnd }: Search, order: 'hostname' | 'created_at'): Ids {
     let [scanned, yielded] = [0, 0]
     for (const id of streams.byColumn(order)) {
@@ -116,7 +123,7 @@ export class HostSearch {
   }
 
   /** Goes through the regions in the order that the query gave them. */
-  *#byRank({ streams, criteria, pageEnd }: Search): Ids {
+  *#byRegionOrder({ streams, criteria, pageEnd }: Search): Ids {
     const { places, order } = criteria
     let [ranges, yielded] = [0, 0]
     for (const group of places.groups()) {

@@ -1,5 +1,8 @@
-// Schema 3: pools of addresses and of numbers. Codes: strategy 0 first, 1 best, 2 last, 3 least_recently_released,
-// 4 sparse; kind of numbers 0 rt, 1 rd, 2 vlan, 3 asn; kind of deletion 0 network, 1 number pool.
+// Schema 3: pools of addresses and of numbers. The integer codes:
+// - networks.pool_strategy: 0 first, 1 best, 2 last, 3 least_recently_released, 4 sparse
+// - number_pools.kind: 0 route target, 1 route distinguisher, 2 VLAN id, 3 AS number
+// - deletions.kind: 0 network, 1 number pool
+// `administrator` is the part of a route target or distinguisher before the colon, or a VLAN's layer-2 domain.
 
 /** Columns shared by allocated and released numbers. */
 const numberColumns = `

@@ -13,7 +13,7 @@ import type {
 type Answer = WorkerAnswers[keyof WorkerAnswers]
 
 export type StateWorkerDependencies = {
-  /** Commits, so that other connections see all applied entries. */
+  /** Commits the open SQLite transaction, so that other connections see all applied entries. */
   readonly publish: () => void
   /** Called once if the worker dies unexpectedly or `publish` fails. */
   readonly onFailure: (error: Error) => void

@@ -104,7 +104,7 @@ export class FileSink implements SnapshotSink {
     }
   }
 
-  /** Keeps the received data for the next stream. */
+  /** Called when a stream ends. Does nothing, so that the next stream can resume from the received data. */
   release(): Promise<void> {
     return Promise.resolve()
   }

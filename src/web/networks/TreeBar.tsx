@@ -13,11 +13,13 @@ type Props = {
   /** The number of matching networks; undefined without a filter. */
   readonly found: number | undefined
   readonly onFilter: (filter: string) => void
+  /** Called when Enter is pressed in the filter field. */
   readonly onEnter: () => void
   /** Whether the tree shows the free ranges between networks. */
   readonly withFree: boolean
   readonly onWithFree: (withFree: boolean) => void
   readonly columns: readonly Column[]
+  /** undefined if there is little room; the column menu and the download button are then hidden. */
   readonly onColumns: ((columns: readonly Column[]) => void) | undefined
 }
 

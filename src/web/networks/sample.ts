@@ -49,6 +49,7 @@ async function createSubnet({ code, x }: Site, subnet: Subnet, thirdOctet: numbe
       // Where there is room, leave every ninth address free, to mimic a network where hosts come and go.
       ip: `${firstOctets}.${subnet.used > 200 ? n + 10 : n + 10 + Math.floor(n / 8)}`,
       hostname: `${subnet.host}-${n + 1}.${code}`,
+      // Every 25th host is a lease.
       ...(n % 25 === 3 && { ttl_hours: DAY_HOURS }),
     },
   }))
@@ -82,14 +83,14 @@ export async function removeSample({ byId }: Forest): Promise<void> {
   await client.invalidateQueries()
 }
 
-async function releaseEverythingIn(network: string): Promise<void> {
+async function releaseEverythingIn(networkId: string): Promise<void> {
   for (;;) {
-    const path = `api/v1/allocations?network_id=${network}&limit=${STEPS_MAX}`
+    const path = `api/v1/allocations?network_id=${networkId}&limit=${STEPS_MAX}`
     const { rows } = await callPage<Allocation>(path)
     if (rows.length === 0) break
     await applyInBatches(rows.map(({ id }) => ({ release: { id } })))
   }
-  const { taken } = await call<NetworkAddresses>('GET', `api/v1/networks/${network}/addresses`)
+  const { taken } = await call<NetworkAddresses>('GET', `api/v1/networks/${networkId}/addresses`)
   const reserved = taken.filter(({ state }) => state === 'reserved')
-  await applyInBatches(reserved.map(({ ip }) => ({ unreserve: { network_id: network, ip } })))
+  await applyInBatches(reserved.map(({ ip }) => ({ unreserve: { network_id: networkId, ip } })))
 }

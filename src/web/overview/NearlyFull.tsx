@@ -8,7 +8,10 @@ const SHOWN_MAX = 12
 /** A network forecast to be full within this many days is highlighted. */
 const WITHIN_DAYS = 7
 
-/** Lists the nearly full networks, with their free addresses and forecast. */
+/**
+ * Lists the nearly full networks, with their free addresses and forecast.
+ * @param filling one item per network: its `branch` in the network tree, and the forecast days until it is full
+ */
 export function NearlyFull({ filling }: { readonly filling: readonly Filling[] }): ReactNode {
   const [shown, showAllButton] = useTruncated(filling, SHOWN_MAX)
   return (

@@ -9,6 +9,7 @@ import { deliveryUuid, uuidFromId } from '../../../src/lib/index.js'
 const idSpace = '0b0e6e0a-9d5c-4f0e-8a70-111111111111'
 // A region is a network 10.X.Y.0/24, where X identifies the country.
 const context = { idSpace, countryOfX: (x: number) => (x === 5 ? 'US' : null) }
+/** `n` is the change's position among those of its revision. */
 const change: Change = {
   ...{ revision: 17, n: 2, timeMs: Date.UTC(2025, 10, 12, 10, 30, 0, 999) },
   origin: { actor: 'alice', userId: 123, clientAddress: null, userAgent: null },
@@ -50,8 +51,8 @@ t.test(
   'an event without a user is attributed to "system", and a region may have no country',
   async t => {
     const { userId: _, ...origin } = change.origin
-    const nowhere = { ...region, data: { ...region.data, x: 250 } } as WebhookPayload
-    const body = JSON.parse(bodyOf({ ...change, origin }, nowhere, context).toString())
+    const withoutCountry = { ...region, data: { ...region.data, x: 250 } } as WebhookPayload
+    const body = JSON.parse(bodyOf({ ...change, origin }, withoutCountry, context).toString())
     t.match(body, { user_id: 'system', data: { country_code: null } })
   },
 )
@@ -95,8 +96,8 @@ t.test('a capacity warning includes a readable message', async t => {
 t.test('the signature verifies only with the exact body and the whole secret', async t => {
   const body = bodyOf(change, region, context)
   const secret = 'whsec_abc123def456ghi789jkl012'
-  const about = { event: region.event, secret, deliveryId: 'd-1', attempt: 2 }
-  const headers = headersOf(body, about)
+  const delivery = { event: region.event, secret, deliveryId: 'd-1', attempt: 2 }
+  const headers = headersOf(body, delivery)
   t.match(headers, {
     'Content-Type': 'application/json',
     'Content-Length': String(body.length),
@@ -108,8 +109,8 @@ t.test('the signature verifies only with the exact body and the whole secret', a
   const signature = headers['X-IPAM-Signature'] ?? ''
   t.equal(verifyWebhookSignature(body, signature, secret), true)
   t.equal(verifyWebhookSignature(body, signature, secret.slice('whsec_'.length)), false)
-  const other = Buffer.from(body.toString().replace('Active', 'active'))
-  t.equal(verifyWebhookSignature(other, signature, secret), false)
+  const tamperedBody = Buffer.from(body.toString().replace('Active', 'active'))
+  t.equal(verifyWebhookSignature(tamperedBody, signature, secret), false)
 })
 
 t.test('the delivery id depends only on the webhook and the event', async t => {

@@ -1,5 +1,8 @@
 // Tests when an entry counts as committed, and what must be on disk before a message is sent. Numbers in titles are
 // sections of the Raft paper (with §) or of Ongaro's thesis.
+// `nodeWithLog(terms)` is node 1, by default of three, with one entry per listed term; `electAlone(node, voters)` makes
+// it the leader. `accepted(from, term, matchIndex)` is a follower's acknowledgment. `node.take()` returns the core's
+// pending output, `node.persist()` completes its disk write, and `drain(node)` repeats both until nothing is left.
 import t from 'tap'
 import { bytesOf, CoreCluster } from './core-cluster.js'
 import { emptyDisk, membershipOf } from './core-node.js'
@@ -21,18 +24,21 @@ t.test('§5.4.2: a new leader appends an empty entry at once', async t => {
   t.match(node.disk.entries.at(-1), { index: 3, term: 2, kind: 'empty', data: { length: 0 } })
 })
 
-t.test('§5.4.2, figure 8: an entry of an older term is not committed by counting', async t => {
-  const node = nodeWithLog([1, 2], { term: 3, voters: [1, 2, 3] })
-  electAlone(node, [2])
-  t.match(node.core.status(), { term: 4, lastIndex: 3 })
-  node.core.step(accepted(2, 4, 2))
-  t.equal(node.core.status().commit, 0, 'a majority holds entry 2, of term 2')
-  node.core.step(accepted(2, 4, 3))
-  t.equal(node.core.status().commit, 3, 'with an entry of its own term all before it are committed')
-})
+t.test(
+  '§5.4.2, figure 8: an entry of an older term is not committed by counting replicas',
+  async t => {
+    const node = nodeWithLog([1, 2], { term: 3, voters: [1, 2, 3] })
+    electAlone(node, [2])
+    t.match(node.core.status(), { term: 4, lastIndex: 3 })
+    node.core.step(accepted(2, 4, 2))
+    t.equal(node.core.status().commit, 0, 'a majority holds entry 2, of term 2')
+    node.core.step(accepted(2, 4, 3))
+    t.equal(node.core.status().commit, 3, 'an entry of its own term commits all earlier ones')
+  },
+)
 
 t.test(
-  '§5.3: an entry is committed when a majority of voters holds it, learners aside',
+  '§5.3: an entry is committed when a majority of voters holds it; learners do not count',
   async t => {
     const disk = emptyDisk(membershipOf([1, 2, 3, 4, 5], { learners: [6, 7] }))
     const node = nodeWithLog([])
@@ -46,31 +52,28 @@ t.test(
   },
 )
 
-t.test(
-  '4.3: while joint, leaders are elected and entries committed by both majorities',
-  async t => {
-    const node = nodeWithLog([])
-    const disk = emptyDisk(membershipOf([1, 4, 5], { votersOutgoing: [1, 2, 3] }))
-    Object.assign(node.disk, disk)
-    node.crash()
-    for (const pre of [true, false]) {
-      if (pre) node.core.campaign()
-      drain(node)
-      for (const from of [4, 5]) node.core.step(voteResponse({ from, term: 1, pre }))
-      t.equal(node.core.status().role, pre ? 'pre-candidate' : 'candidate', 'one majority')
-      node.core.step(voteResponse({ from: 2, term: 1, pre }))
-    }
-    t.equal(node.core.status().role, 'leader', 'both')
+t.test('4.3: in a joint configuration, elections and commits need both majorities', async t => {
+  const node = nodeWithLog([])
+  const disk = emptyDisk(membershipOf([1, 4, 5], { votersOutgoing: [1, 2, 3] }))
+  Object.assign(node.disk, disk)
+  node.crash()
+  for (const pre of [true, false]) {
+    if (pre) node.core.campaign()
     drain(node)
-    for (const from of [4, 5]) node.core.step(accepted(from, 1, 1))
-    t.equal(node.core.status().commit, 0, 'one majority')
-    node.core.step(accepted(3, 1, 1))
-    t.equal(node.core.status().commit, 1, 'both')
-  },
-)
+    for (const from of [4, 5]) node.core.step(voteResponse({ from, term: 1, pre }))
+    t.equal(node.core.status().role, pre ? 'pre-candidate' : 'candidate', 'one majority')
+    node.core.step(voteResponse({ from: 2, term: 1, pre }))
+  }
+  t.equal(node.core.status().role, 'leader', 'both')
+  drain(node)
+  for (const from of [4, 5]) node.core.step(accepted(from, 1, 1))
+  t.equal(node.core.status().commit, 0, 'one majority')
+  node.core.step(accepted(3, 1, 1))
+  t.equal(node.core.status().commit, 1, 'both')
+})
 
 t.test(
-  "10.2.1: the leader's appends leave before its own disk has them, and it counts itself only after",
+  '10.2.1: the leader sends entries before they are on its disk, but counts itself only once they are',
   async t => {
     const node = nodeWithLog([])
     electAlone(node, [2])
@@ -81,9 +84,9 @@ t.test(
     t.match(messages, [{ type: 'append', to: 2, entries: { length: 1 } }])
     t.equal(write?.entries.length, 1)
     node.core.step(accepted(2, 1, 2))
-    t.equal(node.core.status().commit, 1, 'one disk of three')
+    t.equal(node.core.status().commit, 1, 'the entry is on one disk of three')
     node.persist()
-    t.equal(node.core.status().commit, 2, 'two')
+    t.equal(node.core.status().commit, 2, 'now it is on two')
   },
 )
 
@@ -159,15 +162,18 @@ t.test('votes are answered, and asked for, when term and vote are on disk', asyn
   })
 })
 
-t.test('a new commit index alone needs no write, and with an acknowledgment no fsync', async t => {
-  const node = nodeWithLog([1, 1])
-  node.core.step(append({ from: 2, term: 1, previousIndex: 2, previousTerm: 1 }))
-  drain(node)
-  node.core.step(heartbeat({ from: 2, term: 1, commit: 1 }))
-  t.equal(node.take().write, null)
-  node.core.step(append({ from: 2, term: 1, previousIndex: 2, previousTerm: 1, commit: 2 }))
-  t.match(node.take().write, { mustSync: false, entries: [], hardState: { commit: 2 } })
-})
+t.test(
+  'a new commit index alone needs no write; written with an acknowledgment, it needs no fsync',
+  async t => {
+    const node = nodeWithLog([1, 1])
+    node.core.step(append({ from: 2, term: 1, previousIndex: 2, previousTerm: 1 }))
+    drain(node)
+    node.core.step(heartbeat({ from: 2, term: 1, commit: 1 }))
+    t.equal(node.take().write, null)
+    node.core.step(append({ from: 2, term: 1, previousIndex: 2, previousTerm: 1, commit: 2 }))
+    t.match(node.take().write, { mustSync: false, entries: [], hardState: { commit: 2 } })
+  },
+)
 
 t.test(
   'pending acknowledgments of an older term are dropped, as their entries may be gone',
@@ -179,6 +185,8 @@ t.test(
   },
 )
 
+// The ABA problem: entries 1 to 3 are replaced while being written, so the finished write has the same indexes as the
+// log but older entries.
 t.test('ABA: a write that a truncation has overtaken acknowledges nothing', async t => {
   const node = nodeWithLog([])
   node.core.step(append({ from: 2, term: 1, entries: entriesOf([1, 1, 1]) }))
@@ -198,7 +206,7 @@ t.test('ABA: a write that a truncation has overtaken acknowledges nothing', asyn
   )
 })
 
-t.test('a write is acknowledged in its turn and once', async t => {
+t.test('only the write in flight can be reported as persisted, and only once', async t => {
   const node = nodeWithLog([])
   node.core.step(vote({ from: 2, term: 1 }))
   const { write } = node.take()
@@ -230,16 +238,16 @@ t.test('an impossible state means a lost or damaged log, and stops the node', as
   t.throws(() => nodeWithLog([1, 1], { commit: 3 }), /3 was committed, but the log ends at 2/)
   t.throws(() => nodeWithLog([1, 2], { term: 1 }), /term on disk is not behind/)
   t.throws(() => nodeWithLog([2, 1], { term: 2 }), /terms of a log do not decrease/)
-  const holed = nodeWithLog([1, 1, 1]).disk
-  holed.entries.splice(1, 1)
-  t.throws(() => new CoreCluster([1], {}, { 1: holed }), /contiguous/)
+  const diskWithGap = nodeWithLog([1, 1, 1]).disk
+  diskWithGap.entries.splice(1, 1)
+  t.throws(() => new CoreCluster([1], {}, { 1: diskWithGap }), /contiguous/)
   const node = nodeWithLog([1, 1])
   t.throws(
     () => node.core.step(heartbeat({ from: 2, term: 1, commit: 3 })),
     /commit 3 is out of range/,
   )
-  const behind = nodeWithLog([1, 1], { commit: 2 })
+  const committedNode = nodeWithLog([1, 1], { commit: 2 })
   const conflict = append({ from: 2, term: 2, entries: entriesOf([2, 2, 2]) })
-  behind.core.step(conflict)
-  t.same(behind.disk.entries.length, 2, 'below the commit index nothing is touched')
+  committedNode.core.step(conflict)
+  t.same(committedNode.disk.entries.length, 2, 'below the commit index nothing is touched')
 })

@@ -1,4 +1,5 @@
-// Quorum arithmetic against slow and obvious versions of itself.
+// Compares the quorum calculations with slow, obviously correct implementations. The halves of a joint quorum are its
+// new and its outgoing voters.
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -39,7 +40,7 @@ t.test('a majority has committed what more than half of it holds', async t => {
   )
 })
 
-t.test('a joint quorum has committed what both of its halves have', async () => {
+t.test('the commit index of a joint quorum is the lower of those of its two halves', async () => {
   fc.assert(
     fc.property(votersArb, votersArb, indexesArb, (voters, votersOutgoing, indexes) => {
       const matched = (id: number) => indexes[id] ?? 0
@@ -52,18 +53,19 @@ t.test('a joint quorum has committed what both of its halves have', async () => 
 t.test('a vote is decided when no further answer can change it, and not before', async () => {
   fc.assert(
     fc.property(votersArb, votersArb, answersArb, (voters, votersOutgoing, answers) => {
-      const outcome = (missing: boolean): boolean =>
+      const isWon = (missingAnswer: boolean): boolean =>
         [voters, votersOutgoing].every(half => {
-          const granted = half.filter(id => answers[id] ?? missing)
+          const granted = half.filter(id => answers[id] ?? missingAnswer)
           return half.length === 0 || granted.length * 2 > half.length
         })
-      const decided = outcome(true) === outcome(false)
-      const expected = decided ? (outcome(true) ? 'won' : 'lost') : 'pending'
+      const decided = isWon(true) === isWon(false)
+      const expected = decided ? (isWon(true) ? 'won' : 'lost') : 'pending'
       return jointVote({ voters, votersOutgoing }, id => answers[id]) === expected
     }),
   )
 })
 
+// "Meet" means overlap: the voters who say yes and all the others cannot both be a majority.
 t.test('two majorities of the same voters always meet', async () => {
   fc.assert(
     fc.property(votersArb, answersArb, (voters, answers) => {

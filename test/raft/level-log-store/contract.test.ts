@@ -1,4 +1,4 @@
-// Runs the log store contract tests against the LevelDB store.
+// Runs the log store contract tests against the LevelDB store. A group is a run of entries stored under one key.
 import t from 'tap'
 import { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import { testLogStore } from '../../support/log-store-suite.js'

@@ -7,15 +7,19 @@ import type { LevelLogStore } from '../../../src/raft/level-log-store/level-log-
 import type { LoadedLog } from '../../../src/raft/ports.js'
 import { entry, openLog, temporaryDirectory } from './support.js'
 
+/**
+ * `back` is how many entries at the end of the log an append overwrites. `fraction`, `from` and `to` are positions in
+ * the log, from 0 (its start) to 1 (its end; for a snapshot, a little beyond).
+ */
 type Step =
   | { readonly type: 'append'; readonly back: number; readonly count: number }
-  | { readonly type: 'compact'; readonly share: number }
-  | { readonly type: 'snapshot'; readonly share: number }
+  | { readonly type: 'compact'; readonly fraction: number }
+  | { readonly type: 'snapshot'; readonly fraction: number }
   | { readonly type: 'read'; readonly from: number; readonly to: number }
   | { readonly type: 'commit' }
   | { readonly type: 'reopen' }
 
-const share = fc.double({ min: 0, max: 1, noNaN: true })
+const fraction = fc.double({ min: 0, max: 1, noNaN: true })
 const step: fc.Arbitrary<Step> = fc.oneof(
   {
     weight: 5,
@@ -25,17 +29,17 @@ const step: fc.Arbitrary<Step> = fc.oneof(
       count: fc.integer({ min: 1, max: 9 }),
     }),
   },
-  { weight: 2, arbitrary: fc.record({ type: fc.constant('compact' as const), share }) },
-  { weight: 1, arbitrary: fc.record({ type: fc.constant('snapshot' as const), share }) },
+  { weight: 2, arbitrary: fc.record({ type: fc.constant('compact' as const), fraction }) },
+  { weight: 1, arbitrary: fc.record({ type: fc.constant('snapshot' as const), fraction }) },
   {
     weight: 2,
-    arbitrary: fc.record({ type: fc.constant('read' as const), from: share, to: share }),
+    arbitrary: fc.record({ type: fc.constant('read' as const), from: fraction, to: fraction }),
   },
   { weight: 1, arbitrary: fc.constant({ type: 'commit' as const }) },
   { weight: 2, arbitrary: fc.constant({ type: 'reopen' as const }) },
 )
 
-/** What the log must hold. A new term for each step, so that what it replaces never looks like what was there. */
+/** What the log must hold. Each step uses a new term, so that new entries always differ from those they replace. */
 class Model {
   hardState: HardState = { term: 0, vote: 0, commit: 0 }
   compacted = { index: 0, term: 0, timeMs: 0 }
@@ -65,7 +69,7 @@ async function applyStep(step: Step, term: number, model: Model, store: LevelLog
       return
     }
     case 'compact': {
-      const marked = model.entries[Math.floor(step.share * (model.entries.length - 1))]
+      const marked = model.entries[Math.floor(step.fraction * (model.entries.length - 1))]
       if (marked === undefined) return
       model.compacted = { index: marked.index, term: marked.term, timeMs: marked.timeMs }
       model.entries = model.above(marked.index)
@@ -74,14 +78,16 @@ async function applyStep(step: Step, term: number, model: Model, store: LevelLog
     }
     case 'snapshot': {
       const span = model.lastIndex - model.compacted.index + 5
-      const index = model.compacted.index + 1 + Math.floor(step.share * span)
+      const index = model.compacted.index + 1 + Math.floor(step.fraction * span)
       model.compacted = { index, term, timeMs: 5_000 + index }
       model.entries = []
       await store.compact(model.compacted)
       return
     }
     case 'read': {
-      const positions = [step.from, step.to].map(share => Math.floor(share * model.entries.length))
+      const positions = [step.from, step.to].map(fraction =>
+        Math.floor(fraction * model.entries.length),
+      )
       const [from = 0, to = 0] = positions.sort((left, right) => left - right)
       const expected = model.entries.slice(from, to + 1)
       const [first, last] = [expected[0], expected.at(-1)]
@@ -100,14 +106,15 @@ async function applyStep(step: Step, term: number, model: Model, store: LevelLog
 
 t.test('any sequence of steps leaves the log that an array would hold', async t => {
   const runs = { numRuns: 40 }
-  const groups = fc.constantFrom({ groupEntriesMax: 3 }, { groupBytesMax: 150 }, {})
+  // Size limits for a group: a run of entries stored under one key.
+  const groupLimits = fc.constantFrom({ groupEntriesMax: 3 }, { groupBytesMax: 150 }, {})
   const property = fc.asyncProperty(
-    groups,
+    groupLimits,
     fc.array(step, { minLength: 1, maxLength: 25 }),
-    async (groups, steps) => {
+    async (groupLimits, steps) => {
       const directory = await temporaryDirectory(t)
       const model = new Model()
-      let opened = await openLog(directory, groups)
+      let opened = await openLog(directory, groupLimits)
       try {
         let term = 0
         for (const step of [...steps, { type: 'reopen' } as const]) {
@@ -115,7 +122,7 @@ t.test('any sequence of steps leaves the log that an array would hold', async t 
           await applyStep(step, term, model, opened.store)
           if (step.type !== 'reopen') continue
           await opened.store.close()
-          opened = await openLog(directory, groups)
+          opened = await openLog(directory, groupLimits)
           deepStrictEqual(opened.loaded, model.loaded())
         }
       } finally {

@@ -27,8 +27,8 @@ function closed(socket: Socket | WebSocket): Promise<void> {
   return new Promise(resolve => void socket.once('close', () => resolve()))
 }
 
-/** A connection that has come as far as the challenge. */
-async function stranger(t: Test, node: TestNode): Promise<WebSocket> {
+/** Opens a WebSocket and waits for the node's authentication challenge, without answering it. */
+async function connectStranger(t: Test, node: TestNode): Promise<WebSocket> {
   const socket = new WebSocket(`ws://${HOST}:${node.port()}/`)
   socket.on('error', () => {})
   t.teardown(() => socket.terminate())
@@ -39,6 +39,7 @@ async function stranger(t: Test, node: TestNode): Promise<WebSocket> {
 /** Asserts that the node still accepts a real peer and its messages. */
 async function assertServesPeers(t: Test, node: TestNode): Promise<void> {
   const peer = await startNode(t, { nodeId: 7 })
+  // `meet` makes the peer dial the node.
   peer.meet(node)
   await until(() => isConnected(peer, node.nodeId))
   peer.transport.send(node.nodeId, [heartbeat(7, node.nodeId, 1)])
@@ -46,7 +47,7 @@ async function assertServesPeers(t: Test, node: TestNode): Promise<void> {
   t.match(node.messages.at(-1), { from: 7 })
 }
 
-t.test('garbage on the port harms nobody', async t => {
+t.test('garbage on the port does not stop the node from serving peers', async t => {
   const node = await startNode(t, { nodeId: 1 })
   const upgrade = `GET / HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n`
   const bytes = fc.oneof(
@@ -82,7 +83,7 @@ t.test('garbage in place of handshake frames is refused', async t => {
     '[['.repeat(10_000),
   ]
   for (const frame of frames) {
-    const socket = await stranger(t, node)
+    const socket = await connectStranger(t, node)
     socket.send(frame)
     await closed(socket)
   }
@@ -93,7 +94,7 @@ t.test('garbage in place of handshake frames is refused', async t => {
 
 t.test('a stranger may not send more than a handshake', async t => {
   const node = await startNode(t, { nodeId: 1 })
-  const socket = await stranger(t, node)
+  const socket = await connectStranger(t, node)
   socket.send(Buffer.alloc(1_000_000))
   await closed(socket)
   t.equal(node.transport.counters.strangersClosed, 1)
@@ -102,10 +103,10 @@ t.test('a stranger may not send more than a handshake', async t => {
 t.test('a silent stranger is disconnected, at every stage', async t => {
   const node = await startNode(t, { nodeId: 1, limits: { handshakeMs: 1_000 } })
   const silent = await openSocket(t, node)
-  const half = await openSocket(t, node)
-  half.write('GET / HTTP/1.1\r\nHost:')
-  const greeted = await stranger(t, node)
-  await Promise.all([closed(silent), closed(half), closed(greeted)])
+  const midRequest = await openSocket(t, node)
+  midRequest.write('GET / HTTP/1.1\r\nHost:')
+  const challenged = await connectStranger(t, node)
+  await Promise.all([closed(silent), closed(midRequest), closed(challenged)])
   t.equal(node.transport.counters.strangersClosed, 3)
 })
 
@@ -117,7 +118,7 @@ t.test('a flood of strangers evicts the oldest of them, and peers still get in',
   await assertServesPeers(t, node)
 })
 
-t.test('a dialer that meets silence gives up and tries again', async t => {
+t.test('a node whose connection attempt gets no answer times out and tries again', async t => {
   const sockets = new Set<Socket>()
   const { createServer } = await import('node:net')
   const server = createServer(socket => void sockets.add(socket))
@@ -134,26 +135,23 @@ t.test('a dialer that meets silence gives up and tries again', async t => {
   t.same(node.events, [])
 })
 
-t.test(
-  'another secret: refused on both sides, logged once, though it is tried again and again',
-  async t => {
-    const one = await startNode(t, { nodeId: 1 })
-    const two = await startNode(t, { nodeId: 2, secret: Buffer.from('another secret') })
-    one.meet(two)
-    await until(() => one.transport.counters.handshakesRefused >= 4)
-    await until(() => two.transport.counters.handshakesRefused >= 4)
-    for (const node of [one, two]) {
-      const warnings = node.lines.filter(line => line.level === 'warn')
-      t.equal(warnings.length, 1)
-      t.match(warnings[0]?.fields, { code: 'wrong-secret' })
-      t.notMatch(JSON.stringify(node.lines), /the secret of this cluster|another secret/)
-      t.same(node.accepted, [])
-      t.same(node.events, [])
-    }
-  },
-)
+t.test('a wrong secret is refused on both sides, and logged only once despite retries', async t => {
+  const one = await startNode(t, { nodeId: 1 })
+  const two = await startNode(t, { nodeId: 2, secret: Buffer.from('another secret') })
+  one.meet(two)
+  await until(() => one.transport.counters.handshakesRefused >= 4)
+  await until(() => two.transport.counters.handshakesRefused >= 4)
+  for (const node of [one, two]) {
+    const warnings = node.lines.filter(line => line.level === 'warn')
+    t.equal(warnings.length, 1)
+    t.match(warnings[0]?.fields, { code: 'wrong-secret' })
+    t.notMatch(JSON.stringify(node.lines), /the secret of this cluster|another secret/)
+    t.same(node.accepted, [])
+    t.same(node.events, [])
+  }
+})
 
-t.test('another cluster: refused on both sides with its reason', async t => {
+t.test('a node of another cluster is refused, and both sides learn why', async t => {
   const one = await startNode(t, { nodeId: 1 })
   const two = await startNode(t, { nodeId: 2, identity: { clusterId: 200 } })
   one.meet(two)
@@ -226,10 +224,10 @@ t.test('an HTTP client is told that this is the peer port', async t => {
 t.test('closing ends all connections, including unfinished handshakes', async t => {
   const [one] = await startPair(t)
   const silent = await openSocket(t, one)
-  const greeted = await stranger(t, one)
+  const challenged = await connectStranger(t, one)
   const port = one.port()
-  await Promise.all([one.transport.close(), closed(silent), closed(greeted)])
-  const late = connect(port, HOST)
-  const refused = await new Promise(resolve => late.once('error', resolve))
+  await Promise.all([one.transport.close(), closed(silent), closed(challenged)])
+  const afterClose = connect(port, HOST)
+  const refused = await new Promise(resolve => afterClose.once('error', resolve))
   t.match(refused, { code: 'ECONNREFUSED' })
 })

@@ -1,6 +1,7 @@
-// A general-purpose simulated client ("roamer") with a network of its own. It sends every kind of command: addresses,
-// ranges, blocks, leases, bulk commands, nested networks, deletes, and those drawn in office.ts and ipam.ts. It uses
-// idempotency keys and retries through any node. The observer checks its answers against a reference model.
+// A general-purpose simulated client ("roamer") that sends every kind of command: addresses, ranges, blocks, leases,
+// bulk commands, nested networks, deletes, and those of /api (office.ts) and /ipam (ipam.ts). To "draw" a command is to
+// generate it at random. The client uses idempotency keys and retries through any node. The world's observer checks its
+// answers against a reference model.
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Allocation,
@@ -37,8 +38,8 @@ export class Roamer {
   readonly #world: World
   readonly #office: Office
   readonly #ipam: Ipam
-  #errands = 0
-  #errand: RetriedRequest | null = null
+  #requestCount = 0
+  #current: RetriedRequest | null = null
   /** The first outcome, while a request that was already answered is being sent again. */
   #firstOutcome: Outcome | null = null
   /** The keys of abandoned requests that definitely did not take effect. */
@@ -52,15 +53,15 @@ export class Roamer {
   }
 
   get isIdle(): boolean {
-    return this.#errand === null
+    return this.#current === null
   }
 
   step(): void {
-    if (this.#errand === null && !this.isFinishing) this.#begin()
-    const ending = this.#errand?.step() ?? null
-    if (this.#errand === null || ending === null) return
-    if (ending === 'failed') this.#failed(this.#errand)
-    else this.#answered(this.#errand, ending)
+    if (this.#current === null && !this.isFinishing) this.#begin()
+    const result = this.#current?.step() ?? null
+    if (this.#current === null || result === null) return
+    if (result === 'failed') this.#failed(this.#current)
+    else this.#answered(this.#current, result)
   }
 
   /** @returns the requests that were applied although the client was told they had failed */
@@ -73,32 +74,34 @@ export class Roamer {
 
   #begin(): void {
     const { random } = this.#world
-    const key = `${this.#name}-${++this.#errands}`
+    const key = `${this.#name}-${++this.#requestCount}`
     const request = this.#drawAny(key)
     this.#firstOutcome = null
     if (request !== null) this.#send(request, random() < KEYLESS_RATE ? null : key)
   }
 
   #send(request: ClientRequest, key: string | null): void {
+    // `pickAsked` picks a random running node to send to.
     const { random, pickAsked } = this.#world
-    this.#errand = new RetriedRequest(request, key, { random, pick: pickAsked })
+    this.#current = new RetriedRequest(request, key, { random, pick: pickAsked })
   }
 
-  #failed(errand: RetriedRequest): void {
-    const mayRetry = errand.key !== null || !errand.mayHaveApplied
+  #failed(request: RetriedRequest): void {
+    const mayRetry = request.key !== null || !request.mayHaveApplied
     if (mayRetry && (this.isFinishing || this.#world.random() > GIVE_UP_RATE)) return
     this.counts['given up'] += 1
-    if (!errand.mayHaveApplied && errand.key !== null && this.#firstOutcome === null)
-      this.#neverHappened.push(errand.key)
-    this.#errand = null
+    if (!request.mayHaveApplied && request.key !== null && this.#firstOutcome === null)
+      this.#neverHappened.push(request.key)
+    this.#current = null
   }
 
+  /** Counts the outcome, and sometimes resends the original request (`wish`) to check that the answer is the same. */
   #answered({ wish: request, key }: RetriedRequest, outcome: Outcome): void {
     const { random, findings } = this.#world
     this.counts[outcome.ok ? 'answered' : 'refused'] += 1
     if (isAuthRefusal(outcome)) this.counts['signed out'] += 1
     const firstOutcome = this.#firstOutcome
-    this.#errand = null
+    this.#current = null
     this.#firstOutcome = outcome
     if (firstOutcome !== null && !isSameAnswer(firstOutcome, outcome))
       findings.report(`${key} got a different answer the second time`)
@@ -110,15 +113,16 @@ export class Roamer {
   #drawAny(key: string): ClientRequest | null {
     const dice = this.#world.random()
     if (dice < OFFICE_RATE) return this.#office.draw(key)
-    return dice < OFFICE_RATE + IPAM_RATE ? this.#ipam.draw(key) : this.#drawByAnyone(key)
+    return dice < OFFICE_RATE + IPAM_RATE ? this.#ipam.draw(key) : this.#drawWithRandomCaller(key)
   }
 
-  #drawByAnyone(key: string): ClientRequest | null {
-    const command = this.#draw(key)
+  #drawWithRandomCaller(key: string): ClientRequest | null {
+    const command = this.#drawCoreCommand(key)
     return command === null ? null : { command, asker: drawCaller(this.#world, command) }
   }
 
-  #draw(key: string): Command | null {
+  #drawCoreCommand(key: string): Command | null {
+    // `roamingId` is the roamers' top network. `networkId` belongs to the single-address clients and is left alone.
     const { random, pick, networkId, roamingId, observer } = this.#world
     const { space } = observer.ledger
     const networks = space.networks.filter(({ id }) => id !== networkId)

@@ -1,5 +1,6 @@
 // Schemas for number pools of all kinds and their allocated numbers ("claims"). Field names match those of
-// /api/v1/rtrd-pools where they overlap.
+// /api/v1/rtrd-pools (route targets and distinguishers) where they overlap. A `view` defines a response object, each
+// field as [schema, getter].
 import { Type } from '@sinclair/typebox'
 import {
   type NumberClaim as Claim,
@@ -122,6 +123,7 @@ export const NewNumber = Type.Object(
     value: Type.Optional({ ...numberText, nullable: true }),
     description: Type.Optional(description),
     allocated_to: Type.Optional(holder),
+    // A single line of 1 to 100 characters.
     name: Type.Optional({ ...Type.String(line(1, 100)), nullable: true }),
   },
   {

@@ -1,4 +1,5 @@
-// Maps each transaction step to its state machine command and the permission it requires.
+// Maps each transaction step to its state machine command and the permission it requires. A `StepReference`
+// stands for the result of an earlier step.
 import type { Permission, StepReference, TransactionStep } from '../../../ledger/index.js'
 import { invalid } from '../../answer/api-error.js'
 import { allocateNumber, createNumberPool } from '../../commands/number-commands.js'

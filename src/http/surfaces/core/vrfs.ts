@@ -15,7 +15,7 @@ import * as schemas from './schemas.js'
 import * as views from './views.js'
 
 const tag = 'VRFs'
-const SLICE_VRFS = 500
+const VRFS_PER_SLICE = 500
 
 const listVrfs = defineRoute({
   method: 'GET',
@@ -138,9 +138,9 @@ function pageAfter(vrfs: readonly Vrf[], afterId: number, limit: number): readon
 }
 
 async function* inSlices(vrfs: readonly Vrf[], signal: AbortSignal) {
-  for (let offset = 0; offset < vrfs.length; offset += SLICE_VRFS) {
+  for (let offset = 0; offset < vrfs.length; offset += VRFS_PER_SLICE) {
     signal.throwIfAborted()
-    yield vrfs.slice(offset, offset + SLICE_VRFS)
+    yield vrfs.slice(offset, offset + VRFS_PER_SLICE)
     await setImmediate()
   }
 }

@@ -34,6 +34,7 @@ export class ShareViews {
   async #sendAll(): Promise<void> {
     this.#isSending = true
     while (this.#waiting.size > 0) {
+      // One command can carry the counts of at most VIEWS_OF_COMMAND_MAX shares.
       const batch = [...this.#waiting].slice(0, VIEWS_OF_COMMAND_MAX)
       for (const [shareId] of batch) this.#waiting.delete(shareId)
       await this.#send(batch)

@@ -1,5 +1,5 @@
-// /api/ipam/aggregates/: networks in the default VRF that have an RIR. Each is also a prefix, and a prefix that existed
-// first survives when its aggregate is deleted.
+// /api/ipam/aggregates/: networks in the default VRF that have an RIR, stored as the tag `rir=…`. Each is also listed
+// as a prefix. If the prefix existed before the aggregate, deleting the aggregate only removes that tag.
 import {
   type Cidr,
   type Command,
@@ -69,6 +69,7 @@ export const aggregateKind = defineKind({
   create: (input, context) => {
     const prefix = input.prefix as Cidr
     const cidr = formatCidr(prefix)
+    // The network with exactly this CIDR, if there is one.
     const { exact } = context.reads.surroundings(DEFAULT_VRF_ID, prefix, 0)
     if (exact !== null && isAggregate(exact))
       throw new WrongFields({ prefix: [`Duplicate aggregate: ${cidr}`] })

@@ -51,7 +51,10 @@ export function bySearch<Item>(read: Filter<Item>['read']): Filter<Item> {
   return { kind: 'search', read }
 }
 
-/** Tests by suffix: exact match, then case-insensitive equals, contains, starts with and ends with. */
+/**
+ * Tests by suffix: exact match, then case-insensitive equals, contains, starts with and ends with. `fold` lowercases
+ * and normalizes Unicode.
+ */
 const textTests: { readonly [suffix: string]: (wanted: string) => Test } = {
   '': wanted => value => String(value ?? '').normalize('NFC') === wanted.normalize('NFC'),
   ie: wanted => ignoringCase(value => value === fold(wanted)),
@@ -68,7 +71,7 @@ const numberTests: { readonly [suffix: string]: (wanted: string) => Test } = {
   lte: wanted => numericTest(wanted, (value, limit) => value <= limit),
 }
 
-/** A time without a fraction is compared in whole seconds, the precision of responses. */
+/** If the query's time has no fractional seconds, values are rounded down to seconds, as responses show them. */
 const timeTests = Object.fromEntries(
   Object.entries(numberTests).map(([suffix, makeTest]) => [
     suffix,
@@ -93,7 +96,7 @@ const testsByKind = {
 }
 
 /** Maps each negated suffix to its positive form. */
-const negated: { readonly [suffix: string]: string } = {
+const positiveOfNegated: { readonly [suffix: string]: string } = {
   n: '',
   nie: 'ie',
   nic: 'ic',
@@ -138,7 +141,7 @@ function itemTestOf<Item>(
     const conditions = wanted.map(text => matches(text, context))
     return item => conditions.some(test => test(item)) === (suffix === '')
   }
-  const test = testOf(filter, suffix, wanted)
+  const test = valueTestOf(filter, suffix, wanted)
   return test === null ? null : item => test(read(item, context))
 }
 
@@ -150,7 +153,7 @@ function splitSuffix(parameter: string): readonly string[] {
 type ListTest = (value: Value | readonly Value[]) => boolean
 
 /** @returns null if the suffix is not supported */
-function testOf(
+function valueTestOf(
   { kind, requiresAll }: Pick<Filter<never>, 'kind' | 'requiresAll'>,
   suffix: string,
   wanted: readonly string[],
@@ -159,13 +162,15 @@ function testOf(
     const wantsEmpty = wanted.at(-1)?.toLowerCase() !== 'false'
     return value => asList(value).every(item => item === null || item === '') === wantsEmpty
   }
-  const negatedSuffix = Object.hasOwn(negated, suffix) ? negated[suffix] : undefined
+  const unnegatedSuffix = Object.hasOwn(positiveOfNegated, suffix)
+    ? positiveOfNegated[suffix]
+    : undefined
   const tests: { readonly [suffix: string]: (wanted: string) => Test } = testsByKind[kind]
-  const positiveSuffix = negatedSuffix ?? suffix
+  const positiveSuffix = unnegatedSuffix ?? suffix
   const makeTest = Object.hasOwn(tests, positiveSuffix) ? tests[positiveSuffix] : undefined
   if (makeTest === undefined) return null
   const conditions = wanted.map(text => (text === 'null' ? isNull : makeTest(text)))
-  const isPositive = negatedSuffix === undefined
+  const isPositive = unnegatedSuffix === undefined
   if (requiresAll && isPositive) return value => conditions.every(test => asList(value).some(test))
   return value => conditions.some(test => asList(value).some(test)) === isPositive
 }

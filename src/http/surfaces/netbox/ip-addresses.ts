@@ -1,4 +1,5 @@
-// /api/ipam/ip-addresses/: allocations of one address each.
+// /api/ipam/ip-addresses/: allocations of one address each. An `Interface` is an address with a prefix length (its
+// "mask"), such as 10.20.0.7/24. Tenant, status and role are stored as tags; `shown…` helpers build response values.
 import { Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -142,6 +143,7 @@ export const addressKind = defineKind({
   permissions: { create: 'allocate', remove: 'release' },
   find: findAddress,
   sortedBy: claimSortKey,
+  // The addresses that may match a list's filters; `page` is a fast path for filters that need no scan.
   all: candidates,
   inIdOrder,
   page: pageOfAll,
@@ -214,6 +216,7 @@ function placeOfNew({ address, vrf }: Input, context: Context): Place {
   const vrfId = vrf?.id ?? DEFAULT_VRF_ID
   const network = networkOf('address', address as Interface, vrfId, context)
   const place = { ip: formatAddress(family, value) }
+  // The mask is stored only if it differs from the network's.
   return { networkId: network.id, place, mask: maskToKeep(prefixLength, network) }
 }
 
@@ -251,6 +254,7 @@ function changedMask(
   })
 }
 
+/** NetBox's built-in fields that are stored as custom fields. */
 function storedFieldsOf({ comments, assigned_object_type, assigned_object_id, nat_inside }: Input) {
   return { comments, assigned_object_type, assigned_object_id, nat_inside }
 }

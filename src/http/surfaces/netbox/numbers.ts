@@ -22,7 +22,7 @@ import { linkFilters } from './links.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 
 const PAGE_ROWS = 500
-/** The custom field that marks a hidden pool, which holds numbers outside any group or range. */
+/** The custom field that marks a hidden pool. Such a pool holds the numbers that are in no user-created pool. */
 const HIDDEN_MARKER = 'unseen'
 
 /** An allocated number (`claim`) together with its pool. */
@@ -45,10 +45,13 @@ export type NumberObjects = {
   readonly kind: NumberKind
   readonly path: string
   readonly noun: string
+  /** The plural of `noun`. */
   readonly nouns: string
   readonly fields: FieldTable
+  /** The fields of NetBox's brief form of the object. */
   readonly brief: readonly string[]
   readonly filters: FilterTable<Numbered>
+  /** NetBox's built-in fields that are stored as custom fields, with their defaults. */
   readonly storedFields?: StoredFieldDefaults
   readonly display: (item: Numbered) => string
   readonly show: (item: Numbered, context: Context) => { readonly [field: string]: unknown }
@@ -72,7 +75,7 @@ export type NumberBody = Parameters<typeof changedDetails>[1] & {
 /** Defines the NetBox object type for one kind of number. */
 export function numberObjects(objects: NumberObjects): AnyKind {
   const { kind, path, noun, nouns, fields, brief, storedFields = {}, display, field } = objects
-  /** Drops `name` if it is the number itself, as for route targets. */
+  /** Drops `name` if that field holds the number itself, as it does for route targets. */
   const withoutNumberName = ({ name, ...input }: NumberBody): NumberBody =>
     name === undefined || field === 'name' ? input : { ...input, name }
   return defineKind<Numbered, FieldTable>({

@@ -1,5 +1,6 @@
 // /api/ipam/prefixes/: NetBox's name for networks. A network's `subnet` part holds its gateway, VLAN, location and
-// custom fields.
+// custom fields. A `link` is a reference to a tenant, site or role, stored as a tag; `shown…` helpers build response
+// values.
 import { Type } from '@sinclair/typebox'
 import {
   type Cidr,
@@ -118,6 +119,7 @@ export const prefixKind = defineKind({
       role: shownLink('role', tags, context),
       is_pool: subnet?.customFields.is_pool === true,
       mark_utilized: subnet?.customFields.mark_utilized === true,
+      // The number of descendants, and of ancestors.
       children: nesting?.below ?? 0,
       _depth: nesting?.above ?? 0,
     }
@@ -153,9 +155,9 @@ export function newNetwork(
   } as const
   const { customFields, ...builtIn } = subnetChangesOf(input)
   const set = { ...builtIn, customFields: newCustomFields(customFields) }
-  const hasInput =
+  const hasSubnetFields =
     Object.values(set.customFields).length > 0 || Object.values(builtIn).some(Boolean)
-  if (!hasInput) return create
+  if (!hasSubnetFields) return create
   // `{ step: 0 }` refers to the network that the transaction's first step creates.
   const update = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
   return { type: 'transaction', steps: [create, update] }
@@ -199,8 +201,8 @@ function tagFieldsOf({ scope_id: scope, site, tags, status, tenant }: Input) {
 /** NetBox clients send gateway and location as custom fields. */
 function subnetChangesOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }: Input) {
   const { gateway, location, ...others } = custom_fields
-  const hasInput = Object.keys(others).length > 0
-  const customFields = mergeBuiltInFields(hasInput ? others : undefined, {
+  const hasOthers = Object.keys(others).length > 0
+  const customFields = mergeBuiltInFields(hasOthers ? others : undefined, {
     comments,
     is_pool,
     mark_utilized,
@@ -235,10 +237,12 @@ function* candidates(
 ): Generator<Network | null> {
   const { reads } = context
   const parsed = listFilters.get('prefix')?.map(text => parseCidr(text))
-  const exact = parsed && inTreeOrder(parsed.flatMap(cidr => ('reason' in cidr ? [] : [cidr])))
+  const wantedCidrs =
+    parsed && inTreeOrder(parsed.flatMap(cidr => ('reason' in cidr ? [] : [cidr])))
   for (const vrfId of requestedVrfIds(context, listFilters)) {
-    if (exact === undefined) yield* reads.networksInTreeOrder(vrfId)
-    else for (const cidr of exact) yield reads.surroundings(vrfId, cidr, 0).exact
+    // `surroundings(…).exact` is the network with exactly that CIDR, or null.
+    if (wantedCidrs === undefined) yield* reads.networksInTreeOrder(vrfId)
+    else for (const cidr of wantedCidrs) yield reads.surroundings(vrfId, cidr, 0).exact
   }
 }
 

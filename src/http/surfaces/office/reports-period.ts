@@ -17,7 +17,7 @@ const ROWS_PER_CHECK = 256
 export type Period = { readonly fromDay: number; readonly toDay: number }
 type PeriodQuery = { readonly start_date?: string; readonly end_date?: string }
 
-/** @throws ApiError 400 when it begins after its end, or is too long */
+/** @throws ApiError 400 if the period begins after its end, or is too long */
 export function periodOf(call: Call, { start_date, end_date }: PeriodQuery): Period {
   const today = Math.floor(call.app.nowMs() / DAY_MS)
   const toDay = end_date === undefined ? today : dayOf('end_date', end_date)

@@ -91,6 +91,7 @@ const list = defineRoute({
     await call.awaitRead()
     const network = findIpPool(call)
     const { name } = schemas.facetOf(network)
+    // The response's JSON up to the opening bracket of its list of blocks.
     const head = (total: number) => allocationsHead(name, total)
     return answerInnerList(call, query, { ...blocksOf(call, network), head }, [])
   },

@@ -1,4 +1,5 @@
-// Request and response schemas for IP pools and their blocks.
+// Request and response schemas for IP pools and their blocks. A `view` defines a response object, each field as
+// [schema, getter]. `nameIn` makes an enum schema, and `strict` rejects unknown fields.
 import { type Static, Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -49,6 +50,7 @@ export function facetOf(network: Network): PoolFacet {
   return network.pool
 }
 
+/** A pool. The getters' second argument is its address counts. */
 export const IpPool = view<Network, PoolFigures>(
   'IpPool',
   {

@@ -50,6 +50,7 @@ const root = defineRoute({
     if (prefersHtml(call.header('accept'))) {
       if (why === null)
         return { status: 302, body: null, headers: [...headers, 'Location', '/ui/'] }
+      // `linkedPage` prefixes the page's links with the path under which a proxy serves this server.
       const type = 'text/html; charset=utf-8'
       sendText(
         call,
