@@ -118,22 +118,23 @@ export function chunkCount({ stateBytes }: Pick<BackupFacts, 'stateBytes'>): num
 }
 
 /**
- * @param head hex SHA-256 of the header line, including its newline
- * @param chunks hex SHA-256 of each chunk of the state
+ * @param headerHash hex SHA-256 of the header line, including its newline
+ * @param chunkHashes hex SHA-256 of each chunk of the state
  */
-export function encodeTrailer(head: string, chunks: readonly string[]): Buffer {
-  return Buffer.from(`${JSON.stringify({ head, chunks, sum: trailerChecksum(head, chunks) })}\n`)
+export function encodeTrailer(headerHash: string, chunkHashes: readonly string[]): Buffer {
+  const sum = trailerChecksum(headerHash, chunkHashes)
+  return Buffer.from(`${JSON.stringify({ head: headerHash, chunks: chunkHashes, sum })}\n`)
 }
 
 /** The trailer's length depends only on the number of chunks. */
-export function trailerBytes(chunks: number): number {
+export function trailerBytes(numberOfChunks: number): number {
   return encodeTrailer(
     EMPTY_DIGEST,
-    Array.from({ length: chunks }, () => EMPTY_DIGEST),
+    Array.from({ length: numberOfChunks }, () => EMPTY_DIGEST),
   ).length
 }
 
-/** @returns null if any byte of the trailer is corrupt */
+/** @returns the hashes of the header (`head`) and of the `chunks`; null if any byte of the trailer is corrupt */
 export function decodeTrailer(
   line: Buffer,
 ): { readonly head: string; readonly chunks: readonly string[] } | null {
@@ -151,8 +152,8 @@ export function sha256(bytes: Uint8Array): string {
 const EMPTY_DIGEST = sha256(new Uint8Array(0))
 
 /** A checksum of the checksums, which protects the trailer itself. */
-function trailerChecksum(head: string, chunks: readonly unknown[]): string {
-  return sha256(Buffer.from([head, ...chunks].join('\n')))
+function trailerChecksum(headerHash: string, chunkHashes: readonly unknown[]): string {
+  return sha256(Buffer.from([headerHash, ...chunkHashes].join('\n')))
 }
 
 function parseJsonObject(line: Buffer): Readonly<Record<string, unknown>> | null {

@@ -25,13 +25,13 @@ export async function* writeBackup(
 ): AsyncGenerator<Uint8Array, void, void> {
   const header = encodeHeader(facts)
   yield header
-  const chunks: string[] = []
+  const chunkHashes: string[] = []
   for (let offset = 0; offset < facts.stateBytes; offset += CHUNK_BYTES) {
     const bytes = await body.read(offset, Math.min(CHUNK_BYTES, facts.stateBytes - offset))
-    chunks.push(await digest(bytes))
+    chunkHashes.push(await digest(bytes))
     yield bytes
   }
-  yield encodeTrailer(sha256(header), chunks)
+  yield encodeTrailer(sha256(header), chunkHashes)
 }
 
 /** Hashes off the main thread, because each chunk would block the event loop for milliseconds. */

@@ -1,7 +1,7 @@
 // Options for the background jobs that the Raft leader runs. They are included in option-table.ts.
 import type { OptionSpec } from './option-table.js'
 
-const DAY = 24 * 60 * 60 * 1000
+const DAY_MS = 24 * 60 * 60 * 1000
 
 export const leaderOptions = [
   {
@@ -16,7 +16,7 @@ export const leaderOptions = [
     type: 'duration',
     default: '1m',
     min: 1000,
-    max: DAY,
+    max: DAY_MS,
     help: 'How often the leader looks for full networks, ending leases and MAC conflicts',
   },
   {
@@ -38,7 +38,7 @@ export const leaderOptions = [
     type: 'duration',
     default: '5s',
     min: 100,
-    max: DAY,
+    max: DAY_MS,
     help: 'How often notification rules are checked',
   },
   {
@@ -66,7 +66,7 @@ export const leaderOptions = [
     type: 'duration',
     default: '2s',
     min: 10,
-    max: DAY,
+    max: DAY_MS,
     help: 'Wait before the second attempt; twice that before the last',
   },
   {
@@ -89,7 +89,7 @@ export const leaderOptions = [
     key: 'history.retention',
     type: 'duration',
     default: '365d',
-    min: DAY,
+    min: DAY_MS,
     help: 'How long history is kept: audit log, history of addresses, watch',
   },
   {

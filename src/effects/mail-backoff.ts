@@ -41,7 +41,7 @@ export class MailBackoff {
 
   /**
    * The next mail to try: the first one never refused, or else the most overdue.
-   * @param waiting in sending order
+   * @param waiting the alerts that have a mail to send, in sending order
    * @returns null when none is due
    */
   choose(waiting: readonly Alert[], nowMs: number): Alert | null {
@@ -91,7 +91,7 @@ export class MailBackoff {
   }
 }
 
-/** Includes the mail number (`mails`), because each rise in severity triggers a new mail. */
+/** Includes the number of mails due so far (`mails`), because each rise in severity triggers a new mail. */
 function mailKey({ id, mails }: Alert): string {
   return `${id}-${mails}`
 }

@@ -1,6 +1,8 @@
 // The ledger's entities as plain data. Addresses are bigints (up to 2^32-1 or 2^128-1) with a separate family, and are
 // text only in input, output and history. Times are milliseconds since 1970.
 // A "claim" is an allocation of addresses or of a number. A "facet" is an optional group of a network's attributes.
+// In a `record`, `count` is a non-negative integer, `historyAs` gives a field's name in history, and `addedLater` gives
+// its default for data from older releases. `part` stores a nested record as its own array; `spread` stores it inline.
 
 import { formatAddress } from './address/address-text.js'
 import { formatCidr } from './address/cidr-text.js'
@@ -121,7 +123,10 @@ export type AllocationStatus = NameOf<typeof allocationStatuses>
 export const AllocationDetails = record({
   /** Lowercase, as in `aa:bb:cc:dd:ee:ff`. */
   mac: historyAs('mac_address', maybe(text)),
-  /** Up to 8 previous MACs, newest first. Any entry means a conflict; setting the current MAC again clears the list. */
+  /**
+   * Up to 8 previous MACs, newest first. If there are any, the allocation has a MAC conflict. Setting the current MAC
+   * again clears the list.
+   */
   formerMacs: texts,
   deviceType: maybe(text),
   location: maybe(text),
@@ -174,8 +179,8 @@ export type NumberKind = NameOf<typeof numberKinds>
 export type RouteFormat = NameOf<typeof routeFormats>
 
 /**
- * Numbers from rangeStart to rangeEnd, inclusive. Pools of one space (kind, format and administrator) may overlap,
- * and a number taken in one of them is taken in all.
+ * Numbers from rangeStart to rangeEnd, inclusive. Pools with the same kind, format and administrator share a number
+ * space: they may overlap, and a number taken in one of them is taken in all.
  */
 export const NumberPool = record({
   id: count,

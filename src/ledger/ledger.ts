@@ -80,8 +80,8 @@ export class Ledger {
   }
 
   /**
-   * Rebuilds the in-memory state of a new ledger, yielding about every thousand claims so other work can run.
-   * Do not execute commands or query the ledger until the generator is done.
+   * Rebuilds the in-memory state of a new ledger from the stored data (`image`), yielding about every thousand claims
+   * so other work can run. Do not execute commands or query the ledger until the generator is done.
    */
   *load(image: LedgerImage): Generator<void, void, void> {
     this.state.cluster = image.cluster
@@ -91,9 +91,10 @@ export class Ledger {
     this.state.catalogue.load(image.catalogue)
     this.state.countries.load(image.countries)
     for (const deletion of image.deletions) this.state.deletions.add(deletion)
-    const counted = countingTags(this.state.tagUses, image)
-    yield* loadAddressSpace(this.state.space, counted)
-    yield* loadNumberSpaces(this.state.numbers, counted)
+    // The same data, wrapped so that tag uses are counted as it is loaded.
+    const tagCountingImage = countingTags(this.state.tagUses, image)
+    yield* loadAddressSpace(this.state.space, tagCountingImage)
+    yield* loadNumberSpaces(this.state.numbers, tagCountingImage)
   }
 
   /**
@@ -101,12 +102,14 @@ export class Ledger {
    * Client input never makes it throw; a throw means a bug or an unknown command, and stops the node.
    */
   execute(request: Request, { revision, timeMs }: Placement): Outcome {
+    // Cluster time is the entry's timestamp plus the clock corrections so far (`addedMs`).
     const placement = { revision, timeMs: timeMs + (this.state.cluster?.time?.addedMs ?? 0) }
     const admission = this.sessions.admit(request)
     if (admission === 'stale') {
       const refusal = { code: 'stale-request' } as const
       return { revision, originalRevision: revision, ok: false, refusal }
     }
+    // A duplicate of a request that was already applied gets its stored outcome.
     if (admission !== 'new') return admission
     const outcome =
       this.checkPrincipal(request, placement) ??
@@ -120,6 +123,7 @@ export class Ledger {
     return this.state.identities
   }
 
+  /** Tag definitions, custom field definitions and settings. */
   catalogue(): CatalogueView {
     return this.state.catalogue
   }
@@ -182,7 +186,7 @@ export class Ledger {
     return nodeAtAddress(this.state.space, vrfId, address)?.network ?? null
   }
 
-  /** The networks that equal, contain or lie directly inside the CIDR. */
+  /** The networks that equal or contain the CIDR, and up to `insideMax` that lie directly inside it. */
   surroundings(vrfId: number, cidr: Cidr, insideMax: number): Surroundings {
     return surroundingsOf(this.state.space, vrfId, cidr, insideMax)
   }
@@ -206,13 +210,13 @@ export class Ledger {
     return node === null ? null : figuresOf(node)
   }
 
-  /** All networks in the VRF. They may change during iteration. */
+  /** All networks in the VRF, by address and parents first. It is safe to change networks during the iteration. */
   networksInTreeOrder(vrfId: number): Iterable<Network> {
     return networksInTreeOrder(this.state.space, vrfId)
   }
 
   /**
-   * The allocated share of the addresses outside child networks, in hundredths of a percent. 0 if there are no such
+   * The allocated fraction of the addresses outside child networks, in hundredths of a percent. 0 if there are no such
    * addresses or no such network.
    */
   utilization(networkId: number): number {
@@ -305,7 +309,7 @@ export class Ledger {
     const node = this.state.space.node(networkId)
     if (node === null || prefixLength < node.network.prefixLength) return null
     if (prefixLength > addressBits(node.network.family)) return null
-    const block = freeBlock(node, prefixLength)
+    const block = freeBlock(node, prefixLength) // Finds a free block; changes nothing.
     return block && { family: node.network.family, first: block.first, prefixLength }
   }
 
@@ -332,13 +336,17 @@ export class Ledger {
     state.cluster = raised
   }
 
-  /** Runs before a stored outcome is replayed, since the token may no longer be allowed to see it. */
+  /**
+   * Refuses the request if its signed-in user or token (the `principal`) is no longer authorized. Runs before a stored
+   * outcome is replayed, since the caller may no longer be allowed to see it.
+   */
   private checkPrincipal({ principal }: Request, { revision, timeMs }: Placement): Outcome | null {
     if (principal === null) return null
     const refusal = refusePrincipal(this.state.identities, principal, timeMs)
     return refusal && { revision, originalRevision: revision, ok: false, refusal }
   }
 
+  /** The stored outcome for the request's Idempotency-Key; null if it has no key or the key is new. */
   private replay({ idempotency }: Request, revision: number): Outcome | null {
     return idempotency === null ? null : replayKey(this.rows, idempotency, revision)
   }

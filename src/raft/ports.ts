@@ -33,13 +33,13 @@ export type LoadedLog = {
 export interface LogStore {
   /** Resolves once the batch is on disk (fsynced when `sync`). */
   append(batch: LogBatch): Promise<void>
-  /** Deletes entries up to and including `mark.index`; the mark is durable first. */
+  /** Deletes entries up to and including `mark.index`. The mark is written to disk before anything is deleted. */
   compact(mark: {
     readonly index: Index
     readonly term: Term
     readonly timeMs: number
   }): Promise<void>
-  /** Entries from `first` to `last`, both included, verified as at open. */
+  /** Entries from `first` to `last`, both included, with the same integrity checks as at startup. */
   read(first: Index, last: Index): Promise<Entry[]>
   close(): Promise<void>
 }
@@ -85,8 +85,8 @@ export interface StateMachine {
    */
   apply(entries: readonly ApplyEntry[]): void
   /**
-   * Hash over everything applied up to `index`, 32 bytes: equal on two nodes only if their histories are. null when
-   * unknown, or when nothing was applied that far.
+   * A 32-byte hash of everything applied up to `index`. It is equal on two nodes only if they applied the same entries.
+   * null if it is unknown, or if `index` has not been applied yet.
    */
   historyAt(index: Index): Uint8Array | null
   /** Highest applied index that survives a power failure. The log is never compacted past it. */
@@ -139,7 +139,7 @@ export interface SnapshotSink {
 export interface SnapshotStore {
   /** Takes a snapshot of the current state, or reuses an earlier one at or after `leastIndex`. */
   take(leastIndex: Index): Promise<SnapshotSource>
-  /** One at a time: a sink for another snapshot discards what was received before. */
+  /** Only one snapshot is received at a time: starting on a different one discards what was received before. */
   receive(header: SnapshotHeader): Promise<SnapshotSink>
   /**
    * Atomically and durably replaces the state with the finished snapshot, so that `StateMachine.applied` equals its
@@ -172,7 +172,7 @@ export interface Clock {
   monotonicMs(): number
   /** Time since boot, including suspend. Absent on systems that do not provide it. */
   uptimeMs?(): number
-  /** Milliseconds since 1970. Only carried in messages and entries, never compared for safety. */
+  /** Milliseconds since 1970. It is put into messages and entries, but Raft's safety never depends on it. */
   wallMs(): number
   /** Calls once after about `delayMs`; returns a function that cancels. */
   after(delayMs: number, callback: () => void): () => void

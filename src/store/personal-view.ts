@@ -16,7 +16,7 @@ export type NotificationFilter = {
   readonly severity: NotificationSeverity | null
 }
 
-/** Lists with a size limit are returned in full, newest first. */
+/** A user's shares, filters and rules are limited in number, so they are returned without paging, newest first. */
 export interface PersonalReads {
   share(id: number): Share | null
   shareByToken(token: string): Share | null
@@ -34,5 +34,5 @@ export interface PersonalReads {
   /** Resources at or above the rule's threshold that it has already reported. */
   crossingsOf(ruleId: number): readonly Crossing[]
   /** Whether the cleanup command, `personal.tidy`, would find anything to delete. */
-  hasRowsToTidy(before: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean
+  hasRowsToTidy(cutoffs: Omit<Command<'personal.tidy'>, 'type' | 'rowsMax'>): boolean
 }

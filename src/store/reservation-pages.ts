@@ -1,5 +1,6 @@
-// Reads reservations for /ipam: by UUID, or as a list of active and ended ones, newest first, without hidden and
-// cancelled ones. Listing by holder uses an index; listing all is a full scan.
+// Reads reservations for /ipam: by UUID, or as a list of active and ended ones, newest first. The list leaves out
+// cancelled ones and hidden ones (dismissed by their holder). Listing by holder uses an index; listing all is a full
+// scan.
 import {
   addressToBytes,
   DEFAULT_VRF_ID,
@@ -22,13 +23,14 @@ type Kind = ReservationFilter['kind']
 type Status = ReservationFilter['status']
 type NamedParameters = Readonly<Record<string, number | Uint8Array>>
 
-/** 10.0.0.0/8. */
-const [TEN_FIRST, TEN_LAST] = [0x0a000000n, 0x0affffffn]
+/** First and last address of 10.0.0.0/8, the range that /ipam manages. */
+const [IPAM_RANGE_FIRST, IPAM_RANGE_LAST] = [0x0a000000n, 0x0affffffn]
 /** A single address is stored without a prefix length. */
 const PREFIX_CONDITIONS: Readonly<Record<'region' | 'host', string>> = {
   region: 'prefix_length = 24',
   host: 'prefix_length IS NULL',
 }
+/** Index of `ended_ms` in a row. It follows the columns of an active reservation and `status`. */
 const ENDED_MS_COLUMN = ACTIVE_FIELDS + 1
 const CANCELLED = reservationStatuses.codeOf('cancelled')
 /** NULLs for the columns that only ended reservations have. */
@@ -65,16 +67,16 @@ export class ReservationPages {
   page(filter: ReservationFilter, { skip, limit }: Window): Counted<Reservation> {
     const { holderId } = filter
     const parameters = {
-      first: addressToBytes(TEN_FIRST),
-      last: addressToBytes(TEN_LAST),
+      first: addressToBytes(IPAM_RANGE_FIRST),
+      last: addressToBytes(IPAM_RANGE_LAST),
       ...(holderId === null ? {} : { holder: holderId }),
     }
     const selects = selectsFor(filter)
     const count = selects.map(({ from }) => `(SELECT count(*) FROM ${from})`).join(' + ')
     const [total] = this.#prepared(`SELECT ${count}`).get(parameters) as [number]
-    const rows = selects.map(({ columns, from }) => `SELECT ${columns} FROM ${from}`)
-    const page = `${rows.join(' UNION ALL ')} ORDER BY id DESC LIMIT $limit OFFSET $skip`
-    const found = this.#prepared(page).all({ ...parameters, limit, skip }) as PastRaw[]
+    const rowQueries = selects.map(({ columns, from }) => `SELECT ${columns} FROM ${from}`)
+    const pageQuery = `${rowQueries.join(' UNION ALL ')} ORDER BY id DESC LIMIT $limit OFFSET $skip`
+    const found = this.#prepared(pageQuery).all({ ...parameters, limit, skip }) as PastRaw[]
     return { rows: found.map(reservationOf), total }
   }
 
@@ -134,7 +136,8 @@ function endedCondition(status: Status): string {
 }
 
 function addressConditions(kind: Kind): readonly string[] {
-  const lengths = kind === null ? Object.values(PREFIX_CONDITIONS) : [PREFIX_CONDITIONS[kind]]
-  const place = `vrf_id = ${DEFAULT_VRF_ID} AND family = 4 AND first BETWEEN $first AND $last`
-  return [place, `(${lengths.join(' OR ')})`]
+  const prefixConditions =
+    kind === null ? Object.values(PREFIX_CONDITIONS) : [PREFIX_CONDITIONS[kind]]
+  const inIpamRange = `vrf_id = ${DEFAULT_VRF_ID} AND family = 4 AND first BETWEEN $first AND $last`
+  return [inIpamRange, `(${prefixConditions.join(' OR ')})`]
 }

@@ -166,6 +166,7 @@ t.test('14.1: the SDK class, its usage, and all its methods', { skip }, async t 
 
 /** Sections 12.4, 15.3 and 16.1 to 16.4 only define functions; this Python program calls them. */
 function snippetExercise({ url, token }: IpamWorld, password: string): string {
+  // [section, index of the code block in it]
   const snippets = [
     ['12.4', 1],
     ['12.4', 2],
@@ -176,11 +177,13 @@ function snippetExercise({ url, token }: IpamWorld, password: string): string {
     ['16.3', 1],
     ['16.4', 0],
   ] as const
-  const declared = snippets.map(([number, n]) => readProgram(number, 'python', n)).join('\n')
+  const definitions = snippets
+    .map(([section, index]) => readProgram(section, 'python', index))
+    .join('\n')
   return `
 import requests, json
 headers = {"Authorization": "Bearer ${token}"}
-${declared}
+${definitions}
 url = "${url}/ipam"
 data = {"resource_type": "host", "x_octet": 9, "y_octet": 1, "z_octet": 7, "reason": "snippet"}
 validate_reservation(data)
@@ -217,9 +220,9 @@ t.test('10.3: the signature check in Python and in JavaScript', { skip }, async 
   const { createHmac } = await import('node:crypto')
   const body = '{"event_type":"region.created"}'
   const signature = `sha256=${createHmac('sha256', secret).update(body).digest('hex')}`
-  const [declared = ''] = readProgram('10.3', 'python').split('# Usage')
+  const [definitions = ''] = readProgram('10.3', 'python').split('# Usage')
   const call = `print(verify_webhook_signature(${JSON.stringify(body)}, "${signature}", "${secret}"))`
-  t.equal((await python(`${declared}\n${call}\n`)).trim(), 'True')
+  t.equal((await python(`${definitions}\n${call}\n`)).trim(), 'True')
   const script = `${readProgram('10.3', 'javascript')}\nconsole.log(verifyWebhookSignature(${JSON.stringify(body)}, '${signature}', '${secret}'))`
   const { stdout } = await run(process.execPath, ['-e', script])
   t.equal(stdout.trim(), 'true')

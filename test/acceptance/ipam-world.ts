@@ -32,12 +32,12 @@ export class IpamWorld {
   }
 
   /** Creates `count` hosts in a region, in batches of 100. */
-  async hosts(region: string, count: number, prefix: string): Promise<void> {
+  async hosts(regionId: string, count: number, hostnamePrefix: string): Promise<void> {
     for (let left = count; left > 0; left -= 100) {
       const body = {
-        region_id: region,
+        region_id: regionId,
         count: Math.min(left, 100),
-        hostname_prefix: `${prefix}-${left}`,
+        hostname_prefix: `${hostnamePrefix}-${left}`,
       }
       await this.post('/ipam/hosts/batch', body)
     }
@@ -53,9 +53,9 @@ export class IpamWorld {
   }
 
   /** Waits until the webhook has a delivery attempt, successful or not. */
-  async delivery(webhook: string): Promise<void> {
+  async delivery(webhookId: string): Promise<void> {
     await until('a delivery is attempted', async () => {
-      const path = `/ipam/webhooks/${webhook}/deliveries`
+      const path = `/ipam/webhooks/${webhookId}/deliveries`
       const { body } = await ask(this.url, this.token, 'GET', path)
       return (Reflect.get(body as object, 'deliveries') as object[]).length > 0
     })

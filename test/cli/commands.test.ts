@@ -96,6 +96,7 @@ t.test('with several servers, the first that responds is used', async t => {
 t.test('members are added, replaced and removed, with progress messages', async t => {
   const harness = new Harness()
   const { membership } = harness.raftStatus
+  // Fakes both the node's Raft status and the leader's view of the members (`gateway.view`).
   const setVoters = (...ids: number[]) => {
     harness.raftStatus = {
       ...harness.raftStatus,
@@ -111,9 +112,9 @@ t.test('members are added, replaced and removed, with progress messages', async 
   const environment = { IPAM_SERVER: harness.url }
   const cli = (...args: string[]) => ipam(['cluster', ...args], environment)
   const { gateway } = harness
-  const adding = ['cluster', 'add', '2', 'n2:5002']
+  const addNode2 = ['cluster', 'add', '2', 'n2:5002']
   // The last argument is called when the command writes to stderr.
-  t.match(await ipam(adding, environment, undefined, () => setVoters(1, 2)), {
+  t.match(await ipam(addNode2, environment, undefined, () => setVoters(1, 2)), {
     code: 0,
     out: 'Node 2 is a voting member.\n',
     err: 'node 2 is catching up, 7 behind …\n',
@@ -129,6 +130,7 @@ t.test('members are added, replaced and removed, with progress messages', async 
     out: /2 .*follower +7 +- +leaving \(held: node 3 has to catch up first\)\n3 .*learner +all +- +replaces 2/,
   })
   t.match(await cli('remove', '1'), { code: 1, err: /one change is made at a time.*\(409\)/ })
+  // Finish the replacement as the leader would: `member.forget` drops the node from the member list.
   gateway.apply({ type: 'member.forget', nodeId: 2 })
   setVoters(1, 3)
   gateway.view = { ...gateway.view, progress: [] }

@@ -17,7 +17,10 @@ const member = (nodeId: number, set: Partial<Member> = {}): Member => ({
   dataUuid: `d-${nodeId}`,
   ...set,
 })
-/** A connected node. `named` means that its own configuration states its addresses. */
+/**
+ * A connected node. `named` is true if its addresses come from the `nodes` list in its configuration, and false if they
+ * are just its listen addresses.
+ */
 const connectedNode = (nodeId: number, set: Partial<ConnectedNode> = {}): ConnectedNode => ({
   nodeId,
   dataUuid: `d-${nodeId}`,
@@ -27,7 +30,10 @@ const connectedNode = (nodeId: number, set: Partial<ConnectedNode> = {}): Connec
   ...set,
 })
 
-/** By default node 1 leads voters 1, 2 and 3, and node 4 is connected and caught up. */
+/**
+ * What the leader knows. By default node 1 leads voters 1, 2 and 3, and node 4 is connected and caught up. `live` lists
+ * the nodes heard from recently, and `ready` the learners that have caught up.
+ */
 const view = (set: Partial<MembersView> & { live?: number[] }): MembersView => ({
   nodeId: 1,
   addressBook: [member(1), member(2), member(3)],
@@ -59,7 +65,7 @@ t.test(
     const learning = { addressBook, learners: [4] }
     t.strictSame(nextMemberStep(view(learning)), change(['voter', 4]))
     t.equal(nextMemberStep(view({ ...learning, ready: new Set() })), null, 'not caught up')
-    t.equal(nextMemberStep(view({ ...learning, live: [1, 2, 3] })), null, 'silent')
+    t.equal(nextMemberStep(view({ ...learning, live: [1, 2, 3] })), null, 'not heard from recently')
     t.equal(
       nextMemberStep(view({ ...learning, connected: [connectedNode(4, { dataUuid: 'x' })] })),
       null,
@@ -76,7 +82,7 @@ t.test(
         }),
       ),
       { type: 'update', nodeId: 4, set: { dataUuid: 'd-4', apiAddress: 'n4:2' } },
-      'bound first',
+      'its data directory is recorded before it is promoted',
     )
   },
 )
@@ -96,7 +102,7 @@ t.test('a removed node leaves the Raft configuration first, then the address boo
   )
 })
 
-t.test('a removal is held while it would leave no live majority, unless forced', async t => {
+t.test('a removal waits while it would leave no live majority, unless forced', async t => {
   const addressBook = [member(1), member(2), member(3, { leaving: true })]
   const held = { type: 'hold', nodeId: 3, risk: { voters: [1, 2], live: [1] } }
   t.strictSame(nextMemberStep(view({ addressBook, live: [1, 3] })), held)
@@ -107,11 +113,14 @@ t.test('a removal is held while it would leave no live majority, unless forced',
   )
   const forced = [member(1), member(2), member(3, { leaving: true, forced: true })]
   t.strictSame(nextMemberStep(view({ addressBook: forced, live: [1, 3] })), change(['remove', 3]))
-  const leader = [member(1, { leaving: true }), member(2), member(3)]
-  t.match(nextMemberStep(view({ addressBook: leader, live: [1, 3] })), { type: 'hold', nodeId: 1 })
-  const learner = [...founders, member(4, { leaving: true })]
+  const leaderLeaving = [member(1, { leaving: true }), member(2), member(3)]
+  t.match(nextMemberStep(view({ addressBook: leaderLeaving, live: [1, 3] })), {
+    type: 'hold',
+    nodeId: 1,
+  })
+  const learnerLeaving = [...founders, member(4, { leaving: true })]
   t.strictSame(
-    nextMemberStep(view({ addressBook: learner, learners: [4], live: [1, 2] })),
+    nextMemberStep(view({ addressBook: learnerLeaving, learners: [4], live: [1, 2] })),
     change(['remove', 4]),
     'removing a learner cannot cost the majority',
   )
@@ -170,8 +179,13 @@ t.test('a replacement is one change, when the new node is ready', async t => {
     type: 'forget',
     nodeId: 3,
   })
-  const leader = [member(1, { leaving: true }), member(2), member(3), member(4, { replaces: 1 })]
-  t.strictSame(nextMemberStep(view({ addressBook: leader, learners: [4] })), {
+  const leaderLeaving = [
+    member(1, { leaving: true }),
+    member(2),
+    member(3),
+    member(4, { replaces: 1 }),
+  ]
+  t.strictSame(nextMemberStep(view({ addressBook: leaderLeaving, learners: [4] })), {
     type: 'transfer',
     to: [2, 3],
   })
@@ -181,18 +195,21 @@ t.test('a Raft member that is not in the address book is removed', async t => {
   t.strictSame(nextMemberStep(view({ learners: [4] })), change(['remove', 4]))
 })
 
-t.test('an address follows what the node’s own configuration names, and no wildcard', async t => {
-  const moved = (set: Partial<ConnectedNode>) =>
-    nextMemberStep(view({ connected: [connectedNode(2, set)] }))
-  t.strictSame(moved({ raftAddress: 'new:1' }), {
-    type: 'update',
-    nodeId: 2,
-    set: { raftAddress: 'new:1' },
-  })
-  t.equal(moved({ raftAddress: 'new:1', named: false }), null)
-  t.equal(moved({ raftAddress: '0.0.0.0:5001' }), null)
-  t.equal(moved({ raftAddress: '[::]:5001' }), null)
-  t.equal(moved({ raftAddress: 'n3:1' }), null, 'another node has it')
-  t.equal(moved({ dataUuid: 'x', raftAddress: 'new:1' }), null, 'another directory')
-  t.equal(moved({ raftAddress: '' }), null)
-})
+t.test(
+  'a member gets the address from its own configuration, unless that is a wildcard',
+  async t => {
+    const stepForNode2 = (set: Partial<ConnectedNode>) =>
+      nextMemberStep(view({ connected: [connectedNode(2, set)] }))
+    t.strictSame(stepForNode2({ raftAddress: 'new:1' }), {
+      type: 'update',
+      nodeId: 2,
+      set: { raftAddress: 'new:1' },
+    })
+    t.equal(stepForNode2({ raftAddress: 'new:1', named: false }), null)
+    t.equal(stepForNode2({ raftAddress: '0.0.0.0:5001' }), null)
+    t.equal(stepForNode2({ raftAddress: '[::]:5001' }), null)
+    t.equal(stepForNode2({ raftAddress: 'n3:1' }), null, 'another node has it')
+    t.equal(stepForNode2({ dataUuid: 'x', raftAddress: 'new:1' }), null, 'another directory')
+    t.equal(stepForNode2({ raftAddress: '' }), null)
+  },
+)

@@ -1,5 +1,6 @@
 // Tests submitting commands through the gateway of a simulated cluster: each is applied exactly once, however often the
-// leader changes.
+// leader changes. `cluster.outcome` advances simulated time until a promise settles. Tests that must keep their leader
+// set a high `electionTicks`.
 import t from 'tap'
 import { encodeForwardFrame } from '../../src/gateway/forward-frame.js'
 import {
@@ -11,7 +12,7 @@ import {
   watch,
 } from '../support/gateway-cluster.js'
 
-function first(nodes: readonly GatewayNode[]): GatewayNode {
+function firstOf(nodes: readonly GatewayNode[]): GatewayNode {
   const [node] = nodes
   if (node === undefined) throw new Error('three nodes have a follower')
   return node
@@ -26,6 +27,7 @@ t.test(
       const hostname = `at-${node.nodeId}`
       const outcome = await cluster.outcome(node.submit(allocate(networkId, hostname)))
       const { id } = allocationOf(outcome)
+      // They would differ if this were the stored response to an earlier request.
       t.equal(outcome.originalRevision, outcome.revision)
       t.equal(node.store.reads.allocation(id)?.hostname, hostname, 'readable immediately')
       t.ok(node.store.appliedIndex() >= outcome.revision)
@@ -39,20 +41,23 @@ t.test(
   },
 )
 
-t.test('a refusal of the ledger is an outcome, for a follower as for the leader', async t => {
-  const cluster = new GatewayCluster()
-  await cluster.begin()
-  for (const node of cluster.nodes) {
-    const outcome = await cluster.outcome(node.submit(release(77)))
-    t.equal(outcome.ok, false)
-    t.match(outcome, { refusal: { code: 'allocation-not-found', id: 77 } })
-  }
-})
+t.test(
+  'a refusal by the ledger is returned as an outcome, on followers and the leader',
+  async t => {
+    const cluster = new GatewayCluster()
+    await cluster.begin()
+    for (const node of cluster.nodes) {
+      const outcome = await cluster.outcome(node.submit(release(77)))
+      t.equal(outcome.ok, false)
+      t.match(outcome, { refusal: { code: 'allocation-not-found', id: 77 } })
+    }
+  },
+)
 
 t.test('commands of one event loop turn are forwarded in one frame', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
-  const follower = first(cluster.followersOf(await cluster.leader()))
+  const follower = firstOf(cluster.followersOf(await cluster.leader()))
   let frames = 0
   cluster.network.onSendApplication = () => {
     frames += 1
@@ -68,7 +73,7 @@ t.test('commands of one event loop turn are forwarded in one frame', async t => 
 t.test('a large batch is split into frames that the peer link can carry', async t => {
   const cluster = new GatewayCluster({ core: { uncommittedBytesMax: 64 << 20 } })
   const { networkId } = await cluster.begin()
-  const follower = first(cluster.followersOf(await cluster.leader()))
+  const follower = firstOf(cluster.followersOf(await cluster.leader()))
   const sizes: number[] = []
   cluster.network.onSendApplication = (_, __, frame) => sizes.push(frame.length)
   const long = 'x'.repeat(400_000)
@@ -89,7 +94,7 @@ t.test('a write at a follower survives a crash of the leader it was forwarded to
     const cluster = new GatewayCluster({ seed: 100 + delayMs })
     const { networkId } = await cluster.begin()
     const leader = await cluster.leader()
-    const follower = first(cluster.followersOf(leader))
+    const follower = firstOf(cluster.followersOf(leader))
     const submit = follower.submit(allocate(networkId, 'survivor'))
     await cluster.clock.run(delayMs)
     await leader.crash()
@@ -108,10 +113,10 @@ t.test('a write at a follower survives a crash of the leader it was forwarded to
 t.test('a write at a deposed leader is applied under the next one', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
-  const old = await cluster.leader()
-  cluster.network.isolate(old.nodeId)
-  const submit = old.submit(allocate(networkId, 'patient'), { timeoutMs: 30_000 })
-  await cluster.leader(old.driver.status().term)
+  const oldLeader = await cluster.leader()
+  cluster.network.isolate(oldLeader.nodeId)
+  const submit = oldLeader.submit(allocate(networkId, 'patient'), { timeoutMs: 30_000 })
+  await cluster.leader(oldLeader.driver.status().term)
   cluster.network.heal()
   allocationOf(await cluster.outcome(submit))
   await cluster.waitUntilCaughtUp()
@@ -137,7 +142,7 @@ t.test('a command resent while responses are blocked is applied once', async t =
   const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
-  const follower = first(cluster.followersOf(leader))
+  const follower = firstOf(cluster.followersOf(leader))
   cluster.network.cut(leader.nodeId, follower.nodeId)
   const submit = follower.submit(allocate(networkId, 'again'))
   let frames = 0
@@ -174,6 +179,7 @@ t.test(
     cluster.network.onSendApplication = (from, to) => {
       if (to === follower.nodeId) refusals.push(from)
     }
+    // `watch` keeps the promise's result in `ending`, which is null while it is pending.
     const submit = watch(follower.submit(allocate(networkId, 'refused'), { timeoutMs: 30_000 }))
     t.equal(follower.driver.status().leaderId, leader.nodeId)
     await cluster.clock.runUntil(() => refusals.length > 0)
@@ -193,7 +199,7 @@ t.test(
     const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
     const { networkId } = await cluster.begin()
     const leader = await cluster.leader()
-    const follower = first(cluster.followersOf(leader))
+    const follower = firstOf(cluster.followersOf(leader))
     // The old session's commands 1 to 3: the leader applies them now, the follower only after its restart.
     cluster.network.cut(leader.nodeId, follower.nodeId)
     for (const name of ['a', 'b', 'c']) watch(follower.submit(allocate(networkId, `early-${name}`)))
@@ -201,9 +207,9 @@ t.test(
     await follower.crash()
     await follower.start()
     const hostnames = ['late-a', 'late-b', 'late-c']
-    const late = hostnames.map(hostname => follower.submit(allocate(networkId, hostname)))
+    const submits = hostnames.map(hostname => follower.submit(allocate(networkId, hostname)))
     cluster.network.heal()
-    const outcomes = await cluster.outcome(Promise.all(late))
+    const outcomes = await cluster.outcome(Promise.all(submits))
     t.strictSame(
       outcomes.map(outcome => allocationOf(outcome).hostname),
       hostnames,
@@ -216,18 +222,19 @@ t.test('late commands from before a restart have no effect', async t => {
   const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
-  const follower = first(cluster.followersOf(leader))
+  const follower = firstOf(cluster.followersOf(leader))
   let frame: Uint8Array | null = null
   cluster.network.onSendApplication = (_, __, bytes) => {
     frame = bytes
   }
   await cluster.outcome(follower.submit(allocate(networkId, 'first')))
   if (frame === null) throw new Error('the command was forwarded')
-  const early: Uint8Array = frame
+  const frameBeforeRestart: Uint8Array = frame
+  // A power cut: only the synced log survives.
   await follower.crash('log')
   await follower.start()
   await cluster.outcome(follower.submit(allocate(networkId, 'second'), { timeoutMs: 30_000 }))
-  leader.gateway.onFrame(follower.nodeId, early)
+  leader.gateway.onFrame(follower.nodeId, frameBeforeRestart)
   await cluster.outcome(follower.submit(allocate(networkId, 'third')))
   await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes)
@@ -241,27 +248,28 @@ t.test('a refusal meant for the session before a restart is ignored', async t =>
   const cluster = new GatewayCluster({ core: { electionTicks: 1000 } })
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
-  const follower = first(cluster.followersOf(leader))
+  const follower = firstOf(cluster.followersOf(leader))
   await follower.crash()
   await follower.start()
   await cluster.clock.runUntil(() => follower.driver.status().leaderId !== 0)
   const submit = follower.submit(allocate(networkId, 'mine'))
   await cluster.clock.run(0)
   const refused = { type: 'refused', reason: 'overloaded', sequences: [1] } as const
+  // `start: 1` is the follower's first run; it is now in its second.
   follower.gateway.onFrame(leader.nodeId, encodeForwardFrame({ ...refused, start: 1 }))
   t.equal(follower.gateway.pendingCount(), 1)
   allocationOf(await cluster.outcome(submit))
 })
 
-t.test('a frame that cannot be read is logged and harms nobody', async t => {
+t.test('a frame that cannot be read is logged, and the leader keeps working', async t => {
   const cluster = new GatewayCluster()
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
-  const follower = first(cluster.followersOf(leader))
+  const follower = firstOf(cluster.followersOf(leader))
   for (const garbage of [[], [0xc1], [0xff, 1, 2], [0x93, 1, 2, 3]]) {
-    const lines = leader.record.lines.length
+    const linesBefore = leader.record.lines.length
     follower.driver.sendApplication(leader.nodeId, Uint8Array.from(garbage))
-    await cluster.clock.runUntil(() => leader.record.lines.length > lines)
+    await cluster.clock.runUntil(() => leader.record.lines.length > linesBefore)
     const line = leader.record.lines.at(-1)
     t.equal(line?.level, 'warn')
     t.match(line?.fields, { from: follower.nodeId, bytes: garbage.length })

@@ -6,8 +6,8 @@ import { pack } from '../../src/store/codec/packed.js'
 import { encodeRequest } from '../../src/store/index.js'
 import { allocate, allocationOf, GatewayCluster } from '../support/gateway-cluster.js'
 
-/** Known from version 2 on. */
-const NEWER: Command = { type: 'effects.switch', on: false }
+/** A command that was introduced in command version 2. */
+const VERSION_2_COMMAND: Command = { type: 'effects.switch', on: false }
 
 async function startCluster() {
   const cluster = new GatewayCluster()
@@ -18,23 +18,28 @@ async function startCluster() {
   return { cluster, networkId, leader, follower }
 }
 
-t.test('a command that not every member can apply is refused, on whatever node', async t => {
+t.test('a command that not every member can apply is refused by leader and follower', async t => {
   const { cluster, networkId, leader, follower } = await startCluster()
-  t.equal(commandVersionOf(NEWER), 2)
+  t.equal(commandVersionOf(VERSION_2_COMMAND), 2)
+  // `versionLimit` is the highest command version that a node believes all members support.
   for (const node of cluster.nodes) node.versionLimit = 1
   const { lastIndex } = leader.driver.status()
+  // `outcome: 'known'` means that the command certainly had no effect.
   const refused = { code: 'version-gate', outcome: 'known', message: /upgrade/ }
   for (const node of [leader, follower])
-    await t.rejects(cluster.outcome(node.submit(NEWER)), refused, `node ${node.nodeId}`)
+    await t.rejects(cluster.outcome(node.submit(VERSION_2_COMMAND)), refused, `node ${node.nodeId}`)
   t.equal(leader.driver.status().lastIndex, lastIndex, 'and is not in the log')
   allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'others go on'))))
   t.equal(follower.store.reads.cluster()?.commandVersion, undefined)
 
   for (const node of cluster.nodes) node.versionLimit = COMMAND_VERSION
-  t.ok((await cluster.outcome(follower.submit(NEWER))).ok, 'accepted once every member supports it')
+  t.ok(
+    (await cluster.outcome(follower.submit(VERSION_2_COMMAND))).ok,
+    'accepted once every member supports it',
+  )
   await cluster.waitUntilCaughtUp()
   for (const { store } of cluster.nodes)
-    t.equal(store.reads.cluster()?.commandVersion, 2, 'and the state says so, on every node')
+    t.equal(store.reads.cluster()?.commandVersion, 2, 'every node has recorded version 2')
   const hashes = await Promise.all(cluster.nodes.map(node => node.stateHash()))
   t.equal(new Set(hashes).size, 1)
 })
@@ -45,9 +50,10 @@ t.test(
     const { cluster, networkId, leader, follower } = await startCluster()
     const command = allocate(networkId, 'of tomorrow')
     const origin = { actor: 'alice', clientAddress: null, userAgent: null }
+    // A request in the follower's first run (`start: 1`), with an arbitrary sequence number.
     const session = { nodeId: follower.nodeId, start: 1 }
-    const known = { version: 1, session, sequence: 90, awaitedFrom: 90, origin, command }
-    const bytes = encodeRequest({ ...known, principal: null, idempotency: null })
+    const request = { version: 1, session, sequence: 90, awaitedFrom: 90, origin, command }
+    const bytes = encodeRequest({ ...request, principal: null, idempotency: null })
     // The version is at byte 2, after the format byte and the MessagePack array header.
     const newer = Uint8Array.from(bytes)
     t.equal(newer[2], pack(1)[0])

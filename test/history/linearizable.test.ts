@@ -1,5 +1,6 @@
-// Tests the linearizability checkers: they accept the histories of a correct server, reject planted faults, and agree
-// with brute force.
+// Tests the two linearizability checks: `checkLinearizable` searches for a valid order of the operations, and
+// `checkRevisions` verifies the order that their revisions give. Both must accept correct histories (`makeTrueHistory`,
+// on the network `range`) and reject planted faults, and the search must agree with brute force.
 import fc from 'fast-check'
 import t from 'tap'
 import { seededRandom } from '../support/seeded-random.js'
@@ -38,13 +39,14 @@ t.test('a long history with few unknown outcomes is decided', async t => {
 
 t.test('a search that is too large is undecided, not passed', async t => {
   const history = makeTrueHistory(150, seededRandom(1))
-  t.same(checkLinearizable(history, 20), { faults: [], undecided: true })
+  const stepsMax = 20
+  t.same(checkLinearizable(history, stepsMax), { faults: [], undecided: true })
 })
 
 t.test('networks are searched separately, and an undeclared one is a fault', async t => {
   const history = makeTrueHistory(100, seededRandom(3))
-  const second = history.operations.map(operation => ({ ...operation, network: 'net-2' }))
-  const operations = [...history.operations, ...second]
+  const inSecondNetwork = history.operations.map(operation => ({ ...operation, network: 'net-2' }))
+  const operations = [...history.operations, ...inSecondNetwork]
   t.match(checkLinearizable({ ...history, operations }).faults, ['net-2 is not described'])
   const networks = [range, { ...range, network: 'net-2' }]
   t.same(checkLinearizable({ networks, operations }), accepted)
@@ -54,6 +56,7 @@ t.test('an allocation with an unknown outcome may have taken the last address', 
   const small = { network: 'net-1', first: '10.0.0.1', last: '10.0.0.2' }
   const common = { network: 'net-1', client: 1, op: 'allocate', from: 0 } as const
   const answer = { id: 'ip-1', ip: '10.0.0.1' }
+  // `from` and `to` are the times of the request and of its response.
   const acknowledged: Operation = { ...common, to: 5, outcome: 'ok', revision: 1, answer }
   const full: Operation = { ...common, from: 10, to: 15, outcome: 'refused', revision: 3 }
   const unanswered: Operation = { ...common, to: null, outcome: 'unknown' }
@@ -62,7 +65,7 @@ t.test('an allocation with an unknown outcome may have taken the last address', 
     t.not(
       check({ networks: [small], operations: [acknowledged, full] }).faults.length,
       0,
-      'one was free',
+      'without it, an address was still free',
     )
   }
 })
@@ -74,9 +77,9 @@ t.test('a history is the same after it was written and read', async t => {
 })
 
 const ids = fc.constantFrom('ip-1', 'ip-2', 'ip-3')
-const listed = fc.record({ id: ids, ip: fc.constantFrom('10.0.0.1', '10.0.0.2') })
+const allocation = fc.record({ id: ids, ip: fc.constantFrom('10.0.0.1', '10.0.0.2') })
 const request = fc.oneof(
-  { weight: 3, arbitrary: fc.record({ op: fc.constant('allocate' as const), answer: listed }) },
+  { weight: 3, arbitrary: fc.record({ op: fc.constant('allocate' as const), answer: allocation }) },
   { weight: 2, arbitrary: fc.record({ op: fc.constant('release' as const), id: ids }) },
   fc.record({
     op: fc.constant('read' as const),
@@ -85,7 +88,7 @@ const request = fc.oneof(
   }),
   fc.record({
     op: fc.constant('list' as const),
-    answer: fc.uniqueArray(listed, { maxLength: 2, selector: ({ ip }) => ip }),
+    answer: fc.uniqueArray(allocation, { maxLength: 2, selector: ({ ip }) => ip }),
   }),
 )
 const operation = fc
@@ -102,10 +105,10 @@ const operation = fc
     ),
   })
   .map(({ asked: request, from, length, outcome }): Operation => {
-    const reads = request.op === 'read' || request.op === 'list'
-    const ended = reads && outcome === 'refused' ? 'ok' : outcome
-    const to = ended === 'unknown' ? null : from + length
-    return { ...request, network: range.network, client: 0, from, to, outcome: ended }
+    const isRead = request.op === 'read' || request.op === 'list'
+    const finalOutcome = isRead && outcome === 'refused' ? 'ok' : outcome
+    const to = finalOutcome === 'unknown' ? null : from + length
+    return { ...request, network: range.network, client: 0, from, to, outcome: finalOutcome }
   })
 
 t.test('the search agrees with trying every order', async t => {

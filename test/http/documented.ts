@@ -9,14 +9,17 @@ export class OpenApiValidator {
   readonly #validators = new Map<string, ValidateFunction>()
   readonly #matchers = new Map<string, RegExp>()
 
-  /** Servers with the same `options` give the same document, so it is fetched and compiled once in a process. */
+  /**
+   * @param options the server options that the document depends on, as a cache key: each distinct document is fetched
+   * and compiled once per process
+   */
   static async at(url: string, options = ''): Promise<OpenApiValidator> {
     const key = `${new URL(url).pathname} ${options}`
-    const documented =
+    const validator =
       OpenApiValidator.#cache.get(key) ??
       new OpenApiValidator((await (await fetch(url)).json()) as OpenApiDocument)
-    OpenApiValidator.#cache.set(key, documented)
-    return documented
+    OpenApiValidator.#cache.set(key, validator)
+    return validator
   }
 
   private constructor(readonly document: OpenApiDocument) {
@@ -29,10 +32,10 @@ export class OpenApiValidator {
   }
 
   operation(method: string, path: string): { operation: OpenApiOperation; pointer: string } | null {
-    const [bare = ''] = path.split('?', 1)
+    const [pathWithoutQuery = ''] = path.split('?', 1)
     for (const [pattern, matcher] of this.#matchers) {
       const operation = this.document.paths[pattern]?.[method.toLowerCase()]
-      if (operation !== undefined && matcher.test(bare))
+      if (operation !== undefined && matcher.test(pathWithoutQuery))
         return { operation, pointer: `/paths/${escapePointer(pattern)}/${method.toLowerCase()}` }
     }
     return null
@@ -45,10 +48,10 @@ export class OpenApiValidator {
     const response = found.operation.responses[status]
     if (response === undefined) return `${method} ${path}: status ${status} is not documented`
     const types = Object.keys(response.content ?? {})
-    const [first] = types
-    if (first === undefined) return body === '' ? null : `${status} should have no body`
+    const [firstType] = types
+    if (firstType === undefined) return body === '' ? null : `${status} should have no body`
     const mediaType = type?.split(';', 1)[0] ?? ''
-    if (first !== 'application/octet-stream' && !types.includes(mediaType))
+    if (firstType !== 'application/octet-stream' && !types.includes(mediaType))
       return `${method} ${path}: ${status} should be ${types.join(' or ')}, not ${type}`
     if (mediaType !== 'application/json' || found.operation.operationId === 'openApi') return null
     const pointer = `${found.pointer}/responses/${status}/content/application~1json/schema`

@@ -8,7 +8,7 @@ import { startIpam, statusAndCode } from './ipam.js'
 
 const { limits } = defaultHttpOptions
 
-function begin(t: Test, ipam: Partial<IpamLimits> = {}) {
+function startWithLimits(t: Test, ipam: Partial<IpamLimits> = {}) {
   return startIpam(t, { limits: { ...limits, ipam: { ...limits.ipam, ...ipam } } })
 }
 
@@ -19,7 +19,7 @@ const quotaLeft = ({ headers }: Reply) =>
 t.test('each limit applies to the intended routes', async t => {
   const routesOf = (wanted: string) => {
     const limit = limitTable(limits).find(({ name }) => name === wanted)
-    if (typeof limit?.routes !== 'function') throw new Error(`${wanted} goes by no routes`)
+    if (typeof limit?.routes !== 'function') throw new Error(`${wanted} has no route predicate`)
     const { routes } = limit
     return ipamSurface.routes
       .filter(route => routes(route))
@@ -41,9 +41,10 @@ t.test('each limit applies to the intended routes', async t => {
 })
 
 t.test('every response has rate-limit headers, including errors', async t => {
-  const ipam = await begin(t)
+  const ipam = await startWithLimits(t)
   const { harness } = ipam.office
   const nowSeconds = ipam.gateway.timeMs / 1000
+  // `ipam.as` sends a request as that user; `harness.call` sends it anonymously.
   for (const [reply, status, left] of [
     [await ipam.as('reader', 'GET', '/ipam/quotas/me'), 200, '99 of 100'],
     [await ipam.as('reader', 'GET', '/ipam/quotas/me?colour=red'), 400, '98 of 100'],
@@ -67,17 +68,17 @@ t.test('every response has rate-limit headers, including errors', async t => {
 })
 
 t.test('over an hourly limit, the 429 names the limit and when to retry', async t => {
-  const ipam = await begin(t, { webhooksPerHour: 1 })
+  const ipam = await startWithLimits(t, { webhooksPerHour: 1 })
   const ask = () => ipam.as('manager', 'POST', '/ipam/webhooks', {})
   t.match(quotaLeft(await ask()), '0 of 1')
-  const over = await ask()
-  t.equal(statusAndCode(over), '429 rate_limit_exceeded')
-  t.equal(over.json.message, 'Too many requests. Please try again later.')
-  const { retry_after, limit } = over.json.details
+  const refused = await ask()
+  t.equal(statusAndCode(refused), '429 rate_limit_exceeded')
+  t.equal(refused.json.message, 'Too many requests. Please try again later.')
+  const { retry_after, limit } = refused.json.details
   t.equal(limit, '1 requests per hour')
   t.ok(retry_after > 3590 && retry_after <= 3600, `${retry_after}`)
-  t.equal(over.headers.get('retry-after'), String(retry_after))
-  t.equal(quotaLeft(over), '0 of 1')
+  t.equal(refused.headers.get('retry-after'), String(retry_after))
+  t.equal(quotaLeft(refused), '0 of 1')
   t.equal((await ipam.as('manager', 'GET', '/ipam/webhooks')).status, 200, 'another operation')
   t.not((await ipam.as('admin', 'POST', '/ipam/webhooks', {})).status, 429, 'another user')
   const { text } = await ipam.office.harness.call('GET', '/metrics')
@@ -85,11 +86,14 @@ t.test('over an hourly limit, the 429 names the limit and when to retry', async 
 })
 
 t.test('over the per-minute limit, requests are refused rather than queued', async t => {
-  const ipam = await begin(t, { perMinute: 2 })
+  const ipam = await startWithLimits(t, { perMinute: 2 })
   const ask = () => ipam.as('reader', 'GET', '/ipam/quotas/me')
   for (let n = 0; n < 2; n++) t.equal((await ask()).status, 200)
-  const over = await ask()
-  t.match(over.json, { error: 'rate_limit_exceeded', details: { limit: '2 requests per minute' } })
+  const refused = await ask()
+  t.match(refused.json, {
+    error: 'rate_limit_exceeded',
+    details: { limit: '2 requests per minute' },
+  })
   const { harness } = ipam.office
   for (let n = 0; n < 2; n++) t.equal((await harness.call('GET', '/ipam/nowhere')).status, 404)
   t.equal(statusAndCode(await harness.call('GET', '/ipam/nowhere')), '429 rate_limit_exceeded')
@@ -102,11 +106,11 @@ t.test('over the per-minute limit, requests are refused rather than queued', asy
 })
 
 t.test('reads also have an hourly limit', async t => {
-  const ipam = await begin(t, { queriesPerHour: 2 })
+  const ipam = await startWithLimits(t, { queriesPerHour: 2 })
   for (const path of ['/ipam/webhooks', '/ipam/preferences'])
     t.equal((await ipam.as('reader', 'GET', path)).status, 200)
-  const over = await ipam.as('reader', 'GET', '/ipam/notifications')
-  t.match(over.json, { details: { limit: '2 requests per hour' } })
+  const refused = await ipam.as('reader', 'GET', '/ipam/notifications')
+  t.match(refused.json, { details: { limit: '2 requests per hour' } })
   t.equal((await ipam.as('reader', 'PUT', '/ipam/preferences', {})).status, 200)
 })
 
@@ -120,7 +124,7 @@ t.test('with limits off, nothing is refused and no headers are sent', async t =>
 })
 
 t.test('the /ipam limits do not apply to other paths', async t => {
-  const ipam = await begin(t, { perMinute: 1 })
+  const ipam = await startWithLimits(t, { perMinute: 1 })
   const { harness } = ipam.office
   for (const path of ['/api/v1/networks', '/nowhere', '/api/v1/nowhere'])
     for (let n = 0; n < 2; n++)
@@ -130,7 +134,7 @@ t.test('the /ipam limits do not apply to other paths', async t => {
 })
 
 t.test('a user can read their own quotas and limits', async t => {
-  const ipam = await begin(t, { sharesPerHour: 7 })
+  const ipam = await startWithLimits(t, { sharesPerHour: 7 })
   const { json } = await ipam.as('reader', 'GET', '/api/v1/ipam/quotas/me')
   t.equal(json.user_id, `user_${ipam.office.user('reader').id}`)
   t.match(json.quotas, {

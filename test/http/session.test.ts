@@ -10,8 +10,9 @@ function cookieOf({ headers }: Reply): string {
 
 t.test('a browser signs in, works, stays signed in and signs out', async t => {
   const { harness } = await startOffice(t)
-  const open = await harness.call('GET', '/api/v1/session')
-  t.match(open.json, { user: null, open: true, local_only: true })
+  const anonymous = await harness.call('GET', '/api/v1/session')
+  // `open`: networks and addresses can be used without signing in.
+  t.match(anonymous.json, { user: null, open: true, local_only: true })
 
   const wrong = await harness.call('POST', '/api/v1/session', {
     username: 'admin',
@@ -32,17 +33,17 @@ t.test('a browser signs in, works, stays signed in and signs out', async t => {
   })
   t.equal((await harness.call('GET', '/api/users', undefined, headers)).status, 200)
   t.equal((await harness.call('GET', '/api/users')).status, 401, 'nothing without the cookie')
-  const elsewhere = { ...headers, origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' }
+  const crossSite = { ...headers, origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' }
   const network = { cidr: '10.0.0.0/24' }
-  t.match(await harness.call('POST', '/api/v1/networks', network, elsewhere), {
+  t.match(await harness.call('POST', '/api/v1/networks', network, crossSite), {
     status: 403,
     json: { reason: 'foreign-page' },
   })
   const created = await harness.call('POST', '/api/v1/networks', network, headers)
   t.equal(created.status, 201)
 
-  const out = await harness.call('DELETE', '/api/v1/session', undefined, headers)
-  t.match(out.headers.get('set-cookie'), /^ipam_[\w-]+=; Path=\/; Max-Age=0;/)
+  const signedOut = await harness.call('DELETE', '/api/v1/session', undefined, headers)
+  t.match(signedOut.headers.get('set-cookie'), /^ipam_[\w-]+=; Path=\/; Max-Age=0;/)
   t.match((await harness.call('GET', '/api/v1/session', undefined, headers)).json, { user: null })
   t.equal((await harness.call('GET', '/api/users', undefined, headers)).status, 401)
 })
@@ -53,17 +54,24 @@ t.test('an active session is renewed, and an idle one expires', async t => {
     username: 'admin',
     password: PASSWORD,
   })
-  const first = cookieOf(signedIn)
+  const firstCookie = cookieOf(signedIn)
+  // A session lasts 60 minutes.
   harness.gateway.timeMs += 29 * 60_000
-  t.equal(cookieOf(await harness.call('GET', '/api/v1/networks', undefined, { cookie: first })), '')
+  t.equal(
+    cookieOf(await harness.call('GET', '/api/v1/networks', undefined, { cookie: firstCookie })),
+    '',
+  )
   harness.gateway.timeMs += 2 * 60_000
-  const background = { cookie: first, 'ipam-background': 'true' }
+  const background = { cookie: firstCookie, 'ipam-background': 'true' }
   const polled = await harness.call('GET', '/api/v1/networks', undefined, background)
   t.equal(cookieOf(polled), '', 'background polling does not renew the session')
-  const later = await harness.call('GET', '/api/v1/networks', undefined, { cookie: first })
-  const second = cookieOf(later)
-  t.match(second, /^ipam_/, 'renewed in the second half of its lifetime')
+  const later = await harness.call('GET', '/api/v1/networks', undefined, { cookie: firstCookie })
+  const renewedCookie = cookieOf(later)
+  t.match(renewedCookie, /^ipam_/, 'renewed in the second half of its lifetime')
   harness.gateway.timeMs += 40 * 60_000
-  t.equal((await harness.call('GET', '/api/users', undefined, { cookie: first })).status, 401)
-  t.equal((await harness.call('GET', '/api/users', undefined, { cookie: second })).status, 200)
+  t.equal((await harness.call('GET', '/api/users', undefined, { cookie: firstCookie })).status, 401)
+  t.equal(
+    (await harness.call('GET', '/api/users', undefined, { cookie: renewedCookie })).status,
+    200,
+  )
 })

@@ -1,5 +1,4 @@
-// The tidy command deletes old or orphaned webhook attempts and jobs without writing history. A slice is one bounded
-// batch of a longer job.
+// The tidy command deletes old or orphaned webhook attempts and jobs without writing history.
 import t from 'tap'
 import { COMMAND_ROWS_MAX, type Command } from '../../src/ledger/index.js'
 import { attemptRow, jobRow, pendingRow, webhookRow } from '../support/ledger-rows-webhooks.js'
@@ -14,7 +13,8 @@ const tidy = (set: Partial<Command<'personal.tidy'>>): Command<'personal.tidy'> 
   rowsMax: 100,
   ...set,
 })
-const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
+/** The result of one tidy command: how many rows it deleted, and whether more may be left. */
+const batchResult = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
 t.test('old delivery attempts and jobs are deleted', async t => {
   const world = worldOfUsers()
@@ -23,10 +23,13 @@ t.test('old delivery attempts and jobs are deleted', async t => {
   for (const id of [1, 2, 3])
     webhooks.insertAttempt(attemptRow({ id, webhookId: 1, attemptedMs: id * 10 }))
   for (const id of [1, 2]) jobs.save(jobRow({ id, userId: 2, completedMs: id * 10 }))
-  t.strictSame(world.result(tidy({ deliveriesBeforeMs: 10, jobsBeforeMs: 10 })), slice(0, false))
+  t.strictSame(
+    world.result(tidy({ deliveriesBeforeMs: 10, jobsBeforeMs: 10 })),
+    batchResult(0, false),
+  )
   const before = { deliveriesBeforeMs: 30, jobsBeforeMs: 20 }
-  t.strictSame(world.result(tidy({ ...before, rowsMax: 2 })), slice(2, true))
-  t.strictSame(world.result(tidy({ ...before, rowsMax: 2 })), slice(1, false))
+  t.strictSame(world.result(tidy({ ...before, rowsMax: 2 })), batchResult(2, true))
+  t.strictSame(world.result(tidy({ ...before, rowsMax: 2 })), batchResult(1, false))
   t.strictSame(world.lastChanges(), [])
   t.strictSame(
     [webhooks.attempts().map(({ id }) => id), jobs.jobs().map(({ id }) => id)],
@@ -43,10 +46,10 @@ t.test('the webhooks and jobs of a deleted user are deleted', async t => {
     webhooks.insertAttempt(attemptRow({ id: userId, webhookId: userId }))
     jobs.save(jobRow({ id: userId, userId }))
   }
-  t.strictSame(world.result(tidy({})), slice(0, false))
+  t.strictSame(world.result(tidy({})), batchResult(0, false))
   world.result({ type: 'user.delete', id: 2, ifRevision: null })
-  t.strictSame(world.result(tidy({ rowsMax: 1 })), slice(1, true))
-  t.strictSame(world.result(tidy({})), slice(3, false))
+  t.strictSame(world.result(tidy({ rowsMax: 1 })), batchResult(1, true))
+  t.strictSame(world.result(tidy({})), batchResult(3, false))
   t.strictSame(
     [webhooks.webhooks(), webhooks.attempts(), jobs.jobs()].map(rows => rows.map(({ id }) => id)),
     [[3], [3], [3]],
@@ -58,5 +61,5 @@ t.test('rowsMax is validated', async t => {
   const world = worldOfUsers()
   for (const rowsMax of [0, -1, 1.5, COMMAND_ROWS_MAX + 1])
     t.match(world.refusal(tidy({ rowsMax })), { code: 'invalid', field: 'rowsMax' })
-  t.strictSame(world.result(tidy({ rowsMax: COMMAND_ROWS_MAX })), slice(0, false))
+  t.strictSame(world.result(tidy({ rowsMax: COMMAND_ROWS_MAX })), batchResult(0, false))
 })

@@ -1,4 +1,7 @@
 import type { Test } from 'tap'
 
-/** The subtest of the file that is being imported, in a process that several test files share. */
+/**
+ * When several test files share a process, run-files.ts imports each inside a tap subtest. This is the subtest of the
+ * file now being imported.
+ */
 export const current: { test: Test | undefined } = { test: undefined }

@@ -20,10 +20,10 @@ export async function stateAfter(t: Test, commands: readonly Command[]): Promise
   return directory
 }
 
-/** Copies the valid data directory `sound`, runs the SQL on the copy, and returns the check's report. */
-export function checkAfter(t: Test, sound: string, sql: string): CheckReport {
+/** Copies the valid data directory, runs the SQL on the copy, and returns the check's report. */
+export function checkAfter(t: Test, validDirectory: string, sql: string): CheckReport {
   const directory = temporaryDirectory(t)
-  cpSync(sound, directory, { recursive: true })
+  cpSync(validDirectory, directory, { recursive: true })
   const db = openDatabase(join(directory, STATE_FILE), { mode: 'write', cacheBytes: 1 << 20 })
   db.exec(sql)
   const changes = db.prepare('SELECT total_changes()').pluck().get() as number
@@ -39,8 +39,12 @@ export type Damage = {
 }
 
 /** Asserts that, after the SQL, the check reports a matching finding in the given area. */
-export function assertDamageFound(t: Test, sound: string, { sql, area, message }: Damage): void {
-  const { ok, findings } = checkAfter(t, sound, sql)
+export function assertDamageFound(
+  t: Test,
+  validDirectory: string,
+  { sql, area, message }: Damage,
+): void {
+  const { ok, findings } = checkAfter(t, validDirectory, sql)
   t.equal(ok, false, sql)
   const found = findings.some(finding => finding.area === area && message.test(finding.message))
   t.ok(found, `${sql}: ${JSON.stringify(findings)}`)

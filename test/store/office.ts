@@ -19,12 +19,14 @@ export function reserve(ip: string, expiresMs: number | null = null): Command {
   return { type: 'reservation.create', uid, vrf: 'default', ip, reason: 'printer', expiresMs }
 }
 
+/** Sets the MAC address of allocation `id`. */
 export const update = (id: number, mac: string): Command => ({
   type: 'allocation.update',
   id,
   ifRevision: null,
   set: { mac },
 })
+/** Checks these networks and allocations, and raises or resolves their alerts. */
 export const review = (networkIds: number[], allocationIds: number[] = []): Command => ({
   type: 'alerts.review',
   networkIds,

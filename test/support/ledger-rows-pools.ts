@@ -1,5 +1,6 @@
 // Contract tests for pools in LedgerRows: blocks, ended allocations, number pools and their numbers, pending deletions.
-// The image is what a ledger loads at startup.
+// `image()` returns what a ledger loads at startup. `ended(900)` marks an allocation as released and on hold until time
+// 900, and `ended(null)` as released without a hold.
 import type { Deletion, LedgerImage, LedgerRows } from '../../src/ledger/index.js'
 import {
   allocationRow,
@@ -23,7 +24,7 @@ export function testBlocks(withRows: WithRows): void {
     allocationRow({ id, blockId, first, last: first + 3n, kind: 'block', prefixLength: 30 })
 
   withRows(
-    'live blocks come by blockId, those without one first, up to the limit',
+    'live blocks are listed by blockId, those without one first, up to the limit',
     (t, { rows }) => {
       for (const row of [
         block(1, 9, 0n),
@@ -104,23 +105,26 @@ export function testEndedClaims(withRows: WithRows): void {
 }
 
 export function testNumbers(withRows: WithRows): void {
-  withRows('number pools of every kind come back exactly, in id order', (t, { rows, image }) => {
-    const all = [
-      numberPoolRow({ id: 1, description: '', name: 'RT “ü”/%' }),
-      numberPoolRow({ id: 2, kind: 'rd', format: 1, administrator: '10.0.0.1', rangeEnd: 65535 }),
-      numberPoolRow({ id: 3, kind: 'rd', format: 2, administrator: '4294967295', rangeEnd: 9 }),
-      numberPoolRow({ id: 4, kind: 'vlan', format: null, administrator: null, rangeEnd: 4094 }),
-      numberPoolRow({ id: 5, kind: 'vlan', format: null, administrator: 'campus', rangeEnd: 99 }),
-      numberPoolRow({ id: 10, kind: 'asn', format: null, administrator: null, rangeStart: 1 }),
-    ]
-    for (const pool of [...all].reverse()) rows.numberPools.save(pool)
-    rows.numberPools.save(numberPoolRow({ id: 6 }))
-    rows.numberPools.delete(6)
-    t.strictSame(image().numberPools, all)
-    const changed = numberPoolRow({ id: 1, description: 'new', updatedMs: 5, revision: 9 })
-    rows.numberPools.save(changed)
-    t.strictSame(image().numberPools, [changed, ...all.slice(1)])
-  })
+  withRows(
+    'number pools of every kind are read back unchanged, in id order',
+    (t, { rows, image }) => {
+      const all = [
+        numberPoolRow({ id: 1, description: '', name: 'RT “ü”/%' }),
+        numberPoolRow({ id: 2, kind: 'rd', format: 1, administrator: '10.0.0.1', rangeEnd: 65535 }),
+        numberPoolRow({ id: 3, kind: 'rd', format: 2, administrator: '4294967295', rangeEnd: 9 }),
+        numberPoolRow({ id: 4, kind: 'vlan', format: null, administrator: null, rangeEnd: 4094 }),
+        numberPoolRow({ id: 5, kind: 'vlan', format: null, administrator: 'campus', rangeEnd: 99 }),
+        numberPoolRow({ id: 10, kind: 'asn', format: null, administrator: null, rangeStart: 1 }),
+      ]
+      for (const pool of [...all].reverse()) rows.numberPools.save(pool)
+      rows.numberPools.save(numberPoolRow({ id: 6 }))
+      rows.numberPools.delete(6)
+      t.strictSame(image().numberPools, all)
+      const changed = numberPoolRow({ id: 1, description: 'new', updatedMs: 5, revision: 9 })
+      rows.numberPools.save(changed)
+      t.strictSame(image().numberPools, [changed, ...all.slice(1)])
+    },
+  )
 
   withRows('a number is found by pool and value while it is live', (t, { rows }) => {
     const full = numberRow({ id: 1, value: 0xffffffff, description: '', owner: 'customer “a”' })
@@ -149,7 +153,7 @@ export function testNumbers(withRows: WithRows): void {
     t.strictSame(rows.numberClaims(2, MANY), [numberRow({ id: 6, value: 2, poolId: 2 })])
     t.strictSame(rows.numberClaims(3, MANY), [])
     const expected = ['2: 1 7', '4: 1 8', '1: 1 50', '6: 2 2', '5: 11 1']
-    t.strictSame(numberTexts(image()), expected, 'the image gives them by (pool, value)')
+    t.strictSame(numberTexts(image()), expected, 'the image lists them by (pool, value)')
     t.strictSame(numberTexts(image()), expected, 'and can be read again')
   })
 
@@ -170,7 +174,7 @@ export function testDeletions(withRows: WithRows): void {
     return { kind: 'number-pool', pool: numberPoolRow({ id }), timeMs: 60, revision }
   }
 
-  withRows('deletions come by (revision, kind, id) until they end', (t, { rows, image }) => {
+  withRows('pending deletions are listed by (revision, kind, id)', (t, { rows, image }) => {
     const [a, b, c, d] = [
       networkDeletion(9, 4),
       networkDeletion(10, 4),

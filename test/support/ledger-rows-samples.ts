@@ -59,6 +59,7 @@ export function allocationRow(
   }
 }
 
+/** The fields of a released allocation. `heldUntilMs` is null if it is not on hold. */
 export const ended = (heldUntilMs: number | null) =>
   ({ status: 'released', releasedMs: 1_700_000_000_500, heldUntilMs }) as const
 
@@ -151,6 +152,7 @@ export function numberRow(
   }
 }
 
+/** The outcome of a successful allocation command. */
 export function granted(revision: number, allocation: Allocation): Outcome {
   return {
     revision,
@@ -160,6 +162,7 @@ export function granted(revision: number, allocation: Allocation): Outcome {
   }
 }
 
+/** `n` is the change's position within its log entry. */
 export function changeRow(overrides: { revision: number; n: number; timeMs: number }): Change {
   return {
     origin: { actor: 'alice', clientAddress: '192.0.2.1', userAgent: null },

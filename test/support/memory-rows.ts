@@ -25,9 +25,13 @@ import { MemoryRegionRows } from './memory-region-rows.js'
 import { MemoryReservationRows } from './memory-reservation-rows.js'
 import { MemoryWebhookRows } from './memory-webhook-rows.js'
 
+/**
+ * The stored outcomes of one node's commands, by sequence number. `start` counts the node's process starts, and
+ * `awaitedFrom` is the lowest sequence number that it still awaits a response for.
+ */
 type Session = { start: number; awaitedFrom: number; outcomes: Map<number, Outcome> }
 
-/** Everything that one savepoint must be able to bring back. */
+/** The tables that `atomically` copies, and restores on rollback. */
 type Tables = {
   sequences: Map<Sequence, number>
   allocations: Map<number, Allocation>
@@ -37,6 +41,7 @@ type Tables = {
   numberClaims: Map<number, NumberClaim>
   /** Pool id → its live claims by value; an index over `numberClaims`. */
   liveNumbers: Map<number, Map<number, NumberClaim>>
+  /** Deleted pools whose claims are still being released. */
   deletions: Map<string, Deletion>
   changes: Change[]
   sessions: Map<number, Session>
@@ -58,6 +63,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     networkId => this.claimsOf(networkId),
     () => this.comments.all(),
   )
+  /** The expiry times that a clock correction may shift. */
   readonly ends = new MemoryExpiryRows({
     allocations: () => this.allocations(),
     reservations: () => this.reservations(),
@@ -90,14 +96,14 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     if (this.tables.allocations.has(allocation.id)) {
       throw new Error(`allocation ${allocation.id} is inserted twice`)
     }
-    this.put(allocation)
+    this.putAllocation(allocation)
   }
 
   updateAllocation(allocation: Allocation): void {
     const old = this.tables.allocations.get(allocation.id)
     if (old === undefined) throw new Error(`allocation ${allocation.id} has no row to replace`)
     this.tables.claims.get(old.networkId)?.delete(old.id)
-    this.put(allocation)
+    this.putAllocation(allocation)
   }
 
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[] {
@@ -119,11 +125,13 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   }
 
   expiredClaims(timeMs: number, limit: number): Allocation[] {
-    return this.dueFirst(timeMs, limit, row => (row.status === 'allocated' ? row.expiresMs : null))
+    return this.claimsDueBy(timeMs, limit, row =>
+      row.status === 'allocated' ? row.expiresMs : null,
+    )
   }
 
   endedHolds(timeMs: number, limit: number): Allocation[] {
-    return this.dueFirst(timeMs, limit, row => row.heldUntilMs)
+    return this.claimsDueBy(timeMs, limit, row => row.heldUntilMs)
   }
 
   numberClaim(poolId: number, value: number): NumberClaim | null {
@@ -250,6 +258,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
 
   atomically(run: () => boolean): void {
     const before = copyTables(this.tables)
+    // The "plain" tables are the inherited ones that only store records by key, such as tags.
     const restorePlain = this.savePlain()
     const restoreReservations = this.saveReservations()
     const restoreEnds = this.ends.save()
@@ -266,7 +275,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return times.length === 0 ? null : Math.min(...times)
   }
 
-  /** What a ledger would load now. */
+  /** The data that a ledger would load if it started now. */
   image(): LedgerImage {
     const { cluster, sessions, claims, liveNumbers } = this.tables
     const networkIds = [...claims.keys()].sort((a, b) => a - b)
@@ -293,12 +302,12 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return this.tables.changes
   }
 
-  /** Every allocation there ever was, in id order. */
+  /** All stored allocations, including ended ones, in id order. */
   allocations(): readonly Allocation[] {
     return [...this.tables.allocations.values()].sort((a, b) => a.id - b.id)
   }
 
-  /** Every number claim there ever was, in id order. */
+  /** All stored number claims, including released ones, in id order. */
   numbers(): readonly NumberClaim[] {
     return [...this.tables.numberClaims.values()].sort((a, b) => a.id - b.id)
   }
@@ -324,7 +333,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return index === undefined ? [] : [...index.values()].sort((a, b) => a.value - b.value)
   }
 
-  private put(allocation: Allocation): void {
+  private putAllocation(allocation: Allocation): void {
     this.tables.allocations.set(allocation.id, allocation)
     if (allocation.status !== 'allocated' && allocation.heldUntilMs === null) return
     const index = this.tables.claims.get(allocation.networkId) ?? new Map()
@@ -338,7 +347,8 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return [...index.values()].sort((a, b) => (a.first < b.first ? -1 : 1))
   }
 
-  private dueFirst(
+  /** Claims whose `dueMs` is at or before `timeMs`, earliest first. */
+  private claimsDueBy(
     timeMs: number,
     limit: number,
     dueMs: (row: Allocation) => number | null,
@@ -403,7 +413,7 @@ function sessionState([nodeId, session]: [number, Session]): SessionState {
   return { nodeId, start, awaitedFrom, outcomes: new Map(session.outcomes) }
 }
 
-/** How many of the oldest rows the prune request removes. */
+/** How many rows to prune: those older than `beforeMs`, or the oldest `excess` if that is more, up to `limit`. */
 function countToPrune(
   oldestFirst: readonly { readonly timeMs: number }[],
   slice: PruneSlice,

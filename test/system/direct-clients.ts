@@ -5,7 +5,7 @@ import http from 'node:http'
 import https from 'node:https'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** Pause after every node has failed in a row. */
+/** Pause after the connections to all nodes have failed, before trying them again. */
 const ALL_BROKEN_PAUSE_MS = 10
 
 /** A request that a client sends over and over. */
@@ -47,8 +47,9 @@ export class DirectClients {
       // Generous, as the machine may be busy with other tests.
       'request-timeout': '120',
     }
-    for (const [at, request] of requests.entries())
-      for (const keepAlive of [true, false]) this.#running.push(this.#run(request, keepAlive, at))
+    for (const [index, request] of requests.entries())
+      for (const keepAlive of [true, false])
+        this.#running.push(this.#run(request, keepAlive, index))
   }
 
   /** Returns the statistics since the last call, and resets them. */
@@ -71,10 +72,10 @@ export class DirectClients {
     await Promise.all(this.#running)
   }
 
-  async #run(request: RepeatedRequest, keepAlive: boolean, first: number): Promise<void> {
+  async #run(request: RepeatedRequest, keepAlive: boolean, firstNode: number): Promise<void> {
     const { Agent } = protocolOf(this.#urls[0])
     const agent = new Agent({ keepAlive })
-    let node = first
+    let node = firstNode
     while (!this.#isStopped) {
       const key = randomUUID()
       const startMs = performance.now()
@@ -115,8 +116,8 @@ export class DirectClients {
   ): Promise<Answer | string> {
     const headers = { ...this.#headers, ...(method === 'GET' ? {} : { 'idempotency-key': key }) }
     return new Promise(resolve => {
-      // Marked separately: a client may send on a keep-alive connection before it sees the close, and should then retry
-      // (RFC 9112, 9.3.1).
+      // Failures on a reused connection are counted separately: a client may send on it before it sees the close, and
+      // should then retry (RFC 9112, 9.3.1).
       const fail = ({ code, message }: NodeJS.ErrnoException) =>
         resolve((code ?? message) + (outgoing.reusedSocket ? ' on a kept connection' : ''))
       const outgoing = protocolOf(url).request(

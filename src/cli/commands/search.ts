@@ -20,6 +20,7 @@ type Match = {
   } | null
 }
 
+/** In a narrow terminal, `text` columns are truncated first and `optional` ones are dropped. */
 const columns: readonly Column<Match>[] = [
   { title: 'FOUND', value: row => row.ip ?? row.cidr },
   { title: 'STATE', value: row => (row.ip ? (row.taken?.state ?? 'free') : 'network') },

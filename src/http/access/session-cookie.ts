@@ -4,7 +4,7 @@ import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { issueToken } from './sign-in.js'
 
-/** @returns the token; null = none */
+/** @returns the token in the session cookie, or null if there is none */
 export function sessionTokenOf(call: Call): string | null {
   const { cookie } = call.request.headers
   if (cookie === undefined) return null
@@ -31,7 +31,7 @@ export function sessionHeaders(call: Call, token: IssuedToken | null): string[] 
 /** Marks the console's background requests, which do not keep a session alive. */
 const BACKGROUND_HEADER = 'ipam-background'
 
-/** Renews the token in the second half of its life. */
+/** Renews the token in the second half of its lifetime, except on WebSocket upgrades and background requests. */
 export async function renewSession(call: Call): Promise<void> {
   const { caller, app } = call
   if (caller === null || caller.expiresMs === null || call.upgrade !== null) return

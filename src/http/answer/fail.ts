@@ -83,6 +83,7 @@ function isInvalid({ reason }: ApiError): boolean {
 /** Retry-After while the search index is being built. */
 const SEARCH_RETRY_SECONDS = 2
 
+/** An `outcome` of 'known' means the request had no effect; 'unknown' means it may still be applied. */
 function toApiError(call: Call, error: unknown): ApiError {
   if (error instanceof ApiError) return error
   if (error instanceof Refused) return refusalError(call, error)
@@ -118,7 +119,6 @@ function overloaded(message: string): ApiError {
   return new ApiError(503, 'overloaded', message, { outcome: 'known' }, ['Retry-After', '1'])
 }
 
-/** An `outcome` of 'known' means the request had no effect; 'unknown' means it may still be applied. */
 function gatewayMessage(error: GatewayError): string {
   const capitalized = error.message.charAt(0).toUpperCase() + error.message.slice(1)
   const sentence = /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`

@@ -23,11 +23,16 @@ export function sendText(
 ): void {
   const { response } = call
   if (response.headersSent || response.destroyed) return
-  const head = headOf(call, fixedHeaders, headers?.includes('Cache-Control') ? null : 'no-cache')
-  if (headers !== undefined) head.push(...linkedHeaders(headers, call.app.publicPath))
+  const allHeaders = headOf(
+    call,
+    fixedHeaders,
+    headers?.includes('Cache-Control') ? null : 'no-cache',
+  )
+  // `linkedHeaders` puts the public path prefix in front of the URLs in Location and Link.
+  if (headers !== undefined) allHeaders.push(...linkedHeaders(headers, call.app.publicPath))
   if (body !== null)
-    head.push('Content-Type', type, 'Content-Length', String(Buffer.byteLength(body)))
-  response.writeHead(status, head)
+    allHeaders.push('Content-Type', type, 'Content-Length', String(Buffer.byteLength(body)))
+  response.writeHead(status, allHeaders)
   if (body === null) response.end()
   else response.end(body)
   countAnswer(call, status)
@@ -40,22 +45,23 @@ export function headOf(
   cacheControl: string | null = 'no-cache',
 ): string[] {
   const { app } = call
-  const head = fixedHeaders.slice()
-  head.push(
+  const headers = fixedHeaders.slice()
+  headers.push(
     'X-Request-Id',
     call.requestId,
     'IPAM-Leader',
     app.leaderText,
     'IPAM-Revision',
+    // -1 means that the route set no revision.
     String(call.revision < 0 ? app.store.appliedIndex() : call.revision),
   )
-  if (cacheControl !== null) head.push('Cache-Control', cacheControl)
+  if (cacheControl !== null) headers.push('Cache-Control', cacheControl)
   if (call.surface.speaksLanguages)
-    head.push('Content-Language', call.language, 'Vary', 'Accept-Language')
-  if (call.surface.headers !== undefined) head.push(...call.surface.headers)
-  if (call.extraHeaders !== null) head.push(...call.extraHeaders)
-  if (app.draining) head.push('Connection', 'close')
-  return head
+    headers.push('Content-Language', call.language, 'Vary', 'Accept-Language')
+  if (call.surface.headers !== undefined) headers.push(...call.surface.headers)
+  if (call.extraHeaders !== null) headers.push(...call.extraHeaders)
+  if (app.draining) headers.push('Connection', 'close')
+  return headers
 }
 
 /** Records metrics. Call once per response, after writing it. */

@@ -1,4 +1,5 @@
-// Makes a request that exceeds its rate limit wait for the next window, if that window's allowance can cover it.
+// Makes a request that exceeds its rate limit wait for the next time window, if that window has room for it.
+// Requests with the same key count together, and each window allows `points` requests.
 import type { HttpClock } from '../ports.js'
 import type { LimitStatus, Windows } from './windows.js'
 
@@ -11,7 +12,7 @@ type Queue = {
   readonly waiting: ((status: Promise<LimitStatus>) => void)[]
 }
 
-/** Caps the number of queued requests across all rules. */
+/** Caps the number of queued requests across all rate limits. */
 export class WaitingRoom {
   #waitingCount = 0
 
@@ -40,7 +41,10 @@ export class LimitQueues {
     readonly clock: Pick<HttpClock, 'monotonicMs' | 'after'>,
   ) {}
 
-  /** @returns allowed, immediately or after queueing; refused if the wait would exceed `waitMaxMs` */
+  /**
+   * Counts one request. It is allowed, at once or after queueing, or refused if the queue is full or the wait would
+   * exceed `waitMaxMs`.
+   */
   async take(key: string, waitMaxMs: number): Promise<LimitStatus> {
     const queue = this.#queues.get(key)
     if (queue !== undefined) return this.#join(queue, waitMaxMs)

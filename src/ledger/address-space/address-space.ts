@@ -2,6 +2,7 @@
 // The rules validate first, so an invalid operation here is a bug and throws.
 // A "claim" is an allocation: "live" while in use, then "held" until its hold period ends. A network's "edges" are the
 // addresses that hosts cannot use, such as the network and broadcast addresses.
+// A node's `space` is its free addresses, and its `choice` is the placement strategy of its pool.
 import { assert } from '../../lib/index.js'
 import type { AddressRange, Cidr } from '../address/range.js'
 import { hostBits, rangeSize } from '../address/range.js'
@@ -41,7 +42,10 @@ export class AddressSpace {
   /** Networks that are regions. */
   readonly regions = new RegionTable()
 
-  /** @param undo each change pushes its inverse onto this list */
+  /**
+   * @param undo each change pushes its inverse onto this list. The inverses run only if an "attempt" (a bulk or
+   * transaction command) is refused partway.
+   */
   constructor(private readonly undo: UndoList) {}
 
   node(id: number): NetworkNode | null {
@@ -92,7 +96,7 @@ export class AddressSpace {
   ): void {
     const node = makeNode(network)
     const { parent } = this.forest.locate(network.vrfId, network)
-    const inside = this.forest.insert(node, parent)
+    const adoptedChildren = this.forest.insert(node, parent)
     this.register(node)
     const filler = new SpaceFiller(node)
     for (const claim of mergeByAddress(moved, inherited)) filler.addClaim(claim)
@@ -102,7 +106,7 @@ export class AddressSpace {
       this.unregister(node)
     })
     if (parent === null) return
-    const childUsableSize = ownUsable(parent, node.range, inside)
+    const childUsableSize = ownUsable(parent, node.range, adoptedChildren)
     let movedSize = 0n
     for (const claim of moved) if (claim.state === 'live') movedSize += rangeSize(claim)
     const blockSize = enclosure === 'live' ? childUsableSize : 0n
@@ -145,6 +149,7 @@ export class AddressSpace {
     const blockSize = enclosure === 'live' ? childUsableSize : 0n
     parent.childUsable -= childUsableSize
     parent.allocated += blockSize
+    // `releaseRest` frees the range, except for child networks and the parent's edges.
     if (enclosure === 'none') releaseRest(parent, node.range)
     this.undo.push(() => {
       parent.childUsable += childUsableSize
@@ -173,7 +178,7 @@ export class AddressSpace {
 
   /**
    * Adds the pool given in `network`, or changes the existing pool's strategy.
-   * @param ended claims directly in the network that ended since the strategy was set
+   * @param ended the network's own claims that ended since the strategy was set, for `least_recently_released`
    */
   setPool(node: NetworkNode, network: Network, ended: Iterable<EndedClaim>): void {
     const { network: old, choice, space } = node
@@ -194,7 +199,7 @@ export class AddressSpace {
     })
   }
 
-  /** Removes the network's pool, which must have no live or held blocks. The edges stay unavailable to hosts. */
+  /** Removes the network's pool, which must have no live or held blocks. The edges are marked as taken again. */
   removePool(node: NetworkNode, network: Network): void {
     const { pool } = node.network
     assert(pool !== null && network.pool === null, 'a pool is taken from a network that has one')

@@ -7,12 +7,17 @@ import { fieldEntities, fieldTypes } from '../records/names.js'
 import { changes } from '../records/record.js'
 
 export const TAGS_MAX = 10_000
-/** Across both entity types. */
+/** For addresses and subnets together. */
 export const CUSTOM_FIELDS_MAX = 500
 export const FIELD_OPTIONS_MAX = 100
 
+/** With `ifRevision` set, the command is refused unless the item still has that revision. */
 const target = { id: count, ifRevision: maybe(number) }
 
+/**
+ * `command(code, since, fields)`: `code` identifies the command in the log, and `since` is the command version that
+ * introduced it.
+ */
 export const catalogueCommands = {
   'tag.create': command(60, 4, {
     name: text,

@@ -5,7 +5,7 @@ const ALL_ONES = 0xffffffff
 /**
  * Exponent of the largest block of 2^k addresses, aligned to 2^k, inside first..last (0 for a single address).
  * An interval that holds a block of one size holds one of every smaller size.
- * @param first, last `width` words each, highest first; first <= last.
+ * `first` and `last` have `width` words each, most significant word first, and first <= last.
  */
 export function largestBlock(first: Uint32Array, last: Uint32Array, width: number): number {
   // Find the highest word (`top`) and bit in which the two ends differ.
@@ -13,7 +13,8 @@ export function largestBlock(first: Uint32Array, last: Uint32Array, width: numbe
   while (top < width - 1 && first[top] === last[top]) top++
   const bit = 31 - Math.clz32((first[top] as number) ^ (last[top] as number))
   if (bit < 0) return 0
-  // The "midpoint" is the one multiple of 2^halfLog2 in first+1..last.
+  // `halfLog2` is the position of that bit in the whole address, and the "midpoint" is the only multiple of
+  // 2^halfLog2 in first+1..last.
   // The largest blocks on each side touch it, and form a single block only if both halves are complete.
   const lowBits = (1 << bit) - 1
   const halfLog2 = (width - 1 - top) * 32 + bit

@@ -11,26 +11,33 @@ export const PART_CHARACTERS_MAX = 512 * 1024
 export const IMPORTS_MAX = 50
 
 const target = { uid: text }
-const part = { rows: text, steps: text }
+/** `rows` holds rows of the file, for display. `steps` is a JSON array of steps. */
+const partContent = { rows: text, steps: text }
 
+/**
+ * `command(code, since, fields)`: `code` identifies the command in the log, and `since` is the command version that
+ * introduced it.
+ */
 export const importCommands = {
   /** Stores the import with its first part, without applying anything. */
   'import.create': command(180, 7, {
     uid: text,
+    /** The file name. */
     name: maybe(text),
+    /** JSON for display; the ledger does not look into it. */
     about: text,
     partCount: count,
     stepCount: count,
-    ...part,
+    ...partContent,
   }),
-  /** Adds a part, unless it already exists. */
-  'import.fill': command(181, 7, { uid: text, part: count, ...part }),
+  /** Adds the part with the number `part`, unless it already exists. */
+  'import.fill': command(181, 7, { uid: text, part: count, ...partContent }),
   /** Starts the import. The leader runs its steps on the caller's behalf. */
   'import.apply': command(182, 7, target),
   /** Deletes what the import created and reverts what it changed, except for anything modified since. */
   'import.undo': command(183, 7, target),
   'import.delete': command(184, 7, target),
-  /** Proposed by the leader to run the next steps. Does nothing if the import is no longer at this position. */
+  /** Proposed by the leader to run the next steps. Does nothing if the import is no longer at this part and step. */
   'import.advance': command(185, 7, { uid: text, part: count, step: count }),
 }
 

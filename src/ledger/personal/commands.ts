@@ -13,11 +13,12 @@ export const PREFERENCES_BYTES_MAX = 50 * 1024
 export const CRITERIA_BYTES_MAX = 10 * 1024
 export const RULES_MAX = 100
 export const RULE_RESOURCES_MAX = 500
-/** At the limit, the oldest is deleted. */
+/** At the limit, the oldest notification is deleted. */
 export const NOTIFICATIONS_MAX = 1000
 export const SHARE_TTL_MS_MAX = 90 * 86_400_000
-/** The most items in one `rules.review` command and in one `shares.viewed` command. */
+/** The most (rule, resource) pairs in one `rules.review` command. */
 export const CROSSINGS_OF_REVIEW_MAX = 100
+/** The most shares in one `shares.viewed` command. */
 export const VIEWS_OF_COMMAND_MAX = 100
 
 const target = { id: count }
@@ -31,13 +32,17 @@ const ruleFields = {
   severity: oneOf(notificationSeverities),
 }
 
+/**
+ * `command(code, since, fields)`: `code` identifies the command in the log, and `since` is the command version that
+ * introduced it.
+ */
 export const personalCommands = {
   'share.create': command(100, 6, {
     token: text,
     resourceType: oneOf(resourceTypes),
     resourceId: number,
     description: maybe(text),
-    /** Counts from the entry's time, at most SHARE_TTL_MS_MAX. */
+    /** How long the share is valid, from the time of the log entry. At most SHARE_TTL_MS_MAX. */
     ttlMs: number,
   }),
   /** Deletes the share. */

@@ -6,7 +6,7 @@ import type { NameOf } from '../records/name-codes.js'
 import { commentedTypes, regionStatuses, type resourceTypes } from '../records/names.js'
 import { type RecordOf, record } from '../records/record.js'
 
-/** Editable. `defaultCountries` applies until the table's first edit. */
+/** Countries can be edited. Until the first edit, the built-in list (`defaultCountries`) applies. */
 export const Country = record({
   id: count,
   /** ISO 3166-1 alpha-2, capital letters; unique. */
@@ -24,10 +24,13 @@ export const Country = record({
 })
 export type Country = RecordOf<typeof Country>
 
-/** A Reserved region refuses all allocations, for every user and API. */
+/** A region with the status Reserved refuses all allocations, for every user and API. */
 export type RegionStatus = NameOf<typeof regionStatuses>
 
-/** Makes a 10.X.Y.0/24 network in the default VRF a region. It uses the network's tags and description. */
+/**
+ * Makes a 10.X.Y.0/24 network in the default VRF a region. It uses the network's tags and description. `historyAs`
+ * gives a field's name in history.
+ */
 export const RegionFacet = record({
   /** Unique in its country; case-sensitive. */
   name: historyAs('region_name', text),

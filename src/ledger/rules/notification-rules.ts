@@ -19,17 +19,17 @@ type RuleChanges = Command<'rule.update'>['set']
 
 export function createRule(context: CommandContext, command: Command<'rule.create'>): Decision {
   const { rows, origin, timeMs, revision } = context
-  const { type: _, ...facts } = command
+  const { type: _, ...fields } = command
   const { userId } = origin
   if (userId === undefined) return notSignedIn()
-  const refused = checkFacts(facts) ?? checkResources(context, facts)
+  const refused = checkFields(fields) ?? checkResources(context, fields)
   if (refused !== null) return refused
   if (rows.personal.rules.count(userId) >= RULES_MAX)
     return refuse({ code: 'too-many-personal', noun: 'rules', max: RULES_MAX })
   const rule: NotificationRule = {
     id: rows.nextId('rule'),
     userId,
-    ...facts,
+    ...fields,
     isActive: true,
     lastTriggeredMs: null,
     createdMs: timeMs,
@@ -47,7 +47,7 @@ export function updateRule(context: CommandContext, { id, set }: Command<'rule.u
   if ('refused' in lookup) return lookup.refused
   const old = lookup.found
   const rule = { ...old, ...set, updatedMs: timeMs }
-  const refused = checkFacts(rule) ?? (setsResources(set) ? checkResources(context, rule) : null)
+  const refused = checkFields(rule) ?? (setsResources(set) ? checkResources(context, rule) : null)
   if (refused !== null) return refused
   if (changesNothing(context, old, rule)) return answer({ type: 'rule', rule: old })
   if (resetsCrossings(old, rule)) rows.personal.crossings.endAllOf(id)
@@ -98,9 +98,9 @@ function resetsCrossings(old: NotificationRule, rule: NotificationRule): boolean
   )
 }
 
-type Facts = Omit<Command<'rule.create'>, 'type'>
+type RuleFields = Omit<Command<'rule.create'>, 'type'>
 
-function checkFacts({ name, threshold, channels, resourceIds, resourceType }: Facts) {
+function checkFields({ name, threshold, channels, resourceIds, resourceType }: RuleFields) {
   const refused = checkLine('name', name, NAME_CHARACTERS_MAX)
   if (refused !== null) return refused
   if (!Number.isInteger(threshold) || threshold < 0 || threshold > THRESHOLD_MAX)
@@ -118,7 +118,7 @@ function checkFacts({ name, threshold, channels, resourceIds, resourceType }: Fa
 /** Listed resources must exist now, but may be deleted later. */
 function checkResources(
   context: CommandContext,
-  { resourceType, resourceIds }: Facts,
+  { resourceType, resourceIds }: RuleFields,
 ): Decision | null {
   if (resourceType === null) return null
   for (const id of resourceIds) {

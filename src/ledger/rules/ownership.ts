@@ -4,6 +4,7 @@ import type { PersonalRefusal } from '../personal/outcomes.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 
+/** The kind of item, as a refusal names it: 'rule', for example. */
 type Noun = Extract<PersonalRefusal, { readonly code: 'personal-not-found' }>['noun']
 
 /** The item that a command targets. */

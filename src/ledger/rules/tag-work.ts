@@ -1,4 +1,5 @@
-// Tags many regions or hosts: the request is checked once, then each one succeeds or fails by itself.
+// Tags many regions or hosts: the request is checked once, then each resource succeeds or fails by itself. A `TagWork`
+// says what to do (add, remove or replace which tags), and a `TagItem` names one resource.
 import type { Network } from '../entities.js'
 import type { TagItem, TagWork } from '../jobs/entities.js'
 import { changeAllocation } from './allocations.js'
@@ -42,8 +43,9 @@ function checkItems(items: readonly TagItem[], itemsMax: number): Decision | nul
   return null
 }
 
-/** @returns null on success, even if nothing changed; otherwise the reason, as a clause */
+/** @returns null on success, even if nothing changed; otherwise the error message for this resource */
 export function tagResource(context: CommandContext, work: TagWork, id: number): string | null {
+  // A lookup that fails returns a refusal, which has an `ok` field.
   if (work.resourceType === 'host') {
     const found = findHost(context, id)
     if ('ok' in found) return NOT_FOUND

@@ -18,6 +18,7 @@ export type LogReport =
       readonly hardState: HardState
       readonly compacted: LoadedLog['compacted']
       readonly entryCount: number
+      /** A group is a run of entries stored as one LevelDB value. */
       readonly groupCount: number
       readonly dataBytes: number
       /** This and the next three fields are 0 if there are no entries. */
@@ -29,7 +30,7 @@ export type LogReport =
       readonly terms: readonly { readonly firstIndex: Index; readonly term: Term }[]
       /** Chained CRC32C over all entries, including compacted ones, in hex. Equal logs have equal values. */
       readonly chainHead: string
-      /** Bytes that LevelDB would drop as it recovers: a torn last write, or a lost tail. */
+      /** Bytes that LevelDB would drop during recovery, because the last write was incomplete or the end was lost. */
       readonly droppedBytes: number
     }
   | { readonly state: 'damaged'; readonly damage: LogDamagedError }
@@ -59,6 +60,7 @@ export async function inspectLog(directory: string): Promise<LogReport> {
 
 async function linkFiles(directory: string, copy: string): Promise<void> {
   for (const entry of await readdir(directory, { withFileTypes: true })) {
+    // LOCK is LevelDB's lock file, and LOG* are its diagnostic logs.
     if (!entry.isFile() || entry.name === 'LOCK' || entry.name.startsWith('LOG')) continue
     const from = join(directory, entry.name)
     const to = join(copy, basename(entry.name))
@@ -88,6 +90,7 @@ async function inspectCopy(directory: string, copy: string): Promise<LogReport> 
   }
 }
 
+/** The parts of the report that come from the head, the record with the log's metadata. */
 function describeHead({ dataUuid, hardState, compacted, last }: Head) {
   const { index, term, timeMs } = compacted
   const empty = last.index === index

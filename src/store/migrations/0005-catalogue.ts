@@ -1,5 +1,5 @@
-// Schema 5: the catalogue of tags and custom fields, and the settings. Codes: entity_type 0 ip, 1 subnet; field_type 0
-// text, 1 number, 2 date, 3 boolean, 4 select.
+// Schema 5: the catalogue of tags and custom fields, and the settings.
+// entity_type: 0 = ip, 1 = subnet. field_type: 0 = text, 1 = number, 2 = date, 3 = boolean, 4 = select.
 
 export const catalogue0005 = `
 ALTER TABLE state ADD COLUMN last_tag_id INTEGER NOT NULL DEFAULT 0;

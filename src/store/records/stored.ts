@@ -31,6 +31,7 @@ type Stored = {
   readonly [Name in keyof Kinds]: StoredTable<RecordOf<Kinds[Name]>, WithoutSecrets<Kinds[Name]>>
 }
 
+/** One table for each kind of entity in the ledger's `kinds`, named after it. */
 export const stored = Object.fromEntries(
   Object.entries(kinds).map(([name, kind]) => [
     name,
@@ -44,7 +45,7 @@ export const storedLinks = {
   pendingDeliveries: new StoredTable('pending_deliveries', PendingDelivery),
 } as const
 
-/** Packed from their descriptions, but with custom row layouts (src/store/tables). */
+/** Codecs without a table of their own here: the code in src/store/tables lays out their rows. */
 export const packedOnly = {
   allocationDetails: new StoredRecord(AllocationDetails),
   details: new StoredRecord(Details),

@@ -4,13 +4,13 @@ import type { Database, Statement } from '../open.js'
 import { packedOnly } from '../records/stored.js'
 import { putRowSql } from './put-row.js'
 
-const { settings: stored } = packedOnly
-export const SETTINGS_COLUMNS = `id, ${stored.columns}`
+const { settings: settingsCodec } = packedOnly
+export const SETTINGS_COLUMNS = `id, ${settingsCodec.columns}`
 
 /** Returns null if no settings have been saved yet. */
 export function readSettings(db: Database): Settings | null {
-  const row = db.prepare(`SELECT ${stored.columns} FROM settings`).raw().get()
-  return row === undefined ? null : stored.fromRow(row as unknown[])
+  const row = db.prepare(`SELECT ${settingsCodec.columns} FROM settings`).raw().get()
+  return row === undefined ? null : settingsCodec.fromRow(row as unknown[])
 }
 
 export class SqliteCatalogueRows implements CatalogueRows {
@@ -21,6 +21,6 @@ export class SqliteCatalogueRows implements CatalogueRows {
   }
 
   saveSettings(settings: Settings): void {
-    this.#putSettings.run(SETTINGS_ID, ...stored.toRow(settings))
+    this.#putSettings.run(SETTINGS_ID, ...settingsCodec.toRow(settings))
   }
 }

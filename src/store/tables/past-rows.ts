@@ -10,12 +10,12 @@ type PastRaw = [
   last: Uint8Array,
 ]
 
-const OTHER_PAST_TABLES = ['past_numbers', 'past_reservations'] as const
+const NUMBER_AND_RESERVATION_TABLES = ['past_numbers', 'past_reservations'] as const
 
 export class PastRows {
   readonly #allocations: Statement<[number, number, number, number], PastRaw>
   readonly #deleteAllocation: Statement<[number]>
-  readonly #deleteOthers: readonly Statement<[number, number]>[]
+  readonly #deleteNumbersAndReservations: readonly Statement<[number, number]>[]
 
   constructor(db: Database) {
     this.#allocations = db
@@ -26,7 +26,7 @@ export class PastRows {
       )
       .raw() as Statement<[number, number, number, number], PastRaw>
     this.#deleteAllocation = db.prepare('DELETE FROM past_allocations WHERE id = ?')
-    this.#deleteOthers = OTHER_PAST_TABLES.map(table =>
+    this.#deleteNumbersAndReservations = NUMBER_AND_RESERVATION_TABLES.map(table =>
       db.prepare(
         `DELETE FROM ${table} WHERE id IN (SELECT id FROM ${table} INDEXED BY ${table}_by_revision
          WHERE revision < ? ORDER BY revision, id LIMIT ?)`,
@@ -51,7 +51,7 @@ export class PastRows {
   /** Deletes up to `limit` numbers and reservations that ended before the revision. @returns how many */
   forgetEndedNumbersAndReservations(beforeRevision: number, limit: number): number {
     let deleted = 0
-    for (const statement of this.#deleteOthers)
+    for (const statement of this.#deleteNumbersAndReservations)
       deleted += statement.run(beforeRevision, limit - deleted).changes
     return deleted
   }

@@ -34,6 +34,7 @@ const GRID_ROWS = 16
 const RESERVED_HEIGHT = 250
 const ROW_HEIGHT = { min: 33, max: 43 }
 
+/** `branch` is the network with its parent and children. The network's `end` is exclusive. */
 export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNode {
   const { network } = branch
   const { id, version, start, end } = network
@@ -56,7 +57,8 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const { pages, open: expandPage, free: freePerPage } = usePages(branch)
   const firstPageWithFree =
     start + PAGE * BigInt(Math.max(0, freePerPage?.findIndex(count => count > 0) ?? 0))
-  const chunks = useMemo(() => {
+  // Addresses are fetched in chunks of CHUNK_SIZE. These are the start addresses of the chunks needed now.
+  const chunkStarts = useMemo(() => {
     const neededAddresses = [
       firstPageWithFree,
       visibleRange.first,
@@ -65,11 +67,14 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
     ]
     return [...new Set(neededAddresses.map(address => chunkOf(network, address)))]
   }, [network, firstPageWithFree, visibleRange, urlAddress])
-  const loaded = useTaken(branch, chunks)
+  const loaded = useTaken(branch, chunkStarts)
+  // `taken.at(address)` is whatever occupies the address, or undefined if it is free.
   const { taken, isLoaded } = loaded
 
+  // The selection while it is being dragged or spans several addresses.
   const [range, setRange] = useState<Range>()
   const [allocatingAddress, setAllocatingAddress] = useState<bigint>()
+  // `state` is the kind of address chosen in the legend, such as free; `filter` is the text filter.
   const { state, setState, filter, setFilter, view, setView } = useViewParams()
   const matchesFilter = useMemo(() => filterPredicate(state, filter), [state, filter])
   const grid = useRef<GridHandle>(null)
@@ -105,6 +110,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
 
   const selected =
     range ?? (urlAddress === undefined ? undefined : { first: urlAddress, last: urlAddress })
+  // `isDone` is false while the user is still dragging or extending the selection.
   const onSelect = useCallback(
     (next: Range | undefined, isDone: boolean): void => {
       const isSingle = next === undefined || next.first === next.last
@@ -142,8 +148,9 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   }, [wantsNext, nextFree, selectAddress])
   const isFullyLoaded = end - start <= CHUNK_SIZE
   const searchResults = useAddressSearch(network, filter, !isFullyLoaded)
-  const first = isPaged(network) ? pageOf(network, visibleRange.middle) : start
-  const last = isPaged(network) ? first + PAGE - 1n : end - 1n
+  // The list shows the page in the middle of the grid, or the whole network if it is small.
+  const listFirst = isPaged(network) ? pageOf(network, visibleRange.middle) : start
+  const listLast = isPaged(network) ? listFirst + PAGE - 1n : end - 1n
   return (
     <div className="network-page">
       <NetworkHead branch={branch} exportFilter={exportFilterOf(state, filter)} />
@@ -174,7 +181,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
           <PageMap
             network={network}
             free={freePerPage}
-            page={first}
+            page={listFirst}
             onShow={page => grid.current?.show(page)}
           />
         )}
@@ -218,8 +225,8 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
         <AddressList
           network={network}
           taken={taken}
-          first={first}
-          last={last}
+          first={listFirst}
+          last={listLast}
           matchesFilter={matchesFilter}
           found={searchResults}
           selected={isAddressLoaded ? urlAddress : undefined}

@@ -18,19 +18,20 @@ import { sentenceOf, useStatus, worstProblemOf } from './status'
 import { MembershipProgress } from './UnderWay'
 import { PausedExpiry } from './Waits'
 
-export function ClusterPage({ subpath: rest }: PageProps): ReactNode {
+export function ClusterPage({ subpath }: PageProps): ReactNode {
   const status = useStatus()
   const isAdmin = useMay('admin')
   const isStandalone = useSession()?.mode === 'standalone'
   if (!status) return <Loading />
   const close = (): void => navigate('cluster')
-  const selected = status.members.find(({ node_id }) => String(node_id) === rest)
+  const selected = status.members.find(({ node_id }) => String(node_id) === subpath)
   const panel =
-    rest === 'add' && isAdmin && !isStandalone ? (
+    subpath === 'add' && isAdmin && !isStandalone ? (
       <AddNode status={status} onClose={close} />
     ) : (
-      selected && <NodePanel key={rest} member={selected} status={status} onClose={close} />
+      selected && <NodePanel key={subpath} member={selected} status={status} onClose={close} />
     )
+  // If this node was removed from the cluster (`status.removed`), the page links to the other members.
   const others = status.members.filter(({ node_id }) => node_id !== status.node_id)
   return (
     <SummaryPage

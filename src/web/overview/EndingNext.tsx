@@ -13,6 +13,7 @@ import { useTruncated } from './useShort'
 
 const SHOWN_MAX = 9
 
+/** A reservation that expires soon. `cidr` is null if it is for a single address. */
 export type Reserved = Ending & { readonly reason: string | null; readonly cidr: string | null }
 
 export function LeasesEnding({ found }: { readonly found: readonly Allocation[] }): ReactNode {

@@ -24,6 +24,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
   // Compare with the pool as it was when the form opened, so saving does not revert other users' changes.
   const [{ name, description, ...otherFields }] = useState(pool)
   const strategy = 'cidr' in otherFields ? (otherFields.strategy ?? 'first') : undefined
+  /** The values that "Undo" restores after saving. */
   const before: PoolFields = { description, ...(strategy && { strategy }) }
   const save = async (readField: FieldReader): Promise<void> => {
     const newDescription = readField('description') || null

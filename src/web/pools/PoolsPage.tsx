@@ -19,6 +19,7 @@ import { type IpPool, kindNames, type NumberPool, poolsKey } from './pools'
 
 /** A table row for either an IP pool or a number pool. */
 type Row = {
+  /** The route of the pool's page. */
   readonly to: string
   readonly name: string
   readonly kind: string
@@ -30,16 +31,16 @@ type Row = {
 
 const NEARLY_FULL_RATIO = 0.85
 
-export function PoolsPage({ subpath: rest }: PageProps): ReactNode {
+export function PoolsPage({ subpath }: PageProps): ReactNode {
   const mayCreate = useMay('update')
   const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
   const numberPools = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
   // Listing regions requires sign-in, so skip the request and hide the link for anonymous users.
   const isSignedIn = useSession()?.user != null
   const regions = useData<Regions>([...countriesKey, 'any'], 'ipam/regions?page_size=1', isSignedIn)
-  const [family, name] = rest.split('/')
+  const [family, name] = subpath.split('/')
   if (name && (family === 'ip' || family === 'number'))
-    return <PoolPage key={rest} family={family} name={decodeURIComponent(name)} />
+    return <PoolPage key={subpath} family={family} name={decodeURIComponent(name)} />
   if (!ipPools || !numberPools) return <Loading />
   const rows = [...ipPools.map(ipRow), ...numberPools.map(numberRow)]
   const nearlyFull = rows.filter(isNearlyFull)
@@ -53,7 +54,7 @@ export function PoolsPage({ subpath: rest }: PageProps): ReactNode {
     <SummaryPage
       title={t('pools')}
       headline={headline}
-      panel={mayCreate && rest === 'new' && <NewPool onClose={() => navigate('pools')} />}
+      panel={mayCreate && subpath === 'new' && <NewPool onClose={() => navigate('pools')} />}
     >
       {regions && regions.pagination.total_count > 0 && (
         <p className="way">
@@ -115,7 +116,7 @@ export function rangeOf({
 
 const isNearlyFull = ({ free, total }: Row): boolean => free <= total * (1 - NEARLY_FULL_RATIO)
 
-/** Returns "<1 %" rather than rounding a non-zero share down to 0. */
+/** Returns "<1 %" rather than rounding a non-zero percentage down to 0. */
 function percentOf(part: number, total: number): string {
   const percent = (100 * part) / total
   return `${percent > 0 && percent < 1 ? '<1' : Math.floor(percent)} %`

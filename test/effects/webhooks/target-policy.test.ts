@@ -4,6 +4,7 @@ import { TargetPolicy } from '../../../src/effects/webhooks/target-policy.js'
 
 const defaultPolicy = new TargetPolicy({ deny: [], allow: [] })
 
+// Several of these lie right next to a refused address or range.
 t.test('loopback, private and public addresses are allowed by default', async t => {
   for (const address of [
     '127.0.0.1',
@@ -33,6 +34,7 @@ t.test(
     for (const address of [
       '0.0.0.0',
       '0.1.2.3',
+      // This and the next two are metadata services of cloud providers.
       '100.100.100.200',
       '168.63.129.16',
       '192.0.0.192',
@@ -47,6 +49,7 @@ t.test(
       'fe80::1%eth0',
       'febf::1',
       'fd00:ec2::254',
+      // The same cloud metadata address, spelled differently.
       'FD00:EC2:0:0:0:0:0:254',
       'fd20:ce::254',
       'ff02::1',
@@ -55,6 +58,8 @@ t.test(
   },
 )
 
+// a9fe:a9fe is 169.254.169.254. The prefixes are IPv4-mapped or -translated (::ffff:), NAT64 (64:ff9b:) and 6to4
+// (2002:).
 t.test('an IPv6 address that embeds an IPv4 address is judged by the IPv4 address', async t => {
   for (const address of [
     '::ffff:169.254.169.254',
@@ -104,8 +109,11 @@ t.test('a range that is refused by default must be allowed explicitly', async t 
     'fd00:ec2::254',
   ])
     t.equal(policy.allows(address), false, `${address}: allowing a wider range is not enough`)
-  const named = new TargetPolicy({ deny: [], allow: ['169.254.169.254', '169.254.0.0/16'] })
-  t.equal(named.allows('169.254.169.254'), true)
+  const exactlyAllowed = new TargetPolicy({
+    deny: [],
+    allow: ['169.254.169.254', '169.254.0.0/16'],
+  })
+  t.equal(exactlyAllowed.allows('169.254.169.254'), true)
 })
 
 t.test('an invalid range throws', async t => {

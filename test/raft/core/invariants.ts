@@ -18,8 +18,9 @@ export type ObservedNode = {
     /** The state machine's durable position. */
     readonly applied: { readonly index: number }
   }
-  /** The Write taken and not yet on disk. */
+  /** The write that the core has requested and that is not yet on disk. */
   readonly write: Write | null
+  /** Index of the last log entry on disk. */
   readonly lastDurable: number
   durableTermAt(index: number): number | undefined
 }
@@ -41,7 +42,10 @@ export class Invariants {
     readonly fixedMembership: boolean,
   ) {}
 
-  /** Leaders are unique in their term, and hold everything that was ever committed. */
+  /**
+   * Call after taking a `Ready` (the core's pending work). Checks that logs match, that committed entries never change,
+   * and that a leader is the only one in its term and has every committed entry.
+   */
   afterTake(node: ObservedNode, ready: Ready): void {
     if (ready.write !== null) this.#logMatches(node, ready.write)
     for (const entry of ready.committed) this.#staysCommitted(node, entry)
@@ -51,7 +55,7 @@ export class Invariants {
     this.#checkLeaderCompleteness(node, node.write)
   }
 
-  /** No message promises more than the sender's disk keeps. */
+  /** A message must not promise anything that is not yet on the sender's disk. Pre-votes (`pre`) promise nothing. */
   beforeSend(message: Message): void {
     const sender = this.nodes.get(message.from)
     if (sender === undefined) return
@@ -65,26 +69,35 @@ export class Invariants {
       check(hardState.term >= term, `${from} acknowledges in term ${term}, which is not on disk`)
     } else if (type === 'vote-response' && !message.pre && message.granted) {
       this.#votesOnce(from, term, message.to)
-      const kept = hardState.term === term && hardState.vote === message.to
-      check(kept || hardState.term > term, `${from}'s vote for ${message.to} is not on disk`)
+      const isOnDisk = hardState.term === term && hardState.vote === message.to
+      check(isOnDisk || hardState.term > term, `${from}'s vote for ${message.to} is not on disk`)
     } else if (type === 'vote' && !message.pre) {
       this.#votesOnce(from, term, from)
-      const kept = hardState.term === term && hardState.vote === from
-      check(kept || hardState.term > term, `${from}'s vote for itself is not on disk`)
+      const isOnDisk = hardState.term === term && hardState.vote === from
+      check(isOnDisk || hardState.term > term, `${from}'s vote for itself is not on disk`)
     } else if (type === 'append' || type === 'heartbeat') {
       check(hardState.term >= term, `${from} leads term ${term}, which is not on disk`)
       this.#leadsAlone(from, term)
     }
   }
 
-  /** Within a node: applied ≤ commit ≤ last index, compacted ≤ durable, and match < next for each peer. */
+  /**
+   * Within a node: applied ≤ commit ≤ last index, the log is not compacted past the state machine's durable position,
+   * and match < next for each peer.
+   */
   afterStep(node: ObservedNode): void {
     const { commit, applied, lastIndex, progress } = node.core.status()
     const { compacted, applied: durable } = node.disk
     check(applied <= commit && commit <= lastIndex, `${applied} <= ${commit} <= ${lastIndex}`)
-    check(compacted.index <= durable.index, `${node.nodeId} cut its log at ${compacted.index}`)
+    check(
+      compacted.index <= durable.index,
+      `${node.nodeId} compacted its log too far, to ${compacted.index}`,
+    )
     for (const { nodeId, match, next } of progress) {
-      check(match < next, `${node.nodeId} believes of ${nodeId}: match ${match}, next ${next}`)
+      check(
+        match < next,
+        `${node.nodeId} has bad progress for ${nodeId}: match ${match}, next ${next}`,
+      )
     }
   }
 
@@ -112,8 +125,11 @@ export class Invariants {
       if (known === undefined && previousTerm !== undefined) {
         this.#entries.set(key, { text, previousTerm })
       } else if (known !== undefined) {
-        check(known.text === text, `two entries stand at ${key}`)
-        check((previousTerm ?? known.previousTerm) === known.previousTerm, `two pasts of ${key}`)
+        check(known.text === text, `two different entries at ${key}`)
+        check(
+          (previousTerm ?? known.previousTerm) === known.previousTerm,
+          `two different predecessors of ${key}`,
+        )
       }
       previousTerm = entry.term
     }
@@ -149,8 +165,11 @@ export class Invariants {
     const first = write?.entries[0]?.index ?? Number.POSITIVE_INFINITY
     for (const { index, term } of this.#committed.values()) {
       if (index <= node.disk.compacted.index) continue
-      const here = index >= first ? terms.get(index) : node.durableTermAt(index)
-      check(here === term, `leader ${node.nodeId} lacks the committed entry ${index} of ${term}`)
+      const termInLog = index >= first ? terms.get(index) : node.durableTermAt(index)
+      check(
+        termInLog === term,
+        `leader ${node.nodeId} lacks the committed entry ${index} of ${term}`,
+      )
     }
   }
 }

@@ -1,5 +1,6 @@
 // Tests the peer handshake frame by frame: which peers are refused, replayed and forged frames, and what an
-// unauthenticated peer can learn.
+// unauthenticated peer can learn. The frames are challenge (from the acceptor), hello (dialer), answer (acceptor) and
+// ready (dialer).
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -19,6 +20,7 @@ import {
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
 import { identityOf, SECRET } from './link-support.js'
 
+/** A node's policy on peers: it returns a refusal, or null to accept. */
 type Judge = (peer: NodeIdentity) => Refusal | null
 
 function context(identity: NodeIdentity, judge: Judge = () => null, secret: Uint8Array = SECRET) {
@@ -32,6 +34,7 @@ function context(identity: NodeIdentity, judge: Judge = () => null, secret: Uint
   return { key: deriveLinkKey(secret), policy }
 }
 
+/** `expected` is the id of the node that the dialer means to reach. */
 function dialer(
   own: NodeIdentity,
   { expected = 2, judge, secret }: { expected?: number; judge?: Judge; secret?: Uint8Array } = {},
@@ -56,6 +59,7 @@ function runHandshake(client: DialerHandshake, server: AcceptorHandshake) {
   return { client: clientStep, server: serverStep }
 }
 
+/** The step's type, or for a refusal who refused (`us` or `them`) and its code. */
 function codeOf(step: HandshakeStep | null): string {
   return step?.type === 'refused' ? `${step.by} ${step.refusal.code}` : (step?.type ?? 'silent')
 }
@@ -72,6 +76,7 @@ t.test('two nodes of one cluster learn one another’s identity', async t => {
   }
 })
 
+/** Node one dials node two. `client` and `server` are the expected `codeOf` on each side. */
 const REFUSALS: readonly {
   readonly title: string
   readonly one?: Partial<NodeIdentity>
@@ -159,11 +164,11 @@ t.test('a dialer with another secret learns nothing but a nonce', async t => {
   const last = runHandshake(dialer(identityOf(1), { secret: Buffer.from('a guess') }), server)
   t.equal(codeOf(last.server), 'us wrong-secret')
   t.equal(codeOf(last.client), 'them wrong-secret')
-  const heard = server.challenge + (last.server?.send ?? '')
-  t.notMatch(heard, /kept-private|data-of-node|nodeId|proof/)
+  const seenByDialer = server.challenge + (last.server?.send ?? '')
+  t.notMatch(seenByDialer, /kept-private|data-of-node|nodeId|proof/)
 })
 
-t.test('an acceptor with another secret is found out by the dialer', async t => {
+t.test('the dialer refuses an acceptor with another secret', async t => {
   const client = dialer(identityOf(1))
   const real = new AcceptorHandshake(context(identityOf(2)))
   const forger = new AcceptorHandshake(context(identityOf(2), () => null, Buffer.from('a guess')))
@@ -237,14 +242,14 @@ t.test('a version range that includes ours is accepted', async t => {
   t.equal(dialer(identityOf(1)).receive(JSON.stringify(challenge)).type, 'continue')
 })
 
-t.test('a refusal’s text is cut, and an unknown code is taken as malformed', async t => {
+t.test('a refusal’s text is truncated, and an unknown code is treated as malformed', async t => {
   const refusal = { type: 'refusal', code: '__proto__', message: 'x'.repeat(10_000) }
   const step = dialer(identityOf(1)).receive(JSON.stringify(refusal))
   t.equal(codeOf(step), 'them malformed')
   if (step.type === 'refused') t.ok(step.refusal.message.length < 1_000)
 })
 
-t.test('whatever text comes, a handshake refuses and never throws or succeeds', async t => {
+t.test('a handshake refuses arbitrary text, and never throws', async t => {
   const texts = fc.oneof(
     fc.string(),
     fc.json(),
@@ -261,19 +266,22 @@ t.test('whatever text comes, a handshake refuses and never throws or succeeds', 
       })
       .map(value => JSON.stringify(value)),
   )
-  const started = (): readonly Handshake[] => {
-    const greeted = dialer(identityOf(1))
-    greeted.receive(new AcceptorHandshake(context(identityOf(2))).challenge)
-    return [greeted, new AcceptorHandshake(context(identityOf(2)))]
+  const waitingHandshakes = (): readonly Handshake[] => {
+    const dialerAfterHello = dialer(identityOf(1))
+    dialerAfterHello.receive(new AcceptorHandshake(context(identityOf(2))).challenge)
+    return [dialerAfterHello, new AcceptorHandshake(context(identityOf(2)))]
   }
   fc.assert(
-    fc.property(texts, text => started().every(one => one.receive(text).type === 'refused')),
+    fc.property(texts, text =>
+      waitingHandshakes().every(handshake => handshake.receive(text).type === 'refused'),
+    ),
     { numRuns: 500 },
   )
   t.pass('500 texts')
 })
 
-t.test('an identity is taken only when every field is in range', async t => {
+t.test('an identity is accepted only when every field is in range', async t => {
+  // `listed` is the node's configured list of nodes, and `beginning` its cluster's initial members.
   const good = identityOf(1, {
     listed: [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2' }],
     beginning: [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd' }],
@@ -302,7 +310,7 @@ t.test('an identity is taken only when every field is in range', async t => {
   ]
   for (const change of bad)
     t.equal(readIdentity({ ...good, ...change }), null, JSON.stringify(change).slice(0, 60))
-  // An older peer that sends neither field gets the defaults.
+  // An older peer sends neither `program` nor `commandVersion`, and gets the defaults.
   const { program: _program, commandVersion: _version, ...older } = good
   t.match(readIdentity(older), { nodeId: 1, program: '', commandVersion: 1 })
   for (const change of [{ program: 7 }, { program: 'x'.repeat(101) }, { commandVersion: -1 }])
@@ -313,6 +321,7 @@ t.test('an identity is taken only when every field is in range', async t => {
   }
 })
 
+// An announcement is a connected peer's update of its own identity.
 t.test('an announcement may change anything but the node id and the data UUID', async t => {
   const known = identityOf(1)
   const changed = identityOf(1, { logEmpty: false, clusterUuid: 'minted' })

@@ -15,6 +15,7 @@ import {
 } from '../../../src/raft/ws-transport/message-codec.js'
 import { MESSAGES } from '../../support/transport-suite.js'
 
+/** The node ids at the two ends of the connection. */
 const SIDES = { from: 1, to: 2 }
 const count = fc.maxSafeNat()
 const nodeId = fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER })
@@ -31,7 +32,7 @@ function message<T extends Message['type'], F extends object>(
     .map(body => ({ type, ...SIDES, ...(body as object) }) as unknown as Message)
 }
 
-const entries = fc
+const appendMessage = fc
   .record({
     previousIndex: fc.integer({ min: 0, max: 2 ** 50 }),
     previousTerm: fc.integer({ min: 0, max: 2 ** 40 }),
@@ -59,7 +60,8 @@ const entries = fc
   })
 
 const bool = fc.boolean()
-const KINDS: Readonly<Record<string, fc.Arbitrary<Message>>> = {
+/** A generator of random messages for each message type and variant. */
+const GENERATORS: Readonly<Record<string, fc.Arbitrary<Message>>> = {
   vote: message('vote', { pre: bool, force: bool, lastIndex: count, lastTerm: count }),
   'vote-response': message('vote-response', {
     pre: bool,
@@ -74,7 +76,7 @@ const KINDS: Readonly<Record<string, fc.Arbitrary<Message>>> = {
     commitTerm: count,
     clockMs: count,
   }),
-  append: entries,
+  append: appendMessage,
   'append-response accepted': message('append-response', {
     accepted: fc.constant(true),
     matchIndex: count,
@@ -107,7 +109,7 @@ const KINDS: Readonly<Record<string, fc.Arbitrary<Message>>> = {
   transfer: message('transfer', { target: nodeId }),
 }
 
-/** Bytes of any kind as plain arrays, for comparing. */
+/** The value as JSON, with typed arrays written as plain arrays. */
 function comparable(value: unknown): string {
   return JSON.stringify(value, (_, item) => (ArrayBuffer.isView(item) ? bytesOf(item) : item))
 }
@@ -116,7 +118,9 @@ function bytesOf(view: ArrayBufferView): number[] {
   return [...new Uint8Array(view.buffer, view.byteOffset, view.byteLength)]
 }
 
-/** `toJSON` of a Buffer runs before a replacer sees it. */
+/**
+ * Turns Buffers into Uint8Arrays, because a Buffer's `toJSON` would run before the replacer in `comparable` sees it.
+ */
 function withoutBuffers(one: Message): Message {
   if (one.type !== 'append') return one
   return {
@@ -125,34 +129,36 @@ function withoutBuffers(one: Message): Message {
   }
 }
 
-t.test('the samples cover every type of the contract suite', async t => {
-  const covered = new Set(Object.keys(KINDS).map(kind => kind.split(' ')[0]))
+t.test('the generators cover every message type in the transport contract suite', async t => {
+  const covered = new Set(Object.keys(GENERATORS).map(kind => kind.split(' ')[0]))
   for (const { type } of MESSAGES) t.ok(covered.has(type), type)
 })
 
-for (const [kind, arbitrary] of Object.entries(KINDS))
-  t.test(`${kind} comes back as it was`, async t => {
+for (const [kind, arbitrary] of Object.entries(GENERATORS))
+  t.test(`${kind} survives a round trip`, async t => {
     fc.assert(
       fc.property(arbitrary, original => {
         const parts = decodeFrame(encodeFrame([encodeMessage(original)]), SIDES)
         const [part] = parts
         if (part?.type !== 'messages' || part.messages.length !== 1) return false
-        const back = part.messages.map(withoutBuffers)
-        return comparable(back[0]) === comparable(sortKeysLike(back[0], withoutBuffers(original)))
+        const decoded = part.messages.map(withoutBuffers)
+        return (
+          comparable(decoded[0]) === comparable(sortKeysLike(decoded[0], withoutBuffers(original)))
+        )
       }),
       { numRuns: 100 },
     )
     t.pass('100 messages')
   })
 
-/** The same fields in the order that `like` has them; fields that only one has stay visible. */
-function sortKeysLike(like: unknown, value: unknown): unknown {
-  if (Array.isArray(like) && Array.isArray(value))
-    return value.map((item, position) => sortKeysLike(like[position], item))
-  if (!isPlain(like) || !isPlain(value)) return value
-  const keys = [...Object.keys(like), ...Object.keys(value).filter(key => !(key in like))]
+/** `value` with its keys in the order of `model`. Keys that `model` lacks come last, so differences still show. */
+function sortKeysLike(model: unknown, value: unknown): unknown {
+  if (Array.isArray(model) && Array.isArray(value))
+    return value.map((item, position) => sortKeysLike(model[position], item))
+  if (!isPlain(model) || !isPlain(value)) return value
+  const keys = [...Object.keys(model), ...Object.keys(value).filter(key => !(key in model))]
   return Object.fromEntries(
-    keys.filter(key => key in value).map(key => [key, sortKeysLike(like[key], value[key])]),
+    keys.filter(key => key in value).map(key => [key, sortKeysLike(model[key], value[key])]),
   )
 }
 
@@ -182,9 +188,10 @@ t.test('sender and receiver are those of the connection, whatever was sent', asy
 
 const ENTRY = { index: 5, term: 3, kind: 'command', timeMs: 1, data: new Uint8Array(2) } as const
 
+/** The wire form of a valid append message, with `changes` applied. */
 function append(changes: object) {
-  const at = { previousIndex: 4, previousTerm: 2, term: 3 }
-  const body = { ...at, entries: [ENTRY], commit: 0, quiet: false }
+  const position = { previousIndex: 4, previousTerm: 2, term: 3 }
+  const body = { ...position, entries: [ENTRY], commit: 0, quiet: false }
   return encodeMessage({ type: 'append', ...SIDES, ...body, ...changes })
 }
 
@@ -192,7 +199,7 @@ function append(changes: object) {
  * A message on the wire is [type, term, ...fields]. Types: 1 vote, 3 append, 8 snapshot, 9 timeout-now, 12 transfer.
  */
 const MALFORMED: readonly (readonly [string, unknown])[] = [
-  ['no array', { type: 'vote' }],
+  ['not an array', { type: 'vote' }],
   ['an empty message', []],
   ['an unknown type', [99, 1]],
   ['a field too few', [9]],
@@ -208,8 +215,8 @@ const MALFORMED: readonly (readonly [string, unknown])[] = [
   ['text for entries', [3, 1, 0, 0, 0, 'entries']],
   ['bytes that are not entries', [3, 1, 0, 0, 0, Uint8Array.of(1, 2, 3)]],
   ['entries that leave a gap', append({ previousIndex: 3 })],
-  ['entries older than what they follow', append({ previousTerm: 4, term: 4 })],
-  ['entries newer than their message', append({ term: 2 })],
+  ['entries with a lower term than the previous entry', append({ previousTerm: 4, term: 4 })],
+  ['entries with a higher term than their message', append({ term: 2 })],
   ['members out of order', [8, 1, 1, 1, 1, [2, 1], [], [], [], false]],
   ['a member twice', [8, 1, 1, 1, 1, [1, 1], [], [], [], false]],
   ['a member 0', [8, 1, 1, 1, 1, [0], [], [], [], false]],
@@ -226,7 +233,7 @@ for (const [title, wire] of MALFORMED)
     t.throws(() => decodeFrame(frame, SIDES), MalformedFrame)
   })
 
-t.test('refused: a frame that is no array', async t => {
+t.test('refused: a frame that is not an array', async t => {
   const packr = new Packr({ useRecords: false })
   for (const value of [null, 1, 'text', { a: 1 }, new Date(0), new Map([[1, 2]])])
     t.throws(() => decodeFrame(packr.pack(value), SIDES), MalformedFrame)
@@ -238,7 +245,11 @@ t.test('garbage is refused as malformed and nothing else is thrown', async t => 
   const garbage = fc.oneof(
     fc.uint8Array({ maxLength: 200 }),
     fc
-      .tuple(fc.constantFrom(...Object.values(KINDS)), fc.nat(), fc.integer({ min: 1, max: 255 }))
+      .tuple(
+        fc.constantFrom(...Object.values(GENERATORS)),
+        fc.nat(),
+        fc.integer({ min: 1, max: 255 }),
+      )
       .chain(([kind, at, flip]) =>
         kind.map(one => {
           const frame = Uint8Array.from(encodeFrame([encodeMessage(one)]))

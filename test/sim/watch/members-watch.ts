@@ -6,21 +6,22 @@ import type { ApplyEntry } from '../../../src/raft/index.js'
 import { check, type ObservedNode } from '../../raft/core/invariants.js'
 
 /** How many entries the leader may append between checking a learner's lag and proposing its promotion. */
-const PROPOSED_MEANWHILE = 20
+const LAG_SLACK_ENTRIES = 20
 
 export class MembersWatch {
-  /** In the order of the log; the first is the founders'. */
+  /** In log order, starting with the initial membership. */
   readonly #memberships: { readonly index: number; readonly membership: Membership }[]
   readonly #nodes: ReadonlyMap<number, ObservedNode>
+  /** How many entries a learner may lag behind when it is promoted; null turns the check off. */
   readonly #lagMax: number | null
   #lastIndex = 0
 
   constructor(
-    founders: Membership,
+    initialMembership: Membership,
     nodes: ReadonlyMap<number, ObservedNode>,
     lagMax: number | null,
   ) {
-    this.#memberships = [{ index: 0, membership: founders }]
+    this.#memberships = [{ index: 0, membership: initialMembership }]
     this.#nodes = nodes
     this.#lagMax = lagMax
   }
@@ -39,6 +40,7 @@ export class MembersWatch {
       .map(({ membership }) => [...new Set([...membership.voters, ...membership.votersOutgoing])])
   }
 
+  /** The number of membership changes so far. */
   get changes(): number {
     return this.#memberships.length - 1
   }
@@ -57,7 +59,7 @@ export class MembersWatch {
     this.#checkOnQuorum(index, term, membership)
     if (membership === null) return
     check(
-      quorumsMeet(this.membership, membership),
+      quorumsOverlap(this.membership, membership),
       `at ${index} a quorum of ${text(this.membership)} need not overlap one of ${text(membership)}`,
     )
     this.#checkLearnerLag(index, membership)
@@ -71,16 +73,16 @@ export class MembersWatch {
       if (!this.membership.learners.includes(nodeId)) continue
       const last = this.#nodes.get(nodeId)?.lastDurable ?? 0
       check(
-        last >= index - this.#lagMax - PROPOSED_MEANWHILE,
+        last >= index - this.#lagMax - LAG_SLACK_ENTRIES,
         `learner ${nodeId} becomes a voter at ${index}, and its log ends at ${last}`,
       )
     }
   }
 
   /**
-   * A leader counts by the membership it has applied: the last one before the entry, or the one before that. Only the
-   * entry that leaves a joint configuration must always be counted by that configuration; otherwise the new half could
-   * start without entries that the old half has.
+   * A leader computes the quorum from the membership it has applied, which is the last one before the entry or the one
+   * before that. The entry that leaves a joint configuration always needs a quorum of that joint configuration;
+   * otherwise the new voters could take over without entries that the old ones have.
    */
   #checkOnQuorum(index: number, term: number, membership: Membership | null): void {
     const holders = (ids: readonly number[]) =>
@@ -90,9 +92,9 @@ export class MembersWatch {
         half => half.length === 0 || holders(half).length * 2 > half.length,
       )
     const leavesJoint = this.membership.votersOutgoing.length > 0 && membership !== null
-    const counted = this.#memberships.slice(leavesJoint ? -1 : -2).map(each => each.membership)
+    const candidates = this.#memberships.slice(leavesJoint ? -1 : -2).map(each => each.membership)
     check(
-      counted.some(isQuorum),
+      candidates.some(isQuorum),
       `entry ${index} of term ${term} is committed, and only ${holders([...this.#nodes.keys()]).join(', ')} of ${text(this.membership)} keep it`,
     )
   }
@@ -108,12 +110,12 @@ export function membersOf({ voters, votersOutgoing, learners }: Membership): rea
 }
 
 /** Whether every quorum of `before` overlaps every quorum of `after`, by brute force over all subsets of nodes. */
-function quorumsMeet(before: Membership, after: Membership): boolean {
+function quorumsOverlap(before: Membership, after: Membership): boolean {
   const ids = [...new Set([...membersOf(before), ...membersOf(after)])]
   const sets = Array.from({ length: 2 ** ids.length }, (_, bits) =>
     ids.filter((_, at) => (bits >> at) & 1),
   )
-  // Two quorums miss each other exactly when one lies in what the other leaves out.
+  // Two quorums are disjoint exactly when one lies in the complement of the other.
   return !sets.some(
     set =>
       containsQuorum(before, set) &&
@@ -130,6 +132,7 @@ function containsQuorum({ voters, votersOutgoing }: Membership, set: readonly nu
   )
 }
 
+/** Describes a membership for error messages. */
 export function text({ voters, votersOutgoing, learners }: Membership): string {
   const joint = votersOutgoing.length > 0 ? ` and ${votersOutgoing.join(', ')}` : ''
   const others = learners.length > 0 ? `, learners ${learners.join(', ')}` : ''

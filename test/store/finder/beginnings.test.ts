@@ -5,7 +5,8 @@ import { formatAddress } from '../../../src/ledger/index.js'
 import { partialAddressRanges } from '../../../src/store/finder/address-beginnings.js'
 import { indexedText, macQuery, wordQuery } from '../../../src/store/finder/words.js'
 
-const rows: readonly (readonly [word: string, ...spans: readonly string[]])[] = [
+/** The typed text, then the first address ranges that it must match. With none listed, it must match nothing. */
+const cases: readonly (readonly [word: string, ...spans: readonly string[]])[] = [
   ['10.1.2.3', '10.1.2.3-10.1.2.3', '10.1.2.30-10.1.2.39'],
   ['10.1.2.10', '10.1.2.10-10.1.2.10', '10.1.2.100-10.1.2.109'],
   ['10.1.2.', '10.1.2.0-10.1.2.255'],
@@ -36,7 +37,7 @@ const rows: readonly (readonly [word: string, ...spans: readonly string[]])[] = 
 ]
 
 t.test('a partial address matches the addresses whose text starts with it', async t => {
-  for (const [word, ...wanted] of rows) {
+  for (const [word, ...wanted] of cases) {
     const spans = partialAddressRanges(word).spans.map(({ family, first, last }) =>
       [first, last].map(value => formatAddress(family, value)).join('-'),
     )
@@ -45,19 +46,24 @@ t.test('a partial address matches the addresses whose text starts with it', asyn
   }
 })
 
-t.test('digits after :: may be in any group, and a complete address covers itself', async t => {
-  const { spans, covered } = partialAddressRanges('fd00::1')
-  const has = (text: string) => {
-    const whole = partialAddressRanges(text).covered
-    return spans.some(
-      ({ first, last }) => whole !== null && whole.first >= first && whole.last <= last,
-    )
-  }
-  for (const text of ['fd00::1', 'fd00::12', 'fd00::1:0:0:5', 'fd00::1:2:3']) t.ok(has(text), text)
-  for (const text of ['fd00::2', 'fd00:1::1', 'fd01::1']) t.notOk(has(text), text)
-  t.ok(covered !== null && covered.first === covered.last)
-  t.equal(partialAddressRanges('10.1').covered, null)
-})
+t.test(
+  'digits after :: may be in any group, and a complete address is recognized as such',
+  async t => {
+    // `covered` is the address or CIDR itself if the text is a complete one, otherwise null.
+    const { spans, covered } = partialAddressRanges('fd00::1')
+    const isMatched = (text: string) => {
+      const whole = partialAddressRanges(text).covered
+      return spans.some(
+        ({ first, last }) => whole !== null && whole.first >= first && whole.last <= last,
+      )
+    }
+    for (const text of ['fd00::1', 'fd00::12', 'fd00::1:0:0:5', 'fd00::1:2:3'])
+      t.ok(isMatched(text), text)
+    for (const text of ['fd00::2', 'fd00:1::1', 'fd01::1']) t.notOk(isMatched(text), text)
+    t.ok(covered !== null && covered.first === covered.last)
+    t.equal(partialAddressRanges('10.1').covered, null)
+  },
+)
 
 t.test('words are searched by trigrams; two-character words only if not ASCII', async t => {
   t.equal(wordQuery('web'), '"web"')
@@ -65,7 +71,9 @@ t.test('words are searched by trigrams; two-character words only if not ASCII', 
   t.equal(wordQuery('a"b'), '"a""b"')
   t.equal(wordQuery('db'), null)
   t.equal(wordQuery('数'), null)
+  // \u0001 pads two characters to a trigram.
   t.equal(wordQuery('数据'), '"数据\u0001"')
+  // ^ and $ mark the start and end of a MAC address in the index.
   t.equal(macQuery('a'), null)
   t.equal(macQuery('aa'), '("^aa") OR ("aa$")')
   const text = indexedText('x', '机房', 'aabbccddeeff')

@@ -62,8 +62,8 @@ function fill(store: Store): void {
   const entries = new EntryMaker()
   store.apply(setup.map(command => entries.command(command)))
   for (let step = 0; step < STEPS; step++) {
-    const by = step % 2 === 0 ? {} : { userId: step % 3 }
-    store.apply([entries.command(commandAt(step), { timeMs: START_MS + step * HOUR_MS, ...by })])
+    const user = step % 2 === 0 ? {} : { userId: step % 3 }
+    store.apply([entries.command(commandAt(step), { timeMs: START_MS + step * HOUR_MS, ...user })])
   }
 }
 
@@ -75,9 +75,9 @@ function allChanges(store: Store): ChangeRow[] {
 function covers({ entity, before, after }: Change, text: string): boolean {
   const image = after ?? before
   if (entity !== 'allocation' || image === null) return false
-  const value = (of: unknown) => parseAddress(String(of))
-  const [wanted, first] = [value(text), value(image.ip)]
-  const last = image.end_ip === null ? first : value(image.end_ip)
+  const parse = (ip: unknown) => parseAddress(String(ip))
+  const [wanted, first] = [parse(text), parse(image.ip)]
+  const last = image.end_ip === null ? first : parse(image.end_ip)
   if (wanted === null || first === null || last === null) return false
   if (wanted.family !== first.family) return false
   return wanted.value >= first.value && wanted.value <= last.value
@@ -88,16 +88,19 @@ function withTextHash({ hash, ...change }: ChangeRow) {
   return { ...change, hash: Buffer.from(hash).toString('hex') }
 }
 
+/** Asserts that a search with these filters returns the changes for which `isMatch` is true. */
 async function check(
   t: Test,
   store: Store,
-  set: Partial<ChangeQuery>,
-  fits: (change: Change) => boolean,
+  filters: Partial<ChangeQuery>,
+  isMatch: (change: Change) => boolean,
 ) {
-  const query = { ...matchAll, ...set }
+  const query = { ...matchAll, ...filters }
   const found = await retryWhileBusy(() => store.finder.changes(query, neverAborted))
-  const hits = allChanges(store).filter(fits)
-  const name = JSON.stringify(set, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
+  const hits = allChanges(store).filter(isMatch)
+  const name = JSON.stringify(filters, (_, value) =>
+    typeof value === 'bigint' ? `${value}` : value,
+  )
   const page = hits.slice(query.skip, query.skip + query.limit)
   t.strictSame(found.rows.map(withTextHash), page.map(withTextHash), name)
   t.equal(found.total, hits.length, name)
@@ -112,8 +115,10 @@ for (const where of ['on disk', 'in memory']) {
     await check(t, store, { skip: 10, limit: 5 }, () => true)
     await check(t, store, { userId: 1 }, ({ origin }) => origin.userId === 1)
     await check(t, store, { userId: 77 }, () => false)
-    const ended = ['allocation.released', 'allocation.expired'] as const
-    await check(t, store, { actions: ended }, ({ action }) => ended.some(each => each === action))
+    const endActions = ['allocation.released', 'allocation.expired'] as const
+    await check(t, store, { actions: endActions }, ({ action }) =>
+      endActions.some(each => each === action),
+    )
     await check(t, store, { actions: [] }, () => false)
     await check(t, store, { actions: ['vrf.deleted'] }, () => false)
     await check(t, store, { entities: ['network', 'cluster'] }, ({ entity }) =>
@@ -126,9 +131,11 @@ for (const where of ['on disk', 'in memory']) {
     await check(
       t,
       store,
-      { fromMs, beforeMs, userId: 2, actions: ended, entities: ['allocation'] },
+      { fromMs, beforeMs, userId: 2, actions: endActions, entities: ['allocation'] },
       change =>
-        isBetween(change) && change.origin.userId === 2 && ended.some(at => at === change.action),
+        isBetween(change) &&
+        change.origin.userId === 2 &&
+        endActions.some(action => action === change.action),
     )
   })
 
@@ -139,13 +146,21 @@ for (const where of ['on disk', 'in memory']) {
     const tenYearsMs = 3650 * DAY_MS
     let corrections = 0
     for (const byMs of [tenYearsMs, -tenYearsMs, -40 * HOUR_MS, 20 * HOUR_MS]) {
-      const set = { type: 'clock.set', how: 'clocks', byMs, corrections: corrections++ } as const
+      // Shifts cluster time by `byMs`. `corrections` must be the number of earlier corrections.
+      const shiftClock = {
+        type: 'clock.set',
+        how: 'clocks',
+        byMs,
+        corrections: corrections++,
+      } as const
       for (let hour = 0; hour < 30; hour++) {
         const timeMs = START_MS + (corrections * 30 + hour) * HOUR_MS
         store.apply([entries.command(createAllocation(1), { timeMs })])
       }
       store.apply([
-        entries.command(set, { timeMs: START_MS + corrections * 30 * HOUR_MS + 29 * HOUR_MS }),
+        entries.command(shiftClock, {
+          timeMs: START_MS + corrections * 30 * HOUR_MS + 29 * HOUR_MS,
+        }),
       ])
     }
     const hours = [0, 20, 45, 70, 100, 150].map(hour => START_MS + hour * HOUR_MS)
@@ -178,9 +193,9 @@ for (const where of ['on disk', 'in memory']) {
       const within = cidrOf(text)
       const { first, last } = networkRange(within)
       await check(t, store, { within }, ({ entity, after, before }) => {
-        const at = parseAddress(String((after ?? before)?.ip))
-        if (entity !== 'allocation' || at?.family !== within.family) return false
-        return first <= at.value && at.value <= last
+        const start = parseAddress(String((after ?? before)?.ip))
+        if (entity !== 'allocation' || start?.family !== within.family) return false
+        return first <= start.value && start.value <= last
       })
     }
   })
@@ -212,8 +227,8 @@ function cidrOf(text: string): Cidr {
 function countDays(changes: readonly Change[]): DayCount[] {
   const days = new Map<string, DayCount>()
   for (const { action, timeMs, after } of changes) {
-    const began = action === 'allocation.created'
-    if (!began && !['allocation.released', 'allocation.expired'].includes(action)) continue
+    const isCreation = action === 'allocation.created'
+    if (!isCreation && !['allocation.released', 'allocation.expired'].includes(action)) continue
     const day = Math.floor(timeMs / DAY_MS)
     const networkId = Number(after?.network_id)
     const numberOf = (ip: unknown) => parseAddress(String(ip))?.value ?? 0n
@@ -222,10 +237,10 @@ function countDays(changes: readonly Change[]): DayCount[] {
     days.set(`${day} ${networkId}`, {
       networkId,
       day,
-      allocated: (old?.allocated ?? 0) + Number(began),
-      released: (old?.released ?? 0) + Number(!began),
-      addressesAllocated: (old?.addressesAllocated ?? 0) + (began ? size : 0),
-      addressesReleased: (old?.addressesReleased ?? 0) + (began ? 0 : size),
+      allocated: (old?.allocated ?? 0) + Number(isCreation),
+      released: (old?.released ?? 0) + Number(!isCreation),
+      addressesAllocated: (old?.addressesAllocated ?? 0) + (isCreation ? size : 0),
+      addressesReleased: (old?.addressesReleased ?? 0) + (isCreation ? 0 : size),
     })
   }
   return [...days.values()].sort((a, b) => a.day - b.day || a.networkId - b.networkId)

@@ -23,6 +23,7 @@ import { retryWhileBusy } from './retry-while-busy.js'
 
 const STEPS = 500
 
+/** Returns an integer from 0 to `below` - 1. */
 type Random = (below: number) => number
 
 /** A seeded linear congruential generator, so that runs are repeatable. */
@@ -108,6 +109,7 @@ const rangeLists = [
   [range('0.0.0.0', '255.255.255.255')],
   [range('172.16.0.0', '172.16.0.255')],
 ]
+/** Values for a query's `beginning`: a partly typed address. One that starts with a dot may match anywhere. */
 const addressPrefixes = [
   '10.5.',
   '10.5.0.1',
@@ -125,6 +127,7 @@ const addressPrefixes = [
 const orders = ['ip_address', 'hostname', 'created_at', 'relevance'] as const
 const keysOf = (...octets: readonly [number, number][]) =>
   Uint16Array.from(octets.map(([x, y]) => x * 256 + y))
+/** Values for a query's `regions`: the regions to search, and the rank of each. Lower ranks are listed first. */
 const regionOrders = [
   { keys: keysOf([200, 255], [5, 3], [5, 0]), ranks: Uint16Array.of(0, 1, 2) },
   { keys: keysOf([5, 0], [200, 255], [5, 1]), ranks: Uint16Array.of(0, 0, 7) },
@@ -184,7 +187,8 @@ function matches(host: Allocation, query: HostQuery): boolean {
   const isInRange = ({ first: from, last: to }: { first: bigint; last: bigint }) =>
     from <= first && first <= to
   if (query.ranges.length > 0 && !query.ranges.some(isInRange)) return false
-  if (query.beginning !== null && !begins(query.beginning, text, first, last)) return false
+  if (query.beginning !== null && !matchesPartialAddress(query.beginning, text, first, last))
+    return false
   const name = host.hostname?.toLowerCase() ?? ''
   if (query.hostname !== null && !name.includes(query.hostname.toLowerCase())) return false
   const same = (one: string | null | undefined, other: string | null) =>
@@ -200,10 +204,15 @@ function matches(host: Allocation, query: HostQuery): boolean {
   return query.regions === undefined || query.regions.keys.includes(Number((first >> 8n) & 0xffffn))
 }
 
-function begins(beginning: string, text: string, first: bigint, last: bigint): boolean {
+function matchesPartialAddress(
+  beginning: string,
+  text: string,
+  first: bigint,
+  last: bigint,
+): boolean {
   if (/^\d+\.\d+\.\d+\.\d+$/.test(beginning)) {
-    const asked = address(beginning)
-    return (first <= asked && asked <= last) || text.startsWith(beginning)
+    const wanted = address(beginning)
+    return (first <= wanted && wanted <= last) || text.startsWith(beginning)
   }
   return beginning.startsWith('.') ? text.includes(beginning) : text.startsWith(beginning)
 }
@@ -222,18 +231,15 @@ type Key = string | number | bigint
 
 function compareHosts(a: Allocation, b: Allocation, query: HostQuery): number {
   const sign = query.descending && query.order !== 'relevance' ? -1 : 1
-  const keys = (host: Allocation): [directed: Key[], rank: number, match: number] => [
-    sortKeys(host, query),
-    regionRank(host, query),
-    nameMatchRank(host, query),
-  ]
-  const [left, right] = [keys(a), keys(b)]
   // Sort by how well the name matches, then by the region's rank, then by the requested column.
-  if (left[2] !== right[2]) return left[2] - right[2]
-  if (left[1] !== right[1]) return left[1] - right[1]
-  const at = left[0].findIndex((value, index) => value !== right[0][index])
+  const byName = nameMatchRank(a, query) - nameMatchRank(b, query)
+  if (byName !== 0) return byName
+  const byRegion = regionRank(a, query) - regionRank(b, query)
+  if (byRegion !== 0) return byRegion
+  const [left, right] = [sortKeys(a, query), sortKeys(b, query)]
+  const at = left.findIndex((value, index) => value !== right[index])
   if (at === -1) return 0
-  return (left[0][at] as Key) < (right[0][at] as Key) ? -sign : sign
+  return (left[at] as Key) < (right[at] as Key) ? -sign : sign
 }
 
 function sortKeys({ hostname, allocatedMs, first }: Allocation, { order }: HostQuery): Key[] {
@@ -248,21 +254,21 @@ function regionRank({ first }: Allocation, { regions }: HostQuery): number {
 
 function nameMatchRank(host: Allocation, { order, hostname }: HostQuery): number {
   if (order !== 'relevance' || hostname === null) return 0
-  const [name, asked] = [host.hostname?.toLowerCase() ?? '', hostname.toLowerCase()]
-  if (name === asked) return 0
-  return name.startsWith(asked) ? 1 : 2
+  const [name, searchText] = [host.hostname?.toLowerCase() ?? '', hostname.toLowerCase()]
+  if (name === searchText) return 0
+  return name.startsWith(searchText) ? 1 : 2
 }
 
-async function ask(store: Store, query: HostQuery) {
+async function searchHosts(store: Store, query: HostQuery) {
   const { rows, ...found } = await retryWhileBusy(() => store.finder.hosts(query, neverAborted))
   return { rows: rows.map(({ id }) => id), ...found }
 }
 
 async function checkQueries(t: Test, store: Store, random: Random, count: number) {
   const hosts = await readHosts(store)
-  for (let question = 0; question < count; question++) {
+  for (let round = 0; round < count; round++) {
     const query = randomQuery(random)
-    const found = await ask(store, query)
+    const found = await searchHosts(store, query)
     const wanted = expectedResult(hosts, query)
     const label = JSON.stringify(query, (_, value) =>
       typeof value === 'bigint' ? `${value}` : value,
@@ -281,12 +287,13 @@ t.test('host search reflects the regions that exist at query time', async t => {
   apply(genesis)
   for (const cidr of ['10.0.0.0/8', '10.5.0.0/16', '192.168.0.0/24']) apply(createNetwork(cidr, 1))
   for (const [at, cidr] of cidrs.entries()) apply(createRegion(cidr, `r-${at}`))
-  let most = 0
+  let hostCountMax = 0
   for (let step = 0; step < STEPS; step++) {
     apply(randomCommand(random))
-    if (step % 50 === 49) most = Math.max(most, await checkQueries(t, store, random, 15))
+    if (step % 50 === 49)
+      hostCountMax = Math.max(hostCountMax, await checkQueries(t, store, random, 15))
   }
-  t.ok(most > 20, 'there were hosts to find')
+  t.ok(hostCountMax > 20, 'there were hosts to find')
 })
 
 t.test('allocations are hosts only while their network is a region', async t => {
@@ -298,15 +305,19 @@ t.test('allocations are hosts only while their network is a region', async t => 
   apply(createNetwork('10.5.0.16/28'))
   apply(createAllocation(1))
   apply(createAllocation(2))
-  t.same((await ask(store, defaultQuery)).rows, [], 'there is no region yet')
+  t.same((await searchHosts(store, defaultQuery)).rows, [], 'there is no region yet')
   apply(createRegion('10.5.0.0/24', 'made'))
-  t.same((await ask(store, defaultQuery)).rows, [1, 2], 'including those of its child network')
+  t.same(
+    (await searchHosts(store, defaultQuery)).rows,
+    [1, 2],
+    'including those of its child network',
+  )
   apply({ type: 'region.retire', id: 1, ifRevision: null, cascade: true, reason: null })
-  t.same((await ask(store, defaultQuery)).rows, [], 'the region is gone')
+  t.same((await searchHosts(store, defaultQuery)).rows, [], 'the region is gone')
   apply(createNetwork('10.5.0.0/24'))
   apply(createAllocation(3))
   t.same(
-    (await ask(store, defaultQuery)).rows,
+    (await searchHosts(store, defaultQuery)).rows,
     [],
     'the new network at the same CIDR is not a region',
   )
@@ -336,7 +347,10 @@ const noDetails = {
   ...{ releaseReason: null, host: null },
 }
 
-/** Thresholds low enough that this small data set exercises every search strategy. */
+/**
+ * Thresholds that make this small data set exercise every search strategy. Up to `gatherMax` candidates are always
+ * collected and sorted; the others limit the ordered scan and the counting.
+ */
 const lowLimits: HostLimits[] = [
   { gatherMax: 0, orderedRowsMax: 20, orderedRangesMax: 2, countedRangesMax: 2 },
   { gatherMax: 5, orderedRowsMax: 1_000_000, orderedRangesMax: 1000, countedRangesMax: 100 },
@@ -351,6 +365,7 @@ for (const limits of lowLimits) {
     const table = new AddressTable(db)
     const hosts = manyHosts(random)
     for (const host of hosts) table.add(allocationOccupant(host))
+    // Build the word index over all rows.
     table.addWords(0, hosts.length)
     for (const index of OCCUPANT_INDEXES) db.exec(index)
     const keys = [...Array(10).keys()].map(y => 5 * 256 + y)
@@ -361,12 +376,13 @@ for (const limits of lowLimits) {
     const visibleHosts = hosts.filter(
       ({ first, networkId }) => networkId !== 2 && keys.includes(Number((first >> 8n) & 0xffffn)),
     )
-    const refOf = db.prepare('SELECT ref FROM occupants WHERE id = ?').pluck()
-    for (let question = 0; question < 400; question++) {
+    // The search returns its own row ids; `ref` is the allocation's id.
+    const allocationIdOf = db.prepare('SELECT ref FROM occupants WHERE id = ?').pluck()
+    for (let round = 0; round < 400; round++) {
       const query = randomQuery(random)
       const { ids, total, totalIsExact } = search.find(query, deletedNetworkIds, () => undefined)
       const wanted = expectedResult(visibleHosts, query)
-      const rows = ids.map(id => refOf.get(id))
+      const rows = ids.map(id => allocationIdOf.get(id))
       // A total that the caller supplies is returned without counting again.
       const withKnownTotal = search.find(
         { ...query, total: wanted.total },

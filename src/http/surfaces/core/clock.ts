@@ -15,8 +15,8 @@ const tag = 'Cluster'
 const LEADER_TIMEOUT_MS = 500
 
 /**
- * `waitingMs` is the downtime for which expiries are deferred; `movingMs` is a shift still to be applied to expiry
- * times.
+ * `waitingMs`: how long the whole cluster was down, while the leases that expired then await release; otherwise 0.
+ * `movingMs`: after a clock correction, the shift that expiry times have yet to receive.
  */
 const clockStateOf = ({ store }: App) => store.reads.cluster()?.time ?? UNCORRECTED_TIME
 

@@ -31,6 +31,7 @@ export async function networksWithCidr(
   if ('reason' in cidr) throw invalid('cidr', text, cidr.reason)
   const { reads } = call.app.store
   return findInVrfs(call, vrfName, vrf => {
+    // Only the exact match is needed, so ask for 0 of the networks inside the CIDR.
     const network = reads.surroundings(vrf.id, cidr, 0).exact
     return network === null ? null : { network, vrf }
   })
@@ -58,9 +59,10 @@ function allocationAt(reads: Reads, vrf: Vrf, address: Address): Allocation | nu
   return occupant?.kind === 'allocation' ? occupant.allocation : null
 }
 
+/** Runs `find` in the named VRF, or in all of them while letting other requests run in between. */
 async function findInVrfs<Found>(
   call: Call,
-  name: string | undefined,
+  vrfName: string | undefined,
   find: (vrf: Vrf) => Found | null,
 ): Promise<readonly Found[]> {
   const { reads } = call.app.store
@@ -69,7 +71,7 @@ async function findInVrfs<Found>(
     const match = find(vrf)
     if (match !== null) found.push(match)
   }
-  if (name === undefined) await visitInSlices(call, reads.vrfs(), visit)
-  else visit(reads.vrfNamed(name) ?? notFound('VRF', name))
+  if (vrfName === undefined) await visitInSlices(call, reads.vrfs(), visit)
+  else visit(reads.vrfNamed(vrfName) ?? notFound('VRF', vrfName))
   return found
 }

@@ -1,4 +1,4 @@
-// Reads the expected revision of a release from the body or If-Match.
+// Reads the revision that an allocation must still have for its release to go ahead, from the body or from If-Match.
 import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { ifMatchRevision, ifMatchTags, revisionsOf } from '../../request/request-headers.js'

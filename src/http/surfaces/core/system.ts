@@ -59,7 +59,7 @@ const health = defineRoute({
 const AUDIT_LIMIT = 100
 const AUDIT_LIMIT_MAX = 10_000
 /** Changes read per batch, yielding to the event loop between batches. */
-const AUDIT_SLICE = 250
+const AUDIT_BATCH_SIZE = 250
 
 const audit = defineRoute({
   method: 'GET',
@@ -79,6 +79,7 @@ const audit = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { limit = AUDIT_LIMIT, since } = query
+    // `since` may be a date or a time; a date means its first millisecond.
     const sinceMs = since === undefined ? 0 : beginOf('since', since)
     const entries = await latestEntries(call, limit, sinceMs)
     return { status: 200, body: `[${entries.join(',')}]` }
@@ -89,7 +90,7 @@ async function latestEntries(call: Call, limit: number, sinceMs: number): Promis
   const entries: string[] = []
   let before: ChangePosition | null = null
   for (;;) {
-    const rows = call.app.store.reads.changesBefore(before, AUDIT_SLICE)
+    const rows = call.app.store.reads.changesBefore(before, AUDIT_BATCH_SIZE)
     for (const row of rows) {
       if (row.timeMs < sinceMs) return entries
       const entry = auditEntry(row)
@@ -97,7 +98,9 @@ async function latestEntries(call: Call, limit: number, sinceMs: number): Promis
       if (entries.length === limit) return entries
     }
     const last = rows.at(-1)
-    if (last === undefined || rows.length < AUDIT_SLICE || call.response.destroyed) return entries
+    if (last === undefined || rows.length < AUDIT_BATCH_SIZE || call.response.destroyed)
+      return entries
+    // `n` is the change's position within its log entry.
     before = { revision: last.revision, n: last.n }
     await new Promise(resolve => setImmediate(resolve))
   }

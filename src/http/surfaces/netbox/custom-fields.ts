@@ -16,7 +16,7 @@ const NAME_CHARACTERS_MAX = 50
 const DEFAULT_WEIGHT = 100
 
 /** The NetBox object types that support custom field definitions here. */
-const entities: { readonly [type: string]: FieldEntity } = {
+const entityByObjectType: { readonly [type: string]: FieldEntity } = {
   'ipam.ipaddress': 'ip',
   'ipam.prefix': 'subnet',
 }
@@ -42,11 +42,11 @@ type MergedField = {
   readonly newest: CustomField
 }
 
-const objectTypes = listOfTexts(requested => {
-  const known = requested.filter(type => Object.hasOwn(entities, type))
+const objectTypesField = listOfTexts(requested => {
+  const known = requested.filter(type => Object.hasOwn(entityByObjectType, type))
   if (known.length > 0) return known
   throw new WrongValue(
-    `Only these object types support typed custom fields: ${Object.keys(entities).join(', ')}.`,
+    `Only these object types support typed custom fields: ${Object.keys(entityByObjectType).join(', ')}.`,
   )
 })
 
@@ -58,9 +58,9 @@ const storedFields = {
 }
 
 const fields = {
-  object_types: objectTypes,
+  object_types: objectTypesField,
   /** The name of `object_types` before NetBox 4.0. */
-  content_types: objectTypes,
+  content_types: objectTypesField,
   type: choice(Object.keys(types) as TypeName[]),
   data_type: derived(Type.String()),
   name: text(NAME_CHARACTERS_MAX, true),
@@ -80,6 +80,7 @@ export const customFieldKind = defineKind({
   noun: NOUN,
   nouns: 'Custom fields',
   fields,
+  // The fields in NetBox's short form of the object, besides id, url, display and description.
   brief: ['name'],
   filters: {
     name: byText(({ newest }: MergedField) => newest.fieldName),
@@ -113,7 +114,7 @@ export const customFieldKind = defineKind({
   show: ({ newest }, context) => {
     const { fieldName, fieldType, fieldOptions, isRequired, details } = newest
     const type = nameOfType(fieldType)
-    const objects = definitionsWithSameName(newest, context).map(
+    const objectTypeNames = definitionsWithSameName(newest, context).map(
       ({ entityType }) => objectTypeByEntity[entityType],
     )
     return {
@@ -122,8 +123,8 @@ export const customFieldKind = defineKind({
         weight: number
         default: null
       }),
-      object_types: objects,
-      content_types: objects,
+      object_types: objectTypeNames,
+      content_types: objectTypeNames,
       type: shownChoice(type),
       data_type: types[type][1],
       name: fieldName,
@@ -202,8 +203,8 @@ function definitionsWithSameName(
 
 /** Defaults to both addresses and prefixes. */
 function requestedEntities({ object_types, content_types }: Input): readonly FieldEntity[] {
-  const requested = object_types ?? content_types ?? Object.keys(entities)
-  return requested.flatMap(type => entities[type] ?? [])
+  const requested = object_types ?? content_types ?? Object.keys(entityByObjectType)
+  return requested.flatMap(type => entityByObjectType[type] ?? [])
 }
 
 function newField(input: Input, entityType: FieldEntity): Command {
@@ -232,6 +233,7 @@ function nameOfType(fieldType: FieldType): TypeName {
   return fieldType === 'number' ? 'integer' : fieldType
 }
 
+// The second argument is an example request body for the API documentation.
 export const customFieldRoutes = objectRoutes(customFieldKind, {
   name: 'rack',
   type: 'text',

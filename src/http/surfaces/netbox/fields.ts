@@ -1,4 +1,4 @@
-// Field types: their request and response schemas, and their parsers.
+// The field types of the NetBox API: their request and response schemas, and their parsers.
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { Context } from './context.js'
 import { WrongValue } from './errors.js'
