@@ -16,11 +16,15 @@ import { root } from './steps.mjs'
 const require = createRequire(join(root, 'package.json'))
 const source = join(root, 'src', 'web')
 const target = join(root, 'dist', 'web')
-/** Staging directory; replaces dist/web once the build is complete. */
-const fresh = join(root, 'dist', '.web-new')
-/** Stamp file written after a complete build. Kept outside dist/web so that it is neither packaged nor served. */
-const built = join(root, 'dist', '.web')
+/** Replaces dist/web once the build is complete. */
+const stagingDirectory = join(root, 'dist', '.web-new')
+/** Written after a complete build. Kept outside dist/web so that it is neither packaged nor served. */
+const stampFile = join(root, 'dist', '.web')
 
+/**
+ * @param steps reports the progress
+ * @param purpose what the build is for: 'tests', 'program' (`npm start`) or 'package'
+ */
 export async function buildWeb(steps, purpose) {
   try {
     await installAndBundle(steps, purpose === 'tests')
@@ -31,10 +35,10 @@ export async function buildWeb(steps, purpose) {
   }
 }
 
-async function installAndBundle(steps, withTypes) {
-  if (!isInstalled(withTypes)) {
-    const which = withTypes ? '--include=dev' : '--omit=dev'
-    const args = ['install', '--ignore-scripts', '--no-save', which, '--prefix', source]
+async function installAndBundle(steps, withDevPackages) {
+  if (!isInstalled(withDevPackages)) {
+    const devOption = withDevPackages ? '--include=dev' : '--omit=dev'
+    const args = ['install', '--ignore-scripts', '--no-save', devOption, '--prefix', source]
     await steps.during('installing the packages of the console', () =>
       runNpm(steps, args, { what: 'installing the packages of the console' }),
     )
@@ -42,13 +46,13 @@ async function installAndBundle(steps, withTypes) {
   if (!isCurrent()) await steps.during('building the console', bundle)
 }
 
-function isInstalled(withTypes) {
+function isInstalled(withDevPackages) {
   const wanted = readJson('package-lock.json')?.packages ?? {}
   const installed = readJson(join('node_modules', '.package-lock.json'))?.packages
   if (installed === undefined) return false
   return Object.entries(wanted).every(
     ([path, { version, dev, optional }]) =>
-      path === '' || optional || (dev && !withTypes) || installed[path]?.version === version,
+      path === '' || optional || (dev && !withDevPackages) || installed[path]?.version === version,
   )
 }
 
@@ -58,24 +62,25 @@ function readJson(path) {
 }
 
 function isCurrent() {
-  if (!existsSync(built) || !existsSync(join(target, 'index.html'))) return false
-  const since = statSync(built).mtimeMs
-  const isOld = directory =>
+  if (!existsSync(stampFile) || !existsSync(join(target, 'index.html'))) return false
+  const builtMs = statSync(stampFile).mtimeMs
+  const isUnchanged = directory =>
     readdirSync(directory, { withFileTypes: true }).every(entry => {
       if (entry.name === 'node_modules') return true
       const path = join(directory, entry.name)
-      return statSync(path).mtimeMs < since && (!entry.isDirectory() || isOld(path))
+      return statSync(path).mtimeMs < builtMs && (!entry.isDirectory() || isUnchanged(path))
     })
-  return isOld(source) && statSync(join(root, 'bin', 'prepare', 'web.mjs')).mtimeMs < since
+  return isUnchanged(source) && statSync(join(root, 'bin', 'prepare', 'web.mjs')).mtimeMs < builtMs
 }
 
 async function bundle() {
   const startedAt = Date.now()
-  rmSync(fresh, { recursive: true, force: true })
+  rmSync(stagingDirectory, { recursive: true, force: true })
+  // `translator()` is the package name under which esbuild is installed.
   const { metafile } = await require(translator()).build({
     absWorkingDir: source,
     entryPoints: ['main.tsx'],
-    outdir: fresh,
+    outdir: stagingDirectory,
     entryNames: 'assets/[name]-[hash]',
     chunkNames: 'assets/[name]-[hash]',
     assetNames: 'assets/[name]-[hash]',
@@ -92,28 +97,27 @@ async function bundle() {
     metafile: true,
     logLevel: 'silent',
   })
-  writeFileSync(join(fresh, 'index.html'), pageWith(metafile.outputs))
+  writeFileSync(join(stagingDirectory, 'index.html'), indexHtml(metafile.outputs))
   rmSync(target, { recursive: true, force: true })
-  renameSync(fresh, target)
-  writeFileSync(built, `${Date.now() - startedAt} ms\n`)
+  renameSync(stagingDirectory, target)
+  writeFileSync(stampFile, `${Date.now() - startedAt} ms\n`)
 }
 
 /** index.html with links to everything the first page needs, so that the browser fetches it in parallel. */
-function pageWith(outputs) {
-  const addressOf = path => relative(fresh, join(source, path))
+function indexHtml(outputs) {
+  const urlOf = path => relative(stagingDirectory, join(source, path))
   const [script, entry] = Object.entries(outputs).find(
     ([, { entryPoint }]) => entryPoint === 'main.tsx',
   )
   const fonts = Object.keys(outputs).filter(path => /-latin-wght-normal-[^/]*\.woff2$/.test(path))
-  const shared = entry.imports.filter(({ kind }) => kind === 'import-statement')
+  const staticImports = entry.imports.filter(({ kind }) => kind === 'import-statement')
   const lines = [
-    `<link rel="stylesheet" href="${addressOf(entry.cssBundle)}">`,
+    `<link rel="stylesheet" href="${urlOf(entry.cssBundle)}">`,
     ...fonts.map(
-      path =>
-        `<link rel="preload" as="font" type="font/woff2" crossorigin href="${addressOf(path)}">`,
+      path => `<link rel="preload" as="font" type="font/woff2" crossorigin href="${urlOf(path)}">`,
     ),
-    ...shared.map(({ path }) => `<link rel="modulepreload" href="${addressOf(path)}">`),
-    `<script type="module" src="${addressOf(script)}"></script>`,
+    ...staticImports.map(({ path }) => `<link rel="modulepreload" href="${urlOf(path)}">`),
+    `<script type="module" src="${urlOf(script)}"></script>`,
   ]
   const page = readFileSync(join(source, 'index.html'), 'utf8')
   return page.replace('  </head>', `${lines.map(line => `    ${line}\n`).join('')}  </head>`)

@@ -10,7 +10,7 @@ export type StoredRows = { readonly count: number; readonly oldestMs: number | n
 const SLACK_DIVISOR = 100
 const SLACK_MS_MAX = 3_600_000
 
-/** Whether pruning is due. Rows never age out early, and the row limit is exceeded only until the next check. */
+/** Whether pruning is due: there are too many rows, or the oldest is older than `keptMs` plus the slack. */
 export function exceedsRetention(
   { count, oldestMs }: StoredRows,
   retention: Retention,

@@ -11,7 +11,7 @@ export type ApiServer = Server<typeof RoutedRequest>
 /** @returns a handler for node:http's 'upgrade' event. */
 export function createUpgrader(server: ApiServer, dispatch: Handler) {
   return (request: RoutedRequest, socket: Duplex, head: Buffer): void => {
-    // Without a listener, a reset connection would end the process.
+    // Without an error listener, a connection reset would crash the process.
     socket.on('error', () => socket.destroy())
     if (request.method === 'GET' && request.headers.upgrade?.toLowerCase() === 'websocket')
       dispatchUpgrade(request, { socket, head }, dispatch)
@@ -30,7 +30,10 @@ function dispatchUpgrade(request: RoutedRequest, upgrade: Upgrade, dispatch: Han
   })
 }
 
-/** Node has detached its parser: put the request back without the Upgrade header and start again. */
+/**
+ * Node has already detached its HTTP parser from the socket. So this pushes the request back onto the socket without
+ * its upgrade headers, and hands the socket to the server as a new connection.
+ */
 function servePlain(server: ApiServer, request: RoutedRequest, socket: Duplex, head: Buffer): void {
   const lines = [`${request.method} ${request.url} HTTP/${request.httpVersion}`]
   for (let index = 0; index < request.rawHeaders.length; index += 2) {
@@ -38,8 +41,8 @@ function servePlain(server: ApiServer, request: RoutedRequest, socket: Duplex, h
     if (!/^(upgrade|connection|http2-settings)$/i.test(name))
       lines.push(`${name}: ${request.rawHeaders[index + 1]}`)
   }
-  const text = Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1')
+  const headerBytes = Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1')
   socket.removeAllListeners('error')
-  socket.unshift(Buffer.concat([text, head]))
+  socket.unshift(Buffer.concat([headerBytes, head]))
   server.emit(server instanceof TlsServer ? 'secureConnection' : 'connection', socket)
 }

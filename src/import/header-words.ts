@@ -1,7 +1,9 @@
 // Known column headers; add new synonyms here. Matching ignores case, spaces and punctuation.
 
+/** What a column contains. */
 export type Meaning =
   | 'address'
+  // The first and last address of a range.
   | 'first'
   | 'last'
   | 'network'
@@ -26,11 +28,14 @@ export type Meaning =
   | 'tags'
   | 'expires'
   | 'clientId'
+  // phpIPAM's grouping of subnets.
   | 'section'
   | 'rd'
   | 'asn'
+  // A VLAN domain or group.
   | 'domain'
 
+/** The normalized headers for each meaning, separated by spaces. */
 const words: { readonly [Name in Meaning]: string } = {
   address:
     'ip ips ipaddress ipaddresses ipaddr ipadresse ipadressen ipadress ipadres ipnummer adresse address addr ipv4 ipv4address ipv4adresse ipv6 ipv6address ipv6adresse hostip hostaddress clientipaddress ipadressedesclients adresseip adressesip adressip direccionip direcciónip direcciónesip direccion dirección indirizzoip indirizzo endereçoip enderecoip ip地址 地址 ipv4addr iprange ipranges ipbereich addressrange adressbereich plageip lastoctet 4thoctet octet letztesoktett oktett dernieroctet ansiblehost',

@@ -20,6 +20,7 @@ export type Text = {
   /** Line endings are normalized to \n. */
   readonly text: string
   readonly encoding: Encoding
+  /** Whether the encoding came from heuristics, and so may be wrong. */
   readonly guessed: boolean
 }
 
@@ -77,8 +78,8 @@ function guessLegacy(bytes: Uint8Array): Encoding {
   const runs = Buffer.from(bytes)
     .toString('latin1')
     .match(/[\u0080-\u00ff]+/g)
-  const long = (runs ?? []).filter(run => run.length >= 4)
-  if (runs === null || long.length < runs.length / 2) return 'windows-1252'
+  const longRuns = (runs ?? []).filter(run => run.length >= 4)
+  if (runs === null || longRuns.length < runs.length / 2) return 'windows-1252'
   const isInPairs = runs.every(run => run.length % 2 === 0 && !/[\u0080-\u00a0]/.test(run))
   return isInPairs ? 'gb18030' : 'windows-1251'
 }

@@ -21,13 +21,18 @@ import { coreOptions, driverOptions, gatewayOptions } from './options.js'
 import { addPeerMetrics } from './peer-metrics.js'
 import { versionLimit } from './versions.js'
 
-/** From here on the node votes, and may lead. */
+/**
+ * From here on the node votes, and may lead.
+ * @param opened what startup has opened so far. `joining` has the peer transport, `nodeLog` the data directory, and
+ * `closing` collects the shutdown steps.
+ */
 export function startMember(opened: Opened): RunningMember {
   const { config, log, closing, nodeLog, joining, members, state, registry, fail } = opened
   const { store } = state
   const { directory } = nodeLog
   // The software versions of this node and of every peer seen since startup.
   const peerVersions = () => joining.peerVersions()
+  // Stops this node if it turns out that its disk was rolled back.
   const conflicts = historyConflicts({
     peerVersions,
     store,
@@ -39,6 +44,7 @@ export function startMember(opened: Opened): RunningMember {
   // Frames arrive only after the driver starts, by which time `comparison` and `gateway` exist.
   const driver = createDriver(opened, registry, {
     history: conflicts.history,
+    // Receives the frames that are not Raft messages.
     onApplication: (from, frame) => {
       if (!comparison.onFrame(from, frame)) gateway.onFrame(from, frame)
     },
@@ -53,6 +59,7 @@ export function startMember(opened: Opened): RunningMember {
   addGauges(opened, member)
   driver.start()
   const { clusterId } = config
+  // `genesis` is the first command in the log, which creates the cluster's identity.
   const genesisDependencies = {
     clusterId,
     members: () => members,
@@ -75,6 +82,7 @@ function createDriver(
   const { config, log, joining, state, fail } = opened
   const { store, logStore, loaded } = state
   const core = new RaftNode(
+    // true: this node may vote.
     coreOptions(config, true),
     { ...loaded, applied: store.applied },
     Math.random,
@@ -115,6 +123,7 @@ function createGateway(opened: Opened, driver: RaftDriver): Gateway {
     store,
     clock: systemClock,
     log,
+    // Called if the log shows a run of this node that its disk does not know of: the disk was rolled back.
     onForgottenStart: driver.onForgottenStart,
     machine: () => machineFacts(config.dataDirectory),
     versionLimit: () => versionLimitOf(opened, driver),

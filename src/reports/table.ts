@@ -1,9 +1,9 @@
-// A multi-page table that repeats its header on each page.
+// A multi-page table in a PDF report, which repeats its header on each page. Lengths are in points.
 import { colors, type Page, styles } from './page.js'
 import type { Column, Row } from './report.js'
 import type { Style, Typesetter } from './typesetter.js'
 
-const PADDING = 4
+const PADDING_X = 4
 const LINE_HEIGHT = 9.5
 const PADDING_Y = 3.5
 /** Longer text is truncated; the CSV export has it in full. */
@@ -13,7 +13,7 @@ type PlacedColumn = Column & { readonly x: number; readonly width: number }
 
 export class Table {
   readonly #columns: readonly PlacedColumn[]
-  #rows = 0
+  #rowCount = 0
 
   constructor(
     readonly page: Page,
@@ -27,39 +27,40 @@ export class Table {
   }
 
   add(row: Row): void {
-    const cells = this.#cells(row, styles.cell)
+    const cells = this.#wrapCells(row, styles.cell)
     const height = heightOf(cells)
     if (!this.page.fits(height)) {
       this.page.addPage()
       this.#drawHeadings()
     }
-    if (this.#rows % 2 === 1) this.#fill(height, colors.band)
+    if (this.#rowCount % 2 === 1) this.#fillBackground(height, colors.band)
     this.#draw(cells, styles.cell)
     this.page.y += height
-    this.#rows += 1
+    this.#rowCount += 1
   }
 
+  /** Draws a line below the last row. */
   end(): void {
     this.page.rule(this.page.y)
     this.page.y += LINE_HEIGHT
   }
 
   #drawHeadings(): void {
-    const cells = this.#cells(
+    const cells = this.#wrapCells(
       this.#columns.map(({ heading }) => heading),
       styles.headCell,
     )
     const height = heightOf(cells)
-    this.#fill(height, colors.head)
+    this.#fillBackground(height, colors.head)
     this.#draw(cells, styles.headCell)
     this.page.y += height
   }
 
-  #fill(height: number, color: string): void {
+  #fillBackground(height: number, color: string): void {
     this.page.document.rect(this.page.left, this.page.y, this.page.width, height).fill(color)
   }
 
-  #cells(row: Row, style: Style): string[][] {
+  #wrapCells(row: Row, style: Style): string[][] {
     return this.#columns.map(({ width }, index) =>
       this.typesetter.lines(row[index] ?? '', style, { width, linesMax: CELL_LINES_MAX }),
     )
@@ -68,6 +69,7 @@ export class Table {
   #draw(cells: readonly (readonly string[])[], style: Style): void {
     this.#columns.forEach(({ x, width, align }, index) => {
       for (const [line, text] of cells[index]?.entries() ?? []) {
+        // The baseline is 2.5 points above the bottom of its line.
         const baseline = this.page.y + PADDING_Y + LINE_HEIGHT * (line + 1) - 2.5
         if (align === 'left') this.typesetter.draw(text, { x, baseline }, style)
         else this.typesetter.drawRight(text, { x: x + width, baseline }, style)
@@ -82,11 +84,11 @@ function heightOf(cells: readonly (readonly string[])[]): number {
 }
 
 function placeColumns(columns: readonly Column[], page: Page): PlacedColumn[] {
-  const weights = columns.reduce((sum, { weight }) => sum + weight, 0)
+  const totalWeight = columns.reduce((sum, { weight }) => sum + weight, 0)
   let x = page.left
   return columns.map(column => {
-    const width = (page.width * column.weight) / weights
-    const inner = { ...column, x: x + PADDING, width: width - 2 * PADDING }
+    const width = (page.width * column.weight) / totalWeight
+    const inner = { ...column, x: x + PADDING_X, width: width - 2 * PADDING_X }
     x += width
     return inner
   })

@@ -39,6 +39,7 @@ import { readState, type State, StateWriter } from './tables/state-row.js'
 import { SqliteWebhookRows } from './tables/webhook-rows.js'
 
 export class SqliteRows extends PlainTables implements LedgerRows {
+  /** The values of the one-row state table: applied index, id sequences, counts and the cluster's identity. */
   readonly state: State
   readonly personal: SqlitePersonalRows
   readonly webhooks: SqliteWebhookRows
@@ -49,11 +50,14 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly ends: SqliteExpiryRows
   readonly #claims: ClaimRows
   readonly #numbers: NumberRows
+  /** Deleted pools whose claims have not all been released yet. */
   readonly #deletions: DeletionRows
+  /** The system settings. */
   readonly #catalogue: SqliteCatalogueRows
   readonly #reservations: SqliteReservationRows
   readonly #alerts: SqliteAlertRows
   readonly #changes: ChangeRows
+  /** Ended claims and reservations, which are deleted once history no longer mentions them. */
   readonly #past: PastRows
   readonly #sessions: SessionRows
   readonly #idempotency: IdempotencyRows
@@ -177,6 +181,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#reservations.reservationsIn(networkId, first, last, limit)
   }
 
+  /** Reservations in the range that lie outside every network. */
   reservationsOutside(
     range: Parameters<LedgerRows['reservationsOutside']>[0],
     limit: number,
@@ -198,6 +203,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#alerts.forgetAlerts(beforeMs, limit)
   }
 
+  /** `start` counts the node's runs. `awaitedFrom` is the lowest request number for which it awaits a response. */
   session(nodeId: number): { readonly start: number; readonly awaitedFrom: number } | null {
     return this.#sessions.session(nodeId)
   }

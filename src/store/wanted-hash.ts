@@ -1,4 +1,5 @@
-// Hashes the state at a future log index. The batch is split there, so hashing starts before the next entry is applied.
+// Hashes the state at a future log index. The store splits its batch of log entries at that index, so that hashing
+// starts before the next entry is applied.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Index } from '../raft/index.js'
 import type { StateHash } from './scan/state-hash.js'
@@ -9,7 +10,10 @@ export type HashNow = () => Promise<StateHash> | null
 export class WantedHash {
   #request: { readonly index: Index; readonly result: Deferred<string | null> } | null = null
 
-  /** Replaces any earlier request. @returns null if the state could not be hashed at exactly that index */
+  /**
+   * Requests the hash at `index`, replacing any earlier request.
+   * @returns null if the state could not be hashed at exactly that index
+   */
   at(index: Index, appliedIndex: Index, hashNow: HashNow): Promise<string | null> {
     this.cancel()
     if (appliedIndex > index) return Promise.resolve(null)

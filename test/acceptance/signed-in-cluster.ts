@@ -35,7 +35,7 @@ export async function startSignedInCluster(
   return { daemons, urls, admin }
 }
 
-/** @returns an access token, or null if the sign-in fails */
+/** Signs in with `ADMIN_PASSWORD`, whatever the user. @returns an access token, or null if the sign-in fails */
 export async function signIn(url: string, username: string): Promise<string | null> {
   const body = { username, password: ADMIN_PASSWORD }
   const answer = await call(url, '/api/auth/login', { method: 'POST', body })

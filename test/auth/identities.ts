@@ -5,8 +5,9 @@ import { type IdentityView, issueAccessToken, type RandomBytes } from '../../src
 import type { ApiToken, SigningKey, User } from '../../src/ledger/index.js'
 import { seededRandom } from '../support/seeded-random.js'
 
-/** 2026-01-01, on a full second. */
+/** 2026-01-01T00:00:00Z. It has no milliseconds, as tokens store times in seconds. */
 export const NOW_MS = 1_767_225_600_000
+/** The cluster's UUID. */
 export const CLUSTER = '6f8f0f3e-58a5-4a6b-9d0c-2f3f7a4c1d11'
 
 export function seededBytes(seed: number): RandomBytes {
@@ -22,6 +23,7 @@ export const anna: User = {
   theme: 'light',
   isActive: true,
   passwordHash: '$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$aGFzaA',
+  // Access tokens carry this counter. Raising it, as a password change does, invalidates them.
   epoch: 3,
   lastLoginMs: null,
   failedLogins: 0,
@@ -37,6 +39,7 @@ export function signingKey(id: string, retiresMs: number | null = null): Signing
 }
 
 export const key = signingKey('key-1')
+/** What a token is verified against: the signing keys and the cluster's UUID. */
 export const trust = { keys: [key], clusterUuid: CLUSTER }
 
 /** Overrides for the identity state. By default it holds only `anna` and `key`. */
@@ -44,6 +47,7 @@ export type World = {
   readonly users?: readonly User[]
   readonly apiTokens?: readonly ApiToken[]
   readonly keys?: readonly SigningKey[]
+  /** Ids of revoked access tokens. */
   readonly revoked?: readonly string[]
   readonly clusterUuid?: string
 }

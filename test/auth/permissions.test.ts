@@ -3,7 +3,7 @@ import t from 'tap'
 import { type OfficeFunction, officePermissions, permits } from '../../src/auth/index.js'
 import type { Role } from '../../src/ledger/index.js'
 
-/** The functions of the `/api` endpoints (called "office" in the code). Columns: admin, manager, read-only user. */
+/** What each role may do in the office API (`/api`). Columns: admin, manager, read-only user. */
 const matrix: readonly (readonly [OfficeFunction, string])[] = [
   ['view IPs', '✓ ✓ ✓'],
   ['allocate IPs', '✓ ✓ ✗'],
@@ -25,14 +25,14 @@ t.test('every role may do what the matrix says, and no more', async t => {
   }
 })
 
-t.test('the table has the matrix’s functions and no others', async t => {
+t.test('officePermissions lists exactly the rows of the matrix', async t => {
   t.strictSame(
     Object.keys(officePermissions),
     matrix.map(([name]) => name),
   )
 })
 
-t.test('roles have their permissions', async t => {
+t.test('an admin has every permission, a manager all but admin, and a user only read', async t => {
   const all = ['read', 'allocate', 'release', 'update', 'admin'] as const
   const granted = (role: Role) => all.filter(permission => permits(role, permission))
   t.strictSame(granted('admin'), all)

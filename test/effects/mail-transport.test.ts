@@ -1,4 +1,5 @@
 // Sending mail to a real SMTP server: what arrives, login and TLS, and how failures are classified.
+// `server.taken` lists the accepted mails. `server.judge` and `judgeRecipient` return an SMTP error, or null to accept.
 import type { SMTPServerOptions } from 'smtp-server'
 import t, { type Test } from 'tap'
 import { openMailer } from '../../src/effects/index.js'
@@ -13,6 +14,10 @@ const RAISED_MS = Date.UTC(2026, 0, 31, 12)
 const WITH_TLS = { hideSTARTTLS: false }
 const neverAborted = new AbortController().signal
 
+/**
+ * `figure` depends on the kind: utilization in hundredths of a percent, an expiry time, or a number of MACs. `mails`
+ * counts the mails due so far, and `mailed` those sent.
+ */
 const alert: Alert = {
   ...{ id: 17, kind: 'utilization', severity: 'high', networkId: 3, allocationId: null },
   ...{ subject: '10.0.0.0/24', figure: 9230, raisedMs: RAISED_MS, resolvedMs: null },
@@ -31,12 +36,14 @@ async function start(t: Test, options: SMTPServerOptions = {}) {
 
 const tlsOptional = { needsTls: false, onPlaintextLogin: () => {} }
 
+/** @returns a function that sends a mail, by default the one for `alert` */
 function mailerTo(t: Test, port: number, user: string | null = null, password = 'wrong horse') {
   const mailer = openMailer({ host: '127.0.0.1', port, user, password }, tlsOptional)
   t.teardown(() => mailer.close())
   return (mail = composeMail(alert, context), signal = neverAborted) => mailer.send(mail, signal)
 }
 
+/** @returns how the failure is classified, or null if the mail was sent */
 async function failure(sending: Promise<void>) {
   return sending.then(
     () => null,
@@ -61,7 +68,7 @@ t.test('an alert arrives in English, encrypted where the server offers it', asyn
   t.match(mail?.headers.get('date'), /31 Jan 2026 12:00:01/)
 })
 
-const chinese: readonly (readonly [Alert, string, RegExp])[] = [
+const chineseCases: readonly (readonly [Alert, string, RegExp])[] = [
   [alert, '[IPAM] 高: 网段 10.0.0.0/24 的使用率已达 92.3%', /级别: 高\n类型: 使用率\n/],
   [
     {
@@ -82,8 +89,8 @@ t.test('alerts arrive in Chinese, over one connection', async t => {
   const server = await start(t)
   const send = mailerTo(t, server.port)
   const settings = { ...context.settings, smtpFrom: 'ipam@ipam.example.com' }
-  for (const [about, subject, text] of chinese) {
-    await send(composeMail(about, { ...context, settings, locale: 'zh' }))
+  for (const [sampleAlert, subject, text] of chineseCases) {
+    await send(composeMail(sampleAlert, { ...context, settings, locale: 'zh' }))
     const mail = server.taken.at(-1)
     t.equal(mail?.subject, subject)
     t.match(mail?.text, text)
@@ -116,7 +123,7 @@ t.test('the mailer logs in, and a failed login does not leak the password', asyn
   t.notMatch(JSON.stringify(refused), /horse/)
 })
 
-t.test('without TLS a password goes out with a warning, or not at all', async t => {
+t.test('without TLS the password is sent with a warning, unless TLS is required', async t => {
   const disabledCommands = ['STARTTLS']
   const server = await start(t, { allowInsecureAuth: true, onAuth, disabledCommands })
   let warnings = 0
@@ -126,13 +133,15 @@ t.test('without TLS a password goes out with a warning, or not at all', async t 
     t.teardown(() => mailer.close())
     return mailer
   }
-  const strict = await failure(mailerWith(true).send(composeMail(alert, context), neverAborted))
-  t.match(strict, { kind: 'server', code: 'ETLS', reason: /alerts\.smtp_tls/ })
+  const tlsRequiredFailure = await failure(
+    mailerWith(true).send(composeMail(alert, context), neverAborted),
+  )
+  t.match(tlsRequiredFailure, { kind: 'server', code: 'ETLS', reason: /alerts\.smtp_tls/ })
   t.strictSame([server.taken.length, warnings], [0, 0])
   const mailer = mailerWith(false)
   for (let n = 0; n < 2; n++) await mailer.send(composeMail(alert, context), neverAborted)
   t.match(server.taken, [{ user: 'ipam', secure: false }, { user: 'ipam' }])
-  t.equal(warnings, 1, 'once')
+  t.equal(warnings, 1, 'the warning is given only once')
 })
 
 t.test('no password is sent to a server with an untrusted certificate', async t => {

@@ -19,7 +19,7 @@ export function newClaimCounts(): ClaimCounts {
 }
 
 /**
- * @param rows what the state has under the claim's hostname
+ * @param rows the stored allocations with the claim's hostname
  * @returns what contradicts the answers that the client got
  */
 export function checkClaim(
@@ -28,15 +28,16 @@ export function checkClaim(
   counts: ClaimCounts,
 ): readonly string[] {
   const findings: string[] = []
+  // `wish` is the request to allocate, and `release` the later request to release, if any. `ending` is how one ended.
   const { hostname, wish, allocation, release } = claim
   const statuses = rows.map(({ status }) => status).join(' and ')
   const expect = (what: string, isTrue: boolean) => {
     if (!isTrue) findings.push(`${hostname}: ${what}, and the state has: ${statuses || '-'}`)
   }
-  for (const { mayHaveApplied: maybe, ending } of release === null ? [wish] : [wish, release])
-    if (maybe) counts.unknown += 1
+  for (const { mayHaveApplied, ending } of release === null ? [wish] : [wish, release])
+    if (mayHaveApplied) counts.unknown += 1
     else if (ending === 'given-up') counts.known += 1
-  expect('each wish is fulfilled once', rows.length <= 1)
+  expect('it may be allocated only once', rows.length <= 1)
   if (allocation === null) {
     if (wish.ending === 'refused') counts.full += 1
     const isCertain = wish.ending === 'refused' || !wish.mayHaveApplied

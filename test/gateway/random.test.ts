@@ -1,4 +1,5 @@
-// Whole nodes under random faults: no address twice, nothing acknowledged lost, nothing refused done after all.
+// Runs a cluster under random faults. No address may be allocated twice, no acknowledged write may be lost, and no
+// refused request may take effect. A scenario's `findings` are the violations.
 // CI runs 8 seeds. More: SEEDS=500 node --import tsx test/gateway/random.test.ts; one: SEED=17.
 import t from 'tap'
 import { Scenario } from './scenario.js'
@@ -16,14 +17,14 @@ for (const seed of seeds) {
     try {
       await scenario.run()
     } finally {
-      if (!t.strictSame(scenario.findings, [])) t.comment(`again with SEED=${seed}`)
+      if (!t.strictSame(scenario.findings, [])) t.comment(`reproduce with SEED=${seed}`)
     }
     for (const [what, count] of Object.entries(scenario.counts))
       totals[what] = (totals[what] ?? 0) + count
   })
 }
 
-t.test('there was something to check', async t => {
+t.test('each counted case occurs at least once per seed, on average', async t => {
   t.comment(JSON.stringify(totals))
   if (SEED !== undefined) return
   for (const [what, count] of Object.entries(totals)) t.ok(count >= seeds.length, what)

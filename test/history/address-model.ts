@@ -13,8 +13,9 @@ export class AddressModel {
   readonly #holders = new Map<bigint, string | null>()
   /** Address of each active allocation with an id. */
   readonly #active = new Map<string, bigint>()
+  /** Address of each released allocation. */
   readonly #ended = new Map<string, bigint>()
-  /** Below it no address is free. */
+  /** No address below this one is free. */
   #lowest: bigint
 
   constructor(range: NetworkRange) {
@@ -37,7 +38,7 @@ export class AddressModel {
     return free
   }
 
-  /** Where an active allocation lies; null when it is not active. */
+  /** The address of an allocation; null if it is not active. */
   addressOf(id: string): bigint | null {
     return this.#active.get(id) ?? null
   }

@@ -50,6 +50,7 @@ class Search {
   /** The effects assumed so far for unknown operations. With the set of placed ones, this determines the state. */
   readonly #guesses: string[] = []
   readonly #seen = new Set<string>()
+  /** The furthest that the search got: the answered operations placed, and the candidates there. For `#explain`. */
   #deepest: { readonly count: number; readonly candidates: readonly number[] } = {
     count: -1,
     candidates: [],
@@ -68,14 +69,14 @@ class Search {
     this.#placed = this.#operations.map(() => false)
   }
 
-  /** @returns null when there is an order, else why there is none */
+  /** @returns null if a valid order exists, 'undecided' after `stepsMax` steps, and otherwise why there is none */
   run(stepsMax: number): string | 'undecided' | null {
     const frames: Frame[] = [this.#frame(0)]
     for (let step = 0; step < stepsMax; step++) {
       if (this.#placedAnswered === this.#answeredCount) return null
       const frame = frames.at(-1)
       if (frame === undefined) return this.#explain()
-      this.#takeBack(frame)
+      this.#unplace(frame)
       const position = frame.candidates[frame.next++]
       if (position === undefined) frames.pop()
       else if (this.#place(frame, position)) frames.push(this.#frame(frame.first))
@@ -83,14 +84,16 @@ class Search {
     return 'undecided'
   }
 
+  /** Puts the operation next in the order. @returns false if the model disagrees, or the state was already seen */
   #place(frame: Frame, position: number): boolean {
     const operation = this.#at(position)
-    const taken = this.#model.lowestFree()
+    const nextAddress = this.#model.lowestFree()
     const undo = this.#model.apply(operation)
     if (undo === null) return false
     this.#placed[position] = true
     if (position < this.#answeredCount) this.#placedAnswered++
-    else this.#guesses.push(operation.op === 'allocate' ? `${position}=${taken}` : `${position}`)
+    else
+      this.#guesses.push(operation.op === 'allocate' ? `${position}=${nextAddress}` : `${position}`)
     frame.applied = { position, undo }
     const key = this.#key(frame.first)
     if (this.#seen.has(key)) return false
@@ -98,7 +101,7 @@ class Search {
     return true
   }
 
-  #takeBack(frame: Frame): void {
+  #unplace(frame: Frame): void {
     if (frame.applied === null) return
     const { position, undo } = frame.applied
     undo()
@@ -109,26 +112,26 @@ class Search {
   }
 
   /**
-   * An operation may come next if it began before any unplaced one ended. Unknown operations are tried last, since most
-   * never happened. Revision order is tried first, purely as a heuristic: it is right for a correct server.
+   * An operation may come next unless an unplaced one ended before it began. Those with an unknown outcome are tried
+   * last, since most never happened. The others are tried in revision order, which is right for a correct server.
    */
   #frame(from: number): Frame {
     let first = from
     while (first < this.#answeredCount && this.#placed[first]) first++
     const candidates: number[] = []
-    let firstEnd = Number.POSITIVE_INFINITY
+    let earliestEnd = Number.POSITIVE_INFINITY
     for (let position = first; position < this.#answeredCount; position++) {
       const operation = this.#at(position)
-      if (operation.from > firstEnd) break
+      if (operation.from > earliestEnd) break
       if (this.#placed[position]) continue
       candidates.push(position)
-      firstEnd = Math.min(firstEnd, operation.to ?? Number.POSITIVE_INFINITY)
+      earliestEnd = Math.min(earliestEnd, operation.to ?? Number.POSITIVE_INFINITY)
     }
     const possible = candidates
-      .filter(position => this.#at(position).from <= firstEnd)
+      .filter(position => this.#at(position).from <= earliestEnd)
       .sort((a, b) => this.#revision(a) - this.#revision(b))
     for (let position = this.#answeredCount; position < this.#operations.length; position++) {
-      if (this.#at(position).from > firstEnd) break
+      if (this.#at(position).from > earliestEnd) break
       if (!this.#placed[position]) possible.push(position)
     }
     if (this.#placedAnswered > this.#deepest.count) {
@@ -141,12 +144,12 @@ class Search {
   #key(from: number): string {
     let first = from
     while (first < this.#answeredCount && this.#placed[first]) first++
-    const beyond: number[] = []
+    const placedOffsets: number[] = []
     for (let position = first + 1; position < this.#answeredCount; position++) {
-      if (beyond.length + first === this.#placedAnswered) break
-      if (this.#placed[position]) beyond.push(position - first)
+      if (placedOffsets.length + first === this.#placedAnswered) break
+      if (this.#placed[position]) placedOffsets.push(position - first)
     }
-    return `${first}:${beyond}:${[...this.#guesses].sort()}`
+    return `${first}:${placedOffsets}:${[...this.#guesses].sort()}`
   }
 
   #revision(position: number): number {

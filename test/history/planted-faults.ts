@@ -1,4 +1,5 @@
-// Histories with one fault each, such as a broken server would leave.
+// Client histories with one fault each, as a broken server would produce them. `from` and `to` are the times in ms at
+// which a request was sent and answered. `range` is the network that they all use.
 import type { History, Operation } from './operation.js'
 import { range } from './true-history.js'
 
@@ -46,6 +47,7 @@ export const plantedFaults: { readonly [name: string]: History } = {
     allocate(first, 0, 1),
     allocate({ ...second, ip: first.ip }, 10, 2),
   ),
+  // The two requests overlap in time.
   'a double allocation of two that overlap': history(
     allocate(first, 0, 1),
     allocate({ ...second, ip: first.ip }, 2, 2),
@@ -61,6 +63,7 @@ export const plantedFaults: { readonly [name: string]: History } = {
     release('ip-1', 10, 2),
     list([first], 20, 2),
   ),
+  // 10.0.0.1 was skipped, and no unanswered request could have taken it.
   'an address left out, with no unknown outcome to have taken it': history(allocate(second, 0, 1)),
   'an unknown allocation cannot have taken an address before it was asked for': history(
     allocate(second, 0, 1),

@@ -61,8 +61,8 @@ t.test('AS numbers are unique across pools, and route targets must be well forme
   const range = await netbox.create('ipam/asn-ranges/', {
     ...{ name: 'Private', slug: 'private', start: 64512, end: 64600, rir: 1 },
   })
-  const one = await netbox.create('ipam/asns/', { asn: 64512, rir: 1, description: 'Berlin' })
-  t.match(one, { asn: 64512, display: 'AS64512', rir: { slug: 'rfc-6996' } })
+  const asn = await netbox.create('ipam/asns/', { asn: 64512, rir: 1, description: 'Berlin' })
+  t.match(asn, { asn: 64512, display: 'AS64512', rir: { slug: 'rfc-6996' } })
   const next = await ask('POST', `ipam/asn-ranges/${range.id}/available-asns/`, { rir: 1 })
   t.match(next, { status: 201, json: { asn: 64513 } })
   t.equal((await netbox.create('ipam/asns/', { asn: 4_200_000_000 })).asn, 4_200_000_000)
@@ -81,6 +81,7 @@ t.test('a VRF keeps its route distinguisher, tenant and tags', async t => {
   const netbox = await startNetBox(t)
   await netbox.create('tenancy/tenants/', { name: 'Acme', slug: 'acme' })
   await netbox.create('extras/tags/', { name: 'Blue', slug: 'blue' })
+  // Tenants are stored as tags, so the tag Blue has id 2.
   const body = { name: 'Mgmt', rd: '65000:1', tenant: 1, tags: [2], custom_fields: { floor: 3 } }
   const created = await netbox.create('ipam/vrfs/', body)
   t.match(created, { rd: '65000:1', tenant: { slug: 'acme' }, custom_fields: { floor: 3 } })
@@ -105,14 +106,14 @@ t.test('a prefix references its VLAN, and a bulk create is all or nothing', asyn
   t.match((await netbox.ask('PATCH', path, { vlan: other.id })).json, { vlan: { name: 'lab' } })
   t.match((await netbox.ask('PATCH', path, { vlan: null })).json, { vlan: null })
 
-  const list = (gateway: string) => [
+  const twoPrefixes = (gateway: string) => [
     { prefix: '10.21.0.0/24', custom_fields: { gateway: '10.21.0.1' } },
     { prefix: '10.22.0.0/24', custom_fields: { gateway }, vlan: { vid: 30, name: 'web' } },
   ]
-  const wrong = await netbox.ask('POST', 'ipam/prefixes/', list('10.9.0.1'))
+  const wrong = await netbox.ask('POST', 'ipam/prefixes/', twoPrefixes('10.9.0.1'))
   t.equal(wrong.status, 400)
   t.match(await netbox.ask('GET', 'ipam/prefixes/'), { json: { count: 1 } })
-  const right = await netbox.ask('POST', 'ipam/prefixes/', list('10.22.0.1'))
+  const right = await netbox.ask('POST', 'ipam/prefixes/', twoPrefixes('10.22.0.1'))
   t.match(right, { status: 201, json: [{ vlan: null }, { vlan: { name: 'web' } }] })
 })
 

@@ -1,5 +1,7 @@
 // Allocated blocks with networks created inside them.
 // world.figures() returns 'total allocated reserved available'.
+// Networks and allocations each get ids from 1, in order of creation. `allocate` and `figures` take a network's id,
+// and `release` an allocation's.
 import t from 'tap'
 import {
   allocate,
@@ -78,7 +80,7 @@ t.test('a parent can be created around the network that has the block', async t 
   )
 })
 
-t.test('blocks nest: a block of a network that lies in a block', async t => {
+t.test('blocks nest: a network inside a block can have a block of its own', async t => {
   const world = withBlock()
   world.network('10.0.0.64/26')
   world.allocation(allocate(2, { prefixLength: 28 }))
@@ -143,7 +145,11 @@ t.test('the refusal lists at most 100 of the networks inside a block', async t =
   world.allocation(allocate(1, { prefixLength: 96 }))
   for (let at = 101; at > 0; at -= 1) world.network(`2001:db8::1:0:${at.toString(16)}/128`)
   const refusal = world.refusal(release(1))
-  const named = refusal.code === 'block-in-use' ? refusal.networkIds : []
-  t.strictSame([named.length, named[0], named.at(-1)], [100, 102, 3], 'the lowest ones')
+  const listedIds = refusal.code === 'block-in-use' ? refusal.networkIds : []
+  t.strictSame(
+    [listedIds.length, listedIds[0], listedIds.at(-1)],
+    [100, 102, 3],
+    'those with the lowest addresses',
+  )
   t.equal(world.ledger.statistics(1)?.allocated, 2n ** 32n - 101n)
 })

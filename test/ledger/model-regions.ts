@@ -24,6 +24,7 @@ export class ModelRegions {
   constructor(
     private readonly claims: ModelClaims,
     private readonly parts: { readonly countries: ModelCountries; readonly hosts: ModelHosts },
+    /** The log index, time and user of the command being applied. */
     private readonly now: Now,
   ) {}
 
@@ -39,6 +40,7 @@ export class ModelRegions {
       const reason = 'must be 10.X.Y.0/24, with X and Y from 0 to 255'
       refuse({ code: 'invalid', field: 'cidr', value: cidr, reason })
     }
+    // An existing network with this CIDR becomes the region; a given description or tags replace its own.
     const there = this.claims.space.networks.find(network => formatCidr(network) === cidr)
     if (there?.region) refuse({ code: 'region-exists', id: there.id, cidr })
     this.checkName(name, xOf(cidr), null)
@@ -84,6 +86,7 @@ export class ModelRegions {
       refuse({ code: 'network-in-use', id, allocations, ...more })
     }
     for (const host of hosts) {
+      // The reason, if any, is recorded in each released host's details.
       const told = { ...(host.details ?? noDetails(null)), releaseReason: reason }
       const details = reason === null ? host.details : told
       this.claims.end({ ...host, details }, 'released')
@@ -115,6 +118,7 @@ export class ModelRegions {
     const range = { first, last: first + 255n }
     const isThere = (one: Network) => one.family === 4 && contains(range, rangeOf(one))
     if (space.networks.some(isThere)) return false
+    // The most specific IPv4 network around the /24 in VRF 1. `waiting` lists the reservations outside all networks.
     const around = space.around(1, 4, range, 24)[0]
     const reserved = around === undefined ? space.waiting(4) : space.reserved(around.id)
     if (reserved.some(one => touches(range, networkRange(one)))) return false
@@ -124,7 +128,7 @@ export class ModelRegions {
     return !isGateway && space.claims(around.id, range).length === 0
   }
 
-  /** Region names are unique per country; regions without a country form one group. `own` may keep its name. */
+  /** Region names are unique per country; regions without a country form one group. `own` is the id being renamed. */
   private checkName(name: string, x: number, own: number | null): void {
     const { countries } = this.parts
     const country = countries.ofX(x)

@@ -27,6 +27,7 @@ import { region, retire, updateRegion } from './regions-world.js'
 import { allocate, block, network, pool, World } from './world.js'
 
 const RUNS = 240
+/** Runs with sequences that concentrate on regions. */
 const RUNS_OF_REGIONS = 120
 /** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
 const MORE_ROUNDS_MAX = 16
@@ -38,7 +39,10 @@ function note(what: string): void {
   seen.set(what, (seen.get(what) ?? 0) + 1)
 }
 
-/** The commands, refusals and special cases that the random sequences must reach. */
+/**
+ * The commands, refusals and special cases that the random sequences must reach. `step x` is the refusal x inside a
+ * bulk request or transaction. The special cases are defined where they are passed to `note`.
+ */
 const EXPECTED = [
   'network.create',
   'network.update',
@@ -157,6 +161,7 @@ class Comparison {
   readonly world = new World()
   private readonly model = new Model()
   private checkedChanges = this.world.rows.changes().length
+  /** Each entity's image after its latest history record; null if it was deleted. */
   private readonly latest = new Map<string, Image | null>()
   /** By network id, gateway addresses that an allocation or hold still occupies. */
   private readonly waiting = new Map<number, bigint>()
@@ -196,6 +201,7 @@ class Comparison {
     }
   }
 
+  /** Counts gateways that take over their address once it becomes free. A cell is one address of a network. */
   private noteGateways(): void {
     const { space } = this.model
     for (const network of space.networks) {
@@ -279,6 +285,7 @@ class Comparison {
     same(kept.length, networks.length, 'the networks that history has not seen deleted')
   }
 
+  /** Checks that the record continues from the entity's previous one. */
   private join(change: Change): void {
     const name = `${change.entity} ${change.entityId}`
     same(change.before, this.latest.get(name) ?? null, `${name} before ${change.action}`)
@@ -292,8 +299,10 @@ class Comparison {
 function noteOffice({ action, n, before, after }: Change): void {
   if (action.startsWith('reservation.')) note(action)
   if (action === 'reservation.converted' && after?.made_network_id != null) note('became a region')
+  // It was reserved outside all networks, and a network has now been created around it.
   if (action === 'reservation.moved' && before?.network_id === null) note('waited and moved in')
   const gone = before?.gateway != null && after?.gateway === null
+  // A pool was deleted, but its network stays because it is also a subnet.
   if (action === 'pool.deleted' && after?.vlan_id !== undefined) note('network kept')
   if (action === 'network.updated' && n > 0 && gone) note('gateway moved')
 }
@@ -313,6 +322,7 @@ function noteRetirement(changes: readonly Change[]): void {
   if (actions.has('reservation.cancelled')) note('reservations went with their region')
 }
 
+/** The case to count. `retried`: a node resent the request. `replayed`: the outcome came from an idempotency key. */
 function outcomeName(request: Request, outcome: Outcome, revision: number): string {
   if (outcome.revision !== revision) return 'retried'
   if (outcome.originalRevision !== revision) return 'replayed'
@@ -379,10 +389,12 @@ function checkReserved(space: ModelSpace): void {
     const home = around === undefined ? [] : live.filter(claim => claim.networkId === around.id)
     if (home.some(claim => touches(claim, range))) throw new Error(`${what} is allocated too`)
     if (around?.pool != null) note('a CIDR in a pool')
+    // The reservation includes an address that hosts cannot use, such as the network's first.
     if (around !== undefined && !contains(usableRange(around), range)) note('a CIDR over an edge')
   }
 }
 
+/** A History turns the generated steps into requests. */
 function compare(steps: readonly Step[]): void {
   const comparison = new Comparison()
   new History(comparison.world, request => comparison.send(request)).play(steps)
@@ -415,6 +427,7 @@ const directed: readonly Command[] = [
   allocate(1),
 ]
 
+// Compares the ledger with the model on the fixed sequence above.
 t.test('what chance seldom meets is decided as by the model', async () => {
   const comparison = new Comparison()
   for (const command of directed) comparison.send(comparison.world.request(command))

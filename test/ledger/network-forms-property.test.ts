@@ -1,5 +1,5 @@
 // Randomly resizes, splits, merges and moves networks in use. No allocation may be lost, and all statistics must match
-// a count address by address.
+// those of a reference model (ModelSpace) that counts each address. A World is a ledger with in-memory storage.
 import fc from 'fast-check'
 import t from 'tap'
 import { type Command, formatAddress, formatCidr } from '../../src/ledger/index.js'
@@ -11,18 +11,20 @@ const RUNS = 100
 const BASE = 10n << 24n
 const outcomeCounts = new Map<string, number>()
 
+/** @param at the offset from 10.0.0.0 */
 const address = (at: number) => formatAddress(4, BASE + BigInt(at))
 const cidrOf = (at: number, prefixLength: number) => {
   const size = 2 ** (32 - prefixLength)
   return `${address(at - (at % size))}/${prefixLength}`
 }
 
-const place = fc.nat(63)
+const offset = fc.nat(63)
 const id = fc.integer({ min: 1, max: 6 })
+/** A prefix length. */
 const length = fc.integer({ min: 26, max: 31 })
 const anyRevision = { ifRevision: null }
 const reshapeCommands: fc.Arbitrary<Command> = fc.oneof(
-  fc.record({ id, at: place, length }).map(
+  fc.record({ id, at: offset, length }).map(
     ({ id, at, length }): Command => ({
       ...{ type: 'network.resize', id, ...anyRevision, cidr: cidrOf(at, length) },
     }),
@@ -38,16 +40,16 @@ const reshapeCommands: fc.Arbitrary<Command> = fc.oneof(
     .map((set): Command => ({ type: 'network.move', ...anyRevision, ...set })),
 )
 const fillCommands: fc.Arbitrary<Command> = fc.oneof(
-  fc.record({ at: place, length }).map(({ at, length }) => network(cidrOf(at, length))),
+  fc.record({ at: offset, length }).map(({ at, length }) => network(cidrOf(at, length))),
   fc
-    .record({ at: place, length, gateway: place })
+    .record({ at: offset, length, gateway: offset })
     .map(({ at, length, gateway }) => subnet(cidrOf(at, length), { gateway: address(gateway) })),
-  fc.record({ id, at: place }).map(({ id, at }) => allocate(id, { ip: address(at) })),
+  fc.record({ id, at: offset }).map(({ id, at }) => allocate(id, { ip: address(at) })),
   fc
     .record({ id, count: fc.integer({ min: 1, max: 5 }) })
     .map(({ id, count }) => allocate(id, { count })),
   fc.record({ id, length }).map(({ id, length }) => allocate(id, { prefixLength: length })),
-  fc.record({ id, at: place }).map(
+  fc.record({ id, at: offset }).map(
     ({ id, at }): Command => ({
       ...{ type: 'reservation.add', networkId: id, uid: `r${at}`, ip: address(at) },
       ...{ reason: null, expiresMs: null },
@@ -69,7 +71,8 @@ const allocationsWithoutNetwork = (world: World) =>
     ...{ id, first, last, status, hostname },
   }))
 
-function check(world: World): void {
+/** Checks the statistics, also after a restart, and that each live allocation matches its network. */
+function checkLedger(world: World): void {
   const space = new ModelSpace()
   const image = world.rows.image()
   space.networks = [...image.networks]
@@ -79,8 +82,8 @@ function check(world: World): void {
   for (const network of space.networks) {
     const counted = space.statistics(network)
     const name = formatCidr(network)
-    assertSame(world.ledger.statistics(network.id), counted, `${name}, as it is`)
-    assertSame(reopened.statistics(network.id), counted, `${name}, opened anew`)
+    assertSame(world.ledger.statistics(network.id), counted, `${name}, before a restart`)
+    assertSame(reopened.statistics(network.id), counted, `${name}, after a restart`)
   }
   for (const claim of space.allocations.filter(isLive)) {
     const containing = space.network(claim.networkId)
@@ -89,9 +92,7 @@ function check(world: World): void {
       containing.vrfId !== claim.vrfId ||
       !(containing.first <= claim.first)
     )
-      throw new Error(
-        `allocation ${claim.id} lies in network ${claim.networkId}, which is elsewhere`,
-      )
+      throw new Error(`allocation ${claim.id} is not inside its network ${claim.networkId}`)
   }
 }
 
@@ -115,7 +116,7 @@ t.test('reshaping networks in use loses no allocation', t => {
         const what = outcome.ok ? command.type : outcome.refusal.code
         outcomeCounts.set(what, (outcomeCounts.get(what) ?? 0) + 1)
         assertSame(allocationsWithoutNetwork(world), before, command.type)
-        check(world)
+        checkLedger(world)
       }
     }),
     { numRuns: RUNS },

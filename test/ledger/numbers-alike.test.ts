@@ -1,6 +1,7 @@
 // Numbers with the same text (65000:100 in the two-octet and four-octet AS formats) count as one number. Reserved AS
 // numbers are never handed out. Both rules apply from command version 7 on.
 // world.poolFigures() returns 'total allocated available'.
+// `number(pool)` is the command that allocates one. 'rd' is a route distinguisher, and 'rt' a route target.
 import t from 'tap'
 import { number, numberPool, releaseNumber, World } from './world.js'
 
@@ -51,30 +52,36 @@ t.test('numbers conflict only if their kind and text are the same', async t => {
     t.equal(world.number(number(pool)).value, value, pool)
 })
 
-t.test('a number that an older release allocated twice is taken until both release it', async t => {
-  const world = new World(true, 1)
-  world.result(numberPool('two', twoOctets))
-  world.result(numberPool('four', fourOctets))
-  world.result(numberPool('third', { ...twoOctets, rangeStart: 0, rangeEnd: 0 }))
-  for (const pool of ['two', 'four']) t.equal(world.number(number(pool)).value, 0)
-  t.equal(world.poolFigures('two'), '10 1 9')
-  world.apply(world.request({ type: 'sweep', rowsMax: 1 }, { version: 7 }))
-  const reopened = world.reopened()
-  for (const ledger of [world.ledger, reopened]) {
-    for (const id of [1, 2])
-      t.strictSame(ledger.numberFigures(id), { total: 10, allocated: 1, available: 9 })
-  }
-  world.ledger = reopened
-  world.result(releaseNumber('two', '65000:0'))
-  t.match(world.refusal(number('two', '65000:0')), { holder: 'number 2 of pool four' })
-  t.match(world.refusal(number('third')), { code: 'pool-exhausted' })
-  world.result(releaseNumber('four', '65000:0'))
-  t.equal(world.number(number('third')).value, 0)
-})
+t.test(
+  'a number that an older release allocated twice stays taken until both pools release it',
+  async t => {
+    // A cluster at command version 1.
+    const world = new World(true, 1)
+    world.result(numberPool('two', twoOctets))
+    world.result(numberPool('four', fourOctets))
+    world.result(numberPool('third', { ...twoOctets, rangeStart: 0, rangeEnd: 0 }))
+    for (const pool of ['two', 'four']) t.equal(world.number(number(pool)).value, 0)
+    t.equal(world.poolFigures('two'), '10 1 9')
+    // Any command of version 7 raises the cluster to that version.
+    world.apply(world.request({ type: 'sweep', rowsMax: 1 }, { version: 7 }))
+    const reopened = world.reopened()
+    for (const ledger of [world.ledger, reopened]) {
+      for (const id of [1, 2])
+        t.strictSame(ledger.numberFigures(id), { total: 10, allocated: 1, available: 9 })
+    }
+    world.ledger = reopened
+    world.result(releaseNumber('two', '65000:0'))
+    t.match(world.refusal(number('two', '65000:0')), { holder: 'number 2 of pool four' })
+    t.match(world.refusal(number('third')), { code: 'pool-exhausted' })
+    world.result(releaseNumber('four', '65000:0'))
+    t.equal(world.number(number('third')).value, 0)
+  },
+)
 
 t.test('a pool of AS numbers skips reserved ones', async t => {
   const world = new World()
   const pools = [
+    // Each range contains one reserved number; 23456 is AS_TRANS.
     ['trans', 23_455, 23_457],
     ['small', 65_534, 65_536],
     ['large', 4_294_967_294, 4_294_967_295],
@@ -98,6 +105,7 @@ t.test('a reserved AS number from an older release can be released, but not reus
   const world = new World(true, OLD_COMMAND_VERSION)
   world.result(numberPool('all', { ...asns, rangeStart: 65_535, rangeEnd: 65_536 }))
   t.equal(world.number(number('all')).value, 65_535)
+  // Any command of version 7 raises the cluster to that version.
   world.apply(world.request({ type: 'sweep', rowsMax: 1 }, { version: 7 }))
   t.equal(world.poolFigures('all'), '2 1 1')
   world.result(releaseNumber('all', '65535'))

@@ -1,4 +1,6 @@
-// Three real drivers and cores over virtual time: elections, replication, failures of whole nodes.
+// Three real Raft drivers and cores in virtual time: elections, replication and node failures. Commands are strings;
+// `state.texts` lists those that a node has applied. `cluster.leader(term)` waits for a leader of a later term, and
+// `cluster.outcome(promise)` advances the time until the promise settles.
 import t from 'tap'
 import { RaftCluster } from '../support/raft-cluster.js'
 
@@ -15,13 +17,13 @@ t.test('three nodes elect one leader, and what it accepts is applied everywhere'
   t.same(leaders, [leader])
 })
 
-t.test('a follower takes no proposals', async t => {
+t.test('a follower rejects proposals', async t => {
   const cluster = await new RaftCluster().start()
   const [follower] = cluster.followersOf(await cluster.leader())
   t.equal(follower?.propose('not here'), 'not-leader')
 })
 
-t.test('commands proposed while one write is in flight make one write', async t => {
+t.test('commands proposed during a disk write are batched into the next one', async t => {
   const cluster = await new RaftCluster({ diskMs: 20 }).start()
   const leader = await cluster.leader()
   leader.propose('settled')
@@ -41,7 +43,7 @@ t.test('commands proposed while one write is in flight make one write', async t 
   )
 })
 
-t.test('commands proposed in one turn reach each follower in one frame', async t => {
+t.test('commands proposed in one event loop turn reach each follower in one frame', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('settled')
@@ -82,6 +84,7 @@ t.test('a killed node comes back from its disk and catches up', async t => {
   const second = await cluster.leader(first.driver.status().term)
   second.propose('while it was away')
   await cluster.applied('while it was away', cluster.followersOf(first))
+  // Discard its applied state, so that it has to rebuild it from the log.
   first.state.durable = 0
   first.state.fallBack()
   await first.start()
@@ -94,6 +97,7 @@ t.test('a cluster that loses power keeps everything it applied', async t => {
   const leader = await cluster.leader()
   for (let number = 0; number < 20; number++) leader.propose(`command ${number}`)
   await cluster.applied('command 19', [leader])
+  // The applied state survives only up to index 5; the rest must come from the log.
   for (const node of cluster.nodes) node.state.durable = 5
   for (const node of cluster.nodes) node.crash()
   for (const node of cluster.nodes) await node.start()
@@ -119,7 +123,7 @@ t.test('the only voter leads at once, and again after a restart', async t => {
   t.same(node.state.texts, ['alone'])
 })
 
-t.test('a node that may not vote yet leads only once it is allowed to', async t => {
+t.test('a node does not become leader until it is allowed to vote', async t => {
   const cluster = await new RaftCluster({ nodeIds: [1], core: { mayVote: false } }).start()
   const node = cluster.node(1)
   await cluster.clock.run(5_000)
@@ -141,7 +145,7 @@ t.test('leadership is handed over when asked, at the leader or at a follower', a
   t.equal(await cluster.leader(second.driver.status().term), third)
 })
 
-t.test('a stopped node refuses everything, keeps silent and leaves its log closed', async t => {
+t.test('a stopped node refuses everything, sends nothing and has closed its log', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   const statuses: string[] = []
@@ -155,7 +159,7 @@ t.test('a stopped node refuses everything, keeps silent and leaves its log close
     t.rejects(cluster.outcome(reading), { code: 'stopped' }),
     cluster.outcome(leader.driver.stop()),
   ])
-  t.same(statuses, ['follower of 0'])
+  t.same(statuses, ['follower of 0'], 'leader id 0 means no leader')
   t.equal(leader.propose('too late'), 'not-leader')
   t.equal(leader.driver.status().role, 'follower')
   await t.rejects(leader.readIndex(1_000), { code: 'stopped' })

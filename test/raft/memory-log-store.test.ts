@@ -8,23 +8,28 @@ testLogStore(t, () => {
   return { open: async () => disk.open() }
 })
 
-t.test('a crash loses the step under way and every hard state that was not synced', async t => {
-  const steps: (() => void)[] = []
-  const disk = new MemoryDisk(callback => steps.push(callback))
+t.test('a crash loses the write in progress and any hard state that was not synced', async t => {
+  // Each disk operation completes only when the test calls its callback.
+  const pendingIo: (() => void)[] = []
+  const disk = new MemoryDisk(callback => pendingIo.push(callback))
   const { store } = disk.open()
-  const done = store.append({ hardState: { term: 1, vote: 1, commit: 0 }, entries: [], sync: true })
-  steps.shift()?.()
-  await done
+  const synced = store.append({
+    hardState: { term: 1, vote: 1, commit: 0 },
+    entries: [],
+    sync: true,
+  })
+  pendingIo.shift()?.()
+  await synced
   const unsynced = store.append({
     hardState: { term: 1, vote: 1, commit: 4 },
     entries: [],
     sync: false,
   })
-  steps.shift()?.()
+  pendingIo.shift()?.()
   await unsynced
   void store.append({ hardState: { term: 2, vote: 0, commit: 4 }, entries: [], sync: true })
   disk.crash()
-  for (const step of steps) step()
+  for (const complete of pendingIo) complete()
   t.same(disk.open().loaded.hardState, { term: 1, vote: 1, commit: 0 })
 })
 

@@ -1,5 +1,6 @@
 // Generated PDF reports. Checks of their text need poppler's pdftotext, and are skipped without it. `outcome.lost`
-// counts the characters that no font has.
+// counts the characters that no font has. `english` and `chinese` are sample reports; the last argument of `renderPdf`
+// is the path of a custom font.
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -32,7 +33,7 @@ t.test('a report has as many pages as its rows need', async t => {
   t.ok(pageCount((await renderPdf(english, rowsOf(500, 'office'), null)).file) > 5)
 })
 
-t.test('an empty table says so', { skip: noPoppler }, async t => {
+t.test('an empty table shows a note instead of rows', { skip: noPoppler }, async t => {
   t.match(textOf((await renderPdf(english, [], null)).file), /There are none\./)
 })
 
@@ -51,7 +52,7 @@ t.test('each page has the headings and its number', { skip: noPoppler }, async t
   t.match(pages.at(-1), /Only the first rows are shown here\./)
 })
 
-t.test('long texts are wrapped, and finally truncated', { skip: noPoppler }, async t => {
+t.test('long text is wrapped, and truncated after a few lines', { skip: noPoppler }, async t => {
   const text = textOf((await renderPdf(english, rowsOf(1, 'word '.repeat(500)), null)).file)
   t.match(text, /word word/)
   t.match(text, /…/)
@@ -71,7 +72,7 @@ t.test('Chinese, Greek, Cyrillic and accented text is rendered with the bundled 
   const { file, outcome } = await renderPdf(chinese, rows, null)
   t.strictSame(outcome, { lost: 0, fontFailure: null })
   t.ok(hasEmbeddedFont(file))
-  t.ok(file.length < 300_000, 'only the characters that are used')
+  t.ok(file.length < 300_000, 'only the characters that are used are embedded')
   const fonts = [...file.toString('latin1').matchAll(/\/BaseFont \/(?:\w+\+)?(\w+)/g)].map(
     ([, name]) => name,
   )
@@ -109,20 +110,23 @@ t.test('an invalid font file is reported, and the bundled fonts are used', async
 
 t.test('an aborted report stops, and reads no more rows', async t => {
   const controller = new AbortController()
-  let slices = 0
+  let batches = 0
   async function* rows() {
     for (;;) {
-      slices += 1
-      if (slices === 3) controller.abort()
+      batches += 1
+      if (batches === 3) controller.abort()
       yield rowsOf(10, 'office')
     }
   }
   const request = { document: english, fontPath: null, rows: rows(), signal: controller.signal }
   const reading = (async () => {
-    for await (const _ of makePdf({ ...request, onDone: () => t.fail('it is not done') }));
+    for await (const _ of makePdf({
+      ...request,
+      onDone: () => t.fail('an aborted report must not finish'),
+    }));
   })()
   await t.rejects(reading, /was cancelled/)
-  t.equal(slices, 3)
+  t.equal(batches, 3)
 })
 
 t.test('an error while reading rows fails the report', async t => {

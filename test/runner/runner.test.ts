@@ -4,13 +4,17 @@ import t, { type Test } from 'tap'
 import { chooseFiles, groupFiles } from './plan.js'
 import { runProcess } from './test-process.js'
 
-/** Runs the files in one process. @returns each assertion as `file > test > assertion`, with + or - before it */
-async function run(t: Test, texts: { readonly [name: string]: string }) {
-  const directory = t.testdir(texts)
+/**
+ * Runs the files in one process.
+ * @returns in `seen`, each assertion as `file > test > assertion`, after + (passed) or - (failed); in `fault`, why the
+ * process itself failed, or null
+ */
+async function run(t: Test, sources: { readonly [name: string]: string }) {
+  const directory = t.testdir(sources)
   const seen: string[] = []
   let filesEnded = 0
   const fault = await runProcess(
-    Object.keys(texts).map(name => join(directory, name)),
+    Object.keys(sources).map(name => join(directory, name)),
     {
       onResult: ({ ok, fullname }) => {
         seen.push(`${ok ? '+' : '-'} ${fullname.replaceAll(`${directory}/`, '')}`)
@@ -42,7 +46,7 @@ t.test('each file in a shared process has its own t', async t => {
   t.equal(fault, null, 'a failed assertion is not a process failure')
 })
 
-t.test('an error that nobody catches fails the test that runs', async t => {
+t.test('an uncaught error fails the running test', async t => {
   const wait = 'await new Promise(done => setTimeout(done, 50))'
   const { seen } = await run(t, {
     'a.test.js': `import t from 'tap'
@@ -68,7 +72,7 @@ t.test('a process that is killed is a fault, reported with its last output', asy
   t.match(fault, /^ended with SIGKILL in .*bad\.test\.js\nfamous last words$/)
 })
 
-t.test('a process that a test leaves behind is ended', async t => {
+t.test('a child process that a test leaves running is killed', async t => {
   const { seen, fault } = await run(t, {
     'a.test.js': `import { spawn } from 'node:child_process'
       import t from 'tap'
@@ -96,6 +100,7 @@ t.test('quick files share processes, long ones have their own', async t => {
   )
   t.same(choose(true, false, 'ledger'), files.slice(0, 2))
   t.same(
+    // The two long files run alone; the quick ones are grouped by top-level folder.
     groupFiles(files).map(group => group.length),
     [1, 1, 2, 1],
   )

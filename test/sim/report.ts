@@ -1,14 +1,14 @@
-// The result of one seed: its trace, its counters, and the invariant violations (`findings`).
+// The result of simulating one seed: its trace, its counters, and the invariant violations (`findings`).
 
 export type SeedReport = {
   readonly seed: number
   readonly findings: readonly string[]
   readonly trace: readonly string[]
-  /** What happened how often, by name. */
+  /** How often each event occurred, by name. */
   readonly events: Readonly<Record<string, number>>
   /** How many answers, reads and allocations were verified, by kind. */
   readonly checks: Readonly<Record<string, number>>
-  /** Faults that struck, by kind. */
+  /** How many faults were injected, by kind. */
   readonly faults: Readonly<Record<string, number>>
 }
 

@@ -42,9 +42,10 @@ const commands: readonly Command[] = [
   { type: 'login.record', userId: 1, failuresKey: 'key-of-admin', renewedHash: null },
 ]
 
+/** @returns a data directory in which `commands` and `more` have been applied */
 const makeState = (t: Test, more: readonly Command[] = []) => stateAfter(t, [...commands, ...more])
 
-t.test('a sound state passes, and is the same after a reopen', async t => {
+t.test('an intact state passes, and is the same after a reopen', async t => {
   const directory = await makeState(t)
   const report = checkState(directory)
   t.strictSame(report.findings, [])
@@ -67,7 +68,8 @@ t.test('tokens removed along with their user are not reported', async t => {
 })
 
 t.test('a row that contradicts its history is reported', async t => {
-  const sound = await makeState(t)
+  const intact = await makeState(t)
+  // `checkAfter` runs the SQL on a copy of the directory, and checks that. Roles are stored as numbers; 0 is admin.
   for (const [sql, area, message] of [
     [
       'UPDATE users SET role = 0 WHERE id = 2',
@@ -105,7 +107,7 @@ t.test('a row that contradicts its history is reported', async t => {
       /^One api-token has revision 99, beyond the applied index 9/,
     ],
   ] as const) {
-    const { ok, findings } = checkAfter(t, sound, sql)
+    const { ok, findings } = checkAfter(t, intact, sql)
     t.equal(ok, false, sql)
     const found = findings.some(finding => finding.area === area && message.test(finding.message))
     t.ok(found, `${sql}: ${JSON.stringify(findings)}`)
@@ -113,8 +115,8 @@ t.test('a row that contradicts its history is reported', async t => {
 })
 
 t.test('any edit changes the hash of the state', async t => {
-  const sound = await makeState(t)
-  const { stateHash } = checkState(sound)
+  const intact = await makeState(t)
+  const { stateHash } = checkState(intact)
   const hashes = [
     "UPDATE users SET password_hash = 'mine' WHERE id = 1",
     'UPDATE users SET epoch = 9 WHERE id = 1',
@@ -127,6 +129,6 @@ t.test('any edit changes the hash of the state', async t => {
     'DELETE FROM login_failures',
     'UPDATE login_failures SET count = 0',
     'UPDATE state SET last_api_token_id = 7',
-  ].map(sql => checkAfter(t, sound, sql).stateHash)
+  ].map(sql => checkAfter(t, intact, sql).stateHash)
   t.equal(new Set([stateHash, ...hashes]).size, hashes.length + 1)
 })

@@ -8,11 +8,11 @@ import { createNetwork, EntryMaker, genesis, openStore, temporaryDirectory } fro
 const BATCH = 100
 const UPDATES = 12_000
 const DESCRIPTION_CHARACTERS = 4000
-const STORE = new URL('../../src/store/index.js', import.meta.url).href
+const STORE_MODULE_URL = new URL('../../src/store/index.js', import.meta.url).href
 
 /** Script for a child process: prints whether the check passed, and how many KiB its peak RSS grew. */
-const CHECK = `
-  const { checkState } = await import(${JSON.stringify(STORE)})
+const CHECK_SCRIPT = `
+  const { checkState } = await import(${JSON.stringify(STORE_MODULE_URL)})
   const before = process.resourceUsage().maxRSS
   const { ok } = checkState(process.argv[1])
   console.log(JSON.stringify({ ok, grownKib: process.resourceUsage().maxRSS - before }))`
@@ -20,6 +20,7 @@ const CHECK = `
 t.test('a long history is not held in memory', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
+  // Wraps commands in log entries. `genesis` is the command that creates the cluster.
   const entries = new EntryMaker()
   store.apply([
     entries.empty(),
@@ -40,8 +41,8 @@ t.test('a long history is not held in memory', async t => {
   }
   await store.close()
   // A small heap, so that uncollected garbage does not inflate the measurement.
-  const heap = ['--max-semi-space-size=2', '--max-old-space-size=48']
-  const args = [...heap, '--input-type=module', '-e', CHECK, directory]
+  const heapOptions = ['--max-semi-space-size=2', '--max-old-space-size=48']
+  const args = [...heapOptions, '--input-type=module', '-e', CHECK_SCRIPT, directory]
   const { ok, grownKib } = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }))
   t.equal(ok, true)
   const fileKib = statSync(join(directory, 'state', '0-0', 'state.db')).size / 1024

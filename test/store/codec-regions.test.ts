@@ -28,6 +28,7 @@ t.test('a corrupt command throws', async t => {
     ifRevision: null,
     set: { host: { notes: 'n' } },
   })
+  // An encoded command is an array. In `create`, element 1 is the CIDR and element 2 the country.
   const damaged: [string, unknown[]][] = [
     ['both a CIDR and a country', create.with(2, 'US')],
     ['neither a CIDR nor a country', create.with(1, null)],
@@ -43,17 +44,18 @@ t.test('a corrupt command throws', async t => {
 t.test('a history record appends its region id after the user id, only if it has one', async t => {
   const change = changeRow({ revision: 3, n: 0, timeMs: 5 })
   const userOrigin = { ...change.origin, userId: 9 }
-  const rows: [what: string, fields: number, Change][] = [
+  const rows: [what: string, fieldCount: number, Change][] = [
     ['neither', 11, change],
     ['a user', 12, { ...change, origin: userOrigin }],
     ['a region', 13, { ...change, regionId: 4 }],
     ['both', 13, { ...change, origin: userOrigin, regionId: 4 }],
   ]
-  for (const [what, fields, row] of rows) {
+  for (const [what, fieldCount, row] of rows) {
     const line = lineOf(row)
-    t.equal(JSON.parse(line).length, fields, what)
+    t.equal(JSON.parse(line).length, fieldCount, what)
     t.strictSame(parseChangeLine(line), row, what)
   }
+  // Element 11 is the user id.
   t.equal(JSON.parse(lineOf({ ...change, regionId: 4 }))[11], null)
   t.throws(() => parseChangeLine(JSON.stringify([...Array(14)])), /11 to 13 fields/)
 })

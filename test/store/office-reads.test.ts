@@ -1,5 +1,6 @@
 // Store reads: occupants (whatever uses an address), reservations, alerts, expiring leases, MAC conflicts and revision
 // times. A claim is an allocation that is live or on hold.
+// In `sampleCommands`, network 1 is 10.0.0.0/24, and the entry at index n has the time START_MS + n.
 import t from 'tap'
 import { ClaimPages } from '../../src/store/claim-pages.js'
 import type { Occupant } from '../../src/store/index.js'
@@ -11,6 +12,7 @@ import { reserve, review, sampleCommands, update } from './office.js'
 import { createAllocation, EntryMaker, openStore, releaseAllocation, START_MS } from './support.js'
 
 const DAY_MS = 86_400_000
+/** 10.0.0.0 */
 const NET = 0x0a000000n
 
 async function sampleStore(t: Parameters<typeof openStore>[0]) {
@@ -21,6 +23,7 @@ async function sampleStore(t: Parameters<typeof openStore>[0]) {
 }
 
 const ids = (rows: readonly { readonly id: number }[]) => rows.map(row => row.id)
+/** Each occupant as the last octet of its address and its kind. */
 const describe = (occupants: readonly Occupant[]) =>
   occupants.map(occupant => {
     if (occupant.kind === 'gateway') return `${occupant.address - NET} gateway`
@@ -47,8 +50,8 @@ t.test('occupants are claims, reservations and the gateway, in address order', a
   t.strictSame(occupantsBetween(5n, 8n), [])
   t.strictSame(occupantsBetween(0n, 255n, 0), [])
   t.strictSame(reads.occupants(9, 0n, 1n << 32n, 10), [], 'unknown network')
-  const run = createAllocation(1, { place: { count: 4 }, hostname: 'run' })
-  store.apply([entries.command(run)])
+  const range = createAllocation(1, { place: { count: 4 }, hostname: 'run' })
+  store.apply([entries.command(range)])
   t.strictSame(
     occupantsBetween(6n, 6n),
     ['5 allocation'],
@@ -60,14 +63,14 @@ t.test('occupants are claims, reservations and the gateway, in address order', a
 
 t.test('a gateway shows only where no claim has its address', async t => {
   const { reads, store, entries } = await sampleStore(t)
-  const set = (gateway: string) => ({
+  const setGateway = (gateway: string) => ({
     type: 'subnet.update' as const,
     id: 1,
     ifRevision: null,
     set: { gateway },
   })
   const kinds = () => describe(reads.occupants(1, NET, NET + 3n, 9))
-  store.apply([entries.command(set('10.0.0.2'))])
+  store.apply([entries.command(setGateway('10.0.0.2'))])
   t.strictSame(kinds(), ['2 allocation', '3 allocation'])
   store.apply([entries.command(releaseAllocation(1))])
   t.strictSame(kinds(), ['2 hold', '3 allocation'])
@@ -87,12 +90,13 @@ t.test('a reservation is read by id, whatever its status', async t => {
 
 t.test('the next due time includes reservations', async t => {
   const { reads, store, entries } = await sampleStore(t)
-  const hold = START_MS + 8 + 3_600_000
-  t.equal(reads.nextDueMs(), hold)
-  store.apply([entries.command(reserve('10.0.0.20', hold - 1))])
-  t.equal(reads.nextDueMs(), hold - 1)
-  store.apply([entries.command(reserve('10.0.0.21', hold + 1))])
-  t.equal(reads.nextDueMs(), hold - 1)
+  // The one-hour hold began at log index 8.
+  const holdEndMs = START_MS + 8 + 3_600_000
+  t.equal(reads.nextDueMs(), holdEndMs)
+  store.apply([entries.command(reserve('10.0.0.20', holdEndMs - 1))])
+  t.equal(reads.nextDueMs(), holdEndMs - 1)
+  store.apply([entries.command(reserve('10.0.0.21', holdEndMs + 1))])
+  t.equal(reads.nextDueMs(), holdEndMs - 1)
 })
 
 t.test('the time of a revision is known as long as it has a history record', async t => {
@@ -122,6 +126,7 @@ t.test('alerts come newest first, and open ones in id order', async t => {
   t.match(reads.alert(1), { kind: 'utilization', networkId: 3, severity: 'critical' })
   t.match(reads.alert(2), { kind: 'conflict', allocationId: 1, severity: 'high' })
   t.equal(reads.alert(3), null)
+  // `review(networkIds, allocationIds)` raises and resolves their alerts. By this time, lease 2 ends within a week.
   const expiry = { timeMs: START_MS + 2 * DAY_MS }
   store.apply([entries.command(releaseAllocation(5)), entries.command(review([3], [2]), expiry)])
   t.strictSame(page(true), [3, 2])
@@ -154,7 +159,7 @@ t.test('alerts are listed for mailing until marked as sent', async t => {
   t.strictSame(ids(reads.alertsToMail(9)), [4])
 })
 
-function pagesOnRows(t: { teardown(close: () => void): void }) {
+function emptyDatabase(t: { teardown(close: () => void): void }) {
   const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
   t.teardown(() => db.close())
   migrate(db)
@@ -163,7 +168,7 @@ function pagesOnRows(t: { teardown(close: () => void): void }) {
 }
 
 t.test('expiring leases are paged in (time, id) order', async t => {
-  const { rows, pages } = pagesOnRows(t)
+  const { rows, pages } = emptyDatabase(t)
   for (const [id, expiresMs, networkId] of [
     [1, 30, 1],
     [2, 10, 1],
@@ -174,6 +179,7 @@ t.test('expiring leases are paged in (time, id) order', async t => {
     rows.insertAllocation(allocationRow({ id, first: BigInt(id), expiresMs, networkId }))
   }
   rows.insertAllocation(allocationRow({ id: 6, first: 6n, expiresMs: 9, ...ended(99) }))
+  // The arguments: the latest expiry time, the cursor to continue after, and the limit.
   t.strictSame(ids(pages.ending(9, null, 9)), [])
   t.strictSame(ids(pages.ending(30, null, 9)), [2, 3, 1])
   t.strictSame(ids(pages.ending(99, null, 2)), [2, 3])
@@ -185,7 +191,7 @@ t.test('expiring leases are paged in (time, id) order', async t => {
 })
 
 t.test('live allocations with a MAC conflict are paged by id', async t => {
-  const { rows, pages } = pagesOnRows(t)
+  const { rows, pages } = emptyDatabase(t)
   const details = detailsOf({ mac: 'a', formerMacs: ['b'] })
   for (const [id, networkId] of [
     [3, 1],

@@ -3,37 +3,38 @@
 import t from 'tap'
 import { ScanSlots } from '../../src/store/scan/scan-slots.js'
 
-const never = new AbortController().signal
+const neverAborted = new AbortController().signal
 const nextTurn = () => new Promise(resolve => setImmediate(resolve))
 
 t.test('a brief reader does not wait for scans, and is counted while it reads', async t => {
   const slots = new ScanSlots({ activeMax: 1, waitingMax: 1 })
-  const scan = await slots.take(never)
-  const brief = await slots.takeBriefly(never)
+  const releaseScan = await slots.take(neverAborted)
+  const releaseBrief = await slots.takeBriefly(neverAborted)
   t.equal(slots.active, 2)
-  scan()
-  brief()
-  brief()
+  releaseScan()
+  releaseBrief()
+  // Releasing twice has no effect.
+  releaseBrief()
   t.equal(slots.active, 0)
   await slots.idle()
 })
 
-t.test('a brief reader waits for a reset only once no scan is active, and can abort', async t => {
+t.test('during a hold, a brief reader waits only if no scan is active, and can abort', async t => {
   const slots = new ScanSlots({ activeMax: 1, waitingMax: 1 })
-  const scan = await slots.take(never)
+  const releaseScan = await slots.take(neverAborted)
   slots.hold()
-  const first = await slots.takeBriefly(never)
-  first()
-  scan()
+  const releaseFirst = await slots.takeBriefly(neverAborted)
+  releaseFirst()
+  releaseScan()
   const controller = new AbortController()
-  const givenUp = slots.takeBriefly(controller.signal)
+  const aborted = slots.takeBriefly(controller.signal)
   let isAdmitted = false
-  const second = slots.takeBriefly(never).then(release => {
+  const second = slots.takeBriefly(neverAborted).then(release => {
     isAdmitted = true
     return release
   })
   controller.abort(new Error('enough'))
-  await t.rejects(givenUp, { message: 'enough' })
+  await t.rejects(aborted, { message: 'enough' })
   await nextTurn()
   t.equal(isAdmitted, false)
   slots.resume()

@@ -13,7 +13,7 @@ import { MemoryOwnRows, type MemoryRecordRows } from './memory-record-rows.js'
 type Cutoffs = Parameters<PersonalRows['tidyPersonal']>[0]
 
 /** The other tables that `tidyPersonal` reads or cleans up. */
-type Others = {
+type OtherTables = {
   hasUser(id: number): boolean
   readonly preferences: MemoryRecordRows<Preferences>
   tidyDeliveries(beforeMs: number, limit: number): number
@@ -38,6 +38,7 @@ class MemoryNotificationRows extends MemoryOwnRows<Notification> {
   }
 }
 
+/** A crossing records that a country or region has reached a rule's threshold, and that this was already reported. */
 class MemoryCrossingRows {
   readonly map = new Map<string, Crossing>()
 
@@ -64,21 +65,27 @@ export class MemoryPersonalRows implements PersonalRows {
   readonly notifications = new MemoryNotificationRows()
   readonly rules = new MemoryOwnRows<NotificationRule>()
   readonly crossings = new MemoryCrossingRows()
-  readonly #others: Others
+  readonly #others: OtherTables
 
-  constructor(others: Others) {
+  constructor(others: OtherTables) {
     this.#others = others
   }
 
+  /** Deletes up to `limit` rows that are older than their cutoff, or whose user or rule is gone. @returns how many */
   tidyPersonal(before: Cutoffs, limit: number): number {
     const { notificationsMs, sharesMs, deliveriesMs, jobsMs } = before
-    let left = limit
-    /** @param age a row's sort key, most significant number first; the lowest is deleted first, null keeps the row */
-    const drop = <Key, Row>(rows: Map<Key, Row>, age: (row: Row) => readonly number[] | null) => {
-      const ranked = [...rows].flatMap(([key, row]) => ({ key, age: age(row) ?? [] }))
-      const gone = ranked.filter(({ age }) => age.length > 0).sort((a, b) => compare(a.age, b.age))
-      for (const { key } of gone.slice(0, left)) rows.delete(key)
-      left -= Math.min(left, gone.length)
+    let remaining = limit
+    /** @param rankOf a row's sort key, compared number by number; the lowest is deleted first, null keeps the row */
+    const drop = <Key, Row>(
+      rows: Map<Key, Row>,
+      rankOf: (row: Row) => readonly number[] | null,
+    ) => {
+      const ranked = [...rows].flatMap(([key, row]) => ({ key, age: rankOf(row) ?? [] }))
+      const deletable = ranked
+        .filter(({ age }) => age.length > 0)
+        .sort((a, b) => compare(a.age, b.age))
+      for (const { key } of deletable.slice(0, remaining)) rows.delete(key)
+      remaining -= Math.min(remaining, deletable.length)
     }
     const dropOrphans = <Row extends { userId: number; id?: number }>(rows: Map<number, Row>) =>
       drop(rows, ({ userId, id = 0 }) => (this.#others.hasUser(userId) ? null : [userId, id]))
@@ -94,9 +101,9 @@ export class MemoryPersonalRows implements PersonalRows {
     drop(this.crossings.map, ({ ruleId, resourceType, resourceId }) =>
       this.rules.map.has(ruleId) ? null : [ruleId, resourceType === 'country' ? 0 : 1, resourceId],
     )
-    left -= this.#others.tidyDeliveries(deliveriesMs, left)
-    left -= this.#others.tidyJobs(jobsMs, left)
-    return limit - left
+    remaining -= this.#others.tidyDeliveries(deliveriesMs, remaining)
+    remaining -= this.#others.tidyJobs(jobsMs, remaining)
+    return limit - remaining
   }
 }
 

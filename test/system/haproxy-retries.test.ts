@@ -6,7 +6,10 @@ import { hasHaproxy } from '../support/haproxy.js'
 import { haproxyFor } from './haproxy.js'
 import { call } from './http.js'
 
-/** Starts HAProxy in front of fake nodes that pass the health check but answer every other request with 503. */
+/**
+ * Starts HAProxy in front of fake nodes that pass the health check but answer all other requests with 503.
+ * @returns HAProxy's URL (`front`), and the requests that have reached a node (`seen`)
+ */
 async function startFailingNodes(
   t: Test,
   count: number,

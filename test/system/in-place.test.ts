@@ -23,11 +23,11 @@ async function membersOf(url: string): Promise<readonly Member[]> {
 /** The same daemon, set up to join under another node id. */
 function renumbered({ options }: Daemon, nodeId: number, peerAddress: string): Daemon {
   const { args, url } = options
-  const id = args.indexOf('--node') + 1
+  const idPosition = args.indexOf('--node') + 1
   return new Daemon({
     ...options,
     args: [
-      ...args.with(id, String(nodeId)),
+      ...args.with(idPosition, String(nodeId)),
       ...['--join', '--peer-listen', peerAddress, '--listen', url.replace('http://', '')],
     ],
   })
@@ -69,6 +69,7 @@ t.test('a node that lost its disk is replaced at its own address', async t => {
     [first.url, replacement.url],
     reports.flatMap(report => report.allocations),
   )
+  // Without node 2, a write succeeds only if the replacement counts towards the majority.
   await (daemons[1] as Daemon).end('SIGKILL')
   await allocate(replacement.url, { network_id: network.id })
   t.notMatch(logOf(replacement), 'dialed itself')

@@ -8,10 +8,10 @@ import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 
 for (const count of [3, 2])
-  t.test(`${count} of three nodes move at once`, async t => {
+  t.test(`${count} of 3 nodes restart at new addresses at the same time`, async t => {
     const { directory, daemons, urls } = await startCluster(t)
-    const [first = ''] = urls
-    const network = await createNetwork(first, '10.0.0.0/16')
+    const [firstUrl = ''] = urls
+    const network = await createNetwork(firstUrl, '10.0.0.0/16')
     await Promise.all(daemons.map(daemon => daemon.end('SIGTERM')))
     const file = join(directory, 'cluster.yaml')
     let text = readFileSync(file, 'utf8')
@@ -23,9 +23,9 @@ for (const count of [3, 2])
     writeFileSync(file, text)
     for (const daemon of daemons) daemon.start()
     await Promise.all(daemons.map(daemon => daemon.ready()))
-    await allocate(first, { network_id: network.id })
+    await allocate(firstUrl, { network_id: network.id })
     await until('the member list has the new addresses', async () => {
-      const { body } = await call(first, '/api/v1/cluster/status')
+      const { body } = await call(firstUrl, '/api/v1/cluster/status')
       const statusText = JSON.stringify(body)
       return ports.every(port => statusText.includes(`127.0.0.1:${port}`))
     })
@@ -35,7 +35,7 @@ t.test('the log names an unreachable peer', async t => {
   const { daemons } = await startCluster(t)
   await daemons[2]?.end('SIGKILL')
   const other = daemons[0]
-  if (other === undefined) throw new Error('there are three')
+  if (other === undefined) throw new Error('the cluster must have three nodes')
   await until('the unreachable peer is logged', () =>
     /"peer":3.*peer cannot be reached/.test(logOf(other)),
   )

@@ -3,36 +3,39 @@ import t, { type Test } from 'tap'
 import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('history and pools in the web console', { skip: noBrowser }, async t => {
-  const world = await BrowserFixture.start(t)
-  const open = (t: Test, path: string) => world.openAs(t, 'admin', path)
-  const network = await world.post('api/v1/networks', { cidr: '10.90.0.0/24', description: 'Lab' })
+  const fixture = await BrowserFixture.start(t)
+  const open = (t: Test, path: string) => fixture.openAs(t, 'admin', path)
+  const network = await fixture.post('api/v1/networks', {
+    cidr: '10.90.0.0/24',
+    description: 'Lab',
+  })
   const target = { network_id: network.id, ip: '10.90.0.7' }
-  const allocation = await world.post('api/v1/allocations', { ...target, hostname: 'first-name' })
+  const allocation = await fixture.post('api/v1/allocations', { ...target, hostname: 'first-name' })
 
   await t.test('the history shows a change live, and can undo it', async t => {
     const page = await open(t, 'history?kind=ip')
     await page.getByRole('link', { name: 'allocated address 10.90.0.7' }).waitFor()
-    await world.patch(`api/v1/allocations/${allocation.id}`, { hostname: 'second-name' })
+    await fixture.patch(`api/v1/allocations/${allocation.id}`, { hostname: 'second-name' })
     await page.getByRole('link', { name: 'changed address 10.90.0.7' }).click()
     const panel = page.getByRole('complementary', { name: '10.90.0.7' })
     await panel.getByText('first-name').waitFor()
     await panel.getByText('second-name').waitFor()
     await panel.getByRole('button', { name: 'Undo' }).click()
     await page.getByText('10.90.0.7 was reverted.').waitFor()
-    t.match(await world.get(`api/v1/allocations/${allocation.id}`), { hostname: 'first-name' })
+    t.match(await fixture.get(`api/v1/allocations/${allocation.id}`), { hostname: 'first-name' })
   })
 
   await t.test('undo is refused if the address has changed since', async t => {
     const path = `api/v1/allocations/${allocation.id}`
-    await world.patch(path, { hostname: 'third-name' })
+    await fixture.patch(path, { hostname: 'third-name' })
     const page = await open(t, 'history?kind=ip')
     await page.getByRole('link', { name: 'changed address 10.90.0.7' }).first().click()
     const panel = page.getByRole('complementary', { name: '10.90.0.7' })
     await panel.getByText('third-name').waitFor()
-    await world.patch(path, { hostname: 'fourth-name' })
+    await fixture.patch(path, { hostname: 'fourth-name' })
     await panel.getByRole('button', { name: 'Undo' }).click()
     await panel.getByRole('alert').waitFor()
-    t.match(await world.get(path), { hostname: 'fourth-name' })
+    t.match(await fixture.get(path), { hostname: 'fourth-name' })
   })
 
   await t.test('Enter opens a history entry, and Escape returns to its row', async t => {
@@ -69,7 +72,7 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     await page.keyboard.press('Enter')
     await page.getByRole('cell', { name: '100', exact: true }).waitFor()
     t.equal(await page.evaluate('navigator.clipboard.readText()'), '100')
-    t.match(await world.get('api/v1/number-pools/vlan-lab/allocations'), [
+    t.match(await fixture.get('api/v1/number-pools/vlan-lab/allocations'), [
       { value: '100', allocated_to: 'Cameras' },
     ])
     await page.getByRole('button', { name: 'Release 100' }).click()
@@ -91,7 +94,7 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
       await page.getByLabel('Owner').fill('Lifts')
       await page.keyboard.press('Enter')
       await page.getByRole('cell', { name: '151', exact: true }).waitFor()
-      const found = await world.get('api/v1/number-pools/vlan-lab/allocations')
+      const found = await fixture.get('api/v1/number-pools/vlan-lab/allocations')
       t.match(found, [{}, { value: '150', allocated_to: 'Doors' }, { value: '151' }])
     },
   )
@@ -104,7 +107,11 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
   })
 
   await t.test('a block is leased according to the strategy of its pool', async t => {
-    await world.post('api/v1/ip-pools', { name: 'links', pool_type: 'ipv4', cidr: '10.99.0.0/24' })
+    await fixture.post('api/v1/ip-pools', {
+      name: 'links',
+      pool_type: 'ipv4',
+      cidr: '10.99.0.0/24',
+    })
     const page = await open(t, 'pools/ip/links')
     await page.getByRole('button', { name: 'Edit' }).click()
     await page.getByLabel('Strategy').selectOption('last')
@@ -114,22 +121,26 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     await page.getByRole('button', { name: 'Take 10.99.0.252/30' }).click()
     await page.getByRole('cell', { name: '10.99.0.252/30', exact: true }).waitFor()
     await page.getByRole('columnheader', { name: 'Until' }).waitFor()
-    const [block] = (await world.get('api/v1/allocations?ip=10.99.0.252')) as [object]
+    const [block] = (await fixture.get('api/v1/allocations?ip=10.99.0.252')) as [object]
     t.match(block, { allocated_cidr: '10.99.0.252/30', expires_at: String })
   })
 
   await t.test('a small IPv6 pool suggests a /127', async t => {
-    await world.post('api/v1/ip-pools', { name: 'six', pool_type: 'ipv6', cidr: '2001:db8:6::/64' })
+    await fixture.post('api/v1/ip-pools', {
+      name: 'six',
+      pool_type: 'ipv6',
+      cidr: '2001:db8:6::/64',
+    })
     const page = await open(t, 'pools/ip/six')
     await page.getByRole('button', { name: 'Take 2001:db8:6::/127' }).waitFor()
     t.equal(await page.getByLabel('Size').locator('option').count(), 64)
   })
 
   await t.test('the history of a network includes only its own VRF', async t => {
-    await world.post('api/v1/vrfs', { name: 'bench' })
+    await fixture.post('api/v1/vrfs', { name: 'bench' })
     const other = { cidr: '10.90.0.0/24', vrf: 'bench' }
-    const { id } = await world.post('api/v1/networks', other)
-    await world.post('api/v1/allocations', { network_id: id, ip: '10.90.0.8', hostname: 'probe' })
+    const { id } = await fixture.post('api/v1/networks', other)
+    await fixture.post('api/v1/allocations', { network_id: id, ip: '10.90.0.8', hostname: 'probe' })
     const page = await open(t, 'history?network=10.90.0.0/24')
     await page.getByRole('link', { name: 'allocated address 10.90.0.7' }).waitFor()
     t.equal(await page.getByRole('link', { name: '10.90.0.8' }).count(), 0)

@@ -1,17 +1,21 @@
 // Builds the bash and fish completion scripts. They look up names (networks, users, ...) by running `ipam __names`.
+// A path is a command with its subcommands, such as `ipam network show`.
 import type { Completions, CompletionTable, OptionCompletions } from './completion.js'
 
-/** Also used for zsh, through bashcompinit. */
+/**
+ * Also used for zsh, through bashcompinit. In the script, `place` is the path typed so far, `words` and `flags` are
+ * fixed candidates, and `names` is the kind of name to look up.
+ */
 export function bashScript({ commands, options }: CompletionTable): string {
   const hasCandidates = ({ words, names }: Completions) => words.length > 0 || names !== null
-  const values = options
+  const optionCases = options
     .filter(hasCandidates)
     .map(completions => `    ${patternOf(completions)}) ${shellAssignments(completions)};;`)
   const freeTextPatterns = options.filter(completions => !hasCandidates(completions)).map(patternOf)
-  const paths = [...commands].map(
+  const commandCases = [...commands].map(
     ([path, completions]) => `    "${path}") ${shellAssignments(completions)};;`,
   )
-  const known = [...commands.keys()].slice(1).map(path => `"${path}"`)
+  const subcommandPatterns = [...commands.keys()].slice(1).map(path => `"${path}"`)
   return `_ipam() {
   local line="\${COMP_LINE:0:$COMP_POINT}" place=ipam words= names= flags= word
   # Not from COMP_WORDS: bash divides these at the colons of IPv6 addresses, too.
@@ -21,13 +25,13 @@ export function bashScript({ commands, options }: CompletionTable): string {
   for word in "\${COMP_WORDS[@]:1:$((COMP_CWORD-1))}"; do
     # \`ipam help network add\` goes by the same path.
     if [[ "$place $word" == "ipam help" ]]; then continue; fi
-    case "$place $word" in ${known.join('|')}) place="$place $word";; esac
+    case "$place $word" in ${subcommandPatterns.join('|')}) place="$place $word";; esac
   done
   case "$place" in
-${paths.join('\n')}
+${commandCases.join('\n')}
   esac
   case "$place $prev" in
-${values.join('\n')}
+${optionCases.join('\n')}
     ${freeTextPatterns.join('|')}) return;;
   esac
   if [[ "$cur" == -* ]]; then words="$flags" names=; fi
@@ -56,27 +60,28 @@ export function fishScript({ commands, options }: CompletionTable): string {
   const lines = [...commands].map(([path, completions]) => {
     const subcommands = path.split(' ').slice(1)
     const descendants = [...commands.keys()].filter(other => other.startsWith(`${path} `))
-    const next = descendants
+    const children = descendants
       .map(other => other.slice(path.length + 1))
       .filter(word => !word.includes(' '))
     const conditions = subcommands.map(word => `__fish_seen_subcommand_from ${word}`)
-    if (next.length > 0) conditions.push(`not __fish_seen_subcommand_from ${next.join(' ')}`)
+    if (children.length > 0)
+      conditions.push(`not __fish_seen_subcommand_from ${children.join(' ')}`)
     const condition = subcommands.length === 0 ? '__fish_use_subcommand' : conditions.join('; and ')
     return `complete -c ipam -f -n '${condition}' -a '${fishWords(completions)}'`
   })
   const { words = [] } = commands.get('ipam') ?? {}
-  const roots = words.filter(word => word !== 'help').join(' ')
+  const topLevel = words.filter(word => word !== 'help').join(' ')
   lines.push(
-    `complete -c ipam -f -n '__fish_seen_subcommand_from help; and not __fish_seen_subcommand_from ${roots}' -a '${roots}'`,
+    `complete -c ipam -f -n '__fish_seen_subcommand_from help; and not __fish_seen_subcommand_from ${topLevel}' -a '${topLevel}'`,
   )
   for (const { flag, paths, ...completions } of options) {
     if (fishWords(completions) === '') continue
-    const owners = paths.map(path => path.split(' ').at(-1))
-    const where = paths.includes('ipam')
+    const commandNames = paths.map(path => path.split(' ').at(-1))
+    const conditionOption = paths.includes('ipam')
       ? ''
-      : ` -n '__fish_seen_subcommand_from ${owners.join(' ')}'`
+      : ` -n '__fish_seen_subcommand_from ${commandNames.join(' ')}'`
     const name = flag.startsWith('--') ? `-l ${flag.slice(2)}` : `-s ${flag.slice(1)}`
-    lines.push(`complete -c ipam${where} ${name} -x -a '${fishWords(completions)}'`)
+    lines.push(`complete -c ipam${conditionOption} ${name} -x -a '${fishWords(completions)}'`)
   }
   return `${lines.join('\n')}\n`
 }

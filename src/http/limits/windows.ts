@@ -32,7 +32,7 @@ export class Windows {
     return this.#lastRequestMs.size
   }
 
-  /** Counts synchronously, so that simultaneous requests keep their order. */
+  /** Counts one request. It does so before the first await, so that simultaneous requests keep their order. */
   async take(key: string): Promise<LimitStatus> {
     this.#touch(key)
     try {
@@ -49,6 +49,7 @@ export class Windows {
     return { allowed, points, remaining: remainingPoints, resetMs: Math.max(msBeforeNext, 0) }
   }
 
+  /** Marks the key as just used, and evicts keys that have expired or exceed `keysMax`. */
   #touch(key: string): void {
     const nowMs = this.clock.monotonicMs()
     this.#lastRequestMs.delete(key)

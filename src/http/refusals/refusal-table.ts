@@ -4,7 +4,7 @@ import type { ClaimHolder, PoolKind, Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 
-/** How an API formats ids, e.g. `net-12` or `12`. */
+/** How an API spells ids, e.g. `net-12` or `12`. Parameters of this type are called `spell`. */
 export type IdFormat = {
   vrf(id: number): string
   network(id: number): string | number
@@ -23,7 +23,7 @@ export type OtherNoun =
 
 type RefusalEntry<Specific extends Refusal> = {
   readonly status: number
-  /** Full sentences that name the value. */
+  /** The English message: full sentences that include the offending value. */
   readonly english: (refusal: Specific, spell: IdFormat) => string
   /** The Chinese message. It names no values; those are in `fields`. */
   readonly chinese: string
@@ -36,6 +36,7 @@ export type RefusalTable = {
 }
 export type Refusals = Partial<RefusalTable>
 
+/** `1 host`, `2 hosts`. */
 export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`
 }
@@ -56,6 +57,7 @@ export function holderText(holder: ClaimHolder, spell: IdFormat): string {
   }
 }
 
+/** The same as machine-readable fields. For a reservation, `holder.hostname` is the name of whoever made it. */
 export function holderFields(holder: ClaimHolder, spell: IdFormat) {
   const { kind, hostname: name, until } = holder
   return {

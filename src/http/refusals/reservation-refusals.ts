@@ -1,4 +1,5 @@
 // Status and messages for each refusal (rejected command) about reservations.
+// `spell` formats an id the way the API in use writes it, such as `net-12` or `12`.
 import { holderFields, holderText, type Refusals } from './refusal-table.js'
 
 export const reservationRefusals = {

@@ -16,9 +16,9 @@ const layouts = [
   `${IP} (?<mac>(?:[0-9a-f]{2}-){5}[0-9a-f]{2}) (?:d[yi]n[aá]mi|[eé]?st[aá]ti|invalid|ungültig|动态|静态)\\S*$`,
 ].map(layout => new RegExp(`^${layout}`, 'i'))
 /** Windows prints `Interface: 10.0.0.5 --- 0x4` above each interface's entries. */
-const INTERFACE = / --- 0x[0-9a-f]+$/i
+const INTERFACE_HEADING = / --- 0x[0-9a-f]+$/i
 /** The lowest bit of the first byte marks a multicast or broadcast MAC. */
-const GROUP_MAC = /^.[13579bdf]/
+const MULTICAST_MAC = /^.[13579bdf]/
 
 export const neighborTable: TextFormat = {
   kind: 'arp',
@@ -35,7 +35,7 @@ export const neighborTable: TextFormat = {
       if (ip === null)
         rows.refuse(row, 'address', excerptOf(line), 'the line is not a neighbor entry')
       else if (mac === null) rows.leaveOut(row, 'address', ip, 'no host answered at this address')
-      else if (GROUP_MAC.test(mac))
+      else if (MULTICAST_MAC.test(mac))
         rows.leaveOut(row, 'address', ip, 'it is a broadcast or multicast address')
       else if (/^(?:fe80:|169\.254\.)/.test(ip))
         rows.leaveOut(row, 'address', ip, 'it is a link-local address')
@@ -48,12 +48,12 @@ export const neighborTable: TextFormat = {
 function hasAddress(line: string): boolean {
   return (
     /\d\.\d{1,3}\.\d{1,3}\.\d|^[0-9a-f]{4}:/i.test(line) &&
-    !INTERFACE.test(line) &&
+    !INTERFACE_HEADING.test(line) &&
     !line.startsWith('#')
   )
 }
 
 function entryOf(line: string): { readonly [name: string]: string | undefined } | undefined {
-  const spaced = line.replace(/\s+/g, ' ')
-  return layouts.find(layout => layout.test(spaced))?.exec(spaced)?.groups
+  const singleSpaced = line.replace(/\s+/g, ' ')
+  return layouts.find(layout => layout.test(singleSpaced))?.exec(singleSpaced)?.groups
 }

@@ -1,4 +1,5 @@
-// NIPAP's export-csv.py: no headers; VRF, prefix, type, node, order, customer, description.
+// NIPAP's export-csv.py: no header row. The columns are VRF, prefix, type, node (the host name), order id, customer
+// and description.
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
@@ -6,20 +7,22 @@ import { wordOf } from '../words.js'
 import { headOf, type TableFormat } from './format.js'
 
 const types: ReadonlySet<string> = new Set(['reservation', 'assignment', 'host'])
-const isRow = ({ cells }: SheetRow) =>
+const isDataRow = ({ cells }: SheetRow) =>
   types.has(wordOf(textOf(cells[2]))) && cidrOf(textOf(cells[1])) !== null
 
 export const nipap: TableFormat = {
   kind: 'nipap',
-  recognizes: lines => headOf(lines, isRow) !== null,
+  // `headOf` finds the first matching row near the start of the file.
+  recognizes: lines => headOf(lines, isDataRow) !== null,
   read(lines, rows) {
-    const first = headOf(lines, isRow)?.row ?? 0
+    const firstDataRow = headOf(lines, isDataRow)?.row ?? 0
     for (const { row, cells } of lines) {
-      const [vrf, prefix = '', kind = '', node, order, customer, description] = cells.map(textOf)
-      const type = wordOf(kind)
+      const [vrf, prefix = '', typeText = '', node, order, customer, description] =
+        cells.map(textOf)
+      const type = wordOf(typeText)
       const cidr = cidrOf(prefix)
       if (cidr === null || !types.has(type)) {
-        if (prefix !== '' && row > first)
+        if (prefix !== '' && row > firstDataRow)
           rows.refuse(row, 'network', prefix, 'it is not a prefix of a known type')
         continue
       }

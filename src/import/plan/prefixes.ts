@@ -23,7 +23,9 @@ export class Prefixes {
   readonly #pools = new Map<string, number>()
 
   constructor(
+    /** What exists before the import. */
     readonly state: State,
+    /** Finds the networks that the import creates (`made`) and those that already exist (`known`). */
     readonly networks: Networks,
   ) {}
 
@@ -32,14 +34,15 @@ export class Prefixes {
     if (this.state.network(vrf, network)?.pool?.name === name) return same()
     if (vrf !== DEFAULT_VRF_NAME) return refused('pools of addresses lie in the default VRF')
     if (this.state.hasIpPool(name)) return refused(`another network has a pool named ${name}`)
-    const seen = this.#pools.get(name)
-    if (seen !== undefined) return refused(`row ${seen} has a pool of the same name`)
-    const made = this.networks.made(vrf, network)
-    if (made === null)
+    const otherRow = this.#pools.get(name)
+    if (otherRow !== undefined) return refused(`row ${otherRow} has a pool of the same name`)
+    const newNetwork = this.networks.made(vrf, network)
+    if (newNetwork === null)
       return leftOut(`the network already exists; ipam pool create gives it the pool ${name}`)
-    if (made.command.pool !== undefined) return refused(`it has the pool ${made.command.pool.name}`)
+    if (newNetwork.command.pool !== undefined)
+      return refused(`it has the pool ${newNetwork.command.pool.name}`)
     this.#pools.set(name, row)
-    made.command = { ...made.command, pool: { name, strategy, description } }
+    newNetwork.command = { ...newNetwork.command, pool: { name, strategy, description } }
     return { result: 'add', reason: `its pool ${name}`, step: null }
   }
 
@@ -50,6 +53,7 @@ export class Prefixes {
     if (cidr.family !== parent.family || !rangeContains(networkRange(parent), range))
       return refused(`it does not lie in ${item.network}`)
     const known = this.state.network(vrf, item.network)
+    // A holder is whatever already occupies an address in the range.
     const [holder] = known === null ? [] : this.state.holders(known, range, 1)
     if (holder !== undefined) return overlapVerdict(holder, cidr.family, range)
     const pool = known?.pool ?? this.networks.made(vrf, item.network)?.command.pool
@@ -60,8 +64,9 @@ export class Prefixes {
     const key = `${vrf} ${item.network}`
     const blocks = this.#blocks.get(key) ?? new Ranges()
     this.#blocks.set(key, blocks)
-    const other = blocks.take({ row, ...range })
-    if (other !== null) return refused(`some of it is in the block of row ${other}`)
+    const overlappingRow = blocks.take({ row, ...range })
+    if (overlappingRow !== null)
+      return refused(`some of it is in the block of row ${overlappingRow}`)
     return add(blockStep(vrf, item, parent))
   }
 

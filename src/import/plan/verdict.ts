@@ -24,11 +24,13 @@ export const change = (
   step,
   changes,
 })
+/** The row matches what already exists. */
 export const same = (reason: string | null = null): Verdict => ({
   result: 'same',
   reason,
   step: null,
 })
+/** The row is skipped, which is not an error. */
 export const leftOut = (reason: string): Verdict => ({ result: 'left-out', reason, step: null })
 export const refused = (reason: string): Verdict => ({ result: 'refused', reason, step: null })
 
@@ -47,6 +49,7 @@ export function plannedRow(
   return { row, sheet, type, value, result, reason, changes, cells, step }
 }
 
+/** The type shown to the user for each type of parsed item. `pool` is a number pool. */
 const rowTypeOf: { readonly [Type in LocatedItem['item']['type']]: RowType } = {
   vrf: 'vrf',
   network: 'network',

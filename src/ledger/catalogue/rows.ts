@@ -1,4 +1,5 @@
-// The storage interface for the settings; they are read once at startup.
+// The storage interface for the system settings, which are part of the catalogue (with tags and custom fields). It has
+// no read method, as they are loaded once at startup.
 import type { Settings } from './entities.js'
 
 export interface CatalogueRows {

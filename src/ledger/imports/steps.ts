@@ -18,7 +18,7 @@ export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
   readonly network: string
   readonly cidr: string
 }
-/** Reserves an address inside a network, or a CIDR anywhere. */
+/** Reserves an address inside a network, or a CIDR anywhere. `uid` is the new reservation's UUID. */
 export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid'> & {
   readonly vrf: string
   readonly reason?: string
@@ -44,6 +44,7 @@ export type ImportCommand =
 /** `row` is the zero-based row index in the import. */
 export type ImportStep = { readonly row: number; readonly command: ImportCommand }
 
+/** The kinds of entity that a step can create and an undo deletes by id. */
 export type MadeKind = 'vrf' | 'network' | 'allocation' | 'reservation' | 'number-pool'
 /**
  * How to undo one row: delete the entity that it `made`, or run the `back` command. It applies only while the entity is

@@ -1,4 +1,6 @@
 // Commands that resize, split, merge or move networks while keeping their contents.
+// `command` takes the command's code in the log, the command version that introduced it, and the types of its fields.
+// `count` is a non-negative integer, and `maybe` allows null.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, ids, maybe, text } from '../records/field.js'
 
@@ -8,7 +10,8 @@ const target = { id: count, ifRevision: maybe(count) }
 
 export const reshapeCommands = {
   /**
-   * The new CIDR must contain the old one or be inside it. Growing takes over the parent's allocations in the range.
+   * The new CIDR must contain the old one or be inside it. A network that grows takes over its parent's
+   * allocations in the new range.
    */
   'network.resize': command(190, 7, { ...target, cidr: text }),
   /** Splits into equal parts that inherit the attributes. The first keeps the id; the gateway keeps its address. */

@@ -1,4 +1,4 @@
-// Refusals for resizing, splitting, merging or moving a network.
+// Refusals for resizing, splitting, merging or moving a network. `holder` is what occupies the address in question.
 import type { ClaimHolder } from '../outcomes.js'
 
 export type ReshapeRefusal =
@@ -16,7 +16,7 @@ export type ReshapeRefusal =
       readonly taken: string
       readonly holder: ClaimHolder
     }
-  /** `what` would end up outside all the resulting networks, or on an address that hosts cannot use. */
+  /** The occupied addresses in `what` would end up outside the resulting networks, or be unusable for hosts. */
   | {
       readonly code: 'left-outside'
       readonly cidr: string

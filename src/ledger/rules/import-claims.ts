@@ -1,4 +1,5 @@
 // Import steps that take addresses: hosts, ranges, blocks and reservations.
+// A "site" is a VRF id with a CIDR. Lookups return what they found or a refusal, which `'ok' in` tells apart.
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -32,6 +33,7 @@ export function importBlock(context: CommandContext, step: BlockStep): Decision 
   const site = namedSite(context, step.vrf, step.network)
   if ('ok' in site) return site
   const { exact } = context.space.locate(site.vrfId, site.cidr)
+  // `exact` is the network with exactly that CIDR.
   if (exact === null) return invalid('network', step.network, 'is not there')
   const cidr = parseCidr(step.cidr)
   if ('reason' in cidr) return invalid('block', step.cidr, cidr.reason)
@@ -56,6 +58,7 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   const holder = step.holder === undefined ? importer : originForUsername(context, step.holder)
   // Check as the holder, since only one holder's reservations may nest. History still names the importer.
   context.actFor(holder)
+  // `mayWait`: a CIDR may be reserved outside all networks, until one is created around it.
   const found = findPlace(context, { mayWait: 'cidr' in step, ...site })
   context.actFor(importer)
   if ('ok' in found) return found

@@ -7,7 +7,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 import { forgetPast } from './past.js'
 
-/** The result has `more` set if the row limit was reached; the next command deletes the rest. */
+/** Deletes one batch (a `slice`). The result has `more` set if the batch was full; the next command continues. */
 export function decidePrune(context: CommandContext, command: PruneCommand): Decision {
   const { rowsMax, changesMax, idempotencyMax } = command
   const refused =
@@ -27,8 +27,10 @@ export function decidePrune(context: CommandContext, command: PruneCommand): Dec
     limit: rowsMax - changes,
   })
   const remaining = rowsMax - changes - keys
-  const past = command.past === undefined ? 0 : forgetPast(context, command.past, remaining)
+  // `command.past` selects the ended allocations and reservations to delete.
+  const ended = command.past === undefined ? 0 : forgetPast(context, command.past, remaining)
   if (changes > 0) {
+    // The contents of the history record.
     const after = {
       changes,
       before: isoTime(command.changesBeforeMs),
@@ -36,7 +38,7 @@ export function decidePrune(context: CommandContext, command: PruneCommand): Dec
     }
     context.record('history.pruned', 'cluster', context.state.cluster?.clusterId ?? 0, null, after)
   }
-  const count = changes + keys + past
+  const count = changes + keys + ended
   return answer({ type: 'slice', rows: count, more: count === rowsMax })
 }
 

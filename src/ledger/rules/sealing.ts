@@ -1,4 +1,4 @@
-// Replaces a secret stored as plaintext, or under one node's key, with a copy encrypted for the cluster.
+// Replaces a secret stored as plaintext, or under one node's key, with a copy "sealed" (encrypted) for the cluster.
 import type { Command } from '../commands.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done } from './decision.js'
@@ -19,6 +19,7 @@ export function sealSecret(context: CommandContext, command: Command<'secret.sea
       break
     }
     case 'smtp-password': {
+      // The password has no id, so `id` is the revision at which it was set.
       const settings = catalogue.storedSettings()
       if (settings !== null && String(settings.smtpPasswordRevision) === id)
         catalogue.saveSettings({ ...settings, smtpPassword: secret })

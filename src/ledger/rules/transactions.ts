@@ -1,4 +1,5 @@
-// Transactions run mixed steps in one log entry. Each step may refer to an earlier step's result.
+// A transaction runs several commands (steps) of different types in one log entry, all or nothing.
+// Each step may refer to an earlier step's result.
 import { unreachable } from '../../lib/index.js'
 import type { TransactionCommand } from '../commands.js'
 import {

@@ -1,5 +1,5 @@
-// Frames of a snapshot stream. The sender sends an offer and then chunks, and the receiver acknowledges each with its
-// byte count.
+// Frames of a snapshot stream. The sender sends an offer and then chunks, and the receiver acknowledges each with
+// the number of bytes that it has so far.
 import { crc32c } from '@node-rs/crc32'
 import { Packr } from 'msgpackr'
 import type { SnapshotMessage } from '../core/index.js'
@@ -12,7 +12,7 @@ import {
   MalformedFrame,
 } from '../ws-transport/message-codec.js'
 
-/** First element of every frame. Numbers are never reused. */
+/** Frame types, sent as the first element of every frame. A type's number is never reused. */
 const OFFER = 1
 const CHUNK = 2
 const RECEIVED = 3
@@ -44,15 +44,16 @@ export type Answer =
 const packr = new Packr({ useRecords: false })
 
 export function encodeOffer(message: SnapshotMessage, header: SnapshotHeader): Uint8Array {
-  const marked = { ...message, snapshot: header.mark }
-  return packr.pack([OFFER, encodeMessage(marked), header.bytes, header.sha256])
+  // `header.mark` identifies the last entry in the snapshot.
+  const offered = { ...message, snapshot: header.mark }
+  return packr.pack([OFFER, encodeMessage(offered), header.bytes, header.sha256])
 }
 
 /** @throws MalformedFrame */
 export function decodeOffer(frame: Uint8Array, endpoints: Endpoints): Offer {
-  const [type, wire, bytes, sha256] = unpack(frame)
+  const [type, encodedMessage, bytes, sha256] = unpack(frame)
   if (type !== OFFER) throw new MalformedFrame('a snapshot stream begins with an offer')
-  const message = decodeMessage(wire, endpoints)
+  const message = decodeMessage(encodedMessage, endpoints)
   if (message.type !== 'snapshot') throw new MalformedFrame('an offer describes a snapshot')
   if (!isCount(bytes)) throw new MalformedFrame('a snapshot has a size')
   if (typeof sha256 !== 'string' || !SHA256.test(sha256)) {

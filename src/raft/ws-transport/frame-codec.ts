@@ -27,6 +27,7 @@ export function decodeFrame(bytes: Uint8Array, endpoints: Endpoints): FramePart[
   let messages: Message[] = []
   for (const item of items) {
     if (!(item instanceof Uint8Array)) {
+      // The part shares the array, so it also gets the messages that follow.
       if (messages.length === 0) parts.push({ type: 'messages', messages })
       messages.push(decodeMessage(item, endpoints))
       continue

@@ -10,6 +10,7 @@ const NO_DETAILS: DetailsRaw = [null, null, null]
 /** Index of the custom fields in `otherFields`. They are an object in the column, but pairs when packed. */
 const CUSTOM_FIELDS = 2
 
+/** Packing turns the details into an array of their fields; the first two are `mac` and `formerMacs`. */
 export function detailsToRaw(details: AllocationDetails | null): DetailsRaw {
   if (details === null) return NO_DETAILS
   const { mac, formerMacs, customFields } = details
@@ -22,10 +23,10 @@ export function detailsToRaw(details: AllocationDetails | null): DetailsRaw {
 export function detailsOf(
   mac: string | null,
   formerMacs: string | null,
-  text: string | null,
+  otherFieldsJson: string | null,
 ): AllocationDetails | null {
-  if (text === null) return null
-  const otherFields = JSON.parse(text)
+  if (otherFieldsJson === null) return null
+  const otherFields = JSON.parse(otherFieldsJson)
   otherFields[CUSTOM_FIELDS] = Object.entries(otherFields[CUSTOM_FIELDS])
   const former = formerMacs === null ? [] : JSON.parse(formerMacs)
   return packedOnly.allocationDetails.read(

@@ -17,27 +17,29 @@ type Props = {
   readonly onShow: (page: bigint) => void
 }
 
-/** A heat map of a large network's pages, darker when fuller. Clicking a page scrolls to it. */
+/** A heat map of a large network's pages (256 addresses each), darker when fuller. Clicking one scrolls to it. */
 export function PageMap({ network, free, page, onShow }: Props): ReactNode {
   const { version, start } = network
   return (
     <nav className="page-map" aria-label={t('pagesOf256')}>
       <p className="quiet small">{t('pagesOf256')}</p>
       <div>
-        {free.map((count, index) => {
+        {free.map((freeCount, index) => {
           const first = start + BigInt(index) * PAGE
           const capacity = usableCount(version, free.length, index)
           const intensity =
-            count === capacity ? 0 : INTENSITY_MIN + (1 - INTENSITY_MIN) * (1 - count / capacity)
-          const name = `${formatAddress(version, first)}: ${t('nFree', { n: count })}`
+            freeCount === capacity
+              ? 0
+              : INTENSITY_MIN + (1 - INTENSITY_MIN) * (1 - freeCount / capacity)
+          const label = `${formatAddress(version, first)}: ${t('nFree', { n: freeCount })}`
           return (
             <button
               key={String(first)}
               type="button"
               tabIndex={first === page ? 0 : -1}
-              aria-label={name}
+              aria-label={label}
               aria-current={first === page ? 'true' : undefined}
-              title={name}
+              title={label}
               // The style sheet uses `--much` as the colour's intensity.
               style={{ '--much': `${Math.round(intensity * 100)}%` } as object}
               onClick={() => onShow(first)}

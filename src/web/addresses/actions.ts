@@ -21,6 +21,7 @@ export type AllocationFields = {
 /** Refetches now instead of waiting for the change feed. */
 export async function refresh(networkId: string): Promise<void> {
   await client.invalidateQueries({ queryKey: ['addresses', networkId] })
+  // 'ending' is the query key of the lists of what expires soon, and of MAC conflicts.
   for (const key of ['networks', 'allocation', 'history', 'ending'])
     void client.invalidateQueries({ queryKey: [key] })
 }
@@ -67,6 +68,7 @@ export type Reservation = {
   /** Expiry time; null = never expires. */
   readonly until: string | null
 }
+/** One step of a bulk request. */
 export type Step =
   | { readonly allocate: Target & AllocationFields }
   | { readonly release: { readonly id: string; readonly hold?: false } }
@@ -86,17 +88,17 @@ export async function applyBulk(
   return allocations
 }
 
-const hostnameFor = (name: string, index: number): string =>
-  name.replaceAll('{n}', String(index + 1))
+const hostnameFor = (template: string, index: number): string =>
+  template.replaceAll('{n}', String(index + 1))
 
-/** @param name hostname template; `{n}` is replaced by 1, 2, 3 and so on */
+/** @param template for the hostnames; `{n}` is replaced by 1, 2, 3 and so on */
 export async function allocateSeveral(
   networkId: string,
   ips: readonly string[],
-  name: string,
+  template: string,
 ): Promise<void> {
   const steps = ips.map((ip, index) => {
-    const hostname = hostnameFor(name, index)
+    const hostname = hostnameFor(template, index)
     return { allocate: { network_id: networkId, ip, ...(hostname && { hostname }) } }
   })
   const allocations = await applyBulk(networkId, steps)
@@ -146,7 +148,7 @@ export async function renewSeveral(
 
 /** @param hours counted from now; null = never expires */
 export async function renew(allocation: Allocation, hours: number | null): Promise<void> {
-  const { id, network_id, expires_at: before } = allocation
+  const { id, network_id, expires_at: previousExpiry } = allocation
   const setLifetime = async (ttl_hours: number | null): Promise<Allocation> => {
     const renewed = await call<Allocation>('POST', `api/v1/allocations/${id}/renew`, { ttl_hours })
     await refresh(network_id)
@@ -154,13 +156,14 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
   }
   const { expires_at: expiresAt } = await setLifetime(hours)
   const ip = rangeOf(allocation)
-  const canUndo = before === null || hoursUntil(before) > 0
+  const canUndo = previousExpiry === null || hoursUntil(previousExpiry) > 0
   showNotice(
     expiresAt
       ? t('keptUntil', { ip, when: formatRelativeTime(expiresAt) })
       : t('keptForGood', { ip }),
     canUndo
-      ? async () => void (await setLifetime(before === null ? null : hoursUntil(before)))
+      ? async () =>
+          void (await setLifetime(previousExpiry === null ? null : hoursUntil(previousExpiry)))
       : undefined,
   )
 }

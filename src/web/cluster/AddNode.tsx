@@ -27,6 +27,7 @@ export function AddNode({ status, replaces, onClose }: Props): ReactNode {
 function NodeForm({ status, replaces, onClose }: Props): ReactNode {
   const highestId = Math.max(...status.members.map(({ node_id }) => node_id))
   const [nodeId, setNodeId] = useState(String(highestId + 1))
+  // The form says whether one more voter lets the cluster tolerate more failures ('bearsMore') or not ('bearsSame').
   const voterCount = votersOf(status).length
   const send = async (readField: FieldReader): Promise<void> => {
     const node: NewNode = {

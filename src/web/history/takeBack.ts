@@ -1,5 +1,6 @@
-// Undoes a change: the node reverts the whole request if it can, and otherwise the console sends the inverse request.
-// Either way, this works only if the entity has not changed since.
+// Undoes history entries. If it can, the node reverts the whole request that made an entry; otherwise the console
+// sends the inverse request. An EntryGroup holds the entries of one user action.
+// Undoing works only if the entity has not changed since.
 import { call } from '../api/call'
 import type { Entry, EntryGroup, Values } from './entry'
 
@@ -64,11 +65,12 @@ export const canUndoGroup = ({ entries }: EntryGroup): boolean =>
 
 /** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
 export async function undoGroup({ entries }: EntryGroup): Promise<void> {
-  const undone = new Set<number>()
+  const undoneRevisions = new Set<number>()
   for (const entry of [...entries].reverse()) {
     const { revision, can_undo: canUndo } = entry
-    if (canUndo && !undone.has(revision)) await call('POST', `api/v1/changes/${revision}/undo`, {})
-    if (canUndo) undone.add(revision)
+    if (canUndo && !undoneRevisions.has(revision))
+      await call('POST', `api/v1/changes/${revision}/undo`, {})
+    if (canUndo) undoneRevisions.add(revision)
     else await sendInverse(entry)
   }
 }

@@ -5,6 +5,7 @@ import { makeStore } from '../api/store'
 import { showError } from '../look/Notice'
 import { navigate } from '../look/route'
 
+/** What an import does with a row. `same`: it already exists. `left-out`: skipped, which is not an error. */
 export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
 export type Result = (typeof results)[number]
 
@@ -59,7 +60,9 @@ export type Choices = {
   /** How to treat objects that already exist: `fill`, `overwrite` or `keep`. */
   readonly existing?: string
   readonly encoding?: string
+  /** How to read dates like 5/4/2030. */
   readonly day_order?: string
+  /** Whether to import active DHCP leases too. */
   readonly leases?: boolean
 }
 

@@ -9,13 +9,14 @@ import { forestKey } from './forest'
 import type { NetworkAttributes } from './NetworkFields'
 import type { Network } from './tree'
 
-/** Refetches the tree and network details now instead of waiting for the change feed. */
+/** Refetches the network trees (the "forest") and details now instead of waiting for the change feed. */
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: forestKey })
 
 type NewNetwork = NetworkAttributes & { readonly cidr: string; readonly vrf: string }
 
 /** Returns the new network's id. @throws Refusal */
 export async function createNetwork({ cidr, vrf, ...fields }: NewNetwork): Promise<string> {
+  // The POST takes only the description and tags; the other attributes follow in a PATCH.
   const { description, tags, ...attributes } = fields
   const body = { cidr, vrf, ...(description && { description }), ...(tags && { tags }) }
   const created = await call<NetworkInTree>('POST', 'api/v1/networks', body)

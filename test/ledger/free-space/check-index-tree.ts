@@ -1,4 +1,5 @@
 // Checks the invariants of an index tree (a B-tree whose inner entries summarize their children).
+// An entry starts with a key and a mark (the value that is summarized); both are measured in 32-bit words.
 import type { IndexNode } from '../../../src/ledger/free-space/index-node.js'
 import type { IndexTree } from '../../../src/ledger/free-space/index-tree.js'
 import { ENTRIES_MAX, ENTRIES_MIN } from '../../../src/ledger/free-space/interval-node.js'
@@ -7,27 +8,30 @@ import { assert } from '../../../src/lib/index.js'
 /** Throws on the first broken invariant. @returns the height of the tree, 1 for a lone leaf. */
 export function checkIndexTree(tree: IndexTree): number {
   const { keyWords, markWords } = tree.layout
-  const depths = new Set<number>()
+  const leafDepths = new Set<number>()
   let count = 0
-  let previous = ''
+  let previousKey = ''
   const visit = (node: IndexNode, depth: number): void => {
     const place = `node at depth ${depth}`
-    const fewest = depth > 1 ? ENTRIES_MIN : node.children === null ? 0 : 2
-    assert(node.count >= fewest && node.count <= ENTRIES_MAX, `${place} has ${node.count} entries`)
+    const entriesMin = depth > 1 ? ENTRIES_MIN : node.children === null ? 0 : 2
+    assert(
+      node.count >= entriesMin && node.count <= ENTRIES_MAX,
+      `${place} has ${node.count} entries`,
+    )
     for (let slot = 0; slot < node.count; slot++) {
       const child = node.children?.[slot]
-      const text = toHex(node.entryAt(slot).subarray(0, keyWords + markWords))
+      const entryHex = toHex(node.entryAt(slot).subarray(0, keyWords + markWords))
       if (child !== undefined) {
         const summary = toHex(child.summary().subarray(0, keyWords + markWords))
-        assert(text === summary, `${place}, entry ${slot}: ${text}, not ${summary}`)
+        assert(entryHex === summary, `${place}, entry ${slot}: ${entryHex}, not ${summary}`)
         visit(child, depth + 1)
         continue
       }
       const key = toHex(node.entryAt(slot).subarray(0, keyWords))
-      assert(previous < key, `${place}, entry ${slot}: ${key} after ${previous}`)
-      previous = key
+      assert(previousKey < key, `${place}, entry ${slot}: ${key} after ${previousKey}`)
+      previousKey = key
       count++
-      depths.add(depth)
+      leafDepths.add(depth)
     }
     assert(
       (node.children?.length ?? node.count) === node.count,
@@ -35,9 +39,9 @@ export function checkIndexTree(tree: IndexTree): number {
     )
   }
   visit(tree.root, 1)
-  assert(depths.size <= 1, 'all leaves are at one depth')
+  assert(leafDepths.size <= 1, 'all leaves are at one depth')
   assert(count === tree.count, `count is ${tree.count}, not ${count}`)
-  return [...depths][0] ?? 1
+  return [...leafDepths][0] ?? 1
 }
 
 function toHex(words: Uint32Array): string {

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../src/raft/core/index.js'
 import type { BootstrapMember } from '../../../src/raft/data-directory/identity.js'
 import type { ListedNode, NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 
+/** The nodes as a configuration file lists them. */
 export function listOf(...nodeIds: readonly NodeId[]): ListedNode[] {
   return nodeIds.map(nodeId => ({
     nodeId,
@@ -11,6 +12,7 @@ export function listOf(...nodeIds: readonly NodeId[]): ListedNode[] {
   }))
 }
 
+/** The UUID of the node's data directory. */
 export function dataOf(nodeId: NodeId): string {
   return `data-${nodeId}`
 }
@@ -44,6 +46,7 @@ export function emptyPeer(nodeId: NodeId, changes: Partial<NodeIdentity> = {}): 
   }
 }
 
+/** A node of a cluster that has already bootstrapped. `beginning` lists its initial members. */
 export function begunPeer(nodeId: NodeId, changes: Partial<NodeIdentity> = {}): NodeIdentity {
   return emptyPeer(nodeId, { logEmpty: false, beginning: membersOf([1, 2, 3]), ...changes })
 }

@@ -1,4 +1,6 @@
 // Tests leadership transfer (Ongaro's thesis, 3.10).
+// `nodeWithLog` creates node 1 of three, and `electAlone(node, voters)` makes it leader by faking those nodes' votes.
+// `accepted(from, term, matchIndex)` is a follower's reply to an append; `drain` returns a node's outgoing messages.
 import t from 'tap'
 import { CoreCluster } from './core-cluster.js'
 import { accepted, drain, electAlone, nodeWithLog } from './messages.js'
@@ -53,6 +55,7 @@ t.test('a transfer is abandoned after an election timeout, and the leader contin
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.isolate(2)
   cluster.core(1).transferLeadership(2)
+  // The election timeout is 10 ticks.
   cluster.tick(9)
   t.equal(cluster.propose(1, 'a'), 'not-leader')
   cluster.tick(1)
@@ -77,6 +80,7 @@ t.test('a transfer to a non-member or to the leader itself is ignored', async t 
 })
 
 t.test('the target does not campaign while it has an unapplied membership change', async t => {
+  // This node only produces the log entries that the target receives below.
   const node = nodeWithLog([])
   const change = { transition: 'auto', changes: [{ type: 'learner', nodeId: 4 }] } as const
   electAlone(node, [2])
@@ -100,12 +104,18 @@ t.test('the target does not campaign while it has an unapplied membership change
     entries,
     commit: 2,
   })
+  // Write the entries without applying them.
   target.take({ write: true, apply: false })
   target.persist()
   target.core.step({ type: 'timeout-now', from: 2, to: 1, term: 1 })
   t.equal(target.core.status().role, 'follower')
   target.core.campaign()
-  t.match(target.core.status(), { role: 'follower', leaderId: 0 }, 'nor when its link breaks')
+  t.match(
+    target.core.status(),
+    { role: 'follower', leaderId: 0 },
+    'nor does it campaign when its link to the leader breaks',
+  )
+  // This applies the change.
   drain(target)
   target.core.step({ type: 'timeout-now', from: 2, to: 1, term: 1 })
   t.equal(target.core.status().role, 'candidate')

@@ -3,6 +3,7 @@ import type { Command, Outcome } from '../../../src/ledger/index.js'
 import { type GatewayNode, type Watched, watch } from '../../support/gateway-cluster.js'
 import type { Caller } from './callers.js'
 
+/** What a RetriedRequest needs from the simulation. */
 export type ErrandDependencies = {
   readonly random: () => number
   /** A node that can be reached; undefined when all are dead. */
@@ -11,7 +12,7 @@ export type ErrandDependencies = {
 
 export type ClientRequest = {
   readonly command: Command
-  /** Absent: somebody who has not signed in. */
+  /** Who sends the command; absent for an anonymous client. */
   readonly asker?: Caller
 }
 
@@ -19,6 +20,7 @@ type Attempt = {
   readonly node: GatewayNode
   /** The node's start count when the attempt was sent, to detect a restart. */
   readonly life: number
+  /** The response, for polling: `ending` is null until it arrives. */
   readonly watched: Watched<Outcome>
 }
 
@@ -30,7 +32,10 @@ export class RetriedRequest {
   readonly #dependencies: ErrandDependencies
   #attempt: Attempt | null = null
 
-  /** @param key the idempotency key; if null, retrying after an unknown outcome is unsafe */
+  /**
+   * @param wish the request to send
+   * @param key the idempotency key; if null, retrying after an unknown outcome is unsafe
+   */
   constructor(
     readonly wish: ClientRequest,
     readonly key: string | null,

@@ -1,5 +1,6 @@
 // Golden log commands for alerts (command version 5): raised by the leader's reviews, escalated and lowered at their
-// thresholds, mailed, resolved and finally deleted.
+// thresholds, mailed, resolved and finally deleted. A golden log is a recorded log that later versions must replay
+// with the same results.
 import type { AlertSeverity, Command } from '../../../src/ledger/index.js'
 import { subnet, updateSubnet } from '../../ledger/office.js'
 import { allocate, deleteNetwork, expire, network, release } from '../../ledger/world.js'
@@ -11,6 +12,7 @@ import { SINCE } from './subnets.js'
 
 const DAY_MS = 86_400_000
 
+/** Raises, updates or resolves the alerts of these objects, and deletes alerts resolved before `forgetBeforeMs`. */
 function review(
   networkIds: readonly number[],
   allocationIds: readonly number[] = [],
@@ -19,12 +21,13 @@ function review(
   return { type: 'alerts.review', networkIds, allocationIds, forgetBeforeMs }
 }
 
+/** Records that mail `number` of alert `id` was sent. One is due when it is raised, and one per rise in severity. */
 function mailed(id: number, number: number): Command {
   return { type: 'alert.mailed', id, number }
 }
 
-export function alerts(script: GoldenScript, cast: ScriptUsers): void {
-  utilization(script, cast)
+export function alerts(script: GoldenScript, users: ScriptUsers): void {
+  utilization(script, users)
   otherNetworks(script)
   leases(script)
   conflicts(script)
@@ -65,15 +68,17 @@ function expect(actual: unknown, expected: unknown, { entries }: GoldenScript): 
 /** Uses a network with twenty usable addresses, including its gateway, so that every threshold is hit exactly. */
 function utilization(script: GoldenScript, { admin }: ScriptUsers): void {
   const gateway = '10.50.0.30'
+  // `SINCE` sets a custom field that an earlier part of the log made mandatory.
   const id = script.runForId(subnet('10.50.0.0/27', { gateway, customFields: SINCE }))
   script.run(network('10.50.0.8/29'))
   script.run(network('10.50.0.16/31'))
   const claims: number[] = []
+  /** Allocates or releases until this many addresses are in use, counting the gateway. */
   const fill = (allocated: number) => {
     while (claims.length + 1 < allocated) claims.push(script.runForId(allocate(id)))
     while (claims.length + 1 > allocated) script.run(release(claims.pop() ?? 0))
   }
-  const levels: readonly (readonly [allocated: number, seen: AlertSeverity | null])[] = [
+  const levels: readonly (readonly [allocated: number, severity: AlertSeverity | null])[] = [
     [15, null],
     [16, 'medium'],
     [17, 'medium'],
@@ -167,14 +172,14 @@ function conflicts(script: GoldenScript): void {
   expectAllocationAlert(script, allocationId, 'high')
   script.run(update(allocationId, { mac: '02:00:00:00:53:03' }))
   expectAllocationAlert(script, allocationId, null)
-  const run = script.runForId(
+  const range = script.runForId(
     allocateWithFacts(id, { mac: '02:00:00:00:53:04' }, { count: 3 }, 8 * DAY_MS),
   )
-  script.run(update(run, { mac: '02:00:00:00:53:05' }))
+  script.run(update(range, { mac: '02:00:00:00:53:05' }))
   script.wait(2 * DAY_MS)
-  expectAllocationAlert(script, run, 'medium')
-  script.run({ ...release(run), reason: 'two devices' })
-  expectAllocationAlert(script, run, null)
+  expectAllocationAlert(script, range, 'medium')
+  script.run({ ...release(range), reason: 'two devices' })
+  expectAllocationAlert(script, range, null)
 }
 
 function mails(script: GoldenScript): void {

@@ -1,5 +1,6 @@
 // Golden log commands for the details (title, tags, custom fields) of VRFs, tags, numbers and number pools (command
 // version 8), including tags that represent an object such as a tenant.
+// A golden log is a recorded log that later versions must replay with the same results.
 import type { Command } from '../../../src/ledger/index.js'
 import { allocate, network, number, numberPool, release } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
@@ -7,14 +8,14 @@ import type { GoldenScript } from '../golden-script.js'
 const anyRevision = { ifRevision: null } as const
 
 export function details(script: GoldenScript): void {
-  titledTags(script)
-  detailedNumbers(script)
-  detailedVrfs(script)
-  detailedFields(script)
+  tagDetails(script)
+  numberDetails(script)
+  vrfDetails(script)
+  customFieldDetails(script)
   subnetInOneTransaction(script)
 }
 
-function titledTags(script: GoldenScript): void {
+function tagDetails(script: GoldenScript): void {
   const tag = (name: string, title: string | null, set: object = {}): Command => {
     const attributes = { title, ...set }
     return { type: 'tag.create', name, color: null, description: null, details: attributes }
@@ -28,29 +29,33 @@ function titledTags(script: GoldenScript): void {
   const acme = script.runForId(
     tag('tenant=acme', 'Acme', { tags: ['blue'], customFields: { floor: 2 } }),
   )
-  const plain = script.runForId(tag('blue', null))
+  const blue = script.runForId(tag('blue', null))
   const id = script.runForId(network('10.61.0.0/24', { tags: ['tenant=acme', 'blue'] }))
-  const claim = script.runForId(allocate(id, { count: 1 }, { tags: ['tenant=acme'] }))
+  const allocationId = script.runForId(allocate(id, { count: 1 }, { tags: ['tenant=acme'] }))
   script.run(change(acme, { title: 'Acme Ltd', customFields: { floor: null, size: 9 } }))
   script.run(change(acme, { title: 'Acme Ltd' }))
   script.expectRefusal('tag-in-use', change(acme, { name: 'tenant=other' }))
   script.expectRefusal('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
   script.expectRefusal('invalid', change(acme, { title: '' }))
   script.expectRefusal('invalid', change(acme, { tags: ['a=1', 'a=2'] }))
-  script.run(change(plain, { name: 'azure' }))
+  script.run(change(blue, { name: 'azure' }))
   // A transaction that is refused halfway leaves the tags as they were.
-  const untagged = { type: 'network.update', id, ...anyRevision, set: { tags: [] } } as const
-  const steps = [untagged, { ...release(claim), hold: false }, release(claim)] as const
+  const removeTags = { type: 'network.update', id, ...anyRevision, set: { tags: [] } } as const
+  const steps = [
+    removeTags,
+    { ...release(allocationId), hold: false },
+    release(allocationId),
+  ] as const
   script.expectRefusal('step-refused', { type: 'transaction', steps })
   script.expectRefusal('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
-  script.run(untagged)
+  script.run(removeTags)
   script.expectRefusal('tag-in-use', { type: 'tag.delete', id: acme, ...anyRevision })
-  script.run(release(claim))
+  script.run(release(allocationId))
   script.run(change(acme, { name: 'tenant=other' }))
   script.run({ type: 'tag.delete', id: acme, ...anyRevision })
 }
 
-function detailedFields(script: GoldenScript): void {
+function customFieldDetails(script: GoldenScript): void {
   const field = { entityType: 'ip', fieldName: 'floor', fieldType: 'number' } as const
   const attributes = { isRequired: false, fieldOptions: null, details: { title: 'Floor' } }
   const id = script.runForId({ type: 'custom-field.create', ...field, ...attributes })
@@ -63,7 +68,7 @@ function detailedFields(script: GoldenScript): void {
   script.run({ type: 'custom-field.delete', id, ...anyRevision })
 }
 
-function detailedNumbers(script: GoldenScript): void {
+function numberDetails(script: GoldenScript): void {
   const range = { rangeStart: 1, rangeEnd: 4094 }
   const vlans = { kind: 'vlan', format: null, administrator: null, ...range } as const
   const attributes = { title: 'Campus', tags: ['site=hq'] }
@@ -84,7 +89,7 @@ function detailedNumbers(script: GoldenScript): void {
   script.run({ type: 'number.release', pool: 'campus', value: '1', ...anyRevision })
 }
 
-function detailedVrfs(script: GoldenScript): void {
+function vrfDetails(script: GoldenScript): void {
   const attributes = { tags: ['tenant=acme'], customFields: { rd: '65000:1' } }
   const result = script.run({
     type: 'vrf.create',
@@ -111,6 +116,7 @@ function subnetInOneTransaction(script: GoldenScript): void {
   const subnet = (gateway: string) =>
     ({
       type: 'subnet.update',
+      // The network that step 0 creates.
       id: { step: 0 },
       ...anyRevision,
       set: { gateway, vlanId: 30 },

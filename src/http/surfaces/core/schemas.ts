@@ -1,5 +1,6 @@
 // Request and error schemas of /api/v1.
 // `title` names a schema in the OpenAPI document; `nullable` is understood by Ajv and fast-json-stringify alike.
+// `line(min, max)` allows one line of text, `idText` takes an example id, and `strict` rejects unknown fields.
 import { type Static, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX, HOLD_HOURS_MAX } from '../../../ledger/index.js'
 import {
@@ -25,6 +26,7 @@ const holdHours = Type.Integer({
   maximum: HOLD_HOURS_MAX,
   description: 'Hours that a released or expired address stays on hold before it can be reused.',
 })
+/** The name of a VRF. */
 const name = Type.String({
   ...line(1, NAME_CHARS_MAX),
   pattern: '^[A-Za-z0-9](?:[A-Za-z0-9 ._:/-]*[A-Za-z0-9])?$',

@@ -5,5 +5,6 @@ import { ApiError } from '../../answer/api-error.js'
 export function missing(field: string, why: string | null = null): ApiError {
   const because = why === null ? '' : `: ${why}`
   const message = `Missing field ${field}${because}.`
+  // The last arguments: no extra headers, and the short form of the message for lists of invalid fields.
   return new ApiError(400, 'invalid', message, { field }, [], `it is missing${because}`)
 }

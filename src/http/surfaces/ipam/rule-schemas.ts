@@ -22,6 +22,7 @@ const threshold = Type.Number({
   ...between(0, 100),
   description: 'Percent, to two decimals.',
 })
+/** An enum of what a rule can watch: country or region. */
 const watchedType = nameIn(watchedTypes)
 /** Uses a pattern, as a nullable enum would have to list null among its values. */
 const watchedTypeOrNull = Type.Unsafe<NotificationRule['resourceType']>(
@@ -39,6 +40,7 @@ const channelList = Type.Array(nameIn(channels), {
   description: 'Only in_app is supported.',
 })
 
+/** Which countries or regions a rule watches. */
 const scopeFields = {
   resource_type: Type.Optional(watchedTypeOrNull),
   resource_ids: Type.Optional({
@@ -77,6 +79,7 @@ export const RuleChange = Type.Object(
   { title: 'RuleChange', minProperties: 1, ...strict },
 )
 
+/** In a view, each field is a pair: its schema, and a function that reads its value from the rule. */
 const Conditions = view<NotificationRule, Call>('RuleConditions', {
   // Stored in hundredths of a percent.
   utilization_threshold: [Type.Number(), rule => rule.threshold / 100],

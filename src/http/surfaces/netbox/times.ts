@@ -4,6 +4,7 @@ import { type Field, textOrNull } from './fields.js'
 
 /** The zone may start with a space, as an unencoded `+` in a query string is decoded as one. */
 const TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?)(Z|[+ -]\d\d:?\d\d)?)?$/
+/** A request field of up to 40 characters; empty means null. */
 const timeText = textOrNull(40)
 
 /** @returns milliseconds since 1970; without a zone it is UTC @throws WrongValue */

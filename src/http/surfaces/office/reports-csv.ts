@@ -23,7 +23,7 @@ export async function* csvOf<Row>(
   for await (const rows of batches()) if (rows.length > 0) yield csvText(rows.map(cells))
 }
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: ASCII begins with them.
+// biome-ignore lint/suspicious/noControlCharactersInRegex: ASCII includes the control characters.
 const ASCII = /^[\x00-\x7f]*$/
 
 /** The byte order mark has to be written first, so the rows are scanned in advance. */

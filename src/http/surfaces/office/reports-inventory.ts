@@ -17,15 +17,16 @@ import type { InventoryStatus } from './reports-schemas.js'
 
 /** Reading one batch takes about half a millisecond. */
 const ROWS_PER_BATCH = 64
-/** Subnets between checks of whether to yield to other requests, even if they produce no rows. */
+/** After this many subnets, even empty ones, the report checks whether it should pause for other requests. */
 const SUBNETS_PER_CHECK = 64
 
+/** The request's filters; null means all. */
 export type InventoryAsked = {
   readonly subnetId: number | null
   readonly status: InventoryStatus | null
 }
 
-export type Entry = ReturnType<typeof presentEntry>
+export type Entry = ReturnType<typeof entryOf>
 /** An entry with its formatted address range and its network. */
 export type InventoryRow = {
   readonly entry: Entry
@@ -33,7 +34,11 @@ export type InventoryRow = {
   readonly network: Network
 }
 
-/** Yields rows in batches. @throws ApiError 404 */
+/**
+ * Yields rows in batches.
+ * @param slicer pauses the report now and then, so that other requests can run
+ * @throws ApiError 404
+ */
 export async function* inventoryRows(
   call: Call,
   params: InventoryAsked,
@@ -75,7 +80,7 @@ function* occupantsOf(call: Call, network: Network): Generator<readonly Occupant
   }
 }
 
-/** Uses the counters only. Zero counts are not conclusive if the network is a pool or has children. */
+/** Decides from the usage counters alone. They can miss occupants of a pool or a parent, so those get false. */
 function isEmpty(reads: Reads, network: Network): boolean {
   const usage = reads.figures(network.id)
   if (usage === null) return true
@@ -85,10 +90,10 @@ function isEmpty(reads: Reads, network: Network): boolean {
 }
 
 function rowOf(network: Network, occupant: Occupant): InventoryRow {
-  return { entry: presentEntry(network, occupant), range: rangeText(network, occupant), network }
+  return { entry: entryOf(network, occupant), range: rangeText(network, occupant), network }
 }
 
-function presentEntry(network: Network, occupant: Occupant) {
+function entryOf(network: Network, occupant: Occupant) {
   const { family } = network
   const { first, last } = rangeOfOccupant(occupant)
   return {
@@ -143,10 +148,12 @@ function detailsOf(network: Network, occupant: Occupant) {
   }
 }
 
+/** The status that the request's filter is compared with. */
 function filterStatus({ kind }: Occupant): InventoryStatus {
   return kind === 'hold' || kind === 'reservation' ? 'reserved' : 'allocated'
 }
 
+/** The status in the report. An allocation whose MAC address was replaced is a `conflict`. */
 function displayStatus(occupant: Occupant): InventoryStatus | 'conflict' {
   if (occupant.kind !== 'allocation') return filterStatus(occupant)
   const formerMacs = occupant.allocation.details?.formerMacs ?? []

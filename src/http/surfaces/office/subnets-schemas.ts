@@ -37,6 +37,7 @@ const gateway = Type.String({
   examples: ['192.168.1.1'],
 })
 
+/** Each field is a pair: its schema, and a function that reads its value from the network and its statistics. */
 export const Subnet = view<Network, NetworkStatistics>('Subnet', {
   id: [Type.Integer(), ({ id }) => id],
   network: [Type.String({ examples: ['192.168.1.0/24'] }), formatCidr],
@@ -89,7 +90,7 @@ export const SubnetPage = Type.Object(
   { title: 'Subnets', ...strict },
 )
 
-const common = {
+const editableFields = {
   gateway: Type.Optional(gateway),
   description: Type.Optional(description),
   vlan_id: Type.Optional(vlanId),
@@ -98,7 +99,10 @@ const common = {
   custom_fields: Type.Optional(customFields),
 }
 
-export const NewSubnet = Type.Object({ network, ...common }, { title: 'NewSubnet', ...strict })
+export const NewSubnet = Type.Object(
+  { network, ...editableFields },
+  { title: 'NewSubnet', ...strict },
+)
 
 export const SubnetChange = Type.Object(
   {
@@ -106,7 +110,7 @@ export const SubnetChange = Type.Object(
       ...network,
       description: 'Must stay the same: the range of a subnet is fixed.',
     }),
-    ...common,
+    ...editableFields,
   },
   { title: 'SubnetChange', minProperties: 1, ...strict },
 )
@@ -140,6 +144,7 @@ export const SubnetToValidate = Type.Object(
   { title: 'SubnetWish', ...strict },
 )
 
+/** The response to a request to validate a subnet. */
 export const Verdict = Type.Object(
   {
     is_valid: Type.Boolean({ description: 'Whether the subnet can be created.' }),
