@@ -32,16 +32,21 @@ export async function installPackages(steps, purpose) {
   // Called from `npm install`, which has just installed the packages.
   if (purpose === 'package' && translator() !== null) return
 
-  const installArgs = forDevelopers
-    ? ['--include=dev']
-    : ['--omit=dev', `${ESBUILD_ALIAS}@npm:esbuild@${manifest.devDependencies.esbuild}`]
+  const installArgs = packageSelection(forDevelopers)
   await steps.during('installing packages', () => npmInstall(steps, isLockCurrent, installArgs))
 }
 
 /** Forces a reinstall of packages that npm considers installed. */
 export async function installAgain(steps) {
-  const installArgs = existsSync(join(root, 'node_modules', 'tap')) ? '--include=dev' : '--omit=dev'
-  await npmInstall(steps, true, ['--force', installArgs])
+  const forDevelopers = existsSync(join(root, 'node_modules', 'tap'))
+  await npmInstall(steps, true, ['--force', ...packageSelection(forDevelopers)])
+}
+
+/** Arguments for `npm install`. The esbuild alias is not saved, so npm removes it unless it is named each time. */
+function packageSelection(forDevelopers) {
+  if (forDevelopers) return ['--include=dev']
+  const { esbuild } = readJson('package.json').devDependencies
+  return ['--omit=dev', `${ESBUILD_ALIAS}@npm:esbuild@${esbuild}`]
 }
 
 /** Avoids `npm ci`, which rejects a lock file lacking optional platform packages that a registry does not carry. */
