@@ -62,7 +62,7 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
     >
       <dl>
         {facts
-          .filter(([, value]) => value !== undefined && value !== false && value !== '')
+          .filter(([, value]) => value != null && value !== false && value !== '')
           .map(([fact, value]) => (
             <div key={fact}>
               <dt>{fact}</dt>
