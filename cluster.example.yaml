@@ -4,7 +4,7 @@
 # Label of the cluster, shown by ipam cluster status.
 cluster_id: 100
 
-# Id of this node in nodes; usually --node.
+# Id of this node in the list of nodes; usually set with --node.
 # node: 1
 
 # Directory for log, state and identity. Every node needs its own.
@@ -29,7 +29,7 @@ nodes:
 join: false
 
 auth:
-  # required: /api/v1 needs a token. open: it does not. To listen beyond loopback, set it. Default: open on loopback.
+  # Whether /api/v1 needs a token: required or open. Must be set to listen beyond loopback. Default: open on loopback.
   core: required
   # File with the first password of admin, if IPAM_ADMIN_PASSWORD is not set. Default: generated and printed once.
   # admin_password_file: /etc/ipam/admin.password
@@ -58,9 +58,9 @@ raft:
   uncommitted_bytes_max: 64MiB
   # The log is compacted once this many entries, or 32 MiB, can be dropped.
   compact_entries: 50000
-  # Entries kept for slow followers; beyond 32 MiB, a third of the log.
+  # Entries kept for slow followers after a compaction. If the log exceeds 32 MiB, at most a third of it is kept.
   tail_entries: 10000
-  # How large the log, which is in memory, may grow while a follower receives a snapshot.
+  # How large the in-memory copy of the log may grow while a follower receives a snapshot.
   log_bytes_max: 256MiB
   # If a log write takes longer than this, the node hands over leadership and fails /readyz until the disk responds.
   disk_stall: 1s
@@ -79,13 +79,14 @@ http:
   # How long a stopping node still answers while /readyz says 503. Set it longer than your load balancer needs to
   # notice. Default: 500ms; 0ms for a single node.
   # drain: 500ms
-  # Sites whose pages may use the API, as https://ipam.example.com. *: all; with auth.core: open, any page may then
-  # change everything.
+  # Sites whose pages may call the API, such as https://ipam.example.com. * allows all; if auth.core is open, any web
+  # page can then change data.
   # cors_origins: ["https://ipam.example.com"]
-  # Address under which clients reach the cluster. All links begin with its path, which the proxy strips. Default: as
-  # requested.
+  # URL at which clients reach the cluster. Its path, which the proxy must strip, is prefixed to all links. Default:
+  # taken from the request.
   # public_url: https://ipam.example.com
-  # Further names of this server that contain a dot. With auth.core: open, requests to other names get 403.
+  # Host names of this server. Requests without a token to any other name get 403, except IP addresses and names without
+  # a dot.
   # hosts: ["ipam.internal.example.com"]
   # tls:
   #   # PEM certificate for HTTPS, with its intermediates. Read again within 10 s of a change, or on SIGHUP.
@@ -111,17 +112,17 @@ limits:
   ipam_per_minute: 100
   # Dashboard requests to /ipam; they also count toward ipam_per_minute.
   ipam_dashboard_per_minute: 20
-  # New reservations.
+  # New reservations under /ipam, per user.
   reservations_per_hour: 100
-  # New shares.
+  # New public links under /ipam, per user.
   shares_per_hour: 100
-  # New notification rules.
+  # New notification rules under /ipam, per user.
   rules_per_hour: 50
-  # New webhooks.
+  # New webhooks under /ipam, per user.
   webhooks_per_hour: 20
-  # Bulk operations.
+  # Bulk tag operations under /ipam, per user.
   bulk_per_hour: 10
-  # Reads.
+  # GET requests to /ipam, per user.
   queries_per_hour: 500
 
 reports:
@@ -138,8 +139,8 @@ alerts:
   review_every: 1m
   # Language of alert mails: en or zh.
   locale: en
-  # required: the mail password is sent over TLS only. offered: also without, with a warning. auto: required, except for
-  # a password that 1.0.0 stored.
+  # Whether the mail password needs TLS. required: always. offered: no, but a warning is logged. auto: always, unless
+  # version 1.0.0 stored the password.
   smtp_tls: auto
 
 notifications:

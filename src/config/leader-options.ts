@@ -31,7 +31,7 @@ export const leaderOptions = [
     type: 'text',
     default: 'auto',
     oneOf: ['auto', 'offered', 'required'],
-    help: 'required: the mail password is sent over TLS only. offered: also without, with a warning. auto: required, except for a password that 1.0.0 stored',
+    help: 'Whether the mail password needs TLS. required: always. offered: no, but a warning is logged. auto: always, unless version 1.0.0 stored the password',
   },
   {
     key: 'notifications.review_every',

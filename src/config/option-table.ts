@@ -44,7 +44,7 @@ export const optionTable = [
     type: 'integer',
     default: 1,
     min: 1,
-    help: 'Id of this node in nodes; usually --node',
+    help: 'Id of this node in the list of nodes; usually set with --node',
   },
   {
     key: 'data_dir',
@@ -90,7 +90,7 @@ export const optionTable = [
     default: null,
     unset: 'open on loopback',
     oneOf: ['open', 'required'],
-    help: 'required: /api/v1 needs a token. open: it does not. To listen beyond loopback, set it',
+    help: 'Whether /api/v1 needs a token: required or open. Must be set to listen beyond loopback',
   },
   {
     key: 'auth.admin_password_file',
@@ -180,15 +180,14 @@ export const optionTable = [
     type: 'integer',
     default: 10_000,
     min: 0,
-    // Once the log is larger than 32 MiB, at most a third of its entries are kept.
-    help: 'Entries kept for slow followers; beyond 32 MiB, a third of the log',
+    help: 'Entries kept for slow followers after a compaction. If the log exceeds 32 MiB, at most a third of it is kept',
   },
   {
     key: 'raft.log_bytes_max',
     type: 'bytes',
     default: '256MiB',
     min: 1_048_576,
-    help: 'How large the log, which is in memory, may grow while a follower receives a snapshot',
+    help: 'How large the in-memory copy of the log may grow while a follower receives a snapshot',
   },
   {
     key: 'raft.disk_stall',
@@ -239,20 +238,20 @@ export const optionTable = [
     key: 'http.cors_origins',
     type: 'origins',
     default: null,
-    help: 'Sites whose pages may use the API, as https://ipam.example.com. *: all; with auth.core: open, any page may then change everything',
+    help: 'Sites whose pages may call the API, such as https://ipam.example.com. * allows all; if auth.core is open, any web page can then change data',
   },
   {
     key: 'http.public_url',
     type: 'text',
     default: null,
-    unset: 'as requested',
-    help: 'Address under which clients reach the cluster. All links begin with its path, which the proxy strips',
+    unset: 'taken from the request',
+    help: 'URL at which clients reach the cluster. Its path, which the proxy must strip, is prefixed to all links',
   },
   {
     key: 'http.hosts',
     type: 'names',
     default: null,
-    help: 'Further names of this server that contain a dot. With auth.core: open, requests to other names get 403',
+    help: 'Host names of this server. Requests without a token to any other name get 403, except IP addresses and names without a dot',
   },
   {
     key: 'http.tls.cert',
@@ -319,14 +318,13 @@ export const optionTable = [
     max: 1_000_000,
     help: 'Dashboard requests to /ipam; they also count toward ipam_per_minute',
   },
-  // The hourly limits below apply to /ipam only, and count each user's requests separately.
   {
     key: 'limits.reservations_per_hour',
     type: 'integer',
     default: 100,
     min: 1,
     max: 1_000_000,
-    help: 'New reservations',
+    help: 'New reservations under /ipam, per user',
   },
   {
     key: 'limits.shares_per_hour',
@@ -334,7 +332,7 @@ export const optionTable = [
     default: 100,
     min: 1,
     max: 1_000_000,
-    help: 'New shares',
+    help: 'New public links under /ipam, per user',
   },
   {
     key: 'limits.rules_per_hour',
@@ -342,7 +340,7 @@ export const optionTable = [
     default: 50,
     min: 1,
     max: 1_000_000,
-    help: 'New notification rules',
+    help: 'New notification rules under /ipam, per user',
   },
   {
     key: 'limits.webhooks_per_hour',
@@ -350,7 +348,7 @@ export const optionTable = [
     default: 20,
     min: 1,
     max: 1_000_000,
-    help: 'New webhooks',
+    help: 'New webhooks under /ipam, per user',
   },
   {
     key: 'limits.bulk_per_hour',
@@ -358,7 +356,7 @@ export const optionTable = [
     default: 10,
     min: 1,
     max: 1_000_000,
-    help: 'Bulk operations',
+    help: 'Bulk tag operations under /ipam, per user',
   },
   {
     key: 'limits.queries_per_hour',
@@ -366,7 +364,7 @@ export const optionTable = [
     default: 500,
     min: 1,
     max: 1_000_000,
-    help: 'Reads',
+    help: 'GET requests to /ipam, per user',
   },
   {
     key: 'reports.font',

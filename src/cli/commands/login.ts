@@ -21,7 +21,7 @@ const DEFAULT_NAME = 'default'
 const DEFAULT_TOKEN_DAYS = 90
 const DAY_MS = 86_400_000
 
-type LoginOptions = { readonly user?: string; readonly days: number; readonly withToken?: boolean }
+type LoginOptions = { readonly user?: string; readonly days: number }
 
 export function loginCommand(io: ProcessIo): Command {
   const command = clientOptions(new Command('login'))
