@@ -54,7 +54,7 @@ export type EarlyAnswer = {
  * @param id the internal numeric id
  */
 export type MakeUuid = (kind: UuidKind, id: number) => string
-/** Examples must work when the documentation is run from top to bottom on a fresh system. */
+/** An example for the OpenAPI document. The examples must work when sent in document order to a fresh system. */
 export type Example<Value> = Value | ((uuid: MakeUuid) => Value)
 
 /** Custom parsing, for APIs whose clients expect different rules. The schemas then serve only as documentation. */
@@ -88,9 +88,12 @@ type RouteMetadata = {
   readonly unlimited?: true
   /** Name of an additional rate limit, one of those that the route's API defines. */
   readonly limit?: string
-  /** For an update whose path has no GET route: reads the resource, so that clients may echo its read-only fields. */
+  /**
+   * Reads the current resource, so that an update may send its read-only fields back unchanged. Needed only if the path
+   * has no GET route.
+   */
   readonly shown?: Shown
-  /** Responds while the node is starting. Routes without it wait. */
+  /** Responds while the node is starting. Without it, requests wait until the node has started. */
   readonly whileStarting?: (starting: Starting) => EarlyAnswer
   /** The body is a file, which the handler reads itself. */
   readonly file?: true

@@ -89,6 +89,7 @@ function readWithCommas(text: string): ParsedAddressCell {
 
 function readOne(text: string): ParsedAddressCell {
   const range = RANGE.exec(text)
+  // The start of a range must contain a dot or a colon, so `10-20` is not one.
   if (range !== null && !/^[0-9a-f]+$/i.test(range[1] ?? '')) return readRange(range, text)
   const wildcard = /^(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}|\*)(?:\/24)?$/i.exec(text)
   if (wildcard !== null) return readWildcard(wildcard[1] ?? '', text)

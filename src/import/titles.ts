@@ -21,6 +21,7 @@ const GATEWAY = new RegExp(`\\b(?:gateway|gw|router|passerelle)\\b\\D{0,20}(${OC
 const REMARK = /^#|^[\p{L}\d ]{1,30}:/u
 /** `192.168.1.x` */
 const WILDCARD = /\b(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}\b|\*)(?:\/24)?/i
+/** The first word of a heading, in English, German or French. */
 const HEADING_START = /^(?:vlan|(?:sub)?net(?:work|z|zwerk)?\b|réseau)/i
 const DESCRIPTION_MAX = 200
 const TITLE_CHARACTERS_MAX = 1000
@@ -70,18 +71,21 @@ export function headingIn({ row, cells }: SheetRow, columns: Columns): SheetRow 
   const tableCells = cells.filter((_, at) => columns.all[at]?.title !== '').map(textOf)
   const texts = tableCells.filter(text => text !== '')
   const [first = ''] = texts
+  // A heading starts in the table's first column or in its address column.
   if (first !== tableCells[0] && first !== textOf(address)) return null
+  // Several filled cells are a heading only if they start like one and the table has no network column.
   if (texts.length > 1 && (columns.has('network') || !HEADING_START.test(first))) return null
   const text = tidy(texts.join(' '))
   const networkAddress = NETWORK.exec(text)?.[1]
+  // The text must name the network's own address, not a host in it.
   if (
     networkAddress === undefined ||
     !networkIn(text)?.startsWith(`${readAddress(networkAddress)}/`)
   )
     return null
-  const isEntry =
+  const isDataRow =
     (first === textOf(address) && isAddress(address)) || isShortAddress(textOf(address))
-  return isEntry ? null : { row, cells: texts }
+  return isDataRow ? null : { row, cells: texts }
 }
 
 /** A sheet's name cannot contain a slash, so people write `10.0.0.0_24` or `10.0.0.0-24`. */
@@ -103,6 +107,7 @@ function nameBefore(text: string): string | null {
     .slice(0, NETWORK.exec(text)?.index)
     .replace(/^vlan[ -]?(?:id)?[: ]*\d+/i, '')
     .replace(/^[ :–-]+|[ :(,–-]{1,5}$/g, '')
+  // A column header word, such as "Network", is a label and not a name.
   return name === '' || meaningOf(name) !== null ? null : name
 }
 

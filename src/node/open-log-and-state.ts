@@ -21,6 +21,7 @@ import { assertKnownVersion } from './versions.js'
 export type NodeLog = {
   readonly directory: DataDirectory
   readonly levelStore: LevelLogStore
+  /** What the log held at startup. */
   readonly loaded: LoadedLog
   /** No entry, no snapshot, no term and no vote on disk. */
   readonly empty: boolean
@@ -28,6 +29,7 @@ export type NodeLog = {
 
 /**
  * The directory lock is taken first and released last.
+ * @param closing collects the cleanup steps, which run in reverse order at shutdown
  * @throws a readable error if the directory is in use, is damaged or belongs to another node
  */
 export async function openLog(config: Config, log: Log, closing: Closing): Promise<NodeLog> {
@@ -79,7 +81,8 @@ export async function openState(
   const clusterUuid = store.reads.cluster()?.clusterUuid ?? null
   const startupState = { loaded, identity: directory.identity, applied, clusterUuid }
   const verdict = verifyLogAtStartup(startupState)
-  // The node crashed after installing a snapshot, but before compacting the log.
+  // The node crashed after installing a snapshot, but before compacting the log. `loadedAbove` below drops the
+  // same entries from the copy in memory.
   if (verdict === 'finish-install') await levelStore.compact(applied)
   await directory.recordInstalling(null)
   const logStore = await DurableLogStore.open(levelStore, directory, loaded.hardState)

@@ -9,7 +9,7 @@ export class Deadlines {
     this.#earliestMs = Math.min(this.#earliestMs, deadlineMs)
   }
 
-  /** Whether a deadline may have passed. If so, remove expired callers and add the others again. */
+  /** Whether a deadline may have passed. If so, call `reset`, then `expire` for each list of waiting callers. */
   isDue(nowMs: number): boolean {
     return nowMs >= this.#earliestMs
   }
@@ -18,7 +18,7 @@ export class Deadlines {
     this.#earliestMs = Number.POSITIVE_INFINITY
   }
 
-  /** Rejects and removes expired callers. @returns the others, in the same order */
+  /** Rejects expired callers, and adds the deadlines of the others again. @returns the others, in the same order */
   expire<T extends Waiter>(waiters: readonly T[], nowMs: number, createError: () => Error): T[] {
     return waiters.filter(waiter => {
       const isExpired = nowMs >= waiter.deadlineMs

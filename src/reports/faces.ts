@@ -16,26 +16,27 @@ export class Faces {
   /** @param onFontError called when a font file cannot be read */
   constructor(
     readonly document: PDFKit.PDFDocument,
+    /** The path of the configured font file, if any. */
     readonly configured: string | null,
     readonly onFontError: (reason: string) => void,
   ) {}
 
   /** The font's registered name in the document, or null if no font has the character. */
-  nameOf(code: number, weight: Weight): string | null {
-    const key = `${code} ${weight}`
+  nameOf(codePoint: number, weight: Weight): string | null {
+    const key = `${codePoint} ${weight}`
     const cached = this.#nameByCharacter.get(key)
     if (cached !== undefined) return cached
-    const name = this.#find(code, weight)
+    const name = this.#find(codePoint, weight)
     this.#nameByCharacter.set(key, name)
     return name
   }
 
-  #find(code: number, weight: Weight): string | null {
+  #find(codePoint: number, weight: Weight): string | null {
     const hasGlyph = (name: string, open: () => Font) =>
-      this.#open(name, open)?.hasGlyphForCodePoint(code) === true
+      this.#open(name, open)?.hasGlyphForCodePoint(codePoint) === true
     const { configured } = this
     if (configured !== null && hasGlyph(configured, () => openFont(configured))) return configured
-    for (const path of bundledFontsWith(code)) {
+    for (const path of bundledFontsWith(codePoint)) {
       const name = `${path} ${weight}`
       if (hasGlyph(name, () => openWebFont(path, weights[weight]))) return name
     }

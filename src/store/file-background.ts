@@ -13,7 +13,7 @@ const CHECKPOINT_MS = 1000
  * seconds.
  */
 const WAL_BYTES_MAX = 128 << 20
-/** A smaller write-ahead log needs no checkpoint, so a quiet node can delay starting the worker and save 20 MB. */
+/** Below this size no checkpoint is needed, so a quiet node can delay starting the worker and save 20 MB. */
 const SMALL_WAL_BYTES = 8 << 20
 const PAGE_BYTES = 4096
 /** Far above what a scan of the largest state takes. */
@@ -28,6 +28,7 @@ const SCAN_CACHE_BYTES = 2 << 20
 export type FileBackgroundDependencies = {
   readonly log: Log
   readonly clock: Clock
+  /** The open write transaction. While `isEager` is set, it commits after every batch of entries. */
   readonly transaction: Pick<Transaction, 'commit' | 'isEager'>
   readonly appliedIndex: () => Index
   readonly onFailure: (error: Error) => void
@@ -83,7 +84,7 @@ export class FileBackground {
   }
 
   /**
-   * Runs work that reads the file from another thread. It takes a scan slot, since it blocks WAL resets.
+   * Runs work that reads the file from another thread. It counts as a scan, since it too blocks WAL resets.
    * @throws ScanError, or the signal's reason
    */
   whileReading<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {

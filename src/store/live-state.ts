@@ -27,6 +27,7 @@ export type LiveStateDependencies = StoreDependencies & {
 
 export class LiveState {
   readonly reads: Reads
+  /** Long reads. `hashNow` hashes the state without waiting for other scans, or returns null if it would have to. */
   readonly scans: Scans & { hashNow(): Promise<StateHash> | null }
   /** null for an in-memory state. */
   readonly background: FileBackground | null
@@ -58,7 +59,7 @@ export class LiveState {
       beforeCommit: () => this.#rows.flush(),
       onFailure,
     })
-    // In-memory commits are free, and all readers share the one connection.
+    // An in-memory database commits after every batch: that costs nothing, and all readers share its one connection.
     this.#transaction.isEager = db.memory
     this.background = db.memory
       ? null
@@ -86,6 +87,7 @@ export class LiveState {
       throw error
     }
     try {
+      // The "image" is the set of stored rows from which the ledger builds its in-memory data.
       const loading = live.#ledger.load(readImage(db))
       while (!loading.next().done) await setImmediate()
       return live
@@ -118,6 +120,7 @@ export class LiveState {
     return clusterTimeMsOf(this.#rows.state)
   }
 
+  /** Clock corrections: the offset from entry time to cluster time, and when the clock was last set back. */
   get time(): StateTime {
     const { addedMs = 0, setBackMs = null } = this.#rows.state.cluster?.time ?? {}
     return { addedMs, setBackMs }
@@ -128,6 +131,7 @@ export class LiveState {
     return index > this.appliedIndex ? null : this.#rows.hashAt(index)
   }
 
+  /** `start` counts the node's runs. `awaitedFrom` is the lowest request number for which it awaits a response. */
   session(nodeId: number): { readonly start: number; readonly awaitedFrom: number } | null {
     return this.#rows.session(nodeId)
   }

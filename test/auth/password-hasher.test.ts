@@ -21,7 +21,7 @@ function open(options: Partial<PasswordHasherOptions> = {}, argon2: Argon2 = nat
 }
 
 /** The real Argon2, wrapped to record its calls and the highest number running at once. */
-function counting() {
+function recordingArgon2() {
   const calls = { hash: 0, verified: [] as string[], running: 0, runningMost: 0 }
   const counted = async <T>(job: Promise<T>): Promise<T> => {
     calls.running += 1
@@ -43,7 +43,7 @@ function counting() {
   return { calls, argon2 }
 }
 
-t.test('a hash is a PHC string of argon2id with the parameters of OWASP, and salted', async t => {
+t.test('a hash is a salted argon2id PHC string with the OWASP parameters', async t => {
   const hasher = await open(passwordHasherDefaults)
   const [one, other] = [await hasher.hash('correct horse'), await hasher.hash('correct horse')]
   t.match(one, /^\$argon2id\$v=19\$m=19456,t=2,p=1\$[\w+/]{22}\$[\w+/]{43}$/)
@@ -53,7 +53,7 @@ t.test('a hash is a PHC string of argon2id with the parameters of OWASP, and sal
   t.equal(hasher.needsRehash(one), false)
 })
 
-t.test('one password has one hash however its letters are composed', async t => {
+t.test('a password verifies in either Unicode normalization form', async t => {
   const hasher = await open()
   const hash = await hasher.hash('Zürich-Straße')
   t.equal(await hasher.verify(hash, 'Zu\u0308rich-Straße'), true)
@@ -72,7 +72,7 @@ t.test('a hash with other parameters needs rehashing, but still verifies', async
 })
 
 t.test('an unknown user costs one verification with the same parameters', async t => {
-  const { calls, argon2 } = counting()
+  const { calls, argon2 } = recordingArgon2()
   const hasher = await open({}, argon2)
   const hash = await hasher.hash('correct horse')
   t.equal(await hasher.verify(hash, 'wrong horse'), false)
@@ -94,7 +94,7 @@ t.test('an unknown user is refused even with the password behind the dummy hash'
 })
 
 t.test('an overlong password is refused without hashing, for known and unknown users', async t => {
-  const { calls, argon2 } = counting()
+  const { calls, argon2 } = recordingArgon2()
   const hasher = await open({}, argon2)
   const hash = await hasher.hash('correct horse')
   for (const known of [hash, null]) {
@@ -105,7 +105,7 @@ t.test('an overlong password is refused without hashing, for known and unknown u
 })
 
 t.test('fifty logins at once run one by one, and those beyond the queue are refused', async t => {
-  const { calls, argon2 } = counting()
+  const { calls, argon2 } = recordingArgon2()
   const hasher = await open({ waitingMax: 20 }, argon2)
   const logins = Array.from({ length: 50 }, () => hasher.verify(null, 'correct horse'))
   t.equal(hasher.waitingCount, 20)
@@ -118,7 +118,7 @@ t.test('fifty logins at once run one by one, and those beyond the queue are refu
   t.equal(hasher.waitingCount, 0)
 })
 
-t.test('the event loop goes on while passwords are hashed', async t => {
+t.test('hashing does not block the event loop', async t => {
   const hasher = await open(passwordHasherDefaults)
   let turns = 0
   const counter = setInterval(() => {
@@ -129,7 +129,7 @@ t.test('the event loop goes on while passwords are hashed', async t => {
   t.ok(turns > 5, `${turns} turns`)
 })
 
-t.test('no error names the password or the hash', async t => {
+t.test('errors contain neither the password nor the hash', async t => {
   const hasher = await open()
   const error = await hasher.verify('$argon2id$broken-hash', 'correct horse').catch(String)
   t.type(error, 'string')

@@ -1,5 +1,5 @@
-// npm run bench:membership: changes the members of a well-filled cluster behind HAProxy while clients write with
-// idempotency keys. A fourth node joins, a fifth replaces a follower, then the leader is removed.
+// npm run bench:membership: changes the members of a cluster with many allocations while clients write through HAProxy
+// with idempotency keys. A fourth node joins, a fifth replaces a follower, then the leader is removed.
 // Environment (defaults): MEMBERSHIP_ALLOCATIONS (200000), MEMBERSHIP_CLIENTS (16).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -21,7 +21,7 @@ const BULKS_AT_ONCE = 4
 const WARM_UP_MS = 15_000
 /** Each phase is compared with an undisturbed period of this length just before it. */
 const BEFORE_MS = 10_000
-/** The log is cut long before the first node joins: it needs a snapshot. */
+/** Compacts the log early, so that a joining node needs a snapshot. */
 const environment = { IPAM_RAFT_COMPACT_ENTRIES: '5000', IPAM_RAFT_TAIL_ENTRIES: '1000' }
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-membership-'))
@@ -47,11 +47,12 @@ async function run(url: string): Promise<void> {
   await fill(body)
   const load = new SteadyLoad({ url: new URL(url), clients: CLIENTS, body })
   await sleep(WARM_UP_MS)
+  /** Compares the load's figures before and during a change. @param work makes it, and returns a description */
   const phase = async (name: string, work: () => Promise<string>): Promise<void> => {
-    const restedMs = performance.now()
+    const baselineStartMs = performance.now()
     await sleep(BEFORE_MS)
     const startedMs = performance.now()
-    const before = load.figures(restedMs, startedMs)
+    const before = load.figures(baselineStartMs, startedMs)
     const what = await work()
     const endedMs = performance.now()
     const during = load.figures(startedMs, endedMs)

@@ -1,5 +1,5 @@
-// Tests the Kubernetes manifests: a real API server accepts them, and their pods, run as local processes, survive all
-// restarting at new addresses.
+// Tests the Kubernetes manifests: a real API server accepts them, and the cluster survives a restart of all pods at new
+// addresses. In that second test the pods are local processes.
 import { spawn } from 'node:child_process'
 import {
   chmodSync,
@@ -97,6 +97,7 @@ t.test(
 async function makePods(t: Test) {
   const directory = temporaryDirectory(t)
   const [httpPort, peerPort] = await freePorts(2)
+  /** Replaces the manifest's paths and ports with local ones. */
   const localize = (text: string): string =>
     text
       .replaceAll('/etc/ipam', directory)
@@ -131,6 +132,7 @@ async function makePods(t: Test) {
 
   function startPod(pod: string, address: string): () => Promise<unknown> {
     const { command, env } = container as Container
+    // The only variable without a literal value is the pod's name.
     const variables = env.map(({ name, value }) => [
       name,
       value === undefined ? pod : localize(value),
@@ -169,6 +171,7 @@ async function makePods(t: Test) {
     kill,
     ready,
     peerNameOf: (at: number) => `${PODS[at]}.ipam-nodes:${peerPort}`,
+    /** Kills the pod, deletes its data, and restarts it with these arguments for `ipam serve`. */
     async loseVolume(at: number, options: string): Promise<void> {
       const pod = PODS[at] ?? ''
       await killers[at]?.()

@@ -4,6 +4,7 @@ import { GatewayCluster, type GatewayNode, watch } from '../support/gateway-clus
 import { checkClaim, newClaimCounts } from './claims.js'
 import { type Claim, Client } from './clients.js'
 
+/** How long faults are injected. */
 const FAULTY_MS = 15_000
 const STEP_MS = 40
 const FAULT_RATE = 0.15
@@ -14,11 +15,13 @@ const NETWORK = '10.0.0.0/28'
 type Fault = 'dead' | 'paused'
 
 export class Scenario {
+  /** The violations found; empty if the run passed. */
   readonly findings: string[] = []
-  /** What happened, so that a run without anything to check does not pass for a good one. */
+  /** How often each case occurred, so that the test can tell whether a run exercised anything. */
   readonly counts = { ...newClaimCounts(), reads: 0 }
   readonly #cluster: GatewayCluster
   readonly #random: () => number
+  /** Every allocation that a client requested, and what became of it. */
   readonly #claims: Claim[] = []
   readonly #faulty = new Map<GatewayNode, Fault>()
 
@@ -37,7 +40,7 @@ export class Scenario {
     const { networkId } = await this.#cluster.begin(NETWORK)
     const clients = Array.from({ length: CLIENTS }, (_, at) => this.#client(at, networkId))
     for (let passedMs = 0; passedMs < FAULTY_MS; passedMs += STEP_MS) {
-      if (this.#random() < FAULT_RATE) await this.#fault()
+      if (this.#random() < FAULT_RATE) await this.#injectOrRepairFault()
       for (const client of clients) client.step()
       if (this.#random() < 0.2) this.#read()
       await clock.run(STEP_MS)
@@ -70,7 +73,7 @@ export class Scenario {
     return list[Math.floor(this.#random() * list.length)]
   }
 
-  async #fault(): Promise<void> {
+  async #injectOrRepairFault(): Promise<void> {
     const { nodes, network } = this.#cluster
     const [node, other] = [this.#pick(nodes), this.#pick(nodes)]
     if (node === undefined || other === undefined) return
@@ -79,6 +82,7 @@ export class Scenario {
     if (state !== undefined) await this.#repair(node, state)
     else if (dice < 0.25) {
       this.#faulty.set(node, 'dead')
+      // 'state': the state file survives. 'log': a power cut, which only the synced log survives.
       await node.crash(this.#random() < 0.5 ? 'state' : 'log')
     } else if (dice < 0.4) {
       this.#faulty.set(node, 'paused')
@@ -115,6 +119,7 @@ export class Scenario {
         if (statuses.get(hostname) !== 'released')
           this.findings.push(`a read saw ${hostname} after its release`)
     })
+    // Not awaited: a read may fail while faults are injected, and `watch` catches that.
     watch(read)
   }
 

@@ -1,4 +1,4 @@
-// Checks recorded histories for linearizability, and exits with 1 if one fails or is undecided.
+// Checks recorded histories of client operations for linearizability. Exits with 1 if a check fails or cannot decide.
 // Usage: node dist/test/history/check.js FILE…
 import { checkLinearizable } from './linearizable.js'
 import { readHistory } from './operation.js'

@@ -131,7 +131,7 @@ const cases: readonly Case[] = [
     rows: [{ kind: 'vlan', value: '30', name: 'web', description: 'Web servers' }],
   },
   {
-    name: 'phpIPAM: hosts, each network with its mask above',
+    name: 'phpIPAM: a hosts file, in which a comment names each network',
     lines: [
       '# Customer 1 (10.10.1.0/26) - Sites',
       '10.10.1.3        server1',

@@ -73,6 +73,7 @@ function expectedAlerts(world: World, before: ReadonlyMap<number, string>): read
     const percent = (100 * Number(figures.allocated)) / Number(figures.total)
     const currentSeverity =
       percent >= 95 ? 'critical' : percent >= 90 ? 'high' : percent >= 80 ? 'medium' : ''
+    // An open alert keeps its severity until utilization drops below 75 %.
     const keptSeverity = percent >= 75 ? (before.get(id) ?? '') : ''
     const worst = ['critical', 'high', 'medium'].find(
       level => level === currentSeverity || level === keptSeverity,
@@ -103,7 +104,9 @@ function describeAlert({ kind, networkId, allocationId, severity }: Alert): stri
   return `${kind} ${allocationId ?? networkId} ${severity}`
 }
 
+/** Runs the steps on a new ledger, and records the log so that it can be replayed. */
 function play(steps: readonly Step[], afterReview: (world: World) => void) {
+  // `false` leaves the cluster uninitialized, so that GENESIS, which initializes it, is recorded too.
   const world = new World(false)
   const log: Entry[] = []
   const outcomes: Outcome[] = []
@@ -134,6 +137,7 @@ t.test('after a review the open alerts match the state', async t => {
         const networkAlerts = open.filter(({ allocationId }) => allocationId === null)
         before = new Map(networkAlerts.map(({ networkId, severity }) => [networkId, severity]))
       })
+      // `mails` counts the mails due, and `mailed` those sent.
       for (const { mails, mailed } of rows.alerts.all()) t.ok(mailed <= mails)
     }),
     { numRuns: 150 },

@@ -1,4 +1,5 @@
 // Countries. Each owns a range of X, the second octet of the regions 10.X.Y.0/24.
+// `world.rows.image()` returns the stored rows, and `world.reopened()` a ledger loaded from them, as after a restart.
 import t from 'tap'
 import { type Command, defaultCountries } from '../../src/ledger/index.js'
 import { region, runForCountry } from './regions-world.js'
@@ -94,12 +95,12 @@ t.test('countries cannot share a code, a name or an X', async t => {
       { code: 'country-exists', country: 'IN' },
     ],
     [
-      'some X',
+      'an overlapping X range',
       { ...france, xFirst: 227 },
       { code: 'country-range-taken', country: 'AU', xFirst: 208, xLast: 227 },
     ],
     [
-      'all X, by an edit',
+      'an overlapping X range, by an edit',
       update('US', { xLast: 255 }),
       { code: 'country-range-taken', country: 'CA', xFirst: 32, xLast: 47 },
     ],

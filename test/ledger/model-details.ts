@@ -15,7 +15,10 @@ export function noDetails(allocatedBy: number | null): AllocationDetails {
   return { ...nothing, customFields: {}, allocatedBy, releaseReason: null, host: null }
 }
 
-/** The details after an update. @param old null if there are none yet; setting only the owner leaves them null */
+/**
+ * The details after an update. The owner is not part of them, so setting only the owner returns `old`.
+ * @param old null if the allocation has no details yet
+ */
 export function detailsAfter(
   old: AllocationDetails | null,
   { mac, deviceType, location, customFields, host }: AllocationFacts,
@@ -43,13 +46,14 @@ export function fieldsAfter(old: CustomFields, set: CustomFieldChanges = {}): Cu
   return Object.fromEntries(fields)
 }
 
-/** Empty strings need no handling: the tests never send them. */
+/** Merges the fields that an update sent (`said`) into the old ones. The tests never send empty strings. */
 function hostAfter(old: HostFacts | null, said: Partial<HostFacts> = {}): HostFacts | null {
   const nothing = { osType: null, application: null, costCenter: null, purpose: null, notes: null }
   const host = { ...nothing, ...old, ...said }
   return Object.values(host).every(fact => fact === null) ? null : host
 }
 
+/** A new MAC adds the previous one to the list. Removing the MAC, or setting the same one again, clears the list. */
 function formerMacs(
   { mac: old, formerMacs: former }: AllocationDetails,
   mac: string | null | undefined,

@@ -20,6 +20,7 @@ export function checkQueries(ledger: Ledger, space: ModelSpace): void {
 
 function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void {
   const { id, family, first, prefixLength } = network
+  // A cell is one of the network's own addresses (those outside its inner networks), with its state.
   const cells = space.cells(network).filter(cell => cell.usable)
   const own = cells.map(({ address }) => address)
   const free = cells.filter(isFree).map(({ address }) => address)
@@ -68,6 +69,7 @@ function isInside(inner: Network, outer: Network): boolean {
   return contains(rangeOf(outer), rangeOf(inner))
 }
 
+/** The network at exactly this CIDR, those that contain it (outermost first), and the first two directly inside it. */
 function surroundings(space: ModelSpace, cidr: Pick<Network, 'family' | 'first' | 'prefixLength'>) {
   const { family, first, prefixLength } = cidr
   const range = { first, last: lastAddress(cidr) }
@@ -95,6 +97,7 @@ function inTreeOrder(space: ModelSpace): Network[] {
   })
 }
 
+/** Expands ranges to single addresses. */
 function listed(ranges: readonly AddressRange[]): bigint[] {
   return ranges.flatMap(({ first, last }) =>
     Array.from({ length: Number(last - first) + 1 }, (_, at) => first + BigInt(at)),

@@ -11,6 +11,7 @@ const deletion = (id: number): Command => ({ type: 'notification.delete', id })
 /** A test ledger in which Anna has two notifications. */
 function worldWithNotifications(): World {
   const world = worldOfUsers()
+  // The rule below has a threshold of 0 %, so reviewing it notifies Anna once for each of these regions.
   const crossings = ['10.1.0.0/24', '10.2.0.0/24'].map(cidr => {
     const { id: resourceId } = region(world, cidr)
     return { ruleId: 1, resourceType: 'region', resourceId } as const

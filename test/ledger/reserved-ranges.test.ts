@@ -1,5 +1,6 @@
-// Reservations of whole CIDRs (`reserveCidr` builds the command). One that no network contains "waits" until such a network
-// is created. A network's edges are its first and last address.
+// Reservations of whole CIDRs (`reserveCidr` builds the command). A "waiting" reservation lies outside all networks,
+// until one is created around it. A network's "edges" are its first and last address.
+// Commands run as alice unless `asActor` names another user. `world.reopened()` reloads the ledger, as after a restart.
 // world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
 // available'.
 import t from 'tap'
@@ -143,6 +144,7 @@ t.test('the edges of a network that becomes a pool stay reserved', async t => {
   world.network('10.0.0.0/29')
   world.result(reserveCidr('10.0.0.0/30'))
   const before = [world.figures(1), world.ledger.freeRanges(1, 0n, 9)]
+  // There is no network 99, so the transaction is rolled back.
   const steps = [pool('a', '10.0.0.0/29'), allocate(99)]
   t.match(world.refusal({ type: 'transaction', steps }), { code: 'step-refused', step: 1 })
   t.strictSame([world.figures(1), world.ledger.freeRanges(1, 0n, 9)], before)
@@ -266,7 +268,7 @@ t.test('a reservation outside all networks moves into a network created later', 
   t.match(world.refusal(reserveCidr('10.0.5.100/32')), { code: 'address-taken', holder: { id: 2 } })
   t.match(world.refusal(reserveCidr('10.0.4.0/23')), { code: 'range-taken', taken: '10.0.5.0/24' })
   t.match(world.refusal(reserve('10.0.5.1')), { code: 'address-in-no-network' })
-  t.strictSame([...world.rows.image().reservations()], [])
+  t.strictSame([...world.rows.image().reservations()], [], 'neither is loaded at startup')
   world.ledger = world.reopened()
   world.network('10.0.0.0/16')
   t.match(
@@ -372,7 +374,7 @@ function costOfEnding(network: Network, count: number): number {
   return (user + system) / 1000
 }
 
-t.test('the cost of ending a reserved CIDR does not grow with their number', async t => {
+t.test('ending a reserved CIDR is no slower when there are many of them', async t => {
   const network = new World().network('10.0.0.0/8')
   costOfEnding(network, 1000)
   const few = costOfEnding(network, 1000)

@@ -17,7 +17,7 @@ const createRegion: Command = {
   region: { name: 'Production', owner: null, description: null, tags: [] },
 }
 
-function worldOfRegion(): World {
+function worldWithRegion(): World {
   const world = worldOfUsers()
   world.result(createRegion)
   return world
@@ -35,6 +35,7 @@ const updateRegion = (set: Extract<Command, { type: 'region.update' }>['set']): 
 const retire = (cascade: boolean): Command => ({
   ...{ type: 'region.retire', id: 1, ifRevision: null, cascade, reason: null },
 })
+/** Raises or resolves the utilization alerts of networks 1 to 3. */
 const review: Command = {
   ...{ type: 'alerts.review', networkIds: [1, 2, 3], allocationIds: [], forgetBeforeMs: 0 },
 }
@@ -73,7 +74,7 @@ t.test('a network becomes a region, and is deleted as one', async t => {
 })
 
 t.test('hosts are allocated, updated and released', async t => {
-  const world = worldOfRegion()
+  const world = worldWithRegion()
   const host = { kind: 'host', id: 1, regionId: 1, hostname: 'web', ipAddress: '10.5.23.1' }
   const make = allocate(1, { count: 1 }, { hostname: 'web' })
   t.strictSame(eventsAfter(world, make), [{ event: 'host.allocated', data: host }])
@@ -91,7 +92,7 @@ t.test('hosts are allocated, updated and released', async t => {
 })
 
 t.test('hosts are released before their region is retired', async t => {
-  const world = worldOfRegion()
+  const world = worldWithRegion()
   world.result(allocate(1, { count: 2 }))
   world.result(allocate(1))
   t.match(eventsAfter(world, retire(true)), [
@@ -102,7 +103,7 @@ t.test('hosts are released before their region is retired', async t => {
 })
 
 t.test('blocks, holds and addresses outside regions produce no events', async t => {
-  const world = worldOfRegion()
+  const world = worldWithRegion()
   t.strictSame(eventsAfter(world, allocate(1, { prefixLength: 28 })), [])
   world.network('10.6.0.0/24')
   t.strictSame(eventsAfter(world, allocate(2)), [])
@@ -119,13 +120,13 @@ t.test('blocks, holds and addresses outside regions produce no events', async t 
 })
 
 t.test('hosts in a child network belong to the region', async t => {
-  const world = worldOfRegion()
+  const world = worldWithRegion()
   world.network('10.5.23.64/26')
   t.match(eventsAfter(world, allocate(2)), [{ event: 'host.allocated', data: { regionId: 1 } }])
 })
 
 t.test('a filling region produces one event per severity level', async t => {
-  const world = worldOfRegion()
+  const world = worldWithRegion()
   const fill = (count: number) => {
     world.result(allocate(1, { count }))
     return eventsAfter(world, review)
@@ -143,7 +144,7 @@ t.test('a filling region produces one event per severity level', async t => {
       },
     },
   ])
-  t.strictSame(fill(10), [], 'no worse')
+  t.strictSame(fill(10), [], 'the severity is unchanged')
   t.match(fill(15), [{ event: 'capacity.warning', data: { severity: 'high', utilization: 90.2 } }])
   t.match(fill(25), [
     {
@@ -155,7 +156,11 @@ t.test('a filling region produces one event per severity level', async t => {
   t.strictSame(eventsAfter(world, review), [], 'resolving the alert produces no event')
   t.match(world.lastChanges(), [{ action: 'alert.resolved' }])
   const both = fill(203)
-  t.match(both, [{ event: 'capacity.warning' }, { event: 'capacity.critical' }], 'and once more')
+  t.match(
+    both,
+    [{ event: 'capacity.warning' }, { event: 'capacity.critical' }],
+    'refilling passes both levels at once',
+  )
   t.match(subscribedEvent(both, ['capacity.warning']), { event: 'capacity.warning' })
   t.match(subscribedEvent(both, ['capacity.critical']), { event: 'capacity.critical' })
   t.match(
@@ -167,7 +172,7 @@ t.test('a filling region produces one event per severity level', async t => {
 })
 
 t.test('mailing an alert, or an alert outside regions, produces no event', async t => {
-  const world = worldOfRegion()
+  const world = worldWithRegion()
   const mail = { smtpHost: 'mail.example.com', alertEmail: 'noc@example.com' }
   world.result({ type: 'settings.update', ifRevision: null, set: mail })
   world.network('10.6.0.0/26')
@@ -181,6 +186,7 @@ t.test('mailing an alert, or an alert outside regions, produces no event', async
 })
 
 t.test('percentages are rounded half up to one decimal', async t => {
+  // An alert's `figure` is the utilization in hundredths of a percent.
   for (const [figure, utilization] of [
     [8004, 80],
     [8005, 80.1],

@@ -14,7 +14,7 @@ import { SimClock } from '../support/sim-clock.js'
 
 const silentLog = { debug() {}, info() {}, warn() {}, error() {} }
 
-/** Node 1 of three configured nodes, before it has connected to any peer. */
+/** Node 1 of three configured nodes, before it has connected to any peer. `Joining` is its means of reaching them. */
 async function joinNode1(t: Test): Promise<Joining> {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-address-book-'))
   const secretFile = join(directory, 'secret')
@@ -163,18 +163,20 @@ t.test('a removed node is no longer dialed, and a node notices its own removal',
 
 t.test('a node lists itself among the connected nodes', async t => {
   const joining = await joinNode1(t)
+  // `named` means that the node's address is in its own configured list of nodes.
   t.match(joining.connected(), [{ nodeId: 1, raftAddress: 'listed-1:5001', named: true }])
 })
 
-t.test('a node that was replaced at its own address is no longer dialed there', async t => {
+t.test('a node is no longer dialed once its replacement runs at the same address', async t => {
   const joining = await joinNode1(t)
   const book = new FakeState()
   joining.useState(book)
-  const at = (raftAddress: string, more: Partial<Member> = {}) => {
+  const memberAt = (raftAddress: string, more: Partial<Member> = {}) => {
     return { raftAddress, apiAddress: '', dataUuid: 'd', ...more }
   }
-  const old = { nodeId: 2, ...at('b:1', { leaving: true }) }
-  const fresh = { nodeId: 4, ...at('b:1', { replaces: 2 }) }
+  const old = { nodeId: 2, ...memberAt('b:1', { leaving: true }) }
+  const fresh = { nodeId: 4, ...memberAt('b:1', { replaces: 2 }) }
+  // A member has no `dataUuid` until it has connected.
   book.set([old, { ...fresh, dataUuid: null }])
   t.strictSame(
     dialed(joining),
@@ -184,14 +186,14 @@ t.test('a node that was replaced at its own address is no longer dialed there', 
   book.set([old, fresh])
   t.strictSame(dialed(joining), { 3: 'listed-3:5001', 4: 'b:1' })
   book.set([
-    { nodeId: 2, ...at('b:1') },
-    { nodeId: 4, ...at('b:1', { leaving: true }) },
+    { nodeId: 2, ...memberAt('b:1') },
+    { nodeId: 4, ...memberAt('b:1', { leaving: true }) },
   ])
   t.strictSame(
     dialed(joining),
     { 2: 'b:1', 3: 'listed-3:5001', 4: 'b:1' },
     'the replacement was cancelled',
   )
-  book.set([{ nodeId: 2, ...at('listed-1:5001') }])
+  book.set([{ nodeId: 2, ...memberAt('listed-1:5001') }])
   t.strictSame(dialed(joining), { 3: 'listed-3:5001' }, 'a node never dials its own address')
 })

@@ -59,8 +59,8 @@ t.test('a leader has series for each peer; those of a removed peer disappear', a
   }
   const registry = createRegistry()
   addPeerMetrics(registry, { raft, traffic: () => traffic, clock: { monotonicMs: () => 10_000 } })
-  const leading = Object.fromEntries(await scrape(registry))
-  t.match(leading, {
+  const asLeader = Object.fromEntries(await scrape(registry))
+  t.match(asLeader, {
     'raft_peer_match_index{peer="2"}': 90,
     'raft_peer_lag_entries{peer="2"}': 10,
     'raft_peer_lag_entries{peer="3"}': 100,
@@ -78,22 +78,22 @@ t.test('a leader has series for each peer; those of a removed peer disappear', a
     'raft_snapshot_sending_size_bytes{peer="3"}': 40,
     raft_snapshot_receiving_bytes: 0,
   })
-  t.notOk('raft_peer_match_index{peer="1"}' in leading, 'a node is not its own peer')
-  t.notOk('peer_last_contact_seconds{peer="3"}' in leading, 'never heard')
+  t.notOk('raft_peer_match_index{peer="1"}' in asLeader, 'a node is not its own peer')
+  t.notOk('peer_last_contact_seconds{peer="3"}' in asLeader, 'no contact with that peer yet')
 
   progress = progress.slice(0, 2)
   traffic = traffic.slice(0, 1)
   sending = []
-  const removed = [...(await scrape(registry)).keys()]
+  const afterRemoval = [...(await scrape(registry)).keys()]
   t.same(
-    removed.filter(name => name.includes('peer="3"')),
+    afterRemoval.filter(name => name.includes('peer="3"')),
     [],
   )
-  t.ok(removed.includes('peer_frames_sent_total{peer="2"}'))
+  t.ok(afterRemoval.includes('peer_frames_sent_total{peer="2"}'))
   progress = []
-  const following = [...(await scrape(registry)).keys()]
+  const asFollower = [...(await scrape(registry)).keys()]
   t.same(
-    following.filter(name => name.startsWith('raft_peer_')),
+    asFollower.filter(name => name.startsWith('raft_peer_')),
     [],
     'only a leader has these series',
   )
@@ -104,19 +104,19 @@ t.test('the Raft driver reports snapshot progress on both sender and receiver', 
   const cluster = new GatewayCluster({ ...options, network: { delayMaxMs: 20 } })
   const { networkId } = await cluster.begin('10.0.0.0/16')
   const leader = await cluster.leader()
-  const [away] = cluster.followersOf(leader)
-  if (away === undefined) throw new Error('three nodes have a follower')
-  await away.crash()
+  const [lagging] = cluster.followersOf(leader)
+  if (lagging === undefined) throw new Error('three nodes have a follower')
+  await lagging.crash()
   while (leader.driver.status().firstIndex < 30)
     await cluster.outcome(leader.submit(allocate(networkId, 'host')))
-  await away.start()
+  await lagging.start()
   await cluster.clock.runUntil(() => leader.driver.snapshotsUnderWay().sending.length > 0)
-  t.match(leader.driver.snapshotsUnderWay().sending, [{ nodeId: away.nodeId }])
-  await cluster.clock.runUntil(() => away.driver.snapshotsUnderWay().receiving !== null)
-  const { bytesTotal } = away.driver.snapshotsUnderWay().receiving ?? { bytesTotal: 0 }
+  t.match(leader.driver.snapshotsUnderWay().sending, [{ nodeId: lagging.nodeId }])
+  await cluster.clock.runUntil(() => lagging.driver.snapshotsUnderWay().receiving !== null)
+  const { bytesTotal } = lagging.driver.snapshotsUnderWay().receiving ?? { bytesTotal: 0 }
   t.ok(bytesTotal > 10_000, `the size is known: ${bytesTotal}`)
   await cluster.clock.runUntil(() => leader.driver.snapshotsUnderWay().sending.length === 0)
-  await cluster.clock.runUntil(() => away.driver.snapshotsUnderWay().receiving === null)
+  await cluster.clock.runUntil(() => lagging.driver.snapshotsUnderWay().receiving === null)
   await cluster.waitUntilCaughtUp()
 })
 
@@ -137,7 +137,7 @@ t.test('every metric in docs/metrics.md exists, and every metric has a help text
   for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)
   const page = readFileSync('docs/metrics.md', 'utf8')
   const rows = page.split('\n').filter(line => line.startsWith('| `'))
-  const named = rows.flatMap(row => [...(row.split(' | ')[0] ?? '').matchAll(/`(\w+)`/g)])
-  t.ok(named.length > 10)
-  for (const [, name = ''] of named) t.ok(names.includes(name), name)
+  const documented = rows.flatMap(row => [...(row.split(' | ')[0] ?? '').matchAll(/`(\w+)`/g)])
+  t.ok(documented.length > 10)
+  for (const [, name = ''] of documented) t.ok(names.includes(name), name)
 })

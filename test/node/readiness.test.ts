@@ -8,8 +8,8 @@ t.test(
   'a member that is still loading its state says so, rather than waiting for a leader',
   async t => {
     const fakeBootstrap = (state: object) => ({ state: () => state, refusal: () => null })
-    const waitReason = (state: object, isRead: boolean) =>
-      describeWait(fakeBootstrap(state) as unknown as ClusterBootstrap, isRead)
+    const waitReason = (state: object, isStateLoaded: boolean) =>
+      describeWait(fakeBootstrap(state) as unknown as ClusterBootstrap, isStateLoaded)
     t.equal(waitReason({ type: 'member' }, false), 'its state is being read')
     t.match(waitReason({ type: 'member' }, true), /first leader/)
     t.match(
@@ -19,7 +19,7 @@ t.test(
   },
 )
 
-t.test('a node without a copy of the state is not a billion entries behind', async t => {
+t.test('a node without a copy of the state says so, rather than how far behind it is', async t => {
   // A restore skips a billion revisions, so the commit index is huge.
   const status = { leaderId: 1, leaderHeardMs: 5, leaderCommit: 1_000_002_715, diskStalled: false }
   let appliedIndex = 0

@@ -86,7 +86,7 @@ export async function renderPdf(
     },
   }
   for await (const piece of makePdf(request)) pieces.push(piece)
-  if (outcome === null) throw new Error('the PDF ended without saying so')
+  if (outcome === null) throw new Error('the PDF ended without a call to onDone')
   return { file: Buffer.concat(pieces), outcome }
 }
 

@@ -16,7 +16,13 @@ import {
   temporaryDirectory,
 } from './support.js'
 
-const rt = { kind: 'rt', format: 1, administrator: '192.0.2.1', rangeEnd: 65_535 } as const
+/** A pool of route targets of the form 192.0.2.1:N. */
+const routeTargets = {
+  kind: 'rt',
+  format: 1,
+  administrator: '192.0.2.1',
+  rangeEnd: 65_535,
+} as const
 
 /**
  * Pool 1 (10.0.0.0/24) is network 2, with block 1 (10.0.0.0/30) and the released block 2 (10.0.0.4/30).
@@ -45,7 +51,7 @@ async function makeState(t: Test): Promise<string> {
     }),
     entries.command(createNumberPool('asns', { rangeEnd: 100 })),
     entries.command(createNumberPool('more asns', { rangeEnd: 200 })),
-    entries.command(createNumberPool('targets', rt)),
+    entries.command(createNumberPool('targets', routeTargets)),
     entries.command(allocateNumber('asns')),
     entries.command(allocateNumber('more asns')),
     entries.command(allocateNumber('targets', '192.0.2.1:77')),
@@ -67,7 +73,7 @@ t.test('allocations of a deleted pool are not reported, before or after the swee
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   const entries = new EntryMaker()
-  const both = () => [
+  const blockAndNumber = () => [
     entries.command(allocateBlock('10.0.0.0/16', 28)),
     entries.command(allocateNumber('asns')),
   ]
@@ -75,7 +81,7 @@ t.test('allocations of a deleted pool are not reported, before or after the swee
     entries.command(genesis),
     entries.command(createPool('10.0.0.0/16')),
     entries.command(createNumberPool('asns')),
-    ...Array.from({ length: 950 }, both).flat(),
+    ...Array.from({ length: 950 }, blockAndNumber).flat(),
   ])
   store.apply([
     entries.command({ type: 'pool.delete', name: '10.0.0.0/16', ifRevision: null }),
@@ -91,6 +97,7 @@ t.test('allocations of a deleted pool are not reported, before or after the swee
   t.strictSame(beforeSweep.findings, [])
   t.equal(beforeSweep.verified.liveClaims, 1)
 
+  // The `sweep` command deletes the rows that the deleted pools left behind.
   const again = await openStore(t, directory)
   again.apply([new EntryMaker(again.appliedIndex(), 3).command({ type: 'sweep', rowsMax: 999 })])
   t.equal(again.reads.hasPendingDeletions(), false)
@@ -98,6 +105,7 @@ t.test('allocations of a deleted pool are not reported, before or after the swee
   t.strictSame(checkState(directory).findings, [])
 })
 
+/** Each SQL statement corrupts the state of `makeState`; the check must report it with this area and message. */
 const damages: readonly Damage[] = [
   {
     sql: `UPDATE networks SET pool_name = '10.0.0.0/24' WHERE id = 3`,

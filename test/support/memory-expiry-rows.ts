@@ -1,4 +1,5 @@
 // ExpiryRows in plain Maps: the part of MemoryRows that tracks which expiry times a clock correction has to shift.
+// The list `recent` holds those set since the last downtime, and `moving` those still to be shifted.
 import type {
   Allocation,
   Expiry,
@@ -47,18 +48,18 @@ export class MemoryExpiryRows implements ExpiryRows {
   }
 
   queueClaimsAndReservations(which: 'all' | 'recent' | 'others'): void {
-    const isOpen = ({ status, expiresMs, heldUntilMs }: Allocation) =>
+    const hasDeadline = ({ status, expiresMs, heldUntilMs }: Allocation) =>
       status === 'allocated' ? expiresMs !== null : heldUntilMs !== null
-    const open: Expiry[] = [
-      ...this.#rows.allocations().filter(isOpen).map(toExpiry('claim')),
+    const expiring: Expiry[] = [
+      ...this.#rows.allocations().filter(hasDeadline).map(toExpiry('claim')),
       ...this.#rows
         .reservations()
         .filter(({ status, expiresMs }) => status === 'active' && expiresMs !== null)
         .map(toExpiry('reservation')),
     ]
     const isRecent = (expiry: Expiry) => this.#lists.recent.has(keyOf(expiry))
-    const moving = which === 'recent' ? this.#lists.recent.values() : open
-    for (const expiry of moving)
+    const candidates = which === 'recent' ? this.#lists.recent.values() : expiring
+    for (const expiry of candidates)
       if (which !== 'others' || !isRecent(expiry)) this.add('moving', expiry)
   }
 

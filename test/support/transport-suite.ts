@@ -7,7 +7,7 @@ import { entry } from './log-store-suite.js'
 export type TransportsUnderTest = {
   /** Addresses of the nodes 1, 2 and 3. */
   readonly peers: readonly PeerAddress[]
-  /** A transport for the node, not started; called again for one node only after the one before was closed. */
+  /** Returns a transport that is not started yet. A node's previous transport is always closed first. */
   create(nodeId: NodeId): Transport
   /** Lets time pass until the condition holds; rejects when it does not within a generous limit. */
   until(condition: () => boolean): Promise<void>
@@ -52,11 +52,12 @@ function heartbeat(from: NodeId, to: NodeId, commit: number): Message {
   return { type: 'heartbeat', from, to, term: 1, commit, round: 0, compactable: 0 }
 }
 
+/** The `commit` field of each heartbeat received, which the tests use as a serial number. */
 function commits(node: RecordingNode): number[] {
   return node.messages.map(({ message }) => (message.type === 'heartbeat' ? message.commit : -1))
 }
 
-/** Byte arrays of any kind become text, so that what was sent and what came can be compared. */
+/** Converts Buffers and Uint8Arrays to text, so that sent and received messages can be compared. */
 function comparable(value: unknown): unknown {
   return JSON.parse(
     JSON.stringify(value, (_, item) =>
@@ -179,7 +180,7 @@ function testSending(t: Test, factory: Factory): void {
     await two.transport.close()
   })
 
-  t.test('messages come in the order they were sent, in both directions at once', async t => {
+  t.test('messages arrive in the order they were sent, in both directions at once', async t => {
     const network = await factory(t)
     const [one, two] = await startPair(network)
     for (let commit = 0; commit < 300; commit += 3) {
@@ -235,7 +236,7 @@ function testSending(t: Test, factory: Factory): void {
 }
 
 function testPeers(t: Test, factory: Factory): void {
-  t.test('what is sent to a peer that is not there is dropped, not kept for later', async t => {
+  t.test('messages to a disconnected or unknown peer are dropped, not queued', async t => {
     const network = await factory(t)
     const one = await startNode(network, 1)
     for (let commit = 1; commit <= 50; commit++) one.transport.send(2, [heartbeat(1, 2, commit)])
@@ -292,7 +293,7 @@ function testPeers(t: Test, factory: Factory): void {
     for (const node of nodes) await node.transport.close()
   })
 
-  t.test('a peer taken out of the address book is not sent to any more', async t => {
+  t.test('nothing is sent to a peer after it is removed from the peer list', async t => {
     const network = await factory(t)
     const [one, two] = await startPair(network)
     const three = await startNode(network, 3)

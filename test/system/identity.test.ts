@@ -29,13 +29,14 @@ function withLogin({ options }: Daemon, password: string | null): Daemon {
   })
 }
 
+/** `admin` in the result is the admin's access token. */
 async function startWithAdmin(t: Test): Promise<ClusterOfThree & { readonly admin: string }> {
   const cluster = await startCluster(t, daemon => withLogin(daemon, ADMIN.password))
   const admin = await until('the admin can sign in', () => signIn(cluster.urls[0] as string, ADMIN))
   return { ...cluster, admin }
 }
 
-/** @returns the new user's id */
+/** @param admin the admin's access token @returns the new user's id */
 async function addAnna(url: string, admin: string): Promise<number> {
   const body = { ...ANNA, email: 'anna@example.com', role: 'manager' }
   const { status, body: created } = await callAs(admin, url, '/api/users', { method: 'POST', body })
@@ -106,7 +107,7 @@ t.test('a deactivated or signed-out user is refused by every node at once', asyn
   t.notMatch(JSON.stringify(body), '10.99.0.0', 'nothing was written')
 })
 
-t.test('a node without a majority still serves level=none reads to a signed-in user', async t => {
+t.test('a node without a majority still serves local reads to a signed-in user', async t => {
   const { daemons, admin } = await startWithAdmin(t)
   const leader = await leaderAmong(daemons, { headers: bearer(admin) })
   const [alone, other] = daemons.filter(daemon => daemon !== leader) as [Daemon, Daemon]

@@ -18,6 +18,7 @@ export class NpmProgram {
     environment: { readonly [name: string]: string } = {},
   ) {
     // `detached` creates a process group, so that a signal reaches all its processes, as Ctrl-C does.
+    // `withoutLoaders()` is this process's environment without the test runner's NODE_OPTIONS.
     this.#child = spawn('npm', [...args], {
       cwd: projectRoot(),
       detached: true,

@@ -20,7 +20,7 @@ export function checkCommand({ stdout }: ProcessIo): Command {
         text: string,
         subject: string,
       ) => {
-        stdout(`${options.json ? JSON.stringify(report, jsonValue, 2) : text}\n`)
+        stdout(`${options.json ? JSON.stringify(report, jsonReplacer, 2) : text}\n`)
         if (!report.ok) throw new CommandError(`${subject} is damaged`, exitCodes.refused)
       }
       if (file !== undefined && options.dataDir !== undefined)
@@ -35,7 +35,7 @@ export function checkCommand({ stdout }: ProcessIo): Command {
       const directory = options.dataDir ?? DATA_DIRECTORY
       requireExists(directory, 'directory')
       const report = await checkDirectory(directory)
-      printReport(report, describe(report), 'the data directory')
+      printReport(report, describeDirectory(report), 'the data directory')
     })
 }
 
@@ -43,7 +43,7 @@ function requireExists(path: string, kind: string): void {
   if (!existsSync(path)) throw new CommandError(`there is no ${kind} ${path}`, exitCodes.usage)
 }
 
-function describe({ findings, notes, log, state }: DirectoryReport): string {
+function describeDirectory({ findings, notes, log, state }: DirectoryReport): string {
   return [
     ...notes.map(note => `directory: the daemon will not start here, because ${note}`),
     ...findings.map(finding => `directory: ${finding}`),
@@ -87,8 +87,8 @@ function describeLog(log: DirectoryReport['log']): string {
   }
 }
 
-/** A JSON replacer that writes errors and bigints as strings. */
-function jsonValue(_key: string, value: unknown): unknown {
+/** Writes errors and bigints as strings. */
+function jsonReplacer(_key: string, value: unknown): unknown {
   if (value instanceof Error) return value.message
   return typeof value === 'bigint' ? value.toString() : value
 }

@@ -10,10 +10,10 @@ export function percentHundredths(part: bigint, whole: bigint): number {
   return rounded(part, whole, 10_000n) / 100
 }
 
-/** part ÷ whole in units of 1/`steps`. Rounds so that only a full network shows 100 %, and only an empty one 0 %. */
-function rounded(part: bigint, whole: bigint, steps: bigint): number {
+/** part ÷ whole × `scale`, rounded. Rounding never gives 0 % or 100 %: those appear only when they are exact. */
+function rounded(part: bigint, whole: bigint, scale: bigint): number {
   if (whole === 0n || part === 0n) return 0
-  const nearest = (part * steps * 2n + whole) / (whole * 2n)
+  const nearest = (part * scale * 2n + whole) / (whole * 2n)
   if (nearest === 0n) return 1
-  return Number(nearest === steps && part < whole ? steps - 1n : nearest)
+  return Number(nearest === scale && part < whole ? scale - 1n : nearest)
 }

@@ -17,12 +17,12 @@ const nouns: {
 export const personalRefusals = {
   'personal-not-found': {
     status: 404,
-    english: ({ noun, id }, spell) => `${nouns[noun]} not found: ${spell.other(noun, id)}.`,
+    english: ({ noun, id }, idFormat) => `${nouns[noun]} not found: ${idFormat.other(noun, id)}.`,
     chinese: '记录不存在',
   },
   'resource-not-found': {
     status: 404,
-    english: (refusal, spell) => resourceText(refusal, spell),
+    english: (refusal, idFormat) => resourceText(refusal, idFormat),
     chinese: '资源不存在',
   },
   'too-many-personal': {
@@ -34,13 +34,13 @@ export const personalRefusals = {
 
 type Resource = { readonly resourceType: ResourceType; readonly id: number }
 
-function resourceText({ resourceType, id }: Resource, spell: IdFormat): string {
+function resourceText({ resourceType, id }: Resource, idFormat: IdFormat): string {
   switch (resourceType) {
     case 'country':
       return 'Country not found.'
     case 'region':
-      return `Region not found: ${spell.network(id)}.`
+      return `Region not found: ${idFormat.network(id)}.`
     case 'host':
-      return `Host not found: ${spell.allocation(id)}.`
+      return `Host not found: ${idFormat.allocation(id)}.`
   }
 }

@@ -13,6 +13,7 @@ const KNOWN_OPTION = /^(?:dhcp-range|dhcp-host|host-record) ?=|^address ?= ?\//m
 const MAC = /^(?:\d\d-)?(?:[0-9a-f*]{1,2}[:-]){5}[0-9a-f*]{1,2}$/i
 /** Tags, client ids, lease times and keywords: the values that are neither an address nor a name. */
 const SETTING = /^(?:(?:set|tag|net|id|constructor):|\d+[smhdw]?$|infinite$|ignore$)/i
+/** Looks like an address: IPv6 in brackets, or only digits and dots. */
 const NUMERIC = /^\[|^[\d.]+$/
 /** Each gateway is compared with each network, so their number is limited. */
 const GATEWAYS_MAX = 1000
@@ -50,7 +51,7 @@ export const dnsmasqHosts: TextFormat = {
 const isAddress = (value: string) => readAddress(value) !== null
 const isName = (value: string) => !MAC.test(value) && !SETTING.test(value) && !NUMERIC.test(value)
 
-/** A table without headers may start with a MAC too, but has more than one column of text. */
+/** Whether the line is a dhcp-host value. A CSV row may start with a MAC too, but has more than one text column. */
 function isHostLine(values: readonly string[]): boolean {
   const [first = ''] = values
   const names = values.filter(isName)

@@ -12,17 +12,17 @@ import { headOf, type TableFormat } from './format.js'
 type Fields = ReadonlyMap<string, string>
 type Reader = (fields: Fields, row: number, rows: Rows) => void
 
-const isHead = ({ cells }: SheetRow) => /^header[-_ ]/i.test(textOf(cells[0]))
+const isHeaderRow = ({ cells }: SheetRow) => /^header[-_ ]/i.test(textOf(cells[0]))
 
 export const infoblox: TableFormat = {
   kind: 'infoblox',
-  recognizes: lines => headOf(lines, isHead) !== null,
+  recognizes: lines => headOf(lines, isHeaderRow) !== null,
   read(lines, rows) {
-    const first = headOf(lines, isHead)?.row ?? 0
+    const firstHeaderRow = headOf(lines, isHeaderRow)?.row ?? 0
     const columnsByKind = new Map<string, string[]>()
-    const unknown = new Map<string, number>()
+    const unknownKindCounts = new Map<string, number>()
     for (const { row, cells } of lines) {
-      if (row < first) continue
+      if (row < firstHeaderRow) continue
       const [word = '', ...texts] = cells.map(textOf)
       const kind = wordOf(word).replace(/^header[_ ]/, 'header-')
       if (kind.startsWith('header-')) {
@@ -34,7 +34,8 @@ export const infoblox: TableFormat = {
       }
       const read = readers[kind]
       if (read === undefined) {
-        if (kind !== '' && !isTotal(kind)) unknown.set(kind, (unknown.get(kind) ?? 0) + 1)
+        if (kind !== '' && !isTotal(kind))
+          unknownKindCounts.set(kind, (unknownKindCounts.get(kind) ?? 0) + 1)
         continue
       }
       const fields = fieldsOf(columnsByKind.get(kind) ?? [], texts)
@@ -47,7 +48,7 @@ export const infoblox: TableFormat = {
         )
       else read(fields, row, rows)
     }
-    for (const [kind, count] of unknown)
+    for (const [kind, count] of unknownKindCounts)
       rows.notes.push(`Rows of kind ${kind} are left out: ${count}.`)
   },
 }
@@ -66,6 +67,7 @@ function addressOrNameOf(fields: Fields): string {
   return fields.get('address') || fields.get('ip_address') || fields.get('fqdn') || ''
 }
 
+/** Infoblox calls a VRF a "network view". */
 const vrfFromView = (fields: Fields) => vrfOf(fields.get('network_view') ?? '')
 
 const network =
@@ -128,6 +130,7 @@ const dhcpRange: Reader = (fields, row, rows) => {
   else if (range.kind === 'unclear') rows.refuse(row, 'range', `${first}-${last}`, range.reason)
 }
 
+/** A DNS name may point to an external host, so its address is imported only into a known network (`knownOnly`). */
 const dnsRecord: Reader = (fields, row, rows) => {
   const ip = readAddress(fields.get('address') ?? '')
   const hostname = fields.get('fqdn') || fields.get('dname') || null

@@ -18,10 +18,11 @@ type Entry = {
 
 /** Static DNS names by address. */
 type Names = ReadonlyMap<string | undefined, string | null>
+/** What an interface's address needs from the other menus. */
 type Router = {
   /** VLAN ids by CIDR. */
   readonly vlanOf: ReadonlyMap<string | null, number | null>
-  /** The networks that already have a row. */
+  /** The CIDRs of the networks that were already added to the import. */
   readonly added: Set<string | null>
   readonly names: Names
 }
@@ -79,7 +80,7 @@ export const mikrotik: TextFormat = {
         ({ values }) => values.get('address')?.split('/')[0],
       ),
     )
-    for (const entry of records) readName(entry, taken, rows)
+    for (const entry of records) readDnsRecord(entry, taken, rows)
   },
 }
 
@@ -172,8 +173,11 @@ function readPool({ row, values }: Entry, rows: Rows): void {
     addDynamicRange(endsOfPool(row, range, range), rows)
 }
 
-/** @param taken addresses that have a row already */
-function readName(
+/**
+ * Adds the address of a static DNS record, but only into a known network (`knownOnly`).
+ * @param taken the addresses of interfaces and leases, which are skipped
+ */
+function readDnsRecord(
   { row, values }: Entry,
   taken: ReadonlySet<string | undefined>,
   rows: Rows,

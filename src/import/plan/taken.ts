@@ -11,7 +11,10 @@ import {
 import type { Holder, State } from './types.js'
 import { refused, same, type Verdict } from './verdict.js'
 
-/** Checks a new network against existing allocations. @returns null if there is no conflict */
+/**
+ * Checks whether an allocation crosses either end of a new network.
+ * @returns null if none does; `same` (nothing to import) if the CIDR is already allocated as a block
+ */
 export function checkAgainstAllocations(state: State, vrf: string, cidr: Cidr): Verdict | null {
   const range = networkRange(cidr)
   for (const value of [range.first, range.last]) {
@@ -50,7 +53,7 @@ export function overlapVerdict(holder: Holder, family: Family, range: AddressRan
     : refused(`${rangeText(allocation)} is already in it`)
 }
 
-/** `as web-1`, or '' without a host name. */
+/** The host name as a phrase for messages: `as web-1`, or '' if there is none. */
 export function nameOf({ hostname }: Allocation): string {
   return hostname === null ? '' : `as ${hostname}`
 }

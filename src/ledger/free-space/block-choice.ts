@@ -12,7 +12,10 @@ export interface BlockChoice {
   readonly strategy: PlacementStrategy
   /** Start of the free block of 2^sizeLog2 addresses, aligned to its own size; null when there is none. */
   choose(sizeLog2: number): bigint | null
-  /** Call before freeing the claim's addresses. Returns an undo function to call after retaking them. */
+  /**
+   * Records that a claim has ended. Call it before freeing the claim's addresses.
+   * @returns an undo function, to be called after the addresses are taken again
+   */
   ended(claim: EndedClaim): () => void
   /** Whether this claim, previously passed to `ended`, still affects the choice. */
   remembers(claim: EndedClaim): boolean

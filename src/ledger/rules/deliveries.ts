@@ -54,7 +54,7 @@ class AttemptRecorder {
       this.addFirstAttempt(attempt)
   }
 
-  /** @returns how many attempts counted. */
+  /** Saves the webhook. @returns the number of attempts recorded */
   finish(seen: HistoryPosition): number {
     if (!this.isQueueFull) this.advanceSeen(seen)
     if (this.webhook !== this.before) this.context.rows.webhooks.saveWebhook(this.webhook)

@@ -27,7 +27,10 @@ export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecor
   return decision.refusal
 }
 
-/** null if there is nothing left to undo. */
+/**
+ * Runs the record's `back` command, which reverts an update, or deletes the entity that the step `made`.
+ * @returns null if there is nothing left to undo, or if a reservation or number was ended successfully
+ */
 function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decision | null {
   const { rows, numbers } = context
   const { revision: ifRevision } = undoRecord
@@ -43,7 +46,7 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
     case 'allocation': {
       const found = rows.allocation(id)
       if (found === null || found.status !== 'allocated') return null
-      // Nobody can have come to rely on the address, so it is free at once.
+      // The hold is 0 hours: nobody can have come to rely on the address, so it is free at once.
       return (
         checkRevision(ifRevision, found.revision) ?? releaseClaim(context, found, found.details, 0)
       )

@@ -75,7 +75,7 @@ function chooseBlock(node: NetworkNode, prefixLength: number): Chosen | Decision
   return freeBlock(node, prefixLength) ?? noSpace(node, `/${prefixLength}`, node.space.freeCount)
 }
 
-/** Picks by the pool's strategy, or the lowest block if there is no pool. null if none is free. */
+/** Finds a free block: by the pool's strategy (`choice`), or the lowest if there is no pool. null if there is none. */
 export function freeBlock(node: NetworkNode, prefixLength: number): Chosen | null {
   const { choice, network, space } = node
   const sizeLog2 = hostBits(network.family, prefixLength)
@@ -84,6 +84,7 @@ export function freeBlock(node: NetworkNode, prefixLength: number): Chosen | nul
   return { first, last: first + (1n << BigInt(sizeLog2)) - 1n, kind: 'block', prefixLength }
 }
 
+/** Picks exactly the requested block, if it is free. */
 export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): Chosen | Decision {
   const range = networkRange(cidr)
   const { first, last } = range
@@ -93,6 +94,7 @@ export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): Chosen | Decisi
   return invalid('block', formatCidr(cidr), `is not free in ${formatCidr(node.network)}`)
 }
 
+/** `checkOwnAddress` refuses an address that is outside the network, in a child network, or not usable by a host. */
 function chooseAddress(
   context: CommandContext,
   node: NetworkNode,
@@ -112,6 +114,7 @@ function chooseAddress(
     !isHeldByCaller(context, reservation)
   )
     return addressTaken(context, node, value)
+  // Not even its holder may allocate the address while a CIDR around it is also reserved.
   return checkUncovered(context, reservation) ?? { ...chosen, reservation }
 }
 

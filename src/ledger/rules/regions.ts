@@ -36,7 +36,7 @@ export type RegionPlan = {
 
 export function createRegion(context: CommandContext, command: Command<'region.create'>): Decision {
   const { place, region } = command
-  const cidr = 'cidr' in place ? readCidr(place.cidr) : freeCidr(context, place.country)
+  const cidr = 'cidr' in place ? readCidr(place.cidr) : findFreeCidr(context, place.country)
   if ('ok' in cidr) return cidr
   const plan = planRegion(context, cidr, region)
   return 'ok' in plan ? plan : answer({ type: 'network', network: makeRegion(context, plan) })
@@ -44,7 +44,8 @@ export function createRegion(context: CommandContext, command: Command<'region.c
 
 /**
  * Checks that a region can be created at the CIDR in the default VRF. Writes nothing.
- * @param converting the reservation being converted; ignored here, and must be freed before `makeRegion`
+ * @param converting a reservation that is to become this region. It is no conflict here, but must be ended before
+ * `makeRegion`.
  */
 export function planRegion(
   context: CommandContext,
@@ -138,8 +139,8 @@ function newFacet({ origin, timeMs }: CommandContext, { name, owner }: RegionFac
 }
 
 /** @returns the updated network */
-function replaceNetwork(context: CommandContext, before: Network, set: Network): Network {
-  const after = { ...set, updatedMs: context.timeMs, revision: context.revision }
+function replaceNetwork(context: CommandContext, before: Network, changed: Network): Network {
+  const after = { ...changed, updatedMs: context.timeMs, revision: context.revision }
   context.rows.networks.save(after)
   context.space.replaceNetwork(after)
   const images = [imageOf(Network, before), imageOf(Network, after)] as const
@@ -154,7 +155,7 @@ function readCidr(text: string): Cidr | Decision {
   return formatCidr(cidr) === text ? cidr : notRegionCidr(text)
 }
 
-function freeCidr(context: CommandContext, codeOrName: string): Cidr | Decision {
+function findFreeCidr(context: CommandContext, codeOrName: string): Cidr | Decision {
   const { countries } = context.state
   const country = countries.find(codeOrName)
   if (country === null) return refuse({ code: 'country-not-found', country: codeOrName })
@@ -168,7 +169,7 @@ function notRegionCidr(text: string): Decision {
   return invalid('cidr', text, 'must be 10.X.Y.0/24, with X and Y from 0 to 255')
 }
 
-/** @param exact the network at the CIDR */
+/** @param exact the network with exactly the region's CIDR, if any */
 function checkNoRegionAt(context: CommandContext, exact: NetworkNode | null): Decision | null {
   if (context.vrfs.get(DEFAULT_VRF_ID) === null) {
     return refuse({ code: 'vrf-not-found', vrf: DEFAULT_VRF_NAME })

@@ -43,7 +43,7 @@ export class DataDirectoryError extends Error {
 /** Holds the cluster's secret if `secret_file` is not set. To restore a backup, put its secret here before starting. */
 export const OWN_SECRET_FILE = 'secret'
 
-/** Files allowed in an unused directory: the lock, unfinished first writes, a secret and lost+found. */
+/** Files that an otherwise empty directory may hold. A `.new` file is left by an interrupted write. */
 const namesWithoutData = new Set([
   'lock',
   `${identityFile}.new`,
@@ -109,8 +109,8 @@ export class DataDirectory {
   async recordVote({ term, vote }: { readonly term: Term; readonly vote: NodeId }): Promise<void> {
     await this.#update(identity => {
       assert(term >= identity.term, "A node's term never decreases.")
-      const revoked = term === identity.term && identity.vote !== 0 && vote !== identity.vote
-      assert(!revoked, 'A node votes only once per term.')
+      const changesVote = term === identity.term && identity.vote !== 0 && vote !== identity.vote
+      assert(!changesVote, 'A node votes only once per term.')
       return { ...identity, term, vote }
     })
   }
@@ -207,6 +207,7 @@ export async function readIdentity(directory: string): Promise<Identity | null> 
   return identity
 }
 
+/** `dataUuid` identifies this directory. A `vote` of 0 means none. */
 function newIdentity(nodeId: NodeId): Identity {
   return {
     nodeId,

@@ -114,10 +114,12 @@ export class OutgoingLink {
     this.#flush()
   }
 
+  /** Sends bytes from the layer above Raft. They travel as one item of a frame. */
   sendApplication(frame: Uint8Array): void {
     this.#add(this.#socket === null ? null : frame, frame.byteLength + ITEM_OVERHEAD_BYTES)
   }
 
+  /** Tells the peer this node's current identity. */
   announce(identity: NodeIdentity): void {
     this.#flush()
     this.#socket?.send(writeAnnouncement(identity))

@@ -33,6 +33,7 @@ export function encodeAllocation(row: Allocation): unknown[] {
   ]
 }
 
+/** `packedOnly` holds the codecs of records that have no table of their own. */
 function encodeAddedFields({ blockId, owner, details }: Allocation): unknown[] {
   if (details !== null) return [blockId, owner, packedOnly.allocationDetails.pack(details)]
   return blockId === null && owner === null ? [] : [blockId, owner]

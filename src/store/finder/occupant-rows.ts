@@ -42,7 +42,7 @@ export class OccupantRows {
   readonly #claims: Statement<Page, AllocationRaw>
   readonly #network: Selection<[number], Network>
   readonly #networks: Selection<Page, Network>
-  readonly #covering: Statement<[number, Uint8Array, Uint8Array], number>
+  readonly #coveringClaimCount: Statement<[number, Uint8Array, Uint8Array], number>
   readonly #reservations: SqliteReservationRows
   readonly #reservationIds: Statement<Page, number>
   readonly #allocationPlace: Statement<[number, number], PlaceRaw>
@@ -60,7 +60,7 @@ export class OccupantRows {
     this.#network = networks.select(`${inDefault} AND id = ?`)
     this.#networks = networks.select(`${inDefault} AND id > ? ORDER BY id LIMIT ?`)
     // Claims in a network never overlap, so only the last one that starts at or before the address can cover it.
-    this.#covering = db
+    this.#coveringClaimCount = db
       .prepare(
         `SELECT count(*) FROM (SELECT last FROM claims INDEXED BY claims_by_address
            WHERE network_id = ? AND first <= ? ORDER BY first DESC LIMIT 1) WHERE last >= ?`,
@@ -76,7 +76,7 @@ export class OccupantRows {
     )
   }
 
-  /** null if it occupies no addresses. */
+  /** The allocation as the index stores it; null if it occupies no addresses. */
   claim(id: number): IndexedOccupant | null {
     const allocation = this.allocation(id)
     return allocation === null ? null : allocationOccupant(allocation)
@@ -119,7 +119,9 @@ export class OccupantRows {
     const address = gatewayOf(network)
     if (address === null) return null
     const key = addressToBytes(address)
-    return this.#covering.get(network.id, key, key) === 0 ? gatewayOccupant(network, address) : null
+    return this.#coveringClaimCount.get(network.id, key, key) === 0
+      ? gatewayOccupant(network, address)
+      : null
   }
 
   /** Also finds allocations that have ended. */
@@ -134,7 +136,7 @@ export class OccupantRows {
     return reservation === null ? null : rangePlace(reservation, networkRange(reservation))
   }
 
-  /** Loads the entity that an index row refers to. */
+  /** Loads the entity that an index row refers to. @param ref its id; for a gateway, the id of its network */
   occupant(kind: number, ref: number): Occupant | null {
     if (kind === KIND_ALLOCATION) {
       const allocation = this.allocation(ref)

@@ -1,7 +1,10 @@
 // Tracks how far the search index has been built, and which state it belongs to.
 import type { Database, Statement } from '../open.js'
 
-/** Run in this order; the last phase never ends. */
+/**
+ * The build phases, in order. The first three copy rows from the state, `words` indexes their text, `indexes` creates
+ * the SQL indexes, and `changes` follows the history from then on.
+ */
 export const PHASES = ['claims', 'reservations', 'networks', 'words', 'indexes', 'changes'] as const
 export type Phase = (typeof PHASES)[number]
 
@@ -14,7 +17,7 @@ export type Progress = {
   /** Position and hash of the last indexed change. The index is valid for any state whose history has it. */
   readonly position: number
   readonly hash: Uint8Array
-  /** The history head when the row scan began. Rows touched by later changes must be re-read. */
+  /** The history's last position when the copying of rows began. Rows touched by later changes must be re-read. */
   readonly rowsFrom: number
   /** Changes up to this position have been pruned from the index. */
   readonly prunedTo: number

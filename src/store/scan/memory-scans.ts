@@ -31,7 +31,10 @@ export class MemoryScans extends ScansBySource {
     return this.stateHash(new AbortController().signal)
   }
 
-  /** Reads everything synchronously, because no separate transaction keeps the count and the rows consistent. */
+  /**
+   * Yields pages of rows, each with the total count. It reads them all up front, because no separate transaction keeps
+   * the count and the rows consistent.
+   */
   protected async *slices<Row extends ScanRow>(
     source: ScanSource,
     signal: AbortSignal,

@@ -1,4 +1,4 @@
-// The state worker's open scans. Each is a read transaction on its own connection.
+// The scans (long reads) that are open in the worker thread. Each is a read transaction on its own connection.
 import { setImmediate } from 'node:timers/promises'
 import { assert } from '../../lib/index.js'
 import { type Database, openDatabase } from '../open.js'
@@ -15,7 +15,8 @@ type OpenScan = {
 export class WorkerScans {
   readonly #options: WorkerOptions
   readonly #scans = new Map<number, OpenScan>()
-  readonly #hashes = new Set<number>()
+  /** The ids of the scans that are hashing the state. Removing an id cancels that scan. */
+  readonly #hashingScans = new Set<number>()
 
   constructor(options: WorkerOptions) {
     this.#options = options
@@ -37,14 +38,14 @@ export class WorkerScans {
   }
 
   close(scan: number): void {
-    this.#hashes.delete(scan)
+    this.#hashingScans.delete(scan)
     this.#scans.get(scan)?.db.close()
     this.#scans.delete(scan)
   }
 
   /** Yields to the worker's event loop after every page. @throws if the scan is closed meanwhile */
   async hash(scan: number): Promise<StateHash> {
-    this.#hashes.add(scan)
+    this.#hashingScans.add(scan)
     const db = this.#begin()
     try {
       const hashing = hashState(db)
@@ -52,17 +53,17 @@ export class WorkerScans {
         const step = hashing.next()
         if (step.done) return step.value
         await setImmediate()
-        if (!this.#hashes.has(scan)) throw new Error('Hashing the state was cancelled.')
+        if (!this.#hashingScans.has(scan)) throw new Error('Hashing the state was cancelled.')
       }
     } finally {
-      this.#hashes.delete(scan)
+      this.#hashingScans.delete(scan)
       db.close()
     }
   }
 
   closeAll(): void {
     for (const scan of [...this.#scans.keys()]) this.close(scan)
-    this.#hashes.clear()
+    this.#hashingScans.clear()
   }
 
   /** The first read pins the transaction's snapshot. */

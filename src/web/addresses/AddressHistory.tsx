@@ -27,7 +27,7 @@ const actionLabels: { readonly [action: string]: TextKey } = {
   reservation_cancelled: 'didRelease',
   reservation_converted: 'didConvert',
 }
-/** The fields to show, and their labels. The hostname needs no label. */
+/** The fields to show, and the translation keys of their labels. The hostname needs no label. */
 const fields: { readonly [field: string]: TextKey | null } = {
   hostname: null,
   mac_address: 'mac',
@@ -43,6 +43,7 @@ const fields: { readonly [field: string]: TextKey | null } = {
 type Props = { readonly network: Network; readonly ip: string }
 
 export function AddressHistory({ network, ip }: Props): ReactNode {
+  // History comes from the node's search index, which may still be being built.
   const isIndexing = indexing.use()
   const { data: changes = [], isPending } = useQuery({
     queryKey: ['history', ip, network.vrf],
@@ -107,7 +108,7 @@ function Differences({ change }: { readonly change: Change }): ReactNode {
   })
 }
 
-/** Flattens custom fields into the top level, under prefixed names. */
+/** Flattens custom fields into the top level, with `PREFIX` (`custom_fields.`) before their names. */
 function withCustomFields(snapshot: FieldSnapshot | null): FieldSnapshot {
   const custom = Object.entries((snapshot?.custom_fields as CustomValues | undefined) ?? {})
   return {

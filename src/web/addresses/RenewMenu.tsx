@@ -14,14 +14,14 @@ type Props = {
 }
 
 /** A menu to choose a new lifetime, counted from now. */
-export function RenewMenu({ label: name, isPrimary, onChoose }: Props): ReactNode {
+export function RenewMenu({ label, isPrimary, onChoose }: Props): ReactNode {
   const choose = (hours: number | null): void => {
     onChoose(hours).catch(error => showError((error as Error).message))
   }
   return (
     <Menu position="bottom-start" shadow="var(--shade)" transitionProps={{ duration: 0 }}>
       <Menu.Target>
-        <Button variant={isPrimary ? 'filled' : 'default'}>{name}</Button>
+        <Button variant={isPrimary ? 'filled' : 'default'}>{label}</Button>
       </Menu.Target>
       <Menu.Dropdown>
         <Menu.Label>{t('fromNow')}</Menu.Label>

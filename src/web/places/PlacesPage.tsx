@@ -1,4 +1,4 @@
-// An optional addressing plan: 10.0.0.0/8 divided into countries, and those into regions of 256 addresses.
+// The page for an optional addressing plan: 10.0.0.0/8 divided into countries, and those into regions of 256 addresses.
 import './places.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
@@ -20,16 +20,17 @@ import { type Country, countriesKey } from './regions'
 
 const NEARLY_FULL_PERCENT = 85
 
-export function PlacesPage({ subpath: rest }: PageProps): ReactNode {
+export function PlacesPage({ subpath }: PageProps): ReactNode {
   return (
     <SignedIn title={t('places')}>
-      <Countries picked={rest} />
+      <Countries picked={subpath} />
     </SignedIn>
   )
 }
 
-function Countries({ picked: subpath }: { readonly picked: string }): ReactNode {
-  const [code, region] = subpath.split('/')
+/** @param picked selects the side panel: a country's code, `code/regionId`, or `new` */
+function Countries({ picked }: { readonly picked: string }): ReactNode {
+  const [code, region] = picked.split('/')
   const mayCreate = useMay('admin')
   const countries = useData<Country[]>([...countriesKey, 'all'], 'ipam/countries')
   if (!countries) return <Loading />
@@ -62,6 +63,7 @@ function Countries({ picked: subpath }: { readonly picked: string }): ReactNode 
       <p className="way">
         <Link to="pools">{t('pools')}</Link>
       </p>
+      {/* The user's unread notifications. */}
       <ForYou />
       {mayCreate && (
         <div className="bar">

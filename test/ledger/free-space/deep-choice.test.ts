@@ -37,6 +37,7 @@ function isFree(releases: ReleaseRevisions, start: number, size: number): boolea
 }
 
 const costs = {
+  /** Best fit: the size of the largest free aligned block that contains this one. */
   best: (releases: ReleaseRevisions, size: number) => (start: number) => {
     let around = size
     while (isFree(releases, start - (start % (around * 2)), around * 2)) around *= 2
@@ -53,8 +54,8 @@ for (const [family, base] of Object.entries(BASES)) {
       const space = new FreeSpace(range)
       const choice = makeBlockChoice(space, strategy, [])
       const releases: ReleaseRevisions = Array.from({ length: SIZE }, () => 0)
-      // Each address's last recorded release. It applies again if the address is freed without a new record, as in an
-      // undo.
+      // Like `releases`, but not cleared when an address is taken. An address that is freed without a call to `ended`,
+      // as in an undo, gets this revision back.
       const lastReleases: number[] = Array.from({ length: SIZE }, () => 0)
       const live: { start: number; size: number }[] = []
       const ended: EndedClaim[] = []
@@ -101,7 +102,9 @@ for (const [family, base] of Object.entries(BASES)) {
           const address = wanted === null ? null : base + BigInt(wanted)
           const found = [choice.choose(sizeLog2), rebuilt.choose(sizeLog2)]
           if (found.some(start => start !== address)) {
-            t.fail(`step ${step}, 2^${sizeLog2}: ${found.join(' and built anew ')}, not ${address}`)
+            t.fail(
+              `step ${step}, 2^${sizeLog2}: ${found.join(' and after a rebuild ')}, not ${address}`,
+            )
           }
         }
       }
@@ -111,8 +114,8 @@ for (const [family, base] of Object.entries(BASES)) {
 }
 
 function* takenIn(releases: ReleaseRevisions, base: bigint) {
-  for (const [at, age] of releases.entries()) {
+  for (const [at, revision] of releases.entries()) {
     const address = base + BigInt(at)
-    if (age === null) yield { first: address, last: address }
+    if (revision === null) yield { first: address, last: address }
   }
 }

@@ -1,5 +1,5 @@
-// Tests edge cases of compaction in the LevelDB log store, which keeps entries in groups of one key each. The "mark" is
-// the last compacted entry.
+// Tests edge cases of compaction in the LevelDB log store, which stores several entries (a "group") under each key.
+// The "mark" is the last compacted entry. `entries(first, last, term)` builds a run of entries.
 import { Level } from 'level'
 import t from 'tap'
 import { entries, HARD_STATE, openLog, temporaryDirectory } from './support.js'
@@ -27,7 +27,7 @@ t.test('groups that a crash left below the mark are skipped, then deleted', asyn
   const second = await openLog(directory)
   await second.store.compact({ index: 10, term: 1, timeMs: 1_010 })
   await second.store.close()
-  t.equal(await groupCount(directory), 3, 'the group that the mark lies inside stays')
+  t.equal(await groupCount(directory), 3, 'the group that contains the mark is kept')
 
   const again = openDatabase(directory)
   const restored = rows.slice(0, 2).map(([key, value]) => ({ type: 'put' as const, key, value }))
@@ -50,7 +50,7 @@ t.test('compaction deletes more groups than fit in one batch', async t => {
   t.equal(await groupCount(directory), 1)
 })
 
-t.test('a snapshot of another history replaces the log, whatever the log held there', async t => {
+t.test('a snapshot that does not match the log replaces it, at any index', async t => {
   for (const index of [1, 6, 8, 9, 10, 11, 50]) {
     const directory = await temporaryDirectory(t)
     const { store } = await openLog(directory, { groupEntriesMax: 4 })
@@ -66,7 +66,7 @@ t.test('a snapshot of another history replaces the log, whatever the log held th
   }
 })
 
-t.test('a snapshot that the log agrees with keeps what is above it', async t => {
+t.test('a snapshot that matches the log keeps the entries after it', async t => {
   const directory = await temporaryDirectory(t)
   const { store } = await openLog(directory)
   await store.append({ hardState: HARD_STATE, entries: entries(1, 10, 2), sync: true })
@@ -88,7 +88,7 @@ t.test('a mark at or below the present one changes nothing', async t => {
   await reopened.close()
 })
 
-t.test('what follows the mark inside its group may be replaced', async t => {
+t.test('entries after the mark can be overwritten, even in the same group', async t => {
   for (const cut of [7, 8, 10]) {
     const directory = await temporaryDirectory(t)
     const { store } = await openLog(directory)

@@ -19,9 +19,10 @@ import type { Trace } from './trace.js'
 import { WebhookWatch } from './webhook-watch.js'
 
 /** A node's role, term and commit index when it was last checked. */
-type Committed = Pick<RaftNodeStatus, 'role' | 'term' | 'commit'> & { readonly view: NodeView }
+type LastStatus = Pick<RaftNodeStatus, 'role' | 'term' | 'commit'> & { readonly view: NodeView }
 
 export type ObserverOptions = {
+  /** The cluster's initial members. */
   readonly founders: Membership
   /** The most that a learner may lag when it is promoted; null turns the check off. */
   readonly lagMax: number | null
@@ -42,7 +43,7 @@ export class Observer {
   readonly #votesUnderWay = new Set<string>()
   readonly #clocks: ClockWatch
   readonly #raft: Invariants
-  readonly #commits = new Map<NodeId, Committed>()
+  readonly #lastStatuses = new Map<NodeId, LastStatus>()
   readonly #findings: Findings
   readonly #trace: Trace
 
@@ -77,7 +78,7 @@ export class Observer {
     })
   }
 
-  /** Called with each Ready that a node's driver takes from its core. */
+  /** Called with each Ready (a batch of writes and messages) that a node's driver takes from its Raft core. */
   took(view: NodeView, ready: Ready): void {
     if (!this.retired.has(view.nodeId))
       for (const message of ready.write?.messages ?? [])
@@ -85,9 +86,9 @@ export class Observer {
     this.#findings.guard(() => {
       this.#raft.afterTake(view, ready)
       this.#raft.afterStep(view)
-      this.#matchesAreKept(view)
-      this.#commitsOwnTerm(view)
-      this.#onePendingChange(view, ready)
+      this.#checkMatchIndexesAreDurable(view)
+      this.#checkCommitsOwnTerm(view)
+      this.#checkOnePendingChange(view, ready)
     })
     const { status } = ready
     if (status?.role !== 'leader') return
@@ -99,20 +100,21 @@ export class Observer {
     this.#findings.guard(() => {
       for (const message of messages) {
         this.#raft.beforeSend(message)
-        this.#staysQuiet(message)
+        this.#checkRemovedNodeDoesNotVote(message)
       }
     })
   }
 
+  /** @param commandResults one for each command among the entries, in order */
   applied(
     nodeId: NodeId,
     entries: readonly ApplyEntry[],
-    decided: readonly AppliedRequest[],
+    commandResults: readonly AppliedRequest[],
   ): void {
     this.#findings.guard(() => {
       let next = 0
       for (const entry of entries) {
-        const outcome = entry.kind === 'command' ? (decided[next++]?.outcome ?? null) : null
+        const outcome = entry.kind === 'command' ? (commandResults[next++]?.outcome ?? null) : null
         const isNew = entry.index > this.ledger.index
         if (isNew) this.#clocks.applied(entry, this.members.recentVoters)
         this.members.applied(nodeId, entry)
@@ -124,7 +126,7 @@ export class Observer {
   }
 
   /** A node that knows it was removed neither requests nor grants votes. */
-  #staysQuiet(message: Message): void {
+  #checkRemovedNodeDoesNotVote(message: Message): void {
     const { from } = message
     if (!this.retired.has(from) || !isVote(message)) return
     const wasUnderWay = this.#votesUnderWay.has(keyOf(message))
@@ -132,7 +134,7 @@ export class Observer {
   }
 
   /** A leader's match index for a peer is on that peer's disk, unless a later term has overwritten it. */
-  #matchesAreKept(view: NodeView): void {
+  #checkMatchIndexesAreDurable(view: NodeView): void {
     const { role, term, progress } = view.core.status()
     if (role !== 'leader') return
     for (const { nodeId, match } of progress) {
@@ -146,10 +148,10 @@ export class Observer {
   }
 
   /** Raft §5.4.2: a leader only advances its commit index to entries of its own term. */
-  #commitsOwnTerm(view: NodeView): void {
+  #checkCommitsOwnTerm(view: NodeView): void {
     const { role, term, commit } = view.core.status()
-    const before = this.#commits.get(view.nodeId)
-    this.#commits.set(view.nodeId, { view, role, term, commit })
+    const before = this.#lastStatuses.get(view.nodeId)
+    this.#lastStatuses.set(view.nodeId, { view, role, term, commit })
     if (role !== 'leader' || before?.view !== view || before.role !== 'leader') return
     if (before.term !== term || before.commit === commit) return
     const entryTerm = view.termAt(commit)
@@ -160,7 +162,7 @@ export class Observer {
   }
 
   /** A leader starts no membership change before the previous one is applied. */
-  #onePendingChange(view: NodeView, { write }: Ready): void {
+  #checkOnePendingChange(view: NodeView, { write }: Ready): void {
     const { role, term, applied } = view.core.status()
     if (role !== 'leader' || write === null) return
     const pending = write.entries.filter(

@@ -60,8 +60,8 @@ function recounted(changes: readonly Change[], query: RegionDayQuery): RegionDay
     if (!isSelected) continue
     const counted = isRegion ? regionCounts(change) : hostCounts(change, action)
     if (counted === null) continue
-    const known = days.get(day) ?? { day, ...zeroCounts }
-    const add = (field: keyof typeof zeroCounts) => known[field] + (counted[field] ?? 0)
+    const soFar = days.get(day) ?? { day, ...zeroCounts }
+    const add = (field: keyof typeof zeroCounts) => soFar[field] + (counted[field] ?? 0)
     days.set(day, {
       day,
       regionsCreated: add('regionsCreated'),
@@ -94,6 +94,7 @@ function hostCounts({ after }: Change, action: string): Partial<RegionDay> | nul
 function allChanges(store: Store): Change[] {
   const changes: Change[] = []
   for (;;) {
+    // `n` numbers the changes within a revision.
     const { revision = 0, n = 0 } = changes.at(-1) ?? {}
     const page = store.reads.changesAfter({ revision, n }, 500)
     if (page.length === 0) return changes
@@ -115,7 +116,7 @@ t.test('daily region counts match a recount of the history', async t => {
   apply(createRegion('10.5.1.0/24', 'one'))
   apply(createRegion('10.6.1.0/24', 'two'))
   apply(createNetwork('10.5.1.64/26'))
-  const next = (at: number): Command => {
+  const randomCommand = (at: number): Command => {
     const kind = random(12)
     const networkId = 1 + random(6)
     if (kind < 4) return createAllocation(networkId, { ttlMs: random(3) === 0 ? DAY_MS : null })
@@ -134,7 +135,7 @@ t.test('daily region counts match a recount of the history', async t => {
     { regionId: 1, xFirst: 0, xLast: 255, fromDay: 0, toDay: FIRST_DAY * 2 },
   ]
   for (; step < STEPS; step++) {
-    apply(next(step))
+    apply(randomCommand(step))
     if (step % 100 !== 99) continue
     const changes = allChanges(store)
     for (const query of queries) {

@@ -6,6 +6,11 @@ import { allocate, network, number, numberPool, release } from '../../ledger/wor
 import type { GoldenScript } from '../golden-script.js'
 import type { ScriptUsers } from './identities.js'
 
+/**
+ * An import is stored in parts. In each, `steps` are the commands to run and `rows` is text for display, which the
+ * ledger ignores, as it does `about`. `import.fill` adds a part. `import.advance` runs the next steps, and does nothing
+ * unless the import is at the given part and step.
+ */
 export function imports(script: GoldenScript, { admin }: ScriptUsers): void {
   const uid = '5f0c1a2b3c4d'
   const host = (at: number): ImportCommand => ({
@@ -22,8 +27,8 @@ export function imports(script: GoldenScript, { admin }: ScriptUsers): void {
     JSON.stringify(commands.map((command, at) => ({ row: from + at, command })))
   const asAdmin = script.signedIn(admin, 'update')
   const header = { uid, name: 'plan.csv', about: '{}', partCount: 2, stepCount: hosts.length + 2 }
-  const first = { rows: 'a', steps: steps([createSubnet, ...hosts], 0) }
-  script.run({ type: 'import.create', ...header, ...first }, asAdmin)
+  const firstPart = { rows: 'a', steps: steps([createSubnet, ...hosts], 0) }
+  script.run({ type: 'import.create', ...header, ...firstPart }, asAdmin)
   script.expectRefusal('import-state', { type: 'import.apply', uid }, asAdmin)
   script.run(
     { type: 'import.fill', uid, part: 1, rows: 'b', steps: steps([host(0)], 900) },
@@ -39,12 +44,13 @@ export function imports(script: GoldenScript, { admin }: ScriptUsers): void {
   advance(0, PART_STEPS_MAX)
   advance(1, 0)
   script.run({ type: 'import.undo', uid }, script.signedIn(admin, 'update'))
+  // During an undo, `part` is the number of parts left.
   advance(2, 0)
   advance(1, 0)
   script.run({ type: 'import.delete', uid }, script.signedIn(admin, 'update'))
 }
 
-/** Command version 8: a pool with a block, somebody's reserved CIDR, and a link-local gateway. */
+/** Command version 8: a pool with a block, a CIDR reserved for another user, and a link-local gateway. */
 export function importedPrefixes(script: GoldenScript): void {
   const [uid, vrf, poolCidr] = ['6a1d2b3c4d5e', 'default', '2001:db8:59::/48']
   const commands: readonly ImportCommand[] = [
@@ -62,6 +68,7 @@ export function importedPrefixes(script: GoldenScript): void {
   script.restart()
 }
 
+/** Splits, merges, resizes and moves a network. `left-outside` refuses a change that would strand an allocation. */
 export function networkForms(script: GoldenScript): void {
   const anyRevision = { ifRevision: null }
   const id = script.runForId(subnet('10.58.0.0/24', { gateway: '10.58.0.1', vlanId: 30 }))

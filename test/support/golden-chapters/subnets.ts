@@ -1,5 +1,6 @@
 // Golden log commands for subnets and their gateways (command version 5): a gateway whose address is still allocated or
 // on hold, gateways that move to inner networks, and gateways in pools.
+// `script.ask` runs a command that may either succeed or be refused.
 
 import { subnet, updateSubnet } from '../../ledger/office.js'
 import {
@@ -18,16 +19,16 @@ import type { ScriptUsers } from './identities.js'
 /** The custom field that the chapter in catalogue.ts makes mandatory for subnets. */
 export const SINCE = { since: '2024-02-29' }
 
-export function subnets(script: GoldenScript, cast: ScriptUsers): void {
-  refusedFacts(script)
-  const office = subnetFields(script, cast)
-  gatewaysUnderClaims(script)
+export function subnets(script: GoldenScript, users: ScriptUsers): void {
+  invalidSubnets(script)
+  const office = subnetFields(script, users)
+  gatewaysOnAllocatedAddresses(script)
   gatewaysOfChildren(script, office)
   gatewaysOfPools(script)
-  otherPlaces(script)
+  specialNetworks(script)
 }
 
-function refusedFacts(script: GoldenScript): void {
+function invalidSubnets(script: GoldenScript): void {
   const customFields = SINCE
   script.expectRefusal('vrf-not-found', { ...subnet('10.20.0.0/24', { customFields }), vrf: 'lab' })
   script.expectRefusal('invalid', subnet('10.20.0.0/33', { customFields }))
@@ -91,7 +92,7 @@ function subnetFields(script: GoldenScript, { manager }: ScriptUsers): number {
   return office
 }
 
-function gatewaysUnderClaims(script: GoldenScript): void {
+function gatewaysOnAllocatedAddresses(script: GoldenScript): void {
   const id = script.runForId(network('10.23.0.0/29', { holdHours: 1 }))
   const first = script.runForId(allocate(id))
   script.run(subnet('10.23.0.0/29', { gateway: '10.23.0.1', customFields: SINCE }))
@@ -158,7 +159,7 @@ function gatewaysOfPools(script: GoldenScript): void {
 }
 
 /** Another VRF, IPv6, and the /31 and /32, in which every address is usable. */
-function otherPlaces(script: GoldenScript): void {
+function specialNetworks(script: GoldenScript): void {
   const customFields = SINCE
   script.run({ type: 'vrf.create', name: 'lab', description: null })
   const inLab = { ...subnet('10.20.0.0/24', { gateway: '10.20.0.1', customFields }), vrf: 'lab' }

@@ -24,6 +24,7 @@ if (noBrowser) throw new Error(noBrowser)
 const cleanups: (() => unknown)[] = []
 try {
   mkdirSync(directory, { recursive: true })
+  // The sample data is that of a fictional company.
   const gateway = await openCompany(join(directory, 'company'), NOW_MS, interruption.signal)
   cleanups.push(() => gateway.store.close())
   const harness = new Harness(gateway)

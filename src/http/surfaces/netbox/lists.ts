@@ -1,4 +1,5 @@
 // Filters, sorts and pages a list, and builds its `next` and `previous` links.
+// A `kind` is a NetBox object type. `Stored` is one of its objects as stored, and `Shown` is one as sent in a response.
 
 import { pathAndParameters } from '../../lists/lists.js'
 import { visitInSlices } from '../../lists/slices.js'
@@ -65,6 +66,7 @@ async function pageByOffset(list: List) {
   const { kind, query, context } = list
   const { limit, offset, filters } = query
   const order = listOrder(kind, query.ordering, context)
+  // If a cursor says where the previous page ended, continue from there instead of skipping `offset` rows.
   const after = previousEnd(kind.path, query, context)
   // Fetch one extra row to see whether another page follows.
   const window = { after, skip: after === null ? offset : 0, count: limit + 1 }
@@ -112,9 +114,11 @@ async function scanForPage(
 ): Promise<Page> {
   const { call } = list.context
   const candidates = await candidatesOf(list)
-  // Candidates that are not an array arrive in the default order, so skipped rows need not be kept either.
+  // Streamed candidates (not an array) arrive in the default order. If that is the order wanted, the rows before the
+  // page can be dropped as they arrive.
   const dropped = order.isDefault && !Array.isArray(candidates) ? skip : 0
   const compare = (left: Row, right: Row) => order.compare(left.position, right.position)
+  // Keeps only this many rows: those that sort first.
   const lowest = new Lowest(skip - dropped + count, compare)
   let total = 0
   await visitInSlices(call, candidates, item => {

@@ -18,6 +18,7 @@ import { type AnyKind, defineKind } from './object-kind.js'
 
 const NAME_CHARACTERS_MAX = 100
 
+/** What distinguishes VLAN groups from ASN ranges. */
 export type PoolObjects = {
   readonly kind: Extract<NumberKind, 'vlan' | 'asn'>
   readonly path: string
@@ -26,6 +27,7 @@ export type PoolObjects = {
   /** In addition to name and slug. */
   readonly fields: FieldTable
   readonly filters?: FilterTable<NumberPool>
+  /** NetBox fields that are stored as custom fields, with their defaults. */
   readonly storedFields?: StoredFieldDefaults
   /** The first and last number in the request; undefined where omitted. */
   readonly rangeIn: (input: NumberBody) => readonly (number | undefined)[]
@@ -91,7 +93,8 @@ export function poolObjects(objects: PoolObjects): AnyKind {
         description: input.description || null,
         kind,
         format: null,
-        // Numbers are unique per `administrator`: VLAN ids per group, and AS numbers globally.
+        // Pools with the same `administrator` share one number space: VLAN ids are unique per group, and AS numbers
+        // globally.
         administrator: kind === 'vlan' ? name : null,
         rangeStart,
         rangeEnd,
@@ -126,6 +129,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
   })
 }
 
+/** null also for a hidden pool, which holds the numbers that are in no user-created pool. */
 export function poolWithId(id: number, kind: NumberKind, { reads }: Context): NumberPool | null {
   const pool = reads.rows.numberPools.byKey(id)
   return pool === null || pool.kind !== kind || isHiddenPool(pool) ? null : pool

@@ -31,6 +31,7 @@ type RequestShape = {
 
 /** pynetbox treats any 409 on a POST as "no space left", so most other conflicts are 400. */
 export function refusalError({ refusal: outer, headers }: Refused, request: RequestShape): Error {
+  // A refused transaction wraps the refusal of the step that failed.
   const [refusal, itemIndex] =
     outer.code === 'step-refused'
       ? [outer.refusal, request.itemIndexOf(outer.step)]

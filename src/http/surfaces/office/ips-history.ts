@@ -37,8 +37,9 @@ const timeFields: ReadonlySet<string> = new Set(['allocated_at', 'expires_at'])
 
 type Values = { readonly [field: string]: Image[string] }
 
-const values = Type.Object({}, { additionalProperties: true })
+const valuesSchema = Type.Object({}, { additionalProperties: true })
 
+/** Each field is a pair: its schema, and how to compute it from a change. */
 export const HistoryEntry = view<Change>('IpHistoryEntry', {
   id: [Type.Integer(), changeId],
   action: [
@@ -46,11 +47,11 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
     ({ action }) => actions[action].addressHistory ?? action,
   ],
   old_values: [
-    values,
+    valuesSchema,
     change => differing(valuesOf(change, change.before), valuesOf(change, change.after)),
   ],
   new_values: [
-    values,
+    valuesSchema,
     change => differing(valuesOf(change, change.after), valuesOf(change, change.before)),
   ],
   user_id: [Type.Integer({ nullable: true }), ({ origin }) => origin.userId ?? null],
@@ -72,7 +73,10 @@ export function valuesOf({ entity }: Pick<Change, 'entity'>, image: Image | null
   return values
 }
 
-/** 'active' and 'converted' are statuses of a reservation. A released address counts as reserved while on hold. */
+/**
+ * 'active' and 'converted' (to an allocation) are statuses of a reservation. An allocation with former MACs has a MAC
+ * conflict. A released address counts as reserved while on hold.
+ */
 function statusOf({ status, held_until, former_macs }: Image): string {
   switch (status) {
     case 'active':
