@@ -9,14 +9,14 @@ export type AccessClaims = {
   readonly userId: number
   /** `jti`: the UUID that a logout revokes. */
   readonly tokenId: string
-  /** The user's epoch at issue time. Raising that counter, as a password change does, invalidates older tokens. */
+  /** A per-user counter, as it was at issue time. Raising it, as a password change does, invalidates older tokens. */
   readonly epoch: number
   readonly issuedMs: number
   /** The token is invalid from this millisecond on. */
   readonly expiresMs: number
   /** `aud`: the cluster that issued the token and accepts it. */
   readonly clusterUuid: string
-  /** `kid` of the key that verified the token. Key ids are generated with the secret and never reused. */
+  /** `kid` of the key that verified the token. Each new key gets a new id; ids are never reused. */
   readonly keyId: string
 }
 

@@ -29,7 +29,7 @@ export type AllocationAnswer = {
   readonly assigned_to?: string | null
 }
 
-/** Counts are bigint where they are beyond 2^53. */
+/** Counts above 2^53 are bigint. */
 export type PoolAnswer = {
   readonly name: string
   readonly description: string | null
@@ -135,7 +135,7 @@ export type ClockAnswer = {
   readonly waiting: number
   /** When those expired leases and reservations will be released. */
   readonly released_at: string | null
-  /** Lease expiry times are still being shifted after a clock correction. */
+  /** Whether lease expiry times are still being shifted after a clock correction. */
   readonly ends_moving: boolean
 }
 

@@ -59,6 +59,7 @@ async function reset(path: string, dependencies: AdminResetDependencies): Promis
   const { gateway, identities, hash, log } = dependencies
   const password = takePassword(path)
   const passwordHash = await hash(password)
+  // Wait until this node is up to date, so that `identities()` has the current admin account.
   await gateway.read({
     level: 'linearizable',
     freshnessMs: null,

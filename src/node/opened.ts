@@ -10,7 +10,7 @@ import type { HistoryConflicts } from './history-conflict.js'
 import type { Joining } from './joining.js'
 import type { NodeLog, NodeState } from './open-log-and-state.js'
 
-/** What the caller provides. */
+/** Provided by the code that starts the node. */
 export type NodeEnvironment = {
   /** Aborts the wait for the cluster to bootstrap. */
   readonly abort: AbortSignal
@@ -25,6 +25,7 @@ export type Opened = {
   readonly log: Log
   /** Collects cleanup steps, which run in reverse order on shutdown. */
   readonly closing: Closing
+  /** The Raft log on disk; `log` is the logger. */
   readonly nodeLog: NodeLog
   /** The peer transport and the bootstrap state. */
   readonly joining: Joining
@@ -35,9 +36,11 @@ export type Opened = {
   readonly identity: IdentityTools
   /** Already listening; holds requests until the node can serve them. */
   readonly http: HttpServer
+  /** The metrics registry. */
   readonly registry: ReturnType<typeof createRegistry>
   /** Reports a fatal error. Only the first call has an effect. */
   readonly fail: (error: Error) => void
+  /** Resolves with the error passed to `fail`. */
   readonly failed: Promise<Error>
 }
 

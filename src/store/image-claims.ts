@@ -13,7 +13,7 @@ import type { Database } from './open.js'
 const PAGE_ROWS = 2000
 
 type Claim = ReturnType<LedgerImage['claims']> extends Iterable<infer Item> ? Item : never
-/** `ids` and `others` are JSON; `firsts` holds the start addresses, concatenated. */
+/** `ids` and `others` (a list of `ExtraFields`) are JSON; `firsts` holds the start addresses, concatenated. */
 type Page = { readonly ids: string; readonly firsts: Buffer | null; readonly others: string }
 /** Extra fields for any claim other than a single live untagged address. `last` is hex, or null if equal to `first`. */
 type ExtraFields = readonly [

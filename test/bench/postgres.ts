@@ -12,6 +12,7 @@ import { fill } from './fill.js'
 import { startPostgres } from './postgres-server.js'
 import { requestBytes } from './raw-client.js'
 
+/** How many addresses are already in use when a comparison starts. */
 const FILL_LEVELS = [0, 10_000, 60_000]
 const CLIENTS = 16
 const TURNS = 3
@@ -34,23 +35,24 @@ try {
   await Promise.all(daemons.map(daemon => daemon.ready()))
   print(`${CLIENTS} clients, beside ${postgres.run('postgres', ['--version']).trim()}`)
   await ourRate((await createNetwork(url, '10.0.0.0/8')).id, WARM_UP_SECONDS)
-  for (const [n, held] of FILL_LEVELS.entries()) await contest(`${11 + n}.0.0.0/8`, held)
+  for (const [n, addressesInUse] of FILL_LEVELS.entries())
+    await compareRates(`${11 + n}.0.0.0/8`, addressesInUse)
 } finally {
   postgres.stop()
   await Promise.all(daemons.map(daemon => daemon.end('SIGTERM')))
   rmSync(directory, { recursive: true })
 }
 
-async function contest(cidr: string, held: number): Promise<void> {
+async function compareRates(cidr: string, addressesInUse: number): Promise<void> {
   const { id } = await createNetwork(url, cidr)
-  if (held > 0) await fill(url, held, () => ({ network_id: id }))
+  if (addressesInUse > 0) await fill(url, addressesInUse, () => ({ network_id: id }))
   const turns = []
   for (let turn = 0; turn < TURNS; turn++)
-    turns.push({ ours: await ourRate(id, TURN_SECONDS), theirs: theirRate(held) })
+    turns.push({ ours: await ourRate(id, TURN_SECONDS), theirs: theirRate(addressesInUse) })
   const ours = median(turns.map(turn => turn.ours))
   const theirs = median(turns.map(turn => turn.theirs))
   print(
-    `${held} held: ${Math.round(ours)}/s | ${Math.round(theirs)}/s | ${(ours / theirs).toFixed(1)} x`,
+    `${addressesInUse} held: ${Math.round(ours)}/s | ${Math.round(theirs)}/s | ${(ours / theirs).toFixed(1)} x`,
   )
 }
 
@@ -67,10 +69,10 @@ async function ourRate(networkId: string, seconds: number): Promise<number> {
 }
 
 /** Uses a new table each time, because the query gets slower with every address. */
-function theirRate(held: number): number {
+function theirRate(addressesInUse: number): number {
   const sql = (text: string) => postgres.run('psql', ['--quiet', '--set=ON_ERROR_STOP=1'], text)
   sql(`CREATE TABLE addresses (id bigserial PRIMARY KEY, address inet UNIQUE, dns_name text);
-    INSERT INTO addresses (address) SELECT inet '10.0.0.0' + n FROM generate_series(1, ${held}) n;
+    INSERT INTO addresses (address) SELECT inet '10.0.0.0' + n FROM generate_series(1, ${addressesInUse}) n;
     VACUUM ANALYZE addresses;`)
   const options = ['--no-vacuum', '--file=-', `--client=${CLIENTS}`, `--time=${TURN_SECONDS}`]
   const report = postgres.run('pgbench', options, NEXT_ADDRESS)

@@ -1,5 +1,5 @@
-// Test harness: a simulated cluster, with the leader's clock and expiry jobs, whose wall clocks can be set wrong and
-// whose nodes can all be switched off. Raft ticks are seconds long, so that simulating days is cheap.
+// Test harness: a simulated cluster that runs the leader's clock job and expiry job. Tests can set its wall clocks
+// wrong and switch all its nodes off. Raft ticks are seconds long, so that simulating days is cheap.
 import {
   ClockJob,
   clockJobDefaults,
@@ -138,6 +138,7 @@ export class ClockWorld {
   /** Starts the leader's jobs on a node. Call it after each start of the node. */
   #startJobs(node: GatewayNode): void {
     const { gateway, driver, store, process: clock, record } = node
+    // The cluster's record of clock corrections and downtime.
     const time = () => {
       const cluster = store.reads.cluster()
       return cluster === null ? null : (cluster.time ?? UNCORRECTED_TIME)
@@ -163,10 +164,12 @@ export class ClockWorld {
         nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
         ...{ hasPendingDeletions: () => false, openJobs: () => [], hasDataToTidy: () => false },
         kept: () => store.reads.retentionStats(),
+        // The pruning of ended allocations, which is turned off here.
         past: {
           ...{ canDelete: () => false, oldestRevision: () => 0, pause: () => Promise.resolve() },
           search: (range, limit) => store.reads.searchPast(range, limit),
         },
+        // `waitingMs` is how long the whole cluster was down; leases get that much extra time.
         entryTimeMs: () => driver.entryTimeMs() - (time()?.waitingMs ?? 0),
       },
     )

@@ -1,5 +1,5 @@
-// Tests the export formats for DHCP servers, DNS servers and NetBox. Where the program is installed, it validates the
-// file.
+// Tests the export formats for DHCP servers, DNS servers and NetBox. If a server's own checker is installed, it is run
+// on the exported file.
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -34,6 +34,7 @@ const entries = [
   },
 ]
 
+/** Imports `entries`. Of the functions returned, `text` fetches an export; `file` saves one and returns its path. */
 async function setUp(t: Test) {
   const server = await startImports(t)
   const { json } = await server.ask('POST', '', JSON.stringify({ revision: 1, entries }))

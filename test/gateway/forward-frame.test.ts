@@ -12,6 +12,7 @@ import {
 } from '../../src/gateway/forward-frame.js'
 
 const count = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
+/** `start` is the forwarding node's start count, which tells its runs apart. `sequence` numbers its commands. */
 const frame: fc.Arbitrary<ForwardFrame> = fc.oneof(
   fc.record({
     type: fc.constant('forward' as const),
@@ -32,7 +33,7 @@ function comparable(frame: ForwardFrame | null) {
   return { ...frame, commands }
 }
 
-t.test('a frame comes back as it was', async () => {
+t.test('a frame survives encoding and decoding', async () => {
   fc.assert(
     fc.property(frame, frame => {
       assert.deepEqual(comparable(decodeForwardFrame(encodeForwardFrame(frame))), comparable(frame))
@@ -74,9 +75,9 @@ t.test('frames with invalid fields are refused', async t => {
   const sequence = 1
   const bytes = new Uint8Array(1)
   for (const [what, frame] of [
-    ['too many', { ...refused, sequences: many }],
+    ['too many sequences', { ...refused, sequences: many }],
     ['a negative sequence', { ...refused, sequences: [-1] }],
-    ['half a sequence', { ...refused, sequences: [0.5] }],
+    ['a fractional sequence', { ...refused, sequences: [0.5] }],
     ['an unknown reason', { ...refused, reason: 'tired', sequences: [1] }],
     ['no start', { ...refused, start: null, sequences: [1] }],
     ['text for bytes', { type: 'forward', start: 1, commands: [{ sequence, bytes: 'text' }] }],

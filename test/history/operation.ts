@@ -1,4 +1,4 @@
-// A recorded history: what clients asked, when, and what they were told; one JSON object a line.
+// A recorded history: what clients asked, when, and what they were told; one JSON object per line.
 import { readFileSync } from 'node:fs'
 import { parseAddress } from '../../src/ledger/index.js'
 
@@ -9,6 +9,7 @@ export type NetworkRange = {
   readonly last: string
 }
 
+/** An allocation as a response shows it. */
 export type Listed = { readonly id: string; readonly ip: string }
 
 type RequestAndAnswer =
@@ -24,16 +25,16 @@ type RequestAndAnswer =
   | { readonly op: 'list'; readonly answer?: readonly Listed[] }
 
 /**
- * One request, all its attempts with the same Idempotency-Key together. `refused`: the ledger said no (for an
+ * One request, including its retries with the same Idempotency-Key. `refused`: the ledger said no (for an
  * allocation: the network is full; for a release: the allocation is not active). `unknown`: it may have happened, and
  * may still happen.
  */
 export type Operation = RequestAndAnswer & {
   readonly network: string
   readonly client: number
-  /** Before the first attempt was sent, ms of a clock that all clients share. */
+  /** The time just before the first attempt was sent, in ms on a clock that all clients share. */
   readonly from: number
-  /** After the answer had come; null when the outcome is unknown. */
+  /** The time just after the answer arrived; null when the outcome is unknown. */
   readonly to: number | null
   readonly outcome: 'ok' | 'refused' | 'unknown'
   /** The log index of the outcome: the IPAM-Original-Revision header if a write has it, else IPAM-Revision. */
@@ -45,7 +46,7 @@ export type History = {
   readonly operations: readonly Operation[]
 }
 
-/** `faults` describes each violation and is empty if there is none. `undecided`: the search hit its limit. */
+/** The result of checking a history. `faults` describes each violation. `undecided`: the checker hit its limit. */
 export type Verdict = { readonly faults: readonly string[]; readonly undecided: boolean }
 
 export function parseHistory(text: string): History {

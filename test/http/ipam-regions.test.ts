@@ -16,51 +16,54 @@ async function createRegion(ipam: Ipam, body: object) {
   return made.json
 }
 
-t.test('a region is made at the lowest free range of its country, read and changed', async t => {
-  const ipam = await startIpam(t)
-  const created = await ipam.as('manager', 'POST', '/ipam/regions', {
-    country: 'us',
-    ...production,
-  })
-  t.equal(created.status, 201, created.text)
-  const { region_id: id, ...fields } = created.json
-  t.strictSame(fields, {
-    region_name: 'Production Network',
-    country: 'United States',
-    country_code: 'US',
-    continent: 'North America',
-    x_octet: 1,
-    y_octet: 0,
-    cidr: '10.1.0.0/24',
-    description: 'Primary production environment',
-    owner: 'DevOps Team',
-    status: 'Active',
-    tags: production.tags,
-    utilization: 0,
-    utilization_percentage: 0,
-    host_count: 0,
-    allocated_hosts: 0,
-    capacity: 254,
-    created_by: 'manager',
-    created_at: NOW,
-    updated_at: NOW,
-  })
-  t.equal(created.headers.get('location'), `/ipam/regions/${id}`)
-  for (const path of [`/ipam/regions/${id}`, `/api/v1/ipam/regions/${id.toUpperCase()}`]) {
-    const read = await ipam.as('reader', 'GET', path)
-    t.strictSame(read.json, created.json, path)
-    t.equal(read.headers.get('etag'), created.headers.get('etag'))
-  }
-  const etag = { 'if-match': String(created.headers.get('etag')) }
-  const update = { status: 'Reserved', owner: null, tags: { tier: '1' } }
-  const path = `/ipam/regions/${id}`
-  const changed = await ipam.as('manager', 'PATCH', path, update, etag)
-  t.strictSame(changed.json, { ...created.json, ...update })
-  const late = await ipam.as('manager', 'PATCH', path, { owner: 'x' }, etag)
-  t.equal(statusAndCode(late), '412 revision_mismatch')
-  const core = await ipam.as('reader', 'GET', '/api/v1/networks')
-  t.match(core.json, [{ cidr: '10.1.0.0/24', tags: ['tier=1'] }])
-})
+t.test(
+  'a new region gets the lowest free /24 of its country, and can be read and updated',
+  async t => {
+    const ipam = await startIpam(t)
+    const created = await ipam.as('manager', 'POST', '/ipam/regions', {
+      country: 'us',
+      ...production,
+    })
+    t.equal(created.status, 201, created.text)
+    const { region_id: id, ...fields } = created.json
+    t.strictSame(fields, {
+      region_name: 'Production Network',
+      country: 'United States',
+      country_code: 'US',
+      continent: 'North America',
+      x_octet: 1,
+      y_octet: 0,
+      cidr: '10.1.0.0/24',
+      description: 'Primary production environment',
+      owner: 'DevOps Team',
+      status: 'Active',
+      tags: production.tags,
+      utilization: 0,
+      utilization_percentage: 0,
+      host_count: 0,
+      allocated_hosts: 0,
+      capacity: 254,
+      created_by: 'manager',
+      created_at: NOW,
+      updated_at: NOW,
+    })
+    t.equal(created.headers.get('location'), `/ipam/regions/${id}`)
+    for (const path of [`/ipam/regions/${id}`, `/api/v1/ipam/regions/${id.toUpperCase()}`]) {
+      const read = await ipam.as('reader', 'GET', path)
+      t.strictSame(read.json, created.json, path)
+      t.equal(read.headers.get('etag'), created.headers.get('etag'))
+    }
+    const etag = { 'if-match': String(created.headers.get('etag')) }
+    const update = { status: 'Reserved', owner: null, tags: { tier: '1' } }
+    const path = `/ipam/regions/${id}`
+    const changed = await ipam.as('manager', 'PATCH', path, update, etag)
+    t.strictSame(changed.json, { ...created.json, ...update })
+    const stale = await ipam.as('manager', 'PATCH', path, { owner: 'x' }, etag)
+    t.equal(statusAndCode(stale), '412 revision_mismatch')
+    const core = await ipam.as('reader', 'GET', '/api/v1/networks')
+    t.match(core.json, [{ cidr: '10.1.0.0/24', tags: ['tier=1'] }])
+  },
+)
 
 t.test('a region is placed by country, CIDR or octets, but by only one of them', async t => {
   const ipam = await startIpam(t)
@@ -128,14 +131,14 @@ t.test('every invalid field is named, with a reason', async t => {
   })
   const slash = { country: 'US', region_name: 'a', tags: { path: 'x/y' } }
   const tagged = await ipam.as('manager', 'POST', '/ipam/regions', slash)
-  t.match(tagged.json.message, /and \. - _\.$/, 'no two full stops')
+  t.match(tagged.json.message, /and \. - _\.$/, 'the message ends with a single full stop')
   const unknown = await ipam.as('reader', 'GET', '/ipam/regions?colour=red')
   t.strictSame(unknown.json.details, { colour: 'It is not known here' })
   t.match(unknown.json.message, /known here: country, country_code, /)
   const anywhere = await ipam.as('reader', 'GET', '/ipam/regions?country=&country_code=&owner=')
   t.equal(anywhere.status, 200, 'an empty filter is ignored')
-  const half = await ipam.as('manager', 'POST', '/ipam/regions', { x_octet: 5, region_name: 'a' })
-  t.match(half.json.message, /^Missing field y_octet: /)
+  const onlyX = await ipam.as('manager', 'POST', '/ipam/regions', { x_octet: 5, region_name: 'a' })
+  t.match(onlyX.json.message, /^Missing field y_octet: /)
   const blank = await ipam.as('manager', 'POST', '/ipam/regions', {
     country: 'US',
     region_name: ' ',
@@ -150,8 +153,8 @@ t.test('a 401 or 403 names the missing permission as ipam:<permission>', async t
   const body = { country: 'US', region_name: 'a' }
   const forbidden = await ipam.as('reader', 'POST', '/ipam/regions', body)
   t.strictSame(forbidden.json.details, { permission: 'ipam:allocate' })
-  const nobody = await ipam.office.harness.call('GET', '/ipam/regions')
-  t.strictSame([nobody.status, nobody.json.details], [401, { permission: 'ipam:read' }])
+  const anonymous = await ipam.office.harness.call('GET', '/ipam/regions')
+  t.strictSame([anonymous.status, anonymous.json.details], [401, { permission: 'ipam:read' }])
 })
 
 t.test('regions are listed newest first, with paging and filters', async t => {
@@ -215,7 +218,7 @@ t.test('preview-next shows the next free region, and a full country is 409', asy
   })
 })
 
-t.test('a region with hosts is retired by cascade only, with a reason', async t => {
+t.test('retiring a region with hosts needs cascade=true and a reason', async t => {
   const ipam = await startIpam(t)
   const network = ipam.region(5, 23)
   ipam.hosts(network, 'a', 'b')
@@ -230,10 +233,10 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
     utilization_percentage: 0.8,
   })
   t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '400 validation_error')
-  const kept = await ipam.as('manager', 'DELETE', `${path}?reason=old`)
-  t.equal(statusAndCode(kept), '409 conflict')
-  t.strictSame(kept.json.details, { allocations: 2, reservations: 0 })
-  t.match(kept.json.message, /^The region is in use .* cascade=true\.$/)
+  const withoutCascade = await ipam.as('manager', 'DELETE', `${path}?reason=old`)
+  t.equal(statusAndCode(withoutCascade), '409 conflict')
+  t.strictSame(withoutCascade.json.details, { allocations: 2, reservations: 0 })
+  t.match(withoutCascade.json.message, /^The region is in use .* cascade=true\.$/)
   t.equal(
     statusAndCode(await ipam.as('manager', 'DELETE', `${path}?reason=%20`)),
     '400 validation_error',
@@ -241,8 +244,8 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
   t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${path}?reason=old`)), '403 forbidden')
   const key = { 'idempotency-key': 'retire-1' }
   const retirePath = `${path}?reason=old&cascade=true`
-  const gone = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
-  t.strictSame(gone.json, {
+  const retired = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
+  t.strictSame(retired.json, {
     status: 'success',
     message: 'The region was retired.',
     region_id: ipam.uuid('region', network),
@@ -250,7 +253,7 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
     hosts_retired: 2,
   })
   const repeated = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
-  t.strictSame([repeated.status, repeated.json], [200, gone.json])
+  t.strictSame([repeated.status, repeated.json], [200, retired.json])
   t.equal(statusAndCode(await ipam.as('reader', 'GET', path)), '404 not_found')
   for (const [method, target, body] of [
     ['DELETE', retirePath],
@@ -263,9 +266,13 @@ t.test('a region with hosts is retired by cascade only, with a reason', async t 
       { resource_type: 'region', resource_id: ipam.uuid('region', network) },
     ],
   ] as const) {
-    const late = await ipam.as('manager', method, target, body)
-    t.equal(statusAndCode(late), '404 not_found', target)
-    t.equal(late.json.message, `Region not found: ${ipam.uuid('region', network)}.`, target)
+    const afterRetirement = await ipam.as('manager', method, target, body)
+    t.equal(statusAndCode(afterRetirement), '404 not_found', target)
+    t.equal(
+      afterRetirement.json.message,
+      `Region not found: ${ipam.uuid('region', network)}.`,
+      target,
+    )
   }
 })
 
@@ -322,7 +329,7 @@ t.test('a region has comments', async t => {
     t.equal(statusAndCode(await ipam.as('manager', 'POST', path, { text })), '400 validation_error')
 })
 
-t.test('the table of countries is read by everybody and edited by admins', async t => {
+t.test('any reader can list countries, look one up and see its utilization', async t => {
   const ipam = await startIpam(t)
   ipam.region(5, 23)
   const { json } = await ipam.as('reader', 'GET', '/ipam/countries')
@@ -357,7 +364,7 @@ t.test('the table of countries is read by everybody and edited by admins', async
   t.strictSame(used.json.breakdown[4], { x_octet: 5, allocated: 1, capacity: 256 })
 })
 
-t.test('a country is added, changed and taken out of the table', async t => {
+t.test('an admin can add, update and delete a country', async t => {
   const ipam = await startIpam(t)
   const body = {
     country_code: 'nz',
@@ -392,7 +399,7 @@ t.test('a country is added, changed and taken out of the table', async t => {
     const answer = await ipam.as('admin', 'POST', path, wrong)
     t.equal(statusAndCode(answer), refused, JSON.stringify(wrong))
     if (field !== undefined) t.match(answer.json.details[field], /^Must (be|not)/, field)
-    t.notMatch(answer.text, '[A-Za-z]', 'no pattern is shown')
+    t.notMatch(answer.text, '[A-Za-z]', 'the error does not quote a regular expression')
   }
   const changed = await ipam.as('admin', 'PATCH', `${path}/new%20zealand`, { x_end: 235 }, etag)
   t.match(changed.json, { country_code: 'NZ', x_start: 230, x_end: 235 })

@@ -35,13 +35,13 @@ t.test('an early request waits, and is answered on the same connection', async t
 
 t.test('a request that times out gets a 503 in the error format of its API', async t => {
   const harness = await starting(t)
-  const soon = { 'request-timeout': '0.3' }
+  const shortTimeout = { 'request-timeout': '0.3' }
   const startMs = performance.now()
   const [core, office, chinese, ipam] = await Promise.all([
-    harness.call('GET', '/api/v1/networks', undefined, soon),
-    harness.call('GET', '/api/subnets', undefined, soon),
-    harness.call('GET', '/api/subnets', undefined, { ...soon, 'accept-language': 'zh' }),
-    harness.call('GET', '/ipam/regions', undefined, soon),
+    harness.call('GET', '/api/v1/networks', undefined, shortTimeout),
+    harness.call('GET', '/api/subnets', undefined, shortTimeout),
+    harness.call('GET', '/api/subnets', undefined, { ...shortTimeout, 'accept-language': 'zh' }),
+    harness.call('GET', '/ipam/regions', undefined, shortTimeout),
   ])
   t.ok(performance.now() - startMs >= 290)
   for (const { status, headers } of [core, office, chinese, ipam]) {
@@ -72,7 +72,7 @@ t.test('time spent waiting counts against the request timeout', async t => {
   t.ok(givenMs > 1000 && givenMs <= 4850, `${givenMs} ms`)
 })
 
-t.test('probes are answered at once, and say why', async t => {
+t.test('health probes are answered at once, and say why the node is not ready', async t => {
   const harness = await starting(t)
   t.equal((await harness.call('GET', '/livez?x=1')).status, 200)
   t.equal((await harness.call('HEAD', '/livez')).status, 200)
@@ -85,6 +85,7 @@ t.test('probes are answered at once, and say why', async t => {
     t.match(text, /waiting for node 2 of the new cluster/, path)
     if (json !== null) before.set(path, shape(json))
   }
+  // A failing readiness check keeps the probes at 503 after the start, so that the responses are comparable.
   harness.checks.push({ name: 'node', check: () => 'waiting for nobody' })
   await harness.serve()
   for (const [path, fields] of before)
@@ -99,14 +100,14 @@ t.test(
   'a client may disconnect while waiting, and a shutdown releases waiting requests',
   async t => {
     const harness = await starting(t)
-    const gone = request(`${harness.url}/api/v1/networks`, { method: 'POST' })
-    gone.on('error', () => undefined)
-    gone.end()
+    const abandoned = request(`${harness.url}/api/v1/networks`, { method: 'POST' })
+    abandoned.on('error', () => undefined)
+    abandoned.end()
     await wait(50)
-    gone.destroy()
-    const held = harness.call('GET', '/api/v1/networks')
+    abandoned.destroy()
+    const waiting = harness.call('GET', '/api/v1/networks')
     await wait(50)
-    const [answer] = await Promise.all([held, harness.server.close()])
+    const [answer] = await Promise.all([waiting, harness.server.close()])
     t.equal(answer.status, 503)
     t.match(answer.json.error, /stopping/)
   },

@@ -8,9 +8,14 @@ import { hosts, updateHost, updateRegion } from './regions-world.js'
 import { allocate, HOUR_MS, network, number, numberPool, pool, renew, type World } from './world.js'
 
 const ADMIN = 1
+/** The target of an update: id 1 unless overridden, with no revision check. */
 const firstEntity = { id: 1, ifRevision: null }
 
-/** Creates one entity of each type, with some fields set. */
+/**
+ * Creates one entity of each type, with some fields set. `rule` creates a notification rule, and `merge` patches the
+ * user's preferences.
+ * @param version the command version
+ */
 function worldWithEverything(version: number): World {
   const world = worldOfUsers(version)
   region(world, '10.0.0.0/24')
@@ -69,16 +74,17 @@ t.test('an update to the current values leaves no trace', async t => {
     t.match(outcome, { ok: true }, command.type)
     t.strictSame(world.lastChanges(), [], `${command.type} has no Change`)
     const { result } = outcome as Extract<typeof outcome, { ok: true }>
+    // The updated entity is the result's first object-valued field.
     const [entity] = Object.values(result).filter(value => Object(value) === value)
     if (entity !== undefined)
-      t.ok(entity.revision < world.revision, `${command.type}: old revision`)
-    t.not(entity?.updatedMs ?? 0, world.timeMs, `${command.type}: old time`)
+      t.ok(entity.revision < world.revision, `${command.type} keeps the old revision`)
+    t.not(entity?.updatedMs ?? 0, world.timeMs, `${command.type} keeps the old time`)
     asUser(older, ADMIN, command)
     t.ok(older.lastChanges().length > 0, `${command.type} left a Change before version 7`)
   }
 })
 
-t.test('an update of a number to its current values leaves no trace', async t => {
+t.test('an update of an allocated route target to its current values leaves no trace', async t => {
   const world = worldWithEverything(8)
   world.number(number('targets'))
   const set = { name: 'core', tags: ['a'], customFields: { rack: 7 } }

@@ -71,8 +71,8 @@ t.test('only the holder can allocate a reserved address, by requesting it explic
   const ended = { status: 'converted', allocationId: allocation.id, endedMs: world.timeMs }
   t.match(world.rows.reservation(1), ended)
   t.equal(world.figures(1), '2 2 0 0')
-  const over = { code: 'reservation-ended', id: 1, status: 'converted' }
-  t.strictSame(world.refusal(cancel(1)), over)
+  const alreadyEnded = { code: 'reservation-ended', id: 1, status: 'converted' }
+  t.strictSame(world.refusal(cancel(1)), alreadyEnded)
   world.result(release(allocation.id))
   t.equal(world.figures(1), '2 1 0 1')
 })
@@ -102,7 +102,11 @@ t.test('only the holder or an admin can cancel a reservation', async t => {
   t.match(world.rows.reservation(1), { holder: 'ann', holderId: 2 })
   const notYours = { code: 'reservation-not-yours', id: 1, holder: 'ann' }
   t.strictSame(refusalOf(asUser(world, 3, cancel(1))), notYours)
-  t.strictSame(refusalOf(asActor(world, 'ann', cancel(1))), notYours, 'a name alone is not enough')
+  t.strictSame(
+    refusalOf(asActor(world, 'ann', cancel(1))),
+    notYours,
+    'the name without the user id is not enough',
+  )
   const mismatch = { code: 'revision-mismatch', expected: 1 }
   t.match(refusalOf(asUser(world, 2, cancel(1, null, 1))), mismatch)
   t.match(refusalOf(asUser(world, 2, cancel(1, 'x'.repeat(1001)))), { field: 'reason' })
@@ -112,12 +116,12 @@ t.test('only the holder or an admin can cancel a reservation', async t => {
   })
   t.match(asUser(world, 1, cancel(2)), { ok: true }, 'the admin')
   t.equal(world.figures(1), '254 0 0 254')
-  const over = { code: 'reservation-ended', id: 1, status: 'cancelled' }
-  t.strictSame(refusalOf(asUser(world, 2, cancel(1))), over)
+  const alreadyEnded = { code: 'reservation-ended', id: 1, status: 'cancelled' }
+  t.strictSame(refusalOf(asUser(world, 2, cancel(1))), alreadyEnded)
   t.strictSame(world.refusal(cancel(9)), { code: 'reservation-not-found', id: 9 })
 })
 
-t.test('reservations expire after leases and holds, in the order of their times', async t => {
+t.test('reservations expire after leases and holds, earliest expiry first', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
   world.allocation(allocate(1, { ip: '10.0.0.9' }, { ttlMs: HOUR_MS }))
@@ -125,6 +129,7 @@ t.test('reservations expire after leases and holds, in the order of their times'
   world.result(reserve('10.0.0.2', { expiresMs: 0 }))
   world.result(reserve('10.0.0.3', { expiresMs: world.timeMs + HOUR_MS + 1 }))
   world.timeMs += HOUR_MS
+  // Each `expire(2)` handles a slice of at most two rows.
   t.strictSame(world.result(expire(2)), { type: 'slice', rows: 2, more: true })
   t.match(
     world.lastChanges().map(({ action, entityId }) => [action, entityId]),
@@ -148,10 +153,10 @@ t.test(
     const inTheWay = (cidr: string, reservationId: number, ip: string) => {
       return { code: 'reservation-in-the-way', cidr, reservationId, ip }
     }
-    const broken = inTheWay('10.0.0.128/26', 2, '10.0.0.128')
-    t.strictSame(world.refusal(network('10.0.0.128/26')), broken)
-    const equal = inTheWay('10.0.0.70/32', 1, '10.0.0.70')
-    t.strictSame(world.refusal(network('10.0.0.70/32')), equal)
+    const onNetworkAddress = inTheWay('10.0.0.128/26', 2, '10.0.0.128')
+    t.strictSame(world.refusal(network('10.0.0.128/26')), onNetworkAddress)
+    const sameCidr = inTheWay('10.0.0.70/32', 1, '10.0.0.70')
+    t.strictSame(world.refusal(network('10.0.0.70/32')), sameCidr)
     world.network('10.0.0.64/26')
     t.match(world.lastChanges()[1], {
       action: 'reservation.moved',

@@ -101,6 +101,7 @@ t.test('after a restore, least_recently_released keeps its order across a restar
   const cidrs = [0, 1, 2, 3].map(() => world.block(block('old', 31)))
   for (const cidr of cidrs) world.result(releaseBlock('old', cidr))
   world.allocation(restore(2))
+  // `searchPast` looks for ended allocations that may be pruned; this range covers all of them.
   const past = { fromRevision: 0, fromId: 0, beforeRevision: world.revision + 1 }
   t.strictSame(
     world.reopened().searchPast(past, 9),
@@ -111,7 +112,8 @@ t.test('after a restore, least_recently_released keeps its order across a restar
   world.ledger = world.reopened()
   const again = [0, 1, 2, 3].map(() => world.block(block('old', 31)))
   t.strictSame(again, [cidrs[0], cidrs[2], cidrs[3], cidrs[1]])
-  // Refused: a restored address could later move to another network, and the pool would lose its release time.
+  // A single address in such a pool cannot be restored: it could later move to another network, and the pool would
+  // lose its release time.
   world.result(releaseBlock('old', String(cidrs[0])))
   const { id } = world.allocation(allocate(1))
   world.result(release(id))
@@ -128,7 +130,7 @@ t.test('the creator of a fresh allocation can release it without a hold', async 
   t.match(
     world.apply(world.request(releaseWithoutHold(1), { origin: bob })),
     refused(1),
-    'somebody else',
+    'another actor cannot skip the hold',
   )
   world.result({ type: 'allocation.update', id: 2, ifRevision: null, set: { hostname: 'web' } })
   t.match(world.run(releaseWithoutHold(2)), refused(2), 'it was modified since')
@@ -141,7 +143,7 @@ t.test('the creator of a fresh allocation can release it without a hold', async 
   world.allocation(restore(5))
   t.match(world.run(releaseWithoutHold(5)), refused(5), 'it was released and restored before')
   world.timeMs += 10 * 60_000 + 1
-  t.match(world.run(releaseWithoutHold(6)), refused(6), 'too late')
+  t.match(world.run(releaseWithoutHold(6)), refused(6), 'it is more than ten minutes old')
   world.result({ type: 'network.update', id: 1, ifRevision: null, set: { holdHours: 0 } })
   t.match(
     world.allocation(releaseWithoutHold(6)),

@@ -32,7 +32,10 @@ t.test(
     t.ok(hung.logged('the log disk is not responding'))
     next.propose('goes on')
     await cluster.applied('goes on', cluster.followersOf(hung))
-    t.notOk(hung.state.texts.includes('only on the others'), 'not applied without its own disk')
+    t.notOk(
+      hung.state.texts.includes('only on the others'),
+      'it applies nothing that its own disk lacks',
+    )
 
     hung.disk.stopHanging()
     await cluster.applied('goes on')
@@ -67,7 +70,7 @@ t.test('a follower whose disk hangs does not campaign when its leader is gone', 
   await cluster.leader(term)
 })
 
-t.test('leadership stays where nobody else could be elected', async t => {
+t.test('a leader whose disk hangs stays leader if no other node could be elected', async t => {
   const { cluster, leader } = await startCluster()
   for (const node of cluster.nodes) node.disk.hang()
   leader.propose('waits for all disks')
@@ -90,18 +93,18 @@ t.test('leadership stays where nobody else could be elected', async t => {
 
 t.test('a paused process does not report a disk stall', async t => {
   const { cluster, leader } = await startCluster()
-  const [asleep] = cluster.followersOf(leader)
-  if (asleep === undefined) throw new Error('three nodes have a follower')
+  const [follower] = cluster.followersOf(leader)
+  if (follower === undefined) throw new Error('three nodes have a follower')
   for (let nap = 0; nap < 20; nap++) {
     leader.propose(`before nap ${nap}`)
     await cluster.clock.run(1)
-    asleep.process.pause()
+    follower.process.pause()
     await cluster.clock.run(10 * STALL_MS)
-    asleep.process.resume()
+    follower.process.resume()
     await cluster.applied(`before nap ${nap}`)
   }
-  t.ok(asleep.counts.stalls > 0, 'the pauses were detected')
-  t.equal(asleep.counts.diskStalls, 0)
+  t.ok(follower.counts.stalls > 0, 'the pauses were detected')
+  t.equal(follower.counts.diskStalls, 0)
 })
 
 t.test('a hanging compaction also counts as a disk stall', async t => {
@@ -111,14 +114,14 @@ t.test('a hanging compaction also counts as a disk stall', async t => {
   const [follower] = cluster.followersOf(leader)
   if (follower === undefined) throw new Error('three nodes have a follower')
   const compact = follower.disk.compact.bind(follower.disk)
-  let cuts = 0
+  let compactions = 0
   follower.disk.compact = mark => {
-    cuts += 1
+    compactions += 1
     compact(mark)
     follower.disk.hang()
   }
   for (let at = 0; at < 40; at++) leader.propose(`entry ${at}`)
-  await cluster.clock.runUntil(() => cuts > 0)
+  await cluster.clock.runUntil(() => compactions > 0)
   leader.propose('behind the cut')
   await cluster.clock.run(1_000)
   t.equal(follower.counts.diskStalls, 1)

@@ -5,7 +5,7 @@ import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 import { settle } from '../support/sim-clock.js'
 
 const SEEDS = process.env.SEED === undefined ? range(12) : [Number(process.env.SEED)]
-const FAULTY_MS = 15_000
+const FAULT_PHASE_MS = 15_000
 const STEP_MS = 40
 
 function range(count: number): number[] {
@@ -27,7 +27,7 @@ class Scenario {
 
   async run(): Promise<void> {
     const { clock, random } = this.cluster
-    for (let passedMs = 0; passedMs < FAULTY_MS; passedMs += STEP_MS) {
+    for (let passedMs = 0; passedMs < FAULT_PHASE_MS; passedMs += STEP_MS) {
       if (random() < 0.15) await this.#fault()
       for (let client = 0; client < 3; client++) this.#propose()
       this.#read()
@@ -42,7 +42,7 @@ class Scenario {
     return nodes[Math.floor(random() * nodes.length)] as ClusterNode
   }
 
-  /** At most a minority is dead or stopped at a time, so that there is something to check. */
+  /** At most a minority is dead or paused at a time, so that the cluster can still commit. */
   async #fault(): Promise<void> {
     const { cluster } = this
     const node = this.#pick()
@@ -65,6 +65,7 @@ class Scenario {
     else if (dice < 0.7) cluster.network.cut(node.nodeId, this.#pick().nodeId)
     else if (dice < 0.85) cluster.network.heal()
     else if (dice < 0.9) node.driver.transferLeadership(this.#pick().nodeId)
+    // Checkpoint: what the node has applied so far now survives a crash.
     else node.state.durable = node.state.applied.index
   }
 
@@ -94,7 +95,7 @@ class Scenario {
     read().catch(() => {})
   }
 
-  /** What a living node has applied counts as acknowledged: its client has its answer. */
+  /** Checks that the nodes applied the same commands, and counts what a running node has applied as acknowledged. */
   #observe(): void {
     const { nodes } = this.cluster
     const longest = nodes.reduce((one, other) =>

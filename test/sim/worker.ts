@@ -1,4 +1,5 @@
-// A process that runs the seeds it is sent, one at a time; its argument names a bug to plant first.
+// A process that runs one simulation for each seed it is sent, one at a time. Its optional argument names a deliberate
+// bug (a mutation) to inject first.
 import { plant } from './mutations/plant.js'
 
 plant(process.argv[2] ?? null)

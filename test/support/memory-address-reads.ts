@@ -165,6 +165,7 @@ export class MemoryAddressReads implements AddressReads {
     return this.rows.reservations().filter(({ status }) => status === 'active')
   }
 
+  /** Live allocations that have had more than one MAC address. */
   conflictPage({ afterId, limit }: PageRequest): readonly Allocation[] {
     return this.rows
       .allocations()
@@ -253,18 +254,19 @@ function without(
   ranges: readonly AddressRange[],
   excluded: readonly AddressRange[],
 ): AddressRange[] {
-  let left = [...ranges]
+  let remaining = [...ranges]
   for (const hole of excluded)
-    left = left.flatMap(range => {
+    remaining = remaining.flatMap(range => {
       if (!rangesOverlap(range, hole)) return [range]
       return [
         { first: range.first, last: hole.first - 1n },
         { first: hole.last + 1n, last: range.last },
       ].filter(({ first, last }) => first <= last)
     })
-  return left
+  return remaining
 }
 
+/** Skips `skip` addresses of the ranges and returns the next `limit`, as ranges. */
 function sliceOf(ranges: readonly AddressRange[], skip: bigint, limit: number): AddressRange[] {
   const found: AddressRange[] = []
   let [toSkip, wanted] = [skip, BigInt(limit)]
@@ -282,11 +284,11 @@ function sliceOf(ranges: readonly AddressRange[], skip: bigint, limit: number): 
 }
 
 function pageAfter<Item extends { readonly id: number; readonly expiresMs: number | null }>(
-  ending: readonly Item[],
+  expiring: readonly Item[],
   after: Parameters<Reads['expiringLeasePage']>[1],
   limit: number,
 ): Item[] {
-  return ending
+  return expiring
     .filter(({ id, expiresMs }) => {
       if (after === null || expiresMs === null) return true
       return expiresMs > after.expiresMs || (expiresMs === after.expiresMs && id > after.id)

@@ -14,7 +14,7 @@ export type NetworkOptions = {
   readonly duplicateRate: number
   /** The fraction of gateway frames that is delivered twice. A real transport never duplicates them. */
   readonly applicationDuplicateRate: number
-  /** False: frames of one link overtake one another, as over reconnections. */
+  /** If false, frames on a link may overtake one another, as they can after a reconnect. */
   readonly ordered: boolean
 }
 
@@ -32,6 +32,7 @@ export class MemoryNetwork {
   readonly counts = { lost: 0, doubled: 0 }
   readonly #transports = new Map<NodeId, MemoryTransport>()
   readonly #cuts = new Set<string>()
+  /** When the last frame of each link or stream arrives. In ordered mode, no later frame may arrive before that. */
   readonly #busyUntilMs = new Map<string, number>()
   readonly #links = new Set<string>()
 
@@ -91,7 +92,7 @@ export class MemoryNetwork {
       this.#arrive(transport, 0, handlers => handlers.onPeer(to, 'disconnected'))
   }
 
-  /** Brings up and takes down links after something started, stopped or got other peers. */
+  /** Connects and disconnects links after a transport started, stopped or changed its peers. */
   refresh(): void {
     for (const from of this.#transports.values())
       for (const to of new Set([...from.peers, ...this.#transports.keys()])) {
@@ -110,6 +111,7 @@ export class MemoryNetwork {
     }
   }
 
+  /** Sends a frame, which may be lost or duplicated. */
   carry(from: NodeId, to: NodeId, duplicateRate: number, deliver: Deliver): void {
     if (!this.#links.has(link(from, to)) || this.#isLost()) return
     this.#carryOnce(from, to, deliver)

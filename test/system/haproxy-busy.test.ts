@@ -26,6 +26,7 @@ t.test(
       await sleep(FREEZE_MS)
       // These requests arrive while HAProxy considers no node ready.
       const read = call(proxyUrl, '/api/v1/networks')
+      // Has no Idempotency-Key.
       const writeWithoutKey = call(proxyUrl, '/api/v1/networks', {
         method: 'POST',
         body: { cidr: `10.${round + 1}.0.0/16` },

@@ -10,7 +10,7 @@ const compress = promisify(brotliCompress)
 const params = { [constants.BROTLI_PARAM_QUALITY]: 4 }
 const COMPRESS_CHARS_MIN = 10_000
 
-/** @returns a small body as a plain response; null if the body was compressed and has already been sent */
+/** Sends the body compressed and returns null. Returns a plain response if it is small or the client lacks Brotli. */
 export async function compressed(call: Call, body: string): Promise<Answer | null> {
   const headers = ['Vary', 'Accept-Encoding']
   if (body.length < COMPRESS_CHARS_MIN || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))

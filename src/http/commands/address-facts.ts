@@ -73,7 +73,7 @@ export const factInputSchemas = {
   custom_fields: Type.Optional(customFields),
 }
 
-/** Single-line text fields: the name in the API and the history → the internal name. */
+/** Maps each single-line text field's name in the API and in history records to its internal name. */
 export const factNames = { device_type: 'deviceType', location: 'location' } as const
 type TextField = keyof typeof factNames
 const textFieldNames = Object.keys(factNames) as readonly TextField[]

@@ -58,16 +58,16 @@ const BASE_PATH = /^\/(?:api\/v1|api|ipam)(?=\/)/
 
 /**
  * Describes each group by its base path, plus the description that its API gives it.
- * @param order groups not listed here follow in route order
+ * @param order group names in reading order; any other groups follow in the order of their routes
  */
 export function groupNotes(surfaces: readonly Surface[], order: readonly string[]): TagNote[] {
   const notes = surfaces.flatMap(surface => surface.tags)
   const routes = surfaces.flatMap(surface => surface.routes)
   const tags = routes.map(({ tag }) => tag)
   return [...new Set([...order, ...tags])].map(name => {
-    const [surface] = BASE_PATH.exec(routes.find(({ tag }) => tag === name)?.paths[0] ?? '') ?? []
+    const [prefix] = BASE_PATH.exec(routes.find(({ tag }) => tag === name)?.paths[0] ?? '') ?? []
     const text = notes.find(note => note.name === name)?.description
-    const basePath = surface === undefined ? [] : [`\`${surface}\``]
+    const basePath = prefix === undefined ? [] : [`\`${prefix}\``]
     return { name, description: [...basePath, ...(text === undefined ? [] : [text])].join('. ') }
   })
 }

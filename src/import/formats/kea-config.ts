@@ -31,7 +31,7 @@ export const keaConfig: TextFormat = {
 }
 
 class KeaReader {
-  /** JSON has no rows, so subnets, pools and reservations are counted instead. */
+  /** The row number for the import's report. JSON has no rows, so subnets, pools and reservations are numbered. */
   #row = 0
 
   constructor(readonly rows: Rows) {}
@@ -43,6 +43,7 @@ class KeaReader {
     for (const host of this.#reservationsOf(server)) addReservation(host, this.rows)
   }
 
+  /** @param group the shared network that contains the subnet, or else the server */
   #readSubnet(subnet: JsonObject, group: JsonObject): void {
     const row = ++this.#row
     const [address = '', mask = ''] = (stringIn(subnet.subnet) ?? '').split('/')

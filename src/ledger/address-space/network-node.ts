@@ -25,14 +25,17 @@ export type NetworkNode = {
   children: NetworkNode[]
   /**
    * The range minus child networks, the gateway, reservations, and live or held claims.
-   * Without a pool, the edges are excluded too.
+   * Unless the network is a pool, the edges are excluded too.
    */
   space: FreeSpace
   /** The placement strategy, which picks the next block from `space`; null if the network is not a pool. */
   choice: BlockChoice | null
   /** Usable addresses that belong to child networks. */
   childUsable: bigint
-  /** Usable addresses in its own live claims, minus child networks inside blocks, plus one if `gatewayHoldsAddress`. */
+  /**
+   * Usable addresses in its own live claims, plus one if `gatewayHoldsAddress`. Child networks that lie inside an
+   * allocated block are not counted.
+   */
   allocated: bigint
   /** Whether the gateway holds its address, which it does unless a live or held claim has it. */
   gatewayHoldsAddress: boolean
@@ -44,7 +47,7 @@ export type NetworkNode = {
   liveClaims: number
   /** How many of the live claims are blocks. */
   liveBlocks: number
-  /** How many of the live claims are runs of several addresses. */
+  /** How many of the live claims are ranges of several addresses. */
   liveRuns: number
 }
 

@@ -9,31 +9,34 @@ import { addReserved, dropReserved, isInReserved } from './reserved-ranges.js'
 /** Reserves an address (free or inside a reserved range), or takes whatever is still free in a CIDR. */
 export function takeReservedRange(node: NetworkNode, range: AddressRange, undo: UndoList): void {
   const { space } = node
-  const taken = isAddress(range) ? takeAddress(node, range) : takeFreeParts(node, range)
-  if (!isAddress(range)) addReserved(node, range)
+  const taken = isSingleAddress(range) ? takeAddress(node, range) : takeFreeParts(node, range)
+  if (!isSingleAddress(range)) addReserved(node, range)
   node.reservations += 1
   undo.push(() => {
     node.reservations -= 1
-    if (!isAddress(range)) dropReserved(node, range)
+    if (!isSingleAddress(range)) dropReserved(node, range)
     for (const { first, last } of taken) space.release(first, last)
   })
 }
 
-/** @param within addresses in the range that stay reserved, in order */
+/**
+ * Ends a reservation and frees its addresses. `releaseRest` skips child networks and unusable addresses.
+ * @param within addresses in the range that stay reserved, in order
+ */
 export function freeReservedRange(
   node: NetworkNode,
   range: AddressRange,
   within: readonly bigint[],
   undo: UndoList,
 ): void {
-  const isCovered = isAddress(range) && isInReserved(node, range.first)
-  if (!isAddress(range)) dropReserved(node, range)
+  const isCovered = isSingleAddress(range) && isInReserved(node, range.first)
+  if (!isSingleAddress(range)) dropReserved(node, range)
   node.reservations -= 1
   if (!isCovered) for (const gap of gapsBetween(range, within)) releaseRest(node, gap)
   undo.push(() => {
     if (!isCovered) takeFreeParts(node, range)
     node.reservations += 1
-    if (!isAddress(range)) addReserved(node, range)
+    if (!isSingleAddress(range)) addReserved(node, range)
   })
 }
 
@@ -43,7 +46,7 @@ function takeAddress(node: NetworkNode, range: AddressRange): AddressRange[] {
   return [range]
 }
 
-function isAddress(range: AddressRange): boolean {
+function isSingleAddress(range: AddressRange): boolean {
   return rangeSize(range) === 1n
 }
 

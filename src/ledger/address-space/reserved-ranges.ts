@@ -4,7 +4,10 @@ import type { AddressRange } from '../address/range.js'
 import { IntervalTree } from '../free-space/interval-tree.js'
 import { keysOf } from '../free-space/keys.js'
 
-/** Stored as offsets, like free space. null if there are none, as in nearly every network. */
+/**
+ * Stored as offsets from a base address, like free space; `keysOf` gives that `origin` and the offsets' `width` in
+ * 32-bit words. null if there are none, as in nearly every network.
+ */
 export type ReservedRanges = IntervalTree | null
 
 /** The network that contains the ranges. */

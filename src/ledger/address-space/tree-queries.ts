@@ -18,7 +18,7 @@ export type Surroundings = {
 /** A network's number of ancestors and descendants. */
 export type Nesting = { readonly above: number; readonly below: number }
 
-/** O(networks below). */
+/** O(descendants). */
 export function nestingOf({ parent, children }: NetworkNode): Nesting {
   let [above, below] = [0, 0]
   for (let node = parent; node !== null; node = node.parent) above += 1

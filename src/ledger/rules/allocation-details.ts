@@ -73,6 +73,7 @@ export function readFacts(
   return { refused: invalid('mac_address', facts.mac, 'must be 12 hexadecimal digits') }
 }
 
+/** Validates the single-line text attributes, which `factLines` lists. */
 function checkLines(input: AllocationFacts): Decision | null {
   for (const fact of factLineNames) {
     const { name, charactersMax } = factLines[fact]
@@ -111,8 +112,8 @@ export function newDetails(context: CommandContext, facts: ReadFacts): Allocatio
 }
 
 /**
- * Returns the updated details, which stay null until something is set. @param set the output of `readFacts`; omitted
- * fields are unchanged
+ * Returns the updated details, which stay null until something is set.
+ * @param set the output of `readFacts`; omitted fields are unchanged
  */
 export function changedDetails(
   old: AllocationDetails | null,
@@ -152,7 +153,10 @@ function mergeHost(old: HostFacts | null, set: Partial<HostFacts>): HostFacts | 
   return hostFacts.some(fact => host[fact] !== null) ? host : null
 }
 
-/** Setting the current MAC again, or null, clears `formerMacs` and so resolves a conflict. */
+/**
+ * A replaced MAC goes into `formerMacs`, which marks the address as in conflict. Setting the current MAC again, or
+ * null, clears that list.
+ */
 function mergeMacs(
   { mac: old, formerMacs }: AllocationDetails,
   mac: string | null,

@@ -13,7 +13,7 @@ import { findRegion } from './regions.js'
 import { endCancelled } from './reservations.js'
 
 /**
- * Nested networks move up, keeping their reservations and blocks.
+ * Networks inside the region move up one level in the tree, keeping their reservations and blocks.
  * A region has only 256 addresses, so its hosts and reservations fit within a command's row limit.
  */
 export function retireRegion(context: CommandContext, command: Command<'region.retire'>): Decision {

@@ -1,5 +1,5 @@
-// Notes in the identity file that a snapshot is being installed, so that a crash between replacing the state and
-// compacting the log does not look like a lost log.
+// Records in the data directory's identity file that a snapshot is being installed, so that a crash between replacing
+// the state and compacting the log does not look like a lost log.
 import type { Index, SnapshotMark } from '../core/index.js'
 import type { SnapshotHeader, SnapshotSink, SnapshotSource, SnapshotStore } from '../ports.js'
 import type { DataDirectory } from './data-directory.js'
@@ -27,6 +27,7 @@ export class DurableSnapshotStore implements SnapshotStore {
     await this.#snapshots.install(mark)
   }
 
+  /** Called once the log has been compacted up to the snapshot. */
   async installed(): Promise<void> {
     await this.#snapshots.installed()
     await this.#directory.recordInstalling(null)

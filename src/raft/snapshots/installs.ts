@@ -11,6 +11,7 @@ export type InstallsDependencies = {
   readonly logWriter: Pick<LogWriter, 'busy' | 'install'>
   /** Runs work unless the node has stopped; a throw is fatal. */
   readonly guard: <T>(work: () => T) => T | undefined
+  /** Asks the driver to process the core's pending output. */
   readonly schedule: () => void
   /** Whether the apply loop is idle. */
   readonly isIdle: () => boolean
@@ -22,6 +23,7 @@ export class Installs {
   readonly #dependencies: InstallsDependencies
   /** The pending install, held until the current apply and write have finished. */
   #write: Write | null = null
+  /** What `deliver` waits for; resolves when the install has finished. */
   #delivered: Deferred<void> | null = null
 
   constructor(dependencies: InstallsDependencies) {
@@ -42,13 +44,14 @@ export class Installs {
     if (result === 'installing') await this.#delivered?.promise
   }
 
+  /** Accepts the core's `Write` for a snapshot, and installs it as soon as possible. */
   take(write: Write): void {
     assert(this.#write === null, 'one snapshot is installed at a time')
     this.#write = write
     this.proceed()
   }
 
-  /** Called whenever an apply or a write has ended. */
+  /** Starts the pending install unless an apply or a write is running. Called whenever one has ended. */
   proceed(): void {
     const { store, logWriter, isIdle, applied, guard, onInstalled } = this.#dependencies
     const write = this.#write
@@ -63,11 +66,13 @@ export class Installs {
     })
   }
 
+  /** Called when the node stops. */
   end(): void {
     this.#delivered?.reject(new Error('this node is stopping'))
     this.#delivered = null
   }
 
+  /** @returns `known` if this node does not need the snapshot; `ignored` if the core rejected it */
   #step(message: SnapshotMessage): 'known' | 'installing' | 'ignored' {
     const { core } = this.#dependencies
     const isNeeded = core.needsSnapshot(message.snapshot)

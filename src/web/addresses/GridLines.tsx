@@ -48,7 +48,7 @@ type GapProps = {
 
 /** Collapses empty pages into one line. Clicking it expands the first page. */
 export function GapLine({ network, loaded, line, style, onOpen }: GapProps): ReactNode {
-  // A collapsed range can contain only child networks.
+  // In a collapsed range, only child networks take up addresses.
   const last = line.end - 1n
   const inChildNetworks = loaded.taken
     .between(line.at, last)

@@ -27,6 +27,7 @@ const REFOCUS_MS = 1_000
 const ROW_HEIGHTS = { vrf: 36, network: 30, free: 30, phone: 48 }
 
 type Props = {
+  /** The network trees of all VRFs. */
   readonly forest: Forest
   /** Compact layout for side-by-side use, without the optional columns. */
   readonly isCompact?: boolean
@@ -37,6 +38,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
   const isPhone = useScreen('phone')
   const [collapsed, setCollapsed] = useCollapsed(forest, isCompact)
   const [filter, setFilter] = useQueryParam('q')
+  // Whether free ranges are shown as rows.
   const [withFree, setWithFree] = useState(true)
   const isNarrow = useScreen('narrow')
   const [chosenColumns, setChosenColumns] = useState<readonly Column[]>(
@@ -168,7 +170,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
 
 const isMatch = (row: Row): boolean => row.kind === 'network' && !row.isAncestorOnly
 
-/** Opens the first match on Enter. If the filter is an address, opens it in the most specific network. */
+/** Opens the first match on Enter. If the filter is an address, opens that address in the most specific network. */
 function openFirst(rows: readonly Row[], filter: string): void {
   const address = parseAddress(filter.trim()) ? filter.trim() : null
   const match = address ? rows.findLast(isMatch) : rows.find(isMatch)

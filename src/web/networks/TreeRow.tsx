@@ -27,12 +27,14 @@ type Props = {
   readonly onToggle: (key: string) => void
   /** Whether this row's form for creating a network is open. */
   readonly isCreating: boolean
+  /** Opens that form in the row with this key; `undefined` closes it. */
   readonly onCreate: (key: string | undefined, index: number) => void
 }
 
 export const TreeRow = memo(
   function TreeRow(props: Props): ReactNode {
     const { index, row, top, height, template } = props
+    // The class `way` dims a network that is listed only because something inside it matches the filter.
     const ancestorClass = row.kind === 'network' && row.isAncestorOnly ? ' way' : ''
     return (
       <div
@@ -141,6 +143,7 @@ function cellOf(column: Column, branch: Branch): ReactNode {
       return network.vlan
     case 'gateway':
       return <span className="mono quiet">{network.gateway}</span>
+    // The network's location.
     case 'place':
       return network.place
     case 'tags':
@@ -151,6 +154,7 @@ function cellOf(column: Column, branch: Branch): ReactNode {
 /** How many more networks would fit: "7 × /24". */
 function remainingCapacity(branch: Branch): string {
   const gaps = gapsOf(branch)
+  // A gap's `length` is the prefix length suggested for it, and `fits` is how many such networks fit in it.
   const length = Math.min(...gaps.map(gap => gap.length))
   const fitting = gaps.filter(gap => gap.length === length)
   const blockCount = fitting.reduce((sum, gap) => sum + gap.fits, 0n)
@@ -212,7 +216,10 @@ type ExpandToggleProps = {
   readonly children?: ReactNode
 }
 
-/** The expand/collapse arrow. Tab skips it in network rows, where arrow keys toggle it, so the tree is one tab stop. */
+/**
+ * The expand/collapse arrow ("twist" in the CSS). In network rows Tab skips it and the arrow keys toggle it, so that
+ * the tree is one tab stop. `data-stop` marks the element of a row that takes keyboard focus.
+ */
 export function ExpandToggle({
   label,
   isOpen,

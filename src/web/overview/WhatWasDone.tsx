@@ -3,7 +3,7 @@ import type { AuditEntry } from '../api/types'
 import { Link } from '../look/Link'
 import { type TextKey, t } from '../look/words'
 
-/** The translation key for each action's verb. */
+/** The translation key for each action's verb. In English, `didGive` is "allocated" and `didLetGo` is "freed". */
 const verbs: { readonly [action: string]: TextKey } = {
   allocated: 'didGive',
   cancelled: 'didTakeBack',
@@ -29,7 +29,7 @@ function verbOf({ action }: AuditEntry): TextKey {
   )
 }
 
-/** The text after the user's name. The address or network links to its page. */
+/** Describes an audit entry; shown after the name of the user who acted. The address or network links to its page. */
 export function WhatWasDone({ entry }: { readonly entry: AuditEntry }): ReactNode {
   const { subject, hostname, network_id: network, details } = entry
   // Membership and clock events have no subject, so use the text that the server provides.

@@ -7,7 +7,10 @@ import {
 import type { IntervalTree } from '../../../src/ledger/free-space/interval-tree.js'
 import { assert } from '../../../src/lib/index.js'
 
-/** `run` is the longest interval's length minus 1; `block` is log2 of the size of the largest aligned block. */
+/**
+ * An entry of a node: one interval in a leaf, otherwise a summary of a child's intervals. `run` is the longest
+ * interval's length minus 1; `block` is log2 of the size of the largest aligned block.
+ */
 export type Summary = { first: bigint; run: bigint; block: number }
 
 /** Throws on the first broken invariant. @returns the height of the tree, 1 for a lone leaf. */

@@ -1,4 +1,4 @@
-// TakenNumbers, which counts the taken numbers in any range from per-group totals.
+// TakenNumbers, which counts the taken numbers in any range by keeping totals for groups of consecutive numbers.
 import fc from 'fast-check'
 import t from 'tap'
 import { TakenNumbers } from '../../../src/ledger/number-space/taken-numbers.js'
@@ -17,29 +17,30 @@ t.test('the count for any range matches brute force', async t => {
     fc.property(
       fc.array(numbers, { maxLength: 60 }),
       fc.array(numbers, { minLength: 2 }),
-      (all, ends) => {
+      (toggled, ends) => {
         const taken = new TakenNumbers()
-        const wanted = new Set<number>()
-        for (const number of all) {
-          if (wanted.delete(number)) taken.delete(number)
+        const expected = new Set<number>()
+        for (const number of toggled) {
+          if (expected.delete(number)) taken.delete(number)
           else {
-            wanted.add(number)
+            expected.add(number)
             taken.add(number, number % 7)
           }
         }
         for (const [at, end] of ends.slice(1).entries()) {
           const [first, last] = [ends[at] as number, end].sort((a, b) => a - b) as [number, number]
-          const inside = [...wanted].filter(number => first <= number && number <= last).length
+          const inside = [...expected].filter(number => first <= number && number <= last).length
           if (taken.between(first, last) !== inside) throw new Error(`${first}..${last}: ${inside}`)
         }
-        if (taken.between(0, LAST) !== wanted.size || taken.size !== wanted.size) {
-          throw new Error('the whole')
+        if (taken.between(0, LAST) !== expected.size || taken.size !== expected.size) {
+          throw new Error('the total count is wrong')
         }
       },
     ),
     { numRuns: 400 },
   )
   const taken = new TakenNumbers()
+  // The holder is the id of the pool that handed out the number.
   taken.add(LAST, 3)
   t.equal(taken.holder(LAST), 3)
   t.equal(taken.holder(0), null)

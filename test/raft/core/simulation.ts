@@ -19,11 +19,12 @@ export class Simulation {
   readonly nodes = new Map<number, CoreNode>()
   readonly random: () => number
   readonly invariants: Invariants
-  /** Read context → the highest commit index on any node when the read began. */
+  /** A read's id (its `context`) → the highest commit index on any node when the read began. */
   readonly #commitAtRead = new Map<number, number>()
   readonly #founders: number[]
   #messages: Message[] = []
-  #cut = new Set<number>()
+  /** The nodes that are cut off from the rest. */
+  #partitioned = new Set<number>()
   #nextContext = 1
   #nextCommand = 1
   /** This seed's fault rates. Message faults drop to 0 when the cluster is healed. */
@@ -81,15 +82,16 @@ export class Simulation {
     const node = this.#pick([...this.nodes.values()])
     const dice = this.random()
     if (dice < 0.42) this.#deliver()
-    else if (dice < 0.72) this.#take(node)
+    else if (dice < 0.72) this.#processReady(node)
     else if (dice < 0.84) this.#send(node.persist())
     else if (dice < 0.9) node.core.tick()
-    else if (dice < 0.98) this.#client(node)
-    else this.#disturb(node)
+    else if (dice < 0.98) this.#clientAction(node)
+    else this.#injectFault(node)
     this.invariants.afterStep(node)
   }
 
-  #take(node: CoreNode): void {
+  /** Takes the core's pending output (its `Ready`), checks it and sends its messages. */
+  #processReady(node: CoreNode): void {
     const want = { write: this.random() < 0.8, apply: this.random() < 0.8 }
     const predictsWork = node.core.hasReady({ ...want, write: want.write && node.write === null })
     const ready = node.take(want)
@@ -113,9 +115,9 @@ export class Simulation {
       this.#messages.push(message)
       if (this.random() < this.#duplicateRate) this.#messages.push(message)
     }
-    // A network holds only so much; the oldest are lost.
-    const overdue = this.#messages.splice(0, Math.max(0, this.#messages.length - messagesMax))
-    for (const message of overdue) this.#reportSnapshot(message, 'failed')
+    // Beyond `messagesMax` messages in flight, the oldest are lost.
+    const overflow = this.#messages.splice(0, Math.max(0, this.#messages.length - messagesMax))
+    for (const message of overflow) this.#reportSnapshot(message, 'failed')
   }
 
   /** Tells the sender whether its snapshot arrived, as a driver would. */
@@ -124,14 +126,17 @@ export class Simulation {
     this.nodes.get(message.from)?.core.snapshotReported(message.to, result)
   }
 
-  /** Mostly the oldest first, but not always. */
+  /** Delivers one message: usually the oldest, otherwise a random one. */
   #deliver(): void {
     const span = this.random() < 0.7 ? 1 : this.#messages.length
     const at = Math.floor(this.random() * Math.min(span, this.#messages.length))
     const [message] = this.#messages.splice(at, 1)
     if (message === undefined) return
     const node = this.nodes.get(message.to)
-    if (node === undefined || this.#cut.has(message.from) !== this.#cut.has(message.to)) {
+    if (
+      node === undefined ||
+      this.#partitioned.has(message.from) !== this.#partitioned.has(message.to)
+    ) {
       this.#reportSnapshot(message, 'failed')
       return
     }
@@ -140,7 +145,7 @@ export class Simulation {
     this.invariants.afterStep(node)
   }
 
-  #client(node: CoreNode): void {
+  #clientAction(node: CoreNode): void {
     const dice = this.random()
     if (dice < 0.5) {
       const count = 1 + Math.floor(this.random() * 3)
@@ -170,12 +175,12 @@ export class Simulation {
     node.core.proposeChange({ transition, changes, context: bytesOf('x') }, 0)
   }
 
-  #disturb(node: CoreNode): void {
+  #injectFault(node: CoreNode): void {
     const dice = this.random()
     if (this.random() < this.#crashRate * 40) {
       node.crash()
     } else if (dice < 0.2) {
-      this.#cut = new Set(this.random() < 0.5 ? [] : [node.nodeId])
+      this.#partitioned = new Set(this.random() < 0.5 ? [] : [node.nodeId])
     } else if (dice < 0.5) {
       node.core.campaign()
     } else if (dice < 0.7) {
@@ -188,7 +193,7 @@ export class Simulation {
     }
   }
 
-  /** A read never gets an index below what was committed when it was asked. */
+  /** A read never gets an index below the commit index at its start. Index 0 means that the read was refused. */
   #checkReads(node: CoreNode): void {
     for (const { context, index } of node.readStates) {
       const minIndex = this.#commitAtRead.get(context)
@@ -204,7 +209,7 @@ export class Simulation {
 
   /** Ends all faults. The cluster must elect a leader, commit a command, and bring every member up to date. */
   #heal(): void {
-    this.#cut = new Set()
+    this.#partitioned = new Set()
     this.#dropRate = 0
     this.#duplicateRate = 0
     for (let round = 0; round < 400; round++) {
@@ -220,7 +225,7 @@ export class Simulation {
       this.#quiesce()
       if (this.#allCaughtUp(leader)) return
     }
-    check(false, `the healed cluster does not get on: ${this.describe()}`)
+    check(false, `the healed cluster makes no progress: ${this.describe()}`)
   }
 
   #leaveJoint(leader: CoreNode): void {
@@ -234,12 +239,12 @@ export class Simulation {
       )
       if (busy.length === 0 && this.#messages.length === 0) return
       for (const node of busy) {
-        this.#take(node)
+        this.#processReady(node)
         this.#send(node.persist())
       }
       while (this.#messages.length > 0) this.#deliver()
     }
-    check(false, `the healed cluster does not come to rest: ${this.describe()}`)
+    check(false, `the healed cluster never becomes idle: ${this.describe()}`)
   }
 
   #allCaughtUp(leader: CoreNode): boolean {

@@ -9,13 +9,14 @@ import type { LevelLogStore } from '../../../src/raft/level-log-store/level-log-
 import type { ChildReport } from './child.js'
 import { entries, HARD_STATE, openLog, temporaryDirectory } from './support.js'
 
-/** Files of the child grow to 200 blocks of 512 bytes; node ignores the signal, so that the write fails with EFBIG. */
+/** The child's file size limit, in blocks of 512 bytes. Node ignores SIGXFSZ, so a write past it fails with EFBIG. */
 const FILE_BLOCKS_MAX = 200
 
+/** Runs child.ts. In mode `hold` it keeps the log open; in mode `fill` it appends until a write fails. */
 function start(t: Test, shellPrefix: string, ...args: readonly string[]): ChildProcess {
   const fromSource = import.meta.url.endsWith('.ts')
   const script = fileURLToPath(new URL(fromSource ? './child.ts' : './child.js', import.meta.url))
-  // The test runner puts its loaders into NODE_OPTIONS, and what they write would count against the limit.
+  // The test runner puts its loaders into NODE_OPTIONS, and their files would count against the file size limit.
   const command = `${shellPrefix} exec env -u NODE_OPTIONS "$0" "$@"`
   const loader = fromSource ? ['--import', 'tsx'] : []
   const node = [process.execPath, ...loader, script, ...args]
@@ -41,7 +42,7 @@ t.test('a second process is refused, and a killed one leaves no lock behind', as
   await exited
   const { store } = await openLog(directory)
   const report = await reportOf(start(t, '', 'hold', directory))
-  t.equal(report.state, 'in-use', 'and the other way round')
+  t.equal(report.state, 'in-use', 'the child is refused while this process has the log open')
   await store.close()
 })
 
@@ -61,10 +62,11 @@ t.test('a failed write disables the store, and nothing acknowledged is lost', as
   const report = await reportOf(start(t, `ulimit -f ${FILE_BLOCKS_MAX};`, 'fill', directory))
   t.equal(report.state, 'failed')
   if (report.state !== 'failed') return
-  t.ok(report.acknowledged > 10, `${report.acknowledged} were written before`)
+  t.ok(report.acknowledged > 10, `${report.acknowledged} entries were written before the failure`)
   t.match(report.errors[0], /LogStoreFailedError: .*could not be written: .*File too large/)
   t.equal(report.errors.length, 5)
-  for (const error of report.errors) t.equal(error, report.errors[0], 'the same error for each')
+  for (const error of report.errors)
+    t.equal(error, report.errors[0], 'every later call gets the same error')
   const { store, loaded } = await openLog(directory)
   t.ok(loaded.entries.length >= report.acknowledged, 'all that was acknowledged is there')
   await store.close()
@@ -82,14 +84,15 @@ t.test('after close every call rejects', async t => {
 
 t.test('calls that no correct driver makes are refused, and disable the store', async t => {
   const commit = { ...HARD_STATE, commit: 1 }
+  // Before each case, the log is entries(1, 10, 5): indexes 1 to 10 in term 5. It is compacted up to index 3.
   const cases: [string, (store: LevelLogStore) => Promise<unknown>][] = [
     ['a gap', s => s.append({ hardState: HARD_STATE, entries: entries(12, 13, 9), sync: true })],
     [
-      'below the mark',
+      'an append to the compacted part',
       s => s.append({ hardState: HARD_STATE, entries: entries(3, 4, 9), sync: true }),
     ],
     [
-      'a falling term',
+      'a decreasing term',
       s => s.append({ hardState: HARD_STATE, entries: entries(11, 12, 1), sync: true }),
     ],
     [
@@ -104,7 +107,7 @@ t.test('calls that no correct driver makes are refused, and disable the store', 
       'an unsynced vote',
       s => s.append({ hardState: { ...commit, vote: 3 }, entries: [], sync: false }),
     ],
-    ['a read below the mark', s => s.read(3, 6)],
+    ['a read of the compacted part', s => s.read(3, 6)],
     ['a read beyond the end', s => s.read(9, 11)],
   ]
   for (const [what, call] of cases) {
@@ -121,7 +124,7 @@ t.test('calls that no correct driver makes are refused, and disable the store', 
   }
 })
 
-t.test('calls that overlap are done in order', async t => {
+t.test('concurrent calls run in the order they were made', async t => {
   const directory = await temporaryDirectory(t)
   const { store } = await openLog(directory, { groupEntriesMax: 4 })
   const [, , read] = await Promise.all([

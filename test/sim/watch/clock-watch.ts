@@ -12,24 +12,26 @@ export type ClockWatchOptions = {
 export class ClockWatch {
   readonly #options: ClockWatchOptions
   #lastMs = 0
-  /** How far ahead log time may be. It never shrinks: time continues from there even if the voters change. */
-  #mayBeAheadMs = 0
+  /** How far timestamps may be ahead of true time. It never shrinks, as they cannot go back when the voters change. */
+  #allowedAheadMs = 0
 
   constructor(options: ClockWatchOptions) {
     this.#options = options
   }
 
   /**
-   * @param voters the voters of each membership that may have timestamped the entry @throws if the time is impossible
+   * Checks an entry that was just applied.
+   * @param voters the voters of each membership that may have timestamped the entry
+   * @throws if the time is impossible
    */
   applied({ index, timeMs }: ApplyEntry, voters: readonly (readonly number[])[]): void {
     check(timeMs >= this.#lastMs, `entry ${index} is older than the one before it`)
     this.#lastMs = timeMs
-    this.#mayBeAheadMs = Math.max(
-      this.#mayBeAheadMs,
+    this.#allowedAheadMs = Math.max(
+      this.#allowedAheadMs,
       ...voters.map(ids => this.#secondFastest(ids)),
     )
-    const aheadMs = Math.floor(timeMs - this.#options.nowMs() - this.#mayBeAheadMs)
+    const aheadMs = Math.floor(timeMs - this.#options.nowMs() - this.#allowedAheadMs)
     check(aheadMs <= 0, `entry ${index} is ${aheadMs} ms ahead of all clocks but one`)
   }
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { checkStateFile } from '../../../src/store/index.js'
 
-/** @returns the problems found */
+/** @param image the bytes of a SQLite database @returns the problems found */
 export function checkImage(image: Uint8Array): readonly string[] {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-simulated-'))
   try {

@@ -4,7 +4,7 @@ import { AlertJob, MailJob } from '../../../src/effects/index.js'
 import type { Command } from '../../../src/ledger/index.js'
 import type { SimulatedNode } from './sim-node.js'
 
-/** Shorter than the daemon's, because a simulation covers only seconds. */
+/** The intervals are shorter than the daemon's, because a simulation covers only seconds. */
 const alertJobOptions = { everyMs: 400, pollMs: 100 } as const
 const mailJobOptions = { everyMs: 200, settleMs: 200, stopMs: 0, locale: 'en' } as const
 
@@ -26,6 +26,7 @@ export function startOfficeJobs({
 }: SimulatedNode): void {
   const common = {
     gateway,
+    // True after a restore, until `ipam effects on`.
     effectsOff: () => store.reads.cluster()?.effects === 'off',
     entryTimeMs: () => driver.entryTimeMs(),
     clock: process,
@@ -43,6 +44,7 @@ export function startOfficeJobs({
     ...common,
     leadingTerm: () => (isLeader() ? driver.status().term : null),
     settings: () => store.reads.catalogue().settings(),
+    // The simulation does not encrypt the mail password.
     openPassword: sealed => sealed,
     clusterUuid: () => store.reads.cluster()?.clusterUuid ?? '',
     alertsToMail: limit => store.reads.alertsToMail(limit),

@@ -1,5 +1,5 @@
-// Golden log commands for the options that command version 7 added to older commands, and for encrypting ("sealing")
-// stored secrets in place.
+// Part of the script for the golden log. It covers the options that command version 7 added to older commands, and
+// encrypting ("sealing") stored secrets in place.
 import type { Command } from '../../../src/ledger/index.js'
 import { subnet, updateSubnet } from '../../ledger/office.js'
 import { allocate, expire, HOUR_MS, network, release, restore } from '../../ledger/world.js'
@@ -8,18 +8,18 @@ import type { ScriptUsers } from './identities.js'
 
 const SEALED = `sealed.1.${'n'.repeat(16)}.${'c'.repeat(64)}`
 
-export function version7Options(script: GoldenScript, cast: ScriptUsers): void {
+export function version7Options(script: GoldenScript, users: ScriptUsers): void {
   replacedInPlace(script)
-  tokensWithExpiryDate(script, cast)
-  fieldsTakenAway(script)
-  sealedSecrets(script, cast)
+  tokensWithExpiryDate(script, users)
+  customFieldsRemoved(script)
+  sealedSecrets(script, users)
   endedAllocationsPruned(script)
   releasesUndone(script)
-  rangesPlaced(script)
-  reservedTogether(script)
+  explicitRanges(script)
+  reservationsAndEditsInTransactions(script)
 }
 
-function reservedTogether(script: GoldenScript): void {
+function reservationsAndEditsInTransactions(script: GoldenScript): void {
   const networkId = script.runForId(network('10.55.0.0/24'))
   const add = (at: number) => {
     const fields = { uid: `together-${at}`, reason: null, expiresMs: script.timeMs + HOUR_MS }
@@ -39,7 +39,7 @@ function reservedTogether(script: GoldenScript): void {
   script.run({ type: 'transaction', steps })
 }
 
-function rangesPlaced(script: GoldenScript): void {
+function explicitRanges(script: GoldenScript): void {
   const id = script.runForId(network('10.56.0.0/24'))
   const range = (first: number, last: number) =>
     allocate(id, { first: `10.56.0.${first}`, last: `10.56.0.${last}` })
@@ -88,15 +88,15 @@ function tokensWithExpiryDate(script: GoldenScript, { manager }: ScriptUsers): v
   script.expectRefusal('invalid', token('over', script.timeMs))
 }
 
-function fieldsTakenAway(script: GoldenScript): void {
+function customFieldsRemoved(script: GoldenScript): void {
   const id = script.runForId(network('10.51.0.0/24'))
   const customFields = { size: 3, colour: 'blue' }
   const claim = script.runForId({ ...allocate(id), facts: { customFields } })
   const removeSize = { customFields: { size: null, floor: 2 } }
   script.run({ type: 'allocation.update', id: claim, ifRevision: null, set: removeSize })
   script.run({ type: 'allocation.update', id: claim, ifRevision: null, set: removeSize })
-  const office = script.runForId(subnet('10.52.0.0/24', { customFields }))
-  script.run(updateSubnet(office, removeSize))
+  const subnetId = script.runForId(subnet('10.52.0.0/24', { customFields }))
+  script.run(updateSubnet(subnetId, removeSize))
   script.run({ ...allocate(id), facts: { customFields: { size: null } } })
 }
 
@@ -111,6 +111,7 @@ function sealedSecrets(script: GoldenScript, { manager }: ScriptUsers): void {
     script.signedIn(manager, 'update', 'for hooks'),
   )
   script.run({ type: 'settings.update', ifRevision: null, set: { smtpPassword: 'clear' } })
+  // The password is identified by the revision at which it was set, so the first `seal` misses it.
   const setAt = script.entries.length
   script.run(seal('smtp-password', `${setAt - 1}`))
   script.run(seal('smtp-password', `${setAt}`))
@@ -124,7 +125,8 @@ function endedAllocationsPruned(script: GoldenScript): void {
   const id = script.runForId(network('10.53.0.0/24'))
   for (let at = 0; at < 4; at++) script.run(release(script.runForId(allocate(id))))
   const prune = { type: 'prune', changesBeforeMs: 0, idempotencyBeforeMs: 0 } as const
-  const forget = (beforeRevision: number, rowsMax: number): Command => {
+  const pruneEnded = (beforeRevision: number, rowsMax: number): Command => {
+    // `past` selects the ended allocations to delete.
     const past = { fromRevision: 0, fromId: 0, beforeRevision }
     return { ...prune, changesMax: null, idempotencyMax: null, rowsMax, past }
   }
@@ -132,7 +134,7 @@ function endedAllocationsPruned(script: GoldenScript): void {
   // First prune every older history record that could mention those allocations.
   for (let slice = 0; slice < 2; slice++)
     script.run({ ...prune, changesMax: 1, idempotencyMax: null, rowsMax: 1000 })
-  script.run(forget(before, 1))
-  script.run(forget(before, 250))
-  script.run(forget(before, 250))
+  script.run(pruneEnded(before, 1))
+  script.run(pruneEnded(before, 250))
+  script.run(pruneEnded(before, 250))
 }

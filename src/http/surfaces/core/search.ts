@@ -130,7 +130,7 @@ async function matchingAddresses(
 
 /**
  * Queries the search index: `finder.addresses` covers the default VRF and comes first, `finder.elsewhere` the others.
- * `isClaimed` skips gateways: they match on their network's text, and the network is already a result.
+ * `isClaimed` leaves out gateways, which would match on their network's text and so repeat that network's result.
  */
 async function matchingOccupants(
   { finder, reads }: App['store'],
@@ -143,6 +143,7 @@ async function matchingOccupants(
   const filters = { fields: [], tags: [], status: null, isClaimed: true } as const
   const order = { order: 'ip_address', descending: false, skip: 0 } as const
   const { rows: textMatches } = await finder.addresses({ ...query, ...filters, ...order }, signal)
+  // If there is room for more results, also try the text as a list of tags.
   const tags = textMatches.length >= limit ? [] : tagsAsked(text)
   const tagMatches =
     tags.length === 0

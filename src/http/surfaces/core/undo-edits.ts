@@ -1,5 +1,5 @@
 // Builds the transaction steps that undo an edit of an allocation or network. An `Image` is the entity's fields before
-// or after the edit, as the history stores them.
+// or after the edit, as the history stores them. A `NetChange` is the net effect of one log entry on one entity.
 import type {
   CustomFieldChanges,
   CustomFields,
@@ -51,7 +51,7 @@ export function allocationEdits(
   // Only the first step checks the revision, as that step changes it.
   const nextTarget = () => ({ id, ifRevision: edits.length === 0 ? revision : null })
   if (Object.keys(set).length > 0) edits.push({ type: 'allocation.update', ...nextTarget(), set })
-  // Changing the MAC flags a conflict; setting it a second time clears the conflict.
+  // Replacing one MAC with another marks the address as in conflict. Setting the same MAC again clears the mark.
   const { mac } = set
   if (mac && after?.mac_address)
     edits.push({ type: 'allocation.update', ...nextTarget(), set: { mac } })

@@ -53,7 +53,7 @@ function rejectPageParameters({ page, page_size: size }: ListQuery): void {
   if (size !== undefined) throw invalid('page_size', size, 'it can only be used with all=true')
 }
 
-/** Yields null for each user, so that time slicing still works across users who own nothing. */
+/** Also yields null for each user, so that `visitInSlices` can pause even in a long run of users who own nothing. */
 function* itemsOfAllUsers<Item>(
   { app }: Call,
   itemsOf: (userId: number) => readonly Item[],

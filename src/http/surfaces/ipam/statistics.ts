@@ -76,7 +76,7 @@ const readForecast = defineRoute({
   },
 })
 
-/** A resource's capacity and usage. `scope` selects its history, and is null for a host. */
+/** A resource's capacity and usage. `scope` selects the regions whose history is used; it is null for a host. */
 type Usage = {
   readonly scope: {
     readonly regionId: number | null
@@ -138,6 +138,7 @@ function insufficientData(days: readonly RegionDay[]) {
   return {
     status: 'insufficient_data',
     message: 'Need at least 10 allocations over 7 days for accurate forecast',
+    // One data point is one allocation.
     current_data_points: pointsOf(days),
     required_data_points: POINTS_MIN,
   }

@@ -29,7 +29,7 @@ export class TopK<Item> {
     return this.#count
   }
 
-  /** Unordered. */
+  /** The best items so far, in no particular order. */
   get kept(): readonly Item[] {
     return this.#heap
   }

@@ -1,4 +1,6 @@
 // /api/ipam/asns/, /api/ipam/asn-ranges/ and /api/ipam/route-targets/: globally unique numbers.
+// NetBox creates them without a pool, so a number that no user's pool covers goes into a hidden pool.
+// Links to other objects (`rir`, `tenant`) are stored as tags.
 import { Type } from '@sinclair/typebox'
 import { formatNumber, type NumberPool, parseAddress, parseNumber } from '../../../ledger/index.js'
 import type { Route } from '../../route.js'
@@ -51,6 +53,7 @@ export const asnKind = numberObjects({
     site_count: 0,
     provider_count: 0,
   }),
+  // Picks the pool for a new number.
   placeOf: ({ asn: number }, context) => {
     const range = { rangeStart: 1, rangeEnd: ASN_MAX }
     const hiddenPool = {

@@ -56,7 +56,7 @@ export function newClaim(
     mask_length: mask,
   })
   const facts = { ...textFields, customFields: newCustomFields(customFields) }
-  const hasInput =
+  const hasFacts =
     Object.keys(facts.customFields).length > 0 || Object.values(textFields).some(Boolean)
   return {
     type: 'allocation.create',
@@ -65,7 +65,7 @@ export function newClaim(
     description: input.description || null,
     tags: tags ?? [],
     ttlMs,
-    ...(hasInput ? { facts } : {}),
+    ...(hasFacts ? { facts } : {}),
   }
 }
 
@@ -94,12 +94,13 @@ export function changedClaim(
 /** Turns the `expires` custom field into a TTL; null means no expiry. @throws WrongFields */
 function extractLease(request: Input, context: Context): { input: Input; ttlMs?: number | null } {
   const expires = request.custom_fields?.expires
-  if (expires === undefined || isExpiresDefined(context)) return { input: request }
+  if (expires === undefined || hasUserDefinedExpires(context)) return { input: request }
   const input = { ...request, custom_fields: { ...request.custom_fields, expires: null } }
   try {
     const endMs = expiryField.read(expires, context)
     if (endMs === null) return { input, ttlMs: null }
-    // The TTL starts at the leader's time, not ours. Aiming for mid-second tolerates a small difference either way.
+    // The TTL counts from the leader's time, not ours. Aim for the middle of the requested second, so that the expiry
+    // stays in that second if the two differ slightly.
     const middleMs = endMs - (endMs % SECOND_MS) + SECOND_MS / 2
     return { input, ttlMs: Math.max(1, Math.round(middleMs - context.call.app.nowMs())) }
   } catch (error) {
@@ -109,7 +110,7 @@ function extractLease(request: Input, context: Context): { input: Input; ttlMs?:
 }
 
 /** A user-defined `expires` field is plain data and must not make the address expire. */
-function isExpiresDefined({ reads }: Context): boolean {
+function hasUserDefinedExpires({ reads }: Context): boolean {
   return reads
     .catalogue()
     .customFields()
@@ -141,7 +142,7 @@ export function commonOf(allocation: Allocation, display: string, context: Conte
   const { owner, details, expiresMs, allocatedMs, revision, description, tags } = allocation
   const { mac = null, deviceType = null, location = null, customFields } = details ?? {}
   const lease =
-    expiresMs === null || isExpiresDefined(context) ? {} : { expires: timestamp(expiresMs) }
+    expiresMs === null || hasUserDefinedExpires(context) ? {} : { expires: timestamp(expiresMs) }
   const textFields = { mac, owner, device_type: deviceType, location }
   return {
     display,
@@ -157,6 +158,7 @@ export function claimSortKey({ vrfId, family, first }: Allocation): string {
   return cidrSortKey(vrfId, { family, first, prefixLength: 0 })
 }
 
+/** The prefix length shown with the address: the stored one, or else its network's. */
 export function maskOf({ networkId, details, family }: Allocation, { reads }: Context): number {
   const mask = details?.customFields.mask_length
   if (typeof mask === 'number') return mask

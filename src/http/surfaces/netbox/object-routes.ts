@@ -38,7 +38,9 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
   const [listPath, itemPath] = [`/api/${path}/`, `/api/${path}/:id/`]
   const base = {
     tag: nouns,
+    // Passes the raw query string on to the handler, which parses it with `searchOf`.
     reader,
+    // The schema of `brief`, `fields` and `omit`, which select the "part" of an object that is returned.
     query: describedPart,
     body: null,
     bodyOptional: false,

@@ -105,6 +105,7 @@ function requireCidr(text: string): Cidr {
   return cidr
 }
 
+/** Maps an action or entity name of this API to the internal names that it covers. @throws ApiError 400 */
 function resolveNames<Name>(
   field: string,
   name: string,

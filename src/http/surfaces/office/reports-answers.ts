@@ -1,4 +1,4 @@
-// Streams a report in the requested format.
+// Streams a report in the requested format. The `…Asked` types hold a request's parameters.
 import { formatCidr } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
@@ -68,7 +68,10 @@ function utilizationChunks(call: Call, report: Utilization, format: Format): Chu
   }
 }
 
-/** Collects the rows first, as the summary's totals accumulate while they are read. */
+/**
+ * Collects the rows first, as the summary's totals accumulate while they are read. `cutAt` is the row count at which
+ * the PDF's table was truncated, or null.
+ */
 async function utilizationPdfContent(call: Call, report: Utilization) {
   const batches = report.rows()
   const { rows, cutAt } = await gather(call, batches, { cells: utilizationCells })

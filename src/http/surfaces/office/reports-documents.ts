@@ -76,6 +76,7 @@ function fullestChart(fullest: Fullest, words: Words): Chart[] {
   return bars.length === 0 ? [] : [{ kind: 'bars', title: words.fullest, bars }]
 }
 
+/** Charts the allocations and releases (`movements`) of each day. */
 function trendsChart({ movements }: Utilization, words: Words): Chart {
   const days = trendsOf(movements).map(({ date, allocated, released }) => ({
     label: date.slice('YYYY-'.length),
@@ -121,7 +122,7 @@ export function utilizationCells({ network, figures, periodCounts }: DetailRow):
   ]
 }
 
-/** Entries by status, including rows that are cut from the PDF's table. */
+/** Entries by status, including rows cut from the PDF's table. `conflict`: allocated, with more than one MAC seen. */
 export type InventoryCounts = { allocated: number; reserved: number; conflict: number }
 
 export function inventoryDocument(
