@@ -10,6 +10,7 @@ export type PasswordHasherOptions = {
   readonly parameters: Argon2Parameters
   /** Maximum concurrent hashes. libuv's four threads also do the disk I/O. */
   readonly runningMax: number
+  /** How many calls may queue, and for how long, before they fail with TooBusyError. */
   readonly waitingMax: number
   readonly waitMs: number
 }
@@ -61,6 +62,7 @@ export class PasswordHasher {
 
   /** Returns the hash in PHC string format. @param password must have passed `explainPassword` @throws TooBusyError */
   hash(password: string): Promise<string> {
+    // The limit is in UTF-16 code units.
     assert(password.length <= PASSWORD_UNITS_MAX, 'a password was checked before it is hashed')
     const normalized = normalizePassword(password)
     return this.#limiter.run(() => this.#argon2.hash(normalized, this.#parameters))

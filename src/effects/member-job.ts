@@ -32,6 +32,7 @@ export type MemberJobStatus = {
   }
   readonly progress: readonly {
     readonly nodeId: number
+    /** The highest log index that this peer is known to have. */
     readonly match: number
     readonly active: boolean
   }[]
@@ -76,19 +77,19 @@ export class MemberJob {
   readonly #caughtUpSince = new Map<number, number>()
   #transfersTried = 0
   /** The reason last logged for a blocked removal. */
-  #lastLoggedBlock = ''
-  #cancel: () => void
+  #lastLoggedReason = ''
+  #cancelPoll: () => void
   #closed = false
 
   constructor(options: MemberJobOptions, dependencies: MemberJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#cancel = this.#schedule()
+    this.#cancelPoll = this.#schedule()
   }
 
   close(): void {
     this.#closed = true
-    this.#cancel()
+    this.#cancelPoll()
   }
 
   #schedule(): () => void {
@@ -104,7 +105,7 @@ export class MemberJob {
       const fields = { error: String(error) }
       this.#dependencies.log.warn(fields, 'a membership change failed; will retry')
     }
-    if (!this.#closed) this.#cancel = this.#schedule()
+    if (!this.#closed) this.#cancelPoll = this.#schedule()
   }
 
   #nextStep(): MemberStep | null {
@@ -152,7 +153,7 @@ export class MemberJob {
 
   async #execute(step: MemberStep): Promise<void> {
     const { raft, clock, log } = this.#dependencies
-    if (step.type !== 'hold') this.#lastLoggedBlock = ''
+    if (step.type !== 'hold') this.#lastLoggedReason = ''
     switch (step.type) {
       case 'update':
         return this.#submit({ type: 'member.update', nodeId: step.nodeId, set: step.set })
@@ -166,6 +167,7 @@ export class MemberJob {
       case 'hold':
         return this.#logBlockedRemoval(step.nodeId, describeRisk(step.risk))
       case 'transfer': {
+        // Try the candidates in turn.
         const [target] = step.to.slice(this.#transfersTried % step.to.length)
         this.#transfersTried += 1
         log.info({ target }, 'this node is being removed and is handing over leadership first')
@@ -178,8 +180,8 @@ export class MemberJob {
 
   #logBlockedRemoval(nodeId: number, reason: string): void {
     const key = `${nodeId}: ${reason}`
-    if (key === this.#lastLoggedBlock) return
-    this.#lastLoggedBlock = key
+    if (key === this.#lastLoggedReason) return
+    this.#lastLoggedReason = key
     this.#dependencies.log.warn(
       { nodeId, reason },
       'removing a node is on hold; the removal can be cancelled',

@@ -1,5 +1,5 @@
 // Entry point for commands and reads. A command, identified by (session, sequence), is resent to the current leader
-// until this node applies it; duplicates are ignored. So its clients read their own writes at any read level.
+// until this node applies it; duplicates are ignored. This node's clients thus read their own writes at any read level.
 import type { Command, Outcome, Request } from '../ledger/index.js'
 import { COMMAND_VERSION, commandVersionOf } from '../ledger/index.js'
 import {
@@ -37,7 +37,7 @@ import {
 
 export type GatewayOptions = {
   readonly nodeId: NodeId
-  /** This node's start count, used as the session number of its commands. */
+  /** How many times this node has started (its "start count"). Used as the session number of its commands. */
   readonly sessionStart: number
   /** Maximum pending commands; further ones fail with `overloaded`. */
   readonly pendingMax: number
@@ -70,6 +70,7 @@ export class Gateway implements GatewayView {
   readonly #dependencies: GatewayDependencies
   readonly #pending = new PendingCommands()
   readonly #leaderViews: LeaderViews
+  /** Asks other members for their host name, disk usage and clock. */
   readonly memberFacts: GatewayView['memberFacts']
   readonly #memberFacts: MemberFacts
   readonly #unsubscribe: (() => void)[]
@@ -105,7 +106,7 @@ export class Gateway implements GatewayView {
       version,
       session: { nodeId: this.#options.nodeId, start: this.#options.sessionStart },
       sequence,
-      awaitedFrom: this.#pending.awaitedFrom(sequence),
+      awaitedFrom: this.#pending.awaitedFrom(sequence), // the lowest sequence still pending
       origin: context.origin,
       principal,
       idempotency: context.idempotency,
@@ -118,6 +119,7 @@ export class Gateway implements GatewayView {
     return pending.outcome.promise
   }
 
+  /** Waits until the local store is fresh enough for the read. @returns its applied index */
   async read(context: ReadContext): Promise<number> {
     this.#assertAvailable()
     const { raft, store, clock } = this.#dependencies
@@ -153,7 +155,7 @@ export class Gateway implements GatewayView {
     }
   }
 
-  /** Pass null to accept requests. Pending ones continue unless the node was removed or has diverged. */
+  /** Sets why new requests are refused (null: they are not). Pending ones fail only on 'removed' or 'diverged'. */
   setAvailability(availability: Availability): void {
     this.#availability = availability
     if (availability === 'removed' || availability === 'diverged')
@@ -187,7 +189,7 @@ export class Gateway implements GatewayView {
 
   /**
    * A follower applies only what is on its own disk, so it refuses requests while the disk is stalled. A leader still
-   * accepts them: it keeps leading only if no other node can, and its disk may recover.
+   * accepts them: it is still leader only if no other node could take over, and its disk may recover.
    */
   #assertDiskNotStalled(): void {
     const { raft } = this.#dependencies
@@ -371,6 +373,7 @@ const refusals = {
   },
 } as const
 
+/** 'unknown' means that the command may still be applied; 'known', that it will not be. */
 function noOutcomeError(
   code: 'timeout' | 'stopping' | 'removed' | 'diverged',
   command: PendingCommand,

@@ -1,4 +1,4 @@
-// Fast path that finds most routes with a few map lookups, as Express's Router tries routes one by one.
+// A fast path that finds most routes with a few map lookups. Express's Router is slower: it tries routes one by one.
 import type { RoutedRequest } from './call.js'
 import type { Endpoint } from './endpoint.js'
 
@@ -40,7 +40,7 @@ export class Shortcuts {
     return found ?? this.#bind(request, path, path.lastIndexOf('/', lastSlash - 1) + 1, lastSlash)
   }
 
-  /** @param from start of the parameter in the path @param to its end */
+  /** Looks for a route whose parameter is `path.slice(from, to)`, and sets the request's parameter if there is one. */
   #bind(request: RoutedRequest, path: string, from: number, to: number): Endpoint | null {
     const key = `${request.method} ${path.slice(0, from)}:${path.slice(to)}`
     const target = this.#targets.get(key)

@@ -20,6 +20,7 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
   const { raft, store, clock, unavailable } = dependencies
   /** When a leader (possibly this node) was last known. Initially the startup time. */
   let leaderKnownAtMs = clock.monotonicMs()
+  /** Whether this node has caught up with the leader's commit index at least once since startup. */
   let caughtUp = false
   return [
     { name: 'node', check: unavailable },
@@ -77,7 +78,7 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
   ]
 }
 
-/** Explains why rolled-back disks prevent an election, and what to do. Returns null if that is not the cause. */
+/** If there is no leader because disks were restored from older copies, says so and what to do; otherwise null. */
 function noLeaderAdvice({ nodeId, missing, conflicts }: RaftStatus): string | null {
   if (missing !== null)
     return `entry ${missing.index} of term ${missing.term} was committed, and no reachable node has it. Start the node that has it; if it is lost: ipam cluster recover`

@@ -38,8 +38,8 @@ const CACHE_BYTES = 16 << 20
 const BATCH_ENTRIES = 256
 
 /**
- * Marks the identity file first so that no daemon can start here, since the entries applied next may never have been
- * committed. An interrupted recovery can be rerun.
+ * Applies the whole log, including entries that may never have been committed. The identity file is first marked as
+ * `recovering`, so that no daemon starts on a half-recovered directory. An interrupted recovery can be rerun.
  * @throws a readable error
  */
 export async function recoverDirectory(path: string): Promise<Recovered> {
@@ -57,8 +57,8 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
     }
     if (offlineState.cluster?.clusterUuid !== clusterUuid) {
       await replaceIdentity(directory, { ...identity, recovering: { clusterUuid } })
-      const termAbove = await applyWholeLog(directory, identity, offlineState)
-      await rewriteAsNewCluster(directory, newIdentity, termAbove)
+      const highestTerm = await applyWholeLog(directory, identity, offlineState)
+      await rewriteAsNewCluster(directory, newIdentity, highestTerm)
     }
     const { applied } = await requireState(directory)
     const { recovering: _, diverged: __, ...finalIdentity } = newIdentity
@@ -125,6 +125,7 @@ async function applyWholeLog(
       const { applied } = store
       const clusterUuid = cluster?.clusterUuid ?? null
       verifyLogAtStartup({ loaded, identity, applied, clusterUuid })
+      // The entries that the state has not applied yet.
       const { entries } = loadedAbove(loaded, applied)
       await apply(store, entries, membership)
     } finally {
@@ -156,7 +157,7 @@ async function apply(
 async function rewriteAsNewCluster(
   directory: string,
   { nodeId, dataUuid, clusterUuid }: Identity & { readonly clusterUuid: string },
-  termAbove: number,
+  highestTerm: number,
 ): Promise<void> {
   const { databasePath, cluster } = await requireState(directory)
   const copy = join(directory, 'recovering.db')
@@ -165,7 +166,7 @@ async function rewriteAsNewCluster(
   const self = members.find(member => member.nodeId === nodeId)
   const others = members.map(member => member.nodeId).filter(id => id !== nodeId)
   // Rewrites the copy as the state of a new cluster; `adoptState` then makes it the current state.
-  const mark = refoundState(copy, {
+  const logStart = refoundState(copy, {
     action: 'cluster.recovered',
     clusterUuid,
     member: {
@@ -176,7 +177,7 @@ async function rewriteAsNewCluster(
     },
     removed: [...new Set([...(cluster?.removed ?? []), ...others])].sort((a, b) => a - b),
     effectsOff: false,
-    termAbove,
+    termAbove: highestTerm,
   })
-  await adoptState(directory, copy, mark)
+  await adoptState(directory, copy, logStart)
 }

@@ -1,7 +1,8 @@
-// Estimates the time as the lower median of the voters' wall clocks, so that no single wrong clock decides.
+// Estimates the time for log entries as the lower median of the voters' wall clocks, so no single wrong clock decides.
 import { type Membership, memberIds, type NodeId } from './core/index.js'
 import type { Clock } from './ports.js'
 
+/** A peer's wall clock, and the local monotonic time at which that reading arrived. */
 type ClockSample = { readonly clockMs: number; readonly heardMs: number }
 
 export class EntryClock {

@@ -39,9 +39,9 @@ export class LogWriter {
   }
 
   /**
-   * Installs a snapshot in three steps: persist term and vote with a commit index the old log still holds, replace the
-   * state, then compact the log. After a crash at any point, either the log covers the state or the snapshot store
-   * knows that an install was in progress.
+   * Installs a snapshot in three steps: persist term, vote and `commit`; replace the state; compact the log. After a
+   * crash at any point, either the log reaches the state's last applied entry, or the snapshot store knows that an
+   * install was in progress.
    * @param commit the highest committed index that is in the log on disk
    */
   install(

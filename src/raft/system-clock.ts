@@ -5,6 +5,7 @@ import type { Clock } from './ports.js'
 export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
+  // On Linux, uptime includes time suspended and the monotonic clock does not, so the difference reveals a suspend.
   // On other platforms, uptime and the monotonic clock either both include suspend or both exclude it.
   ...(platform() === 'linux' ? { uptimeMs: () => uptime() * 1000 } : {}),
   after(delayMs, callback) {

@@ -46,15 +46,16 @@ export class Composer {
     const { report } = this
     if (this.#isEmpty) this.#table.add([report.emptyText])
     this.#table.end()
-    for (const note of report.notes) this.#note(note)
-    if (this.#typesetter.missingGlyphs > 0) this.#note(report.lostText)
+    for (const note of report.notes) this.#drawNote(note)
+    // `lostText` tells the reader that some characters were replaced with question marks.
+    if (this.#typesetter.missingGlyphs > 0) this.#drawNote(report.lostText)
     const { missingGlyphs } = this.#typesetter
     this.#numberPages()
     this.#page.document.once('end', () => done(missingGlyphs))
     this.#page.document.end()
   }
 
-  #note(text: string): void {
+  #drawNote(text: string): void {
     const lines = this.#typesetter.lines(text, styles.note, {
       width: this.#page.width,
       linesMax: 4,

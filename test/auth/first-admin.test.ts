@@ -61,7 +61,7 @@ t.test('an empty variable counts as unset', async t => {
   t.equal(firstAdminPassword({ environment, file: null }, systemRandom).generated, true)
 })
 
-t.test('one line end is cut from the file, and nothing else', async t => {
+t.test('one trailing newline is stripped from the file, and nothing else', async t => {
   const rows: readonly (readonly [string, string])[] = [
     ['correct horse\n', 'correct horse'],
     ['correct horse\r\n', 'correct horse'],
@@ -107,7 +107,7 @@ t.test('a password that breaks the rules is refused, and not shown', async t => 
       const error = refusal(() => firstAdminPassword(sources, systemRandom))
       t.equal(error.code, 'password-refused')
       t.match(error.message, why)
-      t.notOk(inspect(error).includes(password), 'nor in its stack or fields')
+      t.notOk(inspect(error).includes(password), 'the password is nowhere in the error')
     }
   }
 })
@@ -118,7 +118,7 @@ t.test('an empty file is refused, not treated as unset', async t => {
   t.equal(error.code, 'password-refused')
 })
 
-t.test('a file that cannot be read is named with the reason', async t => {
+t.test('the error for an unreadable file gives its path and the reason', async t => {
   const binary = fileWith(t, Buffer.from([0xff, 0xfe, 0x41, 0x42]))
   const directory = dirname(binary)
   const rows: readonly (readonly [string, RegExp])[] = [

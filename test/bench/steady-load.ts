@@ -7,11 +7,12 @@ import { RawClient, requestBytes } from './raw-client.js'
 const FAILURE_CHARS_KEPT = 300
 const FAILURES_KEPT = 100
 
+/** The statistics of one time span of the load. */
 export type StretchFigures = {
   readonly perSecond: number
   readonly p50Ms: number
   readonly p99Ms: number
-  /** The longest time in which no write was accepted, from the stretch's first moment to its last. */
+  /** The longest time without an accepted write, including the gaps at the start and end of the span. */
   readonly pauseMs: number
   /** When that pause began. */
   readonly pauseFromMs: number
@@ -43,14 +44,14 @@ export class SteadyLoad {
   constructor(options: { readonly url: URL; readonly clients: number; readonly body: object }) {
     this.#url = new URL('/api/v1/allocations', options.url)
     this.#body = options.body
-    this.#running = Array.from({ length: options.clients }, () => this.#client())
+    this.#running = Array.from({ length: options.clients }, () => this.#runClient())
   }
 
   get accepted(): number {
     return this.#answeredMs.length
   }
 
-  /** Lets requests under way end. */
+  /** Stops the clients and waits for their requests in flight. */
   async stop(): Promise<void> {
     this.#stopping = true
     await Promise.all(this.#running)
@@ -58,11 +59,11 @@ export class SteadyLoad {
 
   /** @param fromMs,toMs timestamps from performance.now() */
   figures(fromMs: number, toMs: number): StretchFigures {
-    const took: number[] = []
+    const latenciesMs: number[] = []
     let pauseMs = 0
     let pauseFromMs = fromMs
     let lastMs = fromMs
-    const pausedUntil = (ms: number): void => {
+    const endPauseAt = (ms: number): void => {
       if (ms - lastMs > pauseMs) {
         pauseMs = ms - lastMs
         pauseFromMs = lastMs
@@ -71,21 +72,22 @@ export class SteadyLoad {
     }
     for (const [n, answeredMs] of this.#answeredMs.entries()) {
       if (answeredMs < fromMs || answeredMs >= toMs) continue
-      took.push(this.#tookMs[n] as number)
-      pausedUntil(answeredMs)
+      latenciesMs.push(this.#tookMs[n] as number)
+      endPauseAt(answeredMs)
     }
-    pausedUntil(toMs)
-    took.sort((a, b) => a - b)
+    endPauseAt(toMs)
+    latenciesMs.sort((a, b) => a - b)
     return {
-      perSecond: took.length / ((toMs - fromMs) / 1000),
-      p50Ms: at(took, 0.5),
-      p99Ms: at(took, 0.99),
+      perSecond: latenciesMs.length / ((toMs - fromMs) / 1000),
+      // `at` picks a percentile of sorted values.
+      p50Ms: at(latenciesMs, 0.5),
+      p99Ms: at(latenciesMs, 0.99),
       pauseMs,
       pauseFromMs,
     }
   }
 
-  async #client(): Promise<void> {
+  async #runClient(): Promise<void> {
     let connection: RawClient | null = null
     while (!this.#stopping) {
       connection ??= await RawClient.open(this.#url)

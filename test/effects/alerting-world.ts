@@ -9,6 +9,7 @@ import { SimClock } from '../support/sim-clock.js'
 export const SECOND_MS = 1000
 export const HOUR_MS = 3_600_000
 export const DAY_MS = 24 * HOUR_MS
+/** How often the alert job runs. */
 export const REVIEW_MS = 60 * SECOND_MS
 
 export type Logged = { readonly level: string; readonly fields: object; readonly message: string }
@@ -89,6 +90,7 @@ export class AlertingWorld {
     return result.type === 'allocation' ? result.allocation.id : 0
   }
 
+  /** Sets the recipient of alert mails; null switches them off. */
   mailTo(alertEmail: string | null, port = 25): void {
     const smtpHost = alertEmail === null ? null : '127.0.0.1'
     this.apply({
@@ -107,14 +109,17 @@ export class AlertingWorld {
     return id
   }
 
+  /** Allocates `count` consecutive addresses. @returns the allocation's id */
   take(networkId: number, count: number): number {
     return this.apply(allocate(networkId, { count }))
   }
 
+  /** All alerts, or with `open` only the unresolved ones. */
   alerts({ open }: { readonly open: boolean } = { open: false }): readonly Alert[] {
     return this.rows.alerts.all().filter(({ resolvedMs }) => !open || resolvedMs === null)
   }
 
+  /** The alerts for which fewer mails were sent (`mailed`) than are due (`mails`). */
   alertsToMail(limit: number): readonly Alert[] {
     return this.rows.alerts
       .all()
@@ -141,11 +146,12 @@ export class AlertingWorld {
         rows.changes().find(change => change.revision === revision)?.timeMs ?? null,
       expiringLeasePage: (untilMs, after, limit) => {
         const page = leasesExpiringBy(live(), untilMs)
-          .filter(row => after === null || byEnd(row, { ...row, ...after }) > 0)
+          .filter(row => after === null || byExpiry(row, { ...row, ...after }) > 0)
           .slice(0, limit)
         this.leaseRowsRead += page.length
         return page
       },
+      // An allocation with former MAC addresses has a MAC conflict.
       conflictPage: page =>
         pageOf(
           live().filter(({ details }) => (details?.formerMacs.length ?? 0) > 0),
@@ -165,10 +171,10 @@ export class AlertingWorld {
 function leasesExpiringBy(rows: readonly Allocation[], untilMs: number): readonly Allocation[] {
   return rows
     .filter(({ expiresMs }) => expiresMs !== null && expiresMs <= untilMs)
-    .sort((left, right) => byEnd(left, right))
+    .sort((left, right) => byExpiry(left, right))
 }
 
-function byEnd(left: Allocation, right: Allocation): number {
+function byExpiry(left: Allocation, right: Allocation): number {
   return (left.expiresMs ?? 0) - (right.expiresMs ?? 0) || left.id - right.id
 }
 

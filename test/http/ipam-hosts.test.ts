@@ -102,7 +102,7 @@ t.test('an address or range allocated through /api/v1 is a host, but a block is 
   t.strictSame(byIp.json, { results: [seven.json], not_found: ['10.5.23.99'] })
 })
 
-t.test('many hosts are made at once, all or none', async t => {
+t.test('a batch of hosts is created, all or none', async t => {
   const { ipam, region } = await start(t)
   const body = { region_id: region, count: 3, hostname_prefix: 'Web', tags: { tier: '1' } }
   const created = await ipam.as('manager', 'POST', '/ipam/hosts/batch', body)
@@ -126,15 +126,15 @@ t.test('many hosts are made at once, all or none', async t => {
     hostname_prefix: 'a_b',
   })
   t.strictSame(Object.keys(badPrefix.json.details), ['hostname_prefix'], badPrefix.text)
-  const full = { ...body, hostname_prefix: 'a', count: 100 }
+  const hundred = { ...body, hostname_prefix: 'a', count: 100 }
   for (const hostname_prefix of ['a', 'b'])
-    await ipam.as('manager', 'POST', '/ipam/hosts/batch', { ...full, hostname_prefix })
-  const over = await ipam.as('manager', 'POST', '/ipam/hosts/batch', {
-    ...full,
+    await ipam.as('manager', 'POST', '/ipam/hosts/batch', { ...hundred, hostname_prefix })
+  const overCapacity = await ipam.as('manager', 'POST', '/ipam/hosts/batch', {
+    ...hundred,
     hostname_prefix: 'c',
   })
-  t.equal(statusAndCode(over), '409 conflict')
-  t.match(over.json.details, { wanted: '100', free: '51' })
+  t.equal(statusAndCode(overCapacity), '409 conflict')
+  t.match(overCapacity.json.details, { wanted: '100', free: '51' })
 })
 
 t.test('a host is updated only with its current ETag', async t => {
@@ -190,9 +190,9 @@ t.test('a host is released once, and a retry gets the same response', async t =>
   })
   const again = await ipam.as('manager', 'DELETE', `${path}?reason=old`, undefined, key)
   t.strictSame([again.status, again.json], [200, gone.json])
-  const late = await ipam.as('manager', 'DELETE', `${path}?reason=old`)
-  t.equal(statusAndCode(late), '404 not_found')
-  t.equal(late.json.message, `Host not found: ${ipam.uuid('host', a)}.`)
+  const withoutKey = await ipam.as('manager', 'DELETE', `${path}?reason=old`)
+  t.equal(statusAndCode(withoutKey), '404 not_found')
+  t.equal(withoutKey.json.message, `Host not found: ${ipam.uuid('host', a)}.`)
   t.equal(statusAndCode(await ipam.as('reader', 'GET', path)), '404 not_found')
   t.equal(statusAndCode(await ipam.as('manager', 'PATCH', path, { owner: 'x' })), '404 not_found')
   const released = await ipam.as('manager', 'PATCH', hostPath(ipam, b), { status: 'Released' })
@@ -221,9 +221,9 @@ t.test('many hosts are released at once, all or none', async t => {
   const same = await ipam.as('manager', 'POST', path, otherCase)
   t.strictSame(same.json.details, { host_ids: 'Must be listed only once' })
   await ipam.as('manager', 'POST', path, { host_ids: [c], reason: 'old' })
-  const late = await ipam.as('manager', 'POST', path, { host_ids: [a, c], reason: 'old' })
-  t.equal(statusAndCode(late), '404 not_found')
-  t.equal(late.json.message, `Host not found: ${c}.`)
+  const oneGone = await ipam.as('manager', 'POST', path, { host_ids: [a, c], reason: 'old' })
+  t.equal(statusAndCode(oneGone), '404 not_found')
+  t.equal(oneGone.json.message, `Host not found: ${c}.`)
   const done = await ipam.as('manager', 'POST', path, { host_ids: [a, b], reason: 'old' })
   t.strictSame(done.json, {
     status: 'success',
@@ -266,7 +266,7 @@ t.test('a host has comments', async t => {
   t.equal(statusAndCode(await ipam.as('reader', 'GET', unknownHostPath)), '404 not_found')
 })
 
-t.test('an address is interpreted into country, region and host, where they exist', async t => {
+t.test('/ipam/interpret gives the country, region and host of an address, if any', async t => {
   const { ipam, network, region } = await start(t)
   ipam.hosts(network, 'a')
   const interpret = (ip_address: string) =>
@@ -338,8 +338,8 @@ t.test('a host deleted with its region is a 404 that names the requested UUID', 
     ['POST', `${path}/comments`, { text: 'x' }],
     ['POST', '/ipam/shares', { resource_type: 'host', resource_id: uuid }],
   ] as const) {
-    const late = await ipam.as('manager', method, target, body)
-    t.equal(statusAndCode(late), '404 not_found', target)
-    t.equal(late.json.message, `Host not found: ${uuid}.`, `${method} ${target}`)
+    const response = await ipam.as('manager', method, target, body)
+    t.equal(statusAndCode(response), '404 not_found', target)
+    t.equal(response.json.message, `Host not found: ${uuid}.`, `${method} ${target}`)
   }
 })

@@ -157,7 +157,7 @@ t.test('the first page of a huge subnet is as quick as any, and counts are exact
   t.match((await office.as(manager, 'GET', `${PATH}/2001:db8:0::a`)).json, { id: 1 })
 })
 
-t.test('search looks into the fields that are named', async t => {
+t.test('search is limited to the fields that the query names', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   const rows = async (query: string) =>
@@ -184,6 +184,7 @@ t.test('a total that hits the counting limit is flagged as a minimum', async t =
   office.harness.gateway.finder.countedMax = 2
   const { json } = await office.as(reader, 'GET', `${PATH}?size=1`)
   t.match(json, { pagination: { total: 2, pages: 2 }, total_is_minimum: true })
+  // The search index is still being built, and is 40 % done.
   office.harness.gateway.finder.failure = new FinderBusyError(40)
   const busy = await office.as(reader, 'GET', PATH, undefined, { 'accept-language': 'zh' })
   t.equal(statusAndCode(busy), '503 SEARCH_NOT_READY')
@@ -397,9 +398,10 @@ t.test('addresses are sorted by each of their fields', async t => {
   t.teardown(() => gateway.store.close())
   const office = await startOffice(t, {}, new Harness(gateway))
   const [manager, admin] = [await office.token('manager'), await office.token('admin')]
-  for (const [n, digit] of [2, 3, 1].entries()) {
-    const [token, text] = [n === 0 ? admin : manager, `text${4 - digit}`]
-    await office.as(token, 'POST', '/api/subnets', { network: `10.0.${digit}.0/24` })
+  // Three addresses, whose order by creation, by address and by text differs.
+  for (const [n, octet] of [2, 3, 1].entries()) {
+    const [token, text] = [n === 0 ? admin : manager, `text${4 - octet}`]
+    await office.as(token, 'POST', '/api/subnets', { network: `10.0.${octet}.0/24` })
     const texts = ['hostname', 'device_type', 'location', 'assigned_to', 'description']
     const fields = Object.fromEntries(texts.map(field => [field, text]))
     const mac_address = `00:11:22:33:44:0${n}`

@@ -27,19 +27,19 @@ t.test('rows inserted before the current page cause no repeats on the next', asy
     ipam.gateway.timeMs += 1000
     ipam.region(5, y)
   }
-  const more = (page: number) => {
+  const addTwoRegions = (page: number) => {
     ipam.gateway.timeMs += 1000
     ipam.region(6, page * 2)
     ipam.region(6, page * 2 + 1)
   }
-  const regions = await walk(ipam, '/ipam/regions?page_size=5', 'results', more)
+  const regions = await walk(ipam, '/ipam/regions?page_size=5', 'results', addTwoRegions)
   const old = regions.map(({ cidr }) => cidr).filter(cidr => String(cidr).startsWith('10.5.'))
   t.strictSame(
     old,
     Array.from({ length: 12 }, (_, at) => `10.5.${11 - at}.0/24`),
   )
   const audit = await walk(ipam, '/api/audit-logs?size=7&entity_type=subnet', 'data', page =>
-    more(page + 20),
+    addTwoRegions(page + 20),
   )
   const ids = audit.map(({ id }) => id)
   t.equal(new Set(ids).size, ids.length, 'no entry twice')
@@ -88,9 +88,9 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
     if (reply.status >= 300) throw new Error(`${method} ${path}: ${reply.text}`)
     return reply.json
   }
-  const busy = ipam.region(5, 23)
-  const [host = 0] = ipam.hosts(busy, 'commented')
-  const region = `/ipam/regions/${ipam.uuid('region', busy)}`
+  const regionId = ipam.region(5, 23)
+  const [host = 0] = ipam.hosts(regionId, 'commented')
+  const region = `/ipam/regions/${ipam.uuid('region', regionId)}`
   const hostPath = `/ipam/hosts/${ipam.uuid('host', host)}`
   const addComment = (path: string) => (n: number) =>
     as('POST', `${path}/comments`, { text: `no ${n}` })
@@ -115,24 +115,24 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
     const reports = [{ webhookId: 1, seen: position, attempts }]
     ipam.gateway.apply({ type: 'deliveries.record', reports })
   }
-  const full: number[] = []
+  const fullNetworkIds: number[] = []
   const addAlert = async (n: number) => {
     const { id } = await as('POST', '/api/subnets', { network: `10.200.${n}.0/29` })
-    full.push(id)
-    const subjects = { networkIds: full, allocationIds: [], forgetBeforeMs: 0 }
+    fullNetworkIds.push(id)
+    const subjects = { networkIds: fullNetworkIds, allocationIds: [], forgetBeforeMs: 0 }
     await as('POST', '/api/v1/allocations', { network_id: `net-${id}`, count: 6 })
     ipam.gateway.apply({ type: 'alerts.review', ...subjects })
   }
   const allocate = () => as('POST', '/api/ips/allocate', { subnet_id: subnet.id, hostname: 'web' })
   const release = ({ ip_address }: Row) => as('PUT', `/api/ips/${ip_address}/release`, {})
-  const skipped = { gone: true }
+  const notDeleted = { gone: true }
   const ips = { list: 'data', id: 'ip_address', more: allocate, less: release }
   const latest = 'status=allocated&sort=allocated_at&order=desc'
   return [
     {
       name: '/ipam/hosts',
       ...{ list: 'results', id: 'host_id' },
-      more: n => ipam.hosts(busy, `h${n}`),
+      more: n => ipam.hosts(regionId, `h${n}`),
       less: ({ host_id }) => as('DELETE', `/ipam/hosts/${host_id}?reason=x`),
     },
     {
@@ -186,7 +186,10 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
       path: '/ipam/webhooks?all=true',
       ...{ list: 'webhooks', id: 'webhook_id', more: () => as('POST', '/ipam/webhooks', hook) },
       less: row =>
-        row.webhook_id === webhook_id ? skipped : as('DELETE', `/ipam/webhooks/${row.webhook_id}`),
+        // The first webhook must stay: the next list shows its deliveries.
+        row.webhook_id === webhook_id
+          ? notDeleted
+          : as('DELETE', `/ipam/webhooks/${row.webhook_id}`),
     },
     {
       name: '/ipam/webhooks/{id}/deliveries',
@@ -235,7 +238,7 @@ t.test('in every list, each row that remains appears exactly once', async t => {
     }
     const all = async (): Promise<Row[]> =>
       (await read(`${pageSize}=${name.startsWith('/ipam') ? 100 : 1000}`))[list]
-    const first = (await all()).map(row => row[id])
+    const idsBefore = (await all()).map(row => row[id])
     const shown: Row[] = []
     for (let page = 1, isLast = false; !isLast; page++) {
       const json = await read(`${pageSize}=${size}&page=${page}`)
@@ -248,8 +251,8 @@ t.test('in every list, each row that remains appears exactly once', async t => {
       if (page % 3 === 2 && less !== undefined) await less(row)
       else for (let count = 0; count < size - 1; count++) await add()
     }
-    const last = new Set((await all()).map(row => row[id]))
-    const stayed = first.filter(each => last.has(each))
+    const idsAfter = new Set((await all()).map(row => row[id]))
+    const stayed = idsBefore.filter(each => idsAfter.has(each))
     const seen = shown.map(row => row[id]).filter(each => stayed.includes(each))
     t.strictSame([...seen].sort(), [...stayed].sort(), name)
     t.ok(stayed.length >= size, `${name}: ${stayed.length} rows stayed`)

@@ -48,7 +48,11 @@ t.test('an address, a part of a name, a MAC and a network are found', async t =>
     await harness.call('PATCH', '/api/v1/allocations/alloc-2', { description })
     await harness.call('PATCH', '/api/v1/networks/net-1', { description })
     for (const text of spellings)
-      t.same(await find(text), ['10.64.5.20', '10.64.0.0/16'], 'letters composed either way')
+      t.same(
+        await find(text),
+        ['10.64.5.20', '10.64.0.0/16'],
+        'NFC and NFD spellings match each other',
+      )
   }
   const [free] = (await harness.call('GET', '/api/v1/search?q=10.64.5.9')).json
   t.match(free, { kind: 'address', network_id: 'net-2', taken: null })
@@ -93,8 +97,8 @@ t.test('the history of an address is listed newest first, per VRF', async t => {
 
   await harness.call('POST', '/api/v1/vrfs', { name: 'lab' })
   await harness.call('POST', '/api/v1/networks', { cidr: '10.64.5.0/24', vrf: 'lab' })
-  const there = { network_id: 'net-2', ip: '10.64.5.2', hostname: 'bench' }
-  await harness.call('POST', '/api/v1/allocations', there)
+  const labAllocation = { network_id: 'net-2', ip: '10.64.5.2', hostname: 'bench' }
+  await harness.call('POST', '/api/v1/allocations', labAllocation)
   const inLab = await harness.call('GET', '/api/v1/addresses/10.64.5.2/history?vrf=lab')
   t.match(inLab.json, [{ action: 'ip_allocated', after: { hostname: 'bench' } }])
   t.equal(inLab.json.length, 1)

@@ -1,5 +1,5 @@
 // A new network takes over the claims in its range from its parent. A claim is an allocation that is live or on hold.
-// world.figures() returns 'total allocated reserved available'.
+// world.figures(id) returns a network's address counts as 'total allocated reserved available'.
 import t from 'tap'
 import { COMMAND_ROWS_MAX } from '../../src/ledger/index.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from './world.js'
@@ -63,7 +63,7 @@ t.test('a claim that would not fit in the new network prevents its creation', as
   }
 })
 
-t.test('an address on hold prevents it just like a live one', async t => {
+t.test('an address on hold prevents the creation just like a live one', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24', { holdHours: 1 }))
   world.allocation(allocate(1, { ip: '10.0.0.64' }))
@@ -86,14 +86,14 @@ t.test('a network is refused if it would move more rows than one command may wri
   const world = new World()
   world.network('2001:db8::/32')
   for (let count = 0; count < COMMAND_ROWS_MAX; count += 1) world.allocation(allocate(1))
-  const beyond = world.allocation(allocate(1)).id
+  const oneTooMany = world.allocation(allocate(1)).id
   t.strictSame(world.refusal(network('2001:db8::/64')), {
     code: 'too-many-rows',
     rows: COMMAND_ROWS_MAX + 1,
     rowsMax: COMMAND_ROWS_MAX,
   })
   t.strictSame(world.lastChanges(), [])
-  world.result(release(beyond))
+  world.result(release(oneTooMany))
   t.equal(world.network('2001:db8::/64').id, 2)
   t.equal(world.lastChanges().length, COMMAND_ROWS_MAX + 1)
   t.equal(world.ledger.statistics(2)?.allocated, BigInt(COMMAND_ROWS_MAX))

@@ -10,7 +10,7 @@ export class ModelMembers {
   book: ReadonlyMap<number, Member> | null = null
   readonly removed = new Set<number>()
 
-  /** Creates the cluster with its initial members, once. */
+  /** Founds the cluster with its initial members. Later calls do nothing. */
   found(members: readonly Member[]): void {
     this.book ??= new Map(members.map(member => [member.nodeId, member]))
   }
@@ -94,6 +94,7 @@ export class ModelMembers {
     if (known.leaving === true) return this.#put({ ...known, ...mark })
     const { replaces, ...member } = known
     const gone: Member = { ...member, leaving: true, ...mark }
+    // Removing a replacement cancels the replacement: the old member stays.
     const old = replaces === undefined ? undefined : this.#find(replaces)
     if (old !== undefined) return this.#put(staying(old), gone)
     const refused = this.#underWay()
@@ -101,6 +102,7 @@ export class ModelMembers {
     return this.book?.size === 1 ? { code: 'last-member', nodeId } : this.#put(gone)
   }
 
+  /** Cancels a member's removal. A node that was going to replace it leaves instead. */
   #keep({ nodeId }: Of<'member.keep'>): Refusal | null {
     const known = this.#find(nodeId)
     if (known === undefined) return { code: 'member-not-found', nodeId }
@@ -111,6 +113,7 @@ export class ModelMembers {
     return null
   }
 
+  /** Completes a removal: drops the leaving member, whose id can never be used again. */
   #forget({ nodeId }: Of<'member.forget'>): Refusal | null {
     const known = this.#find(nodeId)
     if (known === undefined)

@@ -61,14 +61,18 @@ function lowest([block]: readonly Block[]): bigint | null {
 
 /** The ended allocations that least_recently_released considers, oldest release first. */
 export function endedSince(space: ModelSpace, network: Network): Allocation[] {
-  return space.allocations
-    .filter(claim => claim.networkId === network.id && !isLive(claim) && !isHeld(claim))
-    .filter(claim => claim.revision >= (network.pool?.strategyRevision ?? 0))
-    .sort((a, b) => a.revision - b.revision || a.id - b.id)
+  return (
+    space.allocations
+      .filter(claim => claim.networkId === network.id && !isLive(claim) && !isHeld(claim))
+      // Releases from before the pool got its strategy are ignored.
+      .filter(claim => claim.revision >= (network.pool?.strategyRevision ?? 0))
+      .sort((a, b) => a.revision - b.revision || a.id - b.id)
+  )
 }
 
 /** @param ended oldest release first. */
 function leastRecent(starts: bigint[], size: bigint, ended: readonly Allocation[]): bigint | null {
+  // Not a duration: the index in `ended` of the block's latest release, or -1 if it has none. Lowest wins.
   const age = (first: bigint) =>
     ended.findLastIndex(claim => claim.first < first + size && first <= claim.last)
   return [...starts].sort((a, b) => age(a) - age(b))[0] ?? null

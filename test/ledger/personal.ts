@@ -39,17 +39,19 @@ export function region(world: World, cidr: string): Network {
   })
 }
 
-export function share(set: Partial<Command<'share.create'>> = {}): Command<'share.create'> {
+export function share(overrides: Partial<Command<'share.create'>> = {}): Command<'share.create'> {
   const about = { resourceType: 'region', resourceId: 1, description: null } as const
-  return { type: 'share.create', token: TOKEN, ...about, ttlMs: 60_000, ...set }
+  return { type: 'share.create', token: TOKEN, ...about, ttlMs: 60_000, ...overrides }
 }
 
-export function rule(set: Partial<Command<'rule.create'>> = {}): Command<'rule.create'> {
+/** By default, a rule with a utilization threshold of 85 %. */
+export function rule(overrides: Partial<Command<'rule.create'>> = {}): Command<'rule.create'> {
   const facts = { name: 'nearly full', threshold: 8500, severity: 'warning' } as const
   const watched = { resourceType: null, resourceIds: [], channels: ['in_app'] } as const
-  return { type: 'rule.create', ...facts, ...watched, ...set }
+  return { type: 'rule.create', ...facts, ...watched, ...overrides }
 }
 
+/** The command that merges a patch into a user's preferences. */
 export function merge(patch: unknown): Command {
   return { type: 'preferences.merge', patch: JSON.stringify(patch) }
 }

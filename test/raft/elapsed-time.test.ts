@@ -5,7 +5,7 @@ import { ElapsedTime } from '../../src/raft/elapsed-time.js'
 const HOUR_MS = 3_600_000
 
 /**
- * A fake machine. `pass` advances its three clocks and returns the total elapsed time.
+ * A fake machine. `pass` advances its three clocks by the given amounts and returns the total elapsed time.
  * @param hasUptime whether it has a clock that runs during suspend, as Linux does
  */
 function machine(hasUptime = true) {
@@ -24,15 +24,15 @@ function machine(hasUptime = true) {
     elapsed.detectSuspend()
     return elapsed.nowMs() - beganMs
   }
-  const together = (ms: number) => ({ monotonicMs: ms, uptimeMs: ms, wallMs: ms })
-  return { pass, together }
+  const allClocks = (ms: number) => ({ monotonicMs: ms, uptimeMs: ms, wallMs: ms })
+  return { pass, allClocks }
 }
 
 t.test('time awake counts once, and the wall clock may be set meanwhile', async t => {
-  const { pass, together } = machine()
-  t.equal(pass(together(1_000)), 1_000)
-  t.equal(pass({ ...together(1_000), wallMs: 100 * HOUR_MS }), 2_000)
-  t.equal(pass({ ...together(1_000), wallMs: -100 * HOUR_MS }), 3_000)
+  const { pass, allClocks } = machine()
+  t.equal(pass(allClocks(1_000)), 1_000)
+  t.equal(pass({ ...allClocks(1_000), wallMs: 100 * HOUR_MS }), 2_000)
+  t.equal(pass({ ...allClocks(1_000), wallMs: -100 * HOUR_MS }), 3_000)
 })
 
 t.test('time spent suspended counts, but no more than the wall clock has advanced', async t => {
@@ -42,13 +42,13 @@ t.test('time spent suspended counts, but no more than the wall clock has advance
   t.equal(
     pass({ ...slept, wallMs: 1_000 }),
     HOUR_MS + 2_000,
-    'an uptime jump alone, as after a migration, is ignored',
+    'an uptime jump alone, as after a VM migration, is ignored',
   )
   t.equal(pass({ ...slept, wallMs: -HOUR_MS }), HOUR_MS + 3_000)
   t.equal(
     pass({ monotonicMs: 1_000, uptimeMs: 1_900, wallMs: 1_900 }),
     HOUR_MS + 4_000,
-    'a gap under a second is clock granularity',
+    'a gap under a second is ignored as clock imprecision',
   )
 })
 

@@ -1,4 +1,5 @@
 // Tests that the source tree follows the architecture rules in rooms.ts, where a "room" is a module.
+// A room's "door" is its index.ts. A "pure" room does no I/O, reads no clock and has no async code.
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -25,7 +25,7 @@ import { type ClusterOptions, SimCluster, type SimWorld } from './sim-cluster.js
 
 export type GatewayClusterOptions = ClusterOptions & { readonly gateway: Partial<GatewayOptions> }
 
-/** The steps of a snapshot install: note it on disk, replace the state, cut the log, forget the note, end. */
+/** The steps of a snapshot install: note it on disk, replace the state, compact the log, clear the note, finish. */
 export type InstallStep = 'note' | 'state' | 'log' | 'forget' | 'end'
 
 const TIMEOUT_MS = 10_000
@@ -70,6 +70,7 @@ export class GatewayCluster extends SimCluster<GatewayNode> {
 
 export class GatewayNode {
   readonly disk = new MemoryDisk()
+  /** The node's log lines, errors and metrics, across restarts. */
   readonly record = new NodeRecord()
   readonly #gatewayOptions: Partial<GatewayOptions>
   wallOffsetMs = 0
@@ -86,9 +87,10 @@ export class GatewayNode {
   starts = 0
   store!: Store
   gateway!: Gateway
+  /** The Raft parts of the current run, from start to crash. */
   #life!: RaftLife
   /** The state file as a crash left it. */
-  #image: Uint8Array | undefined
+  #savedState: Uint8Array | undefined
 
   constructor(
     readonly world: SimWorld,
@@ -152,8 +154,8 @@ export class GatewayNode {
 
   /**
    * Like kill -9: pending requests to this node are never answered.
-   * @param surviving 'state': the state file is intact; 'log': a power cut, which only the synced log survives; bytes:
-   * the state file reverts to them
+   * @param surviving what is left of the state file. 'state': all of it. 'log': nothing, so only the log survives, as
+   * after a power cut. Bytes: an older copy.
    * @param keep given the number of unsynced log batches, returns how many survive
    */
   async crash(
@@ -162,8 +164,8 @@ export class GatewayNode {
   ): Promise<void> {
     this.alive = false
     this.#life.end(keep)
-    if (surviving === 'state') this.#image = this.store.serialize()
-    else this.#image = surviving === 'log' ? undefined : surviving
+    if (surviving === 'state') this.#savedState = this.store.serialize()
+    else this.#savedState = surviving === 'log' ? undefined : surviving
     await this.store.close()
   }
 
@@ -172,11 +174,11 @@ export class GatewayNode {
    * @returns a function that restores the backup, leaving the node stopped and ready to start
    */
   copy(): () => Promise<void> {
-    const [image, starts, putDiskBack] = [this.store.serialize(), this.starts, this.disk.copy()]
+    const [state, starts, restoreDisk] = [this.store.serialize(), this.starts, this.disk.copy()]
     return async () => {
       if (this.alive) await this.crash()
-      putDiskBack()
-      this.#image = image
+      restoreDisk()
+      this.#savedState = state
       this.starts = starts
     }
   }
@@ -207,10 +209,10 @@ export class GatewayNode {
     return (await this.store.scans.stateHash(neverAborted)).hash
   }
 
-  /** Hook for subclasses: a snapshot has replaced the state, and the log is not cut yet. */
+  /** Hook for subclasses: a snapshot has replaced the state, and the log is not compacted yet. */
   protected stateInstalled(_mark: SnapshotMark): void {}
 
-  /** Installs as the daemon does: the snapshot is noted on disk first, and the note is cleared once the log is cut. */
+  /** Installs snapshots as the daemon does: notes the install on disk, and clears the note after log compaction. */
   protected snapshots(): SnapshotStore {
     const { store, disk } = this
     const beforeStep = (step: InstallStep) => this.onInstallStep(step)
@@ -243,7 +245,7 @@ export class GatewayNode {
         directory: ':memory:',
         cachePagesBytes: CACHE_BYTES,
         initialMembership: { voters: this.world.options.nodeIds, ...lists },
-        ...(this.#image === undefined ? {} : { image: this.#image }),
+        ...(this.#savedState === undefined ? {} : { image: this.#savedState }),
       },
       { log: this.record.log },
     )

@@ -2,7 +2,11 @@
 import type { Alert } from '../../src/ledger/index.js'
 import { ids, MANY, type WithRows } from './ledger-rows-samples.js'
 
-export function alertRow(set: Partial<Alert> & { id: number }): Alert {
+/**
+ * An open alert for a network that is 81.23 % full. `figure` is the utilization in hundredths of a percent, or the
+ * expiry time of an expiry alert. `mails` counts the mails that are due, and `mailed` those that were sent.
+ */
+export function alertRow(overrides: Partial<Alert> & { id: number }): Alert {
   return {
     kind: 'utilization',
     severity: 'medium',
@@ -15,12 +19,12 @@ export function alertRow(set: Partial<Alert> & { id: number }): Alert {
     mails: 1,
     mailed: 0,
     revision: 7,
-    ...set,
+    ...overrides,
   }
 }
 
 export function testAlertRows(withRows: WithRows): void {
-  withRows('an alert comes back as it was written, and as it was replaced', (t, { rows }) => {
+  withRows('an alert is read back as saved, and can be overwritten', (t, { rows }) => {
     const full = alertRow({
       id: 2 ** 40,
       kind: 'expiry',
@@ -69,14 +73,14 @@ export function testAlertRows(withRows: WithRows): void {
     ] as const) {
       rows.alerts.save(alertRow({ id, networkId: id, resolvedMs }))
     }
-    const left = () => [1, 2, 3, 4, 5].filter(id => rows.alerts.byKey(id) !== null)
+    const remaining = () => [1, 2, 3, 4, 5].filter(id => rows.alerts.byKey(id) !== null)
     t.equal(rows.forgetAlerts(10, MANY), 0, 'the cutoff is exclusive')
     t.equal(rows.forgetAlerts(30, 1), 1)
-    t.strictSame(left(), [1, 3, 4, 5])
+    t.strictSame(remaining(), [1, 3, 4, 5])
     t.equal(rows.forgetAlerts(30, 1), 1)
-    t.strictSame(left(), [1, 4, 5])
+    t.strictSame(remaining(), [1, 4, 5])
     t.equal(rows.forgetAlerts(99, MANY), 2)
-    t.strictSame(left(), [4], 'an open one stays')
+    t.strictSame(remaining(), [4], 'an open one stays')
     t.equal(rows.forgetAlerts(99, MANY), 0)
   })
 }

@@ -1,5 +1,5 @@
-// Makes test/fixtures/golden-log-2.jsonl, once: a seeded history of pools, numbers and transactions (command version
-// 3), with large deletions that `sweep` continues between other writes.
+// Generates test/fixtures/golden-log-2.jsonl, a fixed log that tests replay: seeded random commands (version 3) on
+// pools, numbers and transactions. It includes large deletions, which `sweep` commands finish between other writes.
 // Run: node --import tsx test/support/make-golden-log-2.ts
 import type { Command, TransactionStep } from '../../src/ledger/index.js'
 import { GoldenRecorder, keepGoldenLog } from './golden-recorder.js'
@@ -7,7 +7,7 @@ import { GoldenRecorder, keepGoldenLog } from './golden-recorder.js'
 const RANDOM_ENTRIES = 1500
 /** More than the delete command itself removes, so that `sweep` has to finish the job. */
 const LARGE_POOL_CLAIMS = 1200
-const STEPS_MAX = 400
+const STEPS_PER_TRANSACTION = 400
 
 const recorder = new GoldenRecorder(20_261_126)
 const { entries } = recorder
@@ -25,18 +25,42 @@ const pools: readonly (readonly [name: string, cidr: string])[] = [
   ['six hosts', '2001:db8:0:1::/120'],
   ['wrong', '10.0.0.1/24'],
 ]
+/** `administrator` is the part before the colon in a route target or distinguisher, or the domain of a VLAN pool. */
 const numberPools: readonly Extract<Command, { type: 'number-pool.create' }>[] = [
-  numbers('rt', { kind: 'rt', format: 0, administrator: '65000', rangeStart: 1, rangeEnd: 12 }),
-  numbers('rt 2', { kind: 'rt', format: 0, administrator: '65000', rangeStart: 8, rangeEnd: 20 }),
-  numbers('rd', { kind: 'rd', format: 1, administrator: '192.0.2.1', rangeStart: 0, rangeEnd: 9 }),
-  numbers('rd 4', { kind: 'rd', format: 2, administrator: '4200000000', rangeEnd: 65_535 }),
-  numbers('vlans', { kind: 'vlan', rangeEnd: 4094 }),
-  numbers('vlans of a hall', { kind: 'vlan', administrator: 'hall 1', rangeEnd: 30 }),
-  numbers('asns', { kind: 'asn', rangeStart: 64_512, rangeEnd: 64_520 }),
-  numbers('wrong', { kind: 'vlan', rangeEnd: 4095 }),
+  createNumberPool('rt', {
+    kind: 'rt',
+    format: 0,
+    administrator: '65000',
+    rangeStart: 1,
+    rangeEnd: 12,
+  }),
+  createNumberPool('rt 2', {
+    kind: 'rt',
+    format: 0,
+    administrator: '65000',
+    rangeStart: 8,
+    rangeEnd: 20,
+  }),
+  createNumberPool('rd', {
+    kind: 'rd',
+    format: 1,
+    administrator: '192.0.2.1',
+    rangeStart: 0,
+    rangeEnd: 9,
+  }),
+  createNumberPool('rd 4', {
+    kind: 'rd',
+    format: 2,
+    administrator: '4200000000',
+    rangeEnd: 65_535,
+  }),
+  createNumberPool('vlans', { kind: 'vlan', rangeEnd: 4094 }),
+  createNumberPool('vlans of a hall', { kind: 'vlan', administrator: 'hall 1', rangeEnd: 30 }),
+  createNumberPool('asns', { kind: 'asn', rangeStart: 64_512, rangeEnd: 64_520 }),
+  createNumberPool('wrong', { kind: 'vlan', rangeEnd: 4095 }),
 ]
 
-function numbers(
+function createNumberPool(
   name: string,
   set: Partial<Extract<Command, { type: 'number-pool.create' }>>,
 ): Extract<Command, { type: 'number-pool.create' }> {
@@ -78,9 +102,9 @@ function createPool(): Extract<Command, { type: 'pool.create' }> {
 }
 
 function allocateBlock(pool = poolName()): Extract<Command, { type: 'block.allocate' }> {
-  const fitting =
+  const validLengths =
     pool === 'six' ? [64, 64, 56, 49] : pool === 'six hosts' ? [124, 128] : [30, 30, 32, 28]
-  const prefixLength = pick(random(10) === 0 ? [8, 33, 129] : fitting)
+  const prefixLength = pick(random(10) === 0 ? [8, 33, 129] : validLengths)
   const ttlMs = random(6) === 0 ? random(4_000_000) : null
   const fields = { description: text(), owner: text(), ttlMs }
   return { type: 'block.allocate', pool, prefixLength, ...fields }
@@ -217,12 +241,12 @@ function randomCommand(): Command {
 function fillLargePools(): void {
   const strategy = 'first'
   recorder.add({ ...createPool(), name: 'large', cidr: '172.16.0.0/16', strategy })
-  recorder.add(numbers('many', { kind: 'asn', rangeStart: 100_000, rangeEnd: 200_000 }))
+  recorder.add(createNumberPool('many', { kind: 'asn', rangeStart: 100_000, rangeEnd: 200_000 }))
   const block: TransactionStep = { ...allocateBlock('large'), prefixLength: 28, ttlMs: null }
   const number: TransactionStep = { ...allocateNumber(), pool: 'many', value: null }
-  for (let claims = 0; claims < LARGE_POOL_CLAIMS; claims += STEPS_MAX) {
-    recorder.add({ type: 'transaction', steps: Array(STEPS_MAX).fill(block) })
-    recorder.add({ type: 'transaction', steps: Array(STEPS_MAX).fill(number) })
+  for (let claims = 0; claims < LARGE_POOL_CLAIMS; claims += STEPS_PER_TRANSACTION) {
+    recorder.add({ type: 'transaction', steps: Array(STEPS_PER_TRANSACTION).fill(block) })
+    recorder.add({ type: 'transaction', steps: Array(STEPS_PER_TRANSACTION).fill(number) })
   }
 }
 
@@ -233,7 +257,7 @@ function deleteLargePools(): void {
   // released.
   recorder.add({ ...createPool(), name: 'large', cidr: '172.16.0.0/16', strategy: 'last' })
   recorder.add({ ...allocateBlock('large'), prefixLength: 17 })
-  recorder.add(numbers('many', { kind: 'asn', rangeStart: 100_900, rangeEnd: 101_300 }))
+  recorder.add(createNumberPool('many', { kind: 'asn', rangeStart: 100_900, rangeEnd: 101_300 }))
   recorder.add({ ...allocateNumber(), pool: 'many', value: '101000' })
   recorder.add({ ...allocateNumber(), pool: 'many', value: null })
   recorder.add({ type: 'allocation.release', id: LARGE_POOL_CLAIMS - 10, ifRevision: null })

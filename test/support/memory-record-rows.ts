@@ -34,27 +34,30 @@ type MemoryPlain = {
     ? MemoryRecordRows<Value, Key & (number | string)>
     : never
 } & {
-  /** @returns a function that restores the current contents */
+  /** Takes a copy of all these tables. @returns a function that restores it */
   savePlain(): () => void
 }
 
-/** Has one table per entry of `plainKinds` (`rows.tags` and so on), keyed by the record's first field. */
+/**
+ * Has one table (`rows.tags` and so on) per entry of `plainKinds`: the record types that are simply read, saved and
+ * deleted by their first field.
+ */
 export const MemoryPlainRows = class {
-  readonly #all: MemoryRecordRows<unknown>[] = []
+  readonly #tables: MemoryRecordRows<unknown>[] = []
 
   constructor() {
     for (const [name, { fields }] of Object.entries(plainKinds)) {
-      const key = fields[0]?.[0] ?? ''
-      const rows = new MemoryRecordRows<unknown>(value => Reflect.get(value as object, key))
-      this.#all.push(rows)
+      const keyField = fields[0]?.[0] ?? ''
+      const rows = new MemoryRecordRows<unknown>(value => Reflect.get(value as object, keyField))
+      this.#tables.push(rows)
       Object.assign(this, { [name]: rows })
     }
   }
 
   savePlain(): () => void {
-    const saved = this.#all.map(({ map }) => new Map(map))
+    const saved = this.#tables.map(({ map }) => new Map(map))
     return () => {
-      for (const [at, rows] of this.#all.entries()) rows.map = saved[at] ?? new Map()
+      for (const [at, rows] of this.#tables.entries()) rows.map = saved[at] ?? new Map()
     }
   }
 } as unknown as new () => MemoryPlain

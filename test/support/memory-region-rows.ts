@@ -1,4 +1,4 @@
-// RegionRows in plain Maps.
+// An in-memory RegionRows for tests. It answers from the claims and comments that its caller keeps.
 import type { Allocation, Comment, HostName, RegionRows } from '../../src/ledger/index.js'
 
 export class MemoryRegionRows implements RegionRows {

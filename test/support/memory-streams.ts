@@ -10,7 +10,7 @@ const listeners = new WeakMap<MemoryNetwork, Map<NodeId, MemoryStreams>>()
 /** Maps a received frame to the frames delivered instead, so a test can drop, duplicate or corrupt it. */
 export type Meddle = (frame: Uint8Array) => readonly Uint8Array[]
 
-/** How soon both ends of a stream know that a frame of it was lost. */
+/** How long it takes both ends of a stream to notice that the connection is lost. */
 const BREAK_MS = 20
 
 export class MemoryStreams implements SnapshotStreams {
@@ -18,7 +18,7 @@ export class MemoryStreams implements SnapshotStreams {
   /** Applied to every frame that arrives at this node. */
   meddle: Meddle = frame => [frame]
   readonly #ends = new Set<StreamEnd>()
-  #opened = 0
+  #openedCount = 0
 
   constructor(
     readonly network: MemoryNetwork,
@@ -32,7 +32,7 @@ export class MemoryStreams implements SnapshotStreams {
   async open(to: NodeId): Promise<PeerStream> {
     const target = listeners.get(this.network)?.get(to)
     if (target === undefined || target.process.dead) throw new Error(`node ${to} is not there`)
-    const name = `stream ${++this.#opened} of ${this.nodeId} at ${this.process.clock.nowMs}`
+    const name = `stream ${++this.#openedCount} of ${this.nodeId} at ${this.process.clock.nowMs}`
     const here = new StreamEnd(name, this)
     const there = new StreamEnd(name, target)
     here.other = there
@@ -48,6 +48,7 @@ export class MemoryStreams implements SnapshotStreams {
     for (const end of [...this.#ends]) end.lost()
   }
 
+  /** Tracks this node's end of a stream until `ended`, so that `breakAll` can find it. */
   opened(end: StreamEnd): void {
     this.#ends.add(end)
   }
@@ -64,8 +65,8 @@ class StreamEnd implements PeerStream {
   readonly #frames: Uint8Array[] = []
   #reader: Deferred<void> | null = null
   #broken: Error | null = null
-  #sent = 0
-  #arrived = 0
+  #sentCount = 0
+  #arrivedCount = 0
 
   constructor(name: string, streams: MemoryStreams) {
     this.#name = name
@@ -86,7 +87,7 @@ class StreamEnd implements PeerStream {
 
   send(frame: Uint8Array): void {
     if (this.#broken !== null) return
-    const number = this.#sent++
+    const number = this.#sentCount++
     const copy = Uint8Array.from(frame)
     this.carry(() => this.other.arrive(number, copy))
   }
@@ -94,9 +95,9 @@ class StreamEnd implements PeerStream {
   arrive(number: number, frame: Uint8Array): void {
     if (this.process.dead) return
     // A gap in the numbers means that an earlier frame was sent while the link was cut.
-    if (number !== this.#arrived) this.break(new Error('a frame was lost'))
+    if (number !== this.#arrivedCount) this.break(new Error('a frame was lost'))
     else {
-      this.#arrived += 1
+      this.#arrivedCount += 1
       this.#frames.push(...this.#streams.meddle(frame))
       if (this.#frames.length > 0) this.#wake()
     }
@@ -111,8 +112,8 @@ class StreamEnd implements PeerStream {
   async receive(timeoutMs: number): Promise<Uint8Array> {
     if (this.#frames.length === 0 && this.#broken === null) {
       this.#reader = deferred<void>()
-      const late = () => this.break(new Error('nothing came'))
-      const cancel = this.process.after(timeoutMs, late)
+      const onTimeout = () => this.break(new Error('nothing came'))
+      const cancel = this.process.after(timeoutMs, onTimeout)
       await this.#reader.promise
       cancel()
     }

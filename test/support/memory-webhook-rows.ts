@@ -61,16 +61,21 @@ export class MemoryWebhookRows implements WebhookRows {
     this.#attempts.set(attempt.id, attempt)
   }
 
+  /**
+   * Deletes up to `limit` rows: the webhooks of deleted users with their pending deliveries, then the attempts of
+   * deleted webhooks, then attempts made before `beforeMs`.
+   * @returns the number of rows deleted
+   */
   tidyDeliveries(beforeMs: number, limit: number): number {
-    const before = this.#rowCount()
-    const isFull = () => before - this.#rowCount() === limit
+    const rowsBefore = this.#rowCount()
+    const isLimitReached = () => rowsBefore - this.#rowCount() === limit
     for (const { id, userId } of this.webhooks().sort(
       (a, b) => a.userId - b.userId || a.id - b.id,
     )) {
       if (this.#hasUser(userId)) continue
       for (const { position } of this.pendingDeliveries(id))
-        if (!isFull()) this.endPendingDelivery(id, position)
-      if (!isFull()) this.#webhooks.delete(id)
+        if (!isLimitReached()) this.endPendingDelivery(id, position)
+      if (!isLimitReached()) this.#webhooks.delete(id)
     }
     const isGone = ({ webhookId }: DeliveryAttempt) => !this.#webhooks.has(webhookId)
     const oldestFirst = [...this.#attempts.values()].sort(
@@ -78,8 +83,8 @@ export class MemoryWebhookRows implements WebhookRows {
     )
     const gone = oldestFirst.filter(isGone).sort((a, b) => a.webhookId - b.webhookId)
     const old = oldestFirst.filter(({ attemptedMs }) => attemptedMs < beforeMs)
-    for (const { id } of [...gone, ...old]) if (!isFull()) this.#attempts.delete(id)
-    return before - this.#rowCount()
+    for (const { id } of [...gone, ...old]) if (!isLimitReached()) this.#attempts.delete(id)
+    return rowsBefore - this.#rowCount()
   }
 
   /** In id order. */

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { notInService } from './http.js'
 
 /** Pause after every node has failed in a row, as all may be down for a while. */
-const ALL_BROKEN_PAUSE_MS = 50
+const ALL_DOWN_PAUSE_MS = 50
 
 export type Acknowledged = {
   readonly id: string
@@ -39,18 +39,18 @@ export async function allocateUntil(signal: AbortSignal, task: ClientTask): Prom
   let node = task.first
   while (!signal.aborted) {
     const key = randomUUID()
-    let broken = 0
+    let failedAttempts = 0
     for (;;) {
       const url = task.urls[node % task.urls.length] as string
       const answer = await allocate(url, task.networkId, key)
       if (answer.type === 'broken') {
         retries += 1
         node += 1
-        broken += 1
-        if (broken % task.urls.length !== 0) continue
+        failedAttempts += 1
+        if (failedAttempts % task.urls.length !== 0) continue
         // All nodes are down and the test is stopping, so give up.
         if (signal.aborted) break
-        await sleep(ALL_BROKEN_PAUSE_MS)
+        await sleep(ALL_DOWN_PAUSE_MS)
         continue
       }
       if (answer.type === 'refused') failures.push(`${url}: ${answer.text}`)

@@ -77,7 +77,7 @@ async function checkWrongSecret(
   const secretFile = join(directory, 'wrong-secret')
   writeFileSync(secretFile, WRONG_SECRET)
   await third.end('SIGTERM')
-  const before = await termAfterHandOver([first, second])
+  const termBefore = await termAfterHandOver([first, second])
   const misconfigured = new Daemon({
     ...third.options,
     environment: { IPAM_SECRET_FILE: secretFile },
@@ -91,7 +91,7 @@ async function checkWrongSecret(
   t.equal((await call(misconfigured.url, '/livez')).status, 200, 'it is alive')
   t.equal((await call(misconfigured.url, '/readyz')).status, 503, 'and is not ready')
   for (const { url } of [first, second]) await allocate(url, { network_id: networkId })
-  t.equal((await statusOf(first.url)).term, before, 'the others keep their leader')
+  t.equal((await statusOf(first.url)).term, termBefore, 'the others keep their leader')
   t.match(logOf(first), 'compare secret_file on both nodes', 'the log says what to do')
   await misconfigured.end('SIGTERM')
   third.start()
@@ -99,6 +99,7 @@ async function checkWrongSecret(
   t.pass('with the right secret it rejoins')
 }
 
+/** Waits until the two daemons agree that one of them is the leader, and returns the term. */
 async function termAfterHandOver(daemons: readonly Daemon[]): Promise<number> {
   return until('the two have a leader', async () => {
     const [one, other] = await Promise.all(daemons.map(({ url }) => statusOf(url)))
@@ -116,15 +117,15 @@ async function checkWipedDirectory(
   const [first, second, wiped] = cluster.daemons as [Daemon, Daemon, Daemon]
   await wiped.end('SIGKILL')
   rmSync(dataDirectoryOf(wiped), { recursive: true })
-  const before = logOf(wiped).length
+  const oldLogLength = logOf(wiped).length
   wiped.start()
   t.equal(await wiped.exited(), 1, 'it ends with exit code 1')
   const logged = await until('the daemon logs why it stopped', () =>
-    /refused: .*\n$/.exec(logOf(wiped).slice(before)),
+    /refused: .*\n$/.exec(logOf(wiped).slice(oldLogLength)),
   )
   t.match(logged[0], 'the cluster knows node 3 with another data directory')
   t.match(logged[0], 'Remove this node from the cluster and add it again under a new id')
-  t.notMatch(logOf(wiped).slice(before), /\n\s+at /, 'without a stack trace')
+  t.notMatch(logOf(wiped).slice(oldLogLength), /\n\s+at /, 'without a stack trace')
   // The wiped node exits at the first refusal, so only the members that it reached have logged anything.
   await until('a member logs the refusal too', () =>
     [first, second].some(daemon => logOf(daemon).includes('"code":"other-data"')),

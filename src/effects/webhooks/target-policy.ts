@@ -27,8 +27,8 @@ const REFUSED = [
   'ff00::/8',
 ].map(parseRange)
 
-/** IPv6 ranges that contain an IPv4 address, and how many bits follow it. */
-const EMBEDDING = [
+/** IPv6 ranges whose addresses embed an IPv4 address, and how many bits follow it. */
+const IPV4_EMBEDDINGS = [
   // IPv4-mapped (RFC 4291, 2.5.5.2).
   { within: parseRange('::ffff:0:0/96'), trailingBits: 0n },
   // NAT64 (RFC 6052, 2.1).
@@ -80,10 +80,12 @@ export class TargetPolicy {
 /** The IPv4 address embedded in an IPv6 address, as a list of zero or one. */
 function embeddedIpv4(address: Address): readonly Address[] {
   if (address.family === 4) return []
-  return EMBEDDING.filter(({ within }) => contains(within, address)).map(({ trailingBits }) => ({
-    family: 4,
-    value: (address.value >> trailingBits) & IPV4_MASK,
-  }))
+  return IPV4_EMBEDDINGS.filter(({ within }) => contains(within, address)).map(
+    ({ trailingBits }) => ({
+      family: 4,
+      value: (address.value >> trailingBits) & IPV4_MASK,
+    }),
+  )
 }
 
 function contains(range: Cidr, { family, value }: Address): boolean {

@@ -1,4 +1,4 @@
-// This server's external URL, for links that are used elsewhere.
+// This server's external URL, for absolute links.
 
 import { comesThroughProxy } from '../access/client-address.js'
 import type { Call } from '../call.js'
@@ -6,7 +6,7 @@ import type { Call } from '../call.js'
 /** The host is validated because the client controls it and it ends up in links. */
 const HOST = /^(?:[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,253})|\[[0-9A-Fa-f:.]{2,45}\])(?::\d{1,5})?$/
 
-/** `http.public_url`, or else the address the client used. No trailing slash. */
+/** The option `http.public_url`, or else the address the client used. No trailing slash. */
 export function publicUrlOf(call: Call): string {
   const { publicUrl, tls } = call.app.options
   if (publicUrl !== null) return publicUrl.replace(/\/+$/, '')

@@ -1,4 +1,4 @@
-// List responses are plain JSON arrays: the whole list, streamed, or with `limit` one page and a link to the next.
+// Sends lists as JSON arrays. Without `limit` the whole list is sent; with it, one page and a link to the next.
 import { Type } from '@sinclair/typebox'
 import type { CountedSlice } from '../../store/index.js'
 import { ApiError, invalid } from '../answer/api-error.js'
@@ -38,6 +38,7 @@ type PageSource<T> = {
 }
 
 export type ListSource<T> = PageSource<T> & {
+  /** The whole list, in batches. */
   scan(signal: AbortSignal): AsyncIterable<readonly T[]>
 }
 
@@ -184,6 +185,7 @@ export async function stream(
   type = JSON_TYPE,
 ): Promise<void> {
   const { app, response } = call
+  // `app.lists` counts the responses that are being streamed.
   if (app.lists >= app.options.listsMax)
     throw new ApiError(
       503,
@@ -208,8 +210,8 @@ export async function stream(
     response.end()
     countAnswer(call, 200)
   } catch (error) {
-    // The client is gone.
     if (!signal.aborted) throw error
+    // The client is gone.
     response.destroy()
   } finally {
     response.off('close', abort)
@@ -219,7 +221,7 @@ export async function stream(
 }
 
 function startList(call: Call, headers: readonly string[], type: string): void {
-  const head = headOf(call)
-  head.push(...headers, 'Content-Type', type)
-  call.response.writeHead(200, head)
+  const allHeaders = headOf(call)
+  allHeaders.push(...headers, 'Content-Type', type)
+  call.response.writeHead(200, allHeaders)
 }

@@ -17,14 +17,14 @@ export const awsSubnets: TextFormat = {
   recognizes: text =>
     json.recognizes(text) && new RegExp(`"(?:${SUBNETS}|${VPCS}|${CIDRS})"\\s*:\\s*\\[`).test(text),
   read(text, rows) {
-    const answer = parseJson(text) as Resource
-    const subnets = (answer[SUBNETS] ?? answer[VPCS] ?? answer[CIDRS] ?? []) as readonly Resource[]
+    const output = parseJson(text) as Resource
+    const subnets = (output[SUBNETS] ?? output[VPCS] ?? output[CIDRS] ?? []) as readonly Resource[]
     const vpcs = new Set(subnets.map(vpcOf))
     for (const [at, subnet] of subnets.entries()) readSubnet(subnet, at + 1, vpcs.size > 1, rows)
   },
 }
 
-/** VPCs may overlap, so each gets its own VRF if there are several. */
+/** Reads a subnet, VPC or IPAM resource. VPCs may overlap, so each gets its own VRF if there are several. */
 function readSubnet(subnet: Resource, row: number, hasSeveralVpcs: boolean, rows: Rows): void {
   const cidrs = cidrsOf(subnet)
   if (cidrs.length === 0) {
@@ -53,11 +53,11 @@ function cidrsOf(resource: Resource): string[] {
   const associations = objectsIn(
     [resource?.CidrBlockAssociationSet, resource?.Ipv6CidrBlockAssociationSet].flat(),
   )
-  const current = associations.filter(one => {
+  const associated = associations.filter(one => {
     const [state] = objectsIn(one.CidrBlockState ?? one.Ipv6CidrBlockState)
     return state === undefined || state.State === 'associated'
   })
-  const others = current.map(one => one.CidrBlock ?? one.Ipv6CidrBlock)
+  const others = associated.map(one => one.CidrBlock ?? one.Ipv6CidrBlock)
   return [...new Set(stringsIn([resource?.CidrBlock ?? resource?.ResourceCidr, ...others]))]
 }
 

@@ -62,16 +62,17 @@ export const nmapNormal: TextFormat = {
   },
 }
 
+/** What nmap saves with `-oG`. */
 export const nmapGreppable: TextFormat = {
   kind: 'nmap',
   recognizes: text => /^(?:# Nmap |Host: \S+ \(.*\)\tStatus: )/m.test(text.slice(0, 2000)),
   read(text, rows) {
-    for (const [at, line] of text.split('\n').entries()) {
+    for (const [index, line] of text.split('\n').entries()) {
       const host = /^Host: (\S+) \((.*?)\)\s+Status: (\w+)/.exec(line)
       const ip = readAddress(host?.[1] ?? '')
       if (ip === null) continue
-      if (host?.[3] === 'Up') rows.address(at + 1, { ip, hostname: host[2] || null })
-      else rows.leaveOut(at + 1, 'address', ip, HOST_DOWN)
+      if (host?.[3] === 'Up') rows.address(index + 1, { ip, hostname: host[2] || null })
+      else rows.leaveOut(index + 1, 'address', ip, HOST_DOWN)
     }
   },
 }

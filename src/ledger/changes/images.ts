@@ -1,6 +1,5 @@
-// History images (JSON snapshots with `/api/v1` field names) for the entities whose image is not generated from their
-// field declarations.
-// Stored history is kept for years, so fields may be added but never renamed.
+// History images (JSON snapshots with `/api/v1` field names), written by hand; other entities get theirs from their
+// field declarations. Stored history is kept for years, so fields may be added but never renamed.
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { Details } from '../details.js'
@@ -66,7 +65,7 @@ export function numberImage(claim: NumberClaim, pool: NumberPool): Image {
   }
 }
 
-/** Members as `<node id> <raft address>`. */
+/** Lists members as `<node id> <raft address>`. `effects` is present only while background jobs are switched off. */
 export function clusterImage(cluster: ClusterIdentity): Image {
   return {
     cluster_id: cluster.clusterId,

@@ -8,7 +8,7 @@ import {
 } from './record.js'
 
 export type CommandDescription<Values> = RecordDescription<Values> & {
-  /** Never reused: a command with different fields needs a new code. */
+  /** Identifies the command in the log. Never reused: a command with different fields needs a new code. */
   readonly code: number
   /** The command version that introduced it. */
   readonly since: number
@@ -26,5 +26,5 @@ export function command<F extends FieldsOf>(
 export type Commands = Readonly<Record<string, CommandDescription<unknown>>>
 
 export type CommandOf<D, Type extends keyof D> = { readonly type: Type } & RecordOf<D[Type]>
-/** The union of all commands in `D`. */
+/** The union of all commands in `D`, a table of descriptions by command type. */
 export type AnyCommandOf<D> = { [Type in keyof D]: CommandOf<D, Type> }[keyof D]

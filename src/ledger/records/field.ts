@@ -1,5 +1,5 @@
 // Field types for declaring records (entities and commands). A record is stored as a database row, or "packed" as an
-// array in the log and in saved results. Field order and form are part of both formats, so add new fields at the end.
+// array in the log and in saved results. Stored data depends on field order and type, so add new fields at the end.
 import { isoTime } from '../changes/iso-time.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import type { NameCodes } from './name-codes.js'
@@ -24,6 +24,7 @@ export type Form =
   /** A nested record, with its fields inlined (`spread`) or in their own array (`part`). */
   | 'spread'
   | 'part'
+  /** A list of nested records. */
   | 'list'
   /** The fields that an update sets. Used only in commands, like `custom-field-changes`. */
   | 'changes'
@@ -61,7 +62,7 @@ type HistoryField = {
   readonly as: (value: never, parent: never) => unknown
 }
 
-/** Marks a field that a later release appended to a packed record. It is left out when possible. */
+/** Marks a field that a later release appended to a packed record, so the array may end before it. */
 type AddedLater = {
   /** Returns the default for a record packed without this field. `parent` holds the preceding fields. */
   readonly defaultValue: (parent: never) => unknown
@@ -110,7 +111,7 @@ export const ids: Field<readonly number[]> = {
   historyProperties: [{ name: null, as: (value: readonly number[]) => value.map(String) }],
 }
 
-/** Milliseconds since 1970; the field's name ends in `Ms`, its name in history in `_at`. */
+/** Milliseconds since 1970. A field named `createdMs` appears in history as `created_at`. */
 export const time: Field<number> = {
   ...field('number'),
   historyProperties: [{ name: null, as: isoTime }],
@@ -156,12 +157,12 @@ export function optional<Value>(of: Field<Value>): OptionalField<Value> {
   return { ...of, isOptional: true }
 }
 
-/** @param absent gives the value for records packed by an older release */
+/** Marks a field that a later release added. @param defaultValue gives its value in older records */
 export function addedLater<Value>(
   of: Field<Value>,
-  absent: (parent: never) => Value,
+  defaultValue: (parent: never) => Value,
 ): Field<Value> {
-  return { ...of, addedLater: { defaultValue: absent } }
+  return { ...of, addedLater: { defaultValue } }
 }
 
 /** Leaves the field out of history. */

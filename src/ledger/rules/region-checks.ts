@@ -11,7 +11,7 @@ import { type Decision, invalid, refuse } from './decision.js'
 
 /** In code points. */
 const NAME_CHARACTERS_MAX = 100
-const MARKUP = /[<>&"']/
+const HTML_SPECIAL_CHARACTERS = /[<>&"']/
 
 /** Country and region names may not contain characters that need HTML escaping. @param field named in the refusal */
 export function checkPlainName(
@@ -24,7 +24,9 @@ export function checkPlainName(
   if (Array.from(name).length < charactersMin) {
     return invalid(field, name, `must have at least ${charactersMin} characters`)
   }
-  return MARKUP.test(name) ? invalid(field, name, `must not hold < > & " or '`) : null
+  return HTML_SPECIAL_CHARACTERS.test(name)
+    ? invalid(field, name, `must not hold < > & " or '`)
+    : null
 }
 
 /** Nothing can be allocated in a region whose status is Reserved, or in the networks inside it. */

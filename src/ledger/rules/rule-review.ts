@@ -14,7 +14,10 @@ import { resourceName, utilizationOfResource } from './resources.js'
 
 type Resource = Pick<Crossing, 'resourceType' | 'resourceId'>
 
-/** The result's `rows` counts the history records written. Clearing a crossing writes none. */
+/**
+ * Returns a 'slice', the result of one batch of background work. Its `rows` counts the history records written;
+ * clearing a crossing writes none.
+ */
 export function reviewRules(
   context: CommandContext,
   { crossings }: Command<'rules.review'>,
@@ -52,6 +55,7 @@ function review(
   if (rule === null || !rule.isActive || context.identities.user(rule.userId) === null) return
   const utilization = watches(rule, resourceType, resourceId) ? utilizationOf(crossing) : null
   const isBelow = utilization === null || !isCrossed(rule, utilization)
+  // Nothing to do if what is stored already matches: below and not stored, or crossed and stored.
   if (isBelow === !personal.crossings.has(crossing)) return
   if (isBelow) personal.crossings.end(crossing)
   else fire(context, rule, crossing, utilization)

@@ -37,8 +37,8 @@ export type StartupState = {
  * Compares the log with the identity file and the state. An empty node passes.
  *
  * 'finish-install' means the node crashed after a snapshot replaced the state but before the log was compacted. The
- * caller must then `compact` the log to the applied entry and continue with `loadedAbove(loaded, mark)`. In either case
- * the caller clears `identity.installing`.
+ * caller must then `compact` the log to the applied entry and continue with `loadedAbove` of that entry. With either
+ * result, the caller clears `identity.installing`, the note that a snapshot is being installed.
  * @throws RefusalToVote
  */
 export function verifyLogAtStartup(startup: StartupState): 'sound' | 'finish-install' {
@@ -97,7 +97,10 @@ function checkLogCoversApplied(
   throw new RefusalToVote('log-differs-from-state', detail)
 }
 
-/** The log as it is after `compact(mark)`: the entries after the mark if it had the marked entry, otherwise none. */
+/**
+ * The loaded log as it is after compacting it up to the entry `mark`. It keeps the later entries if it has an entry of
+ * that index and term, and otherwise none.
+ */
 export function loadedAbove(loaded: LoadedLog, mark: LoadedLog['compacted']): LoadedLog {
   const matches = termAt(loaded, mark.index) === mark.term
   const entries = matches ? loaded.entries.slice(mark.index - loaded.compacted.index) : []

@@ -5,6 +5,7 @@ import type { Forgotten } from './judge.js'
 export type HistoryConflict =
   | {
       readonly type: 'forgot'
+      /** What this node once told the others and no longer has, such as a term or a log entry. */
       readonly forgot: Forgotten
       /** This node's last log index. */
       readonly lastIndex: Index

@@ -1,5 +1,6 @@
 // Streams the ids of matching hosts, in each supported order. A host is a live allocation in a region (a 10.X.Y.0/24
-// network). Row ids are in address order.
+// network). Row ids are in address order. A stream may yield 0 for a row that does not match, so that its reader can
+// count the rows scanned.
 import type { Database, Statement } from '../open.js'
 import { type Sql, sql } from './conditions.js'
 import { CHECK_DEADLINE, type Ids, type Tick } from './found-ids.js'
@@ -32,21 +33,22 @@ const COLUMNS = {
 export class HostStreams {
   readonly #db: Database
   readonly #criteria: HostCriteria
-  readonly #check: Sql
+  readonly #filterSql: Sql
+  /** Throws if the query was cancelled or has timed out. */
   readonly #tick: Tick
   #selectRange: Statement | null = null
 
   constructor(db: Database, criteria: HostCriteria, tick: Tick) {
     this.#db = db
     this.#criteria = criteria
-    this.#check = allOf(criteria.conditions, criteria.deletedNetworks)
+    this.#filterSql = allOf(criteria.conditions, criteria.deletedNetworks)
     this.#tick = tick
   }
 
   /** Yields matches by address. @param ranges in address order */
   *inRanges(ranges: readonly IdRange[]): Ids {
     const { descending } = this.#criteria
-    const { text, values } = this.#check
+    const { text, values } = this.#filterSql
     this.#selectRange ??= this.#prepare(
       `SELECT h.id FROM ${HOSTS} WHERE h.host = 1 AND h.id BETWEEN ? AND ? AND ${text}
        ORDER BY ${orderBy(['h.id'], descending)}`,
@@ -62,7 +64,7 @@ export class HostStreams {
   /** Yields the ids that the `source` query selects, which come in address order; 0 for those outside `places`. */
   *inSourceOrder(source: Sql): Ids {
     const { places } = this.#criteria
-    const { text, values } = this.#check
+    const { text, values } = this.#filterSql
     const statement = this.#prepare(
       `SELECT h.id FROM (${source.text}) c CROSS JOIN ${HOSTS} ON h.id = c.id
        WHERE h.host = 1 AND ${text}`,
@@ -73,11 +75,11 @@ export class HostStreams {
     }
   }
 
-  /** Yields 0 for each row that does not match. */
+  /** Yields ids in the order of that column's index; 0 for each row that does not match. */
   *byColumn(order: 'hostname' | 'created_at'): Ids {
     const { places, conditions, descending } = this.#criteria
     const { index, column } = COLUMNS[order]
-    const { text, values } = this.#check
+    const { text, values } = this.#filterSql
     // Apply the conditions on the indexed column first.
     const columnConditions = conditions.filter(({ check }) => check.text.includes(`h.${column}`))
     const columnCheck = allOf(columnConditions, [])
@@ -93,7 +95,7 @@ export class HostStreams {
     }
   }
 
-  /** All matches from a source, in the requested order. */
+  /** All matches among the ids that the `source` query selects, in the requested order. */
   collect(source: Sql): number[] {
     return this.#sorted(
       sql(`(${source.text}) c CROSS JOIN ${HOSTS} ON h.id = c.id`, ...source.values),
@@ -112,7 +114,7 @@ export class HostStreams {
 
   #sorted(from: Sql): number[] {
     const { places, order, descending } = this.#criteria
-    const { text, values } = this.#check
+    const { text, values } = this.#filterSql
     const statement = this.#prepare(
       `SELECT h.id FROM ${from.text} WHERE h.host = 1 AND ${text}
        ORDER BY ${orderBy(ORDERS[order], descending)}`,
@@ -120,6 +122,7 @@ export class HostStreams {
     this.#tick()
     const rows = statement.all(...from.values, ...values) as [number][]
     const ids = rows.map(([id]) => id).filter(id => places.has(id))
+    // If the query also orders the regions, that order comes first.
     return places.isOrdered ? ids.sort((a, b) => places.rankOf(a) - places.rankOf(b)) : ids
   }
 

@@ -1,5 +1,5 @@
 // Text search for occupants (allocations, holds and reservations) outside the default VRF. They have only a word index,
-// so each candidate is read from the state and checked.
+// the table `elsewhere`, so each candidate is read from the state and checked.
 import type { Database, Statement } from '../open.js'
 import type { OtherVrfQuery } from '../reads.js'
 import type { Tick } from './found-ids.js'
@@ -8,12 +8,12 @@ import type { OccupantRows } from './occupant-rows.js'
 import { hasWords, macDigits, searchableText, wordsIn } from './occupant-words.js'
 import { indexedText, macQuery, wordQuery } from './words.js'
 
-/** A row id is `ref * KINDS + kind`, where `ref` is the occupant's id in the state and kind 0 is an allocation. */
+/** A row id is `ref * KINDS + kind`, where `ref` is the id of the allocation (kind 0) or reservation (kind 1). */
 const KINDS = 4
 /** Maximum number of candidates to check. */
 const SCANNED_MAX = 20_000
 const ROWS_PER_TICK = 256
-/** The network id is indexed as a trigram of private-use characters, which normal text does not contain. */
+/** The network id is indexed as three 11-bit digits, in private-use characters that normal text does not contain. */
 const PRIVATE_USE_START = 0xe000
 const DIGIT_BITS = 11
 
@@ -44,7 +44,7 @@ export class OtherVrfIndex {
     if (occupant !== null) this.add(occupant)
   }
 
-  /** Results are sorted by address. */
+  /** Results are sorted by address. @param tick called periodically; throws if the query was cancelled or timed out */
   find({ text, networkId, limit }: OtherVrfQuery, tick: Tick): readonly Reference[] {
     const words = wordsIn(text)
     const queries = words.map(fullTextQuery).filter(query => query !== null)

@@ -37,10 +37,12 @@ export class StoreFinder implements Finder {
     return this.#query(finder => finder.changes(query, signal), signal)
   }
 
+  /** The days with activity, with their counts. */
   days(query: DayQuery, signal: AbortSignal): Promise<readonly DayCount[]> {
     return this.#query(finder => finder.days(query, signal), signal)
   }
 
+  /** Searches the VRFs other than the default one. */
   elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
     return this.#query(finder => finder.elsewhere(query, signal), signal)
   }
@@ -76,8 +78,8 @@ export class StoreFinder implements Finder {
       try {
         return await run(finder)
       } catch (error) {
-        const hasChanged = error instanceof FinderBusyError && finder !== this.#current
-        if (!hasChanged || signal.aborted) throw error
+        const wasStateReplaced = error instanceof FinderBusyError && finder !== this.#current
+        if (!wasStateReplaced || signal.aborted) throw error
       }
     }
   }

@@ -42,7 +42,7 @@ const list = {
   toColumn: (values: readonly unknown[]) => (values.length === 0 ? '[]' : JSON.stringify(values)),
   fromColumn: (text: string) => JSON.parse(text),
 }
-const noColumn = (): never => {
+const throwNoColumn = (): never => {
   throw new Error('Changes of custom fields have no column.')
 }
 
@@ -94,8 +94,8 @@ const forms: Readonly<
   'custom-field-changes': {
     read: fields => readCustomFieldChanges(fields.raw()),
     toPacked: (changes: CustomFieldChanges) => Object.entries(changes),
-    toColumn: noColumn,
-    fromColumn: noColumn,
+    toColumn: throwNoColumn,
+    fromColumn: throwNoColumn,
     isValue: isCustomFieldChanges,
     fromChange: readCustomFieldChanges,
   },
@@ -117,7 +117,8 @@ export function storedForm(field: Field<unknown>): StoredForm {
 }
 
 /**
- * A single name is stored as its code. A list is stored as names, except that the 'codes' form uses codes when packed.
+ * Encodes an enum field. A single value is stored as its numeric code. A list is stored as names, except that the
+ * 'codes' form uses codes when packed.
  */
 function enumForm(form: Form, names: NameCodes<string | number>): StoredForm {
   if (form !== 'texts' && form !== 'codes') {
@@ -134,6 +135,7 @@ function enumForm(form: Form, names: NameCodes<string | number>): StoredForm {
     return { ...list, toPacked, read, isValue }
   }
   const checkNames = (values: readonly string[]) => {
+    // `codeOf` throws on an unknown name.
     for (const value of values) names.codeOf(value)
     return values
   }

@@ -26,14 +26,14 @@ export const systemDiskSpace: DiskSpace = {
   spareBytes: 64 << 20,
 }
 
-/** A copy is no larger than the file and its write-ahead log. @throws NoRoomError */
+/** Checks for room to copy the database: at most its size plus that of its write-ahead log. @throws NoRoomError */
 export async function assertRoomForCopy(
   databasePath: string,
-  room = systemDiskSpace,
+  disk = systemDiskSpace,
 ): Promise<void> {
   const wal = statSync(`${databasePath}-wal`, { throwIfNoEntry: false })?.size ?? 0
   const bytes = statSync(databasePath).size + wal
-  await assertDiskSpace(room, { what: 'a copy of the state', path: dirname(databasePath), bytes })
+  await assertDiskSpace(disk, { what: 'a copy of the state', path: dirname(databasePath), bytes })
 }
 
 /** @param bytes how much remains to be written under the path @throws NoRoomError */

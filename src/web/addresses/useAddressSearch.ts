@@ -8,7 +8,7 @@ import { type Holder, readHolder } from './taken'
 
 const LIMIT = 100
 
-/** The matching addresses and ranges. `isComplete` is false if the limit may have cut them off. */
+/** `holders` are the matching allocations, reservations and so on. `isComplete` is false if there may be more. */
 export type Found = { readonly holders: readonly Holder[]; readonly isComplete: boolean }
 
 /** @returns undefined if there is no search, or until the first results arrive */

@@ -1,4 +1,4 @@
-// The network tree, fetched once and kept current by the change feed.
+// The network trees of all VRFs (the "forest"), fetched once and kept current by the change feed.
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { client } from '../api/client'

@@ -11,6 +11,7 @@ import {
   sizeOf,
 } from './cidr'
 
+/** A `Block` is a parsed CIDR: IP `version`, prefix `length`, `start` and exclusive `end`. */
 export type Network = Block & {
   readonly id: string
   readonly cidr: string
@@ -28,7 +29,7 @@ export type Network = Block & {
   readonly free: number
   /** Data for the usage bar: one hex digit per segment of the range, from 0 (empty) to f (full). */
   readonly strip: string
-  /** Lower-case text that the filter matches against. */
+  /** The text that the filter matches against, lowercased and normalized by `fold`. */
   readonly words: string
 }
 /** A node of the tree. */
@@ -119,6 +120,7 @@ function findGaps({ network, depth, children }: Branch): Gap[] {
   const gaps: Gap[] = []
   const add = (start: bigint, end: bigint): void => {
     const blockStart = firstBlock(version, start, end, commonLength)
+    // If no block of the common length fits, suggest the largest one that begins at `start`.
     const length = blockStart === undefined ? blockAt(version, start, end) : commonLength
     const block = `${formatAddress(version, blockStart ?? start)}/${length}`
     const fits = (end - start) / sizeOf(version, length)
@@ -160,6 +162,7 @@ export type Row =
 export type View = {
   readonly collapsed: ReadonlySet<string>
   readonly filter: string
+  /** Whether to show rows for free ranges. */
   readonly withFree: boolean
 }
 
@@ -170,6 +173,7 @@ export function rowsOf(roots: Roots, { collapsed, filter, withFree }: View): Row
   const isFiltered = filter.trim() !== ''
   const showsFree = withFree && !isFiltered
 
+  /** Adds the branch's rows. @returns whether it or a network below it matches */
   const visit = (branch: Branch): boolean => {
     const { network, children } = branch
     const rowIndex = rows.length

@@ -8,7 +8,7 @@ const SETTLED_MS = webhookJobDefaults.settleMs + 2 * webhookJobDefaults.everyMs
 
 t.test("a reactivated user's webhook gets new events, but not those it missed", async t => {
   const world = new WebhookWorld()
-  const [gone, other] = [world.webhook({ userId: 8 }), world.webhook()]
+  const [deactivated, other] = [world.webhook({ userId: 8 }), world.webhook()]
   world.start(t)
   const before = world.events(2)
   await world.clock.run(SETTLED_MS + SECOND_MS)
@@ -20,7 +20,7 @@ t.test("a reactivated user's webhook gets new events, but not those it missed", 
   await world.clock.run(2 * SECOND_MS)
   const after = world.events(2)
   await world.clock.run(2 * SECOND_MS)
-  t.strictSame(world.revisionsOf(gone), [...before, ...after])
+  t.strictSame(world.revisionsOf(deactivated), [...before, ...after])
   t.strictSame(world.revisionsOf(other), [...before, ...missed, ...after])
 })
 
@@ -31,10 +31,11 @@ t.test('missed events stay skipped after a change of leader', async t => {
   world.start(t)
   world.events(300)
   await world.clock.run(60 * SECOND_MS)
+  // `seen` is the position in history up to which the webhook is done.
   t.equal(world.rows.webhook(id)?.seen.revision, world.changes.at(-1)?.revision)
   const { length } = world.submitted
   await world.clock.run(300 * SECOND_MS)
-  t.equal(world.submitted.length, length, 'and then it is quiet')
+  t.equal(world.submitted.length, length, 'the job submits nothing more')
   world.inactive.delete(8)
   world.term = 2
   await world.clock.run(SETTLED_MS + 2 * SECOND_MS)
@@ -47,6 +48,7 @@ t.test('retries are not delayed by a clock that was turned back', async t => {
   const world = new WebhookWorld()
   const id = world.webhook()
   world.start(t)
+  // The receiver answers 500 (`broken`) twice, then 200 (`taken`).
   world.answer = ({ attempt }) => (attempt < 3 ? broken : taken)
   const [revision = 0] = world.events(1)
   await world.clock.run(SETTLED_MS)
@@ -62,6 +64,7 @@ t.test('a read that fails after an attempt is logged, and delivery continues', a
   const world = new WebhookWorld()
   const [one, other] = [world.webhook(), world.webhook()]
   world.start(t, { concurrency: 1 })
+  // The receiver takes a second to answer.
   world.answer = () => world.after(SECOND_MS)
   const revisions = world.events(2)
   await world.clock.run(SETTLED_MS)

@@ -10,7 +10,7 @@ import { openWithTree } from './open-with-tree.js'
 const SIZE = 3 * 2 ** 12
 const CHECK_EVERY = 5000
 
-/** Keys of one to four 32-bit words; the second and fourth range cross a word boundary. */
+/** The tree stores these addresses in one to four 32-bit words. In the second and fourth range, a word overflows. */
 const ranges: Range[] = [
   0x0a000000n,
   2n ** 32n - 999n,
@@ -39,22 +39,23 @@ function firstMismatch(space: FreeSpace, model: FreeSpaceModel): string | null {
     if (count < 1) continue
     if (space.firstRun(BigInt(count)) !== model.firstRun(BigInt(count))) return `firstRun ${count}`
   }
-  for (let k = 0; k <= 15; k++) {
-    if (space.firstBlock(k) !== model.firstBlock(k)) return `firstBlock ${k}`
-    const from = space.range.first + BigInt(Math.floor((SIZE * (k + 1)) / 17))
-    if (space.firstBlockFrom(from, k) !== model.firstBlockFrom(from, k)) return `from ${from} ${k}`
+  for (let sizeLog2 = 0; sizeLog2 <= 15; sizeLog2++) {
+    if (space.firstBlock(sizeLog2) !== model.firstBlock(sizeLog2)) return `firstBlock ${sizeLog2}`
+    const from = space.range.first + BigInt(Math.floor((SIZE * (sizeLog2 + 1)) / 17))
+    if (space.firstBlockFrom(from, sizeLog2) !== model.firstBlockFrom(from, sizeLog2))
+      return `from ${from} ${sizeLog2}`
   }
   return null
 }
 
 for (const range of ranges) {
-  t.test(`thousands of intervals from ${range.first.toString(16)} on stay in order`, async t => {
+  t.test(`thousands of intervals from ${range.first.toString(16)} match the model`, async t => {
     const { space, tree } = openWithTree(range)
     const model = new FreeSpaceModel(range)
     const random = seededRandom(7)
-    let highest = 0
+    let heightMax = 0
     const check = (what: string) => {
-      highest = Math.max(highest, checkTree(tree))
+      heightMax = Math.max(heightMax, checkTree(tree))
       const wrong = firstMismatch(space, model)
       if (wrong !== null) t.fail(`${what}: ${wrong}`)
     }
@@ -69,7 +70,7 @@ for (const range of ranges) {
       }
       check(name)
     }
-    t.ok(highest >= 3, `the tree was ${highest} levels high`)
+    t.ok(heightMax >= 3, `the tree was ${heightMax} levels high`)
   })
 }
 
@@ -78,6 +79,7 @@ t.test('a tree that grew high shrinks back to one leaf', async t => {
   const { space, tree } = openWithTree(range)
   for (let at = range.first; at < range.last; at += 2n) space.take(at, at)
   t.equal(space.intervalCount, 2 ** 14)
+  // checkTree checks the tree's invariants and returns its height.
   t.equal(checkTree(tree), 3)
   for (let at = range.first; at < range.last; at += 2n) space.release(at, at)
   t.equal(space.intervalCount, 1)
@@ -91,8 +93,8 @@ t.test('a tree that grew high shrinks back to one leaf', async t => {
 
 t.test('a bulk build of any size gives a valid tree that can be modified', async t => {
   for (const count of [0, 1, 2, 47, 48, 49, 64, 95, 96, 97, 48 * 48, 48 * 48 + 1, 12_345]) {
-    for (const width of [1, 3]) {
-      const builder = new IntervalTreeBuilder(width)
+    for (const wordsPerKey of [1, 3]) {
+      const builder = new IntervalTreeBuilder(wordsPerKey)
       // Intervals get gradually longer, so when two nodes merge the longest interval is in the right one.
       const interval = (i: bigint) => ({ first: i * 1000n, last: i * 1000n + i / 20n })
       for (let i = 0n; i < count; i++) builder.append(interval(i))
@@ -127,6 +129,7 @@ t.test('answers do not depend on the order in which the same addresses were take
   for (const space of spaces) {
     t.same(space.intervals(0n, 10_000), spaces[0]?.intervals(0n, 10_000))
     for (const count of [1n, 2n, 3n, 4n]) t.equal(space.firstRun(count), spaces[0]?.firstRun(count))
-    for (const k of [0, 1, 2]) t.equal(space.firstBlock(k), spaces[0]?.firstBlock(k))
+    for (const sizeLog2 of [0, 1, 2])
+      t.equal(space.firstBlock(sizeLog2), spaces[0]?.firstBlock(sizeLog2))
   }
 })

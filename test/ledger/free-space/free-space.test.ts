@@ -6,7 +6,7 @@ import { checkTree } from './check-tree.js'
 import { FreeSpaceModel, type Range } from './model.js'
 import { openWithTree } from './open-with-tree.js'
 
-/** Small ranges, aligned and unaligned, whose keys are one to four 32-bit words wide. */
+/** Small ranges, aligned and unaligned, whose addresses take one to four 32-bit words in the tree. */
 const ranges: Range[] = [
   { first: 0n, last: 0n },
   { first: 5n, last: 6n },
@@ -22,6 +22,10 @@ const ranges: Range[] = [
   { first: 2n ** 128n - 256n, last: 2n ** 128n - 1n },
 ]
 
+/**
+ * One random action. `choose` selects its range: `size` addresses at offset `at` ('place'), or else the first free
+ * address, run of `count` addresses, or aligned block of 2^`sizeLog2`.
+ */
 type Step = { at: number; size: number; count: number; sizeLog2: number; choose: Choice }
 type Choice = 'place' | 'address' | 'run' | 'block'
 
@@ -136,12 +140,14 @@ t.test('any sequence of takes and releases matches the model', async t => {
 })
 
 t.test('a bulk build equals taking one by one', async t => {
-  const pieces = fc.array(fc.tuple(fc.nat(3), fc.integer({ min: 1, max: 5 })), { maxLength: 60 })
+  const gapsAndSizes = fc.array(fc.tuple(fc.nat(3), fc.integer({ min: 1, max: 5 })), {
+    maxLength: 60,
+  })
   for (const range of ranges) {
     t.doesNotThrow(
       () =>
         fc.assert(
-          fc.property(pieces, all => {
+          fc.property(gapsAndSizes, all => {
             const taken: Range[] = []
             let next = range.first
             for (const [gap, size] of all) {
@@ -170,7 +176,7 @@ t.test('a bulk build equals taking one by one', async t => {
 t.test('undoing takes and releases in reverse order gives the same free space back', async t => {
   t.doesNotThrow(() =>
     fc.assert(
-      fc.property(steps, steps, (before, bulk) => {
+      fc.property(steps, steps, (setupSteps, undoneSteps) => {
         const range = { first: 0x0a000000n, last: 0x0a0000ffn }
         const space = new FreeSpace(range)
         const undo: (() => void)[] = []
@@ -186,10 +192,10 @@ t.test('undoing takes and releases in reverse order gives the same free space ba
             undo.push(() => space.take(first, last))
           }
         }
-        before.forEach(apply)
+        setupSteps.forEach(apply)
         undo.length = 0
         const kept = space.intervals(range.first, 1000)
-        bulk.forEach(apply)
+        undoneSteps.forEach(apply)
         for (const step of undo.reverse()) step()
         return same(space.intervals(range.first, 1000), kept)
       }),
@@ -297,15 +303,15 @@ t.test('invalid calls throw before anything changes', async t => {
   t.throws(() => new FreeSpace({ first: 1n, last: 0n }), /0\.\.2\^128-1/)
   t.throws(() => new FreeSpace({ first: -1n, last: 0n }), /0\.\.2\^128-1/)
   t.throws(() => new FreeSpace({ first: 0n, last: 2n ** 128n }), /0\.\.2\^128-1/)
-  const claims = (...taken: [bigint, bigint][]) =>
+  const withTaken = (...taken: [bigint, bigint][]) =>
     FreeSpace.fromTaken(
       range,
       taken.map(([first, last]) => ({ first, last })),
     )
-  t.throws(() => claims([9n, 10n]), /out of order/)
-  t.throws(() => claims([20n, 21n]), /out of order/)
-  t.throws(() => claims([12n, 11n]), /out of order/)
-  t.throws(() => claims([12n, 14n], [14n, 15n]), /out of order/)
-  t.throws(() => claims([12n, 14n], [10n, 11n]), /out of order/)
-  t.equal(claims([10n, 14n], [15n, 20n]).freeCount, 0n)
+  t.throws(() => withTaken([9n, 10n]), /out of order/)
+  t.throws(() => withTaken([20n, 21n]), /out of order/)
+  t.throws(() => withTaken([12n, 11n]), /out of order/)
+  t.throws(() => withTaken([12n, 14n], [14n, 15n]), /out of order/)
+  t.throws(() => withTaken([12n, 14n], [10n, 11n]), /out of order/)
+  t.equal(withTaken([10n, 14n], [15n, 20n]).freeCount, 0n)
 })

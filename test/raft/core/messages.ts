@@ -11,6 +11,7 @@ import { CoreNode, type CoreNodeOptions, emptyDisk, membershipOf } from './core-
 
 type Fields<M extends Message> = Partial<M> & Pick<M, 'from' | 'term'>
 
+/** A vote request. `pre` makes it a pre-vote; `force` is set during a leadership transfer. */
 export function vote(fields: Fields<VoteMessage>): VoteMessage {
   return { type: 'vote', to: 1, pre: false, force: false, lastIndex: 0, lastTerm: 0, ...fields }
 }
@@ -20,11 +21,13 @@ export function voteResponse(fields: Fields<VoteResponseMessage>): VoteResponseM
   return { type: 'vote-response', to: 1, pre: false, granted: true, ...commitInfo, ...fields }
 }
 
+/** A `quiet` append only announces a commit index, and gets no response if it is accepted. */
 export function append(fields: Fields<AppendMessage>): AppendMessage {
   const start = { previousIndex: 0, previousTerm: 0, entries: [], commit: 0, quiet: false }
   return { type: 'append', to: 1, ...start, ...fields }
 }
 
+/** `compactable` is the index up to which every member has the log. */
 export function heartbeat(fields: Fields<HeartbeatMessage>): HeartbeatMessage {
   return { type: 'heartbeat', to: 1, commit: 0, round: 0, compactable: 0, ...fields }
 }
@@ -52,7 +55,7 @@ export function nodeWithLog(
   return new CoreNode(1, disk, start.options)
 }
 
-/** Takes and persists until nothing is left. @returns every message, in order */
+/** Processes the node's pending output and disk writes until none is left. @returns the messages it sent, in order */
 export function drain(node: CoreNode): Message[] {
   const messages: Message[] = []
   while (node.write !== null || node.core.hasReady({ write: true, apply: true })) {
@@ -61,7 +64,7 @@ export function drain(node: CoreNode): Message[] {
   return messages
 }
 
-/** Makes node 1 the leader with the votes of `voters`. @returns the messages of its first appends */
+/** Makes node 1 the leader without a cluster, by faking the votes of `voters`. @returns its first append messages */
 export function electAlone(node: CoreNode, voters: readonly number[]): Message[] {
   node.core.campaign()
   drain(node)
@@ -76,6 +79,7 @@ export function electAlone(node: CoreNode, voters: readonly number[]): Message[]
   return drain(node)
 }
 
+/** A follower's response that accepts an append. */
 export function accepted(from: number, term: number, matchIndex: number): Message {
   return { type: 'append-response', from, to: 1, term, accepted: true, matchIndex }
 }

@@ -94,18 +94,18 @@ t.test('an implicit transition is joint even for a single change', async t => {
 })
 
 t.test('a joint configuration whose leader died is left by the next leader', async t => {
-  const dying = newCluster()
+  const cluster = newCluster()
   // Leader 1 dies after committing the joint configuration, before it can replicate the entry that leaves it.
-  dying.core(1).proposeChange(changeOf('r1 v4'), 0)
-  dying.drop = message =>
-    message.type === 'append' && message.entries.length > 0 && isInJointConfig(dying, 1)
-  dying.settle()
-  t.ok(isInJointConfig(dying, 1) && isInJointConfig(dying, 2))
-  dying.isolate(1)
-  dying.tick(60, [2, 3, 4, 5])
-  const [leader] = [2, 3, 4].filter(id => dying.core(id).status().role === 'leader')
+  cluster.core(1).proposeChange(changeOf('r1 v4'), 0)
+  cluster.drop = message =>
+    message.type === 'append' && message.entries.length > 0 && isInJointConfig(cluster, 1)
+  cluster.settle()
+  t.ok(isInJointConfig(cluster, 1) && isInJointConfig(cluster, 2))
+  cluster.isolate(1)
+  cluster.tick(60, [2, 3, 4, 5])
+  const [leader] = [2, 3, 4].filter(id => cluster.core(id).status().role === 'leader')
   t.ok(leader)
-  t.same(dying.core(leader ?? 2).status().membership, membershipOf([2, 3, 4]))
+  t.same(cluster.core(leader ?? 2).status().membership, membershipOf([2, 3, 4]))
 })
 
 function isInJointConfig(cluster: CoreCluster, nodeId: number): boolean {
@@ -125,6 +125,7 @@ t.test('a learner is added while one of three voters is down', async t => {
 
 t.test('no change before the leader has committed an entry of its term (Ongaro, 2015)', async t => {
   const node = nodeWithLog([1, 1])
+  // Node 1 becomes leader with a faked vote from node 2.
   electAlone(node, [2])
   t.equal(node.core.proposeChange(changeOf('v4'), 0), 'term-not-committed')
   node.core.step(accepted(2, 2, 3))
@@ -137,7 +138,7 @@ t.test('no change before the leader has committed an entry of its term (Ongaro, 
   t.equal(node.core.proposeChange(changeOf('v4'), 0), 'accepted')
 })
 
-t.test('no change while another is in flight, until that is applied', async t => {
+t.test('a change is refused until the previous one is applied', async t => {
   const node = nodeWithLog([])
   electAlone(node, [2])
   node.core.step(accepted(2, 1, 1))
@@ -146,7 +147,11 @@ t.test('no change while another is in flight, until that is applied', async t =>
   t.equal(node.core.proposeChange(changeOf('r3'), 0), 'change-in-flight')
   drain(node)
   node.core.step(accepted(2, 1, 2))
-  t.equal(node.core.proposeChange(changeOf('r3'), 0), 'change-in-flight', 'committed only')
+  t.equal(
+    node.core.proposeChange(changeOf('r3'), 0),
+    'change-in-flight',
+    'committed, but not yet applied',
+  )
   drain(node)
   t.equal(node.core.proposeChange(changeOf('r3'), 0), 'accepted')
 })
@@ -191,14 +196,14 @@ t.test('a leader that demotes itself steps down as well', async t => {
   })
 })
 
-t.test('a removed voter is not waited for: what the rest holds is committed at once', async t => {
+t.test('entries are committed without waiting for a removed voter', async t => {
   const cluster = newCluster()
   cluster.isolate(3)
   propose(cluster, 'r3')
   cluster.isolate(2, 3)
   cluster.propose(1, 'a')
   cluster.settle()
-  t.equal(cluster.core(1).status().commit, 3, 'one of two')
+  t.equal(cluster.core(1).status().commit, 3, 'only one of the two voters has the new entry')
   cluster.isolate(3)
   cluster.tick(1)
   t.equal(cluster.core(1).status().commit, 4)

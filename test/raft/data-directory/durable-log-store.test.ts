@@ -12,7 +12,7 @@ import type { LogStore } from '../../../src/raft/ports.js'
 import { testLogStore } from '../../support/log-store-suite.js'
 import { breakIdentityWrites, temporaryDirectory } from './support.js'
 
-/** Opens as a node does. */
+/** Opens and verifies the data directory and its log, as a node does at startup. */
 async function start(path: string) {
   const directory = await DataDirectory.open(path, { nodeId: 1 })
   const { dataUuid } = directory.identity
@@ -36,7 +36,7 @@ function vote(term: number, vote: number): { hardState: HardState; entries: []; 
   return { hardState: { term, vote, commit: 0 }, entries: [], sync: true }
 }
 
-// Skips the startup verification: the suite has no state machine, and writes terms that no core would.
+// Skips the startup verification: the suite has no state machine, and writes terms that Raft never would.
 testLogStore(t, async (t: Test) => {
   const path = await temporaryDirectory(t)
   return {
@@ -60,7 +60,7 @@ testLogStore(t, async (t: Test) => {
 })
 
 t.test(
-  'a vote is in log and copy when the write resolves, and a commit skips the copy',
+  'a new vote is copied to identity.json before the write resolves; other writes skip that file',
   async t => {
     const path = await temporaryDirectory(t)
     const { log, loaded, close } = await start(path)
@@ -69,12 +69,12 @@ t.test(
     t.match(await readIdentity(path), { term: 3, vote: 2 })
     await breakIdentityWrites(path)
     await log.append({ hardState: { term: 3, vote: 2, commit: 0 }, entries: [], sync: false })
-    await t.rejects(log.append(vote(4, 0)), 'the file would have been written')
+    await t.rejects(log.append(vote(4, 0)), 'a new term does need to write the file')
     await close()
   },
 )
 
-t.test('a crash between the log and the copy leaves a node that starts', async t => {
+t.test('a node starts after a crash between writing the log and the copy', async t => {
   const path = await temporaryDirectory(t)
   const first = await start(path)
   await first.log.append(vote(3, 2))
@@ -92,7 +92,7 @@ t.test('a crash between the log and the copy leaves a node that starts', async t
   await second.close()
 })
 
-t.test('a log that was lost whole is refused at every start', async t => {
+t.test('a node that lost its whole log is refused at every start', async t => {
   const path = await temporaryDirectory(t)
   const first = await start(path)
   await first.log.append(vote(3, 2))

@@ -10,33 +10,37 @@ import { checkRevisions } from '../../history/revisions.js'
 /** The network that the single-address clients allocate from. */
 export const CLAIMS_CIDR = '10.0.0.0/28'
 const range = { network: CLAIMS_CIDR, first: '10.0.0.1', last: '10.0.0.14' }
-/** The search limit. A valid history takes one step per operation, unless many outcomes are unknown. */
+/**
+ * Step limit of the linearizability check. A valid history takes one step per operation, unless many outcomes are
+ * unknown.
+ */
 const STEPS_MAX = 2_000
 
 export class ClaimsHistory {
+  /** `linearized` counts the operations checked; `undecided` counts the checks that hit the step limit. */
   readonly counts = { linearized: 0, undecided: 0 }
   readonly #nowMs: () => number
   readonly #operations: Operation[] = []
   /** Requests with an unknown outcome. A retry with the same idempotency key may still resolve them. */
   readonly #unknown = new Map<ClientRequest, Operation>()
-  readonly #begun = new Map<ClientRequest, number>()
+  readonly #startedAtMs = new Map<ClientRequest, number>()
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs
   }
 
   readonly begins = (request: ClientRequest): void => {
-    this.#begun.set(request, this.#nowMs())
+    this.#startedAtMs.set(request, this.#nowMs())
   }
 
-  /** @param outcome null: it is not known */
+  /** Records the end of the claim's allocate or release request. @param outcome null if it is unknown */
   readonly ended = (request: ClientRequest, claim: Claim, outcome: Outcome | null): void => {
     const { allocation } = claim
     const operation =
       request === claim.release
         ? ({ op: 'release', id: `${allocation?.id}` } as const)
         : ({ op: 'allocate', ...answerOf(outcome) } as const)
-    const from = this.#begun.get(request) ?? 0
+    const from = this.#startedAtMs.get(request) ?? 0
     const common = { ...operation, network: CLAIMS_CIDR, client: 0, from }
     this.#unknown.delete(request)
     if (outcome === null) this.#unknown.set(request, { ...common, to: null, outcome: 'unknown' })
@@ -47,11 +51,11 @@ export class ClaimsHistory {
     }
   }
 
-  /** Records a linearizable read. @param claims the network's live allocations */
+  /** Records a linearizable read. @param from when it began @param claims the network's live allocations */
   listed(from: number, revision: number, claims: readonly Allocation[]): void {
     this.#operations.push({
       op: 'list',
-      answer: claims.map(listed),
+      answer: claims.map(idAndIp),
       network: CLAIMS_CIDR,
       client: 0,
       from,
@@ -72,11 +76,11 @@ export class ClaimsHistory {
   }
 }
 
-function listed({ id, family, first }: Allocation): { readonly id: string; readonly ip: string } {
+function idAndIp({ id, family, first }: Allocation): { readonly id: string; readonly ip: string } {
   return { id: `${id}`, ip: formatAddress(family, first) }
 }
 
 function answerOf(outcome: Outcome | null) {
   if (outcome === null || !outcome.ok || outcome.result.type !== 'allocation') return {}
-  return { answer: listed(outcome.result.allocation) }
+  return { answer: idAndIp(outcome.result.allocation) }
 }

@@ -19,6 +19,7 @@ export function judge(world: PutBackSimulation, takesWrites: boolean): readonly 
   ]
 }
 
+/** A node must not report a history conflict if no disk was restored, nor lost data if its own disk was not. */
 function falseAlarms({ putBack }: PutBackSimulation) {
   return (node: GatewayNode): string[] => {
     const suspected = node.record.conflicts.filter(
@@ -42,11 +43,11 @@ function checkHistories(leader: GatewayNode, working: readonly GatewayNode[]): s
 /** Whether the two histories differ at the highest index that both nodes have applied. */
 function haveDiverged(one: GatewayNode, other: GatewayNode): boolean {
   const index = Math.min(one.store.appliedIndex(), other.store.appliedIndex())
-  const [here, there] = [one, other].map(({ store }) => store.historyAt(index))
-  return here != null && there != null && Buffer.compare(here, there) !== 0
+  const [oneHash, otherHash] = [one, other].map(({ store }) => store.historyAt(index))
+  return oneHash != null && otherHash != null && Buffer.compare(oneHash, otherHash) !== 0
 }
 
-/** An acknowledged write that some disk still has must not be lost silently. */
+/** An acknowledged write that some disk still has must not be lost, unless a node stopped to report a conflict. */
 function checkLosses(world: PutBackSimulation, leader: GatewayNode): string[] {
   const { cluster, acknowledged } = world
   if (cluster.nodes.some(node => world.hasStopped(node))) return []
@@ -82,12 +83,12 @@ function checkProgress(
 
 /** If all disks were restored together, everything in the newest backup survives and no node stops. */
 function checkAllRestored(world: PutBackSimulation, leader?: GatewayNode): string[] {
-  const { together, cluster } = world
+  const { together: backups, cluster } = world
   const stopped = cluster.nodes.filter(node => world.hasStopped(node)).map(({ nodeId }) => nodeId)
   if (stopped.length > 0) return [`nodes ${stopped} stopped though the newest copy was there`]
   if (leader === undefined) return ['all copies are there, and nobody leads']
   const kept = new Set(leader.allocations().map(({ hostname }) => hostname))
-  const newest = [...together].sort((a, b) => b.applied.index - a.applied.index)[0]
+  const newest = [...backups].sort((a, b) => b.applied.index - a.applied.index)[0]
   const lost = newest?.hostnames.filter(hostname => !kept.has(hostname)) ?? []
   return lost.length > 0 ? [`${lost[0]} was in the newest copy, and is lost`] : []
 }

@@ -1,20 +1,24 @@
-// Leases against true time: none ends early, and none lasts longer than it takes to notice its end.
+// Checks leases against the simulation's true time, whatever the nodes' clocks say: none may end early or too late.
 import { type ClockWorld, MINUTE_MS } from '../../effects/clock-world.js'
 import type { GatewayNode } from '../../support/gateway-cluster.js'
 
 type Lease = { readonly id: number; readonly fromMs: number; readonly forMs: number }
 
 const STEP_MS = 20_000
-/** The tolerated error: cluster time converges on the clocks at 1 %, and a paused node may lag by one idle minute. */
+/**
+ * How far the cluster's time may be off. It is corrected by at most 1 % of the time that passes, and a node that was
+ * paused may be a minute behind.
+ */
 export const ERROR_MS = 2 * MINUTE_MS
 /** How late a lease may end: the time for an election and the leader's next expiry scan. */
 const LATE_MS = 2 * MINUTE_MS
 
 export class LeaseWatch {
   readonly findings: string[] = []
+  /** How many leases were created. */
   count = 0
   readonly #world: ClockWorld
-  #open: Lease[] = []
+  #liveLeases: Lease[] = []
   /** Since when a majority has been awake. */
   #awakeFromMs = 0
 
@@ -22,10 +26,11 @@ export class LeaseWatch {
     this.#world = world
   }
 
+  /** Creates a lease of that duration and watches it. */
   async give(forMs: number): Promise<void> {
     const fromMs = this.#world.trueMs
     const { id } = await this.#world.lease(forMs, `host-${this.count}`)
-    this.#open.push({ id, fromMs, forMs })
+    this.#liveLeases.push({ id, fromMs, forMs })
     this.count += 1
   }
 
@@ -50,8 +55,8 @@ export class LeaseWatch {
     for (const { process } of nodes) process.resume()
     if (nodes.length > cluster.nodes.length / 2) this.#awakeFromMs = this.#world.trueMs
     await this.#world.run(MINUTE_MS)
-    const after = (await cluster.leader()).driver.status().term
-    if (nodes.length === cluster.nodes.length && after !== term)
+    const termAfter = (await cluster.leader()).driver.status().term
+    if (nodes.length === cluster.nodes.length && termAfter !== term)
       this.findings.push(
         `all nodes were paused for ${forMs / MINUTE_MS} min, and elected a leader again`,
       )
@@ -60,7 +65,7 @@ export class LeaseWatch {
 
   /** Runs until every lease should have ended. */
   async settle(): Promise<void> {
-    const lastMs = Math.max(...this.#open.map(({ fromMs, forMs }) => fromMs + forMs))
+    const lastMs = Math.max(...this.#liveLeases.map(({ fromMs, forMs }) => fromMs + forMs))
     await this.run(lastMs + ERROR_MS + LATE_MS + STEP_MS - this.#world.trueMs)
   }
 
@@ -68,7 +73,7 @@ export class LeaseWatch {
     const { cluster, trueMs } = this.#world
     const leader = cluster.nodes.find(({ driver }) => driver.roleStatus().role === 'leader')
     if (leader === undefined) return
-    this.#open = this.#open.filter(({ id, fromMs, forMs }) => {
+    this.#liveLeases = this.#liveLeases.filter(({ id, fromMs, forMs }) => {
       const isLive = leader.store.reads.allocation(id)?.status === 'allocated'
       const endMs = fromMs + forMs
       const earlyMs = endMs - trueMs

@@ -28,7 +28,7 @@ import { exportConditions, exportFilter } from './export-filter.js'
 import { vrfName } from './schemas.js'
 
 const XLSX = 'xlsx'
-const DOMAIN = '^[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_])?$'
+const DOMAIN_PATTERN = '^[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_])?$'
 
 const ExportQuery = Type.Object({
   format: Type.Optional(
@@ -61,7 +61,7 @@ const ExportQuery = Type.Object({
   ...exportConditions,
   domain: Type.Optional(
     Type.String({
-      pattern: DOMAIN,
+      pattern: DOMAIN_PATTERN,
       description:
         'Domain for unqualified host names. A zone file covers only names in this domain.',
       examples: ['example.com'],
@@ -70,7 +70,7 @@ const ExportQuery = Type.Object({
 })
 type Query = (typeof ExportQuery)['static']
 
-const exportState = defineRoute({
+const exportRoute = defineRoute({
   method: 'GET',
   paths: ['/api/v1/export'],
   id: 'export',
@@ -189,10 +189,10 @@ function requireCidr(text: string): Cidr {
   return cidr
 }
 
-function attachmentHeader(call: Call, name: string, extension: string): readonly string[] {
+function attachmentHeader(call: Call, formatName: string, extension: string): readonly string[] {
   const day = timestamp(call.app.nowMs()).slice(0, 'YYYY-MM-DD'.length)
-  const suffix = name === extension ? '' : `-${name}`
+  const suffix = formatName === extension ? '' : `-${formatName}`
   return ['Content-Disposition', `attachment; filename="ipam${suffix}-${day}.${extension}"`]
 }
 
-export const exportRoutes: readonly Route[] = [exportState]
+export const exportRoutes: readonly Route[] = [exportRoute]

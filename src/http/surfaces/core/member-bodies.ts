@@ -27,11 +27,13 @@ export const Replacement = Type.Object(
   { title: 'Replacement', ...strict },
 )
 
+/** Cancels the removal of a member. */
 export const KeepRequest = Type.Object(
   { node_id: Type.Integer({ ...nodeId, description: 'The member to keep.' }) },
   { title: 'Kept', ...strict },
 )
 
+/** Transfers leadership. */
 export const Transfer = Type.Object(
   {
     node_id: Type.Optional(

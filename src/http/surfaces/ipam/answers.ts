@@ -1,4 +1,4 @@
-// Shared response helpers for pages and for entities with an ETag.
+// Response helpers of the /ipam API, for pages of a list and for entities with an ETag.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { strict } from '../../answer/schema-parts.js'
 import type { CommandResult } from '../../commands/submit.js'

@@ -13,7 +13,7 @@ type Filters = ListQuery['filters']
 /** With more matches than this, the caller falls back to a scan. */
 const MATCHES_MAX = 20_000
 const PAGE_ROWS = 1000
-/** Outside the default VRF, the index cannot find shorter words. */
+/** Outside the default VRF, the index cannot find words shorter than this. */
 const WORD_CHARACTERS_MIN = 3
 
 /** NetBox's text lookups: exact, then case-insensitive equals, contains, starts with and ends with. */
@@ -75,7 +75,7 @@ async function inDefaultVrf(
   const query = {
     ...indexQuery,
     networkId: null,
-    isClaimed: true,
+    isClaimed: true, // leaves out gateways
     status: 'allocated',
     order: 'ip_address',
     descending: false,
@@ -114,7 +114,7 @@ async function indexQueryOf(filters: Filters, context: Context): Promise<IndexQu
   return tags.length === 0 ? null : { text: null, fields: [], tags }
 }
 
-/** The tags to search for, taken from the first filter that is stored as a tag. */
+/** The tags to search for, from the first usable filter. Tenant, role and status are stored as `key=value` tags. */
 async function tagsOf(filters: Filters, context: Context): Promise<readonly string[]> {
   const { tag, tenant, role, status } = Object.fromEntries(filters)
   // Repeated `tag` filters must all match, so searching for the first is enough.
@@ -127,6 +127,7 @@ async function tagsOf(filters: Filters, context: Context): Promise<readonly stri
   return []
 }
 
+/** The tags that these NetBox slugs stand for. @param key the part of the tag before `=`; null for plain tags */
 async function tagsBySlug(
   key: EntryKey,
   slugs: readonly string[],

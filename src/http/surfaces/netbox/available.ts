@@ -46,7 +46,7 @@ const blockFields = {
   prefix_length: wholeNumber(lengthLimits, true),
 }
 
-/** Fields that are validated against the latest state. Requests without them skip the linearizable read. */
+/** These fields are checked against the store, so a request that sets one first waits for a linearizable read. */
 const ipFieldsNeedingRead = ['tenant', 'tags', 'nat_inside', 'prefix_length']
 
 const createAddresses: Handle = (call, { query, body }) => {
@@ -59,6 +59,7 @@ const createAddresses: Handle = (call, { query, body }) => {
       throw new WrongFields({
         prefix_length: [`The prefix has /${networkLength}; it cannot be shorter.`],
       })
+    // null stands for the network's own prefix length.
     const mask = length === networkLength ? null : length
     return newAddress(input, { networkId, place: { count: 1 }, mask }, context)
   }
@@ -94,7 +95,7 @@ function listPrefixes(reads: Reads, network: Network, limit: number) {
   return free.slice(0, limit).map(cidr => ({ family, prefix: formatCidr(cidr) }))
 }
 
-/** Includes the network's first and last address: hosts cannot use them, but a child network can. */
+/** The free ranges, including the network's first and last address: hosts cannot use them, but a child network can. */
 function freeRanges(reads: Reads, network: Network): readonly AddressRange[] {
   const { id, vrfId, family, first } = network
   const ranges = [...reads.freeRanges(id, first, RANGES_MAX)]
@@ -159,6 +160,7 @@ function routesOf(resource: 'ips' | 'prefixes', list: Handle, create: Handle): r
   const base = {
     paths: [`/api/ipam/prefixes/:id/available-${resource}/`],
     tag: prefixKind.nouns,
+    // Parses the query in place of schema validation.
     reader,
     bodyOptional: isIps,
   } as const

@@ -1,5 +1,5 @@
-// The NetBox-compatible API, for pynetbox, Ansible's netbox.netbox and the Terraform provider. Like each "surface" (one
-// of the server's HTTP APIs), it has its own routes and error format. It also has its own OpenAPI document.
+// The NetBox-compatible API, for pynetbox, Ansible's netbox.netbox and the Terraform provider.
+// It has its own OpenAPI document.
 import { plainIds } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { aggregateRoutes } from './aggregates.js'
@@ -49,6 +49,7 @@ export const netboxSurface: Surface = {
     ...customFieldRoutes,
     ...tokenRoutes,
     ...prometheusRoutes,
+    // Empty lists for devices and other objects that this server does not store.
     ...absentRoutes,
     ...discoveryRoutes(() => netboxSurface),
   ],
@@ -60,6 +61,7 @@ export const netboxSurface: Surface = {
   takesTokenScheme: true,
   // Messages are always in English.
   speaksLanguages: false,
+  // No overrides of the default HTTP statuses for refusals.
   statuses: {},
   errorSchema: ErrorBody,
   envelope,

@@ -118,7 +118,7 @@ function fieldsOf(text: string | undefined): SearchField[] {
   })
 }
 
-/** @returns null if the text is missing or blank */
+/** Trims a search text. @returns null if it is missing or blank */
 export function wordsOf(text: string | undefined): string | null {
   const words = (text ?? '').trim()
   return words === '' ? null : words
@@ -134,6 +134,7 @@ const readIp = defineRoute({
   permission: 'read',
   exampleId: '192.168.1.50',
   reads: true,
+  // Documents If-None-Match and 304.
   tagged: true,
   answers: { 200: { description: 'The address.', schema: schemas.IpAddress } },
   handle: async call => {
@@ -174,6 +175,7 @@ const readIpHistory = defineRoute({
   handle: async (call, { query }) => {
     const address = addressOf(call)
     await call.awaitRead()
+    // Throws 404 if the address is in no subnet.
     subnetAt(call, address)
     const { finder } = call.app.store
     const changeQuery = { ...changesOfAddress, address, ...windowOf(query) }
@@ -188,5 +190,5 @@ const readIpHistory = defineRoute({
   },
 })
 
-/** Fixed paths come before those with an address. */
+/** `/search` must come before `/:ip_address`, which would match it too. */
 export const ipRoutes: readonly Route[] = [listIps, searchIps, readIp, readIpHistory]

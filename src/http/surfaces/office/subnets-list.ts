@@ -9,7 +9,7 @@ import type { ListedQuery } from './subnets-schemas.js'
 
 type FoundSubnets = { readonly page: readonly Network[]; readonly total: number }
 
-/** Call `awaitRead` first. */
+/** Call `call.awaitRead()` first. */
 export async function findSubnets(call: Call, query: ListedQuery): Promise<FoundSubnets> {
   const matches = filterOf(query)
   const found: Network[] = []
@@ -31,6 +31,7 @@ function filterOf({ search = '', vlan_id, tags }: ListedQuery) {
     (words.length === 0 || hasWords(network, words))
 }
 
+/** Whether every word is in the network's CIDR or texts. `fold` lowercases and normalizes text. */
 function hasWords(network: Network, words: readonly string[]): boolean {
   const cidr = formatCidr(network)
   const texts = [network.description, network.subnet?.location, ...network.tags].map(text =>

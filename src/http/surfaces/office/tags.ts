@@ -11,6 +11,7 @@ import { changedAnswer, idOf, messageAnswer, readAnswer } from './answers.js'
 import * as schemas from './catalogue-schemas.js'
 import { Message } from './schemas.js'
 
+/** The OpenAPI tag that groups these routes. */
 const tag = 'Tags'
 const PATH = '/api/tags'
 const itemPaths: readonly [string] = [`${PATH}/:id`]
@@ -53,10 +54,10 @@ const createTag = defineRoute({
   answers: { 201: { description: 'The tag.', schema: schemas.Tag } },
   handle: async (call, { body }) => {
     const { name, color = null, description = null } = body
-    const decided = await submit(call, { type: 'tag.create', name, color, description }, body)
-    const created = resultOf(decided.result, 'tag').tag
-    decided.headers.push('Location', `${PATH}/${created.id}`)
-    return changedAnswer(decided, created, present(created), 201)
+    const submitted = await submit(call, { type: 'tag.create', name, color, description }, body)
+    const created = resultOf(submitted.result, 'tag').tag
+    submitted.headers.push('Location', `${PATH}/${created.id}`)
+    return changedAnswer(submitted, created, present(created), 201)
   },
 })
 
@@ -94,9 +95,9 @@ const updateTag = defineRoute({
   answers: { 200: { description: 'The updated tag.', schema: schemas.Tag } },
   handle: async (call, { body: set }) => {
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
-    const decided = await submit(call, { type: 'tag.update', id, ifRevision, set }, set)
-    const updated = resultOf(decided.result, 'tag').tag
-    return changedAnswer(decided, updated, present(updated))
+    const submitted = await submit(call, { type: 'tag.update', id, ifRevision, set }, set)
+    const updated = resultOf(submitted.result, 'tag').tag
+    return changedAnswer(submitted, updated, present(updated))
   },
 })
 

@@ -72,6 +72,7 @@ const readIpPool = defineRoute({
     const network = findIpPool(call)
     const usage = call.app.store.reads.poolFigures(network.id)
     if (usage === null) throw poolNotFound('ip', call.param('name'))
+    // The response's JSON up to the `[` of its allocations.
     const head = withAllocations(schemas.IpPool.toJson(network, usage))
     // The ETag is for If-Match only. Allocations do not change the pool's revision, so this route never returns 304.
     const headers = ['ETag', `"${network.revision}"`]
@@ -89,6 +90,7 @@ const updateIpPool = defineRoute({
   conditional: true,
   body: schemas.IpPoolPatch,
   example: { strategy: 'best' },
+  // The pool as GET returns it, so that a client may send its read-only fields back in the patch.
   shown: poolResourceWithAllocations(schemas.IpPoolDetail, async call => {
     await call.awaitNewest()
     const network = findIpPool(call)

@@ -16,6 +16,7 @@ export const Released = Type.Object(
   { title: 'Released', ...strict },
 )
 
+/** The schema of a response that lists a pool's allocations. */
 export const allocationsOf = <Item extends TSchema>(item: Item, title: string) =>
   Type.Object(
     {
@@ -30,6 +31,7 @@ export function withAllocations(pool: string): string {
   return `${pool.slice(0, -1)},"allocations":[`
 }
 
+/** The JSON of an `allocationsOf` response up to the `[` of its list. */
 export function allocationsHead(poolName: string, total: number): string {
   return `{"pool_name":${JSON.stringify(poolName)},"total_allocations":${total},"allocations":[`
 }

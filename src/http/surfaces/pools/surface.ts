@@ -1,4 +1,4 @@
-// The API for pools of address blocks, route targets and route distinguishers.
+// The API for pools of address blocks, and of route targets and route distinguishers ("RTRD").
 import { formatId } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { blockRoutes } from './blocks.js'
@@ -28,7 +28,9 @@ export const poolsSurface: Surface = {
   // This API uses integer pool ids. Network and allocation ids use the format of /api/v1, such as `net-12`.
   idFormat: { ...formatId, pool: (_kind, id) => id },
   signIn: 'as-configured',
+  // Messages are always in English.
   speaksLanguages: false,
+  // No overrides of the default HTTP statuses for refusals.
   statuses: {},
   errorSchema: ErrorBody,
   envelope: error =>
