@@ -23,6 +23,7 @@ const TOKEN_PATTERN = /^[\w-]+\.[\w-]+\.[\w-]*$/
 const SIGNATURE_PATTERN = /\.[\w-]{42}[AEIMQUYcgkosw048]$/
 
 export type AccessTokenRequest = {
+  /** `epoch` rises when all of the user's sessions are ended, which invalidates tokens that carry an older one. */
   readonly user: Pick<User, 'id' | 'epoch'>
   readonly key: SigningKey
   readonly clusterUuid: string
@@ -60,20 +61,21 @@ export async function issueAccessToken(
 /**
  * Verifies a token; `'code' in result` indicates failure. The algorithm is fixed, whatever the header says (RFC 8725,
  * 3.1). Revocation and the user are checked elsewhere.
+ * @param trusted the signing keys and the cluster that this node accepts
  */
 export async function verifyAccessToken(
   text: string,
-  trust: AccessTrust,
+  trusted: AccessTrust,
   nowMs: number,
 ): Promise<AccessClaims | AccessFailure> {
   const header = readHeader(text)
   if (header === null) return { code: 'malformed' }
   if (header.alg !== ALGORITHM) return { code: 'wrong-algorithm' }
   if (header.typ !== TYPE || !SIGNATURE_PATTERN.test(text)) return { code: 'malformed' }
-  const key = verifyingKey(trust.keys, header.kid, nowMs)
+  const key = verifyingKey(trusted.keys, header.kid, nowMs)
   if (key === null) return { code: 'unknown-key' }
   const claims = await verifySignature(text, key)
-  return 'code' in claims ? claims : (claimsFailure(claims, trust, nowMs) ?? claims)
+  return 'code' in claims ? claims : (claimsFailure(claims, trusted, nowMs) ?? claims)
 }
 
 function readHeader(text: string): ReturnType<typeof decodeProtectedHeader> | null {

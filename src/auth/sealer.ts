@@ -13,7 +13,7 @@ const TAG_BYTES = 16
 /** The nonce, then the ciphertext with its tag appended. */
 const SEALED_PATTERN = /^([\w-]{16})\.([\w-]{22,})$/
 
-/** Purposes are authenticated with the value, so a value encrypted for one purpose cannot be used for another. */
+// Values for `purpose`. It is GCM's associated data, so a value encrypted for one purpose cannot be used for another.
 export const SMTP_PASSWORD = 'smtp-password'
 export const WEBHOOK_SECRET = 'webhook-secret'
 

@@ -4,7 +4,7 @@ import type { SigningKey } from '../ledger/index.js'
 import { assert } from '../lib/index.js'
 import type { RandomBytes } from './random.js'
 
-/** The size of the hash output (RFC 7518, 3.2). */
+/** HS256 needs a key as long as its hash output (RFC 7518, 3.2). */
 export const SIGNING_KEY_BYTES = 32
 const KEY_ID_BYTES = 8
 
@@ -34,15 +34,15 @@ function isRetired({ retiresMs }: SigningKey, nowMs: number): boolean {
   return retiresMs !== null && retiresMs <= nowMs
 }
 
-const imported = new WeakMap<SigningKey, KeyObject>()
+const keyObjects = new WeakMap<SigningKey, KeyObject>()
 
-/** Converts a key for jose. Memoized, because jose caches its own work by key object. */
+/** Converts a key for the JWT library jose. Memoized, because jose's own cache is keyed by the `KeyObject`. */
 export function keyObject(key: SigningKey): KeyObject {
-  const cached = imported.get(key)
+  const cached = keyObjects.get(key)
   if (cached !== undefined) return cached
   const bytes = Buffer.from(key.secret, 'base64url')
   assert(bytes.length === SIGNING_KEY_BYTES, 'a signing key has 32 bytes')
   const secretKey = createSecretKey(bytes)
-  imported.set(key, secretKey)
+  keyObjects.set(key, secretKey)
   return secretKey
 }

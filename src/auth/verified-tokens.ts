@@ -28,18 +28,21 @@ export class VerifiedTokens {
     return this.#entries.size
   }
 
-  /** A cached `verifyAccessToken`, with identical results. */
+  /**
+   * A cached `verifyAccessToken`, with identical results.
+   * @param trusted the signing keys and the cluster that this node accepts
+   */
   async verify(
     text: string,
-    trust: AccessTrust,
+    trusted: AccessTrust,
     nowMs: number,
   ): Promise<AccessClaims | AccessFailure> {
     const digest = sha256(text)
     const cached = this.#entries.get(digest)
     const result =
       cached === undefined
-        ? await verifyAccessToken(text, trust, nowMs)
-        : (claimsFailure(cached, trust, nowMs) ?? cached)
+        ? await verifyAccessToken(text, trusted, nowMs)
+        : (claimsFailure(cached, trusted, nowMs) ?? cached)
     this.#entries.delete(digest)
     if (!('code' in result)) this.#store(digest, result)
     return result

@@ -13,7 +13,7 @@ export type WatchEvent = {
   readonly action: string
   readonly resource: string
   readonly user: string
-  /** `Allocated 10.0.0.5 to web-1`; servers before 1.1 leave it out. */
+  /** A summary, such as `Allocated 10.0.0.5 to web-1`. Servers before 1.1 leave it out. */
   readonly details?: string
   readonly before: EntityFields | null
   readonly after: EntityFields | null
@@ -36,7 +36,7 @@ const IDLE_TIMEOUT_MS = 60_000
 export class ChangeStream {
   readonly #client: Client
   readonly #onEvent: (event: WatchEvent) => Promise<void>
-  /** Where the next connection resumes; empty = from now on. */
+  /** Where the next connection resumes: `from` a revision, or `after` an event id. Empty means from now on. */
   #position: { readonly from?: number; readonly after?: string }
   #wasConnected = false
 

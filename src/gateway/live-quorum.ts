@@ -24,9 +24,9 @@ export function riskWithout(
   return quorumRisk(remaining, isActive)
 }
 
-/** For example: `the voters would be 1, 2, and the leader hears only 1 of them: no majority` */
+/** For example: `the voters would be 1, 2, and the leader can reach only 1 of them: no majority` */
 export function describeRisk({ voters, live }: QuorumRisk): string {
   if (voters.length === 0) return 'the cluster would have no voter'
-  const heard = live.length === 0 ? 'none' : `only ${live.join(', ')}`
-  return `the voters would be ${voters.join(', ')}, and the leader can reach ${heard} of them: no majority`
+  const reachable = live.length === 0 ? 'none' : `only ${live.join(', ')}`
+  return `the voters would be ${voters.join(', ')}, and the leader can reach ${reachable} of them: no majority`
 }

@@ -18,18 +18,18 @@ export type Surface = {
   readonly prefixes: readonly string[]
   /** Descriptions of groups in the documentation, in Markdown. */
   readonly tags: readonly TagNote[]
-  /** Hot routes first: they are tried in order. */
+  /** Tried in order, so put the most used first. */
   readonly routes: readonly Route[]
   /** Formats ids in error messages; a function if the format depends on the cluster. */
   readonly idFormat: IdFormat | ((call: Call) => IdFormat)
-  /** `always` requires sign-in even with `auth.core: open`. */
+  /** `always` requires sign-in even if the option `auth.core` is `open`, which allows anonymous callers. */
   readonly signIn: 'always' | 'as-configured'
   readonly limits?: (options: LimitOptions) => readonly LimitRule[]
   /** Added to every response, as a flat name/value list. */
   readonly headers?: readonly string[]
   /** Also accepts `Authorization: Token …` and returns 403 instead of 401, like Django REST framework. */
   readonly takesTokenScheme?: true
-  /** Messages follow Accept-Language; otherwise English. */
+  /** Whether messages follow Accept-Language. If not, they are in English. */
   readonly speaksLanguages: boolean
   /** HTTP statuses that this surface uses instead of the defaults in refusals/refusals.ts. */
   readonly statuses: StatusOverrides

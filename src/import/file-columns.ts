@@ -2,7 +2,7 @@
 import type { ColumnUse } from './choices.js'
 import { type SheetRow, textOf } from './sheet.js'
 
-/** `use` is null if the column is unrecognized or has no matching field; it is then skipped. */
+/** `use` is what the column is imported as. It is skipped if that is 'none', or null (no matching field was found). */
 export type FileColumn = { readonly title: string; use: ColumnUse | null }
 
 /** Maximum number of columns in the preview. Skipped columns beyond it are still named in `leftOut`. */
@@ -34,11 +34,14 @@ export class FileColumns {
   }
 }
 
-/** A row's cells in the order of `FileColumns.all`. @param places each cell's index there; -1 if it has no header */
-export function shownCells({ cells }: SheetRow, places: readonly number[]): string[] {
+/**
+ * A row's cells for the preview, in the order of `FileColumns.all`.
+ * @param columnIndexes each cell's index in `FileColumns.all`; -1 if it has no header
+ */
+export function shownCells({ cells }: SheetRow, columnIndexes: readonly number[]): string[] {
   const shown: string[] = []
-  for (const [at, place] of places.entries())
-    if (place >= 0 && place < SHOWN_MAX)
-      shown[place] = textOf(cells[at]).slice(0, SHOWN_CHARACTERS_MAX)
+  for (const [at, columnIndex] of columnIndexes.entries())
+    if (columnIndex >= 0 && columnIndex < SHOWN_MAX)
+      shown[columnIndex] = textOf(cells[at]).slice(0, SHOWN_CHARACTERS_MAX)
   return Array.from(shown, text => text ?? '')
 }

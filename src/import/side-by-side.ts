@@ -7,19 +7,22 @@ export type Span = { readonly start: number; readonly end: number }
 
 const WHOLE: readonly Span[] = [{ start: 0, end: Number.POSITIVE_INFINITY }]
 
-/** A new table starts where the first header repeats, after an empty column or with all the same headers. */
+/**
+ * Splits a header row into tables, each starting where the first header repeats. Every table needs a key column (such
+ * as the address), and must either follow an empty column or have the same headers as the first table.
+ */
 export function spansOf({ cells }: SheetRow): readonly Span[] {
-  const titles = cells.map(cell => normalizeHeader(textOf(cell)))
-  const first = titles.find(title => title !== '')
-  const starts = titles.flatMap((title, at) => (title === first ? [at] : []))
+  const headers = cells.map(cell => normalizeHeader(textOf(cell)))
+  const first = headers.find(header => header !== '')
+  const starts = headers.flatMap((header, at) => (header === first ? [at] : []))
   if (starts.length < 2) return WHOLE
-  const headers = starts.map((start, n) =>
-    titles.slice(start, starts[n + 1]).filter(title => title !== ''),
+  const headersByTable = starts.map((start, n) =>
+    headers.slice(start, starts[n + 1]).filter(header => header !== ''),
   )
-  const areTables = headers.every(
+  const areTables = headersByTable.every(
     (tableHeaders, n) =>
-      tableHeaders.some(title => keyMeanings.has(meaningOf(title) as Meaning)) &&
-      (tableHeaders.join() === headers[0]?.join() || titles[(starts[n] ?? 0) - 1] === ''),
+      tableHeaders.some(header => keyMeanings.has(meaningOf(header) as Meaning)) &&
+      (tableHeaders.join() === headersByTable[0]?.join() || headers[(starts[n] ?? 0) - 1] === ''),
   )
   if (!areTables) return WHOLE
   return starts.map((start, n) => ({
@@ -29,7 +32,8 @@ export function spansOf({ cells }: SheetRow): readonly Span[] {
 }
 
 /**
- * The title rows of each table. A table without titles continues the table to its left, and shares that one's titles.
+ * Each table's part of the title rows (the rows above the headers). A table without titles continues the one to its
+ * left, and gets the same titles.
  */
 export function titlesBySpan(titles: readonly SheetRow[], spans: readonly Span[]): SheetRow[][] {
   let previous: SheetRow[] = []

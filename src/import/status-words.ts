@@ -1,4 +1,4 @@
-// Known words for an address's status; add new synonyms here.
+// Known words for an address's status; add new synonyms here. `wordOf` normalizes a cell's text: `Free.` → `free`.
 import { wordOf } from './words.js'
 
 export type Status =
@@ -39,7 +39,7 @@ const yesNoWords: ReadonlySet<string> = new Set(
 /** A word, optionally surrounded by dashes, asterisks or brackets. */
 const DECORATED_WORD = /^[-–*<([ ]{0,5}(\p{L}[\p{L} ]{0,14}?)[-–*>)\].! ]{0,5}$/u
 
-/** Recognizes a status written in place of a name: `free`, `(spare)`, `-- reserviert --`. */
+/** Recognizes a status written in place of a host name: `free`, `(spare)`, `-- reserviert --`. */
 export function placeholderOf(text: string): 'free' | 'reserved' | null {
   const word = DECORATED_WORD.exec(text)?.[1]
   const status =
@@ -49,7 +49,7 @@ export function placeholderOf(text: string): 'free' | 'reserved' | null {
   return status === 'free' || status === 'reserved' ? status : null
 }
 
-/** Under a header such as "Free", yes means free and no means used. */
+/** The status of a cell in the column with this header. Under a header such as "Free", yes means free and no used. */
 export function statusUnder(header: string, text: string): Status | null {
   const status = statusOf(text)
   if (!yesNoWords.has(wordOf(text)) || statusOf(header.replace('?', '')) !== 'free') return status

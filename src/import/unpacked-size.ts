@@ -45,14 +45,18 @@ function findEndRecord(bytes: Buffer): number {
   throw new RangeError('no end')
 }
 
-function unpackedSizeOf(bytes: Buffer, entry: number, sizeMax: number): number {
+function unpackedSizeOf(bytes: Buffer, entryOffset: number, sizeMax: number): number {
   // +20: compressed size; +42: offset of the local header; +10: compression method.
-  const packed = bytes.readUInt32LE(entry + 20)
-  const local = bytes.readUInt32LE(entry + 42)
+  const packedSize = bytes.readUInt32LE(entryOffset + 20)
+  const headerOffset = bytes.readUInt32LE(entryOffset + 42)
+  // +26, +28: lengths of the local header's name and extra field. The data follows them.
   const from =
-    local + LOCAL_HEADER_BYTES + bytes.readUInt16LE(local + 26) + bytes.readUInt16LE(local + 28)
-  const data = bytes.subarray(from, from + packed)
-  if (bytes.readUInt16LE(entry + 10) !== DEFLATED) return data.length
+    headerOffset +
+    LOCAL_HEADER_BYTES +
+    bytes.readUInt16LE(headerOffset + 26) +
+    bytes.readUInt16LE(headerOffset + 28)
+  const data = bytes.subarray(from, from + packedSize)
+  if (bytes.readUInt16LE(entryOffset + 10) !== DEFLATED) return data.length
   return data.length === 0 ? 0 : inflateRawSync(data, { maxOutputLength: sizeMax }).length
 }
 

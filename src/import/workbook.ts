@@ -6,7 +6,7 @@ import { FileRefused } from './refusal.js'
 import type { Cell, Sheet } from './sheet.js'
 import { checkUnpacked } from './unpacked-size.js'
 
-/** Loaded lazily, as loading takes as long as parsing a thousand lines of text. */
+/** A wrapper of SheetJS. Loaded lazily, as loading takes as long as parsing a thousand lines of text. */
 const library = (): typeof import('node-xlsx') => createRequire(import.meta.url)('node-xlsx')
 
 /** SheetJS notation: `r` and `c` are the 0-based row and column; `s` and `e` an area's start and end. */
@@ -15,7 +15,7 @@ type Area = { readonly s: Corner; readonly e: Corner }
 /** A SheetJS cell: `t` is the type (`e` error, `s` string), `v` the value, `f` the formula, `w` the displayed text. */
 type RawCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
 type RawSheet = { readonly [name: string]: unknown }
-/** A sheet's first row and its merged cells. */
+/** The index of a sheet's first row (`top`), and the values of its merged cells (see `mergedValuesOf`). */
 type Layout = { readonly top: number; readonly merged: ReadonlyMap<number, Map<number, Cell>> }
 
 /** Every ZIP-based workbook contains one of these. */
@@ -51,13 +51,17 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
   })
 }
 
-/** Also replaces error cells with their formula or displayed text, so they are not skipped. @throws FileRefused */
-function layoutOf(sheet: RawSheet, count: number): Layout {
-  if (count >= SHEETS_MAX)
+/**
+ * Checks the sheet's size and returns its layout. Also replaces error cells with their formula or displayed text, so
+ * that they are not skipped.
+ * @throws FileRefused
+ */
+function layoutOf(sheet: RawSheet, sheetIndex: number): Layout {
+  if (sheetIndex >= SHEETS_MAX)
     throw new FileRefused('file-too-large', `The workbook has more than ${SHEETS_MAX} sheets.`)
   const { s, e } = areaOf(String(sheet['!fullref'] ?? sheet['!ref'] ?? 'A1'))
-  if (e.c >= COLUMNS_MAX) throw tooLarge(count, `${COLUMNS_MAX} columns`)
-  if (e.r >= SHEET_ROWS_MAX) throw tooLarge(count, `${SHEET_ROWS_MAX} rows`)
+  if (e.c >= COLUMNS_MAX) throw tooLarge(sheetIndex, `${COLUMNS_MAX} columns`)
+  if (e.r >= SHEET_ROWS_MAX) throw tooLarge(sheetIndex, `${SHEET_ROWS_MAX} rows`)
   for (const name in sheet) {
     const cell = sheet[name] as RawCell
     if (cell.t !== 'e') continue
@@ -67,7 +71,7 @@ function layoutOf(sheet: RawSheet, count: number): Layout {
   return { top: s.r, merged: mergedValuesOf(sheet, { s, e }) }
 }
 
-/** For each row that a vertical merge covers below its first: the merged value, by row and column index. */
+/** A merged cell has its value only in its first row. Returns that value for the rows below, by row and column. */
 function mergedValuesOf(sheet: RawSheet, area: Area): Map<number, Map<number, Cell>> {
   const merged = new Map<number, Map<number, Cell>>()
   for (const { s, e } of (sheet['!merges'] ?? []) as readonly Area[]) {
@@ -98,8 +102,8 @@ function columnLetters(column: number): string {
   return column < 26 ? last : `${columnLetters(Math.floor(column / 26) - 1)}${last}`
 }
 
-function tooLarge(sheet: number, what: string): FileRefused {
-  return new FileRefused('file-too-large', `Sheet ${sheet + 1} has more than ${what}.`)
+function tooLarge(sheetIndex: number, what: string): FileRefused {
+  return new FileRefused('file-too-large', `Sheet ${sheetIndex + 1} has more than ${what}.`)
 }
 
 function translateErrors<Result>(read: () => Result): Result {

@@ -15,10 +15,10 @@ import type { CustomFieldChanges } from './entities.js'
 import type { Principal } from './identity/entities.js'
 import { carriesSealed } from './sealed.js'
 
-/** Raised whenever an older node could not apply a command as a newer one does. */
+/** Incremented whenever an older release would not apply some command the same way as this one. */
 export const COMMAND_VERSION = 8
 
-/** The version that introduced each command outside `describedCommands`. */
+/** The version that introduced each command. Those in `describedCommands` state their own, as `since`. */
 const introducedIn: {
   readonly [Type in Exclude<Command['type'], DescribedCommand['type']>]: number
 } = {
@@ -68,6 +68,7 @@ function typeVersionOf(type: Command['type']): number {
 function contentVersionOf(command: Command | TransactionStep): number {
   switch (command.type) {
     case 'allocation.create':
+      // A range given by its first and last address.
       if ('first' in command.place) return 7
       return command.facts === undefined ? 1 : Math.max(5, factsVersionOf(command.facts))
     case 'hosts.create':
@@ -110,6 +111,7 @@ function contentVersionOf(command: Command | TransactionStep): number {
     case 'signing-key.rotate':
     case 'webhook.create':
     case 'settings.update':
+      // "Sealed" means encrypted with the cluster secret.
       return carriesSealed(command) ? 5 : 1
     default:
       return 1
@@ -117,6 +119,7 @@ function contentVersionOf(command: Command | TransactionStep): number {
 }
 
 function stepVersionOf(step: TransactionStep): number {
+  // An id that is an object refers to an earlier step.
   if (step.type === 'subnet.update' && typeof step.id === 'object') return 8
   const version = editTypes.has(step.type) ? EDITS_VERSION : typeVersionOf(step.type)
   return Math.max(version, contentVersionOf(step))
@@ -134,6 +137,7 @@ function factsVersionOf(facts: AllocationFacts): number {
   return Math.max(1, ...factNames.map(fact => (facts[fact] === undefined ? 1 : factsSince[fact])))
 }
 
+/** Whether the change removes a custom field, by setting it to null. */
 function removesField({
   customFields = {},
 }: {

@@ -1,5 +1,5 @@
 // The deterministic rules that every node applies. Pure: no clock, disk or network.
-// biome-ignore-all lint/performance/noReExportAll: nothing is bundled, and a new export needs no line here
+// biome-ignore-all lint/performance/noReExportAll: nothing is bundled, and `export *` keeps this list short
 export * from './address/address-bytes.js'
 export * from './address/address-text.js'
 export * from './address/cidr-text.js'

@@ -15,7 +15,7 @@ export class Campaigns {
   readonly #heartbeatMs: number
   readonly #dependencies: CampaignsDependencies
   readonly #connected = new Set<NodeId>()
-  #cancel: () => void = () => {}
+  #cancelTimer: () => void = () => {}
 
   constructor(options: { readonly heartbeatMs: number }, dependencies: CampaignsDependencies) {
     this.#heartbeatMs = options.heartbeatMs
@@ -31,14 +31,14 @@ export class Campaigns {
     this.#connected.delete(nodeId)
     const { core, clock, random, guard } = this.#dependencies
     if (core.status().leaderId !== nodeId) return
-    this.#cancel()
-    this.#cancel = clock.after(random() * this.#heartbeatMs, () => {
+    this.#cancelTimer()
+    this.#cancelTimer = clock.after(random() * this.#heartbeatMs, () => {
       if (this.#connected.has(nodeId) || core.status().leaderId !== nodeId) return
       guard(() => this.#campaign())
     })
   }
 
-  /** The only voter need not wait. */
+  /** Starts an election at once if this node is the only voter. */
   campaignIfAlone(): void {
     const { nodeId, role, membership } = this.#dependencies.core.status()
     const { voters, votersOutgoing } = membership
@@ -47,7 +47,7 @@ export class Campaigns {
   }
 
   stop(): void {
-    this.#cancel()
+    this.#cancelTimer()
   }
 
   #campaign(): void {

@@ -22,7 +22,7 @@ export type CheckpointerOptions = {
 
 export type CheckpointerDependencies = {
   readonly worker: StateWorker
-  /** Admits scans: long reads, which keep the write-ahead log from being reset. */
+  /** Controls when scans (long reads) may start. A running scan keeps the write-ahead log from being reset. */
   readonly slots: ScanSlots
   readonly transaction: Pick<Transaction, 'commit' | 'isEager'>
   readonly clock: Clock
@@ -37,7 +37,7 @@ export class Checkpointer {
   readonly #dependencies: CheckpointerDependencies
   #durableIndex: Index
   #running: Promise<void> | null = null
-  #cancel: () => void = () => {}
+  #cancelTimer: () => void = () => {}
   #isStopped = false
 
   constructor(
@@ -72,12 +72,12 @@ export class Checkpointer {
   /** Stops scheduling checkpoints and waits for the running one. */
   async stop(): Promise<void> {
     this.#isStopped = true
-    this.#cancel()
+    this.#cancelTimer()
     await this.#running
   }
 
   #schedule(): void {
-    this.#cancel = this.#dependencies.clock.after(this.#options.intervalMs, async () => {
+    this.#cancelTimer = this.#dependencies.clock.after(this.#options.intervalMs, async () => {
       const { appliedIndex, slots } = this.#dependencies
       if (appliedIndex() > this.#durableIndex || slots.isHeld)
         await this.#runExclusive(() => this.#periodicCheckpoint())
@@ -101,8 +101,8 @@ export class Checkpointer {
     slots.hold()
     if (slots.active > 0) return
     await this.#requestCheckpoint(false)
-    // Little is left to copy, so commits block only briefly. Commit eagerly, as the worker can take the write lock only
-    // between transactions.
+    // After that second checkpoint little is left to copy, so the reset blocks commits only briefly. `isEager` commits
+    // every batch at once, as the worker can take the write lock only between transactions.
     const { transaction } = this.#dependencies
     transaction.isEager = true
     const { didReset } = await this.#requestCheckpoint(true).finally(() => {
@@ -115,7 +115,10 @@ export class Checkpointer {
     }
   }
 
-  /** Before the first checkpoint, syncing the write-ahead log makes all applied entries durable. @returns its size */
+  /**
+   * Makes all applied entries durable by syncing the write-ahead log. Used only until the worker has started.
+   * @returns the log's size in bytes
+   */
   async #syncWal(): Promise<number> {
     const { transaction, appliedIndex } = this.#dependencies
     const { walPath } = this.#options

@@ -6,10 +6,11 @@ import type { Scans } from './scan/scans.js'
 import type { InstallStep } from './snapshot/file-snapshots.js'
 import type { DiskSpace } from './snapshot/no-room-error.js'
 
-/** A request and its outcome. Also reported for duplicate requests. */
+/** Identifies an applied request and gives its outcome. Duplicate requests are reported too. */
 export type AppliedRequest = {
-  /** The node that submitted the request, and its start count. `sequence` numbers the requests of that run. */
+  /** One run of the node that submitted the request. `start` counts how often that node has started. */
   readonly session: { readonly nodeId: number; readonly start: number }
+  /** The request's number within the session. */
   readonly sequence: number
   readonly outcome: Outcome
 }
@@ -17,6 +18,7 @@ export type AppliedRequest = {
 export type StoreOptions = {
   /** Directory of the node's state; `:memory:` for tests. */
   readonly directory: string
+  /** Size of SQLite's page cache. */
   readonly cachePagesBytes: number
 }
 

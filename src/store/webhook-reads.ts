@@ -12,10 +12,11 @@ export class SqliteWebhookReads implements WebhookReads {
   readonly #identities: () => IdentityView
   readonly #webhook: Selection<[number], Webhook>
   readonly #secretsAfter: Statement<[number], Pick<Webhook, 'id' | 'secret'>>
-  readonly #ofUser: Selection<[number], Webhook>
+  readonly #webhooksOfUser: Selection<[number], Webhook>
   readonly #active: Selection<[], Webhook>
   readonly #pending: Selection<[number], PendingDelivery>
   readonly #attempts: Selection<[number, number, number], DeliveryAttempt>
+  /** Counts the webhook's delivery attempts since that time. */
   readonly attemptsSince: (webhookId: number, sinceMs: number) => number
   readonly #change: Statement<[number], ChangeRaw>
 
@@ -24,19 +25,21 @@ export class SqliteWebhookReads implements WebhookReads {
     const webhooks = new RecordReader(db, stored.webhooks)
     const pending = new RecordReader(db, storedLinks.pendingDeliveries)
     const attempts = new RecordReader(db, stored.deliveryAttempts)
-    const ofWebhook = 'INDEXED BY delivery_attempts_by_webhook WHERE webhook_id = ?'
+    const whereWebhook = 'INDEXED BY delivery_attempts_by_webhook WHERE webhook_id = ?'
     this.#identities = identities
     this.#webhook = webhooks.select('WHERE id = ?')
     this.#secretsAfter = db.prepare('SELECT id, secret FROM webhooks WHERE id > ? ORDER BY id')
-    this.#ofUser = webhooks.select('INDEXED BY webhooks_by_user WHERE user_id = ? ORDER BY id DESC')
+    this.#webhooksOfUser = webhooks.select(
+      'INDEXED BY webhooks_by_user WHERE user_id = ? ORDER BY id DESC',
+    )
     this.#active = webhooks.select(
       'INDEXED BY webhooks_active WHERE active = 1 AND id > 0 ORDER BY id',
     )
     this.#pending = pending.select('WHERE webhook_id = ? ORDER BY position')
     this.#attempts = attempts.select(
-      `${ofWebhook} ORDER BY attempted_ms DESC, id DESC LIMIT ? OFFSET ?`,
+      `${whereWebhook} ORDER BY attempted_ms DESC, id DESC LIMIT ? OFFSET ?`,
     )
-    this.attemptsSince = attempts.prepareCount(`${ofWebhook} AND attempted_ms >= ?`)
+    this.attemptsSince = attempts.prepareCount(`${whereWebhook} AND attempted_ms >= ?`)
     this.#change = db.prepare('SELECT * FROM changes WHERE position = ?')
   }
 
@@ -49,7 +52,7 @@ export class SqliteWebhookReads implements WebhookReads {
   }
 
   webhooksOf(userId: number): readonly Webhook[] {
-    return this.#ofUser.all(userId)
+    return this.#webhooksOfUser.all(userId)
   }
 
   activeWebhooks(): readonly ActiveWebhook[] {

@@ -9,7 +9,7 @@ export type EtcdCluster = {
   readonly urls: readonly URL[]
   readonly pids: readonly number[]
   readonly version: string
-  /** Position of the node that leads. @throws when none is found in time */
+  /** The leader's position in `urls`. @throws when none is found in time */
   leader(): Promise<number>
   /** SIGKILL, at once; resolves when the process has ended. */
   kill(position: number): Promise<void>
@@ -18,7 +18,7 @@ export type EtcdCluster = {
   stop(): Promise<void>
 }
 
-const HEALTHY_ATTEMPTS_MAX = 200
+const POLLS_MAX = 200
 const POLL_MS = 50
 
 /** @returns null when etcd is not installed. */
@@ -44,7 +44,7 @@ export async function startEtcd(directory: string): Promise<EtcdCluster | null> 
   const children = names.map(start)
   const urls = names.map((_, n) => new URL(`http://127.0.0.1:${ports[n]}`))
   await Promise.all(urls.map(waitHealthy))
-  const kill = (position: number) => end(children[position] as ChildProcess)
+  const kill = (position: number) => killProcess(children[position] as ChildProcess)
   return {
     urls,
     pids: children.map(child => child.pid as number),
@@ -56,12 +56,12 @@ export async function startEtcd(directory: string): Promise<EtcdCluster | null> 
       await waitHealthy(urls[position] as URL)
     },
     async stop() {
-      await Promise.all(children.map(end))
+      await Promise.all(children.map(killProcess))
     },
   }
 }
 
-function end(child: ChildProcess): Promise<void> {
+function killProcess(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve()
   const ended = new Promise<void>(resolve => child.once('exit', () => resolve()))
   child.kill('SIGKILL')
@@ -74,7 +74,7 @@ type MemberStatus = {
 }
 
 async function leaderAmong(urls: readonly URL[]): Promise<number> {
-  for (let attempt = 0; attempt < HEALTHY_ATTEMPTS_MAX; attempt++) {
+  for (let attempt = 0; attempt < POLLS_MAX; attempt++) {
     const statuses = await Promise.all(urls.map(memberStatus))
     const { leader } = statuses[0] as MemberStatus
     const position = statuses.findIndex(({ header }) => header.member_id === leader)
@@ -91,12 +91,12 @@ async function memberStatus(url: URL): Promise<MemberStatus> {
 }
 
 async function waitHealthy(url: URL): Promise<void> {
-  for (let attempt = 0; attempt < HEALTHY_ATTEMPTS_MAX; attempt++) {
+  for (let attempt = 0; attempt < POLLS_MAX; attempt++) {
     try {
       const response = await fetch(new URL('/health', url))
       if (response.ok && (await response.text()).includes('true')) return
     } catch {
-      // Not up yet: asked again until the attempts are used up.
+      // Not up yet; try again.
     }
     await sleep(POLL_MS)
   }

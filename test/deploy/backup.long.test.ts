@@ -39,18 +39,18 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
 `,
   )
   chmodSync(join(directory, 'ipam'), 0o755)
-  const names = () => readdirSync(backups).filter(name => !name.startsWith('.'))
+  const backupNames = () => readdirSync(backups).filter(name => !name.startsWith('.'))
   const runBackupScript = (variables = '') =>
     runBash(`PATH='${directory}':$PATH IPAM_SERVER=${url} ${variables} '${script}' '${backups}'`)
 
   for (const day of ['2020-01-01', '2020-01-02', '2020-01-03'])
     writeFileSync(join(backups, `ipam-${day}T020000Z.backup`), 'an old one')
-  const taken = await runBackupScript('IPAM_BACKUPS_KEPT=3')
-  t.match(taken, { exitCode: 0, printed: /ipam-20\S+\.backup is good\n$/ }, taken.errors)
-  t.equal(names().length, 3)
-  t.notOk(names().includes('ipam-2020-01-01T020000Z.backup'), 'the oldest was deleted')
-  const first = join(backups, names().at(-1) ?? '')
-  t.match(await runIpam('check', first), { code: 0, text: /state: sound/ })
+  const firstRun = await runBackupScript('IPAM_BACKUPS_KEPT=3')
+  t.match(firstRun, { exitCode: 0, printed: /ipam-20\S+\.backup is good\n$/ }, firstRun.errors)
+  t.equal(backupNames().length, 3)
+  t.notOk(backupNames().includes('ipam-2020-01-01T020000Z.backup'), 'the oldest was deleted')
+  const firstBackup = join(backups, backupNames().at(-1) ?? '')
+  t.match(await runIpam('check', firstBackup), { code: 0, text: /state: sound/ })
 
   const [tenDaysAgo, fortyDaysAgo] = [10, 40].map(days => {
     const day = new Date(Date.now() - days * DAY_MS).toISOString().slice(0, 10)
@@ -58,31 +58,38 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
     return `ipam-${day}T020000Z.backup`
   })
   t.match(await runBackupScript(), { exitCode: 0 })
-  t.notOk(names().includes(String(fortyDaysAgo)), 'backups are kept for thirty days by default')
-  t.ok(names().includes(String(tenDaysAgo)))
+  t.notOk(
+    backupNames().includes(String(fortyDaysAgo)),
+    'backups are kept for thirty days by default',
+  )
+  t.ok(backupNames().includes(String(tenDaysAgo)))
   await setRetentionDays(url, 7)
   t.match(await runBackupScript(), { exitCode: 0 })
   t.notOk(
-    names().includes(String(tenDaysAgo)),
+    backupNames().includes(String(tenDaysAgo)),
     'and for seven once the cluster is configured that way',
   )
 
-  const before = names()
+  const before = backupNames()
   const newest = before.at(-1) ?? ''
-  const newestIsNamed = new RegExp(`BACKUP FAILED: .*The newest good one: ${newest}\n$`)
+  const failureNamingNewest = new RegExp(`BACKUP FAILED: .*The newest good one: ${newest}\n$`)
   const damaged = await runBackupScript('IPAM_BACKUPS_KEPT=1 IPAM_TEST_DAMAGE=yes')
-  t.match(damaged, { exitCode: 1, errors: newestIsNamed })
+  t.match(damaged, { exitCode: 1, errors: failureNamingNewest })
   t.match(damaged.errors, /damaged did not pass its check/)
-  t.same(names(), ['damaged', ...before], 'every good one is still there')
+  t.same(backupNames(), ['damaged', ...before], 'every good one is still there')
 
   await daemon.end('SIGTERM')
-  t.match(await runBackupScript(), { exitCode: 1, errors: newestIsNamed }, 'the server is down')
+  t.match(
+    await runBackupScript(),
+    { exitCode: 1, errors: failureNamingNewest },
+    'the server is down',
+  )
   t.match(await runBackupScript('IPAM_BACKUPS_KEPT=all'), {
     exitCode: 1,
     errors: /must be a number/,
   })
   t.match(await runBash(`'${script}' /nowhere`), { exitCode: 1, errors: /BACKUP FAILED/ })
-  t.same(names(), ['damaged', ...before])
+  t.same(backupNames(), ['damaged', ...before])
 })
 
 async function setRetentionDays(url: string, days: number): Promise<void> {

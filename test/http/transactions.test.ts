@@ -1,4 +1,5 @@
-// POST /api/v1/transactions: many steps of any kind, all or none.
+// POST /api/v1/transactions: several steps of any kind, applied atomically. `{ step: n }` refers to the result of an
+// earlier step.
 import t from 'tap'
 import { type Harness, harnessStarter } from './harness.js'
 
@@ -6,6 +7,7 @@ const start = harnessStarter()
 const PATH = '/api/v1/transactions'
 
 const pool = { name: 'p', cidr: '10.0.0.0/24' }
+/** A pool of route targets, 65000:1 to 65000:9. `rd` is the same for route distinguishers. */
 const rt = {
   name: 'rt',
   kind: 'rt',
@@ -102,10 +104,10 @@ t.test('a refused step rolls everything back, and the error has its status and i
     [{ create_network: { cidr: '10.0.0.0/24' } }, 409, 'network-exists'],
   ] as const) {
     const answer = await transact(harness, good, step)
-    const row = `${JSON.stringify(step)}: ${answer.text}`
-    t.match(answer, { status, json: { code: status, reason: 'step-refused', step: 1 } }, row)
-    t.equal(answer.json.step_reason, reason, row)
-    t.match(answer.json.error, /^Step 1 was refused, so nothing was done\. /, row)
+    const label = `${JSON.stringify(step)}: ${answer.text}`
+    t.match(answer, { status, json: { code: status, reason: 'step-refused', step: 1 } }, label)
+    t.equal(answer.json.step_reason, reason, label)
+    t.match(answer.json.error, /^Step 1 was refused, so nothing was done\. /, label)
   }
   t.equal((await transact(harness, good, { create_pool: pool })).json.existing_id, 'pool-1')
   t.equal((await harness.call('GET', '/api/v1/audit')).text, before)
@@ -113,7 +115,12 @@ t.test('a refused step rolls everything back, and the error has its status and i
 
 t.test('bad input is refused before anything is submitted, with the path of the field', async t => {
   const harness = await start(t)
-  const rows: readonly [object, number, string | undefined, string][] = [
+  const cases: readonly [
+    step: object,
+    status: number,
+    field: string | undefined,
+    errorPart: string,
+  ][] = [
     [{}, 400, 'steps[0]', '{}'],
     [{ allocate: { network_id: 'net-1' }, release: { id: 'alloc-1' } }, 400, 'steps[0]', ''],
     [{ alocate: {} }, 400, 'steps[0].alocate', 'allocate_block'],
@@ -152,21 +159,21 @@ t.test('bad input is refused before anything is submitted, with the path of the 
       'string',
     ],
   ]
-  for (const [step, status, field, value] of rows) {
+  for (const [step, status, field, errorPart] of cases) {
     const answer = await transact(harness, step)
-    const row = `${JSON.stringify(step)}: ${answer.text}`
-    t.equal(answer.status, status, row)
-    t.equal(answer.json.field, field, row)
-    t.ok(answer.json.error.includes(value), row)
+    const label = `${JSON.stringify(step)}: ${answer.text}`
+    t.equal(answer.status, status, label)
+    t.equal(answer.json.field, field, label)
+    t.ok(answer.json.error.includes(errorPart), label)
   }
   t.equal((await transact(harness)).status, 400, 'no steps')
-  const many = Array(401).fill({ release: { id: 'alloc-1' } })
-  t.equal((await transact(harness, ...many)).status, 400)
+  const tooManySteps = Array(401).fill({ release: { id: 'alloc-1' } })
+  t.equal((await transact(harness, ...tooManySteps)).status, 400)
   t.match(await transact(harness, { release: { id: 'x' } }), { json: { step: 0 } })
   t.equal(harness.gateway.submitsAsked.length, 0)
 })
 
-t.test('a retry with the same key changes nothing more', async t => {
+t.test('a retry with the same idempotency key returns the original result', async t => {
   const harness = await start(t)
   const key = { 'idempotency-key': 'tx' }
   const body = {

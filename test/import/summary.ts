@@ -5,14 +5,14 @@ import { readFile } from './read.js'
 
 export type Example = readonly [name: string, file: string, rows: readonly string[]]
 
-const hidden = new Set(['type', 'ip', 'cidr', 'first', 'last', 'hasOwnMask'])
+const unlistedFields = new Set(['type', 'ip', 'cidr', 'first', 'last', 'hasOwnMask'])
 
 export function summaryOf(file: string | Buffer, choices: Partial<Choices> = {}): string[] {
   const bytes = typeof file === 'string' ? Buffer.from(file) : file
   return readFile(bytes, { ...noChoices, ...choices }).rows.map(lineOf)
 }
 
-/** The value, the fields that are set in alphabetical order, then the notes. */
+/** The item's type, its address, CIDR or range, its non-empty fields in alphabetical order, then the row's notes. */
 function lineOf(row: ReadRow): string {
   if (!('item' in row)) return `${row.result} ${row.value}: ${row.reason}`
   const { item } = row
@@ -25,7 +25,7 @@ function lineOf(row: ReadRow): string {
           ? `${item.first}-${item.last}`
           : ''
   const fields = Object.entries(item)
-    .filter(([name]) => !hidden.has(name))
+    .filter(([name]) => !unlistedFields.has(name))
     .map(([name, field]) => `${name}=${textOf(field)}`)
     .filter(field => !field.endsWith('='))
   const notes = row.notes.map(note => `(${note})`)

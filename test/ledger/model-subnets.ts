@@ -22,7 +22,9 @@ type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
 export class ModelSubnets {
   constructor(
+    /** The part of the model that holds networks and allocations. */
     private readonly claims: ModelClaims,
+    /** The log index, time and caller of the command being applied. */
     private readonly now: Now,
   ) {}
 
@@ -32,6 +34,7 @@ export class ModelSubnets {
     const cidr = parseCidr(text)
     if ('reason' in cidr) throw new Error('the test makes no wrong CIDRs')
     const subnet = { ...facts, gateway: addressOf(facts.gateway), createdBy: this.now.userId }
+    // A network that already exists with this CIDR becomes the subnet.
     const there = space.networks.find(network => formatCidr(network) === formatCidr(cidr))
     if (there?.subnet) refuse({ code: 'subnet-exists', id: there.id, cidr: formatCidr(there) })
     if (there !== undefined) {
@@ -55,8 +58,10 @@ export class ModelSubnets {
     if (gateway !== undefined) this.checkGateway(network, gateway)
     const none = { gateway: null, vlanId: null, location: null, customFields: {} }
     const old: SubnetFacet = network.subnet ?? { ...none, createdBy: this.now.userId }
+    // The subnet's fields after the update, except for the gateway.
     const said = { ...old, ...facts, customFields: fieldsAfter(old.customFields, fields) }
     const subnet = gateway === undefined ? said : { ...said, gateway: addressOf(gateway) }
+    // An update that leaves every subnet field empty does not turn a plain network into a subnet.
     const isNothing = isDeepStrictEqual(subnet, { ...none, createdBy: subnet.createdBy })
     return this.replace(network, {
       ...network,
@@ -75,6 +80,7 @@ export class ModelSubnets {
 
   private checkGateway(network: Network, text: string | null): void {
     if (text === null) return
+    // `own` refuses an address that this network cannot hand out; `cell` is the address's state.
     const { cell } = this.claims.own(network, text)
     if (cell.reservation !== null) refuse(takenByReservation(cell.reservation, text))
   }
@@ -88,6 +94,7 @@ export class ModelSubnets {
     if (family !== cidr.family || !contains(range, one)) {
       refuse({ code: 'address-outside-network', ip, networkId: 0 })
     }
+    // The most specific network around the address, in VRF 1 (999 exceeds every prefix length).
     const inner = this.claims.space.around(1, family, one, 999)[0]
     if (inner !== undefined && contains(range, rangeOf(inner))) {
       refuse({ code: 'address-in-child', ip, childId: inner.id, cidr: formatCidr(inner) })

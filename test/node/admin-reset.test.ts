@@ -28,9 +28,9 @@ function startWatching(t: Test) {
   })
   t.teardown(close)
   const path = join(directory, RESET_FILE)
-  const put = (text: string) => writeFileSync(path, text, { mode: 0o600 })
+  const writeResetFile = (text: string) => writeFileSync(path, text, { mode: 0o600 })
   const admin = () => gateway.store.reads.identities().userNamed('admin')
-  return { gateway, clock, logged, path, put, admin }
+  return { gateway, clock, logged, path, writeResetFile, admin }
 }
 
 const bootstrap = {
@@ -47,14 +47,15 @@ t.test('without the file nothing is read, submitted or logged', async t => {
 })
 
 t.test('the new password is set once, the file is gone, and old logins end', async t => {
-  const { gateway, clock, logged, path, put, admin } = startWatching(t)
+  const { gateway, clock, logged, path, writeResetFile, admin } = startWatching(t)
   gateway.apply(bootstrap)
-  gateway.apply({ type: 'user.create', ...other, role: 'admin' })
+  gateway.apply({ type: 'user.create', ...otherUser, role: 'admin' })
   gateway.apply({ type: 'user.update', id: 1, ifRevision: null, set: { isActive: false } })
   const before = admin()
-  put('correct horse\n')
+  writeResetFile('correct horse\n')
   await clock.run(POLL_MS)
   t.match(admin(), { passwordHash: 'hash of 13', role: 'admin', isActive: true })
+  // Raising a user's `epoch` invalidates all their access tokens.
   t.ok((admin()?.epoch ?? 0) > (before?.epoch ?? 0))
   t.notOk(existsSync(path))
   t.match(logged, [{ message: /was set from the data directory/ }])
@@ -63,33 +64,33 @@ t.test('the new password is set once, the file is gone, and old logins end', asy
   t.equal(gateway.submitsAsked.length, 1)
 })
 
-const other = { username: 'berta', email: 'b@b', theme: 'light', passwordHash: 'x' } as const
+const otherUser = { username: 'berta', email: 'b@b', theme: 'light', passwordHash: 'x' } as const
 
 t.test('a file that is still empty is left for the next check', async t => {
-  const { gateway, clock, path, put, admin } = startWatching(t)
+  const { gateway, clock, path, writeResetFile, admin } = startWatching(t)
   gateway.apply(bootstrap)
-  put('')
+  writeResetFile('')
   await clock.run(2 * POLL_MS)
   t.ok(existsSync(path))
-  put('correct horse')
+  writeResetFile('correct horse')
   await clock.run(POLL_MS)
   t.equal(admin()?.passwordHash, 'hash of 13')
 })
 
 t.test('a deleted admin is recreated', async t => {
-  const { gateway, clock, put, admin } = startWatching(t)
+  const { gateway, clock, writeResetFile, admin } = startWatching(t)
   gateway.apply(bootstrap)
-  gateway.apply({ type: 'user.create', ...other, role: 'admin' })
+  gateway.apply({ type: 'user.create', ...otherUser, role: 'admin' })
   gateway.apply({ type: 'user.delete', id: 1, ifRevision: null })
-  put('correct horse')
+  writeResetFile('correct horse')
   await clock.run(POLL_MS)
   t.match(admin(), { id: 3, role: 'admin', passwordHash: 'hash of 13' })
 })
 
 t.test('an invalid password is refused with the reason, and the file is still deleted', async t => {
-  const { gateway, clock, logged, path, put } = startWatching(t)
+  const { gateway, clock, logged, path, writeResetFile } = startWatching(t)
   gateway.apply(bootstrap)
-  put('short')
+  writeResetFile('short')
   await clock.run(POLL_MS)
   t.match(logged, [{ fields: { reason: /at least 8 characters/ }, message: /was not set/ }])
   t.notMatch(JSON.stringify(logged), /short"/)
@@ -98,10 +99,10 @@ t.test('an invalid password is refused with the reason, and the file is still de
 })
 
 t.test('a reset that fails without a leader is not applied later', async t => {
-  const { gateway, clock, logged, put, admin } = startWatching(t)
+  const { gateway, clock, logged, writeResetFile, admin } = startWatching(t)
   gateway.apply(bootstrap)
   gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
-  put('correct horse')
+  writeResetFile('correct horse')
   await clock.run(POLL_MS)
   gateway.failure = null
   await clock.run(10 * POLL_MS)

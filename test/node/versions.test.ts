@@ -17,7 +17,9 @@ const membership = {
   learnersNext: [],
   autoLeave: false,
 }
+/** The replicated member list. A node that is being added is in it before it is in the Raft `membership`. */
 const addressBook = [1, 2, 3].map(nodeId => ({ nodeId }))
+/** What node 1 knows about the cluster. `clusterVersion` is the command version that the cluster has reached. */
 const view = { nodeId: 1, membership, addressBook, clusterVersion: 1 }
 
 t.test(
@@ -29,13 +31,13 @@ t.test(
     t.equal(
       versionLimit({ ...view, peerVersions: peerVersionsOf({ ...all, 3: newest + 5 }) }),
       newest,
-      'newer',
+      'a newer member does not raise the limit',
     )
     t.equal(versionLimit({ ...view, peerVersions: peerVersionsOf({ ...all, 3: 1 }) }), 1)
     t.equal(
       versionLimit({ ...view, peerVersions: peerVersionsOf({ 1: newest, 2: newest }) }),
       1,
-      'never connected',
+      'node 3 has never connected, so its version is unknown',
     )
     const joining = { ...view, addressBook: [...addressBook, { nodeId: 4 }] }
     t.equal(

@@ -59,6 +59,7 @@ t.test('each dependency is listed in docs/dependencies.md', async t => {
 })
 
 t.test('the checks detect deliberate mistakes', async t => {
+  // `foreignMentions` must flag each of these as a reference to something outside the repository.
   const badExamples = [
     'as decision 12 has it',
     'see docs/decisions/0001',

@@ -1,12 +1,12 @@
 // `ipam check` on tags, custom fields and settings. It compares rows with their history ("Change 2.0" is the first
-// record of revision 2).
+// record of revision 2). `checkAfter` runs the check after damaging the state with an SQL statement.
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { checkAfter, stateAfter } from './damaged-state.js'
 import { genesis, neverAborted, openStore } from './support.js'
 
-const field = (fieldName: string, fieldOptions: readonly string[] | null): Command => ({
+const createField = (fieldName: string, fieldOptions: readonly string[] | null): Command => ({
   type: 'custom-field.create',
   entityType: 'ip',
   fieldName,
@@ -21,8 +21,8 @@ const commands: readonly Command[] = [
   { type: 'tag.create', name: 'gone', color: null, description: null },
   { type: 'tag.update', id: 2, ifRevision: null, set: { color: '#00ff00' } },
   { type: 'tag.delete', id: 3, ifRevision: null },
-  field('department', null),
-  field('site', ['north', 'south']),
+  createField('department', null),
+  createField('site', ['north', 'south']),
   {
     type: 'settings.update',
     ifRevision: null,
@@ -37,7 +37,7 @@ const commands: readonly Command[] = [
 
 const makeState = (t: Test) => stateAfter(t, commands)
 
-t.test('a sound state passes, and is the same after a reopen', async t => {
+t.test('an intact state passes, and is the same after a reopen', async t => {
   const directory = await makeState(t)
   const report = checkState(directory)
   t.strictSame(report.findings, [])
@@ -62,7 +62,7 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
 })
 
 t.test('a row that contradicts its history is reported', async t => {
-  const sound = await makeState(t)
+  const intactDirectory = await makeState(t)
   for (const [sql, area, message] of [
     [
       "UPDATE tags SET color = '#0000ff' WHERE id = 1",
@@ -103,7 +103,7 @@ t.test('a row that contradicts its history is reported', async t => {
     ['UPDATE settings SET smtp_port = 25', 'history', /^settings 1 has smtp_port 25/],
     ['DELETE FROM settings', 'history', /^settings 1 is missing/],
   ] as const) {
-    const { ok, findings } = checkAfter(t, sound, sql)
+    const { ok, findings } = checkAfter(t, intactDirectory, sql)
     t.equal(ok, false, sql)
     const found = findings.some(finding => finding.area === area && message.test(finding.message))
     t.ok(found, `${sql}: ${JSON.stringify(findings)}`)
@@ -111,8 +111,8 @@ t.test('a row that contradicts its history is reported', async t => {
 })
 
 t.test('any edit changes the hash of the state', async t => {
-  const sound = await makeState(t)
-  const { stateHash } = checkState(sound)
+  const intactDirectory = await makeState(t)
+  const { stateHash } = checkState(intactDirectory)
   const hashes = [
     "UPDATE tags SET description = 'mine' WHERE id = 1",
     'UPDATE tags SET updated_ms = 5 WHERE id = 1',
@@ -123,6 +123,6 @@ t.test('any edit changes the hash of the state', async t => {
     'DELETE FROM settings',
     'UPDATE state SET last_tag_id = 7',
     'UPDATE state SET last_custom_field_id = 7',
-  ].map(sql => checkAfter(t, sound, sql).stateHash)
+  ].map(sql => checkAfter(t, intactDirectory, sql).stateHash)
   t.equal(new Set([stateHash, ...hashes]).size, hashes.length + 1)
 })

@@ -11,9 +11,9 @@ import type {
 import { ids, MANY, type WithRows } from './ledger-rows-samples.js'
 import { attemptRow, jobRow, userRow } from './ledger-rows-webhooks.js'
 
-export function shareRow(set: Partial<Share> & { id: number }): Share {
+export function shareRow(overrides: Partial<Share> & { id: number }): Share {
   return {
-    token: `token-${set.id}`,
+    token: `token-${overrides.id}`,
     resourceType: 'region',
     resourceId: 3,
     description: null,
@@ -24,15 +24,21 @@ export function shareRow(set: Partial<Share> & { id: number }): Share {
     createdMs: 1_700_000_000_000,
     expiresMs: 1_700_000_100_000,
     revision: 7,
-    ...set,
+    ...overrides,
   }
 }
 
-export function filterRow(set: Partial<SavedFilter> & { id: number }): SavedFilter {
-  return { userId: 1, name: 'full', criteria: '{"a":1}', createdMs: 1_700_000_000_000, ...set }
+export function filterRow(overrides: Partial<SavedFilter> & { id: number }): SavedFilter {
+  return {
+    userId: 1,
+    name: 'full',
+    criteria: '{"a":1}',
+    createdMs: 1_700_000_000_000,
+    ...overrides,
+  }
 }
 
-export function notificationRow(set: Partial<Notification> & { id: number }): Notification {
+export function notificationRow(overrides: Partial<Notification> & { id: number }): Notification {
   return {
     userId: 1,
     ruleId: 1,
@@ -44,14 +50,15 @@ export function notificationRow(set: Partial<Notification> & { id: number }): No
     createdMs: 1_700_000_000_000,
     readMs: null,
     revision: 7,
-    ...set,
+    ...overrides,
   }
 }
 
-export function ruleRow(set: Partial<NotificationRule> & { id: number }): NotificationRule {
+export function ruleRow(overrides: Partial<NotificationRule> & { id: number }): NotificationRule {
   return {
     userId: 1,
     name: 'nearly full',
+    // In hundredths of a percent.
     threshold: 8500,
     resourceType: null,
     resourceIds: [],
@@ -62,7 +69,7 @@ export function ruleRow(set: Partial<NotificationRule> & { id: number }): Notifi
     createdMs: 1_700_000_000_000,
     updatedMs: 1_700_000_000_001,
     revision: 7,
-    ...set,
+    ...overrides,
   }
 }
 
@@ -71,7 +78,7 @@ const crossing = (ruleId: number, resourceId = 3): Crossing => ({
   ...{ ruleId, resourceType: 'region', resourceId },
 })
 /** Cutoff times at which nothing is old enough to delete. */
-const NEVER = { notificationsMs: 0, sharesMs: 0, deliveriesMs: 0, jobsMs: 0 }
+const KEEP_ALL = { notificationsMs: 0, sharesMs: 0, deliveriesMs: 0, jobsMs: 0 }
 
 export function testPersonalRows(withRows: WithRows): void {
   testShares(withRows)
@@ -96,9 +103,9 @@ function testShares(withRows: WithRows): void {
     t.strictSame(personal.shares.byKey(2 ** 40), full)
     t.strictSame(personal.shares.byToken(full.token), full)
     t.strictSame([personal.shares.byKey(2), personal.shares.byToken('token')], [null, null])
-    const seen = shareRow({ id: 1, token: 'another', userId: 2, viewCount: 1, lastViewedMs: 3 })
-    personal.shares.save(seen)
-    t.strictSame(personal.shares.byKey(1), seen)
+    const viewed = shareRow({ id: 1, token: 'another', userId: 2, viewCount: 1, lastViewedMs: 3 })
+    personal.shares.save(viewed)
+    t.strictSame(personal.shares.byKey(1), viewed)
     t.equal(personal.shares.byToken('token-1'), null)
     t.strictSame(
       [1, 2, 3].map(user => personal.shares.count(user)),
@@ -208,6 +215,7 @@ function testRules(withRows: WithRows): void {
   })
 }
 
+/** `tidyPersonal(cutoffs, limit)` deletes up to `limit` old or orphaned rows, and returns how many it deleted. */
 function testTidy(withRows: WithRows): void {
   withRows('old notifications and shares are deleted by age, within the limit', (t, { rows }) => {
     const { personal } = rows
@@ -224,15 +232,15 @@ function testTidy(withRows: WithRows): void {
       [1, 2, 3].filter(id => personal.notifications.byKey(id) !== null),
       [1, 2, 3].filter(id => personal.shares.byKey(id) !== null),
     ]
-    t.equal(personal.tidyPersonal({ ...NEVER, notificationsMs: 10, sharesMs: 10 }, MANY), 0)
-    t.equal(personal.tidyPersonal({ ...NEVER, notificationsMs: 21, sharesMs: 11 }, 1), 1)
+    t.equal(personal.tidyPersonal({ ...KEEP_ALL, notificationsMs: 10, sharesMs: 10 }, MANY), 0)
+    t.equal(personal.tidyPersonal({ ...KEEP_ALL, notificationsMs: 21, sharesMs: 11 }, 1), 1)
     t.strictSame(left(), [
       [1, 3],
       [1, 2, 3],
     ])
-    t.equal(personal.tidyPersonal({ ...NEVER, notificationsMs: 21, sharesMs: 11 }, 2), 2)
+    t.equal(personal.tidyPersonal({ ...KEEP_ALL, notificationsMs: 21, sharesMs: 11 }, 2), 2)
     t.strictSame(left(), [[1], [1, 3]])
-    t.equal(personal.tidyPersonal({ ...NEVER, sharesMs: 99 }, MANY), 2)
+    t.equal(personal.tidyPersonal({ ...KEEP_ALL, sharesMs: 99 }, MANY), 2)
     t.strictSame(left(), [[1], []])
   })
 
@@ -240,12 +248,12 @@ function testTidy(withRows: WithRows): void {
     for (const id of [1, 2, 3]) rows.users.save(userRow(id))
     for (const userId of [1, 2, 3]) saveOneOfEach(rows, userId)
     rows.users.delete(2)
-    t.equal(rows.personal.tidyPersonal(NEVER, 2), 2)
-    t.equal(rows.personal.tidyPersonal(NEVER, MANY), 4)
+    t.equal(rows.personal.tidyPersonal(KEEP_ALL, 2), 2)
+    t.equal(rows.personal.tidyPersonal(KEEP_ALL, MANY), 4)
     t.strictSame(whichRowsExist(rows, 1), [true, true, true, true, true, true])
     t.strictSame(whichRowsExist(rows, 2), [false, false, false, false, false, false])
     t.strictSame(whichRowsExist(rows, 3), [true, true, true, true, true, true])
-    t.equal(rows.personal.tidyPersonal(NEVER, MANY), 0)
+    t.equal(rows.personal.tidyPersonal(KEEP_ALL, MANY), 0)
   })
 
   withRows('the crossings of a deleted rule are removed', (t, { rows }) => {
@@ -254,26 +262,29 @@ function testTidy(withRows: WithRows): void {
     for (const id of [1, 2]) personal.rules.save(ruleRow({ id }))
     for (const one of [crossing(1), crossing(1, 9), crossing(2)]) personal.crossings.add(one)
     personal.rules.delete(1)
-    t.equal(personal.tidyPersonal(NEVER, 1), 1)
+    t.equal(personal.tidyPersonal(KEEP_ALL, 1), 1)
     t.strictSame(
       [personal.crossings.has(crossing(1)), personal.crossings.has(crossing(1, 9))],
       [...[false, true]],
     )
-    t.equal(personal.tidyPersonal(NEVER, MANY), 1)
+    t.equal(personal.tidyPersonal(KEEP_ALL, MANY), 1)
     t.ok(personal.crossings.has(crossing(2)))
   })
 
-  withRows('attempts and jobs are deleted with the rest of the limit', (t, { rows }) => {
-    rows.users.save(userRow(1))
-    rows.personal.shares.save(shareRow({ id: 1, expiresMs: 5 }))
-    rows.webhooks.insertAttempt(attemptRow({ id: 1, webhookId: 9, attemptedMs: 5 }))
-    rows.jobs.save(jobRow({ id: 1, startedMs: 4, completedMs: 5 }))
-    const before = { notificationsMs: 9, sharesMs: 9, deliveriesMs: 9, jobsMs: 9 }
-    t.equal(rows.personal.tidyPersonal(before, 2), 2)
-    t.not(rows.jobs.byKey(1), null)
-    t.equal(rows.personal.tidyPersonal(before, 2), 1)
-    t.equal(rows.jobs.byKey(1), null)
-  })
+  withRows(
+    'old webhook attempts and jobs are deleted within the same batch limit',
+    (t, { rows }) => {
+      rows.users.save(userRow(1))
+      rows.personal.shares.save(shareRow({ id: 1, expiresMs: 5 }))
+      rows.webhooks.insertAttempt(attemptRow({ id: 1, webhookId: 9, attemptedMs: 5 }))
+      rows.jobs.save(jobRow({ id: 1, startedMs: 4, completedMs: 5 }))
+      const cutoffs = { notificationsMs: 9, sharesMs: 9, deliveriesMs: 9, jobsMs: 9 }
+      t.equal(rows.personal.tidyPersonal(cutoffs, 2), 2)
+      t.not(rows.jobs.byKey(1), null)
+      t.equal(rows.personal.tidyPersonal(cutoffs, 2), 1)
+      t.equal(rows.jobs.byKey(1), null)
+    },
+  )
 }
 
 /** Saves one row of each kind for the user, with the user's id as its id. */
@@ -287,12 +298,12 @@ function saveOneOfEach({ personal, preferences }: LedgerRows, userId: number): v
 }
 
 function whichRowsExist({ personal, preferences }: LedgerRows, userId: number): boolean[] {
-  const things = [
+  const found = [
     personal.shares.byKey(userId),
     preferences.byKey(userId),
     personal.filters.byKey(userId),
     personal.notifications.byKey(userId),
     personal.rules.byKey(userId),
   ]
-  return [...things.map(thing => thing !== null), personal.crossings.has(crossing(userId))]
+  return [...found.map(row => row !== null), personal.crossings.has(crossing(userId))]
 }

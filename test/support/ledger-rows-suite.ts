@@ -1,4 +1,5 @@
 // The contract of LedgerRows as tests: run against every implementation of it, in memory and on SQLite.
+// Here `image()` returns what the ledger loads from the rows at startup.
 import type { Test } from 'tap'
 import type { Change, LedgerImage, Outcome } from '../../src/ledger/index.js'
 import { testAlertRows } from './ledger-rows-alerts.js'
@@ -86,7 +87,7 @@ function testEntities(withRows: WithRows): void {
     t.equal(rows.nextId('network'), 2)
   })
 
-  withRows('the startup image of empty rows is empty', (t, { image }) => {
+  withRows('an empty store has nothing to load at startup', (t, { image }) => {
     const { cluster, vrfs, networks, sessions, numberPools, deletions } = image()
     t.strictSame(
       { cluster, vrfs, networks, sessions, numberPools, deletions },
@@ -186,6 +187,7 @@ function testEntities(withRows: WithRows): void {
   })
 }
 
+/** `n` is a change's position within its revision. Pruning takes the oldest `excess` rows whatever their age. */
 function testHistory(withRows: WithRows): void {
   withRows(
     'Changes are kept in order with their before and after values',
@@ -242,29 +244,34 @@ function testHistory(withRows: WithRows): void {
       t.equal(
         rows.pruneChanges({ beforeMs: 51, excess: 1, limit: MANY }),
         3,
-        'more are too old than are in excess',
+        'all that are too old are pruned, even beyond the excess',
       )
       t.equal(rows.pruneChanges({ beforeMs: 61, excess: 2, limit: 1 }), 1)
       t.equal(oldest(), 7)
       t.equal(
         rows.pruneChanges({ beforeMs: 0, excess: 9, limit: MANY }),
         2,
-        'no more than there are',
+        'an excess above the row count prunes every row',
       )
       t.equal(rows.changeCount(), 0)
     },
   )
 }
 
+/**
+ * A session is one run of a node, identified by its `start` count; `sequence` numbers its requests. `awaitedFrom` is
+ * the lowest sequence whose outcome the node may still need. The calls are `saveSession(nodeId, start, awaitedFrom)`
+ * and `saveOutcome(nodeId, start, sequence, outcome)`.
+ */
 function testSessions(withRows: WithRows): void {
-  const big = allocationRow({
+  const ipv6Range = allocationRow({
     id: 1,
     family: 6,
     first: IPV6_LAST - 1n,
     last: IPV6_LAST,
     kind: 'run',
   })
-  const answer = (revision: number) => granted(revision, { ...big, revision })
+  const success = (revision: number) => granted(revision, { ...ipv6Range, revision })
   const refused: Outcome = {
     revision: 9,
     originalRevision: 4,
@@ -289,20 +296,20 @@ function testSessions(withRows: WithRows): void {
   withRows('outcomes are kept exactly, by session and sequence', (t, { rows, image }) => {
     rows.saveSession(1, 1, 0)
     rows.saveSession(2, 7, 3)
-    rows.saveOutcome(1, 1, 0, answer(5))
+    rows.saveOutcome(1, 1, 0, success(5))
     rows.saveOutcome(1, 1, 4, refused)
-    rows.saveOutcome(2, 7, 3, answer(6))
+    rows.saveOutcome(2, 7, 3, success(6))
     t.strictSame(sessionsOf(image()), [
       {
         nodeId: 1,
         start: 1,
         awaitedFrom: 0,
         outcomes: [
-          [0, answer(5)],
+          [0, success(5)],
           [4, refused],
         ],
       },
-      { nodeId: 2, start: 7, awaitedFrom: 3, outcomes: [[3, answer(6)]] },
+      { nodeId: 2, start: 7, awaitedFrom: 3, outcomes: [[3, success(6)]] },
     ])
   })
 
@@ -311,28 +318,29 @@ function testSessions(withRows: WithRows): void {
     (t, { rows, image }) => {
       rows.saveSession(1, 1, 0)
       rows.saveSession(2, 1, 0)
-      for (const sequence of [0, 1, 2, 5]) rows.saveOutcome(1, 1, sequence, answer(sequence + 1))
-      rows.saveOutcome(2, 1, 0, answer(20))
+      for (const sequence of [0, 1, 2, 5]) rows.saveOutcome(1, 1, sequence, success(sequence + 1))
+      rows.saveOutcome(2, 1, 0, success(20))
       rows.saveSession(1, 1, 2)
       t.strictSame(sessionsOf(image())[0], {
         nodeId: 1,
         start: 1,
         awaitedFrom: 2,
         outcomes: [
-          [2, answer(3)],
-          [5, answer(6)],
+          [2, success(3)],
+          [5, success(6)],
         ],
       })
       rows.saveSession(1, 2, 0)
-      rows.saveOutcome(1, 2, 0, answer(30))
+      rows.saveOutcome(1, 2, 0, success(30))
       t.strictSame(sessionsOf(image()), [
-        { nodeId: 1, start: 2, awaitedFrom: 0, outcomes: [[0, answer(30)]] },
-        { nodeId: 2, start: 1, awaitedFrom: 0, outcomes: [[0, answer(20)]] },
+        { nodeId: 1, start: 2, awaitedFrom: 0, outcomes: [[0, success(30)]] },
+        { nodeId: 2, start: 1, awaitedFrom: 0, outcomes: [[0, success(20)]] },
       ])
     },
   )
 }
 
+/** A record's scope (`scopeHash`) is the hash that identifies its idempotency key. */
 function testIdempotency(withRows: WithRows): void {
   const record = (scopeHash: string, timeMs: number) => ({
     scopeHash,
@@ -347,7 +355,7 @@ function testIdempotency(withRows: WithRows): void {
     t.equal(rows.idempotencyRecord('b'), null)
   })
 
-  withRows('pruning idempotency records goes by (time, scope)', (t, { rows }) => {
+  withRows('idempotency records are pruned in order of time, then scope', (t, { rows }) => {
     for (const [scope, timeMs] of [
       ['d', 20],
       ['b', 20],
@@ -383,7 +391,7 @@ function testIdempotency(withRows: WithRows): void {
     t.equal(
       rows.pruneIdempotency({ beforeMs: 21, excess: 1, limit: MANY }),
       2,
-      'more are too old than are in excess',
+      'all that are too old are pruned, even beyond the excess',
     )
     t.equal(rows.pruneIdempotency({ beforeMs: 31, excess: 3, limit: 2 }), 2)
     t.strictSame(left(), ['c'])

@@ -73,7 +73,7 @@ function testWriting(t: Test, factory: Factory): void {
     await store.close()
   })
 
-  t.test('a hard state alone is kept, synced or not, when the store is closed', async t => {
+  t.test('a hard state appended without entries survives a close, synced or not', async t => {
     const disk = await factory(t)
     const first = await disk.open()
     await first.store.append({ hardState: HARD_STATE, entries: entryRange(1, 5, 1), sync: true })
@@ -104,7 +104,7 @@ function testWriting(t: Test, factory: Factory): void {
       { index: 3, term: 1, kind: 'command', timeMs: 1_767_000_000_000, data: bytes },
     ]
     await first.store.append({ hardState: HARD_STATE, entries, sync: true })
-    t.same(comparable(await first.store.read(1, 3)), comparable(entries), 'read at once')
+    t.same(comparable(await first.store.read(1, 3)), comparable(entries), 'read before closing')
     await first.store.close()
     const { store, loaded } = await disk.open()
     t.same(comparable(loaded.entries), comparable(entries), 'loaded')
@@ -113,7 +113,7 @@ function testWriting(t: Test, factory: Factory): void {
 }
 
 function testTruncating(t: Test, factory: Factory): void {
-  t.test('entries that overlap the log replace everything from the first of them on', async t => {
+  t.test('appending at an existing index replaces that entry and all later ones', async t => {
     for (const at of [1, 2, 7, 10, 11]) {
       const disk = await factory(t)
       const first = await disk.open()
@@ -174,7 +174,7 @@ function testTruncating(t: Test, factory: Factory): void {
 }
 
 function testCompacting(t: Test, factory: Factory): void {
-  t.test('after compaction the log starts after the mark, and accepts appends', async t => {
+  t.test('a compacted log starts after the last compacted entry, and accepts appends', async t => {
     for (const index of [1, 4, 6, 10]) {
       const disk = await factory(t)
       const first = await disk.open()
@@ -197,7 +197,7 @@ function testCompacting(t: Test, factory: Factory): void {
     }
   })
 
-  t.test('a log may be compacted again, and truncated after the mark', async t => {
+  t.test('a log can be compacted twice, then overwritten from its first entry', async t => {
     const disk = await factory(t)
     const first = await disk.open()
     await first.store.append({ hardState: HARD_STATE, entries: entryRange(1, 20, 1), sync: true })

@@ -11,16 +11,17 @@ const KILLS = Number(process.env.IPAM_IMPORT_KILLS ?? 2)
 const HOSTS_PER_NETWORK = 250
 const RETRY_MS = 20
 
+/** `done` counts the steps applied so far: one for each row, and one for each network that the import creates. */
 type Import = { readonly id: string; readonly state: string; readonly done: number }
 
-t.test(`${ROWS} rows under ${KILLS} kills of the leader`, async t => {
+t.test(`${ROWS} rows are imported while the leader is killed ${KILLS} times`, async t => {
   const cluster = await startCluster(t)
   const [url = ''] = cluster.urls
   const file = ['IP,Hostname', ...Array.from({ length: ROWS }, (_, n) => `${ipOf(n)},h-${n}`)]
-  const sent = await fetch(`${url}/api/v1/imports`, { method: 'POST', body: file.join('\n') })
-  const { id } = (await sent.json()) as Import
+  const upload = await fetch(`${url}/api/v1/imports`, { method: 'POST', body: file.join('\n') })
+  const { id } = (await upload.json()) as Import
   const networks = Math.ceil(ROWS / HOSTS_PER_NETWORK)
-  t.equal(sent.status, 201)
+  t.equal(upload.status, 201)
   t.equal((await call(url, `/api/v1/imports/${id}/apply`, { method: 'POST' })).status, 202)
 
   let kills = 0
@@ -39,13 +40,14 @@ t.test(`${ROWS} rows under ${KILLS} kills of the leader`, async t => {
   t.comment(`${kills} kills while it was under way`)
   const applied = await finished(cluster, id)
   t.match(applied, { state: 'applied', done: ROWS + networks, summary: { refused: 0 } })
-  const names = await Promise.all(cluster.urls.map(hostnamesAt))
-  for (const all of names) {
-    t.equal(all.length, ROWS, 'no row is lost or duplicated')
-    t.equal(new Set(all).size, ROWS)
+  const hostnamesByNode = await Promise.all(cluster.urls.map(hostnamesAt))
+  for (const hostnames of hostnamesByNode) {
+    t.equal(hostnames.length, ROWS, 'no row is lost or duplicated')
+    t.equal(new Set(hostnames).size, ROWS)
   }
 
   await call(url, `/api/v1/imports/${id}/undo`, { method: 'POST' })
+  // `kept` counts the objects that the undo left in place.
   t.match(await finished(cluster, id), { state: 'undone', kept: 0 })
   t.same(await hostnamesAt(url), [])
   t.same((await call(url, '/api/v1/networks')).body, [])
@@ -67,8 +69,8 @@ async function fetchImport({ urls }: ClusterOfThree, id: string): Promise<Import
 
 const finished = (cluster: ClusterOfThree, id: string): Promise<Import> =>
   until('the import is over', async () => {
-    const one = await fetchImport(cluster, id)
-    return one.state === 'applying' || one.state === 'undoing' ? null : one
+    const current = await fetchImport(cluster, id)
+    return current.state === 'applying' || current.state === 'undoing' ? null : current
   })
 
 async function hostnamesAt(url: string): Promise<(string | null)[]> {

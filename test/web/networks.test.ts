@@ -15,6 +15,7 @@ const defaults = {
   description: null,
   tags: [],
   reserved: 0,
+  // Data for the usage bar.
   strip: '',
 }
 

@@ -7,9 +7,14 @@ import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
 
 const STRATEGIES = ['first', 'best', 'last', 'least_recently_released', 'sparse']
 
-const blocks: PoolFamily<PoolAnswer, BlockAnswer> = {
+/**
+ * Configures the subcommands that all kinds of pool share. `creation`, `allocation` and `release` each add their
+ * arguments and return a function that builds the request body.
+ */
+const addressPools: PoolFamily<PoolAnswer, BlockAnswer> = {
   command: 'pool',
   path: '/api/v1/ip-pools',
+  // `pools` and `items` are inserted into help texts.
   pools: 'addresses: they hand out aligned blocks',
   items: 'blocks',
   poolColumns: [
@@ -64,5 +69,5 @@ const blocks: PoolFamily<PoolAnswer, BlockAnswer> = {
 }
 
 export function poolCommand(io: ProcessIo): Command {
-  return poolFamilyCommand(blocks, io)
+  return poolFamilyCommand(addressPools, io)
 }

@@ -47,7 +47,7 @@ export const dnsmasq = lineFormat('dhcp-hosts', ({ ip, mac, hostname }) => {
 
 /**
  * Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. The id is the CIDR's
- * middle address as a number, which no other CIDR shares, except for a /32.
+ * middle address as a number. Only a /32 can have the same one as another CIDR.
  */
 function subnetIdOf(cidr: string): number {
   const [address = '', length] = cidr.split('/')

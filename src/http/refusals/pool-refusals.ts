@@ -1,5 +1,5 @@
 // Status and messages for each refusal (rejected command) about address and number pools. Messages start with the
-// wording that clients of the pool API expect, followed by details.
+// wording that clients of the pool API expect, followed by details. `spell` formats ids as the calling API writes them.
 import type { PoolKind } from '../../ledger/index.js'
 import { counted, type Refusals } from './refusal-table.js'
 

@@ -45,7 +45,7 @@ export class Watcher {
     this.#pump()
   }
 
-  /** May be called repeatedly. */
+  /** Stops watching, but leaves the connection open. May be called repeatedly. */
   stop(): void {
     if (this.#ended) return
     this.#ended = true

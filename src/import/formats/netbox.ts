@@ -38,7 +38,7 @@ const readers: {
   readonly [endpoint: string]: (object: NetboxObject, row: number, rows: Rows) => void
 } = {
   'ipam/vrfs': ({ name = '', rd, ...object }, row, rows) => {
-    const { vrf: _none, customFields, ...common } = commonFieldsOf(object, {})
+    const { vrf: _unusedVrf, customFields, ...common } = commonFieldsOf(object, {})
     const fieldsWithRd = rd === undefined ? customFields : { ...customFields, rd }
     rows.add(row, { type: 'vrf', name, ...common, customFields: fieldsWithRd })
   },
@@ -107,12 +107,14 @@ function readIpAddress(object: NetboxObject, row: number, rows: Rows): void {
     ...(device === undefined ? {} : { device }),
     ...(assignedObject?.name === undefined ? {} : { interface: assignedObject.name }),
   }
+  // `hasOwnMask`: the address keeps its prefix length even if its network's differs.
   rows.address(row, {
     ...{ ...common, ip, prefixLength, hasOwnMask: true, hostname },
     customFields: { ...assignment, ...customFields },
   })
 }
 
+/** A VLAN or an AS number. `pool` is the name of the VLAN's group. */
 type Numbered = NetboxObject & {
   readonly value: number | undefined
   readonly pool?: string | undefined
@@ -121,7 +123,7 @@ type Numbered = NetboxObject & {
 function readNumber(kind: 'vlan' | 'asn', object: Numbered, row: number, rows: Rows): void {
   const { value, pool = null, name = null, role, site, rir } = object
   const links = { role: role?.slug, site: site?.slug, rir: rir?.slug }
-  const { vrf: _none, ...common } = commonFieldsOf(object, links)
+  const { vrf: _unusedVrf, ...common } = commonFieldsOf(object, links)
   rows.add(row, { type: 'number', kind, pool, value: String(value), name, owner: null, ...common })
 }
 

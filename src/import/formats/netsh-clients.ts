@@ -6,16 +6,16 @@ import type { Rows } from '../rows.js'
 import type { TextFormat } from './format.js'
 
 const IP = '(\\d{1,3}(?:\\.\\d{1,3}){3})'
-const ID = '([0-9a-f]{2}(?:-[0-9a-f]{2})+)'
+const CLIENT_ID = '([0-9a-f]{2}(?:-[0-9a-f]{2})+)'
 /**
  * Address, mask, client id, expiry, type letter (R = reservation) and name. Matched from the left, as host names may
  * contain dashes too.
  */
 const CLIENT = new RegExp(
-  `^\\s*${IP}\\s*-\\s*${IP}\\s*-\\s*${ID}\\s*-\\s*(.*?)\\s*-\\s*([NDBUR])\\s*(?:-\\s*(.*))?$`,
+  `^\\s*${IP}\\s*-\\s*${IP}\\s*-\\s*${CLIENT_ID}\\s*-\\s*(.*?)\\s*-\\s*([NDBUR])\\s*(?:-\\s*(.*))?$`,
   'i',
 )
-const RESERVED = new RegExp(`^\\s*${IP}\\s+-\\s+${ID}-?\\s*$`, 'i')
+const RESERVED = new RegExp(`^\\s*${IP}\\s+-\\s+${CLIENT_ID}-?\\s*$`, 'i')
 const SAMPLE_CHARS = 20_000
 
 export const netshClients: TextFormat = {
@@ -37,14 +37,15 @@ export const netshClients: TextFormat = {
 }
 
 function readClient(line: string, row: number, order: DayOrder | null, rows: Rows): void {
-  const [, address = '', , id = '', end = '', type, name = ''] = CLIENT.exec(line) ?? []
+  const [, address = '', , id = '', expiryText = '', type, name = ''] = CLIENT.exec(line) ?? []
   const ip = readAddress(address)
   if (ip === null) return
   const client = { ip, mac: readMac(id).mac, hostname: name.trim().replace(/\.$/, '') || null }
-  const until = readMoment(end, order)
-  if (/r/i.test(type ?? '') || /^inactive$/i.test(end))
+  const expiry = readMoment(expiryText, order)
+  if (/r/i.test(type ?? '') || /^inactive$/i.test(expiryText))
     rows.address(row, { ...client, tags: ['status=reserved'] })
-  else if ('ms' in until) rows.lease(row, { ...client, expiresMs: until.ms })
-  else if (rows.choices.leases) rows.refuse(row, 'address', ip, until.fault)
+  else if ('ms' in expiry) rows.lease(row, { ...client, expiresMs: expiry.ms })
+  // An unreadable expiry matters only if the user chose to import leases; otherwise `rows.lease` skips the row.
+  else if (rows.choices.leases) rows.refuse(row, 'address', ip, expiry.fault)
   else rows.lease(row, { ...client, expiresMs: null })
 }

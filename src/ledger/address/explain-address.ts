@@ -2,7 +2,7 @@
 import { parseAddress } from './address-text.js'
 import { parseIpv4 } from './ipv4-text.js'
 
-/** The most client input to quote in an error. */
+/** Client input that is quoted in an error is cut to this length. */
 const QUOTED_CHARACTERS_MAX = 45
 
 /**
@@ -37,8 +37,8 @@ function explainIpv4(text: string): string {
 function explainIpv6(text: string): string {
   if (text.includes('%')) return 'a zone id (%) is not part of an address'
   if (text.includes(':::')) return "':::' is not allowed, only '::'"
-  const gaps = text.split('::').length - 1
-  if (gaps > 1) return "'::' may stand only once"
+  const doubleColons = text.split('::').length - 1
+  if (doubleColons > 1) return "'::' may stand only once"
   if (/^:[^:]|[^:]:$/.test(text)) return "a single ':' may not begin or end the address"
   const groups = text.split(':').filter(group => group !== '')
   for (const [i, group] of groups.entries()) {
@@ -53,7 +53,7 @@ function explainIpv6(text: string): string {
     if (parseIpv4(group) < 0) return `in the embedded IPv4 address ${explainIpv4(group)}`
   }
   const count = groups.length + (groups.at(-1)?.includes('.') ? 1 : 0)
-  return gaps === 1 && count >= 8
+  return doubleColons === 1 && count >= 8
     ? "'::' leaves no group to stand for"
     : `an IPv6 address has eight groups, not ${count}`
 }

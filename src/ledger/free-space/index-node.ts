@@ -1,5 +1,6 @@
-// A B+-tree node with up to 64 entries in one flat array of 32-bit words. A leaf entry has a key, a mark (the
-// value that is aggregated) and a payload ("rest"). A branch entry has a child's lowest key and combined mark.
+// A B+-tree node with up to 64 entries in one flat array of 32-bit words. A leaf entry has a key, a "mark" and
+// a payload ("rest"). A branch entry summarizes one child: its lowest key, and the maximum or bitwise OR of its marks.
+// A "slot" is an entry's position in the node.
 import { compareKeys } from './entry.js'
 
 /** Capacity grows by this many entries at a time. */

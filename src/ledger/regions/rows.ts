@@ -1,7 +1,8 @@
-// Storage queries for comments and hosts. Regions and hosts are stored as networks and allocations.
+// Storage queries for the `/ipam` API: comment counts, and the names of a region's hosts. A region is stored as a
+// network, and a host as an allocation.
 import type { Comment } from './entities.js'
 
-/** `hostname` is in its original case. */
+/** `id` is the allocation's id. `hostname` is not lowercased. */
 export type HostName = { readonly id: number; readonly hostname: string }
 
 export interface RegionRows {

@@ -1,5 +1,6 @@
 // Applies or undoes the next batch of an import's steps, as proposed by the leader.
-// An import is stored in parts. A part's `done` holds its undo records, and `news` the rows that did not go as planned.
+// An import is stored in parts. A part's `done` holds its undo records. Its `news` lists the rows that did not go as
+// planned: those that were `refused`, that already existed (`same`), or that an undo could not revert (`kept`).
 import type { Command } from '../commands.js'
 import { rolePermissions } from '../identity/entities.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
@@ -21,7 +22,7 @@ const alreadyExists: ReadonlySet<Refusal['code']> = new Set([
   'pool-exists',
 ])
 
-/** The result's `rows` is 1 if a batch ran, else 0. `more` means the import is not finished. */
+/** Returns a `slice` (batch) result: `rows` is 1 if a batch ran, else 0; `more` means the import is not finished. */
 export function advanceImport(
   context: CommandContext,
   command: Command<'import.advance'>,
@@ -30,6 +31,7 @@ export function advanceImport(
   const current = imports.byKey(command.uid)
   const isUnderWay = current?.state === 'applying' || current?.state === 'undoing'
   if (current === null || !isUnderWay) return answer({ type: 'slice', rows: 0, more: false })
+  // Ignore a duplicate or outdated command.
   if (current.part !== command.part || current.step !== command.step)
     return answer({ type: 'slice', rows: 0, more: true })
   if (!isStillPermitted(context, current)) {
@@ -41,6 +43,7 @@ export function advanceImport(
   const userAgent = `${current.state === 'undoing' ? 'undo of ' : ''}import ${uid}${file}`
   const userIdField = actorId === null ? {} : { userId: actorId }
   context.actFor({ actor, clientAddress, userAgent, ...userIdField })
+  // During an undo, `part` is the number of parts left.
   const partIndex = current.state === 'applying' ? current.part : current.part - 1
   const part = parts.byKey(partId(uid, partIndex))
   const after =
@@ -64,16 +67,16 @@ function isStillPermitted({ identities }: CommandContext, { actorId }: Import): 
 
 function apply(context: CommandContext, current: Import, part: ImportPart): Import {
   const steps = JSON.parse(part.steps) as readonly ImportStep[]
-  const done = JSON.parse(part.done) as RowUndoRecord[]
+  const undoRecords = JSON.parse(part.done) as RowUndoRecord[]
   const exceptions = JSON.parse(part.news) as ImportExceptions
   const [refused, same] = [[...exceptions.refused], [...exceptions.same]]
-  const doneBefore = done.length
+  const recordCountBefore = undoRecords.length
   let next = current.step
   const last = Math.min(steps.length, next + PART_STEPS_MAX)
   for (; next < last && context.changesMade < BATCH_CHANGES; next++) {
     const { row, command } = steps[next] as ImportStep
     const { decision, undoRecord } = runImportStep(context, command)
-    if (undoRecord !== null) done.push({ row, ...undoRecord })
+    if (undoRecord !== null) undoRecords.push({ row, ...undoRecord })
     const exists = decision.ok || alreadyExists.has(decision.refusal.code)
     if (undoRecord === null && exists) same.push([row, command.type])
     else if (!decision.ok) refused.push([row, command.type, decision.refusal])
@@ -82,38 +85,41 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
   context.rows.imports.parts.save({
     ...part,
     steps: isFinished ? '[]' : part.steps,
-    done: JSON.stringify(done),
+    done: JSON.stringify(undoRecords),
     news: JSON.stringify({ ...exceptions, refused, same }),
   })
   return {
     ...current,
     ...(isFinished ? { part: current.part + 1, step: 0 } : { step: next }),
+    // `taken` counts the steps run, and `made` the entities created or changed.
     taken: current.taken + next - current.step,
     refused: current.refused + refused.length - exceptions.refused.length,
-    made: current.made + done.length - doneBefore,
+    made: current.made + undoRecords.length - recordCountBefore,
   }
 }
 
 function undo(context: CommandContext, current: Import, part: ImportPart): Import {
-  const done = JSON.parse(part.done) as RowUndoRecord[]
+  const undoRecords = JSON.parse(part.done) as RowUndoRecord[]
   const exceptions = JSON.parse(part.news) as ImportExceptions
   const kept = [...exceptions.kept]
-  const doneBefore = done.length
-  while (done.length > 0 && context.changesMade < BATCH_CHANGES) {
-    const undoRecord = done.pop() as RowUndoRecord
+  const recordCountBefore = undoRecords.length
+  while (undoRecords.length > 0 && context.changesMade < BATCH_CHANGES) {
+    const undoRecord = undoRecords.pop() as RowUndoRecord
     const refusal = undoImportStep(context, undoRecord)
     if (refusal !== null) kept.push([undoRecord.row, refusal])
   }
   context.rows.imports.parts.save({
     ...part,
-    done: JSON.stringify(done),
+    done: JSON.stringify(undoRecords),
     news: JSON.stringify({ ...exceptions, kept }),
   })
   return {
     ...current,
     // Advancing `step` distinguishes the next command from a duplicate of this one.
-    ...(done.length === 0 ? { part: current.part - 1, step: 0 } : { step: current.step + 1 }),
-    made: current.made - (doneBefore - done.length),
+    ...(undoRecords.length === 0
+      ? { part: current.part - 1, step: 0 }
+      : { step: current.step + 1 }),
+    made: current.made - (recordCountBefore - undoRecords.length),
     kept: current.kept + kept.length - exceptions.kept.length,
   }
 }

@@ -1,5 +1,5 @@
-// Shifts expiry times ("ends") after a clock correction, recording each shift in history. They belong to leases, holds,
-// reservations, API tokens and share links. A "claim" is an allocation, live or on hold.
+// Shifts expiry times ("ends") of leases, holds, reservations, API tokens and share links after a clock correction,
+// and records each shift in history. A "claim" is an allocation, live or on hold.
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Expiry } from '../clock/entities.js'
@@ -17,8 +17,9 @@ export function endOf({ status, expiresMs, heldUntilMs }: Allocation): number | 
 }
 
 /**
- * Call whenever an expiry changes. The new one is in corrected time, so it leaves the queue of pending shifts
- * (`moving`). During the grace period after downtime, it is also listed as `recent`.
+ * Call whenever an expiry time changes. The new time is already correct, so while a shift is under way (`movingMs`),
+ * the entity leaves the `moving` list of those still to be shifted. During the grace period after cluster downtime
+ * (`waitingMs`), it joins the `recent` list of those whose expiry was set after the downtime.
  */
 export function noteEnd(
   { rows, state }: CommandContext,

@@ -44,6 +44,7 @@ export function createSubnet(
   if (refused !== null) return refused
   const gateway = readGateway(facts.gateway)
   if ('refused' in gateway) return gateway.refused
+  // A `Site` is a CIDR in a VRF. Here and below, a result with `ok` is a refusal.
   const site = namedSite(context, command.vrf, command.cidr)
   if ('ok' in site) return site
   const common = { description, tags: tagList.tags }
@@ -66,12 +67,12 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
   const { network } = node
   const tagList = readTags(set.tags ?? network.tags)
   if ('refused' in tagList) return tagList.refused
-  const { customFields, ...plain } = set
+  const { customFields, ...otherFields } = set
   const { holdHours = network.holdHours } = set
   const refused =
     checkRevision(command.ifRevision, network.revision) ??
     checkHoldHours(holdHours) ??
-    checkFacts(context, plain)
+    checkFacts(context, otherFields)
   if (refused !== null) return refused
   const old = network.subnet ?? newFacet(context, NO_FACTS, null)
   const custom =
@@ -145,33 +146,35 @@ function saveSubnet(
 /** Checks that the network can be created with this gateway. Writes nothing. */
 function planSubnet(context: CommandContext, site: Site, gateway: Gateway): NetworkPlan | Decision {
   const { vrfId, cidr } = site
-  if (gateway === null || takesNoAddress(context, cidr, gateway))
+  if (gateway === null || isExternalLinkLocal(context, cidr, gateway))
     return planNetwork(context, site, null)
   const gatewayRefusal = checkOwnAddress(context, { id: 0, vrfId, ...cidr }, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
   const plan = planNetwork(context, site, gateway.value)
   if ('ok' in plan) return plan
   const { value } = gateway
+  // `adoption` is what the new network would take over from the space around it.
   const reservation = plan.adoption.reservations.findLast(candidate =>
     rangeContains(networkRange(candidate), { first: value, last: value }),
   )
   return reservation === undefined ? plan : reservationTaken(reservation, value)
 }
 
-/** The address may be allocated or on hold; the gateway takes it over when that ends. */
+/** Refuses a reserved address, but not one that is allocated or on hold: the gateway takes over when that ends. */
 function checkGateway(
   context: CommandContext,
   node: NetworkNode,
   gateway: Gateway,
 ): Decision | null {
-  if (gateway === null || takesNoAddress(context, node.network, gateway)) return null
+  if (gateway === null || isExternalLinkLocal(context, node.network, gateway)) return null
   const gatewayRefusal = checkOwnAddress(context, node.network, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
   const reservation = reservationAt(context, node, gateway.value)
   return reservation === null ? null : reservationTaken(reservation, gateway.value)
 }
 
-function takesNoAddress(
+/** A link-local gateway outside the network uses none of its addresses, so it needs no checks. */
+function isExternalLinkLocal(
   { version }: CommandContext,
   cidr: Site['cidr'],
   gateway: Address,

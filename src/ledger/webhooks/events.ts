@@ -85,7 +85,7 @@ export function webhookEventsOf(change: Change): readonly WebhookPayload[] {
   }
 }
 
-/** The most severe event that a webhook subscribed to `subscribed` should get, or null. */
+/** The most severe of `events` that the webhook is subscribed to, or null. */
 export function subscribedEvent(
   events: readonly WebhookPayload[],
   subscribed: readonly WebhookEvent[],
@@ -136,7 +136,7 @@ function capacityEventsOf({ action, regionId, before, after }: Change): WebhookP
   const severity = severities.find(name => name === after.severity)
   if (severity === undefined || levelOf(before) >= levelOf(after)) return []
   const cidr = String(after.subject)
-  // `figure` is in hundredths of a percent.
+  // The alert's `figure` is the utilization in hundredths of a percent.
   const utilization = Math.floor((Number(after.figure) + 5) / 10) / 10
   const message = `Region ${cidr} is at ${utilization}% capacity`
   const fields = { regionId, cidr, x: xOf(cidr), utilization, severity, message }
@@ -147,7 +147,7 @@ function capacityEventsOf({ action, regionId, before, after }: Change): WebhookP
   return levelOf(before) === -1 ? [warning, critical] : [critical]
 }
 
-/** -1 if there is no alert or it is below medium. */
+/** The alert's index in `severities`; -1 if there is no alert or it is below medium. */
 function levelOf(image: Image | null): number {
   return severities.indexOf(image?.severity as CapacityPayload['severity'])
 }

@@ -1,6 +1,6 @@
 // The durable Raft log on LevelDB. Each write is one atomic batch, and every byte is verified when it is read back.
-// Entries are stored in "groups" (runs of entries, one per value). A "head" record holds the term, the vote, the last
-// entry and the compaction "mark" (the last compacted entry).
+// Each LevelDB value holds a "group" of consecutive entries, whose CRC continues that of the group before it. One
+// "head" record holds the term, the vote, the position of the last entry, and the "mark": the last compacted entry.
 import { assert } from '../../lib/index.js'
 import type { Entry, Index } from '../core/index.js'
 import { syncDirectory } from '../data-directory/durable-file.js'
@@ -35,12 +35,13 @@ const groupBytesMaxDefault = 1024 * 1024
 const deletesPerBatch = 512
 
 type Mark = { readonly index: Index; readonly term: number; readonly timeMs: number }
-/** A planned truncation: the resulting tail, and the LevelDB operations that produce it. */
+/** A planned truncation: the last entry that remains (`tail`), and the LevelDB operations that delete the rest. */
 type Truncation = {
   readonly tail: LogPoint
   readonly operations: Operation[]
-  /** Number of groups left untouched. `rewritten` is the group that the truncation splits. */
+  /** Number of groups left untouched. */
   readonly keptGroups: number
+  /** The group that the truncation cuts through, if any. */
   readonly rewritten: GroupRef | null
 }
 
@@ -83,7 +84,7 @@ export class LevelLogStore implements LogStore {
   }
 
   /**
-   * Opens and verifies the whole log. A lost tail can only be detected from outside, by `verifyLogAtStartup`.
+   * Opens and verifies the whole log. It cannot tell if the latest writes were lost; `verifyLogAtStartup` checks that.
    * @throws DirectoryInUseError, LogDamagedError, LogStoreFailedError
    */
   static async open(directory: string, options: LevelLogStoreOptions): Promise<OpenedLog> {
@@ -179,10 +180,10 @@ export class LevelLogStore implements LogStore {
   async #planTruncation(index: Index): Promise<Truncation> {
     const { compacted } = this.#head
     if (index === compacted.index + 1) {
-      return { tail: compacted, operations: this.#deletions(0), keptGroups: 0, rewritten: null }
+      return { tail: compacted, operations: this.#deletionsFrom(0), keptGroups: 0, rewritten: null }
     }
     const position = this.#groups.positionOf(index)
-    const operations = this.#deletions(position)
+    const operations = this.#deletionsFrom(position)
     const ref = this.#groups.at(position)
     assert(ref !== undefined, 'An index of the log lies in one of its groups.')
     if (ref.first === index) {
@@ -198,7 +199,7 @@ export class LevelLogStore implements LogStore {
     return { tail, operations, keptGroups: position, rewritten: ref }
   }
 
-  #deletions(position: number): Operation[] {
+  #deletionsFrom(position: number): Operation[] {
     const firstIndexes = this.#groups.firstsFrom(position)
     return firstIndexes.map(first => ({ type: 'del', key: groupKey(first) }))
   }
@@ -223,7 +224,7 @@ export class LevelLogStore implements LogStore {
       const { index, term, crc } = compacted
       const position = Math.max(this.#groups.positionOf(mark.index), 0)
       const head = { ...this.#head, compacted, last: { index, term, crc } }
-      await this.#commit(this.#deletions(position), head, true)
+      await this.#commit(this.#deletionsFrom(position), head, true)
       this.#groups.replaceFrom(position, [])
     }
     await this.#deleteBelow(mark.index)
@@ -294,7 +295,10 @@ export class LevelLogStore implements LogStore {
     return entries
   }
 
-  /** Serializes calls. If none is queued, the step starts synchronously, so that I/O overlaps with applying entries. */
+  /**
+   * Serializes calls. If none is queued, the step starts synchronously, so that I/O overlaps with applying entries.
+   * @param pastTenseVerb completes the error message "The Raft log could not be …"
+   */
   #enqueue<T>(pastTenseVerb: string, step: () => Promise<T>): Promise<T> {
     const run = async (): Promise<T> => {
       if (this.#failure !== null) throw this.#failure

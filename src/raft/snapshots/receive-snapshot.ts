@@ -1,4 +1,4 @@
-// Receives one snapshot from the leader: chunk by chunk into a sink, verified as a whole, then handed to the core.
+// Receives one snapshot from the leader: chunk by chunk into a sink, verified as a whole, then handed to the Raft core.
 import type { NodeId, SnapshotMessage } from '../core/index.js'
 import type { Clock, PeerStream, SnapshotStore } from '../ports.js'
 import { MalformedFrame } from '../ws-transport/message-codec.js'
@@ -69,7 +69,7 @@ async function receiveOffered(
   }
 }
 
-/** Calls `work` now and then every KEEPALIVE_MS. @returns a function that stops the calls */
+/** Calls `work` immediately, then every KEEPALIVE_MS. @returns a function that stops the calls */
 function startKeepalive(clock: Clock, work: () => void): () => void {
   let cancel = () => {}
   const repeat = () => {

@@ -1,7 +1,7 @@
-// Checks that reservations and gateways are in their most specific network; a reservation outside every network has no
-// network id (it "waits").
-// Reservations overlap nothing, not even a gateway, except that one holder may reserve an address inside their own
-// CIDR.
+// Checks that each reservation and gateway belongs to the most specific network around it. A reservation outside every
+// network has no network id: it "waits" for one.
+// Also checks that a reservation overlaps no allocation, gateway or other reservation. The one exception is a single
+// address inside a CIDR that the same holder has reserved.
 import {
   type Cidr,
   type Family,
@@ -52,16 +52,16 @@ export function checkReservations(db: Database, findings: Findings): void {
 
 /** Takes reservations in address order, and finds forbidden overlaps with earlier ones. */
 class ReservationWalk {
-  #lastCidr: Reservation | null = null
-  #lastAddress: Reservation | null = null
+  #previousCidr: Reservation | null = null
+  #previousAddress: Reservation | null = null
 
   visit(reservation: Reservation): Reservation | null {
-    const other = [this.#lastAddress, this.#lastCidr].find(
+    const other = [this.#previousAddress, this.#previousCidr].find(
       previous =>
         previous !== null && overlap(previous, reservation) && !mayNest(previous, reservation),
     )
-    if (isSingleAddress(reservation)) this.#lastAddress = reservation
-    else this.#lastCidr = lastEnding(this.#lastCidr, reservation)
+    if (isSingleAddress(reservation)) this.#previousAddress = reservation
+    else this.#previousCidr = lastEnding(this.#previousCidr, reservation)
     return other ?? null
   }
 }

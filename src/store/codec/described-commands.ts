@@ -1,5 +1,5 @@
-// Encodes commands from their declarative field lists (src/ledger/records/command.ts): the code, then the fields in
-// order.
+// Encodes and decodes "described" commands: those defined by a declarative field list (src/ledger/records/command.ts).
+// The encoding is the numeric code of the command's type, then the fields in order.
 import {
   type Command,
   type CommandDescription,
@@ -13,7 +13,7 @@ import type { Fields } from './fields.js'
 type Type = DescribedCommand['type']
 
 const described = Object.entries(describedCommands) as [Type, CommandDescription<unknown>][]
-const records = new Map<Command['type'], StoredRecord<unknown>>(
+const codecs = new Map<Command['type'], StoredRecord<unknown>>(
   described.map(([type, command]) => [type, new StoredRecord(command, specialForms)]),
 )
 
@@ -22,7 +22,7 @@ export const describedCodes = Object.fromEntries(
 ) as Readonly<Record<Type, number>>
 
 export function isDescribed(type: Command['type']): type is Type {
-  return records.has(type)
+  return codecs.has(type)
 }
 
 export function packDescribed(command: DescribedCommand): unknown[] {
@@ -35,7 +35,7 @@ export function readDescribed(type: Type, fields: Fields): DescribedCommand {
 }
 
 function codecFor(type: Type): StoredRecord<unknown> {
-  const record = records.get(type)
-  if (record === undefined) throw new Error(`There is no description of ${type}.`)
-  return record
+  const codec = codecs.get(type)
+  if (codec === undefined) throw new Error(`There is no description of ${type}.`)
+  return codec
 }

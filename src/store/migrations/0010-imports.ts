@@ -1,6 +1,9 @@
 // Schema 10, second half: names for allocated numbers, and file imports, which are stored in parts (batches of rows).
-// Codes of `state`: 0 filling (parts are still arriving), 1 planned, 2 applying, 3 applied, 4 stopped, 5 undoing, 6
-// undone.
+// Codes of `state`: 0 filling (parts are still arriving), 1 planned, 2 applying, 3 applied, 4 stopped, 5 undoing,
+// 6 undone.
+// In `imports`: `about` is JSON for display; `filled` counts the parts received, `taken` the steps run, `made` the
+// entities created or changed, and `kept` those that an undo left in place. `part` and `step` are the current position.
+// In `import_parts`: `done` holds the undo records, and `news` the rows that did not go as planned.
 
 export const imports0010 = `
 ALTER TABLE number_claims ADD COLUMN name TEXT;

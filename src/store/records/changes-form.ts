@@ -1,4 +1,5 @@
 // Encodes an update for the log as an object with only the changed fields. Enums are stored by name, not code.
+// "Packed" is the MessagePack representation.
 import type { Field } from '../../ledger/index.js'
 import { type StoredForm, storedForm } from './forms.js'
 
@@ -8,14 +9,16 @@ type Changes = Readonly<Record<string, unknown>>
 export function changesForm({ of }: Field<unknown>): StoredForm {
   const fields = of?.fields ?? []
   const forms = new Map(fields.map(([name, field]) => [name, formOf(field)]))
-  // A map cannot hold every custom field name (`__proto__`), so those changes are stored as pairs, after the rest.
-  const paired = fields.filter(([, { form }]) => form === 'custom-field-changes')
+  // A custom field may be named `__proto__`, which is unsafe as an object key. So changes to custom fields are stored
+  // as name/value pairs, after the other fields.
+  const pairFields = fields.filter(([, { form }]) => form === 'custom-field-changes')
+  // Updates are stored only in the log, never in an SQLite column.
   const noColumn = (): never => {
     throw new Error('What an update sets has no column.')
   }
   const toPacked = (changes: Changes): Changes => {
     const packed: Record<string, unknown> = { ...changes }
-    for (const [name, field] of paired) {
+    for (const [name, field] of pairFields) {
       if (changes[name] === undefined) continue
       delete packed[name]
       packed[name] = storedForm(field).toPacked(changes[name] as never)
@@ -23,7 +26,7 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
     return packed
   }
   /** @throws a readable error if the data is corrupt */
-  const ofPacked = (packed: unknown): Changes => {
+  const fromPacked = (packed: unknown): Changes => {
     if (!isObject(packed)) throw new Error('An update is damaged: what it sets is not an object.')
     const changes = Object.entries(packed).map(([name, value]) => {
       const form = forms.get(name)
@@ -35,12 +38,12 @@ export function changesForm({ of }: Field<unknown>): StoredForm {
     return Object.fromEntries(changes)
   }
   return {
-    toPacked: paired.length === 0 ? changes => changes : toPacked,
-    read: fields => ofPacked(fields.raw()),
+    toPacked: pairFields.length === 0 ? changes => changes : toPacked,
+    read: fields => fromPacked(fields.raw()),
     toColumn: noColumn,
     fromColumn: noColumn,
     isValue: isObject,
-    fromChange: ofPacked,
+    fromChange: fromPacked,
   }
 }
 

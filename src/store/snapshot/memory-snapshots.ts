@@ -1,5 +1,5 @@
 // In-memory snapshots for tests and simulations, with the same contract as file snapshots. A mark is the index, term
-// and membership at which a snapshot was taken.
+// and membership at which a snapshot was taken. An `image` here is the serialized SQLite database.
 import { createHash } from 'node:crypto'
 import { assert } from '../../lib/index.js'
 import type {
@@ -19,11 +19,11 @@ export type MemorySnapshotsDependencies = {
   readonly serialize: () => Uint8Array
 }
 
-type Taken = { readonly header: SnapshotHeader; readonly image: Uint8Array }
+type Snapshot = { readonly header: SnapshotHeader; readonly image: Uint8Array }
 
 export class MemorySnapshots {
   readonly #dependencies: MemorySnapshotsDependencies
-  #taken: Taken | null = null
+  #latest: Snapshot | null = null
   #sink: MemorySink | null = null
 
   constructor(dependencies: MemorySnapshotsDependencies) {
@@ -31,22 +31,22 @@ export class MemorySnapshots {
   }
 
   take(leastIndex: Index): Promise<SnapshotSource> {
-    if (this.#taken === null || this.#taken.header.mark.index < leastIndex) {
+    if (this.#latest === null || this.#latest.header.mark.index < leastIndex) {
       const { applied, serialize } = this.#dependencies
       const image = serialize()
-      this.#taken = { header: headerOf(applied(), image), image }
+      this.#latest = { header: headerOf(applied(), image), image }
     }
-    const { header, image } = this.#taken
+    const { header, image } = this.#latest
     const read = async (offset: number, bytes: number) => image.slice(offset, offset + bytes)
     return Promise.resolve({ header, read, release: () => {} })
   }
 
   receive(header: SnapshotHeader): Promise<SnapshotSink> {
-    if (this.#sink?.isOf(header) !== true) this.#sink = new MemorySink(header)
+    if (this.#sink?.canResume(header) !== true) this.#sink = new MemorySink(header)
     return Promise.resolve(this.#sink)
   }
 
-  /** The bytes of the snapshot that was verified. */
+  /** Removes the received snapshot, which must have been verified, and returns its bytes. */
   takeReceived(mark: SnapshotMark): Uint8Array {
     const sink = this.#sink
     assert(sink?.isVerified === true, 'a snapshot is verified before it is installed')
@@ -73,7 +73,7 @@ class MemorySink implements SnapshotSink {
   #received = 0
   readonly image: Uint8Array
   isVerified = false
-  #isGone = false
+  #isDiscarded = false
 
   constructor(readonly header: SnapshotHeader) {
     this.image = new Uint8Array(header.bytes)
@@ -83,8 +83,8 @@ class MemorySink implements SnapshotSink {
     return this.#received
   }
 
-  isOf(header: SnapshotHeader): boolean {
-    return !this.#isGone && isSameHeader(header, this.header)
+  canResume(header: SnapshotHeader): boolean {
+    return !this.#isDiscarded && isSameHeader(header, this.header)
   }
 
   async write(bytes: Uint8Array): Promise<void> {
@@ -102,7 +102,7 @@ class MemorySink implements SnapshotSink {
       assertSameMark(markIn(this.image), this.header.mark)
       this.isVerified = true
     } catch (error) {
-      this.#isGone = true
+      this.#isDiscarded = true
       throw error
     }
   }

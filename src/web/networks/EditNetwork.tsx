@@ -1,4 +1,5 @@
-// The form that edits or deletes a network.
+// A network's Edit button, and the form that it opens to edit or delete the network.
+// CSS classes: `unseen` is text for screen readers only, and `wrong-word` is text in the error colour.
 import { Button, TextInput } from '@mantine/core'
 import { lazy, type ReactNode, Suspense, useCallback, useRef, useState } from 'react'
 import { useMay } from '../api/session'

@@ -1,4 +1,5 @@
-// Queries for the overview: days until networks are full, upcoming expiries, and conflicts.
+// Queries for the overview: days until networks are full, upcoming expiries, and MAC address conflicts.
+// The `Forest` holds all networks as trees, and a `Branch` is one network in it.
 
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
@@ -58,6 +59,7 @@ export const countOf = ({ rows, next }: Page<unknown>): number | string =>
 /** Addresses that were seen with more than one MAC address; undefined while loading. */
 export function useConflicts(): Page<Allocation> | undefined {
   return useQuery({
+    // Shares the 'ending' prefix with the expiry lists, so that it is refetched with them.
     queryKey: ['ending', 'conflicts'],
     queryFn: ({ signal }) =>
       callPage<Allocation>(`api/v1/allocations?conflict=true&limit=${ROWS_MAX}`, { signal }),

@@ -46,13 +46,13 @@ export function List<Row>(props: Props<Row>): ReactNode {
   )
 }
 
-const steps: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1 }
+const rowOffsetByKey: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1 }
 
 /** Moves focus between rows with the arrow keys. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const links = [...event.currentTarget.querySelectorAll<HTMLElement>('.row-link')]
   const index = links.indexOf(event.target as HTMLElement)
-  const next = index < 0 ? undefined : links[index + (steps[event.key] ?? 0)]
+  const next = index < 0 ? undefined : links[index + (rowOffsetByKey[event.key] ?? 0)]
   if (!next || next === event.target) return
   event.preventDefault()
   next.focus()

@@ -8,19 +8,19 @@ const TIMEOUT_MS = 1_500
 const neverAborted = new AbortController().signal
 
 /**
- * Posts once to a raw TCP server, which calls `answer` when the request arrives. The returned `closed` resolves when
+ * Posts once to a raw TCP server, which calls `respond` when the request arrives. The returned `closed` resolves when
  * the connection has closed.
  */
-async function post(t: Test, answer: (socket: Socket) => void) {
+async function post(t: Test, respond: (socket: Socket) => void) {
   const sockets = new Set<Socket>()
-  let close = (): void => {}
+  let onClosed = (): void => {}
   const closed = new Promise<void>(resolve => {
-    close = resolve
+    onClosed = resolve
   })
   const server = createServer(socket => {
     sockets.add(socket)
-    socket.on('error', () => {}).on('close', close)
-    socket.once('data', () => answer(socket))
+    socket.on('error', () => {}).on('close', onClosed)
+    socket.once('data', () => respond(socket))
   })
   await new Promise<void>(ready => server.listen(0, '127.0.0.1', ready))
   const { port } = server.address() as AddressInfo
@@ -32,8 +32,8 @@ async function post(t: Test, answer: (socket: Socket) => void) {
     server.close()
   })
   const url = `http://127.0.0.1:${port}/`
-  const sent = { url, headers: {}, body: Buffer.from('{}') }
-  return { answer: await transport.post(sent, neverAborted), closed }
+  const request = { url, headers: {}, body: Buffer.from('{}') }
+  return { answer: await transport.post(request, neverAborted), closed }
 }
 
 const writes = (text: string) => (socket: Socket) => void socket.write(text)
@@ -79,18 +79,18 @@ t.test('a status below 100 is invalid, and 999 is valid', async t => {
 t.test('a truncated or malformed 200 response is a failure', async t => {
   const withLength = 'HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\n'
   const chunked = 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n'
-  for (const answer of [
+  for (const respond of [
     (socket: Socket) => void socket.end(`${withLength}abc`),
     (socket: Socket) => void socket.end(`${chunked}5\r\nabc`),
     writes(`${chunked}zzz\r\n`),
   ])
-    t.match(await post(t, answer), { answer: { statusCode: null, error: /\w/ } })
+    t.match(await post(t, respond), { answer: { statusCode: null, error: /\w/ } })
 })
 
 t.test('an endless stream without a final response is cut off at once', async t => {
   for (const [name, flood] of [
-    ['goes on', floods('HTTP/1.1 100 Continue\r\n\r\n')],
-    ['hints', floods('HTTP/1.1 103 Early Hints\r\nLink: <a>\r\n\r\n')],
+    ['100 Continue', floods('HTTP/1.1 100 Continue\r\n\r\n')],
+    ['103 Early Hints', floods('HTTP/1.1 103 Early Hints\r\nLink: <a>\r\n\r\n')],
     ['empty lines', floods('\r\n')],
   ] as const) {
     const startMs = performance.now()

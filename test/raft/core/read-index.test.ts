@@ -1,4 +1,6 @@
 // Tests linearizable reads with ReadIndex (Ongaro's thesis, 6.4). A read answered with index 0 was refused.
+// In `readIndex(context, quorum)`, `context` is the read's id, and `quorum` asks the leader to confirm its leadership
+// with a numbered round of heartbeats. `drain` runs a node until it is idle and returns the messages that it sent.
 import t from 'tap'
 import type { Message } from '../../../src/raft/core/index.js'
 import { CoreCluster } from './core-cluster.js'
@@ -8,6 +10,7 @@ import { accepted, drain, electAlone, heartbeat, nodeWithLog } from './messages.
 function leader(options = {}): ReturnType<typeof nodeWithLog> {
   const node = nodeWithLog([], { options })
   electAlone(node, [2])
+  // Node 2 acknowledges, in term 1, the entries up to index 1.
   node.core.step(accepted(2, 1, 1))
   drain(node)
   return node
@@ -17,6 +20,7 @@ function heartbeatResponse(from: number, round: number, term = 1): Message {
   return { type: 'heartbeat-response', from, to: 1, term, round, clockMs: 0 }
 }
 
+/** The round numbers of the heartbeats sent to node 2. */
 function roundsOf(messages: readonly Message[]): number[] {
   return messages.flatMap(each => (each.type === 'heartbeat' && each.to === 2 ? [each.round] : []))
 }
@@ -31,7 +35,7 @@ t.test('a read is answered when a majority has answered a heartbeat sent after i
   t.same(node.readStates, [{ context: 7, index: 1 }])
 })
 
-t.test('reads that wait share a round; those that come during one share the next', async t => {
+t.test('queued reads share a round; reads that arrive during it share the next', async t => {
   const node = leader()
   for (const context of [1, 2]) node.core.readIndex(context, true)
   t.same(roundsOf(drain(node)), [1])
@@ -51,7 +55,7 @@ t.test('reads that wait share a round; those that come during one share the next
   t.equal(node.readStates.length, 4)
 })
 
-t.test('a round whose heartbeats were lost goes again with the next ones', async t => {
+t.test('a round whose heartbeats were lost is repeated on the next tick', async t => {
   const node = leader()
   node.core.readIndex(1, true)
   drain(node)
@@ -64,7 +68,7 @@ t.test('heartbeats carry no round when no read waits', async t => {
   node.core.tick()
   t.same(roundsOf(drain(node)), [0])
   node.core.step(heartbeat({ from: 2, term: 2, round: 9 }))
-  t.match(drain(node), [{ type: 'heartbeat-response', round: 9 }], 'and followers echo them')
+  t.match(drain(node), [{ type: 'heartbeat-response', round: 9 }], 'a follower echoes the round')
 })
 
 t.test('responses from non-members or for other rounds do not make a majority', async t => {
@@ -121,9 +125,9 @@ t.test('a node that knows no leader refuses', async t => {
 
 t.test('a node that is not the leader refuses a forwarded read', async t => {
   const node = nodeWithLog([], { term: 3 })
-  const asked = { type: 'read-index', from: 2, to: 1, context: 4, quorum: true } as const
+  const request = { type: 'read-index', from: 2, to: 1, context: 4, quorum: true } as const
   for (const term of [2, 3]) {
-    node.core.step({ ...asked, term })
+    node.core.step({ ...request, term })
     t.match(drain(node), [{ type: 'read-index-response', to: 2, context: 4, index: 0 }])
   }
 })
@@ -146,7 +150,7 @@ t.test('local and forwarded reads are refused when leadership is lost', async t 
 t.test(
   'a follower gives up its reads when it learns of another leader, or loses the one it has',
   async t => {
-    const ask = (): ReturnType<typeof nodeWithLog> => {
+    const followerWithPendingRead = (): ReturnType<typeof nodeWithLog> => {
       const node = nodeWithLog([])
       node.core.step(heartbeat({ from: 2, term: 1 }))
       node.core.readIndex(1, true)
@@ -155,26 +159,26 @@ t.test(
       return node
     }
     const refused = [{ context: 1, index: 0 }]
-    const elected = ask()
-    elected.core.step(heartbeat({ from: 3, term: 2 }))
-    drain(elected)
-    t.same(elected.readStates, refused, 'another leader')
-    const broken = ask()
-    broken.core.peerUnreachable(2)
-    drain(broken)
-    t.same(broken.readStates, refused, 'broken link')
-    const campaigning = ask()
+    const withNewLeader = followerWithPendingRead()
+    withNewLeader.core.step(heartbeat({ from: 3, term: 2 }))
+    drain(withNewLeader)
+    t.same(withNewLeader.readStates, refused, 'another leader')
+    const disconnected = followerWithPendingRead()
+    disconnected.core.peerUnreachable(2)
+    drain(disconnected)
+    t.same(disconnected.readStates, refused, 'broken link')
+    const campaigning = followerWithPendingRead()
     campaigning.core.campaign()
     drain(campaigning)
     t.same(campaigning.readStates, refused, 'campaign')
-    const silent = ask()
+    const unanswered = followerWithPendingRead()
     for (let tick = 0; tick < 20; tick++) {
-      silent.core.step(heartbeat({ from: 2, term: 1 }))
-      silent.core.tick()
+      unanswered.core.step(heartbeat({ from: 2, term: 1 }))
+      unanswered.core.tick()
     }
-    drain(silent)
-    t.same(silent.readStates, refused, 'a lost answer')
-    const late = {
+    drain(unanswered)
+    t.same(unanswered.readStates, refused, 'a lost answer')
+    const lateAnswer = {
       type: 'read-index-response',
       from: 2,
       to: 1,
@@ -182,9 +186,9 @@ t.test(
       context: 1,
       index: 9,
     } as const
-    silent.core.step(late)
-    drain(silent)
-    t.same(silent.readStates, refused, 'a late answer is ignored')
+    unanswered.core.step(lateAnswer)
+    drain(unanswered)
+    t.same(unanswered.readStates, refused, 'a late answer is ignored')
   },
 )
 

@@ -12,10 +12,10 @@ import type { World } from './world.js'
 type NodeFault = 'dead' | 'paused'
 
 const SLOW_DISK_MS = 80
-const CLOCK_OFF_MS = 10_000
+const CLOCK_SKEW_MS = 10_000
 const HOUR_MS = 3_600_000
 /** The highest fraction of snapshot frames that is tampered with. */
-const MEDDLED_MAX = 0.3
+const TAMPER_RATE_MAX = 0.3
 /** The fraction of snapshot offers that announce a wrong index. */
 const MISANNOUNCED_RATE = 0.4
 
@@ -28,7 +28,7 @@ export class Faults {
   #trap: 'crash-while-voting' | 'crash-while-writing' | null = null
   /** The next node whose snapshot install reaches one of these steps crashes. */
   readonly #installTraps = new Set<InstallStep>()
-  readonly #stops = new Set<Promise<void>>()
+  readonly #pendingStops = new Set<Promise<void>>()
   /** Nodes whose disk fails on the next write. A restart repairs the disk. */
   readonly #brokenDisks = new Set<SimulatedNode>()
 
@@ -46,7 +46,7 @@ export class Faults {
   /** Usually starts a fault, and sometimes ends one. */
   async strike(): Promise<void> {
     const world = this.#world
-    this.#endFailed()
+    this.#stopFailedNodes()
     const node = world.pick(world.nodes.filter(each => each.starts > 0))
     if (node === undefined) return
     if (this.#faulty.has(node)) {
@@ -55,10 +55,10 @@ export class Faults {
     }
     if (world.random() < 0.2) this.#healNetwork()
     const kind = world.pick(world.plan.faults)
-    if (kind !== undefined && (await this.#begin(kind, node))) this.#count(kind, node)
+    if (kind !== undefined && (await this.#begin(kind, node))) this.#record(kind, node)
   }
 
-  /** All faults end: the network carries everything, everybody runs, disks are fast. Clocks stay as they are. */
+  /** Ends all faults: the network loses nothing, every node runs, and disks are fast. Clocks stay skewed. */
   async heal(): Promise<void> {
     const { network, nodes, trace, random } = this.#world
     trace.add('world', 'heals')
@@ -71,7 +71,8 @@ export class Faults {
       node.diskMs = 1
       node.streamFaults.rate = 0
       node.streamFaults.offerRate = 0
-      // Otherwise a lost frame costs a 30 s timeout, which some runs should still exercise.
+      // Usually break open snapshot streams, so that one that lost a frame need not wait for its 30 s timeout. The
+      // remaining cases exercise that timeout.
       if (node.alive && random() < 0.8) node.streams?.breakAll()
     }
     for (const node of [...this.#faulty.keys()]) await this.#recover(node)
@@ -86,12 +87,12 @@ export class Faults {
     return this.counts.get(kind) ?? 0
   }
 
-  #count(kind: FaultKind, node: SimulatedNode): void {
+  #record(kind: FaultKind, node: SimulatedNode): void {
     this.counts.set(kind, this.#countOf(kind) + 1)
     this.#world.trace.add(node.nodeId, `fault: ${kind}`)
   }
 
-  /** @returns whether it began */
+  /** @returns whether the fault took effect now; false if it was skipped, or only armed as a trap */
   async #begin(kind: FaultKind, node: SimulatedNode): Promise<boolean> {
     const { network, nodes, random } = this.#world
     const leader = this.#world.leaderNow()
@@ -141,9 +142,9 @@ export class Faults {
         this.#brokenDisks.add(node)
         return true
       case 'newer-peer':
-        return sendForeignCommand(node, leader)
+        return sendUnknownCommand(node, leader)
       case 'meddle-with-streams':
-        node.streamFaults.rate = random() * MEDDLED_MAX
+        node.streamFaults.rate = random() * TAMPER_RATE_MAX
         for (const each of this.#world.nodes) each.streamFaults.offerRate = MISANNOUNCED_RATE
         return true
       case 'install-crash-note':
@@ -160,10 +161,10 @@ export class Faults {
     }
   }
 
-  /** Cycles through one, two and all nodes, as when they share a wrong time server. */
+  /** Successive calls skew one, two, then all nodes by the same offset, as if they shared a wrong time server. */
   #skewClocks(node: SimulatedNode): void {
     const { random, nodes } = this.#world
-    const spanMs = random() < 0.2 ? HOUR_MS : CLOCK_OFF_MS
+    const spanMs = random() < 0.2 ? HOUR_MS : CLOCK_SKEW_MS
     const offsetMs = Math.floor((random() - 0.5) * 2 * spanMs)
     const others = nodes.filter(other => other !== node && other.alive)
     const count = [0, 1, others.length][this.#countOf('clock') % 3]
@@ -177,7 +178,7 @@ export class Faults {
     const keep = (count: number) => Math.floor(random() * (count + 1))
     this.#faulty.set(node, 'dead')
     const stopped = node.stop(how === 'crash' ? 'kill' : 'power-cut', keep)
-    this.#stops.add(stopped)
+    this.#pendingStops.add(stopped)
   }
 
   /** Fires an armed trap. The sender is in the middle of its work, so the crash is scheduled as the next event. */
@@ -192,20 +193,20 @@ export class Faults {
     this.#world.clock.at(0, () => {
       if (!node.alive) return
       this.#stop(node, this.#world.random() < 0.5 ? 'crash' : 'power-cut')
-      this.#count(trap, node)
+      this.#record(trap, node)
     })
   }
 
-  /** Never resolves when the node dies there. */
+  /** Crashes the node if a trap is armed for this step, and then never resolves. */
   async #atInstallStep(node: SimulatedNode, step: InstallStep): Promise<void> {
     if (!this.#installTraps.delete(step)) return
     this.#stop(node, this.#world.random() < 0.5 ? 'crash' : 'power-cut')
-    this.#count(`install-crash-${step}`, node)
+    this.#record(`install-crash-${step}`, node)
     await new Promise(() => {})
   }
 
   /** Stops the nodes that hit a fatal disk error. They are restarted later. */
-  #endFailed(): void {
+  #stopFailedNodes(): void {
     for (const node of this.#world.living) if (node.failed) this.#stop(node, 'crash')
   }
 
@@ -217,8 +218,8 @@ export class Faults {
       trace.add(node.nodeId, 'goes on')
       node.process.resume()
     } else if (!node.alive) {
-      await Promise.all(this.#stops)
-      this.#stops.clear()
+      await Promise.all(this.#pendingStops)
+      this.#pendingStops.clear()
       trace.add(node.nodeId, 'starts')
       try {
         await node.start()
@@ -230,7 +231,7 @@ export class Faults {
 }
 
 /** Forwards a command in an unknown format to the leader, as a newer program version might. */
-function sendForeignCommand(node: SimulatedNode, leader: SimulatedNode | undefined): boolean {
+function sendUnknownCommand(node: SimulatedNode, leader: SimulatedNode | undefined): boolean {
   if (leader === undefined || leader === node || !node.alive) return false
   const commands = [{ sequence: 0, bytes: Uint8Array.of(99, 1, 2, 3) }]
   const frame = encodeForwardFrame({ type: 'forward', start: node.starts, commands })

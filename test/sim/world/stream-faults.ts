@@ -5,6 +5,7 @@ import { Packr } from 'msgpackr'
 import { decodeOffer, encodeOffer } from '../../../src/raft/snapshots/frames.js'
 import type { Meddle } from '../../support/memory-streams.js'
 
+/** The ways to tamper ("meddle") with a frame. */
 export const meddlings = [
   'broken',
   'lost',
@@ -17,7 +18,7 @@ export const meddlings = [
 
 export type Meddling = (typeof meddlings)[number]
 
-/** Frame types, the first element of each frame (see src/raft/snapshots/frames.ts). */
+/** Frame types, the first element of each frame. An offer announces a snapshot (see src/raft/snapshots/frames.ts). */
 const OFFER = 1
 const CHUNK = 2
 const packr = new Packr({ useRecords: false })
@@ -29,15 +30,17 @@ export class StreamFaults {
   /** The rate for offers, which are too rare to be hit at `rate`. */
   offerRate = 0
   readonly #random: () => number
-  readonly #onMeddle: (what: Meddling) => void
+  readonly #onMeddle: (fault: Meddling) => void
   readonly #breakStreams: () => void
+  /** A frame that is delivered after the next one, which swaps the two. */
   #heldBack: Uint8Array | null = null
-  #isSpared = false
-  #earlier: Uint8Array | null = null
+  #isRestLeftIntact = false
+  /** An earlier chunk, replayed by the `stale` fault. */
+  #earlierChunk: Uint8Array | null = null
 
   constructor(
     random: () => number,
-    hooks: { readonly onMeddle: (what: Meddling) => void; readonly breakStreams: () => void },
+    hooks: { readonly onMeddle: (fault: Meddling) => void; readonly breakStreams: () => void },
   ) {
     this.#random = random
     this.#onMeddle = hooks.onMeddle
@@ -47,31 +50,31 @@ export class StreamFaults {
   readonly meddle: Meddle = frame => {
     const held = this.#heldBack
     this.#heldBack = null
-    if (typeOf(frame) === OFFER) this.#isSpared = false
+    if (typeOf(frame) === OFFER) this.#isRestLeftIntact = false
     const rate = typeOf(frame) === OFFER ? this.offerRate : this.rate
-    const isHit = !this.#isSpared && this.#random() < rate
-    const frames = isHit ? this.#changed(frame) : [frame]
-    if (typeOf(frame) === CHUNK && this.#random() < 0.3) this.#earlier = frame
+    const isHit = !this.#isRestLeftIntact && this.#random() < rate
+    const frames = isHit ? this.#applyRandomFault(frame) : [frame]
+    if (typeOf(frame) === CHUNK && this.#random() < 0.3) this.#earlierChunk = frame
     return held === null ? frames : [...frames, held]
   }
 
-  #changed(frame: Uint8Array): readonly Uint8Array[] {
+  #applyRandomFault(frame: Uint8Array): readonly Uint8Array[] {
     const drawn = meddlings[Math.floor(this.#random() * meddlings.length)] ?? 'lost'
     // Offers are rare, so they always get the one fault that applies to them.
-    const what = typeOf(frame) === OFFER ? 'misannounced' : drawn
+    const fault = typeOf(frame) === OFFER ? 'misannounced' : drawn
     // The rest of a misannounced snapshot is left intact, so that only the wrong index can stop the install.
-    this.#isSpared = what === 'misannounced'
-    const changed = this.#change(what, frame)
+    this.#isRestLeftIntact = fault === 'misannounced'
+    const changed = this.#applyFault(fault, frame)
     if (changed === null) return [frame]
-    this.#onMeddle(what)
+    this.#onMeddle(fault)
     return changed
   }
 
-  /** null if the fault does not apply. Replies are spared: they are rare, and losing one costs a 30 s timeout. */
-  #change(what: Meddling, frame: Uint8Array): readonly Uint8Array[] | null {
+  /** null if the fault does not apply. Replies are left intact: they are rare, and losing one costs a 30 s timeout. */
+  #applyFault(fault: Meddling, frame: Uint8Array): readonly Uint8Array[] | null {
     if (typeOf(frame) === OFFER) return [misannounced(frame)]
     if (typeOf(frame) !== CHUNK) return null
-    switch (what) {
+    switch (fault) {
       case 'broken':
         this.#breakStreams()
         return [frame]
@@ -85,11 +88,11 @@ export class StreamFaults {
       case 'damaged':
         return [this.#damaged(frame)]
       case 'stale':
-        return this.#earlier === null ? null : [this.#earlier, frame]
+        return this.#earlierChunk === null ? null : [this.#earlierChunk, frame]
       case 'misannounced':
         return null
       default:
-        return what satisfies never
+        return fault satisfies never
     }
   }
 

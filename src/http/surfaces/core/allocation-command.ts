@@ -23,7 +23,7 @@ export function allocationCommand<Ref extends StepReference>(
   body: NewAllocationInput<Ref>,
   prefix: string,
 ) {
-  const details = readNewFacts(body)
+  const facts = readNewFacts(body)
   return {
     type: 'allocation.create' as const,
     networkId: idOrStep<Ref>('Network', body.network_id),
@@ -34,7 +34,7 @@ export function allocationCommand<Ref extends StepReference>(
     tags: body.tags ?? [],
     ttlMs: ttlMs(body.ttl_hours ?? null),
     // Omitted when empty, so that older nodes understand the command.
-    ...(Object.keys(details).length === 0 ? {} : { facts: details }),
+    ...(Object.keys(facts).length === 0 ? {} : { facts }),
   }
 }
 

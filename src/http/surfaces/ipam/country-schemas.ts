@@ -1,5 +1,5 @@
 // Request and response schemas for countries. A country owns a range of values of X in 10.X.Y.0/24; each such /24 is a
-// "region". `RegionTotals` holds counts indexed by X.
+// "region". `RegionTotals` holds counts indexed by X. A `view` gives each response field as [schema, getter].
 import { Type } from '@sinclair/typebox'
 import type { Country as CountryRow, RegionTotals } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'
@@ -57,6 +57,7 @@ export const Country = view<CountryRow, RegionTotals>('IpamCountry', {
 })
 export const Countries = Type.Array(Country.schema)
 
+/** The usage of one value of X: how many of its 256 regions exist. */
 const CountryBlock = view<number, RegionTotals>('IpamCountryBlock', {
   x_octet: [octet, x => x],
   allocated: [Type.Integer(), (x, { regions }) => regions[x] ?? 0],
@@ -79,6 +80,7 @@ export const CountryUtilization = view<CountryRow, RegionTotals>('IpamCountryUti
   ],
 })
 
+/** The query of the country list. */
 export const Listed = Type.Object({
   continent: Type.Optional(Type.String({ maxLength: 100, description: 'Case is ignored.' })),
 })

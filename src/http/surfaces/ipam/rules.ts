@@ -67,6 +67,7 @@ const updateRule = defineRoute({
   exampleId: uuid => uuid('rule', 1),
   body: schemas.RuleChange,
   example: { severity: 'critical' },
+  // Reads the current rule, so that a client may send its read-only fields back unchanged.
   shown: {
     schema: schemas.Rule.schema,
     read: async call => {

@@ -106,10 +106,13 @@ async function finishCreating(
     const created = kind.fromResult(result)
     const input = planned[index]?.input as never
     const followUps = kind.afterCreate?.(created, input, context) ?? []
-    const { results: last } = await submitCommands(request, followUps, false, {
+    // `attempt` only keeps these commands apart from the request's earlier ones under its idempotency key.
+    const { results: followUpResults } = await submitCommands(request, followUps, false, {
       attempt: index + 1,
     })
-    items.push(last.length === 0 ? created : kind.fromResult(last.at(-1) as Result))
+    items.push(
+      followUpResults.length === 0 ? created : kind.fromResult(followUpResults.at(-1) as Result),
+    )
   }
   return items
 }
@@ -138,7 +141,8 @@ export async function update(request: WriteRequest): Promise<Answer> {
         attempt,
         itemIndexes,
       })
-      // Match results by id where possible, since a replayed outcome may have more steps than this attempt.
+      // Match results by id where possible: a repeated idempotency key returns the original outcome, which may have
+      // more steps than this attempt.
       const changed = new Map(
         submitted.stepResults.map(kind.fromResult).map(item => [item.id, item]),
       )
@@ -158,16 +162,18 @@ export async function update(request: WriteRequest): Promise<Answer> {
   }
 }
 
-/** @throws WrongFields */
+/** Parses the fields of `body` that differ from the stored object. @throws WrongFields */
 function changesIn(body: Body, kind: AnyKind, item: Stored, context: Context): Body {
   const { call } = context
+  // A PUT that sets none of these fields clears them all.
   const { clearedByPut = [] } = kind
   const clears = call.request.method === 'PUT' && clearedByPut.every(field => body[field] == null)
   const cleared = clears ? Object.fromEntries(clearedByPut.map(field => [field, null])) : {}
   const current = showWhole(kind, item, context)
   const changes = withoutUnchanged({ ...cleared, ...body }, current)
   const input = readBody(changes, { ...kind.fields, ...commonFields }, context, false)
-  // With an idempotency key, even a no-op must reach the ledger, which holds the original outcome.
+  // With an idempotency key, even a no-op must reach the ledger, which holds the original outcome. Adding the
+  // unchanged description ensures that a command is submitted.
   const hasKey = call.header('idempotency-key') !== undefined
   return hasKey ? { description: current.description, ...input } : input
 }
@@ -224,7 +230,7 @@ async function submitCommands(
   }: { readonly attempt?: number; readonly itemIndexes?: readonly number[] } = {},
 ): Promise<Submitted> {
   const count = commands.length
-  // Each submitted command needs its own index under the request's idempotency key.
+  // Each submitted command needs its own number ("part") under the request's idempotency key.
   const firstPart = attempt * BULK_STEPS_MAX
   const joined = count > 1 ? joinedSteps(commands) : null
   const results: Result[] = []
@@ -261,7 +267,10 @@ function resultsIn(result: Result): readonly Result[] {
   return result.type === 'transaction' ? result.results : [result]
 }
 
-/** Flattens commands into transaction steps, noting where each ends. @returns null if one cannot be a step */
+/**
+ * Flattens commands into transaction steps. `ends[i]` is the index just past the last step of command i.
+ * @returns null if a command cannot be a step
+ */
 function joinedSteps(commands: readonly Command[]) {
   const steps: TransactionStep[] = []
   const ends: number[] = []
@@ -294,8 +303,8 @@ function writeResponse(
   items: readonly Stored[],
   { status, isList, headers }: AnswerOptions,
 ): Answer {
-  const [context, part] = [contextOf(call), readPart(searchOf(query))]
-  const bodies = items.map(item => shownPart(kind, item, part, context))
+  const [context, fieldSelection] = [contextOf(call), readPart(searchOf(query))]
+  const bodies = items.map(item => shownPart(kind, item, fieldSelection, context))
   if (isList) return { status, body: JSON.stringify(bodies), headers }
   const body = JSON.stringify(bodies[0])
   const tag = ['ETag', `"${entityTag(items[0]?.revision ?? 0, body)}"`]

@@ -1,5 +1,5 @@
-// The rate limits of /api, counted per node. `routes: 'named'` applies a limit only to the routes that name it. Failed
-// logins are limited cluster-wide by the sign-in code.
+// The rate limits of /api, counted per node. `routes: 'named'` applies a limit only to routes whose `limit` is its
+// name. Failed logins are limited cluster-wide by the sign-in code.
 import { callerKey, type LimitRule } from '../../limits/rule.js'
 import type { LimitOptions } from '../../options.js'
 

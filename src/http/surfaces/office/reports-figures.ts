@@ -5,7 +5,7 @@ import { ApiError } from '../../answer/api-error.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 
-/** Sums over IPv4 subnets; `subnets` counts all. */
+/** Address counts summed over the IPv4 subnets. `subnets` counts the IPv6 subnets too. */
 export class Sums {
   subnets = 0
   total = 0n

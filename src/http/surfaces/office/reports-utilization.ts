@@ -17,6 +17,7 @@ const ROWS_MAX = 200
 const writeSummary = jsonWriter(UtilizationSummary)
 const writeTrend = jsonWriter(Trend)
 
+/** The report's parameters. A null `subnetId` means all subnets. */
 export type UtilizationAsked = { readonly subnetId: number | null; readonly period: Period }
 export type DetailRow = {
   readonly network: Network
@@ -33,10 +34,14 @@ export class Utilization {
   constructor(
     readonly call: Call,
     readonly params: UtilizationAsked,
+    /** Pauses the work every few milliseconds, so that it does not block the event loop. */
     readonly slicer: TimeSlicer,
   ) {}
 
-  /** Loads the period's allocation and release counts. @throws ApiError 404, or an error from the search index */
+  /**
+   * Loads the period's allocation and release counts ("movements").
+   * @throws ApiError 404, or an error from the search index
+   */
   async begin(): Promise<this> {
     const { call, params, slicer } = this
     const { subnetId: networkId, period } = params
@@ -74,6 +79,7 @@ export class Utilization {
   }
 }
 
+/** The utilization in percent, to two decimals. */
 export function rateOf({ allocated, total }: Figures): number {
   return percentHundredths(allocated, total)
 }

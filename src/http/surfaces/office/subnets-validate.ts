@@ -25,6 +25,7 @@ export const validateSubnet = defineRoute({
     const cidr = parseCidr(body.network.trim())
     if ('reason' in cidr) return verdictAnswer(call, false, malformedMessage, [])
     const surroundings = call.app.store.reads.surroundings(DEFAULT_VRF_ID, cidr, CHILD_NETWORKS_MAX)
+    // The network with exactly this CIDR, if there is one.
     const { exact } = surroundings
     if (exact === null) return verdictAnswer(call, true, validMessage, overlapping(surroundings))
     // A network becomes a subnet once it has subnet fields, such as gateway and VLAN.
@@ -62,13 +63,13 @@ function verdictAnswer(
 function overlapping({ exact, containing, inside }: Surroundings): object[] {
   const same = exact === null ? [] : [exact]
   return [
-    ...same.map(present('same')),
-    ...containing.map(present('contains')),
-    ...inside.map(present('inside')),
+    ...same.map(toOverlap('same')),
+    ...containing.map(toOverlap('contains')),
+    ...inside.map(toOverlap('inside')),
   ]
 }
 
-const present = (relation: 'same' | 'contains' | 'inside') => (network: Network) => ({
+const toOverlap = (relation: 'same' | 'contains' | 'inside') => (network: Network) => ({
   id: network.id,
   network: formatCidr(network),
   relation,

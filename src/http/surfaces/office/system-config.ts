@@ -21,6 +21,7 @@ const readConfig = defineRoute({
   summary: 'Read the settings of the system',
   permission: 'admin',
   reads: true,
+  // The response has an ETag.
   tagged: true,
   answers: { 200: { description: 'All settings.', schema: SystemConfig.schema } },
   handle: async call => {
@@ -45,9 +46,9 @@ const updateConfig = defineRoute({
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
     const set = withEncryptedPassword(changesOf(body), call)
-    const decided = await submit(call, { type: 'settings.update', ifRevision, set }, body)
-    const { settings } = resultOf(decided.result, 'settings')
-    return changedAnswer(decided, settings, SystemConfig.toObject(settings))
+    const submitted = await submit(call, { type: 'settings.update', ifRevision, set }, body)
+    const { settings } = resultOf(submitted.result, 'settings')
+    return changedAnswer(submitted, settings, SystemConfig.toObject(settings))
   },
 })
 

@@ -1,4 +1,5 @@
-// Request and response schemas for route target and route distinguisher pools and their values.
+// Request and response schemas for route target (RT) and route distinguisher (RD) pools and their values. In the value
+// 65000:1000, 65000 is the pool's `admin_value`. A `view` gives each response field as [schema, getter].
 import { Type } from '@sinclair/typebox'
 import {
   formatNumber,
