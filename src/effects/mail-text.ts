@@ -25,7 +25,10 @@ export type MailContext = {
   readonly nowMs: number
 }
 
-/** In `sentences`, an alert's `figure` is hundredths of a percent, an expiry time or a count of MACs, by kind. */
+/**
+ * In `sentences`, the meaning of an alert's `figure` depends on its kind: the utilization in hundredths of a percent,
+ * the expiry time, or the number of conflicting MAC addresses.
+ */
 type Translation = {
   readonly severities: Readonly<Record<AlertSeverity, string>>
   readonly kinds: Readonly<Record<AlertKind, string>>
@@ -82,17 +85,17 @@ const translations: Readonly<Record<MailLocale, Translation>> = { en: english, z
 /** Composes the alert's latest mail from its current state. Earlier unsent mails are superseded. */
 export function composeMail(alert: Alert, context: MailContext): Mail {
   const { settings, clusterUuid, locale, nowMs } = context
-  const { id, kind, severity, mails } = alert
+  const { id, kind, severity, mails: mailNumber } = alert
   const { severities, sentences } = translations[locale]
   return {
     from: senderOf(settings),
     to: settings.alertEmail,
-    messageId: `<alert-${id}-${mails}.${clusterUuid}@ipam>`,
+    messageId: `<alert-${id}-${mailNumber}.${clusterUuid}@ipam>`,
     dateMs: nowMs,
     subject: `[IPAM] ${severities[severity]}: ${sentences[kind](alert)}`,
     text: bodyText(alert, clusterUuid, translations[locale]),
     headers: {
-      'X-IPAM-Alert': `${id}; kind=${kind}; severity=${severity}; mail=${mails}`,
+      'X-IPAM-Alert': `${id}; kind=${kind}; severity=${severity}; mail=${mailNumber}`,
       // Keeps out-of-office replies away (RFC 3834).
       'Auto-Submitted': 'auto-generated',
     },

@@ -1,6 +1,6 @@
 // The export model: one flat record per object, with the same fields in every format. The importer reads them back.
 
-/** Extra fields that NetBox clients set on VRFs, numbers and number pools. */
+/** Extra fields that NetBox clients set on VRFs, numbers and number pools. `title` is a display name. */
 const details = ['title', 'tags', 'custom_fields'] as const
 const range = ['vrf', 'network', 'address', 'last_address'] as const
 const allocationFields = [
@@ -36,7 +36,11 @@ export const fieldsOf = {
   /** A CIDR allocated as a whole, inside which networks may be created. */
   block: ['vrf', 'network', 'block', ...allocationFields],
   reservation: [...range, 'owner', 'expires_at', 'description'],
-  /** A number pool or, if `kind` is `ip`, a network that allocates blocks. */
+  /**
+   * A number pool or, if `kind` is `ip`, a network that allocates blocks. For route targets and distinguishers,
+   * `administrator` is the part before the colon and `format` its type (0 to 2). A VLAN pool's `administrator` is its
+   * VLAN domain.
+   */
   pool: [
     'vrf',
     'network',

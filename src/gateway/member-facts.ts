@@ -19,13 +19,14 @@ export type MemberFactsDependencies = {
   readonly machine?: () => Promise<MachineFacts>
 }
 
-/** Frame types. Lower numbers belong to LeaderViews and forwarded commands. */
+/** Frame types. Other modules use the lower numbers on the same links. */
 const FACTS_REQUEST = 5
 const FACTS_RESPONSE = 6
 const NAME_CHARACTERS_MAX = 255
 const UNKNOWN_MACHINE: MachineFacts = { name: null, diskUsedBytes: null, diskTotalBytes: null }
 
 export class MemberFacts {
+  /** `sessionStart` counts this node's starts, so that responses to requests of an earlier run are ignored. */
   readonly #options: { readonly nodeId: NodeId; readonly sessionStart: number }
   readonly #dependencies: MemberFactsDependencies
   readonly #requests = new Map<number, PendingRequest>()
@@ -39,7 +40,7 @@ export class MemberFacts {
     this.#dependencies = dependencies
   }
 
-  /** Returns the facts of the nodes that answer in time. Releases before command version 7 do not answer. */
+  /** Returns the facts of the nodes that answer in time. Nodes too old for command version 7 never answer. */
   async ask(nodeIds: readonly NodeId[], timeoutMs: number): Promise<FactsByNode> {
     const { nodeId, sessionStart } = this.#options
     const { raft, clock } = this.#dependencies
@@ -69,19 +70,23 @@ export class MemberFacts {
 
   /** @returns false if the frame is for another module */
   onFrame(from: NodeId, bytes: Uint8Array): boolean {
-    const [type, start, id, body] = unpackFrame(bytes) ?? []
-    if ((type !== FACTS_REQUEST && type !== FACTS_RESPONSE) || !isCount(start) || !isCount(id))
+    const [type, sessionStart, id, body] = unpackFrame(bytes) ?? []
+    if (
+      (type !== FACTS_REQUEST && type !== FACTS_RESPONSE) ||
+      !isCount(sessionStart) ||
+      !isCount(id)
+    )
       return false
-    if (type === FACTS_REQUEST) void this.#respond(from, start, id)
-    else if (start === this.#options.sessionStart) this.#onResponse(from, id, body)
+    if (type === FACTS_REQUEST) void this.#respond(from, sessionStart, id)
+    else if (sessionStart === this.#options.sessionStart) this.#onResponse(from, id, body)
     return true
   }
 
-  async #respond(from: NodeId, start: number, id: number): Promise<void> {
+  async #respond(from: NodeId, sessionStart: number, id: number): Promise<void> {
     const { raft, clock } = this.#dependencies
     const { name, diskUsedBytes, diskTotalBytes } = await this.#readLocalFacts()
     const body = [clock.wallMs(), name, diskUsedBytes, diskTotalBytes]
-    raft.sendApplication(from, packr.pack([FACTS_RESPONSE, start, id, body]))
+    raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
 
   #onResponse(from: NodeId, id: number, body: unknown): void {

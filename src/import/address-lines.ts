@@ -1,4 +1,6 @@
 // Reads the rows of a table that lists addresses, and turns each into an address, range, reservation or lease.
+// A `Line` is one input row, with its cells looked up by meaning. `Rows` collects the output: the items to import,
+// and the reason for each one that is left out or refused.
 import { parseAddress } from '../ledger/index.js'
 import {
   asNetwork,
@@ -52,7 +54,9 @@ export function readAddressLines(
   context: TableContext,
   rows: Rows,
 ): void {
-  const readers = addressColumnsOf(columns, lines).map(one => new AddressLines(one, context, rows))
+  const readers = addressColumnsOf(columns, lines).map(
+    column => new AddressLines(column, context, rows),
+  )
   const [main] = readers as [AddressLines]
   for (const source of lines) {
     const heading = headingIn(source, main.columns)
@@ -73,13 +77,13 @@ export function readAddressLines(
     if (hostDetails.some(meaning => line.text(meaning) !== ''))
       rows.leaveOut(line.row, 'address', '', 'the row has no address')
   }
-  for (const reader of readers) reader.end()
+  for (const reader of readers) reader.flushRun()
 }
 
 type AddressCell = Extract<ParsedAddressCell, { kind: 'address' }>
 
 /** Consecutive rows marked as DHCP addresses, which are merged into one range. */
-type Run = { row: number; first: string; last: string; rows: number; item: AddressItem }
+type Run = { row: number; first: string; last: string; rowCount: number; item: AddressItem }
 
 /** Reads one address column. */
 class AddressLines {
@@ -88,6 +92,7 @@ class AddressLines {
   #network: string | null
   /** The last network listed in a row since that heading; abbreviated addresses below the row belong to it. */
   #networkAbove: string | null = null
+  /** The column's header if it tells this address from others in the row, such as "iLO IP". */
   readonly #label: string | null
   readonly #hasHostDetails: boolean
   readonly #isLeaseTable: boolean
@@ -111,10 +116,10 @@ class AddressLines {
   }
 
   read(line: Line): void {
-    for (const one of withRangeEnd(this.#parse(line), line)) {
-      if (one.kind === 'unclear')
-        this.rows.skip(line.row, 'address', excerptOf(line.text('address')), one)
-      else this.#addParsed(line, one)
+    for (const parsed of withRangeEnd(this.#parse(line), line)) {
+      if (parsed.kind === 'unclear')
+        this.rows.skip(line.row, 'address', excerptOf(line.text('address')), parsed)
+      else this.#addParsed(line, parsed)
     }
   }
 
@@ -129,12 +134,12 @@ class AddressLines {
   }
 
   /** Emits the pending run of DHCP addresses, if any. */
-  end(): void {
+  flushRun(): void {
     const run = this.#run
     this.#run = null
     if (run === null) return
     const { vrf, description, owner, tags, prefixLength, customFields } = run.item
-    if (run.rows === 1) this.rows.add(run.row, run.item)
+    if (run.rowCount === 1) this.rows.add(run.row, run.item)
     else {
       const fields = { vrf, description, owner, tags, prefixLength, customFields }
       this.rows.range(run.row, { ...fields, first: run.first, last: run.last })
@@ -156,7 +161,7 @@ class AddressLines {
       else this.#addAddress(line, length === null ? parsed : { ...parsed, prefixLength: length })
       return
     }
-    this.end()
+    this.flushRun()
     const { first, last } = parsed
     if (statusIn(line) === 'free') {
       this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file marks it as free')
@@ -184,21 +189,21 @@ class AddressLines {
     const status = this.#isLeaseTable ? null : statusIn(line)
     const freeReason = this.#isLeaseTable ? null : this.#whyFree(line, status)
     if (freeReason !== null) {
-      this.end()
+      this.flushRun()
       this.rows.leaveOut(line.row, 'address', ip, freeReason)
       return
     }
     const { item, notes } = this.#buildItem(line, address)
     const isUnnamed =
       item.hostname === null || (status === 'reserved' && placeholderOf(item.hostname) !== null)
-    const isPlain = isUnnamed && item.mac === null && !item.isGateway
-    if (status === 'dhcp' && isPlain) {
+    const isBareAddress = isUnnamed && item.mac === null && !item.isGateway
+    if (status === 'dhcp' && isBareAddress) {
       this.#extendRun(line.row, item)
       return
     }
-    this.end()
+    this.flushRun()
     if (this.#isLeaseTable) this.rows.add(line.row, item, notes)
-    else if (status === 'reserved' && isPlain) {
+    else if (status === 'reserved' && isBareAddress) {
       const { vrf, description } = item
       this.rows.add(line.row, { type: 'reservation', vrf, ip, prefixLength, description }, notes)
     } else this.#addWithExpiry(line, item, notes)
@@ -214,10 +219,12 @@ class AddressLines {
       return
     }
     const { item, notes } = this.#buildItem(line, address)
-    const end = readMoment(line.cell('expires'), this.context.dayOrder)
-    if ('fault' in end && this.rows.choices.leases) this.rows.refuse(row, 'address', ip, end.fault)
+    const expiry = readMoment(line.cell('expires'), this.context.dayOrder)
+    // An unreadable expiry matters only if the user chose to import leases.
+    if ('fault' in expiry && this.rows.choices.leases)
+      this.rows.refuse(row, 'address', ip, expiry.fault)
     else {
-      const expiresMs = 'ms' in end ? end.ms : null
+      const expiresMs = 'ms' in expiry ? expiry.ms : null
       this.rows.lease(row, { ...item, expiresMs, tags: ['status=dhcp'] }, notes)
     }
   }
@@ -225,15 +232,16 @@ class AddressLines {
   /** Adds the address with its expiry date, if any. */
   #addWithExpiry(line: Line, item: AddressItem, notes: readonly string[]): void {
     const cell = line.cell('expires')
-    const end = textOf(cell) === '' ? { ms: null } : readMoment(cell, this.context.dayOrder)
-    if ('fault' in end)
+    const expiry = textOf(cell) === '' ? { ms: null } : readMoment(cell, this.context.dayOrder)
+    if ('fault' in expiry)
       this.rows.add(line.row, item, [
         ...notes,
-        `${end.fault}; it is imported without an expiry date`,
+        `${expiry.fault}; it is imported without an expiry date`,
       ])
-    else if (end.ms !== null && end.ms <= this.rows.choices.nowMs)
+    else if (expiry.ms !== null && expiry.ms <= this.rows.choices.nowMs)
       this.rows.leaveOut(line.row, 'address', item.ip, 'it has already expired')
-    else this.rows.add(line.row, end.ms === null ? item : { ...item, expiresMs: end.ms }, notes)
+    else
+      this.rows.add(line.row, expiry.ms === null ? item : { ...item, expiresMs: expiry.ms }, notes)
   }
 
   #buildItem(line: Line, { ip, prefixLength, note: addressNote }: AddressCell) {
@@ -253,6 +261,7 @@ class AddressLines {
       ip,
       prefixLength,
       hasOwnMask: line.text('address').includes('/'),
+      // Import it even if it is in no known network.
       knownOnly: false,
       vlanId: line.vlan.id,
       expiresMs: null,
@@ -275,11 +284,11 @@ class AddressLines {
     const run = this.#run
     if (run !== null && run.item.vrf === item.vrf && follows(run.last, item.ip)) {
       run.last = item.ip
-      run.rows++
+      run.rowCount++
       return
     }
-    this.end()
-    this.#run = { row, first: item.ip, last: item.ip, rows: 1, item }
+    this.flushRun()
+    this.#run = { row, first: item.ip, last: item.ip, rowCount: 1, item }
   }
 
   /** @returns why the row counts as a free address, or null if it does not */
@@ -344,8 +353,11 @@ function customFieldOf(line: Line, meaning: Meaning): Fields {
 }
 
 function follows(before: string, ip: string): boolean {
-  const [one, next] = [parseAddress(before), parseAddress(ip)]
+  const [previous, next] = [parseAddress(before), parseAddress(ip)]
   return (
-    one !== null && next !== null && one.family === next.family && next.value === one.value + 1n
+    previous !== null &&
+    next !== null &&
+    previous.family === next.family &&
+    next.value === previous.value + 1n
   )
 }

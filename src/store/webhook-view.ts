@@ -15,7 +15,7 @@ export interface WebhookReads {
   activeWebhooks(): readonly ActiveWebhook[]
   /** In history order. A disabled webhook has none. */
   pendingDeliveries(webhookId: number): readonly PendingDelivery[]
-  /** Newest first. */
+  /** One page of attempts, newest first, and their total count. */
   attemptPage(webhookId: number, window: Window): Counted<DeliveryAttempt>
   /** Counts the attempts made at or after that time. */
   attemptsSince(webhookId: number, sinceMs: number): number

@@ -1,5 +1,5 @@
 // A node's key ring decrypts ("opens") the encrypted ("sealed") signing keys once per change of the key list, and skips
-// keys that its cluster secret cannot decrypt.
+// keys that its cluster secret cannot decrypt. The imported `key` is a plaintext signing key.
 import t from 'tap'
 import {
   issueAccessToken,
@@ -17,13 +17,13 @@ function ringWith(secret: string | null, seed = 1): KeyRing {
   return new KeyRing(new Sealer(secret, seededBytes(seed)), seededBytes(seed + 100))
 }
 
-function madeBy(ring: KeyRing, retiresMs: number | null = null): SigningKey {
+function newKeyFrom(ring: KeyRing, retiresMs: number | null = null): SigningKey {
   return { ...ring.make(), createdMs: NOW_MS, retiresMs }
 }
 
-t.test('a token that one node signs is good on another with the same secret', async t => {
+t.test('a token that one node signs is valid on another with the same secret', async t => {
   const [one, other] = [ringWith(SECRET, 1), ringWith(SECRET, 2)]
-  const keys = [key, madeBy(one)]
+  const keys = [key, newKeyFrom(one)]
   t.match(keys[1]?.secret, /^sealed\.1\./)
   const signer = newestKey(one.opened(keys), NOW_MS)
   if (signer === null) throw new Error('there is a key')
@@ -39,8 +39,8 @@ t.test('a token that one node signs is good on another with the same secret', as
 
 t.test('a key that cannot be opened is skipped: the newest other key signs until it retires', t => {
   const [ours, theirs] = [ringWith(SECRET), ringWith('another secret', 2)]
-  const old = madeBy(ours, NOW_MS + 1)
-  const opened = ours.opened([key, old, madeBy(theirs)])
+  const old = newKeyFrom(ours, NOW_MS + 1)
+  const opened = ours.opened([key, old, newKeyFrom(theirs)])
   t.strictSame(
     opened.map(({ id }) => id),
     [key.id, old.id],
@@ -53,7 +53,7 @@ t.test('a key that cannot be opened is skipped: the newest other key signs until
 
 t.test('a sealed secret opens only under its own key id', t => {
   const ring = ringWith(SECRET)
-  const [one, two] = [madeBy(ring), madeBy(ring)]
+  const [one, two] = [newKeyFrom(ring), newKeyFrom(ring)]
   t.equal(ring.canOpen({ ...one, secret: two.secret }), false)
   t.equal(
     ring.canOpen({ ...one, secret: new Sealer(SECRET, seededBytes(9)).seal('x', 'smtp-password') }),
@@ -71,7 +71,7 @@ t.test('a plaintext key opens on every node, and needs sealing where there is a 
     const ring = ringWith(secret)
     t.equal(ring.canOpen(key), true)
     t.equal(ring.needsSealing(key), needsSealing)
-    t.equal(ring.needsSealing(madeBy(ring)), false)
+    t.equal(ring.needsSealing(newKeyFrom(ring)), false)
     t.strictSame(ring.opened([key]), [key])
   }
   t.end()
@@ -79,7 +79,7 @@ t.test('a plaintext key opens on every node, and needs sealing where there is a 
 
 t.test('keys are opened once for each list, not for each request', t => {
   const ring = ringWith(SECRET)
-  const keys = [madeBy(ring), madeBy(ring)]
+  const keys = [newKeyFrom(ring), newKeyFrom(ring)]
   const first = ring.opened(keys)
   const counter = countCrypto('createDecipheriv')
   t.teardown(counter.stop)

@@ -16,9 +16,9 @@ function withComments(example: string, table: readonly OptionSpec[]): string {
     const line = new RegExp(`^( *)(#( +))?${name}:`)
     const at = lines.findIndex((text, index) => index >= from && line.test(text))
     if (at === -1) throw new Error(`${EXAMPLE} lacks ${option.key}, or has it elsewhere`)
-    const [, indent = '', , inner = ' '] = line.exec(lines[at] ?? '') ?? []
+    const [, indent = '', , spacesAfterHash = ' '] = line.exec(lines[at] ?? '') ?? []
     // In a section that is commented out, comments need a second `#`.
-    const prefix = inner === ' ' ? `${indent}# ` : `${indent}#${inner}# `
+    const prefix = spacesAfterHash === ' ' ? `${indent}# ` : `${indent}#${spacesAfterHash}# `
     let first = at
     while (first > from && lines[first - 1]?.startsWith(prefix)) first--
     const comment = wrapped(commentOf(option), prefix)
@@ -28,6 +28,7 @@ function withComments(example: string, table: readonly OptionSpec[]): string {
   return lines.join('\n')
 }
 
+/** `unset` describes what applies when an option has no default value. */
 function commentOf({ default: defaultValue, unset, help }: OptionSpec): string {
   return defaultValue === null && unset !== undefined ? `${help}. Default: ${unset}.` : `${help}.`
 }

@@ -313,17 +313,17 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
     error: /nodes\[0\].raft_addr must be HOST:PORT/,
   },
   {
-    name: 'an id twice',
+    name: 'a duplicate node id',
     text: 'nodes: [{ node_id: 1, raft_addr: "a:1", api_addr: "a:2" }, { node_id: 1, raft_addr: "b:1", api_addr: "b:2" }]',
     error: /nodeId 1 twice/,
   },
   {
-    name: 'not being among the nodes',
+    name: 'a node list without this node',
     text: 'nodes: [{ node_id: 2, raft_addr: "a:1", api_addr: "127.0.0.1:2" }]',
     error: /node 1 is not among nodes \(2\)/,
   },
   {
-    name: 'joining without an address for the others',
+    name: 'joining without a peer address',
     text: 'join: true',
     error: /to join, node 1 needs an address for the other nodes: its own line in nodes/,
   },
@@ -363,8 +363,12 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
     text: 'auth: { key_rotation: 1h }',
     error: /must be at least 1d/,
   },
-  { name: 'no attempt at all', text: 'auth: { login_attempts: 0 }', error: /at least 1, not 0/ },
-  { name: 'no request at all', text: 'limits: { api_per_second: 0 }', error: /at least 1, not 0/ },
+  { name: 'zero login attempts', text: 'auth: { login_attempts: 0 }', error: /at least 1, not 0/ },
+  {
+    name: 'a rate limit of zero',
+    text: 'limits: { api_per_second: 0 }',
+    error: /at least 1, not 0/,
+  },
   { name: 'broken YAML', text: 'a: [', error: /cannot read/ },
 ]
 

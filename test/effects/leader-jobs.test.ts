@@ -16,6 +16,7 @@ class Leader {
   readonly clock = new SimClock()
   readonly warnings: string[] = []
   isLeader = true
+  /** When the next lease or hold ends. */
   dueMs: number | null = null
   /** True while the cluster's background jobs ("effects") are switched off. */
   effectsOff = false
@@ -27,8 +28,8 @@ class Leader {
   answer: (command: Command) => Outcome | null = () => null
   #startMs = this.gateway.timeMs
 
-  constructor(t: Test, limits: { historyRows?: number; keys?: number } = {}) {
-    const { historyRows = 10_000, keys = 10_000 } = limits
+  constructor(t: Test, limits: { historyRows?: number; idempotencyKeys?: number } = {}) {
+    const { historyRows = 10_000, idempotencyKeys = 10_000 } = limits
     const { gateway, clock } = this
     const submit = gateway.submit.bind(gateway)
     gateway.submit = async (command, context) => {
@@ -41,7 +42,7 @@ class Leader {
       {
         ...leaderJobsDefaults,
         history: { keptMs: 30 * DAY_MS, rowsMax: historyRows },
-        idempotency: { keptMs: DAY_MS, rowsMax: keys },
+        idempotency: { keptMs: DAY_MS, rowsMax: idempotencyKeys },
       },
       {
         gateway,
@@ -55,6 +56,7 @@ class Leader {
           return this.tidyRoundsLeft-- > 0
         },
         kept: () => gateway.store.reads.retentionStats(),
+        // Finds ended allocations whose history was pruned, so that they can be deleted too.
         past: {
           canDelete: () => true,
           oldestRevision: () => gateway.store.reads.oldestRevision(),
@@ -90,8 +92,8 @@ class Leader {
 
   /** Writes `count` history entries, optionally each with an idempotency key. */
   write(count: number, withKeys = false): void {
-    const done = this.gateway.rows.changeCount()
-    for (let at = done; at < done + count; at += 1) {
+    const existing = this.gateway.rows.changeCount()
+    for (let at = existing; at < existing + count; at += 1) {
       const idempotency = withKeys ? { scopeHash: `key-${at}`, requestHash: 'r' } : null
       const origin = { actor: 'test', clientAddress: null, userAgent: null }
       this.gateway.apply(
@@ -169,7 +171,7 @@ t.test('deleting a small pool leaves nothing to sweep', async t => {
   t.strictSame(leader.proposed, [])
 })
 
-t.test('old history is pruned in slices, once it is worth it, and then no more', async t => {
+t.test('history is pruned in slices once it is well past its age limit', async t => {
   const leader = new Leader(t)
   leader.write(600)
   leader.skipTime(30 * DAY_MS)
@@ -219,7 +221,7 @@ t.test('history above its limit is pruned to a little below it', async t => {
   leader.write(998)
   await leader.run(60 * SECOND_MS)
   t.equal(leader.gateway.rows.changeCount(), 1000)
-  t.strictSame(leader.proposed, [], 'as many as may be kept')
+  t.strictSame(leader.proposed, [], 'exactly at the limit')
   leader.write(1)
   await leader.run(60 * SECOND_MS)
   t.equal(leader.proposed.length, 1)
@@ -234,7 +236,7 @@ t.test('history above its limit is pruned to a little below it', async t => {
 })
 
 t.test('idempotency keys are pruned by count and by age; history stays', async t => {
-  const leader = new Leader(t, { keys: 1000 })
+  const leader = new Leader(t, { idempotencyKeys: 1000 })
   leader.write(1600, true)
   await leader.run(60 * SECOND_MS)
   t.equal(leader.gateway.rows.idempotencyCount(), 990)
@@ -243,7 +245,7 @@ t.test('idempotency keys are pruned by count and by age; history stays', async t
 
   leader.skipTime(DAY_MS)
   await leader.run(60 * SECOND_MS)
-  t.equal(leader.gateway.rows.idempotencyCount(), 990, 'kept a little longer rather than shorter')
+  t.equal(leader.gateway.rows.idempotencyCount(), 990, 'not pruned right at the age limit')
   leader.skipTime(15 * 60 * SECOND_MS)
   await leader.run(60 * SECOND_MS)
   t.equal(leader.gateway.rows.idempotencyCount(), 0)
@@ -263,10 +265,10 @@ t.test('a deposed leader stops after the current slice', async t => {
   t.equal(leader.proposed.length, 2)
   leader.isLeader = true
   await leader.run(60 * SECOND_MS)
-  t.ok(leader.gateway.rows.changeCount() <= 1000, 'the next leader goes on')
+  t.ok(leader.gateway.rows.changeCount() <= 1000, 'the next leader finishes the pruning')
 })
 
-t.test('a job that fails is tried again at its next time', async t => {
+t.test('a job that fails is retried at its next interval', async t => {
   const leader = new Leader(t, { historyRows: 1000 })
   leader.write(1200)
   leader.gateway.failure = new Error('no leader')
@@ -280,7 +282,7 @@ t.test('a job that fails is tried again at its next time', async t => {
 })
 
 t.test('with effects off, only idempotency keys are pruned and nothing expires', async t => {
-  const leader = new Leader(t, { historyRows: 100, keys: 100 })
+  const leader = new Leader(t, { historyRows: 100, idempotencyKeys: 100 })
   leader.effectsOff = true
   leader.dueMs = leader.entryTimeMs()
   leader.write(200, true)
@@ -293,7 +295,7 @@ t.test('with effects off, only idempotency keys are pruned and nothing expires',
 })
 
 /** Adds an open bulk-tagging job with `items` items, and stubs the outcome of its slices. */
-function tagJob(leader: Leader, id: number, items: number): void {
+function addTagJob(leader: Leader, id: number, items: number): void {
   const key = { key: 'k', id: 1 }
   leader.jobs.push({
     ...{ id, userId: 1, resourceType: 'region', operation: 'add', tags: ['a'], revision: 1 },
@@ -319,8 +321,8 @@ function tagJob(leader: Leader, id: number, items: number): void {
 t.test('tag jobs advance in slices, round-robin', async t => {
   const leader = new Leader(t)
   leader.isLeader = false
-  tagJob(leader, 1, 250)
-  tagJob(leader, 2, 120)
+  addTagJob(leader, 1, 250)
+  addTagJob(leader, 2, 120)
   await leader.run(leaderJobsDefaults.tagEveryMs)
   t.strictSame(leader.proposed, [], 'by the leader only')
   leader.isLeader = true

@@ -4,12 +4,16 @@ import { parse } from 'csv-parse/sync'
 import { type Cidr, networkRange, parseAddress, parseCidr } from '../../src/ledger/index.js'
 
 type Row = { readonly [column: string]: string }
-/** What NetBox already contains when a file is imported. Files are imported in the order of `netboxForms`. */
+/**
+ * What NetBox already contains when a file is imported: VRF names and, in `taken`, a key for each prefix, address and
+ * range. Files are imported in the order of `netboxForms`.
+ */
 type NetboxContents = { readonly vrfs: Set<string>; readonly taken: Set<string> }
 type Form = {
   /** Columns that the header must have. Any other column must be listed in `optional`. */
   readonly required: readonly string[]
   readonly optional: readonly string[]
+  /** One item per check: the problem, or false if the check passed. */
   readonly faultsOf: (row: Row, contents: NetboxContents) => readonly (string | false)[]
 }
 
@@ -94,7 +98,7 @@ export function netboxFaults(
       [...(row.description ?? '')].length > 200 && 'long description',
       row.vrf !== undefined && row.vrf !== '' && !contents.vrfs.has(row.vrf) && 'unknown VRF',
       // These columns must refer to objects that already exist in NetBox, so they have to be empty.
-      ...['owner', 'tags', 'tenant', 'role', 'vlan'].map(name => !!row[name] && `${name} is said`),
+      ...['owner', 'tags', 'tenant', 'role', 'vlan'].map(name => !!row[name] && `${name} is set`),
       ...faultsOf(row, contents),
     ]
     faults.push(

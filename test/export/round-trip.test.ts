@@ -27,6 +27,7 @@ const fields = fc.dictionary(
   { maxKeys: 2 },
 )
 const allocation = fc.record({
+  /** The last octet of its first address. */
   host: fc.integer({ min: 2, max: 60 }),
   count: fc.constantFrom(1, 1, 1, 3),
   hostname: maybe(fc.constantFrom('web-1', 'db.example.com', '_x')),
@@ -34,6 +35,7 @@ const allocation = fc.record({
   description: maybe(text),
   tags,
   custom_fields: fields,
+  /** Whether it has an expiry time. */
   ends: fc.boolean(),
 })
 const network = fc.record({
@@ -44,6 +46,7 @@ const network = fc.record({
   tags,
   claims: fc.array(allocation, { maxLength: 12 }),
 })
+/** A random state: networks in the default VRF, networks in the VRF `guests`, and VLAN ids. */
 const company = fc.record({
   networks: fc.array(network, { minLength: 1, maxLength: 5 }),
   guests: fc.array(network, { maxLength: 2 }),
@@ -110,15 +113,16 @@ async function entriesIn(server: Server): Promise<readonly Entry[]> {
   return JSON.parse(Buffer.from(await exportAs(server, 'json')).toString()).entries
 }
 
+/** Uploads and applies a file. `server.ask` sends a request below /api/v1/imports. @returns the import's preview */
 async function importFile(t: Test, server: Server, file: Uint8Array | string) {
   const { status, json } = await server.ask('POST', '?name=state', file as string)
   t.equal(status, 201, JSON.stringify(json).slice(0, 300))
-  const faults = (await server.ask('GET', `/${json.id}/rows?result=refused`)).json
-  t.same(faults, [], 'nothing is refused')
+  const refusedRows = (await server.ask('GET', `/${json.id}/rows?result=refused`)).json
+  t.same(refusedRows, [], 'nothing is refused')
   await server.ask('POST', `/${json.id}/apply`)
-  const end = await server.finished(json.id)
+  const applied = await server.finished(json.id)
   t.equal(
-    end.summary.refused,
+    applied.summary.refused,
     0,
     JSON.stringify((await server.ask('GET', `/${json.id}/rows?result=refused`)).json),
   )
@@ -213,6 +217,7 @@ type Row = { readonly row: number; readonly value: string }
 t.test(
   'after random commands, everything round-trips except regions, which are reported as left out',
   async t => {
+    // EXPORT_LIVES sets the number of random command sequences.
     const histories = fc.sample(fc.array(anyCommand, { minLength: 60, maxLength: 60 }), {
       ...{ numRuns: Number(process.env.EXPORT_LIVES ?? 5), seed: 24 },
     })
@@ -241,6 +246,7 @@ t.test(
       const again = await importFile(t, second, await exportAs(first, 'json'))
       t.match(again.summary, { add: 0, change: 0, refused: 0, same: expected.length })
       await second.ask('POST', `/${id}/undo`)
+      // `kept` counts the entities that the undo had to leave in place.
       t.match(await second.finished(id), { state: 'undone', kept: 0 })
       t.same(
         await entriesIn(second),

@@ -2,6 +2,7 @@
 // testing the real search in linearizable.ts.
 import type { History, Operation } from './operation.js'
 
+/** `active` maps the ids of live allocations to their addresses; `ended` has the ids of released ones. */
 type State = { readonly active: ReadonlyMap<string, string>; readonly ended: ReadonlySet<string> }
 
 /** For one network of at most nine addresses, 10.0.0.1 to 10.0.0.N. */
@@ -10,7 +11,11 @@ export function isLinearizableByForce({ networks, operations }: History): boolea
   return hasValidOrder(operations, { active: new Map(), ended: new Set() }, size, 0)
 }
 
-/** Whether the remaining operations have a valid order. `depth` makes up ids for allocations with unknown outcomes. */
+/**
+ * Whether the remaining operations have a valid order.
+ * @param size the number of addresses in the network
+ * @param depth used to make up an id (`guess-…`) for an allocation whose outcome is unknown
+ */
 function hasValidOrder(
   remaining: readonly Operation[],
   state: State,
@@ -20,15 +25,16 @@ function hasValidOrder(
   if (remaining.every(({ outcome }) => outcome === 'unknown')) return true
   return remaining.some((operation, at) => {
     const others = remaining.filter((_, other) => other !== at)
+    // It cannot come next if another one was answered (`to`) before it was sent (`from`).
     if (others.some(({ to }) => to !== null && to < operation.from)) return false
-    return outcomes(operation, state, size, depth).some(next =>
+    return statesAfter(operation, state, size, depth).some(next =>
       hasValidOrder(others, next, size, depth + 1),
     )
   })
 }
 
 /** The possible states after the operation, given its recorded answer; empty if that answer is impossible now. */
-function outcomes(operation: Operation, state: State, size: number, depth: number): State[] {
+function statesAfter(operation: Operation, state: State, size: number, depth: number): State[] {
   const { active, ended } = state
   const unknown = operation.outcome === 'unknown'
   if (operation.op === 'allocate') {
@@ -46,8 +52,8 @@ function outcomes(operation: Operation, state: State, size: number, depth: numbe
     const listed = operation.answer ?? []
     const fits = listed.every(({ id, ip }) => {
       const holder = [...active].find(([, taken]) => taken === ip)?.[0]
-      const nameless = holder?.startsWith('guess-') && !active.has(id) && !ended.has(id)
-      return holder === id || nameless
+      const matchesGuess = holder?.startsWith('guess-') && !active.has(id) && !ended.has(id)
+      return holder === id || matchesGuess
     })
     return fits && listed.length === active.size ? [state] : []
   }

@@ -5,14 +5,14 @@ import type { HttpOptions } from '../../src/http/index.js'
 import { ScanError } from '../../src/store/index.js'
 import { type Harness, startHarness } from './harness.js'
 
-const MANY = 450
+const ALLOCATION_COUNT = 450
 
 type Identified = { readonly id: string }
 
 async function start(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
   const harness = await startHarness(t, options)
   await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
-  for (let count = 0; count < MANY; count++)
+  for (let count = 0; count < ALLOCATION_COUNT; count++)
     harness.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
@@ -31,17 +31,23 @@ t.test('a list without limit is complete, however long', async t => {
   t.equal(all.status, 200)
   t.same(
     all.json.map((row: { id: string }) => row.id),
-    Array.from({ length: MANY }, (_, index) => `alloc-${index + 1}`),
+    Array.from({ length: ALLOCATION_COUNT }, (_, index) => `alloc-${index + 1}`),
   )
   await harness.call('POST', '/api/v1/allocations/alloc-7/release')
-  t.equal((await harness.call('GET', '/api/v1/allocations')).json.length, MANY - 1)
-  t.equal((await harness.call('GET', '/api/v1/allocations?all=true')).json.length, MANY)
-  t.equal((await harness.call('GET', '/api/v1/allocations?all=false')).json.length, MANY - 1)
-  t.equal((await harness.call('GET', '/api/v1/allocations?network_id=net-1')).json.length, MANY - 1)
+  t.equal((await harness.call('GET', '/api/v1/allocations')).json.length, ALLOCATION_COUNT - 1)
+  t.equal((await harness.call('GET', '/api/v1/allocations?all=true')).json.length, ALLOCATION_COUNT)
+  t.equal(
+    (await harness.call('GET', '/api/v1/allocations?all=false')).json.length,
+    ALLOCATION_COUNT - 1,
+  )
+  t.equal(
+    (await harness.call('GET', '/api/v1/allocations?network_id=net-1')).json.length,
+    ALLOCATION_COUNT - 1,
+  )
   t.equal((await harness.call('GET', '/api/v1/networks')).json.length, 1)
 })
 
-t.test('a list of nothing is an empty array', async t => {
+t.test('an empty list is an empty array', async t => {
   const harness = await startHarness(t)
   t.equal((await harness.call('GET', '/api/v1/networks')).text, '[]')
   t.equal((await harness.call('GET', '/api/v1/allocations?limit=5')).text, '[]')
@@ -63,15 +69,16 @@ t.test('following the links returns every row once and keeps the filter', async 
         : (/^<(\/api\/v1\/allocations\?network_id=net-1&[^>]+)>; rel="next"$/.exec(link)?.[1] ?? '')
   }
   t.same(sizes, [100, 100, 100, 100, 50])
-  t.equal(new Set(seen).size, MANY)
-  const exact = await harness.call('GET', `/api/v1/allocations?limit=${MANY}`)
-  t.equal(exact.json.length, MANY)
+  t.equal(new Set(seen).size, ALLOCATION_COUNT)
+  const exact = await harness.call('GET', `/api/v1/allocations?limit=${ALLOCATION_COUNT}`)
+  t.equal(exact.json.length, ALLOCATION_COUNT)
   t.equal(exact.headers.get('link'), null)
 })
 
 t.test('a scan that fails midway aborts the response; one that fails at once is a 500', async t => {
   const harness = await start(t)
   let slices = 0
+  // A scan reads in batches (slices), and awaits this hook before each.
   harness.gateway.beforeSlice = async () => {
     if (++slices === 3) throw new Error('disk broken')
   }
@@ -86,10 +93,10 @@ t.test(
   async t => {
     const harness = await start(t, { listsMax: 1 })
     let release: () => void = () => undefined
-    const held = new Promise<void>(resolve => {
+    const released = new Promise<void>(resolve => {
       release = resolve
     })
-    harness.gateway.beforeSlice = () => held
+    harness.gateway.beforeSlice = () => released
     const controller = new AbortController()
     const first = fetch(`${harness.url}/api/v1/allocations`, { signal: controller.signal }).catch(
       () => null,
@@ -107,6 +114,7 @@ t.test(
       probe.abort()
       await answer.catch(() => null)
     }
+    // `outcome: 'known'` tells the client that the request had no effect.
     t.match(second, { status: 503, json: { reason: 'overloaded', outcome: 'known' } })
     t.equal(second.headers.get('retry-after'), '1')
     controller.abort()
@@ -115,7 +123,7 @@ t.test(
     harness.gateway.beforeSlice = () => Promise.resolve()
     let last = await harness.call('GET', '/api/v1/allocations')
     while (last.status === 503) last = await harness.call('GET', '/api/v1/allocations')
-    t.equal(last.json.length, MANY)
+    t.equal(last.json.length, ALLOCATION_COUNT)
   },
 )
 

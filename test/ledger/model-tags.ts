@@ -24,6 +24,7 @@ export class ModelTags {
   constructor(
     private readonly claims: ModelClaims,
     private readonly parts: { readonly hosts: ModelHosts; readonly users: ModelUsers },
+    /** The log index, time and caller of the command being applied. */
     private readonly now: Now,
   ) {}
 
@@ -47,6 +48,7 @@ export class ModelTags {
     return { type: 'job', job }
   }
 
+  /** Tags the job's next `count` items, provided that exactly `from` items are done. */
   advance({ id, from, count }: Of<'job.advance'>): Result {
     const job = this.jobs.find(one => one.id === id)
     if (job === undefined || job.completedMs !== null)

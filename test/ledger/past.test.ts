@@ -16,7 +16,8 @@ import {
   World,
 } from './world.js'
 
-const forget = (beforeRevision: number, rowsMax = 1000, fromRevision = 0): Command => ({
+/** Prunes no history, only `past` rows: those that ended before `beforeRevision`. */
+const prune = (beforeRevision: number, rowsMax = 1000, fromRevision = 0): Command => ({
   type: 'prune',
   changesBeforeMs: 0,
   changesMax: null,
@@ -39,8 +40,8 @@ t.test('ended allocations, numbers and reservations are pruned; live ones stay',
   world.result(cancel(1))
   const firstKeptRevision = world.revision + 1
   world.result(release(3))
-  t.strictSame(world.result(forget(firstKeptRevision, 1)), slice(1, true))
-  t.strictSame(world.result(forget(firstKeptRevision)), slice(3, false))
+  t.strictSame(world.result(prune(firstKeptRevision, 1)), slice(1, true))
+  t.strictSame(world.result(prune(firstKeptRevision)), slice(3, false))
   t.equal(world.rows.reservation(1), null)
   t.equal(world.rows.reservation(2)?.status, 'active')
   t.strictSame(world.lastChanges(), [], 'pruning these rows writes no history')
@@ -67,9 +68,14 @@ t.test('least_recently_released keeps its order after pruning and a restart', as
   t.equal(take(), c)
   world.result(releaseBlock('old', c))
   const before = world.revision + 1
+  // `searchPast` scans a limited number of ended allocations, here 9, for one that may be pruned.
   const found = world.ledger.searchPast({ fromRevision: 0, fromId: 0, beforeRevision: before }, 9)
-  t.match(found, { state: 'found', range: { fromId: 3 } }, 'c was released once more since')
-  t.strictSame(world.result(forget(before)), slice(1, false))
+  t.match(
+    found,
+    { state: 'found', range: { fromId: 3 } },
+    'the first release of c (id 3) was superseded by its second',
+  )
+  t.strictSame(world.result(prune(before)), slice(1, false))
   t.strictSame(
     world.rows.allocations().map(({ id }) => id),
     [1, 2, 4, 5],
@@ -78,7 +84,7 @@ t.test('least_recently_released keeps its order after pruning and a restart', as
     { fromRevision: 0, fromId: 0, beforeRevision: before },
     9,
   )
-  t.equal(secondSearch.state, 'end', 'what is left is needed')
+  t.equal(secondSearch.state, 'end', 'the pool needs all remaining rows for its order')
   world.ledger = world.reopened()
   t.strictSame([take(), take(), take(), take()], [a, d, b, c])
 })

@@ -26,7 +26,7 @@ t.test('a follower paused for a minute starts no election when it wakes', async 
     t.same(votes, [], `asleep for ${sleepMs} ms`)
     t.equal(leader.driver.status().term, term)
   }
-  t.equal(sleeper.counts.stalls, 4)
+  t.equal(sleeper.counts.stalls, 4, 'each pause is counted as an event loop stall')
 })
 
 t.test('nodes that were all paused together keep their leader', async t => {
@@ -42,11 +42,11 @@ t.test('nodes that were all paused together keep their leader', async t => {
   t.equal(leader.driver.status().term, term)
 })
 
-t.test('one clock hours off, even the leader, does not move the time of entries', async t => {
+t.test('one clock that is hours off, even the leader’s, does not affect timestamps', async t => {
   for (const offsetMs of [5 * HOUR_MS, -5 * HOUR_MS])
-    for (const wrong of [1, 2, 3]) {
-      const cluster = new RaftCluster({ seed: wrong })
-      cluster.node(wrong).wallOffsetMs = offsetMs
+    for (const skewedNodeId of [1, 2, 3]) {
+      const cluster = new RaftCluster({ seed: skewedNodeId })
+      cluster.node(skewedNodeId).wallOffsetMs = offsetMs
       await cluster.start()
       for (let transfers = 1; transfers <= 3; transfers++) {
         const leader = await cluster.leader()
@@ -55,6 +55,7 @@ t.test('one clock hours off, even the leader, does not move the time of entries'
         leader.propose(`again by ${leader.nodeId}`)
         await cluster.applied(`again by ${leader.nodeId}`)
         leader.driver.transferLeadership((leader.nodeId % 3) + 1)
+        // Waits for a leader of a later term.
         await cluster.leader(leader.driver.status().term)
       }
       const trueMs = SIM_EPOCH_MS + cluster.clock.nowMs
@@ -62,7 +63,7 @@ t.test('one clock hours off, even the leader, does not move the time of entries'
       t.ok(times.length >= 6)
       t.same(times, times.slice().sort(), 'time never goes back')
       for (const timeMs of times)
-        t.ok(Math.abs(trueMs - timeMs) < 10_000, `node ${wrong} is off by ${offsetMs} ms`)
+        t.ok(Math.abs(trueMs - timeMs) < 10_000, `node ${skewedNodeId} is off by ${offsetMs} ms`)
     }
 })
 
@@ -78,10 +79,13 @@ t.test('a new cluster whose first two clocks disagree waits for the third', asyn
   t.equal(first.propose('first'), 'accepted')
   await cluster.applied('first')
   const timeMs = first.state.commands.at(-1)?.timeMs ?? 0
-  t.ok(Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000, 'dated by the right clocks')
+  t.ok(
+    Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000,
+    'stamped by the correct clocks',
+  )
 })
 
-t.test('if the third node stays away, the cluster begins with the slower clock', async t => {
+t.test('if the third node never starts, the cluster uses the earlier of two clocks', async t => {
   const cluster = new RaftCluster()
   cluster.node(1).wallOffsetMs = 5 * HOUR_MS
   const two = [cluster.node(1), cluster.node(2)]
@@ -94,7 +98,7 @@ t.test('if the third node stays away, the cluster begins with the slower clock',
   t.ok(Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000)
 })
 
-t.test('with one node down, one wrong clock of the other two is not followed', async t => {
+t.test('with one node down, cluster time ignores a jump of the leader’s clock', async t => {
   for (const offsetMs of [5 * HOUR_MS, -5 * HOUR_MS]) {
     const cluster = await new RaftCluster().start()
     const old = await cluster.leader()
@@ -141,7 +145,7 @@ t.test('the leader reports the clock skew between the voters', async t => {
   t.equal(follower?.driver.status().clockSkewMs, undefined)
 })
 
-t.test('when all clocks jump, back or ahead, the time of entries goes on as before', async t => {
+t.test('when all clocks jump, back or ahead, entry timestamps do not jump', async t => {
   for (const jumpMs of [-HOUR_MS, HOUR_MS, 87_600 * HOUR_MS]) {
     const cluster = await new RaftCluster().start()
     const leader = await cluster.leader()

@@ -7,6 +7,7 @@ const LONG = /^(acceptance|sim|system)\/|\.long$/
 const LONGEST = /^(sim\/mutations|system\/(install|prepare))/
 const FILES_PER_PROCESS_MAX = 24
 
+/** Which tests to run: the quick ones, the long ones, or those under `paths`. */
 export type Choice = {
   readonly quick: boolean
   readonly long: boolean
@@ -49,7 +50,7 @@ export function groupFiles(files: readonly string[]): string[][] {
     const folder = nameOf(file).split('/')[0] ?? ''
     folders.set(folder, [...(folders.get(folder) ?? []), file])
   }
-  // Small groups last, so that no processor waits long for the other at the end.
+  // Small groups last, so that all processes finish at about the same time.
   const shared = [...folders.values()].flatMap(inEqualParts).sort((a, b) => b.length - a.length)
   return [...alone, ...shared]
 }

@@ -1,5 +1,5 @@
 // `ipam check` on subnets, allocation details, reservations and alerts. It also compares rows with their history
-// ("Change 3.0" is the first record of revision 3).
+// ("Change 3.0" is the first record of revision 3, and "left" introduces the value that it recorded).
 import t, { type Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
 import { checkAfter, stateAfter } from './damaged-state.js'
@@ -37,8 +37,9 @@ t.test('a sound state passes, and is the same after a reopen', async t => {
   })
   t.match(reads.allocation(3)?.details, { mac: null, releaseReason: 'gone' })
   t.equal(reads.allocation(4)?.details, null)
-  const next = new EntryMaker(store.appliedIndex(), 2)
-  store.apply([next.command(createAllocation(1, { place: { ip: '10.0.0.1' } }))])
+  // The 2 says that these entries come from the node's second run.
+  const entries = new EntryMaker(store.appliedIndex(), 2)
+  store.apply([entries.command(createAllocation(1, { place: { ip: '10.0.0.1' } }))])
   t.equal(reads.allocation(6), null, 'the gateway cannot be allocated after a reopen either')
 })
 
@@ -48,6 +49,7 @@ t.test('a deleted alert is not reported', async t => {
   const entries = new EntryMaker(store.appliedIndex(), 2)
   store.apply([
     entries.command(releaseAllocation(5)),
+    // The first review resolves the alert of network 3; the second deletes resolved alerts.
     entries.command(review([3])),
     entries.command({ ...review([]), forgetBeforeMs: START_MS * 2 } as ReturnType<typeof review>),
   ])
@@ -63,13 +65,13 @@ const ADDRESS_PREFIX = "X'0000000000000000000000000A0000"
 const insertReservation = (
   id: number,
   network: number,
-  first: string,
-  length: number | null = null,
+  lastOctetHex: string,
+  prefixLength: number | null = null,
 ) =>
-  `INSERT INTO reservations VALUES (${id}, 'u', ${network}, 1, 4, ${ADDRESS_PREFIX}${first}', NULL, 'x', NULL, 1, NULL, 1, ${length})`
+  `INSERT INTO reservations VALUES (${id}, 'u', ${network}, 1, 4, ${ADDRESS_PREFIX}${lastOctetHex}', NULL, 'x', NULL, 1, NULL, 1, ${prefixLength})`
 
 t.test('an edited row is reported', async t => {
-  const sound = await makeState(t)
+  const undamaged = await makeState(t)
   for (const [sql, area, message] of [
     ['UPDATE networks SET subnet_vlan_id = 7 WHERE id = 1', 'history', /^network 1 has vlan_id 7/],
     [
@@ -268,7 +270,7 @@ t.test('an edited row is reported', async t => {
     ],
     ['UPDATE state SET last_alert_id = 1', 'counters', /^The highest alert has id 2/],
   ] as const) {
-    const { ok, findings } = checkAfter(t, sound, sql)
+    const { ok, findings } = checkAfter(t, undamaged, sql)
     t.equal(ok, false, sql)
     const found = findings.some(finding => finding.area === area && message.test(finding.message))
     t.ok(found, `${sql}: ${JSON.stringify(findings)}`)
@@ -276,8 +278,8 @@ t.test('an edited row is reported', async t => {
 })
 
 t.test('any edit changes the hash of the state', async t => {
-  const sound = await makeState(t)
-  const { stateHash } = checkState(sound)
+  const undamaged = await makeState(t)
+  const { stateHash } = checkState(undamaged)
   const hashes = [
     'UPDATE networks SET subnet_created_by = 5 WHERE id = 1',
     "UPDATE networks SET subnet_location = 'x' WHERE id = 1",
@@ -293,6 +295,6 @@ t.test('any edit changes the hash of the state', async t => {
     'UPDATE alerts SET figure = 5 WHERE id = 1',
     'UPDATE state SET last_reservation_id = 70',
     'UPDATE state SET last_alert_id = 70',
-  ].map(sql => checkAfter(t, sound, sql).stateHash)
+  ].map(sql => checkAfter(t, undamaged, sql).stateHash)
   t.equal(new Set([stateHash, ...hashes]).size, hashes.length + 1)
 })

@@ -19,7 +19,7 @@ const FILE = join('state', '0-0', 'state.db')
 const [ROOT, ANN] = [1, 2]
 
 const ids = (rows: readonly { readonly id: number }[]) => rows.map(row => row.id)
-const create: Command = {
+const createWebhook: Command = {
   type: 'webhook.create',
   url: 'https://h/',
   secret: 'whsec_abc',
@@ -33,16 +33,17 @@ const createJob: Command = {
   tags: ['a=1'],
   items: ['k', 'l', 'm'].map((key, at) => ({ key, id: at })),
 }
-const attempt = (n: number, statusCode: number | null, number = 1) => ({
+/** An attempt to deliver the event at history position 2.n (change `n` of revision 2). */
+const attempt = (n: number, statusCode: number | null, attemptNumber = 1) => ({
   position: { revision: 2, n },
   event: 'host.released' as const,
-  attempt: number,
+  attempt: attemptNumber,
   statusCode,
   responseMs: 5,
   error: statusCode === 200 ? null : 'no',
   retryMs: 2000,
 })
-const record = (webhookId: number, ...attempts: ReturnType<typeof attempt>[]): Command => ({
+const recordAttempts = (webhookId: number, ...attempts: ReturnType<typeof attempt>[]): Command => ({
   type: 'deliveries.record',
   reports: [{ webhookId, seen: { revision: 3, n: 0 }, attempts }],
 })
@@ -56,10 +57,10 @@ const commands: readonly Command[] = [
     passwordHash: 'h',
   },
   createNetwork('10.0.0.0/24'),
-  create,
-  create,
+  createWebhook,
+  createWebhook,
   { type: 'webhook.update', id: 1, set: { isActive: false } },
-  create,
+  createWebhook,
   createJob,
   createJob,
   { type: 'job.advance', id: 1, from: 0, count: 3 },
@@ -86,8 +87,8 @@ async function openSampleStore(t: Test) {
   rewind(join(directory, FILE))
   const store = await openStore(t, directory)
   const entries = new EntryMaker(store.appliedIndex(), 2)
-  const apply = (...of: Command[]) =>
-    store.apply(of.map(command => entries.command(command, signInIfNeeded(command, ROOT))))
+  const apply = (...batch: Command[]) =>
+    store.apply(batch.map(command => entries.command(command, signInIfNeeded(command, ROOT))))
   return { directory, store, apply, reads: store.reads }
 }
 
@@ -103,10 +104,10 @@ t.test('webhooks are read by id, by user, and by being active', async t => {
     [2, false],
     [3, false],
   ])
-  const set = (isActive: boolean): Command => ({
+  const setAnnActive = (isActive: boolean): Command => ({
     ...{ type: 'user.update', id: ANN, ifRevision: null, set: { isActive } },
   })
-  apply(set(false))
+  apply(setAnnActive(false))
   t.strictSame(
     active(),
     [
@@ -115,7 +116,7 @@ t.test('webhooks are read by id, by user, and by being active', async t => {
     ],
     'muted while their user is deactivated',
   )
-  apply(set(true), { type: 'webhook.delete', id: 2 })
+  apply(setAnnActive(true), { type: 'webhook.delete', id: 2 })
   t.strictSame(active(), [[3, false]])
   apply({ type: 'user.delete', id: ANN, ifRevision: null })
   t.strictSame(active(), [])
@@ -123,8 +124,9 @@ t.test('webhooks are read by id, by user, and by being active', async t => {
 
 t.test('attempts are listed newest first with a total; pending ones can be read', async t => {
   const { reads, apply } = await openSampleStore(t)
-  apply(record(2, attempt(0, 500), attempt(1, null), attempt(2, 200)))
-  apply(record(2, attempt(1, 200, 2)), record(3, attempt(0, 200)))
+  apply(recordAttempts(2, attempt(0, 500), attempt(1, null), attempt(2, 200)))
+  apply(recordAttempts(2, attempt(1, 200, 2)), recordAttempts(3, attempt(0, 200)))
+  // Shows each attempt as `<event's n>.<attempt number>`.
   const page = (skip: number, limit: number) => {
     const { rows, total } = reads.webhooks.attemptPage(2, { skip, limit })
     return [rows.map(({ position, attempt }) => `${position.n}.${attempt}`).join(' '), total]
@@ -133,6 +135,7 @@ t.test('attempts are listed newest first with a total; pending ones can be read'
   t.strictSame(page(1, 2), ['2.1 1.1', 4])
   t.strictSame(page(9, 2), ['', 4])
   t.strictSame(reads.webhooks.attemptPage(9, { skip: 0, limit: 9 }), { rows: [], total: 0 })
+  // Log entry i is stamped START_MS + i, and the second report above is entry 14.
   const at = START_MS + 14
   t.strictSame(
     [at - 1, at, at + 1].map(ms => reads.webhooks.attemptsSince(2, ms)),
@@ -163,7 +166,7 @@ t.test('jobs are read by id, and unfinished ones are listed', async t => {
 
 t.test('a valid state passes, though deliveries and job progress write no history', async t => {
   const { directory, store, apply } = await openSampleStore(t)
-  apply(record(2, attempt(0, 500), attempt(1, 200)))
+  apply(recordAttempts(2, attempt(0, 500), attempt(1, 200)))
   apply({ type: 'webhook.update', id: 2, set: { url: 'http://other/' } })
   apply({ type: 'job.advance', id: 2, from: 2, count: 9 }, { type: 'webhook.delete', id: 3 })
   const { hash } = await store.scans.stateHash(neverAborted)
@@ -191,10 +194,10 @@ t.test('rows tidied away by age or with their user are not reported', async t =>
 })
 
 t.test('every edit changes the state hash; those that contradict history are reported', async t => {
-  const { directory: sound, store, apply } = await openSampleStore(t)
-  apply(record(2, attempt(0, 500)))
+  const { directory: original, store, apply } = await openSampleStore(t)
+  apply(recordAttempts(2, attempt(0, 500)))
   await store.close()
-  const { stateHash } = checkState(sound)
+  const { stateHash } = checkState(original)
   const hashes = [stateHash]
   for (const [sql, message] of [
     ["UPDATE webhooks SET url = 'http://evil/' WHERE id = 2", /^webhook 2 has url/],
@@ -211,7 +214,7 @@ t.test('every edit changes the state hash; those that contradict history are rep
     ["UPDATE jobs SET outcomes = '[null,null]' WHERE id = 2", null],
   ] as const) {
     const directory = temporaryDirectory(t)
-    cpSync(sound, directory, { recursive: true })
+    cpSync(original, directory, { recursive: true })
     const db = openDatabase(join(directory, FILE), { mode: 'write', cacheBytes: 1 << 20 })
     t.equal(db.prepare(sql).run().changes, 1, sql)
     db.close()

@@ -3,17 +3,18 @@ import { assert } from '../../src/lib/index.js'
 import type { Entry, HardState, Index } from '../../src/raft/core/index.js'
 import type { LoadedLog, LogBatch, LogStore } from '../../src/raft/ports.js'
 
+/** The index, term and time of the last entry that a compaction removes. */
 type Mark = Parameters<LogStore['compact']>[0]
 type Content = { readonly hardState: HardState; readonly entries: readonly Entry[] }
 
 /** Runs the callback once the disk is done with a step. The default disk is as fast as a promise. */
 export type DiskDelay = (callback: () => void) => void
 
-/** Survives its node: opened again after a close or a crash. */
+/** Outlives its node, and is opened again after a close or a crash. */
 export class MemoryDisk {
   /** The snapshot being installed, if any. On a real disk this is recorded in the identity file. */
   installing: Pick<Mark, 'index' | 'term'> | null = null
-  /** Synced appends and compactions so far, for tests that count them. */
+  /** The synced appends so far, for tests that count them. */
   readonly batches: LogBatch[] = []
   #hardState: HardState = { term: 0, vote: 0, commit: 0 }
   /** The disk's content at the last sync; null if nothing was written since. */
@@ -80,8 +81,8 @@ export class MemoryDisk {
    */
   crash(keep: (count: number) => number = () => 0): void {
     this.#hung = null
-    const underWay = this.#opened?.abandon() ?? null
-    const unsynced = underWay === null ? this.#unsynced : [...this.#unsynced, underWay]
+    const inFlight = this.#opened?.abandon() ?? null
+    const unsynced = inFlight === null ? this.#unsynced : [...this.#unsynced, inFlight]
     const kept = unsynced.slice(0, keep(unsynced.length))
     const { hardState, entries } = this.synced
     this.#opened = null
@@ -92,6 +93,7 @@ export class MemoryDisk {
     for (const batch of kept) this.write({ ...batch, sync: true })
   }
 
+  /** Called by the store after a clean close, which syncs everything. */
   closed(): void {
     this.#opened = null
     this.#allSynced()
@@ -102,7 +104,7 @@ export class MemoryDisk {
     this.#failure = error
   }
 
-  /** Operations neither complete nor fail until `answer` is called. */
+  /** Operations neither complete nor fail until `stopHanging` is called. */
   hang(): void {
     this.#hung ??= []
   }
@@ -136,11 +138,11 @@ export class MemoryDisk {
 
   compact(mark: Mark): void {
     this.#throwIfBroken()
-    const cut = mark.index - this.#compacted.index
-    if (cut <= 0) return
+    const cutCount = mark.index - this.#compacted.index
+    if (cutCount <= 0) return
     // If the log has a different entry at the mark, or none, the mark comes from a snapshot and replaces the log.
-    const hasMarkedEntry = this.#entries[cut - 1]?.term === mark.term
-    this.#entries.splice(0, hasMarkedEntry ? cut : this.#entries.length)
+    const hasMarkedEntry = this.#entries[cutCount - 1]?.term === mark.term
+    this.#entries.splice(0, hasMarkedEntry ? cutCount : this.#entries.length)
     this.#compacted = mark
     // The mark is synced, and with it everything before it.
     this.#allSynced()
@@ -179,8 +181,8 @@ export class MemoryLogStore implements LogStore {
   readonly #disk: MemoryDisk
   readonly #delay: DiskDelay
   #busy = false
-  #gone = false
-  #underWay: LogBatch | null = null
+  #isEnded = false
+  #batchInFlight: LogBatch | null = null
 
   constructor(disk: MemoryDisk, delay: DiskDelay) {
     this.#disk = disk
@@ -189,10 +191,10 @@ export class MemoryLogStore implements LogStore {
 
   append(batch: LogBatch): Promise<void> {
     const done = this.#step(() => {
-      this.#underWay = null
+      this.#batchInFlight = null
       this.#disk.write(batch)
     })
-    this.#underWay = batch
+    this.#batchInFlight = batch
     return done
   }
 
@@ -206,24 +208,24 @@ export class MemoryLogStore implements LogStore {
 
   close(): Promise<void> {
     return this.#step(() => {
-      this.#gone = true
+      this.#isEnded = true
       this.#disk.closed()
     })
   }
 
   /** The node has died: its pending operation never runs or settles. @returns the batch it was writing */
   abandon(): LogBatch | null {
-    this.#gone = true
-    return this.#underWay
+    this.#isEnded = true
+    return this.#batchInFlight
   }
 
   #step<T>(work: () => T): Promise<T> {
-    assert(!this.#gone, 'a closed store is not used')
+    assert(!this.#isEnded, 'a closed store is not used')
     assert(!this.#busy, 'calls to the log store never overlap')
     this.#busy = true
     return new Promise((resolve, reject) => {
       const finish = (): void => {
-        if (this.#gone) return
+        if (this.#isEnded) return
         this.#busy = false
         try {
           resolve(work())

@@ -29,6 +29,7 @@ export type RaftLifeDependencies = {
   readonly world: SimWorld
   readonly disk: MemoryDisk
   readonly stateMachine: StateMachine
+  /** Collects the node's log lines, metrics and fatal errors across restarts. */
   readonly record: NodeRecord
   /** If absent, the node neither sends nor receives snapshots. */
   readonly snapshots?: SnapshotStore
@@ -62,6 +63,7 @@ export class RaftLife {
     this.core = newCore(coreOptions, { ...loaded, applied: stateMachine.applied }, random)
     this.transport = network.transport(nodeId, this.process)
     this.streams = snapshots === undefined ? null : new MemoryStreams(network, nodeId, this.process)
+    // Peers send each other reports to detect a rolled-back disk; `reports(nodeId)` says whether a node's version does.
     const history = {
       reports: world.options.reports,
       onConflict: (conflict: HistoryConflict) => void record.conflicts.push(conflict),
@@ -88,6 +90,7 @@ export class RaftLife {
   }
 
   async start(): Promise<void> {
+    // Spare nodes exist, but are not initial members.
     const { nodeIds, spareIds } = this.#dependencies.world.options
     this.driver.start()
     await this.transport.start()
@@ -104,11 +107,11 @@ export class RaftLife {
   }
 }
 
-/** Completes an install that crashed after replacing the state but before cutting the log, as real startup does. */
+/** Like real startup, completes a snapshot install that crashed between replacing the state and compacting the log. */
 function finishInstall(disk: MemoryDisk, { applied }: StateMachine): void {
   const { index, term, timeMs } = applied
-  const isAhead = disk.installing?.index === index && disk.installing.term === term
-  if (isAhead) disk.compact({ index, term, timeMs })
+  const isStateReplaced = disk.installing?.index === index && disk.installing.term === term
+  if (isStateReplaced) disk.compact({ index, term, timeMs })
   disk.installing = null
 }
 

@@ -60,62 +60,63 @@ function logFileOf(directory: string): string {
   return join(directory, 'raft', name)
 }
 
+/** State directories are named `<index>-<term>`, and the file CURRENT names the one in use. */
 const stateFile = join('state', '0-0', 'state.db')
 
 const damages: readonly {
   readonly name: string
   readonly damage: (directory: string) => void
-  readonly says: RegExp
+  readonly expectedOutput: RegExp
 }[] = [
   {
     name: 'the identity',
     damage: directory => flipBit(join(directory, 'identity.json'), bytes => bytes.length >> 1),
-    says: /its identity\.json is damaged/,
+    expectedOutput: /its identity\.json is damaged/,
   },
   {
     name: 'the middle of the log',
     damage: directory => flipBit(logFileOf(directory), bytes => bytes.length >> 1),
-    says: /log ends at \d+, but entry \d+ is already in its state|is damaged: Entr.* \d+/,
+    expectedOutput: /log ends at \d+, but entry \d+ is already in its state|is damaged: Entr.* \d+/,
   },
   {
     name: 'the end of the log',
     damage: directory => flipBit(logFileOf(directory), bytes => bytes.length - 40),
-    says: /log ends at \d+, but entry \d+ is already in its state|log is damaged/,
+    expectedOutput: /log ends at \d+, but entry \d+ is already in its state|log is damaged/,
   },
   {
     name: 'the text of a history entry',
     damage: directory => flipBitInText(join(directory, stateFile), '"host-33"'),
-    says: /Change \d+\.\d+ does not follow from the one before it/,
+    expectedOutput: /Change \d+\.\d+ does not follow from the one before it/,
   },
   {
     name: 'the header of the state',
     damage: directory => flipBit(join(directory, stateFile), () => 5),
-    says: /state: file: /,
+    expectedOutput: /state: file: /,
   },
   {
     name: 'CURRENT',
     damage: directory => flipBit(join(directory, 'CURRENT'), () => 0),
-    says: /CURRENT is damaged/,
+    expectedOutput: /CURRENT is damaged/,
   },
 ]
 
 t.test('ipam check reports what it verified, and locates a flipped bit', async t => {
   const directory = await makeDirectory(t)
-  const sound = check(directory)
-  t.equal(sound.code, 0, sound.text)
-  t.match(sound.text, /identity, log and state belong together/)
-  t.match(sound.text, /log: sound, entries 1 to \d+, term \d+, chain head [0-9a-f]{8}/)
+  const undamaged = check(directory)
+  t.equal(undamaged.code, 0, undamaged.text)
+  t.match(undamaged.text, /identity, log and state belong together/)
+  t.match(undamaged.text, /log: sound, entries 1 to \d+, term \d+, chain head [0-9a-f]{8}/)
   t.match(
-    sound.text,
+    undamaged.text,
     /verified: \d+ changes in the chain, 1 VRFs, 1 networks, 60 allocations, 40 live/,
   )
   const copy = `${directory}-copy`
-  for (const { name, damage, says } of damages) {
+  for (const { name, damage, expectedOutput } of damages) {
     cpSync(directory, copy, { recursive: true })
     damage(copy)
     const { code, text } = check(copy)
     t.equal(code, 1, `${name}: ${text}`)
-    t.match(text, says, name)
+    t.match(text, expectedOutput, name)
     rmSync(copy, { recursive: true })
   }
   cpSync(directory, copy, { recursive: true })

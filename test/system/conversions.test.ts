@@ -19,13 +19,15 @@ const ADMIN = { username: 'admin', password: 'correct horse battery' }
 t.setTimeout((KILLS * SECONDS_PER_KILL + 600) * 1000)
 
 type Body = { readonly [field: string]: unknown }
-type SignedInCluster = ClusterOfThree & { readonly admin: string }
+type SignedInCluster = ClusterOfThree & { readonly adminToken: string }
 
 t.test(`conversions under ${KILLS} kills of the leader (seed ${SEED})`, async t => {
   const random = seededRandom(SEED)
   const cluster = await startCluster(t, withAdmin)
-  const admin = await until('the admin can sign in', () => signIn(cluster.urls[0] as string, ADMIN))
-  const signedIn = { ...cluster, admin }
+  const adminToken = await until('the admin can sign in', () =>
+    signIn(cluster.urls[0] as string, ADMIN),
+  )
+  const signedIn = { ...cluster, adminToken }
   let retries = 0
   const hosts = new Map<string, string>()
   for (let n = 0; n < KILLS; n++) {
@@ -56,7 +58,7 @@ t.test(`conversions under ${KILLS} kills of the leader (seed ${SEED})`, async t 
     t.same([...seen].sort(), [...hosts.keys()].sort(), 'one for each reserved address')
   }
   for (const [ip, hostId] of hosts) {
-    const { body } = await callAs(admin, cluster.urls[0] as string, `/ipam/hosts/by-ip/${ip}`)
+    const { body } = await callAs(adminToken, cluster.urls[0] as string, `/ipam/hosts/by-ip/${ip}`)
     t.equal(Reflect.get(body as object, 'host_id'), hostId, `${ip} is the host in the response`)
   }
   t.comment(`conversions ${KILLS}, allocations ${hosts.size}, asked again ${retries} times`)
@@ -67,30 +69,30 @@ function withAdmin({ options }: Daemon): Daemon {
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
 }
 
-/** @throws unless the response is 201 */
+/** @param turn picks the node, round-robin @throws unless the response is 201 */
 async function post(
   signedIn: SignedInCluster,
   turn: number,
   path: string,
   body: object,
 ): Promise<Body> {
-  const { urls, admin } = signedIn
+  const { urls, adminToken } = signedIn
   const url = urls[turn % urls.length] as string
-  const answer = await callAs(admin, url, path, { method: 'POST', body })
+  const answer = await callAs(adminToken, url, path, { method: 'POST', body })
   if (answer.status === 201) return answer.body as Body
   throw new Error(`${url}${path} answered ${answer.status}: ${JSON.stringify(answer.body)}`)
 }
 
 /** Retries on one node after another until the conversion succeeds. */
 async function convert(
-  { urls, admin }: SignedInCluster,
+  { urls, adminToken }: SignedInCluster,
   turn: number,
   id: string,
 ): Promise<{ readonly hostId: string; readonly tries: number }> {
   let tries = 0
   return until('the reservation is converted', async () => {
     const url = urls[(turn + tries++) % urls.length] as string
-    const answer = await callAs(admin, url, `/ipam/reservations/${id}/convert`, {
+    const answer = await callAs(adminToken, url, `/ipam/reservations/${id}/convert`, {
       method: 'POST',
       body: { hostname: `converted-${turn}` },
       headers: { 'idempotency-key': `convert-${turn}` },

@@ -65,10 +65,11 @@ function tlsEnvironment(t: Test): { readonly [name: string]: string } {
   return { IPAM_HTTP_TLS_CERT: cert, IPAM_HTTP_TLS_KEY: key }
 }
 
+/** `broken` counts failed connections by error code. */
 const describe = ({ answers, broken }: ClientStats) =>
   `${answers} answers, connections ${JSON.stringify(broken)}`
 
-/** Prints the median and the maximum of each restart's longest pause. */
+/** For each kind of request, prints the median and maximum over all restarts of the longest wait for a response. */
 function reportPauses(t: Test, what: string, all: readonly ClientStats[]): void {
   for (const request of Object.keys(all[0]?.pauses ?? {})) {
     const pauses = all.map(stats => stats.pauses[request] ?? 0).sort((left, right) => left - right)
@@ -89,7 +90,8 @@ export async function restartAll(t: Test, scheme: Scheme): Promise<void> {
       const stats = clients.takeStats()
       all.push(stats)
       t.comment(describe(stats))
-      t.same(stats.refusals, [])
+      t.same(stats.refusals, [], 'no response has an error status')
+      // The node was down, or had just closed a keep-alive connection that the client reused.
       const isHarmless = (code: string) =>
         code === 'ECONNREFUSED' || code.endsWith('kept connection')
       t.same(
@@ -116,7 +118,7 @@ export async function killLeaders(t: Test, scheme: Scheme): Promise<void> {
     const stats = clients.takeStats()
     all.push(stats)
     t.comment(describe(stats))
-    t.same(stats.refusals, [])
+    t.same(stats.refusals, [], 'no response has an error status')
     t.ok(stats.answers > 0)
   }
   reportPauses(t, 'leader killed', all)

@@ -49,15 +49,16 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
   const clients = Array.from({ length: CLIENTS }, (_, position) =>
     allocateUntil(stop.signal, { urls, first: position % 3, networkId: network.id }),
   )
-  const task = {
+  const recordingTask = {
     urls,
     networkId: recordedNetwork.id,
     recorder,
+    // The clients add allocations here for each other to read.
     shared: [],
     random: seededRandom(SEED + 1),
   }
   const recording = Array.from({ length: RECORDING_CLIENTS }, (_, client) =>
-    recordUntil(stop.signal, { ...task, client }),
+    recordUntil(stop.signal, { ...recordingTask, client }),
   )
   const kills = await killAndRestart(daemons, { seconds: SECONDS, random: seededRandom(SEED) })
   stop.abort()
@@ -75,10 +76,11 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
   t.ok(kills > 0, 'nodes were killed')
   t.comment(summary(reports, kills))
 
-  await recordLists({ ...task, client: RECORDING_CLIENTS })
+  await recordLists({ ...recordingTask, client: RECORDING_CLIENTS })
   recorder.write(join(directory, 'history.jsonl'))
   const history = recorder.history()
   const startMs = performance.now()
+  // `undecided` would mean that a check gave up without a verdict.
   t.same(checkRevisions(history), { faults: [], undecided: false }, 'revisions follow real time')
   t.same(
     checkLinearizable(history),

@@ -57,11 +57,11 @@ async function startEncrypted(t: Test) {
       const reply = await send(url, '/readyz', agent).catch(() => null)
       return reply?.status === 200
     })
-  return { directory, daemons, authority: caPem, agent }
+  return { directory, daemons, caPem, agent }
 }
 
 t.test('certificates are rotated under 16 clients without a failed request', async t => {
-  const { directory, daemons, authority: caPem, agent } = await startEncrypted(t)
+  const { directory, daemons, caPem, agent } = await startEncrypted(t)
   const [first] = daemons as [Daemon]
   t.equal((await send(first.url, '/api/v1/networks', agent, { cidr: '10.0.0.0/16' })).status, 201)
   let stopped = false

@@ -98,6 +98,7 @@ export class DeliveryReports {
   /** If a batch is refused, its reports are resubmitted singly, so that a bad one does not block the others. */
   async #submit(reports: readonly Report[]): Promise<void> {
     const { gateway, onRecorded, onRefused, log } = this.#dependencies
+    // `stepContext` submits it as the system user, like every command of a background job.
     const outcome = await gateway.submit({ type: 'deliveries.record', reports }, stepContext)
     const [first, ...others] = reports
     if (outcome.ok || first === undefined) return onRecorded(reports)

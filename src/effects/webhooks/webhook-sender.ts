@@ -24,6 +24,7 @@ export type WebhookSenderDependencies = {
   readonly attemptsOf: (webhookId: number, limit: number) => readonly DeliveryAttempt[]
   /** Decrypts a webhook's secret; null = it was encrypted with another cluster secret. */
   readonly openSecret: (sealed: string) => string | null
+  /** `idSpace` is the cluster's namespace for UUIDs, from which delivery ids are derived. */
   readonly context: PayloadContext & { readonly idSpace: string }
   readonly transport: WebhookTransport
   readonly clock: { monotonicMs(): number }

@@ -29,7 +29,7 @@ export function originOf(call: Call, actor = call.caller?.user.username ?? ANONY
   }
 }
 
-/** Sent with a command, so that the state machine can check the user and the highest permission needed. */
+/** Sent with a command, so that the state machine can check that the user has the permission it needs. */
 export function principalOf({ caller, permission }: Call): Principal | null {
   return caller === null ? null : { ...caller.principal, permission }
 }
@@ -70,7 +70,7 @@ function roleCountWith(permission: Permission): number {
   return Object.values(rolePermissions).filter(permissions => permissions.has(permission)).length
 }
 
-/** A view for `authenticate` that always reads the current state. */
+/** A view for `authenticate` that always reads the current state. @param keys decrypts ("opens") the signing keys */
 export function identityView(store: StoreView, keys: KeyRing): IdentityView {
   const identities = () => store.reads.identities()
   return {

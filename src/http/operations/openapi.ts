@@ -63,6 +63,7 @@ export type DocumentInfo = {
   readonly groups: readonly string[]
 }
 
+/** @param uuid makes the entity UUIDs in examples, which differ between clusters */
 export function openApiDocument(
   surfaces: readonly Surface[],
   { title, version, description, groups }: DocumentInfo,
@@ -205,6 +206,7 @@ function responseOf(note: AnswerNote, schemas: Schemas): OpenApiResponse {
 /** True for a GET of a single entity with an ETag. */
 function supportsIfNoneMatch(route: Route): boolean {
   if (route.method !== 'GET' || route.reads !== true) return false
+  // A route can override the default with `tagged` (as in ETag).
   return route.tagged ?? route.paths[0].endsWith('/:id')
 }
 
@@ -212,6 +214,7 @@ function errorStatuses(route: Route, { statuses, limits }: Surface): number[] {
   if (route.permission === 'open' && route.body === null) return [500]
   const writeStatuses = route.method === 'GET' ? [] : [409, 413, 415, 422]
   const conditional = route.conditional === true ? [412] : []
+  // Each surface has its own status for invalid input.
   const invalid = statuses.invalid ?? 400
   const limited = limits === undefined || route.unlimited === true ? [] : [429]
   return [400, invalid, 401, 403, 404, ...writeStatuses, ...conditional, ...limited, 500, 503]

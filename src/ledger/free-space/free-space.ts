@@ -16,8 +16,8 @@ export interface FreeSpaceObserver {
 }
 
 /**
- * The free addresses of a range, initially all of it. `take` and `release` are inverses, so an undo list can roll them
- * back. Values are plain integers, so this also works for RT/RD numbers.
+ * The free addresses of a range, initially all of it. `take` and `release` are inverses, so either can be rolled
+ * back. Values are plain integers, so this also works for number pools.
  */
 export class FreeSpace {
   /** Free intervals as offsets from #origin. Invariant: no two overlap or touch. */
@@ -263,7 +263,7 @@ export class FreeSpaceBuilder {
   }
 }
 
-/** A tree in which the whole range is free. */
+/** A tree in which the whole range is free. `width` is the size of its keys, in 32-bit words. */
 function wholeTree(range: AddressRange, { width, origin }: Keys): IntervalTree {
   const tree = new IntervalTree(width)
   tree.insert({ first: range.first - origin, last: range.last - origin })

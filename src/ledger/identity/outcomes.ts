@@ -15,8 +15,8 @@ export type IdentityRefusal =
   | { readonly code: 'not-permitted'; readonly permission: Permission; readonly userId: number }
 
 /**
- * `lockedUntilMs` is null unless the account is locked. `failures` counts recent failed logins for this name and
- * address.
+ * `lockedUntilMs` is null unless the account is locked. `failures` counts recent failed logins for this user name
+ * and client address.
  */
 export type IdentityResult = {
   readonly type: 'login'

@@ -6,22 +6,23 @@ import { LoadSlice } from '../load-slice.js'
 import type { LedgerImage } from '../ports.js'
 import type { NumberSpaces } from './number-spaces.js'
 
-/** Fills empty number spaces; yields after every batch. */
+/** Fills empty number spaces; yields after every batch. @param image the stored rows, as read at startup */
 export function* loadNumberSpaces(
   spaces: NumberSpaces,
   image: Pick<LedgerImage, 'numberPools' | 'numberClaims' | 'deletions'>,
 ): Generator<void, void, void> {
-  const slice = new LoadSlice()
+  const batch = new LoadSlice()
   for (const pool of image.numberPools) {
     spaces.addPool(pool)
-    if (slice.isFull()) yield
+    if (batch.isFull()) yield
   }
+  // A deleted pool's numbers are released gradually, so some may still be allocated.
   const deleted = deletedPools(image.deletions)
   for (const { id, poolId, value } of image.numberClaims()) {
     const pool = spaces.pool(poolId) ?? deleted.get(poolId)
     assert(pool !== undefined, `live number claim ${id} lies in no pool`)
     spaces.claim(pool, value)
-    if (slice.isFull()) yield
+    if (batch.isFull()) yield
   }
 }
 

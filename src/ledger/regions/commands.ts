@@ -11,6 +11,7 @@ export const HOSTS_OF_BATCH_MAX = 100
 /** The most comments per region or host. */
 export const COMMENTS_MAX = 1000
 
+/** The entity to change and, optionally, the revision it must still have. `count` is a non-negative integer. */
 const target = { id: count, ifRevision: maybe(number) }
 const country = { code: text, ifRevision: maybe(number) }
 const countryFields = { name: text, continent: text, xFirst: number, xLast: number }
@@ -32,6 +33,7 @@ type HostChanges = AllocationFacts & {
   readonly tags?: readonly string[]
 }
 
+/** The arguments of `command` are its code in the log, the command version that introduced it, and its fields. */
 export const regionCommands = {
   'country.create': command(90, 6, { code: text, ...countryFields }),
   'country.update': command(91, 6, { ...country, set: changes(countryFields) }),

@@ -1,5 +1,6 @@
 // Validates the leader's report of webhook delivery attempts.
-// An event is identified by its position in the change history: (log index, index within that entry).
+// An event is identified by its position in the change history: `revision` is the log index, and `n` the index
+// within that entry. A report's `seen` is the position up to which the webhook's events were attempted.
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'

@@ -1,5 +1,6 @@
-// An import is planned by the node that read the file, then applied by the leader a few steps per entry.
-// Its changes can be undone unless modified since. History records those changes, not the import itself.
+// An import is planned by the node that read the file, and stored in parts; it is `filling` until all have arrived.
+// The leader then applies it, a few steps per log entry. An undo reverts its changes, except to entities that were
+// modified since. History records those changes, not the import itself.
 import type { Command } from '../commands.js'
 import { IMPORT_PARTS_MAX, IMPORTS_MAX, PART_CHARACTERS_MAX } from '../imports/commands.js'
 import { type Import, type ImportState, partId } from '../imports/entities.js'
@@ -8,6 +9,7 @@ import { checkBytes } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done, invalid, refuse } from './decision.js'
 
+/** `about` is JSON that describes the import for display. */
 const ABOUT_BYTES_MAX = 64 * 1024
 
 export function createImport(context: CommandContext, command: Command<'import.create'>): Decision {
@@ -31,13 +33,16 @@ export function createImport(context: CommandContext, command: Command<'import.c
     name,
     about,
     partCount,
+    // Parts received so far: this command carries the first.
     filled: 1,
     stepCount,
     state: partCount === 1 ? 'planned' : 'filling',
     part: 0,
     step: 0,
+    // Steps run so far, and how many of them were refused.
     taken: 0,
     refused: 0,
+    // Entities created or changed, and how many of them an undo left in place.
     made: 0,
     kept: 0,
     actor: origin.actor,
@@ -125,6 +130,7 @@ function checkPart({ rows, steps }: { readonly rows: string; readonly steps: str
   )
 }
 
+/** `done` will list what an undo must revert, and `news` the rows that did not go as planned. */
 function newPart(
   uid: string,
   part: number,

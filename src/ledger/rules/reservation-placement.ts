@@ -32,7 +32,10 @@ export type ReservationSite = {
 /** `node` is the most specific containing network, or null. */
 type Place = { readonly node: NetworkNode | null }
 
-/** Checks that the caller may reserve the site; writes nothing. An address goes in its /32 or /128 network, if any. */
+/**
+ * Checks that the caller may reserve `site.cidr`, and finds the network it belongs in; writes nothing. A single address
+ * may belong in a /32 or /128 network, whereas a larger CIDR must not equal or contain a network.
+ */
 export function findPlace(context: CommandContext, site: ReservationSite): Place | Decision {
   const { vrfId, cidr } = site
   if (isSingleAddress(cidr)) return placeOfAddress(context, site)
@@ -70,6 +73,7 @@ function placeOfAddress(
   if (node === null && !mayWait) {
     return refuse({ code: 'address-in-no-network', ip: formatAddress(family, value) })
   }
+  // The address must be one that this network can give to a host.
   const refused = node === null ? null : checkOwnAddress(context, node.network, { family, value })
   if (refused !== null) return refused
   if (node?.space.isFree(value, value)) return { node }
@@ -96,6 +100,7 @@ function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): De
   const range = networkRange(cidr)
   const [claim] = context.rows.claimsIn(network.id, range.first, range.last, 1)
   if (claim !== undefined) return rangeTaken(cidr, claimText(claim), holderOf(claim))
+  // The gateway counts as an occupant only while no claim has its address.
   const gateway = node.gatewayHoldsAddress ? gatewayOf(network) : null
   if (gateway === null || !covers(range, gateway)) return null
   return rangeTaken(cidr, formatAddress(network.family, gateway), gatewayHolder(network))

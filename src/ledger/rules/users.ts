@@ -42,6 +42,7 @@ export function createUser(context: CommandContext, command: Command<'user.creat
     theme,
     passwordHash,
     isActive: true,
+    // Access tokens carry the epoch, so incrementing it ends all of the user's sessions.
     epoch: 1,
     lastLoginMs: null,
     failedLogins: 0,
@@ -102,7 +103,7 @@ export function replaceUser(
 
 type UserChanges = Command<'user.update'>['set']
 
-/** An inactive user has no sessions to end; before version 7 this was not checked. */
+/** A new password or deactivation ends all sessions. Below command version 7, so does deactivating an inactive user. */
 function endsSessions(
   { version }: CommandContext,
   old: User,

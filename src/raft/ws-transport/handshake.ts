@@ -6,6 +6,7 @@
 //   dialer    ready, or a refusal
 //
 // The dialer authenticates first, so a client that merely connects learns a nonce and nothing about this node.
+// A proof shows that its sender knows the cluster's secret, and covers all frames so far.
 // Frames are JSON, so only JSON.parse ever handles unauthenticated input.
 import type { NodeId } from '../core/index.js'
 import { isCount, isNodeId, isObject, type NodeIdentity, readIdentity } from './identity.js'
@@ -167,7 +168,10 @@ export class AcceptorHandshake implements Handshake {
   }
 }
 
-/** Parses a connected peer's identity update, which must keep its node id and data UUID. Returns null if invalid. */
+/**
+ * Parses a connected peer's identity update, which must keep its node id and the UUID of its data directory.
+ * @returns null if it is invalid
+ */
 export function readAnnouncement(text: string, known: NodeIdentity): NodeIdentity | null {
   const frame = parse(text)
   const peer = frame?.type === 'identity' ? readIdentity(frame.identity) : null
@@ -179,6 +183,7 @@ export function writeAnnouncement(identity: NodeIdentity): string {
   return JSON.stringify({ type: 'identity', identity })
 }
 
+/** The acceptor must be another node of this cluster (`judgeCluster`), the expected one, and pass the policy. */
 function checkAcceptor(policy: PeerPolicy, expected: NodeId, peer: NodeIdentity): Refusal | null {
   const refusal = judgeCluster(policy.self(), peer)
   if (refusal !== null) return refusal

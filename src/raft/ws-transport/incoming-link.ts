@@ -10,6 +10,7 @@ import { MalformedFrame } from './message-codec.js'
 import { judgeCluster } from './peer-policy.js'
 import type { PeerTraffic } from './peer-traffic.js'
 
+/** `onMessages` receives Raft messages, and `onApplication` all others, such as forwarded commands. */
 export type IncomingLinkEvents = {
   readonly onBroken: () => void
 } & Pick<TransportHandlers, 'onMessages' | 'onApplication'>
@@ -116,6 +117,7 @@ export class IncomingLink {
     }
   }
 
+  /** An announcement is a text frame in which the peer updates its identity. */
   #onAnnouncement(text: string): void {
     const { policy, limits } = this.#context
     const isWithinLimit = text.length <= limits.handshakeBytesMax

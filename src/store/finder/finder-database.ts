@@ -24,6 +24,9 @@ const REGION_DAY_COLUMNS = `
 /**
  * Missing hostnames and MACs are empty blobs, because SQLite sorts a blob after all text and it matches no search. For
  * IPv4 the address is in the id and `first` is NULL, so (first, id) is address order with IPv4 first.
+ *
+ * `progress` records how far indexing has got (see progress.ts). `audit` has one row per change in history, and `names`
+ * holds the texts behind its codes. `days` counts allocations and releases per day and network.
  */
 const TABLES = `
 CREATE TABLE progress (
@@ -174,7 +177,8 @@ function open(path: string): Database {
   if (path !== MEMORY && !existsSync(path)) closeSync(openSync(path, 'w', FILE_MODE))
   const db = openDatabase(path, { mode: 'create', cacheBytes: CACHE_BYTES })
   db.pragma('temp_store = FILE')
-  // Extracts one line of an occupant's text. An empty line becomes a blob, to sort last like a missing hostname.
+  // `occupants.description` holds one field per line (owner, device type, location, description); this returns one of
+  // them. An empty line becomes a blob, to sort last like a missing hostname.
   db.function('said_line', { deterministic: true }, (text, line) => {
     return String(text).split('\n', Number(line) + 1)[Number(line)] || ABSENT
   })

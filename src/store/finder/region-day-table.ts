@@ -58,6 +58,7 @@ export class RegionDayTable {
 function regionCounts({ entity, entityId, before, after }: Change): RegionCounts | null {
   if (entity !== 'network') return null
   const [wasRegion, isRegionNow] = [isRegion(before), isRegion(after)]
+  // The key is X * 256 + Y.
   const key = regionKeyOf(after ?? before)
   if (wasRegion === isRegionNow || key === null) return null
   return {

@@ -1,5 +1,6 @@
-// Tracks expiry times across clock corrections: `recent` ones were set since the last downtime, and `moving` ones
-// still have to be shifted. The table, `ends`, is almost always empty.
+// When the cluster's clock is corrected, expiry times may have to be shifted with it. The table `ends` holds two lists
+// of things that expire: `recent`, whose expiry was set since the cluster's last downtime, and `moving`, whose expiry
+// still has to be shifted. Both are empty except for a while after a correction.
 import {
   allocationStatuses,
   type Expiry,

@@ -1,4 +1,4 @@
-// Deletes per-user rows that are too old or whose user or rule was deleted, a batch at a time.
+// Deletes per-user rows that are too old or whose user or notification rule was deleted, a batch at a time.
 import type { PersonalRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { storedLinks } from '../records/stored.js'
@@ -23,8 +23,8 @@ type OwnedRows = {
 const OWNED_BY_USER = { column: 'user_id', owners: 'users' } as const
 
 /**
- * Each table is indexed by owner. Crossings (the thresholds that a rule has reported) come after rules, so they are
- * deleted in the same pass as their rule.
+ * Each table is indexed by owner. A crossing records that a rule has reported a threshold. Crossings are listed after
+ * rules, so that they are deleted in the same pass as their rule.
  */
 const ownedTables = [
   { table: 'shares', key: 'id', ...OWNED_BY_USER },

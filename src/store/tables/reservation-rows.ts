@@ -37,6 +37,10 @@ export type ActiveRaw = [
   revision: number,
   prefixLength: number | null,
 ]
+/**
+ * The extra columns of an ended reservation. `allocationId` or `madeNetworkId` is what it was converted to, and
+ * `hidden` is 1 once its holder has dismissed it.
+ */
 type EndRaw = [
   status: number,
   endedMs: number,
@@ -47,8 +51,8 @@ type EndRaw = [
 ]
 export type PastRaw = [...ActiveRaw, ...EndRaw]
 type VrfRange = { readonly vrfId: number; readonly family: Family } & AddressRange
-type Bytes = readonly [first: Uint8Array, last: Uint8Array]
-type Space = readonly [vrfId: number, family: number]
+type RangeBytes = readonly [first: Uint8Array, last: Uint8Array]
+type AddressSpace = readonly [vrfId: number, family: number]
 
 /** Field values shared by all active reservations. */
 const NOT_ENDED = {
@@ -85,10 +89,10 @@ export class SqliteReservationRows implements ReservationRows {
   readonly #deleteActive: Statement<[number]>
   readonly #active: Statement<[number], ActiveRaw>
   readonly #past: Statement<[number], PastRaw>
-  readonly #inNetwork: Statement<[number, ...Bytes, number], ActiveRaw>
-  readonly #rangeBefore: Statement<[number, Uint8Array], ActiveRaw>
-  readonly #outside: Statement<[...Space, ...Bytes, number], ActiveRaw>
-  readonly #outsideBefore: Statement<[...Space, Uint8Array], ActiveRaw>
+  readonly #inNetwork: Statement<[number, ...RangeBytes, number], ActiveRaw>
+  readonly #inNetworkCidrBefore: Statement<[number, Uint8Array], ActiveRaw>
+  readonly #outsideNetworks: Statement<[...AddressSpace, ...RangeBytes, number], ActiveRaw>
+  readonly #outsideNetworksCidrBefore: Statement<[...AddressSpace, Uint8Array], ActiveRaw>
   readonly #due: Statement<[number, number], ActiveRaw>
 
   constructor(db: Database) {
@@ -118,18 +122,18 @@ export class SqliteReservationRows implements ReservationRows {
        WHERE network_id = ? AND first BETWEEN ? AND ? ORDER BY first LIMIT ?`,
     )
     const inSpace = `network_id = ${NO_NETWORK} AND vrf_id = ? AND family = ?`
-    this.#outside = select(
+    this.#outsideNetworks = select(
       RESERVATION_COLUMNS,
       `reservations INDEXED BY reservations_waiting
        WHERE ${inSpace} AND first BETWEEN ? AND ? ORDER BY first LIMIT ?`,
     )
     // Reserved CIDRs in a space never overlap, so only the last one that starts before an address can cover it.
     const before = 'prefix_length IS NOT NULL AND first < ? ORDER BY first DESC LIMIT 1'
-    this.#rangeBefore = select(
+    this.#inNetworkCidrBefore = select(
       RESERVATION_COLUMNS,
       `reservations INDEXED BY reservations_of_ranges WHERE network_id = ? AND ${before}`,
     )
-    this.#outsideBefore = select(
+    this.#outsideNetworksCidrBefore = select(
       RESERVATION_COLUMNS,
       `reservations INDEXED BY reservations_waiting_ranges WHERE ${inSpace} AND ${before}`,
     )
@@ -170,7 +174,7 @@ export class SqliteReservationRows implements ReservationRows {
 
   reservationsIn(networkId: number, first: bigint, last: bigint, limit: number): Reservation[] {
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
-    const before = this.#rangeBefore.get(networkId, from)
+    const before = this.#inNetworkCidrBefore.get(networkId, from)
     return overlapping(before, { first, last }, limit, rowsMax =>
       this.#inNetwork.all(networkId, from, to, rowsMax),
     )
@@ -180,9 +184,9 @@ export class SqliteReservationRows implements ReservationRows {
   reservationsOutside(range: VrfRange, limit: number): Reservation[] {
     const { vrfId, family, first, last } = range
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
-    const before = this.#outsideBefore.get(vrfId, family, from)
+    const before = this.#outsideNetworksCidrBefore.get(vrfId, family, from)
     return overlapping(before, { first, last }, limit, rowsMax =>
-      this.#outside.all(vrfId, family, from, to, rowsMax),
+      this.#outsideNetworks.all(vrfId, family, from, to, rowsMax),
     )
   }
 

@@ -21,6 +21,7 @@ const extraFields = [
 type Props = {
   readonly network: Network
   readonly address: bigint
+  /** The network's addresses that are not free. */
   readonly taken: TakenIndex
   readonly onClose: () => void
 }
@@ -29,6 +30,7 @@ type Props = {
 export function AllocateForm({ network, address, taken, onClose }: Props): ReactNode {
   const { id, version, end } = network
   const [name, setName] = useState('')
+  // How long the allocation or reservation lasts; null means forever.
   const [hours, setHours] = useState<number | null>(null)
   const [isExpanded, setExpanded] = useState(false)
   const {

@@ -22,6 +22,7 @@ export type Entry = {
 /** The entries of one user action, which may span several requests. Consecutive sign-ins are grouped too. */
 export type EntryGroup = {
   readonly revision: number
+  /** The same as `entries[0]`: the oldest entry, or the newest in a group of sign-ins. */
   readonly first: Entry
   readonly entries: readonly Entry[]
 }
@@ -45,7 +46,7 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
       (last &&
         !entitiesInGroup.has(entity) &&
         isSameAction(entry, last.first) &&
-        isSoonAfter(entry, last.first))
+        isWithinGroupGap(entry, last.first))
     )
       groups[groups.length - 1] = { revision, first: entry, entries: [entry, ...last.entries] }
     else {
@@ -62,7 +63,7 @@ const isSameAction = (entry: Entry, other: Entry): boolean =>
   entry.entity_type === other.entity_type &&
   entry.user_name === other.user_name
 
-const isSoonAfter = (earlier: Entry, later: Entry): boolean =>
+const isWithinGroupGap = (earlier: Entry, later: Entry): boolean =>
   Date.parse(later.created_at) - Date.parse(earlier.created_at) <= GROUP_GAP_MAX_MS
 
 /** Labels for the audit log's entity types. */
@@ -165,7 +166,7 @@ export function aliasOf(entry: Entry): string {
 export const fontClassOf = (name: string): string =>
   /^[\da-f.:/–-]*\d[\da-f.:/–-]*$/i.test(name) ? 'mono' : ''
 
-/** Sign-in entries have no subject other than the user. */
+/** Whether the entry is a successful or failed sign-in, which concerns only the user who made it. */
 export const isOwnSignIn = ({ action }: Entry): boolean => action.startsWith('LOGIN')
 
 /** Path of the entity's page, if it has one. */

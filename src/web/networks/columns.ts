@@ -1,4 +1,4 @@
-// The tree's optional columns and their widths.
+// The optional columns of the network tree and their widths. `place` is a network's location.
 import type { TextKey } from '../look/words'
 
 export const columns = {

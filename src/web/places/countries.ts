@@ -12,6 +12,7 @@ export type CountryFields = Pick<
 
 const PATH = 'ipam/countries'
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: countriesKey })
+/** Wraps the action behind a notice's Undo button so that it also reloads the countries. */
 const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> => {
   await undo()
   await refresh()

@@ -26,6 +26,7 @@ const typeLabels = {
 } as const
 const entityLabels = { ip: 'ofAddresses', subnet: 'ofNetworks' } as const
 
+/** The API client for the list. It takes the path, a row's name, and the request body that would recreate a row. */
 const customFields = new Catalogue<CustomField>(
   'api/custom-fields',
   ({ field_name }) => field_name,

@@ -25,6 +25,7 @@ export type SectionProps = {
 }
 
 type Section = {
+  /** The section's path under `settings/`. */
   readonly to: string
   readonly name: TextKey
   readonly Section: ComponentType<SectionProps>
@@ -44,11 +45,11 @@ const allSections: readonly Section[] = [
   { to: 'you', name: 'you', Section: You },
 ]
 
-export function SettingsPage({ subpath: rest }: PageProps): ReactNode {
+export function SettingsPage({ subpath }: PageProps): ReactNode {
   const session = useSession()
   const permitted = allSections.filter(({ needs }) => !needs || may(session, needs))
-  const [first, selectedId = ''] = rest.split('/')
-  const current = permitted.find(({ to }) => to === first) ?? (permitted[0] as Section)
+  const [sectionPath, selectedId = ''] = subpath.split('/')
+  const current = permitted.find(({ to }) => to === sectionPath) ?? (permitted[0] as Section)
   const sections = (
     <nav className="sections" aria-label={t('settings')}>
       {permitted.map(({ to, name }) => (

@@ -8,6 +8,7 @@ import type { SectionProps } from './SettingsPage'
 
 type Vrf = { readonly id: string; readonly name: string; readonly description: string | null }
 
+/** The API client for the list. It takes the path, a row's name, and the request body that would recreate a row. */
 const vrfs = new Catalogue<Vrf>(
   'api/v1/vrfs',
   ({ name }) => name,

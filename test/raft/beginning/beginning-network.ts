@@ -21,11 +21,13 @@ export class BeginningNode {
   readonly nodeId: NodeId
   /** How often the disk was replaced; part of its data UUID. */
   disk = 0
+  /** The founding member list on this node's disk; null until it is written. */
   recorded: readonly BootstrapMember[] | null = null
   beginning!: ClusterBootstrap
   policy!: PeerPolicy
   /** Completes the pending write of the founding member list; null if there is none. */
   finishRecord: (() => void) | null = null
+  /** The nodes in this node's configuration file; empty if it joins an existing cluster. */
   readonly #listed: readonly NodeId[]
 
   constructor(nodeId: NodeId, listed: readonly NodeId[]) {
@@ -38,7 +40,7 @@ export class BeginningNode {
     return `data-${this.nodeId}-${this.disk}`
   }
 
-  /** A new process on the disk as it is; what was not written yet is lost. */
+  /** Starts or restarts the node on its current disk. A pending write is lost. */
   start(): void {
     this.finishRecord = null
     // A token for this run of the process: a write started before a restart must not complete after it.
@@ -47,7 +49,12 @@ export class BeginningNode {
     const listed = listOf(...this.#listed)
     const listEntry = listOf(this.nodeId)[0]
     if (listEntry === undefined) throw new Error('every node has a line')
-    const own = { ...listEntry, dataUuid: this.dataUuid, logEmpty: true, beginning: this.recorded }
+    const ownIdentity = {
+      ...listEntry,
+      dataUuid: this.dataUuid,
+      logEmpty: true,
+      beginning: this.recorded,
+    }
     const record = (members: readonly BootstrapMember[]) =>
       new Promise<void>(resolve => {
         this.finishRecord = () => {
@@ -58,7 +65,7 @@ export class BeginningNode {
         }
       })
     const config = { listed, join: this.#listed.length === 0 }
-    this.beginning = new ClusterBootstrap(config, own, { record, log: LOG })
+    this.beginning = new ClusterBootstrap(config, ownIdentity, { record, log: LOG })
     this.policy = createPeerPolicy(
       { clusterId: 100, program: '1.0.0', commandVersion: 2 },
       this.beginning,
@@ -94,8 +101,8 @@ export function dial(dialer: BeginningNode, acceptor: BeginningNode): boolean {
     const step: HandshakeStep = receiver.receive(text)
     if (step.type === 'refused' && step.peer !== null)
       policy.refused(step.peer, step.refusal, step.by)
-    const [owner, peer] = [policy, step.type === 'done' ? step.peer : null]
-    if (peer !== null) accepted.push(() => owner.accepted(peer))
+    const [receiverPolicy, peer] = [policy, step.type === 'done' ? step.peer : null]
+    if (peer !== null) accepted.push(() => receiverPolicy.accepted(peer))
     text = step.send
     if (receiver === client) [receiver, policy] = [server, acceptor.policy]
     else [receiver, policy] = [client, dialer.policy]

@@ -5,27 +5,29 @@ import { Progress } from '../../../src/raft/core/progress.js'
 
 const window = { messagesMax: 2, bytesMax: 100 }
 
+/** `match` is the last index that the follower is known to have, and `next` the next index to send it. */
 function progress(state: 'probe' | 'replicate', match = 3, next = 6): Progress {
-  const peer = new Progress(2, window, { next, active: true }, false)
+  const isLearner = false
+  const peer = new Progress(2, window, { next, active: true }, isLearner)
   peer.match = match
   if (state === 'replicate') peer.becomeReplicate()
   peer.next = next
   return peer
 }
 
-t.test('a window is full by messages or by bytes, and freed from its oldest end', async t => {
+t.test('a window fills up by message count or by bytes, and is freed oldest first', async t => {
   const inflights = new Inflights(window)
   inflights.add(5, 40)
   t.notOk(inflights.full)
   inflights.add(7, 40)
-  t.ok(inflights.full, 'messages')
+  t.ok(inflights.full, 'full by message count')
   inflights.freeTo(4)
-  t.equal(inflights.messageCount, 2, 'nothing is below 5')
+  t.equal(inflights.messageCount, 2, 'no append ends at or before index 4')
   inflights.freeTo(6)
   t.match({ count: inflights.messageCount, bytes: inflights.bytes }, { count: 1, bytes: 40 })
   inflights.clear()
   inflights.add(9, 100)
-  t.ok(inflights.full, 'bytes')
+  t.ok(inflights.full, 'full by bytes')
   inflights.freeTo(9)
   t.match({ count: inflights.messageCount, bytes: inflights.bytes }, { count: 0, bytes: 0 })
 })
@@ -40,17 +42,18 @@ t.test('a long-lived window keeps only what is in flight', async t => {
 })
 
 t.test('a rejection moves next back, never below match, and a stale one is ignored', async t => {
+  // The follower rejects the append after index `rejected`, and hints that the logs may agree at index `hint`.
   const rows = [
-    { state: 'probe', rejected: 5, hint: 4, next: 5, news: true },
-    { state: 'probe', rejected: 5, hint: 9, next: 5, news: true },
-    { state: 'probe', rejected: 5, hint: 0, next: 4, news: true },
-    { state: 'probe', rejected: 4, hint: 3, next: 6, news: false },
-    { state: 'replicate', rejected: 3, hint: 3, next: 6, news: false },
-    { state: 'replicate', rejected: 5, hint: 4, next: 4, news: true },
+    { state: 'probe', rejected: 5, hint: 4, next: 5, isStale: false },
+    { state: 'probe', rejected: 5, hint: 9, next: 5, isStale: false },
+    { state: 'probe', rejected: 5, hint: 0, next: 4, isStale: false },
+    { state: 'probe', rejected: 4, hint: 3, next: 6, isStale: true },
+    { state: 'replicate', rejected: 3, hint: 3, next: 6, isStale: true },
+    { state: 'replicate', rejected: 5, hint: 4, next: 4, isStale: false },
   ] as const
-  for (const { state, rejected, hint, next, news } of rows) {
+  for (const { state, rejected, hint, next, isStale } of rows) {
     const peer = progress(state)
-    t.equal(peer.reject(rejected, hint), news, `${state} ${rejected} ${hint}`)
+    t.equal(peer.reject(rejected, hint), !isStale, `${state} ${rejected} ${hint}`)
     t.match(peer, { match: 3, next }, `${state} ${rejected} ${hint}`)
   }
 })
@@ -64,8 +67,9 @@ t.test('an acknowledgement moves match forward, and next along when it was behin
   t.match(peer, { match: 8, next: 9 })
 })
 
-t.test('replicating runs ahead until the window is full; probing waits after each', async t => {
+t.test('replicating pauses when the window is full; probing, after each append', async t => {
   const replicating = progress('replicate')
+  // The arguments of `sent` are the entry count, the bytes and the commit index.
   replicating.sent(2, 50, 0)
   t.match(replicating, { next: 8, paused: false })
   replicating.sent(1, 10, 0)
@@ -99,10 +103,10 @@ t.test('the commit index is sent only if the follower’s can advance', async t 
   t.notOk(peer.canAdvanceCommit(4), 'already sent')
   t.ok(peer.canAdvanceCommit(9))
   peer.sent(0, 0, 9)
-  t.notOk(peer.canAdvanceCommit(12), 'all it holds is committed')
+  t.notOk(peer.canAdvanceCommit(12), 'every entry sent to it is already committed')
 })
 
-t.test('a peer counts as recently active for one quorum check, not two', async t => {
+t.test('a silent peer counts as recently active after one quorum check, not two', async t => {
   const peer = progress('replicate')
   peer.forgetActive()
   t.equal(peer.active, false)

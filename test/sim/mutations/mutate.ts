@@ -1,5 +1,5 @@
-// Node module loader hooks that apply a mutation to one module's source as it is loaded, so that the product needs no
-// test hooks of its own.
+// Node module loader hooks that apply a mutation (a deliberate bug) to one module's source as it is loaded, so that
+// the product needs no test hooks of its own.
 import type { Edit, Mutation } from './mutations.js'
 
 type Loaded = { readonly format: string; readonly source?: string | ArrayBuffer | Uint8Array }

@@ -4,8 +4,8 @@ import type { Command, Outcome } from '../../../src/ledger/index.js'
 import { StoreGateway } from '../../support/store-gateway.js'
 
 const DAY_MS = 86_400_000
-/** The most steps in one bulk command. */
-const STEPS_MAX = 400
+/** The most allocations in one bulk command. */
+const BULK_SIZE_MAX = 400
 const SITE_COUNT = 117
 const POD_NETWORK_COUNT = 16
 const PODS_PER_NETWORK = 34_000
@@ -81,7 +81,7 @@ function* company(): Generator<BuildStep> {
       yield network(`10.${site}.${at}.0/20`, name)
       for (const [index, net] of nets.entries()) {
         if (net === '') continue
-        const leaf = {
+        const partialSubnet = {
           start: `10.${site}.${at + index}`,
           code,
           name: net,
@@ -90,27 +90,28 @@ function* company(): Generator<BuildStep> {
         const chance = pseudoRandom(site * 97 + at + index)
         // About 12 % of the subnets end up nearly full.
         const used = chance < 0.12 ? 246 - (site % 30) : Math.floor(12 + 210 * chance)
-        const completeLeaf = {
-          ...leaf,
-          host: leaf.host ?? 'host',
+        const completeSubnet = {
+          ...partialSubnet,
+          host: partialSubnet.host ?? 'host',
           vlan: 2 + ((site * 40 + index) % 4000),
         }
-        yield subnet(completeLeaf)
-        yield addresses(completeLeaf, 10, chance < 0.12 ? 120 : used)
-        if (chance < 0.12) growingSubnets.push({ ...completeLeaf, used })
+        yield subnet(completeSubnet)
+        yield addresses(completeSubnet, 10, chance < 0.12 ? 120 : used)
+        if (chance < 0.12) growingSubnets.push({ ...completeSubnet, used })
       }
     }
   }
   for (let podNetwork = 0; podNetwork < POD_NETWORK_COUNT; podNetwork++) {
     yield network(`172.${16 + podNetwork}.0.0/16`, 'Kubernetes pods', 'kubernetes')
-    for (let from = 0; from < PODS_PER_NETWORK; from += STEPS_MAX)
+    for (let from = 0; from < PODS_PER_NETWORK; from += BULK_SIZE_MAX)
       yield podAddresses(podNetwork, from)
   }
   // Fill those subnets gradually, so the forecast predicts that they will be full soon.
-  for (let at = 120; at < 246; at += 14)
-    for (const leaf of growingSubnets)
-      if (leaf.used > at) yield addresses(leaf, 10 + at, Math.min(14, leaf.used - at))
-  yield addEveryState
+  for (let filled = 120; filled < 246; filled += 14)
+    for (const growing of growingSubnets)
+      if (growing.used > filled)
+        yield addresses(growing, 10 + filled, Math.min(14, growing.used - filled))
+  yield addAddressInEachState
 }
 
 type Subnet = {
@@ -119,6 +120,7 @@ type Subnet = {
   /** The site's code. */
   readonly code: string
   readonly name: string
+  /** The prefix of its hostnames. */
   readonly host: string
   readonly vlan: number
 }
@@ -157,6 +159,7 @@ function networkIdAt({ store }: StoreGateway, vrfId: number, address: string): n
   return store.reads.networkAt(vrfId, { family: 4, value })?.id ?? 0
 }
 
+/** Allocates most of `count` addresses in the subnet, starting at last octet `first`. */
 const addresses =
   ({ start, host, code }: Subnet, first: number, count: number): BuildStep =>
   gateway => {
@@ -183,24 +186,27 @@ const podAddresses =
   (podNetwork: number, from: number): BuildStep =>
   gateway => {
     const networkId = networkIdAt(gateway, 2, `172.${16 + podNetwork}.0.5`)
-    const steps = Array.from({ length: Math.min(STEPS_MAX, PODS_PER_NETWORK - from) }, (_, n) => {
-      // Use about every second address.
-      const at = 2 + Math.floor((from + n) * 1.9)
-      return {
-        type: 'allocation.create' as const,
-        networkId,
-        place: { ip: `172.${16 + podNetwork}.${at >> 8}.${at & 255}` },
-        hostname: `pod-${podNetwork}-${from + n}`,
-        description: null,
-        tags: [],
-        ttlMs: null,
-      }
-    })
+    const steps = Array.from(
+      { length: Math.min(BULK_SIZE_MAX, PODS_PER_NETWORK - from) },
+      (_, n) => {
+        // Use about every second address.
+        const at = 2 + Math.floor((from + n) * 1.9)
+        return {
+          type: 'allocation.create' as const,
+          networkId,
+          place: { ip: `172.${16 + podNetwork}.${at >> 8}.${at & 255}` },
+          hostname: `pod-${podNetwork}-${from + n}`,
+          description: null,
+          tags: [],
+          ttlMs: null,
+        }
+      },
+    )
     apply(gateway, { type: 'bulk', steps })
   }
 
 /** Gives one network an address in each state, and adds an IPv6 network. */
-function addEveryState(gateway: StoreGateway): void {
+function addAddressInEachState(gateway: StoreGateway): void {
   const networkId = networkIdAt(gateway, 1, '10.4.0.5')
   const defaults = { hostname: null, description: null, tags: [], ttlMs: null }
   const allocate = (ip: string, attributes: object = {}): number => {

@@ -31,6 +31,7 @@ export type ExportSelection = {
   readonly cidr: Cidr | null
   /** Limits the export to this pool and its allocations; null exports everything. */
   readonly pool: string | null
+  /** Has one predicate for networks, one for occupants, and `other` for VRFs, number pools and numbers. */
   readonly filter: ExportFilter
 }
 

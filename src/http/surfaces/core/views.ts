@@ -140,7 +140,10 @@ export const Allocation = view<AllocationRow>('Allocation', {
   ],
 })
 
-/** undefined omits the field: a pool's blocks show their owner under `/ip-pools` only. */
+/**
+ * Returns undefined, which omits the field, if the allocation has no details and either has no owner or is a pool's
+ * block (it has a `blockId`). Such blocks show their owner under `/ip-pools` only.
+ */
 function ownerOf({ details, owner, blockId }: AllocationRow): string | null | undefined {
   return details === null && (owner === null || blockId !== null) ? undefined : owner
 }

@@ -52,7 +52,7 @@ const PreferencesChange = Type.Object(
     notification_settings: Type.Optional(freeFormObject({ nullable: true })),
     theme_preference: Type.Optional({ ...knownFields.theme_preference, nullable: true }),
     saved_filters: Type.Optional(
-      // `not: {}` rejects every value. One echoed unchanged from GET is dropped instead, so only changes fail.
+      // `not: {}` rejects every value. A client may still send back what GET returned: unchanged fields are dropped.
       Type.Unsafe<never>({
         not: {},
         [ERROR_CLAUSE]: `they are made and deleted at ${paths[0]}/filters`,

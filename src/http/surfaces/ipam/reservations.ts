@@ -51,11 +51,11 @@ const createReservation = defineRoute({
       reason: reason || null,
       ttlMs: days === undefined || days === null ? null : days * DAY_MS,
     } as const
-    const decided = await submit(call, command, body)
-    const { reservation } = resultOf(decided.result, 'reservation')
+    const submitted = await submit(call, command, body)
+    const { reservation } = resultOf(submitted.result, 'reservation')
     const location = `${IPAM_PATH}/reservations/${reservation.uid}`
     return writeAnswer(
-      decided,
+      submitted,
       reservation,
       schemas.Reservation.toJson(reservation, call),
       location,
@@ -118,6 +118,7 @@ const readReservation = defineRoute({
   description: "Your own; admins can read anyone's.",
   permission: 'read',
   reads: true,
+  // Leaves If-None-Match and 304 out of the API documentation.
   tagged: false,
   answers: { 200: { description: 'The reservation.', schema: schemas.Reservation.schema } },
   handle: async call => {

@@ -21,9 +21,10 @@ const PATH = 'users/tokens'
 const NOUN = 'Token'
 const noStoreHeaders = ['Cache-Control', 'no-store']
 const tokenSchema = Type.Object({}, { title: 'Token', additionalProperties: true })
+/** `reader` replaces schema validation, so the schemas below only document the routes. */
 const base = { tag: 'Tokens', reader, query: null, bodyOptional: false } as const
 
-const limitFields = {
+const restrictionFields = {
   expires: expiryField,
   write_enabled: flag(),
   allowed_ips: listOfTexts(texts =>
@@ -32,8 +33,11 @@ const limitFields = {
 }
 
 /** The token's expiry and allowed addresses. @throws WrongFields */
-function limitsOf(body: Body, context: Context) {
-  const input = readBody(body, limitFields, context, true) as ParsedBody<typeof limitFields>
+function restrictionsOf(body: Body, context: Context) {
+  const isNew = true
+  const input = readBody(body, restrictionFields, context, isNew) as ParsedBody<
+    typeof restrictionFields
+  >
   const { expires: expiresMs = null, allowed_ips: addresses = [] } = input
   if (input.write_enabled === false)
     throw new WrongFields({
@@ -55,8 +59,8 @@ const provision: Route = {
   body: Type.Object({
     username: Type.String(),
     password: Type.String({ format: 'password' }),
-    expires: Type.Optional(limitFields.expires.responseSchema),
-    allowed_ips: Type.Optional(limitFields.allowed_ips.responseSchema),
+    expires: Type.Optional(restrictionFields.expires.responseSchema),
+    allowed_ips: Type.Optional(restrictionFields.allowed_ips.responseSchema),
   }),
   example: { username: 'anna', password: 'correct horse battery staple' },
   answers: { 201: { description: 'The token.', schema: tokenSchema } },
@@ -66,13 +70,14 @@ const provision: Route = {
     if (typeof username !== 'string' || typeof password !== 'string')
       throw new ApiError(400, 'invalid', 'A username and a password are required.')
     const { user } = await signIn(call, { username, password })
-    const [limits] = forEachBody(request, item => limitsOf(item, contextOf(call)))
+    const [restrictions] = forEachBody(request, item => restrictionsOf(item, contextOf(call)))
+    // `hint` is the token's first characters, by which people recognize it.
     const { text, hash, hint } = makeApiToken(call.app.identity.random)
     const note = typeof description === 'string' && description !== '' ? description : null
     const fields = { userId: user.id, description: note, hash, hint, addresses: [], ttlMs: null }
     const outcome = await submitInternal(
       call,
-      { type: 'api-token.create', ...fields, ...limits },
+      { type: 'api-token.create', ...fields, ...restrictions },
       user.username,
     )
     const { token } = resultOf(outcome.result, 'api-token')

@@ -24,8 +24,8 @@ import { numberedPage, pageFields } from './numbered-pages.js'
 
 const RESERVE_REASON_CHARS_MAX = 1000
 const RELEASE_REASON_CHARS_MAX = 500
-const TEXT_CHARS_MAX = 200
-const LIST_CHARS_MAX = 1000
+const SEARCH_CHARS_MAX = 200
+const FIELD_LIST_CHARS_MAX = 1000
 
 const time = Type.String(timestamp)
 export const subnetId = Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })
@@ -88,7 +88,8 @@ export const IpChanged = Type.Object(
 )
 
 const status = Type.Unsafe<Status>(Type.String({ enum: [...statuses] }))
-const text = (description: string) => Type.String({ maxLength: TEXT_CHARS_MAX, description })
+const searchText = (description: string) =>
+  Type.String({ maxLength: SEARCH_CHARS_MAX, description })
 
 const sort = Type.Unsafe<AddressOrder>(
   Type.String({ enum: [...addressOrders], description: 'Default: ip_address.' }),
@@ -102,7 +103,7 @@ export const listedInSubnet = {
   ...numberedPage,
   status: Type.Optional(status),
   search: Type.Optional(
-    text(
+    searchText(
       'Words to find in address, hostname, MAC and description. An address matches from its start or after a dot, a MAC at its start or end.',
     ),
   ),
@@ -115,10 +116,10 @@ export const Listed = Type.Object({ subnet_id: Type.Optional(subnetId), ...liste
 
 /** Query parameters of the address search. */
 export const Searched = Type.Object({
-  q: Type.Optional(text('Words that must all be found.')),
+  q: Type.Optional(searchText('Words that must all be found.')),
   fields: Type.Optional(
     Type.String({
-      maxLength: LIST_CHARS_MAX,
+      maxLength: FIELD_LIST_CHARS_MAX,
       description:
         'Fields to search, comma-separated: ip_address, hostname, mac_address, description; default: all.',
     }),
@@ -150,6 +151,7 @@ export const NewIp = Type.Object(
   { title: 'NewIpAddress', ...strict },
 )
 
+/** `line(min, max)` allows one line of text of that length, and `endText` an expiry date or time. */
 export const IpReservation = Type.Object(
   {
     reason: Type.Optional(

@@ -77,6 +77,7 @@ const inventory = defineRoute({
   },
 })
 
+/** A POST has no `level` parameter, so this always does a linearizable read (`awaitNewest`). */
 const exportReport = defineRoute({
   method: 'POST',
   paths: ['/api/reports/export'],
@@ -84,6 +85,7 @@ const exportReport = defineRoute({
   tag,
   summary: 'Download a report as a file',
   permission: 'update',
+  // Exports have their own rate limit.
   limit: 'export',
   body: schemas.ReportExportRequest,
   example: { report_type: 'utilization', format: 'csv' },

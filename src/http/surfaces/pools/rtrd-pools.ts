@@ -87,6 +87,7 @@ const readRtrdPool = defineRoute({
     const pool = findRtrdPool(call)
     const usage = call.app.store.reads.numberFigures(pool.id)
     if (usage === null) throw poolNotFound('number', pool.name)
+    // The pool's JSON up to the opening bracket of `allocations`; the allocated values follow it.
     const head = withAllocations(schemas.RtrdPool.toJson(pool, usage))
     const headers = ['ETag', `"${pool.revision}"`]
     return answerInnerList(call, {}, { ...valuesOf(call, pool), head: () => head }, headers)
@@ -103,6 +104,7 @@ const updateRtrdPool = defineRoute({
   conditional: true,
   body: schemas.RtrdPoolPatch,
   example: { description: 'Route targets of customers' },
+  // Reads the pool as GET shows it, so that a client may send its read-only fields back unchanged.
   shown: poolResourceWithAllocations(schemas.RtrdPoolDetail, async call => {
     await call.awaitNewest()
     const pool = findRtrdPool(call)
