@@ -43,7 +43,7 @@ export type Context = {
 const DEFAULT_SERVER = 'http://127.0.0.1:8080'
 const TIMEOUT_MS = 30_000
 
-/** Options that take a value, which must not be mistaken for a command name. */
+/** Options that take a value. The word after one of them is that value, not a command name. */
 export const VALUE_FLAGS: readonly string[] = [
   '--server',
   '--token',
@@ -133,7 +133,7 @@ function connectionOf(flags: ClientFlags, environment: Environment, profile: Pro
   }
 }
 
-/** Paths saved in a profile must work from any directory. */
+/** The path may be saved in a profile, so it must work from any directory. */
 function absolute(path: string | null): string | null {
   return path === null ? null : resolve(path)
 }

@@ -5,7 +5,10 @@ import { Writable } from 'node:stream'
 import type { ProcessIo } from './context.js'
 import { InterruptedError } from './errors.js'
 
-/** @param question `Password for anna` @throws when there is nothing to read; InterruptedError */
+/**
+ * @param question the prompt, such as `Password for anna`
+ * @throws Error if no password is given; InterruptedError on Ctrl-C
+ */
 export async function readPassword(io: ProcessIo, question: string): Promise<string> {
   const [password = ''] = await ask(io, [question])
   return password

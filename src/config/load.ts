@@ -23,6 +23,7 @@ import {
   parseSize,
 } from './values.js'
 
+/** `buildConfig` shows which option each field comes from; option-table.ts describes the options. */
 export type Config = {
   readonly clusterId: number
   readonly nodeId: number
@@ -34,6 +35,7 @@ export type Config = {
   readonly listen: readonly HostPort[]
   readonly peerListen: readonly HostPort[]
   readonly join: boolean
+  /** Whether /api/v1 needs a token. */
   readonly authCore: 'open' | 'required'
   /** null if not set. The file is used only while no user exists. */
   readonly adminPasswordFile: string | null
@@ -75,6 +77,7 @@ export type Config = {
   readonly webhooksPerHour: number
   readonly bulkPerHour: number
   readonly queriesPerHour: number
+  /** How often the nodes compare their states. */
   readonly compareEveryMs: number
   readonly reviewAlertsEveryMs: number
   /** Whether TLS is required before the SMTP password is sent. */
@@ -110,7 +113,7 @@ export type ConfigSources = {
 /** Validated values by option key, before they become a Config; also what `--check` prints. */
 export type OptionValues = { readonly [Key in OptionKey]: unknown }
 
-/** Long enough for five health checks at the interval in deploy/haproxy.cfg. */
+/** Time for load balancers to notice that a node is stopping: five health checks with deploy/haproxy.cfg. */
 const DRAIN_MS = 500
 const DEFAULT_PORT = 8080
 
@@ -264,10 +267,7 @@ function defaultPortFrom(variable: string | undefined): number {
   return variable === undefined || variable === '' ? DEFAULT_PORT : readPort(variable, 'PORT')
 }
 
-/**
- * @param name the flag or variable to name in the error
- * @throws ConfigError if the text is not a valid port
- */
+/** @param name the flag or variable to name in the error @throws ConfigError if the text is not a valid port */
 export function readPort(text: string, name: string): number {
   const port = parseHostPort(`127.0.0.1:${text}`)?.port
   if (port !== undefined) return port

@@ -20,7 +20,7 @@ export type AddMemberCommand = {
   readonly apiAddress: string
   /** The member it replaces, or null. */
   readonly replaces: number | null
-  /** Reuses the address of the replaced member, whose disk was lost. Since version 7; absent means false. */
+  /** Reuses the address of the replaced member, whose disk was lost. Since command version 7. */
   readonly inPlace?: true
 }
 /** Marks a member for removal. If it was going to replace another node, that node stays. */
@@ -30,8 +30,10 @@ export type RemoveMemberCommand = {
   /** Remove it even if that leaves no reachable majority of voters. */
   readonly forced?: true
 }
+
+/** The arguments of `command` are its code in the log, the command version that introduced it, and its fields. */
 export const memberCommands = {
-  /** `dataUuid` permanently binds the id to the first data directory seen with it. */
+  /** `dataUuid` identifies a data directory. The first one seen is bound to the node id permanently. */
   'member.update': command(16, 1, {
     nodeId: count,
     set: changes({ raftAddress: text, apiAddress: text, dataUuid: text }),

@@ -9,7 +9,7 @@ type Sample = {
   readonly value: number
 }
 
-/** Observations with one set of labels. */
+/** One series of a histogram: the bucket counts, sum and count for one set of labels. */
 export class Tally {
   readonly labels: Labels
   readonly #bounds: readonly number[]
@@ -75,7 +75,7 @@ export class TallyHistogram {
     return this.#tallies
   }
 
-  /** Each call creates a new tally, so the caller must keep it. */
+  /** Adds a series. It does not look for one with the same labels, so call it once and keep the result. */
   add(labels: Labels): Tally {
     const tally = new Tally(labels, this.#bounds)
     this.#tallies.push(tally)

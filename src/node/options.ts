@@ -14,6 +14,7 @@ const APPLY_BYTES_MAX = 1024 * 1024
 const PENDING_READS_MAX = 10_000
 const APPLY_ENTRIES_MAX = 256
 
+/** Options of the Raft core. @param mayVote false while the node waits to be added to a cluster */
 export function coreOptions(config: Config, mayVote: boolean): RaftNodeOptions {
   return {
     nodeId: config.nodeId,
@@ -47,7 +48,7 @@ function tickMs(config: Config): number {
   return config.heartbeatMs / TICKS_PER_HEARTBEAT
 }
 
-/** @param sessionStart how often this node has started, which tells its requests apart from those of earlier runs */
+/** @param sessionStart how many times this node has started; distinguishes its requests from those of earlier runs */
 export function gatewayOptions(config: Config, sessionStart: number): GatewayOptions {
   return { nodeId: config.nodeId, sessionStart, ...gatewayDefaults }
 }
@@ -70,7 +71,7 @@ export function httpOptions(config: Config): HttpOptions {
     publicUrl: config.publicUrl,
     trustedProxies: config.trustedProxies,
     reports: { ...defaultHttpOptions.reports, fontPath: config.reportFontPath },
-    // Long responses to slow clients are buffered in files there.
+    // Long responses to slow clients are buffered in files in the data directory.
     readAhead: { ...defaultHttpOptions.readAhead, directory: config.dataDirectory },
     bodyBytesMax: config.bodyBytesMax,
     connectionsMax: config.connectionsMax,

@@ -31,7 +31,10 @@ export function compactionCut(facts: CompactionFacts, options: CompactionOptions
   return cut - firstIndex + 1 >= entriesMin ? cut : null
 }
 
-/** Limits a configured number of entries to a third of the log once the log exceeds LARGE_LOG_BYTES. */
+/**
+ * Returns `entries`, a configured entry count. If the log is larger than LARGE_LOG_BYTES, the result is capped at a
+ * third of the log's applied entries, so that a log of few but large entries is still compacted.
+ */
 export function capForLargeLog(
   entries: number,
   { firstIndex, applied, bytes }: Pick<CompactionFacts, 'firstIndex' | 'applied' | 'bytes'>,

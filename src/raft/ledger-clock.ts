@@ -1,5 +1,6 @@
 // Timestamps for log entries. They advance with elapsed time, so wall clock jumps cannot move them while the cluster
-// runs, and they slew toward the voters' clocks. Those clocks also measure whole-cluster downtime.
+// runs. They are adjusted gradually (slewed) toward the median of the voters' wall clocks, which `EntryClock` provides.
+// That median also measures how long the whole cluster was down.
 import type { Membership, RaftNode } from './core/index.js'
 import { ElapsedTime } from './elapsed-time.js'
 import type { EntryClock } from './entry-clock.js'
@@ -15,11 +16,11 @@ const SLEW_DIVISOR = 100
 const IDLE_ENTRY_MS = 60_000
 /** A larger gap at startup is treated as a clock error, past or present, rather than as downtime. */
 const DOWNTIME_MAX_MS = 365 * 24 * HOUR_MS
-/** If time was stepped back less than this long ago, clocks that are ahead at startup are not taken for downtime. */
-const SET_BACK_MS = HOUR_MS
+/** For this long after the time was set back, a large gap at startup is treated as a clock error, not as downtime. */
+const AFTER_SET_BACK_MS = HOUR_MS
 /** 2020-01-01. A clock earlier than this has not been set since boot. */
-const CLOCK_IS_SET_MS = 1_577_836_800_000
-/** A gap this long between turns means the process was paused while messages queued in its sockets. */
+const EARLIEST_VALID_CLOCK_MS = 1_577_836_800_000
+/** A gap this long between loop turns means the process was paused while messages queued in its sockets. */
 const PAUSE_MIN_MS = 5 * SECOND_MS
 /** The socket backlog is assumed to have drained after this long. */
 const DRAINED_MS = 10 * SECOND_MS
@@ -100,15 +101,15 @@ export class LedgerClock {
     this.#lastTurnMs = nowMs
     if (gapMs <= PAUSE_MIN_MS) return
     const { ageMaxMs, untilMs } = this.#backlog
-    const olderMs = nowMs <= untilMs ? ageMaxMs : 0
-    this.#backlog = { ageMaxMs: olderMs + gapMs, untilMs: nowMs + DRAINED_MS }
+    const earlierPausesMs = nowMs <= untilMs ? ageMaxMs : 0
+    this.#backlog = { ageMaxMs: earlierPausesMs + gapMs, untilMs: nowMs + DRAINED_MS }
   }
 
   /** Estimates how long the entry waited in a socket while this process was paused. */
   #ageMs(entryMs: number, nowMs: number): number {
     const { ageMaxMs, untilMs } = this.#backlog
     if (nowMs > untilMs) return 0
-    return Math.max(0, Math.min(ageMaxMs, this.#stampMs() - entryMs))
+    return Math.max(0, Math.min(ageMaxMs, this.#unroundedStampMs() - entryMs))
   }
 
   /** Called on every tick, but acts only once a second. */
@@ -127,7 +128,7 @@ export class LedgerClock {
     }
     const lastMs = core.lastEntry.timeMs
     // `beat` appends an empty entry. `lastMs` is 0 while no entry has a timestamp.
-    if (lastMs > 0 && this.#stampMs() - lastMs >= IDLE_ENTRY_MS) core.beat(this.stampMs())
+    if (lastMs > 0 && this.#unroundedStampMs() - lastMs >= IDLE_ENTRY_MS) core.beat(this.stampMs())
   }
 
   /** Whether this node leads and can issue timestamps. Until then its time may not account for downtime. */
@@ -138,12 +139,12 @@ export class LedgerClock {
 
   /** Timestamp for the next entry, in milliseconds; on a follower, an estimate of the leader's. */
   stampMs(): number {
-    return Math.floor(this.#stampMs())
+    return Math.floor(this.#unroundedStampMs())
   }
 
   /** The cluster's time: the timestamp plus the offset set by clock corrections. */
   timeMs(): number {
-    const timeMs = this.stampMs() + this.#addedMs
+    const timeMs = this.stampMs() + this.#correctionMs
     // The downtime is not known yet, so the wall clock is the best estimate.
     return this.#isFromDisk ? Math.max(timeMs, this.#timeAfterDowntimeMs(timeMs)) : timeMs
   }
@@ -153,23 +154,23 @@ export class LedgerClock {
     return this.#leadership && { ...this.#leadership, differenceMs: this.#differenceMs() }
   }
 
-  #stampMs(): number {
+  #unroundedStampMs(): number {
     const { stampMs, atMs } = this.#anchor
     // With an empty log, start from the voters' clocks.
     return stampMs === 0 ? this.#votersClockMs() : stampMs + this.#elapsed.nowMs() - atMs
   }
 
-  get #addedMs(): number {
+  get #correctionMs(): number {
     return this.#dependencies.stateMachine.time?.addedMs ?? 0
   }
 
   /** After a restart, waits until the whole log is applied, since it may contain a time adjustment. */
   #beginLeadership(lastIndex: number): void {
     const { stateMachine } = this.#dependencies
-    const isNew = this.#anchor.stampMs === 0
-    if ((isNew || this.#isFromDisk) && this.#awaitsTieBreak()) return
-    if (isNew) this.#anchor = { stampMs: this.#votersClockMs(), atMs: this.#elapsed.nowMs() }
-    const isStart = this.#isFromDisk && !isNew
+    const isLogEmpty = this.#anchor.stampMs === 0
+    if ((isLogEmpty || this.#isFromDisk) && this.#awaitsTieBreak()) return
+    if (isLogEmpty) this.#anchor = { stampMs: this.#votersClockMs(), atMs: this.#elapsed.nowMs() }
+    const isStart = this.#isFromDisk && !isLogEmpty
     if (isStart && stateMachine.time !== undefined && stateMachine.applied.index < lastIndex) return
     const standstillMs = isStart ? this.#downtimeMs() : 0
     this.#advance(standstillMs)
@@ -189,7 +190,7 @@ export class LedgerClock {
     return nowMs - this.#tiedSinceMs < TIE_WAIT_MS
   }
 
-  /** The gap between two equally large groups of clocks; 0 if a majority of the known ones roughly agrees. */
+  /** If the known clocks split into two equal halves more than CLOCK_STEP_MS apart, the gap between them; else 0. */
   #tieMs(): number {
     const tieMs = this.#dependencies.entryClock.tieMs(this.#membership)
     return tieMs > CLOCK_STEP_MS ? tieMs : 0
@@ -200,10 +201,12 @@ export class LedgerClock {
     const { setBackMs = null } = this.#dependencies.stateMachine.time ?? {}
     const differenceMs = Math.floor(this.#differenceMs() ?? 0)
     if (differenceMs <= 0 || differenceMs > DOWNTIME_MAX_MS) return 0
-    const wasSetBack = setBackMs !== null && this.#stampMs() - setBackMs < SET_BACK_MS
+    const wasSetBack =
+      setBackMs !== null && this.#unroundedStampMs() - setBackMs < AFTER_SET_BACK_MS
     return wasSetBack && differenceMs > CLOCK_STEP_MS ? 0 : differenceMs
   }
 
+  /** The voters' clock, or `timeMs` if that clock is implausibly far ahead of it. */
   #timeAfterDowntimeMs(timeMs: number): number {
     const wallMs = this.#votersClockMs()
     return wallMs - timeMs <= DOWNTIME_MAX_MS ? Math.floor(wallMs) : timeMs
@@ -212,10 +215,11 @@ export class LedgerClock {
   #differenceMs(): number | null {
     const { entryClock } = this.#dependencies
     const votersClockMs = entryClock.majorityMs(this.#membership)
-    if (votersClockMs === null || votersClockMs < CLOCK_IS_SET_MS) return null
-    const lowerMs = votersClockMs - this.#stampMs() - this.#addedMs
+    if (votersClockMs === null || votersClockMs < EARLIEST_VALID_CLOCK_MS) return null
+    // `votersClockMs` is the lower median, so in a tie this is the difference to the slower group.
+    const lowerDifferenceMs = votersClockMs - this.#unroundedStampMs() - this.#correctionMs
     // In a tie, the cluster's time is left alone as long as it lies between the two groups of clocks.
-    return Math.max(lowerMs, Math.min(0, lowerMs + this.#tieMs()))
+    return Math.max(lowerDifferenceMs, Math.min(0, lowerDifferenceMs + this.#tieMs()))
   }
 
   #votersClockMs(): number {

@@ -1,5 +1,5 @@
-// Reads the "image": the data that the ledger (the state machine's rules) keeps in memory. Runs at startup, while
-// nothing writes to the file. Claims (allocated addresses and numbers) are streamed in pages.
+// Reads the `LedgerImage`: all the data that the ledger keeps in memory (unrelated to the images in history). Runs at
+// startup, while nothing writes to the file. Claims (allocated addresses and numbers) are streamed in pages.
 import {
   addressBits,
   bytesToAddress,
@@ -23,12 +23,13 @@ import { textToTags } from './tables/tags-text.js'
 
 const PAGE_ROWS = 1000
 
-type NumberKey = ReturnType<LedgerImage['numberClaims']> extends Iterable<infer Item> ? Item : never
-type NumberKeyRaw = [id: number, poolId: number, value: number, tags: string | null]
-type ReservationKey = Pick<Reservation, 'id' | 'family' | 'first' | 'prefixLength'> & {
+type LoadedNumberClaim =
+  ReturnType<LedgerImage['numberClaims']> extends Iterable<infer Item> ? Item : never
+type NumberClaimRaw = [id: number, poolId: number, value: number, tags: string | null]
+type LoadedReservation = Pick<Reservation, 'id' | 'family' | 'first' | 'prefixLength'> & {
   readonly networkId: number
 }
-type ReservationKeyRaw = [number, number, number, Uint8Array, number | null]
+type ReservationRaw = [number, number, number, Uint8Array, number | null]
 
 export function readImage(db: Database): LedgerImage {
   const { cluster, sequences } = readState(db)
@@ -50,7 +51,7 @@ export function readImage(db: Database): LedgerImage {
   }
 }
 
-/** In key order. */
+/** All rows of a table, in primary key order. */
 export function readAll<Value>(db: Database, kind: StoredTable<Value, unknown>): Value[] {
   return new RecordReader(db, kind).all()
 }
@@ -74,16 +75,16 @@ function readCatalogue(db: Database): CatalogueImage {
 }
 
 /** Pages by (pool, value), which is unique because a pool allocates each number once. */
-function* readNumberClaims(db: Database): Generator<NumberKey> {
+function* readNumberClaims(db: Database): Generator<LoadedNumberClaim> {
   const select = db
-    .prepare<[number, number, number], NumberKeyRaw>(
+    .prepare<[number, number, number], NumberClaimRaw>(
       `SELECT id, pool_id, value, details_tags FROM number_claims INDEXED BY number_claims_by_value
        WHERE (pool_id, value) > (?, ?) ORDER BY pool_id, value LIMIT ?`,
     )
     .raw()
   let after: [poolId: number, value: number] = [0, -1]
   for (;;) {
-    const page = select.all(...after, PAGE_ROWS) as unknown as NumberKeyRaw[]
+    const page = select.all(...after, PAGE_ROWS) as unknown as NumberClaimRaw[]
     for (const [id, poolId, value, tags] of page) {
       yield { id, poolId, value, details: tags === null ? null : { tags: textToTags(tags) } }
       after = [poolId, value]
@@ -93,16 +94,16 @@ function* readNumberClaims(db: Database): Generator<NumberKey> {
 }
 
 /** Active reservations that are inside a network, in id order. */
-function* readReservations(db: Database): Generator<ReservationKey> {
+function* readReservations(db: Database): Generator<LoadedReservation> {
   const select = db
-    .prepare<[number, number], ReservationKeyRaw>(
+    .prepare<[number, number], ReservationRaw>(
       `SELECT id, network_id, family, first, prefix_length FROM reservations
        WHERE id > ? AND network_id <> ${NO_NETWORK} ORDER BY id LIMIT ?`,
     )
     .raw()
   let after = 0
   for (;;) {
-    const page = select.all(after, PAGE_ROWS) as unknown as ReservationKeyRaw[]
+    const page = select.all(after, PAGE_ROWS) as unknown as ReservationRaw[]
     for (const [id, networkId, code, first, length] of page) {
       const family = families.nameOf(code)
       const prefixLength = length ?? addressBits(family)

@@ -20,10 +20,12 @@ const down = Object.assign(new Error('connect ECONNREFUSED'), { code: 'ESOCKET' 
 const greylisted = Object.assign(new Error('later'), { code: 'EENVELOPE', responseCode: 451 })
 const refused = Object.assign(new Error('never'), { code: 'EMESSAGE', responseCode: 554 })
 
-class Mailing extends AlertingWorld {
+class MailWorld extends AlertingWorld {
+  /** The term in which this node leads; null while it is a follower. */
   term: number | null = 1
   readonly sent: Mail[] = []
   readonly tried: { readonly id: number; readonly atMs: number }[] = []
+  /** The server settings of each mailer that the job opened. */
   readonly targets: MailTarget[] = []
   /** The server's reply to the mail for this alert: an error, or null to accept it. */
   answer: (id: number) => Promise<Error | null> | Error | null = () => null
@@ -41,6 +43,7 @@ class Mailing extends AlertingWorld {
         leadingTerm: () => this.term,
         effectsOff: () => this.effectsOff,
         settings: () => this.gateway.store.reads.catalogue().settings(),
+        // Fake decryption. 'of another secret' stands for a password that this node cannot decrypt.
         openPassword: sealed => (sealed.startsWith('of another') ? null : `clear ${sealed}`),
         clusterUuid: () => 'c-1',
         alertsToMail: limit => this.alertsToMail(limit),
@@ -65,7 +68,7 @@ class Mailing extends AlertingWorld {
     t.teardown(() => this.job.close())
   }
 
-  /** Raises `count` alerts by filling that many networks. */
+  /** Raises `count` alerts by creating that many /24 networks with 210 addresses allocated. */
   raise(count: number): void {
     const networkIds = Array.from({ length: count }, (_, at) =>
       this.subnet(`10.${this.rows.image().networks.length}.${at}.0/24`, 210),
@@ -79,6 +82,7 @@ class Mailing extends AlertingWorld {
 
   /** The ids of the alerts whose mail is recorded as sent in the replicated state. */
   get recorded(): readonly number[] {
+    // `mails` counts the mails due for an alert, and `mailed` those that were sent.
     return this.alerts()
       .filter(({ mails, mailed }) => mailed === mails)
       .map(({ id }) => id)
@@ -96,8 +100,8 @@ function alertIdOf({ messageId }: Mail): number {
   return Number(/alert-(\d+)-/.exec(messageId)?.[1])
 }
 
-t.test('every alert is mailed once, the oldest first, and then it is quiet', async t => {
-  const world = new Mailing(t)
+t.test('every alert is mailed once, oldest first, and then the job is idle', async t => {
+  const world = new MailWorld(t)
   world.raise(5)
   await world.run(SETTLED_MS)
   t.strictSame(world.sentAlertIds, [1, 2, 3, 4, 5])
@@ -115,7 +119,7 @@ t.test('every alert is mailed once, the oldest first, and then it is quiet', asy
 })
 
 t.test('the password is decrypted for the server; if it cannot be, mail waits', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   const setPassword = (smtpPassword: string) =>
     world.apply({
       type: 'settings.update',
@@ -137,21 +141,25 @@ t.test('the password is decrypted for the server; if it cannot be, mail waits', 
   t.match(world.targets, [{ user: 'me', password: 'clear sealed' }])
 })
 
-t.test('an alert whose severity rose while it waited is mailed once, as it is now', async t => {
-  const world = new Mailing(t)
-  world.raise(1)
-  world.take(1, 40)
-  world.apply({ type: 'alerts.review', networkIds: [1], allocationIds: [], forgetBeforeMs: 0 })
-  await world.run(SETTLED_MS)
-  t.match(world.sent, [{ messageId: '<alert-1-2.c-1@ipam>', subject: /Critical/ }])
-  await world.run(MINUTE_MS)
-  t.equal(world.sent.length, 1)
-})
+t.test(
+  'an alert whose severity rose while it waited is mailed once, with the new severity',
+  async t => {
+    const world = new MailWorld(t)
+    world.raise(1)
+    // Allocates 40 more addresses in network 1, which makes its alert critical.
+    world.take(1, 40)
+    world.apply({ type: 'alerts.review', networkIds: [1], allocationIds: [], forgetBeforeMs: 0 })
+    await world.run(SETTLED_MS)
+    t.match(world.sent, [{ messageId: '<alert-1-2.c-1@ipam>', subject: /Critical/ }])
+    await world.run(MINUTE_MS)
+    t.equal(world.sent.length, 1)
+  },
+)
 
 t.test(
   'a follower sends nothing; a new leader first lets its predecessor record what it sent',
   async t => {
-    const world = new Mailing(t)
+    const world = new MailWorld(t)
     world.term = null
     world.raise(3)
     await world.run(10 * MINUTE_MS)
@@ -168,8 +176,9 @@ t.test(
 )
 
 t.test('with effects off, or nobody to mail to, mails wait', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(2)
+  // As after a restore, until `ipam effects on`.
   world.effectsOff = true
   await world.run(MINUTE_MS)
   t.strictSame(world.tried, [])
@@ -183,7 +192,7 @@ t.test('with effects off, or nobody to mail to, mails wait', async t => {
 })
 
 t.test('a failing server is retried with backoff, and logged once', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(3)
   world.answer = () => down
   await world.run(2 * HOUR_MS)
@@ -198,7 +207,7 @@ t.test('a failing server is retried with backoff, and logged once', async t => {
   )
   t.ok(
     gaps.slice(10).every(gap => gap === 5 * MINUTE_MS),
-    'for ever',
+    'then every five minutes',
   )
   t.match(world.logged, [
     { level: 'warn', message: /cannot send mail/, fields: { code: 'ESOCKET', host: '127.0.0.1' } },
@@ -215,7 +224,7 @@ t.test('a failing server is retried with backoff, and logged once', async t => {
 })
 
 t.test('when the mail settings change, the new server is tried at once', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(1)
   world.answer = () => down
   await world.run(HOUR_MS)
@@ -243,7 +252,7 @@ t.test('when the mail settings change, the new server is tried at once', async t
 })
 
 t.test('a permanently rejected mail does not block the others', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(4)
   world.answer = id => (id === 2 ? refused : null)
   await world.run(SETTLED_MS)
@@ -267,7 +276,7 @@ t.test('a permanently rejected mail does not block the others', async t => {
 })
 
 t.test('a server that rejects every mail is not flooded, and every mail gets its turn', async t => {
-  const world = new Mailing(t, 20 * SECOND_MS)
+  const world = new MailWorld(t, 20 * SECOND_MS)
   world.raise(30)
   world.answer = () => refused
   await world.run(MINUTE_MS)
@@ -282,18 +291,18 @@ t.test('a server that rejects every mail is not flooded, and every mail gets its
 })
 
 t.test('a sent mail is recorded before anything else, even by a deposed leader', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(3)
-  let answer = (): void => {}
+  let acceptMail = (): void => {}
   world.answer = () =>
     new Promise(resolve => {
-      answer = () => resolve(null)
+      acceptMail = () => resolve(null)
     })
   await world.run(SETTLED_MS)
   t.equal(world.tried.length, 1)
   world.term = null
   world.gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
-  answer()
+  acceptMail()
   await settle()
   await world.run(5 * SECOND_MS)
   t.strictSame(world.recorded, [])
@@ -301,38 +310,38 @@ t.test('a sent mail is recorded before anything else, even by a deposed leader',
   await world.run(SECOND_MS)
   t.strictSame(world.recorded, [1])
   await world.run(MINUTE_MS)
-  t.equal(world.tried.length, 1, 'and nothing new was begun')
+  t.equal(world.tried.length, 1, 'and no further mail was attempted')
   t.strictSame(world.logged, [])
 })
 
 t.test('losing and regaining leadership during one mail makes the job start over', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(2)
-  let answer = (): void => {}
+  let acceptMail = (): void => {}
   world.answer = () =>
     new Promise(resolve => {
-      answer = () => resolve(null)
+      acceptMail = () => resolve(null)
     })
   await world.run(SETTLED_MS)
   world.term = 3
   world.gateway.unapplied.push({ type: 'alert.mailed', id: 2, number: 1 })
-  answer()
+  acceptMail()
   await world.run(SETTLED_MS)
   t.strictSame(world.sentAlertIds, [1], 'the interim leader sent the other mail')
 })
 
 t.test('a stopping node lets the mail in flight finish, and records it', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(3)
-  let answer = (): void => {}
+  let acceptMail = (): void => {}
   world.answer = () =>
     new Promise(resolve => {
-      answer = () => resolve(null)
+      acceptMail = () => resolve(null)
     })
   await world.run(SETTLED_MS)
   const closing = world.job.close()
   await settle()
-  answer()
+  acceptMail()
   await closing
   t.strictSame(world.recorded, [1])
   await world.run(MINUTE_MS)
@@ -341,7 +350,7 @@ t.test('a stopping node lets the mail in flight finish, and records it', async t
 })
 
 t.test('a stopping node waits no longer than stopMs for the mail in flight', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(1)
   world.answer = () => new Promise(() => {})
   await world.run(SETTLED_MS)
@@ -352,7 +361,7 @@ t.test('a stopping node waits no longer than stopMs for the mail in flight', asy
 })
 
 t.test('the mail of an alert that is deleted during sending is not recorded', async t => {
-  const world = new Mailing(t)
+  const world = new MailWorld(t)
   world.raise(2)
   world.answer = id => {
     const [first] = world.alerts()

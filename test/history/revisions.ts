@@ -10,26 +10,27 @@ import {
   type Verdict,
 } from './operation.js'
 
-type Placed = Operation & { readonly revision: number; readonly to: number }
+/** An operation with a known outcome and revision. `from` is when it was sent, and `to` when its answer arrived. */
+type Revisioned = Operation & { readonly revision: number; readonly to: number }
 
 /**
- * Never rejects a correct history. It assumes an unknown operation happened whenever that explains an answer, so the
- * search in linearizable.ts may reject more.
+ * Never rejects a correct history. An operation with an unknown outcome is assumed to have happened whenever that
+ * explains an answer, so the search in linearizable.ts may reject more.
  */
 export function checkRevisions(history: History): Verdict {
-  const placed = history.operations.filter(isPlaced).sort(byRevision)
-  const faults = [...realTimeFaults(placed), ...doubleFaults(placed)]
+  const revisioned = history.operations.filter(hasRevision).sort(byRevision)
+  const faults = [...realTimeFaults(revisioned), ...duplicateRevisionFaults(revisioned)]
   for (const range of history.networks) {
     const inNetwork = ({ network }: Operation): boolean => network === range.network
     const unknown = history.operations.filter(
       operation => operation.outcome === 'unknown' && inNetwork(operation),
     )
-    faults.push(...replayFaults(range, placed.filter(inNetwork), unknown))
+    faults.push(...replayFaults(range, revisioned.filter(inNetwork), unknown))
   }
   return { faults, undecided: false }
 }
 
-function isPlaced(operation: Operation): operation is Placed {
+function hasRevision(operation: Operation): operation is Revisioned {
   return operation.outcome !== 'unknown' && operation.revision !== undefined
 }
 
@@ -38,17 +39,20 @@ function isWrite({ op }: Operation): boolean {
 }
 
 /** Sorts a write before reads of the same revision, because they saw it. */
-function byRevision(a: Placed, b: Placed): number {
+function byRevision(a: Revisioned, b: Revisioned): number {
   return a.revision - b.revision || Number(isWrite(b)) - Number(isWrite(a))
 }
 
-/** A request sent after a response must not get an older revision, and a write must get a newer one, in any network. */
-function realTimeFaults(placed: readonly Placed[]): string[] {
+/**
+ * Once a response has arrived, a later request must not get an older revision, and a later write must get a newer one.
+ * This holds across networks.
+ */
+function realTimeFaults(revisioned: readonly Revisioned[]): string[] {
   const faults: string[] = []
-  const ended = [...placed].sort((a, b) => a.to - b.to)
-  let newest: Placed | null = null
+  const ended = [...revisioned].sort((a, b) => a.to - b.to)
+  let newest: Revisioned | null = null
   let at = 0
-  for (const operation of [...placed].sort((a, b) => a.from - b.from)) {
+  for (const operation of [...revisioned].sort((a, b) => a.from - b.from)) {
     for (let next = ended[at]; next !== undefined && next.to < operation.from; next = ended[++at]) {
       if (newest === null || next.revision > newest.revision) newest = next
     }
@@ -61,23 +65,24 @@ function realTimeFaults(placed: readonly Placed[]): string[] {
   return faults
 }
 
-function doubleFaults(placed: readonly Placed[]): string[] {
-  const writes = placed.filter(isWrite)
+function duplicateRevisionFaults(revisioned: readonly Revisioned[]): string[] {
+  const writes = revisioned.filter(isWrite)
   return writes
     .filter((write, at) => writes[at + 1]?.revision === write.revision)
     .map(write => `two writes were decided at revision ${write.revision}: ${describe(write)}`)
 }
 
+/** Replays one network's operations in revision order. `model.apply` returns null if it disagrees with an answer. */
 function replayFaults(
   range: NetworkRange,
-  placed: readonly Placed[],
+  revisioned: readonly Revisioned[],
   unknown: readonly Operation[],
 ): string[] {
   const model = new AddressModel(range)
-  const unused = new Set(unknown)
-  for (const operation of placed) {
+  const notYetAssumed = new Set(unknown)
+  for (const operation of revisioned) {
     if (model.apply(operation) !== null) continue
-    assumeUnknownOperations(model, { operation, last: addressOf(range.last) }, unused)
+    assumeUnknownOperations(model, { operation, last: addressOf(range.last) }, notYetAssumed)
     // One wrong answer makes the rest meaningless.
     if (model.apply(operation) === null) {
       return [`${range.network}: in the order of revisions this is wrong: ${describe(operation)}`]
@@ -89,21 +94,21 @@ function replayFaults(
 /** Applies the operations with unknown outcomes that would explain the answer. */
 function assumeUnknownOperations(
   model: AddressModel,
-  { operation, last }: { readonly operation: Placed; readonly last: bigint },
-  unused: Set<Operation>,
+  { operation, last }: { readonly operation: Revisioned; readonly last: bigint },
+  notYetAssumed: Set<Operation>,
 ): void {
-  const mayHaveHappened = [...unused].filter(({ from }) => from <= operation.to)
+  const mayHaveHappened = [...notYetAssumed].filter(({ from }) => from <= operation.to)
   const allocations = mayHaveHappened.filter(({ op }) => op === 'allocate')
   const takeAll = (addresses: readonly bigint[]): void => {
     if (addresses.length > allocations.length) return
     for (const address of addresses) {
       model.take(address, null)
-      unused.delete(allocations.pop() as Operation)
+      notYetAssumed.delete(allocations.pop() as Operation)
     }
   }
   for (const release of mayHaveHappened) {
     if (release.op === 'release' && explains(model, operation, release)) {
-      if (model.apply(release) !== null) unused.delete(release)
+      if (model.apply(release) !== null) notYetAssumed.delete(release)
     }
   }
   if (operation.op === 'allocate') {
@@ -117,7 +122,7 @@ function assumeUnknownOperations(
 }
 
 /** Whether the answer needs the released allocation to be gone. */
-function explains(model: AddressModel, operation: Placed, release: Operation): boolean {
+function explains(model: AddressModel, operation: Revisioned, release: Operation): boolean {
   if (release.op !== 'release') return false
   const address = model.addressOf(release.id)
   if (address === null) return false

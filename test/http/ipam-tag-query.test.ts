@@ -1,8 +1,8 @@
-// Parsing the `tags` parameter of a search: JSON in which, unlike with JSON.parse, duplicate keys all count.
+// Parsing the `tags` parameter of a search: JSON in which duplicate keys are all kept, unlike with JSON.parse.
 import t from 'tap'
 import { readTagQuery } from '../../src/http/surfaces/ipam/tag-query.js'
 
-t.test('a key that appears twice counts twice', async t => {
+t.test('a key that appears twice keeps both values', async t => {
   const text =
     '{"logic": "OR", "tags": {"environment": "production", "environment": "staging", "a": "b"}}'
   t.same(readTagQuery(text), {

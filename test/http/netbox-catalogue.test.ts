@@ -19,8 +19,8 @@ t.test('a tenant is referenced by slug, and cannot be deleted while in use', asy
 
   const path = `tenancy/tenants/${acme.id}/`
   t.match(await netbox.ask('DELETE', path), { status: 409, json: { detail: /1 thing has/ } })
-  const moved = await netbox.ask('PATCH', path, { slug: 'other' })
-  t.match(moved, { status: 400, json: { slug: [/objects using it: 1/] } })
+  const slugChange = await netbox.ask('PATCH', path, { slug: 'other' })
+  t.match(slugChange, { status: 400, json: { slug: [/objects using it: 1/] } })
   const renamed = await netbox.ask('PATCH', path, { name: 'Acme Ltd', comments: 'since 1949' })
   t.match(renamed, {
     status: 200,
@@ -47,8 +47,8 @@ t.test('tenants, sites, roles and RIRs store the fields that clients send', asyn
   ] as const
   for (const [path, body] of cases) {
     const created = await netbox.create(path, body)
-    const again = await netbox.ask('GET', `${path}?slug=${body.slug}`)
-    t.match(again, { json: { count: 1, results: [created] } }, path)
+    const listed = await netbox.ask('GET', `${path}?slug=${body.slug}`)
+    t.match(listed, { json: { count: 1, results: [created] } }, path)
     t.equal(created.name, body.name)
     const same = await netbox.ask('PUT', `${path}${created.id}/`, body)
     t.match(
@@ -56,8 +56,8 @@ t.test('tenants, sites, roles and RIRs store the fields that clients send', asyn
       { status: 200, json: { last_updated: created.last_updated } },
       `${path} unchanged`,
     )
-    const twice = await netbox.ask('POST', path, body)
-    t.match(twice, { status: 400, json: { slug: [/already exists/] } }, path)
+    const duplicate = await netbox.ask('POST', path, body)
+    t.match(duplicate, { status: 400, json: { slug: [/already exists/] } }, path)
   }
   const site = (await netbox.ask('GET', 'dcim/sites/?name=HQ')).json.results[0]
   t.match(site, { status: { value: 'planned' }, tenant: { slug: 'acme' }, latitude: 48.1 })

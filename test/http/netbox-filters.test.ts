@@ -5,6 +5,7 @@ import { startNetBox } from './netbox.js'
 
 t.test('filters compare normalized values', async t => {
   const netbox = await startNetBox(t)
+  // Sets the time at which the objects below are created.
   netbox.office.harness.gateway.timeMs = Date.parse('2030-01-15T10:30:00.250Z')
   const { id: vlan } = await netbox.create('ipam/vlans/', { vid: 3, name: 'web' })
   const cidrs = ['9.0.0.0/24', '10.0.0.0/24', '2001:db8::/32']
@@ -42,7 +43,7 @@ t.test('filters compare normalized values', async t => {
   )
 })
 
-t.test('a tag is found even beyond the TAGS_MAX tags that are listed', async t => {
+t.test('a tag is found even if the tag list, capped at TAGS_MAX, omits it', async t => {
   const netbox = await startNetBox(t)
   await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/16' })
   for (let from = 0; from <= TAGS_MAX; from += 50) {

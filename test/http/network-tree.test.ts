@@ -41,15 +41,15 @@ t.test('a large tree is compressed for clients that accept it', async t => {
       cidr: `10.${x}.0.0/16`,
       description: 'One of many',
     })
-  const [small, plain] = await Promise.all(
+  const [compressed, plain] = await Promise.all(
     ['br, gzip', 'identity'].map(coding =>
       harness.call('GET', '/api/v1/networks/tree', undefined, { 'accept-encoding': coding }),
     ),
   )
-  t.equal(small?.headers.get('content-encoding'), 'br')
+  t.equal(compressed?.headers.get('content-encoding'), 'br')
   t.equal(plain?.headers.get('content-encoding'), null)
-  t.ok(Number(small?.headers.get('content-length')) < 4000)
-  t.same(small?.json, plain?.json)
+  t.ok(Number(compressed?.headers.get('content-length')) < 4000)
+  t.same(compressed?.json, plain?.json)
 })
 
 t.test(
@@ -70,6 +70,7 @@ t.test(
     const path = '/api/v1/networks/net-1/addresses'
 
     const { json } = await harness.call('GET', path)
+    // `pages` is the number of free addresses in each /24.
     t.match(json, { from: '10.0.0.0', count: 256, next: '10.0.2.9', pages: [254, 256, 255, 255] })
     t.match(json.taken, [{ ip: '10.0.0.7', end_ip: null, state: 'used', hostname: 'web-1' }])
     const last = await harness.call('GET', `${path}?from=10.0.2.0&count=4096`)

@@ -7,26 +7,34 @@ const start = harnessStarter()
 const CHROME =
   'text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,image/webp,*/*;q=0.8'
 
-t.test('the front page is JSON to programs, and sends browsers to the console', async t => {
-  const harness = await start(t)
-  const line = await harness.call('GET', '/')
-  t.equal(line.status, 200)
-  t.equal(
-    line.text,
-    '{"service":"Network Resource Pool Manager","status":"healthy","version":"1.0.0"}',
-  )
-  t.equal(line.headers.get('vary'), 'Accept')
-  for (const accept of ['*/*', 'application/json', 'application/json, text/html', 'image/png'])
-    t.match(
-      (await harness.call('GET', '/', undefined, { accept })).headers.get('content-type'),
-      'json',
+t.test(
+  'the front page returns JSON to programs, and redirects browsers to the console',
+  async t => {
+    const harness = await start(t)
+    const response = await harness.call('GET', '/')
+    t.equal(response.status, 200)
+    t.equal(
+      response.text,
+      '{"service":"Network Resource Pool Manager","status":"healthy","version":"1.0.0"}',
     )
-  for (const accept of [CHROME, 'text/html', 'text/*', 'text/html;q=0.9, application/json;q=0.8']) {
-    const answer = await harness.call('GET', '/', undefined, { accept })
-    t.match(answer, { status: 302, text: '' }, accept)
-    t.equal(answer.headers.get('location'), '/ui/', accept)
-  }
-})
+    t.equal(response.headers.get('vary'), 'Accept')
+    for (const accept of ['*/*', 'application/json', 'application/json, text/html', 'image/png'])
+      t.match(
+        (await harness.call('GET', '/', undefined, { accept })).headers.get('content-type'),
+        'json',
+      )
+    for (const accept of [
+      CHROME,
+      'text/html',
+      'text/*',
+      'text/html;q=0.9, application/json;q=0.8',
+    ]) {
+      const answer = await harness.call('GET', '/', undefined, { accept })
+      t.match(answer, { status: 302, text: '' }, accept)
+      t.equal(answer.headers.get('location'), '/ui/', accept)
+    }
+  },
+)
 
 t.test('while the node is not ready, browsers get a page of links without scripts', async t => {
   const harness = await start(t)
@@ -72,7 +80,7 @@ t.test('health reports the state of the database, and fails whenever readyz does
   })
 })
 
-t.test('the quality of a type is that of the most specific range', async t => {
+t.test('a media type gets the q value of the most specific matching range in Accept', async t => {
   for (const [accept, html, json] of [
     [undefined, 1, 1],
     ['', 1, 1],

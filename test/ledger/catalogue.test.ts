@@ -11,8 +11,8 @@ import {
 import { allocate, network, release, START_MS, World } from './world.js'
 
 /**
- * Longest sealed (encrypted) password: prefix, nonce, a dot, then 512 four-byte characters and the auth tag in
- * base64url.
+ * Length of the longest sealed (encrypted) password: the prefix `sealed.1.`, the nonce, a dot, and the ciphertext.
+ * The ciphertext is 512 four-byte characters plus the auth tag, in base64url.
  */
 const SEALED_CHARACTERS_MAX = 9 + 16 + 1 + 2752
 
@@ -31,7 +31,7 @@ const field = (
   ...set,
 })
 type Kind = 'tag' | 'custom-field'
-const change = (kind: Kind, id: number, set: object, ifRevision: number | null = null) =>
+const update = (kind: Kind, id: number, set: object, ifRevision: number | null = null) =>
   ({ type: `${kind}.update`, id, ifRevision, set }) as Command
 const deletion = (kind: Kind, id: number, ifRevision: number | null = null) =>
   ({ type: `${kind}.delete`, id, ifRevision }) as Command
@@ -83,7 +83,7 @@ t.test('a tag is created, updated and deleted, each with a history record', asyn
     },
   ])
   world.timeMs += 1000
-  const changed = runForTag(world, change('tag', 1, { name: 'prod', color: null }, made.revision))
+  const changed = runForTag(world, update('tag', 1, { name: 'prod', color: null }, made.revision))
   t.match(changed, { name: 'prod', color: null, description: '生产环境', createdMs: START_MS })
   t.equal(changed.updatedMs, world.timeMs)
   t.match(world.lastChanges(), [
@@ -103,8 +103,8 @@ t.test('tag names are normalized as in tag lists, and are case-sensitive', async
   t.equal(runForTag(world, tag('env=prod=a')).name, 'env=prod=a')
   t.strictSame(world.refusal(tag('env')), { code: 'tag-exists', name: 'env', id: 1 })
   t.equal(runForTag(world, tag('Env')).id, 3)
-  t.match(world.refusal(change('tag', 3, { name: 'env=' })), { code: 'tag-exists', id: 1 })
-  t.equal(runForTag(world, change('tag', 3, { name: 'Env' })).id, 3, 'a tag may keep its own name')
+  t.match(world.refusal(update('tag', 3, { name: 'env=' })), { code: 'tag-exists', id: 1 })
+  t.equal(runForTag(world, update('tag', 3, { name: 'Env' })).id, 3, 'a tag may keep its own name')
   for (const name of ['', '=x', 'a\u0000', 'a\nb', '\ud800', 'x'.repeat(101)])
     t.match(
       world.refusal(tag(name)),
@@ -131,9 +131,9 @@ t.test('a stale revision or an unknown id is refused', async t => {
   runForTag(world, tag('a'))
   runForField(world, field('a'))
   for (const kind of ['tag', 'custom-field'] as const) {
-    t.match(world.refusal(change(kind, 1, {}, 999)), { code: 'revision-mismatch' })
+    t.match(world.refusal(update(kind, 1, {}, 999)), { code: 'revision-mismatch' })
     t.match(world.refusal(deletion(kind, 1, 999)), { code: 'revision-mismatch' })
-    t.strictSame(world.refusal(change(kind, 9, {})), { code: `${kind}-not-found`, id: 9 })
+    t.strictSame(world.refusal(update(kind, 9, {})), { code: `${kind}-not-found`, id: 9 })
     t.strictSame(world.refusal(deletion(kind, 9)), { code: `${kind}-not-found`, id: 9 })
   }
   t.strictSame(world.lastChanges(), [])
@@ -150,7 +150,11 @@ t.test('deleting a tag definition leaves the tag on networks that use it', async
   })
   world.result(deletion('tag', 1))
   t.strictSame(world.ledger.network(id)?.tags, ['core', 'undefined'])
-  t.equal(runForTag(world, tag('undefined')).id, 2, 'a name in use may be defined')
+  t.equal(
+    runForTag(world, tag('undefined')).id,
+    2,
+    'a tag that is already in use can be given a definition',
+  )
 })
 
 t.test('there are 10,000 tags and 500 custom fields at most', async t => {
@@ -179,7 +183,7 @@ t.test('a custom field is unique per entity type, and can be updated and deleted
   t.equal(runForField(world, field('department', { entityType: 'subnet' })).id, 2)
   const changed = runForField(
     world,
-    change('custom-field', 1, { fieldName: 'unit', isRequired: true }),
+    update('custom-field', 1, { fieldName: 'unit', isRequired: true }),
   )
   t.match(changed, { fieldName: 'unit', isRequired: true, entityType: 'ip' })
   t.match(world.lastChanges(), [
@@ -213,11 +217,11 @@ t.test('only a select field has options; changing its type drops them', async t 
   ] as const)
     t.match(world.refusal(field('f', set)), { code: 'invalid', field: name }, JSON.stringify(set))
   runForField(world, field('f', { ...select, fieldOptions: ['b', 'a'] }))
-  const renamed = runForField(world, change('custom-field', 1, { fieldName: 'g' }))
+  const renamed = runForField(world, update('custom-field', 1, { fieldName: 'g' }))
   t.strictSame(renamed.fieldOptions, ['b', 'a'])
-  t.equal(runForField(world, change('custom-field', 1, { fieldType: 'text' })).fieldOptions, null)
-  t.match(world.refusal(change('custom-field', 1, select)), { field: 'field_options' })
-  const again = runForField(world, change('custom-field', 1, { ...select, fieldOptions: ['c'] }))
+  t.equal(runForField(world, update('custom-field', 1, { fieldType: 'text' })).fieldOptions, null)
+  t.match(world.refusal(update('custom-field', 1, select)), { field: 'field_options' })
+  const again = runForField(world, update('custom-field', 1, { ...select, fieldOptions: ['c'] }))
   t.strictSame(again.fieldOptions, ['c'])
 })
 
@@ -329,11 +333,11 @@ t.test('the catalogue is the same after a restart', async t => {
   world.result(deletion('tag', 1))
   runForField(world, field('f'))
   runForSettings(world, settings({ smtpPassword: 'p', smtpPort: 2525 }))
-  const [before, again] = [world.ledger.catalogue(), world.reopened().catalogue()]
-  t.strictSame(again.tags(), before.tags())
-  t.strictSame(again.customFields(), before.customFields())
-  t.strictSame(again.settings(), before.settings())
-  t.equal(again.tagNamed('b')?.id, 2)
+  const [before, after] = [world.ledger.catalogue(), world.reopened().catalogue()]
+  t.strictSame(after.tags(), before.tags())
+  t.strictSame(after.customFields(), before.customFields())
+  t.strictSame(after.settings(), before.settings())
+  t.equal(after.tagNamed('b')?.id, 2)
 })
 
 t.test('a tag with a title cannot be deleted or renamed while it is in use', async t => {
@@ -346,9 +350,9 @@ t.test('a tag with a title cannot be deleted or renamed while it is in use', asy
   world.network(network('10.0.0.0/24', { tags }))
   const claim = world.allocation(allocate(1, { count: 1 }, { tags }))
   const inUse = { code: 'tag-in-use', name: 'tenant=acme', id: acme.id } as const
-  for (const command of [deletion('tag', 1), change('tag', 1, { name: 'tenant=other' })])
+  for (const command of [deletion('tag', 1), update('tag', 1, { name: 'tenant=other' })])
     t.strictSame(world.refusal(command), { ...inUse, uses: 2 })
-  t.equal(runForTag(world, change('tag', 1, { title: 'Acme Ltd' })).details?.title, 'Acme Ltd')
+  t.equal(runForTag(world, update('tag', 1, { title: 'Acme Ltd' })).details?.title, 'Acme Ltd')
   world.result(deletion('tag', plain.id))
 
   world.result(release(claim.id))
@@ -363,15 +367,15 @@ t.test('tag details are updated field by field, and become null when empty', asy
   const world = new World()
   const details = { title: 'HQ', tags: ['region=eu'], customFields: { floors: 4 } }
   runForTag(world, tag('site=hq', { details }))
-  const changed = runForTag(world, change('tag', 1, { customFields: { floors: null, open: true } }))
+  const changed = runForTag(world, update('tag', 1, { customFields: { floors: null, open: true } }))
   t.strictSame(changed.details, { ...details, customFields: { open: true } })
-  const nothing = { title: null, tags: [], customFields: { open: null } }
-  t.equal(runForTag(world, change('tag', 1, nothing)).details, null)
+  const clearAll = { title: null, tags: [], customFields: { open: null } }
+  t.equal(runForTag(world, update('tag', 1, clearAll)).details, null)
   for (const set of [
     { title: '' },
     { title: 'a\nb' },
     { title: 'a'.repeat(101) },
     { tags: ['=a'] },
   ])
-    t.equal(world.refusal(change('tag', 1, set)).code, 'invalid')
+    t.equal(world.refusal(update('tag', 1, set)).code, 'invalid')
 })

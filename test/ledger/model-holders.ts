@@ -12,12 +12,16 @@ import { type Cell, isLive } from './model-space.js'
 
 const iso = (timeMs: number | null) => (timeMs === null ? null : new Date(timeMs).toISOString())
 
-/** Whether the caller holds the reservation: by user id, or by actor name if neither side has a user id. */
+/**
+ * Whether the caller holds the reservation: by user id, or by actor name if neither side has a user id.
+ * @param now the context of the command being applied, which includes its caller
+ */
 export function isHolder(now: Now, { holder, holderId }: Reservation): boolean {
   if (holderId === null && now.userId === null) return holder === now.actor
   return holderId === now.userId
 }
 
+/** The refusal for a taken address. A `Cell` is the model's state of one address. */
 export function takenAt(network: Network, { claim, reservation }: Cell, ip: string): Refusal {
   if (reservation !== null) return takenByReservation(reservation, ip)
   const holder = claim === null ? gatewayHolder(network) : claimHolder(claim)
@@ -39,11 +43,12 @@ export function claimHolder(claim: Allocation): ClaimHolder {
   return { kind: live ? 'allocation' : 'hold', id, hostname, until }
 }
 
+/** Describes a reservation as the holder of an address. */
 export function reserver({ id, holder, expiresMs }: Reservation): ClaimHolder {
   return { kind: 'reservation', id, hostname: holder, until: iso(expiresMs) }
 }
 
-/** The refusal for a holder's own reserved address while a CIDR around it is also reserved. */
+/** The refusal a holder gets for their own reserved address when it lies inside another reservation, of a CIDR. */
 export function coveredBy({ id }: Reservation, covering: Reservation): Refusal {
   return { code: 'reservation-covered', id, coveringId: covering.id, cidr: formatCidr(covering) }
 }

@@ -13,6 +13,7 @@ import { type Now, refuse } from './model-refused.js'
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
 const isLive = (claim: NumberClaim) => claim.status === 'allocated'
+/** Route targets (`rt`) and route distinguishers (`rd`) are written with a prefix, such as `65000:12`. */
 const textOf = ({ administrator, kind }: NumberPool, value: number) =>
   kind === 'rt' || kind === 'rd' ? `${administrator}:${value}` : `${value}`
 
@@ -21,8 +22,10 @@ export class ModelNumbers {
   claims: NumberClaim[] = []
   private ids = { pool: 0, claim: 0 }
 
+  /** @param now the log index, time and caller of the command being applied */
   constructor(private readonly now: Now) {}
 
+  /** Returns a function that restores the current state. */
   save(): () => void {
     const kept = { pools: [...this.pools], claims: [...this.claims], ids: { ...this.ids } }
     return () => {
@@ -141,6 +144,7 @@ export class ModelNumbers {
     return refuse({ code: 'invalid', field: 'value', value, reason })
   }
 
+  /** Releases the claim. */
   private end(claim: NumberClaim): NumberClaim {
     const { revision, timeMs: releasedMs } = this.now
     const after = { ...claim, status: 'released', releasedMs, revision } as const

@@ -1,5 +1,5 @@
-// Random pool, block, number and transaction commands for the model tests. Values are drawn blindly, then "aimed":
-// rewritten to refer to entities that exist.
+// Random pool, block, number and transaction commands for the model tests. Values are first generated without
+// regard to the state, then "aimed": rewritten to refer to `Targets`, the entities that exist.
 import fc from 'fast-check'
 import {
   type Command,
@@ -111,7 +111,10 @@ export const numberCommands: fc.Arbitrary<Command> = fc.oneof(
 
 const references = fc.nat(3).map(step => ({ step }))
 
-/** Transactions with steps of all kinds. Some steps refer to others, validly or not. */
+/**
+ * Transactions with steps of all kinds. Some steps refer to others, validly or not.
+ * @param plain generates commands on networks and allocations
+ */
 export function transactions(
   plain: fc.Arbitrary<Command>,
   childNetworks: fc.Arbitrary<Command>,
@@ -215,6 +218,7 @@ export function aimedAtPool<Aimed extends Command>(command: Aimed, targets: Targ
       return { ...command, pool, prefixLength: own - 1 + (command.prefixLength % 7) }
     }
     case 'pool.create':
+      // The random description doubles as a coin toss for whether to aim.
       return command.description === null ? command : { ...command, ...atNetwork(command, targets) }
     case 'block.release':
       return { ...command, ...aimedBlock(command, targets) }
@@ -239,7 +243,7 @@ export function aimedAtPool<Aimed extends Command>(command: Aimed, targets: Targ
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
-/** Uses the CIDR of an existing network, with or without a pool. */
+/** Picks the CIDR of an existing network, which may already be a pool. */
 function atNetwork({ cidr, name }: Of<'pool.create'>, { networks }: Targets) {
   const network = networks[name.charCodeAt(0) % Math.max(networks.length, 1)]
   return typeof cidr !== 'string' || network === undefined ? {} : { cidr: formatCidr(network) }
@@ -251,6 +255,7 @@ function aimedBlock(command: Of<'block.release'>, { allocations, networks }: Tar
   if (block === undefined) return { cidr: '10.0.0.0/30' }
   const { family, first, prefixLength, networkId } = block
   const holder = networks.find(network => network.id === networkId)?.pool?.name
+  // Sometimes keeps the random pool name, which is probably the wrong pool.
   const pool = Number(command.cidr) % 8 === 0 ? command.pool : (holder ?? command.pool)
   return { pool, cidr: formatCidr({ family, first, prefixLength: prefixLength ?? 0 }) }
 }
@@ -260,11 +265,12 @@ function aimedNumber(command: Of<'number.release'>, { numberPools, numbers }: Ta
   const claim = claims[Number(command.value) % Math.max(claims.length, 1)]
   const pool = numberPools.find(pool => pool.id === claim?.poolId)
   if (claim === undefined || pool === undefined) return {}
+  // Sometimes keeps the random pool name, which is probably the wrong pool.
   const name = Number(command.value) % 8 === 0 ? command.pool : pool.name
   return { pool: name, value: textOf(pool, claim.value) }
 }
 
-/** Usually the name of an existing pool. References to transaction steps are left alone. */
+/** Maps a random name to that of an existing pool. MISSED and references to transaction steps are left alone. */
 function named<Name>(name: Name, among: readonly { readonly name: string }[]): Name | string {
   if (typeof name !== 'string' || name === MISSED || among.length === 0) return name
   return among[name.charCodeAt(0) % among.length]?.name ?? name

@@ -1,4 +1,5 @@
 // Read-only queries on the address space. A network's own addresses are the usable ones outside its child networks.
+// `ownAddresses` and `freeAddresses` take a network id, an offset and a limit.
 import t from 'tap'
 import { type AddressRange, formatAddress, formatCidr } from '../../src/ledger/index.js'
 import { subnet } from './office.js'
@@ -43,7 +44,7 @@ t.test('any page of an empty /64 is one range', async t => {
 })
 
 t.test(
-  'iteration over networks resumes after the last one, despite concurrent changes',
+  'iteration over networks continues in order while networks are added and deleted',
   async t => {
     const world = new World()
     for (const cidr of ['10.0.0.0/8', '10.1.0.0/16', '10.1.1.0/24', '10.3.0.0/16', '2001:db8::/32'])

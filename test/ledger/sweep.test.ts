@@ -1,7 +1,8 @@
 // Deleting a large pool. The command itself releases up to 900 blocks or numbers; sweep commands release the rest in
 // batches (slices).
-// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
-// available'.
+// `sweep(n)` and `expire(n)` process at most n rows.
+// world.figures() returns four counts as a string: 'total allocated reserved available'.
+// world.poolFigures() returns three: 'total allocated available'.
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import {
@@ -22,6 +23,7 @@ import {
 const deleteNumberPool = (name: string): Command => {
   return { type: 'number-pool.delete', name, ifRevision: null }
 }
+/** The result of one batch: the rows it processed, and whether work remains. */
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
 function allocateBlocks(
@@ -38,7 +40,7 @@ function allocateNumbers(world: World, name: string, count: number): void {
 const liveBlockCount = (world: World) =>
   world.rows.allocations().filter(claim => claim.status === 'allocated').length
 
-t.test('a deletion releases 900 blocks; the rest appear released at once', async t => {
+t.test('a deletion releases 900 blocks; the rest look released even before the sweep', async t => {
   const world = new World()
   world.network('10.0.0.0/8')
   world.pool(pool('a', '10.0.0.0/16'))
@@ -154,7 +156,7 @@ t.test('numbers of a deleted pool stay taken until they are swept', async t => {
   t.strictSame(world.result(sweep(50)), slice(1, false))
 })
 
-t.test('the oldest deletion is swept first, and a slice continues with the next', async t => {
+t.test('the oldest deletion is swept first, and one slice can span two deletions', async t => {
   const world = new World()
   world.result(numberPool('n', { rangeEnd: 4999 }))
   allocateNumbers(world, 'n', 905)

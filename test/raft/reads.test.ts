@@ -1,4 +1,6 @@
 // Tests the batching of ReadIndex requests: how concurrent callers share one request, and when it is retried.
+// In `wait(quorum, deadlineMs)`, `quorum` makes the leader confirm that it still leads. A request's `context` is its
+// id, and an answer with index 0 is a refusal.
 import t from 'tap'
 import { Reads } from '../../src/raft/reads.js'
 import { SimClock, settle } from '../support/sim-clock.js'
@@ -18,8 +20,8 @@ function createReads(options: { callersMax?: number; requestsMax?: number; rando
       random: () => options.random ?? 0,
     },
   )
-  const context = (position: number) => requests.at(position)?.context ?? -1
-  return { clock, requests, reads, context }
+  const contextAt = (position: number) => requests.at(position)?.context ?? -1
+  return { clock, requests, reads, contextAt }
 }
 
 /** Each promise's value or error code, or 'waits' while it is pending. */
@@ -42,7 +44,7 @@ async function states(promises: readonly Promise<unknown>[]): Promise<string[]> 
 t.test(
   'callers queue until a leader is known, then share one request per kind of read',
   async t => {
-    const { requests, reads, context } = createReads()
+    const { requests, reads, contextAt } = createReads()
     const waiting = [reads.wait(true, 1_000), reads.wait(false, 1_000), reads.wait(true, 1_000)]
     reads.flush()
     t.same(requests, [])
@@ -52,45 +54,45 @@ t.test(
       requests.map(({ quorum }) => quorum),
       [false, true],
     )
-    reads.answer({ context: context(1), index: 7 })
+    reads.answer({ context: contextAt(1), index: 7 })
     t.same(await states(waiting), ['7', 'waits', '7'])
-    reads.answer({ context: context(0), index: 5 })
+    reads.answer({ context: contextAt(0), index: 5 })
     t.same(await states(waiting), ['7', '5', '7'])
   },
 )
 
 t.test('a caller never shares a request that was sent before it arrived', async t => {
-  const { requests, reads, context } = createReads()
+  const { requests, reads, contextAt } = createReads()
   reads.leaderChanged(2)
   const early = reads.wait(true, 1_000)
   reads.flush()
   const late = reads.wait(true, 1_000)
-  reads.answer({ context: context(0), index: 7 })
+  reads.answer({ context: contextAt(0), index: 7 })
   t.same(await states([early, late]), ['7', 'waits'])
   reads.flush()
   t.equal(requests.length, 2)
-  reads.answer({ context: context(1), index: 9 })
+  reads.answer({ context: contextAt(1), index: 9 })
   t.same(await states([early, late]), ['7', '9'])
 })
 
 t.test('a refused request is retried after a delay', async t => {
-  const { clock, requests, reads, context } = createReads()
+  const { clock, requests, reads, contextAt } = createReads()
   reads.leaderChanged(2)
   const waiting = reads.wait(true, 1_000)
   reads.flush()
-  reads.answer({ context: context(0), index: 0 })
+  reads.answer({ context: contextAt(0), index: 0 })
   reads.flush()
   t.equal(requests.length, 1)
   await clock.run(200)
   reads.flush()
   t.equal(requests.length, 2)
-  t.not(context(0), context(1))
-  reads.answer({ context: context(1), index: 3 })
+  t.not(contextAt(0), contextAt(1))
+  reads.answer({ context: contextAt(1), index: 3 })
   t.same(await states([waiting]), ['3'])
 })
 
 t.test('a lost request is retried, and a late answer to the first is ignored', async t => {
-  const { clock, requests, reads, context } = createReads()
+  const { clock, requests, reads, contextAt } = createReads()
   reads.leaderChanged(2)
   const waiting = reads.wait(true, 1_000)
   reads.flush()
@@ -101,18 +103,18 @@ t.test('a lost request is retried, and a late answer to the first is ignored', a
   reads.expire(200)
   reads.flush()
   t.equal(requests.length, 2)
-  reads.answer({ context: context(0), index: 3 })
+  reads.answer({ context: contextAt(0), index: 3 })
   t.same(await states([waiting]), ['waits'])
-  reads.answer({ context: context(1), index: 4 })
+  reads.answer({ context: contextAt(1), index: 4 })
   t.same(await states([waiting]), ['4'])
 })
 
 t.test('pending and refused requests go to a new leader at once', async t => {
-  const { requests, reads, context } = createReads()
+  const { requests, reads, contextAt } = createReads()
   reads.leaderChanged(2)
   const refused = reads.wait(true, 1_000)
   reads.flush()
-  reads.answer({ context: context(0), index: 0 })
+  reads.answer({ context: contextAt(0), index: 0 })
   const open = reads.wait(false, 1_000)
   reads.flush()
   reads.leaderChanged(0)
@@ -121,13 +123,13 @@ t.test('pending and refused requests go to a new leader at once', async t => {
   reads.leaderChanged(3)
   reads.flush()
   t.equal(requests.length, 4)
-  reads.answer({ context: context(2), index: 8 })
-  reads.answer({ context: context(3), index: 9 })
+  reads.answer({ context: contextAt(2), index: 8 })
+  reads.answer({ context: contextAt(3), index: 9 })
   t.same(await states([refused, open]), ['9', '8'])
 })
 
 t.test('requests in flight are limited, and later callers share the next', async t => {
-  const { requests, reads, context } = createReads({ requestsMax: 2 })
+  const { requests, reads, contextAt } = createReads({ requestsMax: 2 })
   reads.leaderChanged(2)
   const waiting: Promise<number>[] = []
   for (let turn = 0; turn < 5; turn++) {
@@ -135,10 +137,10 @@ t.test('requests in flight are limited, and later callers share the next', async
     reads.flush()
   }
   t.equal(requests.length, 2)
-  reads.answer({ context: context(0), index: 1 })
+  reads.answer({ context: contextAt(0), index: 1 })
   reads.flush()
   t.equal(requests.length, 3)
-  reads.answer({ context: context(2), index: 3 })
+  reads.answer({ context: contextAt(2), index: 3 })
   t.same(await states(waiting), ['1', 'waits', '3', '3', '3'])
 })
 
@@ -158,8 +160,8 @@ t.test('callers wait no longer than their deadlines, and are told why', async t 
   t.same(await states([asked, patient, queued]), ['deadline', 'waits', 'deadline'])
 })
 
-t.test('the number of callers is bounded, and counts down however a caller ends', async t => {
-  const { reads, context } = createReads({ callersMax: 3 })
+t.test('the number of waiting callers is limited, and any outcome frees a slot', async t => {
+  const { reads, contextAt } = createReads({ callersMax: 3 })
   reads.leaderChanged(2)
   const first = [reads.wait(true, 100), reads.wait(true, 1_000), reads.wait(false, 1_000)]
   t.same(await states([...first, reads.wait(true, 1_000)]), [
@@ -170,7 +172,7 @@ t.test('the number of callers is bounded, and counts down however a caller ends'
   ])
   reads.flush()
   reads.expire(100)
-  reads.answer({ context: context(-1), index: 1 })
+  reads.answer({ context: contextAt(-1), index: 1 })
   const second = [reads.wait(true, 1_000), reads.wait(true, 1_000)]
   t.same(await states([...first, ...second]), ['deadline', '1', 'waits', 'waits', 'waits'])
   t.same(await states([reads.wait(true, 1_000)]), ['overloaded'])
@@ -180,11 +182,11 @@ t.test('the number of callers is bounded, and counts down however a caller ends'
 
 t.test('request contexts differ between restarts of a node', async t => {
   const contexts = [0.1, 0.100001, 0.9].map(random => {
-    const { reads, context } = createReads({ random })
+    const { reads, contextAt } = createReads({ random })
     reads.leaderChanged(2)
     void reads.wait(true, 1_000)
     reads.flush()
-    return context(0)
+    return contextAt(0)
   })
   t.equal(new Set(contexts).size, 3)
   for (const context of contexts) t.ok(Number.isSafeInteger(context + 2 ** 32))

@@ -26,7 +26,7 @@ function createTicker() {
   return { clock, process, ticker, ticks, stalls, total }
 }
 
-t.test('ticks keep step with elapsed time, though timers come late', async t => {
+t.test('ticks keep up with elapsed time even if timers fire late', async t => {
   const { clock, process, ticker, total, stalls } = createTicker()
   ticker.start()
   for (let pause = 0; pause < 100; pause++) {
@@ -46,14 +46,14 @@ t.test('a stall yields only a few ticks, after pending messages are handled', as
   t.equal(total(), 10)
   ticks.length = 0
   process.pause()
-  let arrivedAtTicks = -1
+  let ticksBeforeMessage = -1
   process.arrive(5, () => {
-    arrivedAtTicks = total()
+    ticksBeforeMessage = total()
   })
   await clock.run(3_600_000)
   process.resume()
   await clock.run(5)
-  t.equal(arrivedAtTicks, 0, 'messages come before ticks')
+  t.equal(ticksBeforeMessage, 0, 'messages come before ticks')
   t.same(ticks, [5])
   t.equal(stalls.length, 1)
   t.ok(Math.abs((stalls[0] ?? 0) - 3_600) < 1)
@@ -72,19 +72,25 @@ t.test('a stopped ticker ticks no more, even if it was about to', async t => {
   t.same(ticks, [])
 })
 
+/** Node 9 is always a learner. */
 function members(voters: number[], votersOutgoing: number[] = []): Membership {
   return { voters, votersOutgoing, learners: [9], learnersNext: [], autoLeave: false }
 }
 
 t.test('entry time is the lower median of the voters, learners not counted', async t => {
   const clock = new SimClock()
+  // Node 1, whose wall clock is 500 ms ahead. `heard` reports another node's clock to it.
   const entryClock = new EntryClock(1, clock.node(500))
   entryClock.heard(2, SIM_EPOCH_MS + 9_000)
   entryClock.heard(3, SIM_EPOCH_MS + 100)
   entryClock.heard(9, SIM_EPOCH_MS + 50)
   t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 500)
   t.equal(entryClock.timeMs(members([1, 2])), SIM_EPOCH_MS + 500, 'the lower of two')
-  t.equal(entryClock.timeMs(members([1], [2, 3])), SIM_EPOCH_MS + 500, 'joint: all voters')
+  t.equal(
+    entryClock.timeMs(members([1], [2, 3])),
+    SIM_EPOCH_MS + 500,
+    'a joint configuration counts old and new voters',
+  )
   t.equal(entryClock.skewMs(members([1, 2, 3])), 8_900)
   await clock.run(1_000)
   t.equal(
@@ -102,11 +108,11 @@ t.test('voters with unknown clocks are left out once a majority is known', async
     'only the node’s own clock is known',
   )
   entryClock.heard(2, SIM_EPOCH_MS + 100)
-  t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 100, 'two of three')
+  t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 100, 'two of three are known')
   t.equal(
     entryClock.timeMs(members([1, 2, 3, 4, 5])),
     SIM_EPOCH_MS + 100,
-    'two of five: the slowest',
+    'only two of five are known, so the slowest is used',
   )
   entryClock.heard(3, 0)
   entryClock.heard(3, undefined)
@@ -116,6 +122,7 @@ t.test('voters with unknown clocks are left out once a majority is known', async
     SIM_EPOCH_MS + 100,
     'invalid clock readings are ignored',
   )
+  // Drops the clocks of all nodes outside this membership.
   entryClock.retain(members([1]))
   t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 500, 'former members are forgotten')
 })
@@ -148,7 +155,7 @@ t.test('a leader that is no longer a voter does not rely on its own clock alone'
   for (const id of [2, 3, 9]) entryClock.heard(id, SIM_EPOCH_MS + 10 * id)
   entryClock.retain(members([9, 7, 8]))
   const timeMs = entryClock.timeMs(members([9, 7, 8]))
-  t.equal(timeMs, SIM_EPOCH_MS + 20, 'one voter of three is known: the slowest of all')
+  t.equal(timeMs, SIM_EPOCH_MS + 20, 'without a majority, the slowest known clock is used')
 })
 
 t.test('a learner’s clock counts as soon as it becomes a voter', async t => {
@@ -158,13 +165,15 @@ t.test('a learner’s clock counts as soon as it becomes a voter', async t => {
   t.equal(entryClock.timeMs(members([1, 9, 2])), SIM_EPOCH_MS + 50, 'it is not forgotten')
 })
 
-t.test('as long as a majority of clocks is right, entry time is within what they say', async t => {
+t.test('if a majority of clocks is right, entry time lies within their range', async t => {
   const clocks = fc.array(fc.integer({ min: -1_000, max: 1_000 }), { minLength: 3, maxLength: 7 })
   fc.assert(
-    fc.property(clocks, fc.integer({ min: -1e9, max: 1e9 }), (offsets, wild) => {
+    fc.property(clocks, fc.integer({ min: -1e9, max: 1e9 }), (offsets, wrongOffset) => {
       const voters = offsets.map((_, position) => position + 1)
-      const wrong = Math.floor((offsets.length - 1) / 2)
-      const all = offsets.map((offset, position) => (position < wrong ? wild + position : offset))
+      const wrongCount = Math.floor((offsets.length - 1) / 2)
+      const all = offsets.map((offset, position) =>
+        position < wrongCount ? wrongOffset + position : offset,
+      )
       const entryClock = new EntryClock(1, new SimClock().node(all[0] ?? 0))
       for (const id of voters.slice(1)) entryClock.heard(id, SIM_EPOCH_MS + (all[id - 1] ?? 0))
       const offsetMs = entryClock.timeMs(members(voters)) - SIM_EPOCH_MS

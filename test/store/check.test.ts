@@ -17,7 +17,10 @@ import {
   temporaryDirectory,
 } from './support.js'
 
-/** Networks: 1 is 10.0.0.0/16, 2 is 10.0.1.0/24, 3 is 2001:db8::/32, and 4 is 2001:db8:0:1::/64, in a block of 3. */
+/**
+ * Writes a valid state and returns its directory. Network 1 is 10.0.0.0/16, 2 is 10.0.1.0/24 and 3 is 2001:db8::/32.
+ * Network 4 is 2001:db8:0:1::/64, which lies in a block allocated from network 3.
+ */
 async function makeState(t: Test): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
@@ -78,6 +81,7 @@ t.test('a state with pruned history passes', async t => {
     idempotencyMax: null,
     rowsMax: 100,
   } as const
+  // Continues after log index 14, as the node's second run.
   store.apply([new EntryMaker(14, 2).command(prune)])
   t.equal(store.reads.oldestRevision(), 8)
   await store.close()

@@ -1,5 +1,6 @@
 // The stored encoding of subnets, allocation details and reservations. These fields are appended only when present, so
 // values without them keep their older encoding. A facet is a network's optional pool, subnet or region part.
+// An encoded command or result is an array: a numeric type code, then the fields in a fixed order.
 import t from 'tap'
 import type { Command, Request, Reservation, Result } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
@@ -26,7 +27,7 @@ const sample: Request = {
   command: { type: 'alert.mailed', id: 1, number: 1 },
 }
 
-const target5 = { id: 5, ifRevision: null }
+const targetId5 = { id: 5, ifRevision: null }
 const plainCreate = {
   type: 'allocation.create',
   networkId: 1,
@@ -36,7 +37,7 @@ const plainCreate = {
   tags: [],
   ttlMs: null,
 } as const
-const bareFacts = { gateway: null, vlanId: null, location: null, customFields: {} } as const
+const emptySubnetFacts = { gateway: null, vlanId: null, location: null, customFields: {} } as const
 
 t.test('commands keep their encoding in the log', async t => {
   const about = { description: null, tags: ['a'] }
@@ -58,15 +59,15 @@ t.test('commands keep their encoding in the log', async t => {
       ],
     ],
     [
-      { type: 'subnet.update', ...target5, set: { gateway: null, customFields: { a: 'b' } } },
+      { type: 'subnet.update', ...targetId5, set: { gateway: null, customFields: { a: 'b' } } },
       [71, 5, null, { gateway: null, customFields: [['a', 'b']] }],
     ],
-    [{ type: 'subnet.update', ...target5, set: {} }, [71, 5, null, {}]],
+    [{ type: 'subnet.update', ...targetId5, set: {} }, [71, 5, null, {}]],
     [
       { type: 'reservation.create', uid: 'u', vrf: 'v', ip: 'i', reason: 'r', expiresMs: 9 },
       [72, 'u', 'v', 'i', 'r', 9],
     ],
-    [{ type: 'reservation.cancel', ...target5, reason: null }, [73, 5, null, null]],
+    [{ type: 'reservation.cancel', ...targetId5, reason: null }, [73, 5, null, null]],
     [
       { type: 'reservation.place', uid: 'u', vrf: 'v', cidr: 'c', reason: 'r', ttlMs: 9 },
       [74, 'u', 'v', 'c', 'r', 9],
@@ -74,7 +75,7 @@ t.test('commands keep their encoding in the log', async t => {
     [
       {
         type: 'reservation.convert',
-        ...target5,
+        ...targetId5,
         to: { region: { name: 'n', owner: 'o', description: null, tags: ['a'] } },
       },
       [75, 5, null, 0, 'n', 'o', null, ['a']],
@@ -82,12 +83,12 @@ t.test('commands keep their encoding in the log', async t => {
     [
       {
         type: 'reservation.convert',
-        ...target5,
+        ...targetId5,
         to: { host: { hostname: 'h', description: 'd', tags: [], facts: { owner: 'o' } } },
       },
       [75, 5, null, 1, 'h', 'd', [], { owner: 'o' }],
     ],
-    [{ type: 'reservation.dismiss', ...target5 }, [76, 5, null]],
+    [{ type: 'reservation.dismiss', ...targetId5 }, [76, 5, null]],
     [
       { type: 'alerts.review', networkIds: [1, 2], allocationIds: [], forgetBeforeMs: 3 },
       [80, [1, 2], [], 3],
@@ -99,17 +100,17 @@ t.test('commands keep their encoding in the log', async t => {
   }
 })
 
-t.test('allocation details are appended, and only when given', async t => {
+t.test('allocation facts are appended, and only when given', async t => {
   const fields = [7, 1, 0, 1, null, null, [], null]
   const facts = { mac: 'm', customFields: { a: 1 }, owner: null }
   const encoded = { mac: 'm', customFields: [['a', 1]], owner: null }
-  const update = { type: 'allocation.update', ...target5 }
-  const release = { type: 'allocation.release', ...target5 }
-  const step = (more: object) => ({ ...plainCreate, ...more })
+  const update = { type: 'allocation.update', ...targetId5 }
+  const release = { type: 'allocation.release', ...targetId5 }
+  const createWith = (more: object) => ({ ...plainCreate, ...more })
   for (const [command, values] of [
     [plainCreate, fields],
-    [step({ facts: {} }), [...fields, {}]],
-    [step({ facts }), [...fields, encoded]],
+    [createWith({ facts: {} }), [...fields, {}]],
+    [createWith({ facts }), [...fields, encoded]],
     [{ ...update, set: {} }, [8, 5, null, {}]],
     [{ ...update, set: { hostname: 'h' } }, [8, 5, null, { hostname: 'h' }]],
     [{ ...update, set: { hostname: 'h', ...facts } }, [8, 5, null, { hostname: 'h' }, encoded]],
@@ -117,7 +118,7 @@ t.test('allocation details are appended, and only when given', async t => {
     [release, [10, 5, null]],
     [{ ...release, reason: '' }, [10, 5, null, '']],
     [
-      { type: 'bulk', steps: [release, step({ facts }), { ...release, reason: 'r' }] },
+      { type: 'bulk', steps: [release, createWith({ facts }), { ...release, reason: 'r' }] },
       [
         11,
         [
@@ -128,7 +129,7 @@ t.test('allocation details are appended, and only when given', async t => {
       ],
     ],
     [
-      { type: 'transaction', steps: [step({ networkId: { step: 0 }, facts })] },
+      { type: 'transaction', steps: [createWith({ networkId: { step: 0 }, facts })] },
       [32, [[[7, 0, ...fields.slice(2), encoded], 0]]],
     ],
   ] as unknown as [Command, unknown[]][]) {
@@ -138,26 +139,26 @@ t.test('allocation details are appended, and only when given', async t => {
 })
 
 t.test('a request that other nodes could not decode is refused before it is logged', async t => {
-  const update = (set: object) => ({ type: 'allocation.update', ...target5, set })
+  const update = (set: object) => ({ type: 'allocation.update', ...targetId5, set })
   const subnet = (set: object) => ({
     type: 'subnet.create',
     vrf: 'v',
     cidr: 'c',
     description: null,
     tags: [],
-    subnet: { ...bareFacts, ...set },
+    subnet: { ...emptySubnetFacts, ...set },
   })
   for (const [what, command] of [
     ['a number as MAC', update({ mac: 5 })],
-    ['an unknown detail', { ...plainCreate, facts: { serial: 'x' } }],
-    ['details that are not an object', { ...plainCreate, facts: 'x' }],
+    ['an unknown fact', { ...plainCreate, facts: { serial: 'x' } }],
+    ['facts that are not an object', { ...plainCreate, facts: 'x' }],
     ['a custom field that is a list', update({ customFields: { a: [] } })],
     ['a custom field that is null', subnet({ customFields: { a: null } })],
     ['a custom field that is NaN', subnet({ customFields: { a: Number.NaN } })],
     ['a gateway that is not a string', subnet({ gateway: 5n })],
-    ['a VLAN id that is text', { type: 'subnet.update', ...target5, set: { vlanId: '7' } }],
-    ['a read-only field', { type: 'subnet.update', ...target5, set: { createdBy: 7 } }],
-    ['a null reason', { type: 'allocation.release', ...target5, reason: null }],
+    ['a VLAN id that is text', { type: 'subnet.update', ...targetId5, set: { vlanId: '7' } }],
+    ['a read-only field', { type: 'subnet.update', ...targetId5, set: { createdBy: 7 } }],
+    ['a null reason', { type: 'allocation.release', ...targetId5, reason: null }],
     ['no UUID', { type: 'reservation.create', vrf: 'v', ip: 'i', reason: null, expiresMs: null }],
     ['a fraction as id', { type: 'reservation.cancel', id: 0.5, ifRevision: null, reason: null }],
     [
@@ -170,12 +171,13 @@ t.test('a request that other nodes could not decode is refused before it is logg
 })
 
 t.test('negative zero is encoded as zero, as in a database row', async t => {
-  const minus: Command = { ...plainCreate, facts: { customFields: { a: -0, b: 0.5 } } }
-  const back = decodeCommand(encodeCommand(minus)) as typeof minus
-  t.ok(Object.is(back.facts?.customFields?.a, 0))
-  t.equal(back.facts?.customFields?.b, 0.5)
+  const original: Command = { ...plainCreate, facts: { customFields: { a: -0, b: 0.5 } } }
+  const decoded = decodeCommand(encodeCommand(original)) as typeof original
+  t.ok(Object.is(decoded.facts?.customFields?.a, 0))
+  t.equal(decoded.facts?.customFields?.b, 0.5)
 })
 
+/** The encoded result, which is the fourth field of an encoded outcome. */
 const fieldsOf = (result: Result) =>
   outcomeFields({ revision: 1, originalRevision: 1, ok: true, result })[3] as unknown[]
 t.test('facets and details are appended after the older fields', async t => {
@@ -235,6 +237,7 @@ t.test('a corrupt reservation conversion throws a readable error', async t => {
 t.test('a corrupt facet throws a readable error', async t => {
   const network = networkRow({ id: 1, subnet: subnetFacet({ gateway: 5n }) })
   const networkFields = fieldsOf({ type: 'network', network })
+  // An encoded outcome whose network has `last` in place of its facet fields.
   const withLast = (...last: unknown[]) =>
     packAs(1, [1, 1, true, [...networkFields.slice(0, 12), ...last]])
   for (const [last, message] of [

@@ -1,5 +1,5 @@
-// Makes test/fixtures/golden-log-5.jsonl, once: clock corrections, encrypted secrets, and the options that command
-// version 7 added to older commands.
+// Records test/fixtures/golden-log-5.jsonl, a fixed log that tests replay. It covers clock corrections, encrypted
+// secrets, and the options that command version 7 added to older commands. Each "chapter" adds one topic's commands.
 // Run: node --import tsx test/support/make-golden-log-5.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { clock } from './golden-chapters/clock.js'
@@ -16,19 +16,19 @@ import { GoldenScript } from './golden-script.js'
 function record(): readonly ApplyEntry[] {
   const script = new GoldenScript()
   script.begin()
-  const cast = identities(script)
-  version7Options(script, cast)
+  const users = identities(script)
+  version7Options(script, users)
   script.restart()
-  clock(script, cast)
+  clock(script, users)
   script.restart()
   // Chapters of earlier logs, run again under this version's rules.
-  regions(script, cast)
-  reservedRanges(script, cast)
-  webhooks(script, cast)
-  tagging(script, cast)
+  regions(script, users)
+  reservedRanges(script, users)
+  webhooks(script, users)
+  tagging(script, users)
   script.restart()
-  personal(script, cast)
-  imports(script, cast)
+  personal(script, users)
+  imports(script, users)
   networkForms(script)
   namedNumbers(script)
   return script.entries

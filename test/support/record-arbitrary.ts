@@ -1,4 +1,5 @@
-// Builds fast-check generators from record descriptions, to test the code that is derived from those descriptions.
+// Builds fast-check generators from record descriptions (the declared fields of entities and commands), to test the
+// code that is derived from those descriptions.
 import * as fc from 'fast-check'
 import {
   allocationFacts,
@@ -19,7 +20,7 @@ const emptyRecord: RecordDescription<unknown> = { fields: [] }
 const customValue = fc.oneof(
   fc.string(),
   fc.boolean(),
-  // A row does not keep the sign of a zero.
+  // Avoids -0, which the database stores as 0.
   fc.double({ noNaN: true, noDefaultInfinity: true }).map(value => (value === 0 ? 0 : value)),
 )
 const customName = fc.oneof(
@@ -31,6 +32,7 @@ function customFieldsOf<Value>(value: fc.Arbitrary<Value>): fc.Arbitrary<unknown
   return fc.array(fc.tuple(customName, value), { maxLength: 5 }).map(Object.fromEntries)
 }
 
+/** The host that a reservation is converted to. */
 const convertedHost = record({
   hostname: text,
   description: maybe(text),
@@ -44,11 +46,12 @@ const hostChanges = {
   ],
 }
 
+/** Generates `{ cidr }` or `{ country }`, which say where a new network or region goes. */
 function place(name: 'cidr' | 'country', form: 'text'): fc.Arbitrary<unknown> {
   return arbitraryOf({ fields: [[name, field(form)]] })
 }
 
-/** @param keys which keys are always present; default: all that are not optional */
+/** @param keys pass `{ requiredKeys: [] }` to make every field optional */
 export function arbitraryOf<Value>(
   { fields }: RecordDescription<Value, unknown>,
   keys: { readonly requiredKeys?: [] } = {},
@@ -67,16 +70,17 @@ function arbitraryOfField(name: string, field: Field<unknown>): fc.Arbitrary<unk
   return field.isNullable ? fc.option(arbitrary) : arbitrary
 }
 
+/** `form` is the field's encoding, `names` the values of an enum field, and `of` its nested record. */
 function arbitraryOfForm(
   name: string,
   { form, names, value, of }: Field<unknown>,
 ): fc.Arbitrary<unknown> {
-  const known = names === null ? null : fc.constantFrom(...names.names)
+  const enumValues = names === null ? null : fc.constantFrom(...names.names)
   switch (form) {
     case 'constant':
       return fc.constant(value)
     case 'count':
-      return known ?? fc.maxSafeNat()
+      return enumValues ?? fc.maxSafeNat()
     case 'number':
       return name.endsWith('Ms') ? fc.integer({ min: 0, max: TIME_MS_MAX }) : fc.integer()
     case 'text':
@@ -84,11 +88,11 @@ function arbitraryOfForm(
     case 'flag':
       return fc.boolean()
     case 'texts':
-      return fc.array(known ?? fc.string({ maxLength: 8 }), { maxLength: 3 })
+      return fc.array(enumValues ?? fc.string({ maxLength: 8 }), { maxLength: 3 })
     case 'texts-or-nulls':
       return fc.array(fc.option(fc.string({ maxLength: 8 })), { maxLength: 3 })
     case 'codes':
-      return fc.uniqueArray(known ?? fc.constant(''), { maxLength: 3 })
+      return fc.uniqueArray(enumValues ?? fc.constant(''), { maxLength: 3 })
     case 'address':
       return fc.bigInt({ min: 0n, max: (1n << 32n) - 1n })
     case 'position':
@@ -99,6 +103,7 @@ function arbitraryOfForm(
       return customFieldsOf(fc.option(customValue))
     case 'numbers':
       return fc.array(fc.maxSafeNat(), { maxLength: 3 })
+    // Both are nested records.
     case 'spread':
     case 'part':
       return arbitraryOf(of ?? emptyRecord)

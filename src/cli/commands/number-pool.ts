@@ -5,9 +5,13 @@ import type { ProcessIo } from '../context.js'
 import { wholeNumber } from '../parse.js'
 import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
 
+/**
+ * Describes the subcommands for one kind of pool. `creation`, `allocation` and `release` each add arguments to their
+ * subcommand and return a function that builds the request body.
+ */
 type NumberFamily = PoolFamily<NumberPoolAnswer, NumberAnswer>
 
-const SHORT_ASN_MAX = 65_535
+const TWO_OCTET_ASN_MAX = 65_535
 
 const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
   items: 'values',
@@ -34,7 +38,7 @@ const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
   },
 }
 
-const routes: NumberFamily = {
+const rtrdFamily: NumberFamily = {
   ...shared,
   command: 'rtrd',
   path: '/api/v1/rtrd-pools',
@@ -65,7 +69,7 @@ const routes: NumberFamily = {
   },
 }
 
-const numbers: NumberFamily = {
+const numberFamily: NumberFamily = {
   ...shared,
   command: 'number',
   path: '/api/v1/number-pools',
@@ -98,11 +102,11 @@ const numbers: NumberFamily = {
 }
 
 export function routeCommand(io: ProcessIo): Command {
-  return poolFamilyCommand(routes, io)
+  return poolFamilyCommand(rtrdFamily, io)
 }
 
 export function numberCommand(io: ProcessIo): Command {
-  return poolFamilyCommand(numbers, io)
+  return poolFamilyCommand(numberFamily, io)
 }
 
 function addRange(command: Command): void {
@@ -115,5 +119,5 @@ function addRange(command: Command): void {
 /** Guesses the format type from the administrator field: 0 = two-octet ASN, 1 = IPv4 address, 2 = four-octet ASN. */
 function guessFormatType(administrator: string): number {
   if (administrator.includes('.')) return 1
-  return Number(administrator) > SHORT_ASN_MAX ? 2 : 0
+  return Number(administrator) > TWO_OCTET_ASN_MAX ? 2 : 0
 }

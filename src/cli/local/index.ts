@@ -1,4 +1,4 @@
-// The commands that open a node on this machine, each loaded when it is called.
+// The commands that work on a local data directory rather than through the API. Each is loaded when it is called.
 import type { CommandEntry } from '../index.js'
 
 export const localCommands: readonly CommandEntry[] = [
@@ -19,7 +19,7 @@ export const localCommands: readonly CommandEntry[] = [
   },
 ]
 
-/** Subcommands of `ipam cluster` that open a node on this machine. */
+/** Subcommands of `ipam cluster` that work on a local data directory. */
 export const localClusterCommands: readonly CommandEntry['load'][] = [
   async io => (await import('./recover.js')).recoverCommand(io),
 ]

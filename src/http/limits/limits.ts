@@ -1,4 +1,5 @@
-// Builds each route's rate limits from the rules of its surface (the API that it belongs to).
+// Builds each route's rate limits from the rules of its surface (the API that it belongs to). A `Gate` applies
+// all the limits of one route.
 import type { Counter } from 'prom-client'
 import type { LimitOptions } from '../options.js'
 import type { HttpClock } from '../ports.js'
@@ -10,11 +11,13 @@ import type { LimitRule } from './rule.js'
 import { Windows } from './windows.js'
 
 export class Limits {
+  /** Caps how many requests may wait, across all limits. */
   readonly #waitingRoom: WaitingRoom
   readonly #bySurface = new Map<Surface, readonly LimitInForce[]>()
 
   constructor(
     readonly options: LimitOptions,
+    /** `limited` is the metric that counts refused requests. */
     readonly dependencies: { readonly clock: HttpClock; readonly limited: Counter<'rule'> },
   ) {
     this.#waitingRoom = new WaitingRoom(options.waitersMax)

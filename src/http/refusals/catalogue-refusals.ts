@@ -1,4 +1,5 @@
 // Status and messages for each refusal (rejected command) about tag and custom field definitions.
+// `spell.other(noun, id)` formats an id in the style of the API that was called.
 import type { Refusals } from './refusal-table.js'
 
 export const catalogueRefusals = {

@@ -38,7 +38,7 @@ export function compileCheck(schema: TSchema, rootName: string): Check {
   }
 }
 
-/** An error clause for each invalid field of an object; omits errors that span fields. */
+/** Says what is wrong with each invalid field, such as 'it is missing'. Errors that span fields are omitted. */
 function clausesOf(schema: TSchema, value: unknown): Clauses {
   const { properties = {}, required = [], additionalProperties } = schema
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return {}

@@ -6,6 +6,7 @@ import { firstLines, numberedLines, type TextFormat } from './format.js'
 
 /** The expiry is in seconds since 1970; 0 means never. */
 const LEASE = /^(0|\d{9,11}) (\S+) ([0-9a-f.:]{3,45}) (\S+) \S+$/i
+/** The `duid` line holds the server's own DHCPv6 id, not a lease. */
 const isEntry = (line: string) => line !== '' && !line.startsWith('duid ')
 
 export const dnsmasqLeases: TextFormat = {

@@ -8,10 +8,11 @@ import { addReserved } from './reserved-ranges.js'
 /** The range of a live claim, a held claim or a reservation. */
 export type ClaimRange = AddressRange & {
   readonly state: 'live' | 'held' | 'reserved'
+  /** Whether it was allocated as an aligned block. */
   readonly block: boolean
 }
 
-/** A run is a live allocation of several consecutive addresses, other than a pool's block. */
+/** A run is a live allocation of several consecutive addresses, other than an aligned block. */
 export function isRun({ state, block, first, last }: ClaimRange): boolean {
   return state === 'live' && !block && first < last
 }
@@ -32,6 +33,7 @@ export class SpaceFiller {
   private readonly gateway: AddressRange | null
   /** Index of the first `fixed` range that is not yet in the builder. */
   private nextFixed = 0
+  /** The most recent reservation of more than one address. */
   private lastReserved: AddressRange | null = null
 
   constructor(private readonly node: NetworkNode) {
@@ -62,6 +64,7 @@ export class SpaceFiller {
     const { node } = this
     if (claim.state === 'reserved' && this.addReservation(claim)) return
     this.takeFixedBefore(claim.first)
+    // Child networks inside the claim do not count as allocated in this network.
     let fixedSize = 0n
     for (
       let range = this.fixed[this.nextFixed];
@@ -106,6 +109,7 @@ export class SpaceFiller {
     return gateway
   }
 
+  /** Marks as taken the remaining `fixed` ranges that start before the address. */
   private takeFixedBefore(address: bigint): void {
     for (
       let range = this.fixed[this.nextFixed];

@@ -8,8 +8,8 @@ const FULL_SCALE = 10_000
 const EXACT_EXTREMES_VERSION = 7
 
 /**
- * The allocated share of the network's own addresses in hundredths of a percent, or 0 if it has none.
- * Rounded, except that 100% means full and 0% empty.
+ * The allocated fraction of the usable addresses outside child networks, in hundredths of a percent; 0 if there are
+ * none. It is rounded, but only a full network shows 100% and only an empty one 0%.
  * @param version the command version in force
  */
 export function utilizationOf(node: NetworkNode, version: number): number {

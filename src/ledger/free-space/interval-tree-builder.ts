@@ -15,6 +15,7 @@ export class IntervalTreeBuilder {
   readonly #leaves: IntervalNode[]
   #count = 0
 
+  /** @param width 32-bit words per integer, 1 to 4 */
   constructor(width: number) {
     this.#width = width
     this.#leaves = [new IntervalNode(width, null)]

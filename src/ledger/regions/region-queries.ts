@@ -16,6 +16,7 @@ export function nextRegion(
   const range = rangeOfX(xFirst, xLast)
   const reservations = new ReservationCursor(rows, { vrfId: DEFAULT_VRF_ID, family: 4, ...range })
   const roots = space.roots(DEFAULT_VRF_ID, 4)
+  // `lowestSite` returns the first address of the lowest free /24 in the range.
   const first = lowestSite(roots, range, address => reservations.seek(address))
   return first === null ? null : { family: 4, first, prefixLength: REGION_PREFIX_LENGTH }
 }

@@ -16,7 +16,7 @@ import {
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
 
-/** The most old alerts deleted per review. Leaves room for two alerts per subject within a command's row limit. */
+/** A review deletes at most this many old alerts, which leaves room for two alerts per subject in its row limit. */
 const OLD_ALERTS_DELETED_MAX = 100
 
 /** The result's `rows` counts changed alerts. Old alerts that were deleted are not counted. */
@@ -40,7 +40,10 @@ export function reviewAlerts(context: CommandContext, command: Command<'alerts.r
   return answer({ type: 'slice', rows: context.changesMade, more: false })
 }
 
-/** Does nothing if the alert was deleted or the mail is already marked as sent. */
+/**
+ * Records that the alert's mail with this `number` was sent. An alert's `mails` counts the mails due so far, and
+ * `mailed` those sent. Does nothing if the alert was deleted or the mail is already marked as sent.
+ */
 export function markMailed(
   context: CommandContext,
   { id, number }: Command<'alert.mailed'>,
@@ -108,7 +111,10 @@ function save(
   context.record(action, 'alert', alert.id, ...images, regionIdOf(context, alert))
 }
 
-/** A utilization alert's region. It goes into the history record, because webhook events are built from that alone. */
+/**
+ * The network id if this is a utilization alert about a region; otherwise null. It is stored in the history record,
+ * because webhook events are built from history alone.
+ */
 function regionIdOf({ space }: CommandContext, { kind, networkId }: Alert): number | null {
   if (kind !== 'utilization') return null
   const isRegion = (space.node(networkId)?.network.region ?? null) !== null

@@ -47,7 +47,7 @@ export function createTagJob(context: CommandContext, command: Command<'job.crea
   return answer({ type: 'job', job })
 }
 
-/** The result's `rows` counts the resources processed. `more` means the job is not finished. */
+/** Tags the job's next batch. In the result, `rows` counts the resources processed; `more` means work remains. */
 export function advanceJob(context: CommandContext, command: Command<'job.advance'>): Decision {
   const { id, from, count } = command
   const isValidCount = Number.isInteger(count) && count >= 1 && count <= TAGGED_AT_ONCE_MAX
@@ -56,6 +56,7 @@ export function advanceJob(context: CommandContext, command: Command<'job.advanc
   const job = context.rows.jobs.byKey(id)
   if (job === null || job.completedMs !== null)
     return answer({ type: 'slice', rows: 0, more: false })
+  // The command does not start where the job stands, for example because it is a duplicate.
   if (from !== job.outcomes.length) return answer({ type: 'slice', rows: 0, more: true })
   const batchOutcomes = tagBatch(context, job, count)
   const outcomes = [...job.outcomes, ...batchOutcomes]
@@ -64,7 +65,7 @@ export function advanceJob(context: CommandContext, command: Command<'job.advanc
   return answer({ type: 'slice', rows: batchOutcomes.length, more })
 }
 
-/** Acts on behalf of the job's creator, if they still have permission. */
+/** Tags on behalf of the job's creator, if they still have permission. Returns an error or null for each item. */
 function tagBatch(context: CommandContext, job: TagJob, count: number): (string | null)[] {
   const from = job.outcomes.length
   const items = job.items.slice(from, from + count)

@@ -1,8 +1,9 @@
 // The bootstrap decision, as a pure function of local data and the peers seen.
 //
 // The node with the lowest id decides. It waits until every listed node is connected, empty and has the same list, then
-// binds each id to that node's data directory. The others adopt its record. If each node decided for itself, one might
-// see a peer's old disk and another its new disk, and two clusters could form.
+// records the initial members, each with the UUID of its data directory. This record is called `beginning`, and the
+// others adopt it. If each node decided for itself, one might see a peer's old disk and another its new disk, and two
+// clusters could form.
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import { rejoinRemedy } from '../data-directory/remedy.js'
@@ -86,7 +87,7 @@ function decideForExistingCluster(own: OwnData, knownPeers: readonly KnownPeer[]
     if (binding !== undefined && binding.dataUuid !== own.dataUuid)
       return waiting(otherDataReason(own.nodeId))
   }
-  // Members accept only initial nodes and nodes added since, so use the records of the peers that accepted us.
+  // A member accepts only nodes of its own cluster, so a peer that accepted us has the right record.
   const records = bootstrapped.flatMap(({ peer, refusal }) =>
     refusal === null ? [peer.beginning] : [],
   )

@@ -34,6 +34,7 @@ export type SnapshotCoordinatorDependencies = SnapshotPorts & {
   readonly metrics: RaftMetrics
   /** Runs work unless the node has stopped; a throw is fatal. */
   readonly guard: <T>(work: () => T) => T | undefined
+  /** Schedules a turn of the core loop. */
   readonly schedule: () => void
   /** Whether the apply loop is idle. */
   readonly isIdle: () => boolean
@@ -66,7 +67,7 @@ export class SnapshotCoordinator {
         return core.needsSnapshot(message.snapshot)
       },
       deliver: message => this.#installs.deliver(message),
-      onReported: (to, result) => this.#reported(to, result),
+      onReported: (to, result) => this.#onTransferEnded(to, result),
     })
   }
 
@@ -85,11 +86,12 @@ export class SnapshotCoordinator {
     return this.#traffic.underWay()
   }
 
+  /** Installs the snapshot in `write` once no other write or apply is in progress. */
   install(write: Write): void {
     this.#installs.take(write)
   }
 
-  /** Called whenever an apply or a write has ended. */
+  /** Starts a waiting install, if it can run now. Called whenever an apply or a write has ended. */
   proceed(): void {
     this.#installs.proceed()
   }
@@ -103,9 +105,11 @@ export class SnapshotCoordinator {
     const { firstIndex, applied, progress } = core.status()
     const log = { firstIndex, applied, bytes: core.logBytes }
     const tailStart = applied - capForLargeLog(this.#options.tailEntries, log)
-    let held = this.#catchingUp.lowestMatch(progress, tailStart)
-    for (const { index } of this.#traffic.held()) held = Math.min(held ?? index, index)
-    if (held === null || core.logBytes <= this.#options.logBytesMax) return held
+    let compactLimit = this.#catchingUp.lowestMatch(progress, tailStart)
+    // A follower that is being sent a snapshot will need the entries after `index`.
+    for (const { index } of this.#traffic.held())
+      compactLimit = Math.min(compactLimit ?? index, index)
+    if (compactLimit === null || core.logBytes <= this.#options.logBytesMax) return compactLimit
     this.#traffic.stopAll('the log has grown too large to wait for the transfer')
     this.#catchingUp.clear()
     return null
@@ -126,7 +130,7 @@ export class SnapshotCoordinator {
     this.#installs.end()
   }
 
-  #reported(to: NodeId, result: 'sent' | 'failed'): void {
+  #onTransferEnded(to: NodeId, result: 'sent' | 'failed'): void {
     const { core, guard, schedule } = this.#dependencies
     if (result === 'sent') this.#catchingUp.add(to)
     guard(() => core.snapshotReported(to, result))

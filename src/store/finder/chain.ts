@@ -4,7 +4,9 @@ import type { ChangeRow } from '../reads.js'
 import { parseChangeLine } from '../tables/change-line.js'
 import type { ChangeRaw } from '../tables/change-rows.js'
 
+/** Where the stored history begins (the anchor) and ends (the head). */
 export type ChainEnds = {
+  /** The cluster's UUID; empty if there is no cluster yet. */
   readonly cluster: string
   /** Position of the last change that was pruned; 0 when none was. */
   readonly anchorPosition: number

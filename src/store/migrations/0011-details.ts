@@ -1,5 +1,5 @@
-// Schema 11: details of VRFs, tags, custom fields, numbers and their pools. Without details all three columns
-// are null; otherwise only the title may be.
+// Schema 11: details of VRFs, tags, custom fields, numbers and their pools. All three columns are null if a row
+// has no details. If it has details, only the title may be null.
 
 const tables = ['vrfs', 'tags', 'custom_fields', 'number_pools', 'number_claims', 'past_numbers']
 

@@ -26,7 +26,7 @@ export function readDeletions(db: Database): Deletion[] {
   return selectDeletions(db).all(ALL_ROWS).map(deletionOf)
 }
 
-/** Pending deletions for readers: maps a network or pool id to the entry time of its deletion. */
+/** The pending deletions, as maps from the id of a network or number pool to the time it was deleted. */
 export type DeletedPools = {
   readonly networks: ReadonlyMap<number, number>
   readonly numberPools: ReadonlyMap<number, number>
@@ -47,6 +47,7 @@ export class DeletionRows {
     this.#put.run(...deletionToRaw(deletion))
   }
 
+  /** Removes the record of a deletion whose claims have all been released. */
   end(deletion: Deletion): void {
     const [kind, id] = deletionToRaw(deletion)
     this.#delete.run(kind, id)

@@ -1,4 +1,5 @@
-// Rows of notification rules, and of the threshold crossings that they have reported.
+// Rows of notification rules, and of the threshold crossings that they have reported. A crossing
+// records that a resource has reached a rule's threshold, so that it is not reported again.
 import type { Crossing, NotificationRule } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable } from '../records/record-table.js'
@@ -16,8 +17,8 @@ export class RuleRows extends RecordTable<NotificationRule> {
 export class CrossingRows {
   readonly #add: Statement<unknown[]>
   readonly #find: Statement<unknown[]>
-  readonly #end: Statement<unknown[]>
-  readonly #endAllOf: Statement<[number]>
+  readonly #delete: Statement<unknown[]>
+  readonly #deleteAllOf: Statement<[number]>
 
   constructor(db: Database) {
     const byKey = 'crossings WHERE rule_id = ? AND resource_type = ? AND resource_id = ?'
@@ -25,8 +26,8 @@ export class CrossingRows {
       `REPLACE INTO crossings (${storedLinks.crossings.columns}) VALUES (?, ?, ?)`,
     )
     this.#find = db.prepare(`SELECT 1 FROM ${byKey}`)
-    this.#end = db.prepare(`DELETE FROM ${byKey}`)
-    this.#endAllOf = db.prepare('DELETE FROM crossings WHERE rule_id = ?')
+    this.#delete = db.prepare(`DELETE FROM ${byKey}`)
+    this.#deleteAllOf = db.prepare('DELETE FROM crossings WHERE rule_id = ?')
   }
 
   has(crossing: Crossing): boolean {
@@ -38,10 +39,10 @@ export class CrossingRows {
   }
 
   end(crossing: Crossing): void {
-    this.#end.run(...storedLinks.crossings.toRow(crossing))
+    this.#delete.run(...storedLinks.crossings.toRow(crossing))
   }
 
   endAllOf(ruleId: number): void {
-    this.#endAllOf.run(ruleId)
+    this.#deleteAllOf.run(ruleId)
   }
 }

@@ -14,6 +14,7 @@ export type Session = {
   readonly version: string
 }
 
+/** One row of GET /api/v1/networks/tree. */
 export type NetworkInTree = {
   readonly id: string
   readonly cidr: string
@@ -45,6 +46,7 @@ export type TakenAddress = {
   readonly mac_address?: string | null
   readonly owner?: string | null
   readonly tags?: readonly string[]
+  /** When the lease, hold or reservation ends. */
   readonly ends_at: string | null
 }
 export type NetworkAddresses = {

@@ -15,8 +15,9 @@ export const showNotice = (text: string, undo?: () => Promise<void>): void =>
   current.set({ text, undo })
 export const showError = (text: string): void => current.set({ text, isError: true })
 
+const NOTICE_DISPLAY_MS = 8_000
 /** Errors stay longer, to give time to read them. */
-const DISPLAY_MS = { done: 8_000, wrong: 20_000 }
+const ERROR_DISPLAY_MS = 20_000
 
 function undo(): void {
   const undoAction = current.get()?.undo
@@ -31,7 +32,8 @@ export function Notice(): ReactNode {
   useEffect(() => {
     if (!notice) return setPaused(false)
     if (isPaused) return
-    const timer = setTimeout(() => current.set(null), DISPLAY_MS[notice.isError ? 'wrong' : 'done'])
+    const displayMs = notice.isError ? ERROR_DISPLAY_MS : NOTICE_DISPLAY_MS
+    const timer = setTimeout(() => current.set(null), displayMs)
     return () => clearTimeout(timer)
   }, [notice, isPaused])
   useEffect(() => {

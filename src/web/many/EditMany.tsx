@@ -96,6 +96,7 @@ function TickedField({ name, label, isTicked, onTick, hasFocus }: TickedFieldPro
         id={id}
         name={name}
         label={label}
+        // What a blank input means: a ticked field is cleared, an unticked one is unchanged.
         placeholder={t(isTicked ? 'empties' : 'staysAsIs')}
         onInput={() => onTick(true)}
         autoFocus={hasFocus}

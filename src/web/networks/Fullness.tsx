@@ -7,7 +7,7 @@ const CRITICAL_PERCENT = 95
 /** Above this many free addresses, show a count instead of a percentage: an IPv6 /64 always looks empty. */
 const FREE_MAX_FOR_PERCENT = 2 ** 32
 
-/** A network's usage bar and utilization. */
+/** A network's usage bar and utilization. `branch` is the network's node in the tree of networks. */
 export function Fullness({ branch }: { readonly branch: Branch }): ReactNode {
   const { network, children } = branch
   const percent = fullnessOf(branch)

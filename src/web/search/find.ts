@@ -71,6 +71,7 @@ function addressResult(found: SearchHit): Result {
   return {
     key: `${network_id} ${ip}`,
     group: 'addresses',
+    // The parameter `a` selects an address on the network's page; `a=next` asks for the next free one.
     to: `networks/${network_id}?a=${ip}`,
     address: ip,
     name: taken?.hostname ?? taken?.description ?? (taken?.state === 'gateway' ? t('gateway') : ''),

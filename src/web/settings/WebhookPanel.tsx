@@ -15,6 +15,7 @@ import { changeWebhook, type Delivery, deleteWebhook, type Webhook, webhooksKey 
 type Props = { readonly hook: Webhook; readonly onClose: () => void }
 type TestResult = Pick<Delivery, 'status_code' | 'response_time_ms' | 'error_message'>
 
+/** A webhook's panel: its URL, a checkbox for each event, a test button and its deliveries. */
 export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   const mayChange = useMay('update')
   const { webhook_id: id, webhook_url: url, is_active: isActive } = webhook

@@ -1,4 +1,5 @@
-// Finding the largest aligned block in an interval, checked against brute force. Keys are `width` 32-bit words.
+// Finding the largest aligned block in an interval, checked against brute force. An address is stored as `width`
+// 32-bit words.
 import fc from 'fast-check'
 import t from 'tap'
 import { splitWords } from '../../../src/ledger/address/words.js'
@@ -29,7 +30,7 @@ t.test('the largest aligned block of every interval within 64 addresses is found
   t.equal(largestBlockLog2(0n, 0n, 1), 0)
 })
 
-t.test('the whole key space is one block', async t => {
+t.test('the whole address space is one block', async t => {
   for (const width of [1, 2, 3, 4]) {
     t.equal(largestBlockLog2(0n, 2n ** BigInt(32 * width) - 1n, width), 32 * width)
     t.equal(largestBlockLog2(1n, 2n ** BigInt(32 * width) - 1n, width), 32 * width - 1)
@@ -39,13 +40,13 @@ t.test('the whole key space is one block', async t => {
 
 t.test('the result for any interval matches brute force', async t => {
   // Values with few bits set or few cleared, which exercise carries and all-zero or all-one words.
-  const points = fc
+  const edgeValues = fc
     .tuple(fc.array(fc.nat(127), { maxLength: 3 }), fc.boolean(), fc.nat(2))
     .map(([bits, invert, add]) => {
       const value = bits.reduce((sum, bit) => sum | (1n << BigInt(bit)), 0n)
       return BigInt.asUintN(128, (invert ? ~value : value) + BigInt(add))
     })
-  const ends = fc.oneof(points, fc.bigInt({ min: 0n, max: 2n ** 128n - 1n }))
+  const ends = fc.oneof(edgeValues, fc.bigInt({ min: 0n, max: 2n ** 128n - 1n }))
   t.doesNotThrow(() =>
     fc.assert(
       fc.property(ends, ends, (a, b) => {

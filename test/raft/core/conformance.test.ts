@@ -10,30 +10,31 @@ const folder = findEtcdCases(undefined)
 const skip =
   folder === null ? "etcd's cases are not here; name their folder in ETCD_RAFT_TESTDATA" : false
 
-function check(t: Test, name: string, results: CaseResult[]): void {
+function check(t: Test, suite: string, results: CaseResult[]): void {
   for (const { place, actual, expected } of results) {
     if (actual !== expected) t.equal(actual, expected, place)
   }
-  const inFolder = join(folder ?? '', name)
-  const texts = readdirSync(inFolder).map(file => readFileSync(join(inFolder, file), 'utf8'))
+  const suiteFolder = join(folder ?? '', suite)
+  const texts = readdirSync(suiteFolder).map(file => readFileSync(join(suiteFolder, file), 'utf8'))
+  // Each case has one `----` line, between its input and its expected output.
   t.equal(results.length, texts.join('\n').match(/^----$/gm)?.length, 'every case was run')
 }
 
-t.test("quorum arithmetic answers all of etcd's cases", { skip }, async t => {
+t.test("quorum arithmetic passes all of etcd's cases", { skip }, async t => {
   check(t, 'quorum', runQuorumCases(folder ?? ''))
 })
 
-t.test("membership changes answer all of etcd's cases, error texts included", { skip }, async t => {
+t.test("membership changes pass all of etcd's cases, error texts included", { skip }, async t => {
   check(t, 'confchange', runConfchangeCases(folder ?? ''))
 })
 
 for (const suite of interactionSuites) {
-  const inFolder = join(folder ?? '', suite)
-  const skipReason = skip || (existsSync(inFolder) ? false : `there is no folder ${suite}`)
-  t.test(`${suite} cases end as etcd's do`, { skip: skipReason }, async t => {
+  const suiteFolder = join(folder ?? '', suite)
+  const skipReason = skip || (existsSync(suiteFolder) ? false : `there is no folder ${suite}`)
+  t.test(`${suite} cases reach the same state as in etcd`, { skip: skipReason }, async t => {
     const results = runInteractionCases(folder ?? '', suite)
     for (const { place, actual, expected } of results) t.equal(actual, expected, place)
-    t.equal(results.length, readdirSync(inFolder).length)
+    t.equal(results.length, readdirSync(suiteFolder).length)
   })
 }
 
@@ -79,8 +80,8 @@ t.test('an interaction case with an altered expectation fails', { skip }, async 
     const path = join(folder ?? '', 'interaction', file)
     if (!existsSync(path)) continue
     const text = readFileSync(path, 'utf8')
-    t.ok(text.includes(from), `${file} says ${from.trim()}`)
+    t.ok(text.includes(from), `${file} contains ${from.trim()}`)
     const { differences } = runInteraction(parseDirectives(file, text.replaceAll(from, to)))
-    t.not(differences.length, 0, `${file} does not end with ${to.trim()}`)
+    t.not(differences.length, 0, `${file} fails when it expects ${to.trim()}`)
   }
 })

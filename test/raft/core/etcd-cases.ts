@@ -17,6 +17,7 @@ import type { MemberChange, Membership } from '../../../src/raft/core/types.js'
 import { type Directive, readCases } from './datadriven.js'
 
 export type CaseResult = {
+  /** The case's file name and line. */
   readonly place: string
   readonly actual: string
   readonly expected: string
@@ -26,8 +27,8 @@ export type CaseResult = {
 export function findEtcdCases(named: string | undefined): string | null {
   let root = dirname(fileURLToPath(import.meta.url))
   while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root)
-  const beside = join(root, '..', 'shared', 'conformance', 'etcd-raft')
-  const folder = named ?? process.env.ETCD_RAFT_TESTDATA ?? beside
+  const nextToCheckout = join(root, '..', 'shared', 'conformance', 'etcd-raft')
+  const folder = named ?? process.env.ETCD_RAFT_TESTDATA ?? nextToCheckout
   const suites = ['quorum', 'confchange', 'interaction']
   return suites.some(suite => existsSync(join(folder, suite))) ? folder : null
 }
@@ -59,6 +60,10 @@ export function runConfchangeCases(folder: string): CaseResult[] {
   })
 }
 
+/**
+ * The arguments in etcd's files: `cfg` lists the voters, and `cfgj` the other voters of a joint configuration. `idx`
+ * and `votes` have one value per voter, where `_` means none.
+ */
 function runQuorum({ command, args }: Directive): string {
   const outgoing = args.get('cfgj') ?? []
   const voters = {
@@ -92,13 +97,13 @@ function runQuorum({ command, args }: Directive): string {
   throw new Error(`unknown command ${command}`)
 }
 
-/** The cases of one file share a membership and its progress. Each case adds one entry to the log. */
+/** The cases of one file share a membership and replication progress. Each case adds one entry to the log. */
 function confchangeRunner(): (directive: Directive) => string {
   const peers = new Peers({ messagesMax: 10, bytesMax: Number.POSITIVE_INFINITY })
   let membership = emptyMembership
   let lastIndex = 0
   return directive => {
-    const result = changeBy(directive, membership)
+    const result = applyDirective(directive, membership)
     const indexBefore = lastIndex
     lastIndex++
     if (!result.ok) return result.error
@@ -108,7 +113,10 @@ function confchangeRunner(): (directive: Directive) => string {
   }
 }
 
-function changeBy({ command, args, input }: Directive, membership: Membership): MembershipResult {
+function applyDirective(
+  { command, args, input }: Directive,
+  membership: Membership,
+): MembershipResult {
   const words = input.join(' ').split(/\s+/)
   const changes = words.filter(word => word !== '').map(parseChange)
   if (command === 'simple') return simple(membership, changes)

@@ -10,7 +10,7 @@ import type {
 import { CoreNode, type Disk, emptyDisk, membershipOf } from './core-node.js'
 import { OnPurpose } from './interaction-on-purpose.js'
 
-/** How the nodes of a case are set up; the harness's defaults are a heartbeat tick and three election ticks. */
+/** Node options that a test case can set. `inflight` is the maximum number of unacknowledged append messages. */
 export type WorldNodeOptions = {
   readonly preVote: boolean
   readonly checkQuorum: boolean
@@ -25,9 +25,12 @@ export class WorldNode {
   readonly node: CoreNode
   /** With asynchronous storage: batches of committed entries that wait to be applied. */
   readonly applying: (readonly Entry[])[] = []
-  /** To be sent with the next Ready. */
+  /** To be sent with the next Ready (a batch of the core's output: messages, a Write and committed entries). */
   outbox: Message[] = []
-  /** Asynchronous storage: a Ready came while a Write was in flight; our core has one at a time, etcd's a queue. */
+  /**
+   * With asynchronous storage: a Ready was taken while a Write was in flight, so another Write must follow it. etcd
+   * queues writes, but our core issues one at a time.
+   */
   writeOwed = false
   /** Membership changes that were refused until an entry of the leader's term is committed. */
   readonly deferred: MembershipChange[] = []
@@ -83,6 +86,7 @@ const FROM_LEADER: ReadonlySet<Message['type']> = new Set(['append', 'heartbeat'
 
 export class World {
   readonly nodes = new Map<number, WorldNode>()
+  /** Records which of our deliberate differences from etcd the case has run into. */
   readonly onPurpose = new OnPurpose()
   #inFlight: Message[] = []
 
@@ -93,7 +97,8 @@ export class World {
   }
 
   /**
-   * Adds nodes that start empty or from a snapshot at `index`. Its term is 0: with 1, our nodes would start in term 1.
+   * Adds nodes that start empty or from a snapshot at `index`. The snapshot gets term 0, because otherwise our nodes
+   * would not start in term 0 as etcd's do.
    */
   add(
     count: number,
@@ -119,8 +124,8 @@ export class World {
   touched(node: WorldNode): void {
     const { messages } = node.node.take({ write: false, apply: false })
     for (const message of messages) {
-      const granted = message.type === 'vote' && message.pre && !node.options.preVote
-      if (!granted) node.outbox.push(message)
+      const isGrantedHere = message.type === 'vote' && message.pre && !node.options.preVote
+      if (!isGrantedHere) node.outbox.push(message)
     }
     if (node.options.preVote) return
     for (const message of messages) {
@@ -132,13 +137,18 @@ export class World {
   }
 
   hasReady({ node, outbox, options }: WorldNode): boolean {
-    const write = node.write === null
+    const canWrite = node.write === null
     return (
-      outbox.length > 0 || node.core.hasReady({ write, apply: true }) || (!options.async && !write)
+      outbox.length > 0 ||
+      node.core.hasReady({ write: canWrite, apply: true }) ||
+      (!options.async && !canWrite)
     )
   }
 
-  /** One Ready: sent, written and applied, or, with asynchronous storage, handed to its threads. */
+  /**
+   * Sends, writes and applies one Ready. With asynchronous storage, writing is left to `processAppend` and applying to
+   * `processApply`.
+   */
   processReady(node: WorldNode): void {
     this.#inFlight.push(...node.outbox)
     node.outbox = []
@@ -168,7 +178,7 @@ export class World {
     return this.#inFlight.some(message => message.to === nodeId)
   }
 
-  /** A snapshot that nobody asked for: the sender's core knows nothing of it. */
+  /** Injects a snapshot message without involving the sender's core. */
   sendSnapshot(from: WorldNode, to: number): void {
     const { term } = from.node.core.status()
     const snapshot = from.node.state
@@ -176,7 +186,7 @@ export class World {
   }
 
   /**
-   * Delivers what is on its way to the node, in order of sending, or loses it.
+   * Delivers the node's in-flight messages in the order they were sent, or drops them if `lose` is set.
    * @param type only messages of this type; undefined = all
    */
   deliver(nodeId: number, lose: boolean, type?: Message['type']): void {
@@ -210,7 +220,7 @@ export class World {
     if (change !== undefined) this.proposeChange(node, change)
   }
 
-  /** Proposals at a follower reach its leader: in etcd its core sends them on, in ours the gateway above it does. */
+  /** The node that handles a proposal made at `node`. etcd's core forwards it to the leader; our gateway does that. */
   leaderFor(node: WorldNode): WorldNode {
     const { leaderId } = node.status()
     if (leaderId === 0 || leaderId === node.nodeId) return node
@@ -219,7 +229,8 @@ export class World {
   }
 
   /**
-   * etcd's nodes refuse votes while they hear a leader only with CheckQuorum. Ours always do, unless `force` is set.
+   * Our nodes refuse to vote while they hear from a leader, unless the request has `force`. etcd's nodes refuse only
+   * with CheckQuorum, so this sets `force` where they would vote.
    */
   #withEtcdVoteRules(message: Message, node: WorldNode): Message {
     if (message.type !== 'vote' || message.force) return message

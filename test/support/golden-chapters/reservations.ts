@@ -17,17 +17,17 @@ import { allocateWithFacts, releaseWithReason } from './allocations.js'
 import type { ScriptUsers } from './identities.js'
 import { SINCE } from './subnets.js'
 
-export function reservations(script: GoldenScript, cast: ScriptUsers): void {
-  const id = script.runForId(network('10.40.0.0/24', { holdHours: 1 }))
-  refusals(script, id)
-  holders(script, id, cast)
-  moves(script, id, cast)
-  inManySteps(script, id, cast)
-  expiry(script, id, cast)
+export function reservations(script: GoldenScript, users: ScriptUsers): void {
+  const networkId = script.runForId(network('10.40.0.0/24', { holdHours: 1 }))
+  refusals(script, networkId)
+  holders(script, networkId, users)
+  moves(script, networkId, users)
+  bulkAndTransactions(script, networkId, users)
+  expiry(script, networkId, users)
   inTheWay(script)
 }
 
-function refusals(script: GoldenScript, id: number): void {
+function refusals(script: GoldenScript, networkId: number): void {
   const wrong: readonly Partial<Command<'reservation.create'>>[] = [
     { ip: '10.40.0' },
     { uid: '' },
@@ -42,30 +42,34 @@ function refusals(script: GoldenScript, id: number): void {
   script.expectRefusal('address-in-no-network', reserve('10.40.0.10', { vrf: 'lab' }))
   for (const ip of ['10.40.0.0', '10.40.0.255'])
     script.expectRefusal('address-not-usable', reserve(ip))
-  const first = script.runForId(allocate(id))
+  const first = script.runForId(allocate(networkId))
   script.expectRefusal('address-taken', reserve('10.40.0.1'))
   script.run(release(first))
   script.expectRefusal('address-taken', reserve('10.40.0.1'))
-  script.run(updateSubnet(id, { gateway: '10.40.0.2' }))
+  script.run(updateSubnet(networkId, { gateway: '10.40.0.2' }))
   script.expectRefusal('address-taken', reserve('10.40.0.2'))
 }
 
 /** Only the holder can allocate a reserved address. */
-function holders(script: GoldenScript, id: number, { admin, manager, reader }: ScriptUsers): void {
+function holders(
+  script: GoldenScript,
+  networkId: number,
+  { admin, manager, reader }: ScriptUsers,
+): void {
   const mona = script.signedIn(manager, 'allocate')
   const first = script.runForId(reserve('10.40.0.3', { reason: 'Drucker “3”' }), mona)
   script.expectRefusal('address-taken', reserve('10.40.0.3'), mona)
-  script.expectRefusal('address-taken', updateSubnet(id, { gateway: '10.40.0.3' }), mona)
-  const taking = allocate(id, { ip: '10.40.0.3' })
-  script.expectRefusal('address-taken', taking, script.signedIn(admin, 'allocate'))
+  script.expectRefusal('address-taken', updateSubnet(networkId, { gateway: '10.40.0.3' }), mona)
+  const allocateReserved = allocate(networkId, { ip: '10.40.0.3' })
+  script.expectRefusal('address-taken', allocateReserved, script.signedIn(admin, 'allocate'))
   // Using mona's name as the actor is not the same as being signed in as mona.
-  script.expectRefusal('address-taken', taking, { actor: 'mona' })
-  script.run(allocate(id))
-  script.run(allocateWithFacts(id, { owner: 'mona' }, { ip: '10.40.0.3' }), mona)
+  script.expectRefusal('address-taken', allocateReserved, { actor: 'mona' })
+  script.run(allocate(networkId))
+  script.run(allocateWithFacts(networkId, { owner: 'mona' }, { ip: '10.40.0.3' }), mona)
   script.expectRefusal('reservation-ended', cancel(first), mona)
   const anonymous = script.runForId(reserve('10.40.0.6'), { actor: 'carol' })
-  script.expectRefusal('address-taken', allocate(id, { ip: '10.40.0.6' }), { actor: 'dave' })
-  script.run(allocate(id, { ip: '10.40.0.6' }), { actor: 'carol' })
+  script.expectRefusal('address-taken', allocate(networkId, { ip: '10.40.0.6' }), { actor: 'dave' })
+  script.run(allocate(networkId, { ip: '10.40.0.6' }), { actor: 'carol' })
   script.expectRefusal('reservation-ended', cancel(anonymous), { actor: 'carol' })
   const monasReservation = script.runForId(reserve('10.40.0.7'), mona)
   const asReader = script.signedIn(reader)
@@ -78,23 +82,24 @@ function holders(script: GoldenScript, id: number, { admin, manager, reader }: S
   script.expectRefusal('reservation-not-found', cancel(99), mona)
   const readersReservation = script.runForId(reserve('10.40.0.7'), asReader)
   script.run(cancel(readersReservation), script.signedIn(admin, 'admin'))
-  script.run(allocate(id))
+  script.run(allocate(networkId))
 }
 
 /** Reservations move into a new inner network that covers them, and back when it is deleted. */
-function moves(script: GoldenScript, id: number, { manager }: ScriptUsers): void {
+function moves(script: GoldenScript, networkId: number, { manager }: ScriptUsers): void {
   const mona = script.signedIn(manager, 'allocate')
   script.run(reserve('10.40.0.33', { expiresMs: script.timeMs + HOUR_MS }), mona)
   script.run(reserve('10.40.0.35'), mona)
-  script.run(allocate(id, { ip: '10.40.0.34' }))
+  script.run(allocate(networkId, { ip: '10.40.0.34' }))
   script.expectRefusal('reservation-in-the-way', network('10.40.0.33/32'))
   script.expectRefusal('reservation-in-the-way', network('10.40.0.32/30'))
   const gateway = '10.40.0.33'
+  // SINCE supplies a custom field that an earlier chapter made mandatory for subnets.
   const child = subnet('10.40.0.32/29', { gateway, customFields: SINCE })
   script.expectRefusal('address-taken', child)
   const inner = script.runForId(subnet('10.40.0.32/29', { customFields: SINCE }))
   script.expectRefusal('address-taken', updateSubnet(inner, { gateway }))
-  script.expectRefusal('address-in-child', allocate(id, { ip: gateway }), mona)
+  script.expectRefusal('address-in-child', allocate(networkId, { ip: gateway }), mona)
   script.expectRefusal('network-in-use', deleteNetwork(inner))
   script.run(allocate(inner, { ip: gateway }), mona)
   script.run(reserve('10.40.0.66'), mona)
@@ -106,20 +111,31 @@ function moves(script: GoldenScript, id: number, { manager }: ScriptUsers): void
   } as const)
 }
 
-function inManySteps(script: GoldenScript, id: number, { manager }: ScriptUsers): void {
+function bulkAndTransactions(
+  script: GoldenScript,
+  networkId: number,
+  { manager }: ScriptUsers,
+): void {
   const mona = script.signedIn(manager, 'allocate')
   for (const ip of ['10.40.0.90', '10.40.0.91']) script.run(reserve(ip), mona)
-  const steps = [allocateWithFacts(id, { deviceType: 'phone' }, { ip: '10.40.0.90' }), allocate(id)]
-  const late = allocate(id, { ip: '10.40.0.90' })
-  script.expectRefusal('step-refused', { type: 'bulk', steps: [...steps, late] }, mona)
+  const steps = [
+    allocateWithFacts(networkId, { deviceType: 'phone' }, { ip: '10.40.0.90' }),
+    allocate(networkId),
+  ]
+  const duplicate = allocate(networkId, { ip: '10.40.0.90' })
+  script.expectRefusal('step-refused', { type: 'bulk', steps: [...steps, duplicate] }, mona)
   script.expectRefusal('step-refused', { type: 'bulk', steps }, { actor: 'mona' })
   script.run({ type: 'bulk', steps }, mona)
   const validSteps: readonly TransactionStep[] = [
-    allocateWithFacts(id, { owner: 'mona' }, { ip: '10.40.0.91' }),
+    allocateWithFacts(networkId, { owner: 'mona' }, { ip: '10.40.0.91' }),
     { ...releaseWithReason(0, 'tried out'), id: { step: 0 } },
   ]
-  const wrong = childOf(9999)
-  script.expectRefusal('step-refused', { type: 'transaction', steps: [...validSteps, wrong] }, mona)
+  const refusedStep = childOf(9999)
+  script.expectRefusal(
+    'step-refused',
+    { type: 'transaction', steps: [...validSteps, refusedStep] },
+    mona,
+  )
   script.run({ type: 'transaction', steps: validSteps }, mona)
   script.expectRefusal('address-taken', reserve('10.40.0.91'), mona)
 }
@@ -130,36 +146,39 @@ function childOf(parentId: number): TransactionStep {
 }
 
 /** Expiry order: leases first, then holds, then reservations. */
-function expiry(script: GoldenScript, id: number, { manager, reader }: ScriptUsers): void {
+function expiry(script: GoldenScript, networkId: number, { manager, reader }: ScriptUsers): void {
   const mona = script.signedIn(manager, 'allocate')
-  const past = script.runForId(reserve('10.40.0.120', { expiresMs: 0 }), mona)
+  const alreadyExpired = script.runForId(reserve('10.40.0.120', { expiresMs: 0 }), mona)
   const expiresMs = script.timeMs + HOUR_MS
-  const exact = script.runForId(reserve('10.40.0.121', { expiresMs }), script.signedIn(reader))
-  script.run(allocate(id, { ip: '10.40.0.122' }, { ttlMs: 1000 }))
+  const expiresInAnHour = script.runForId(
+    reserve('10.40.0.121', { expiresMs }),
+    script.signedIn(reader),
+  )
+  script.run(allocate(networkId, { ip: '10.40.0.122' }, { ttlMs: 1000 }))
   script.wait(1000)
-  const slice: Command = expire(1)
-  for (let times = 0; times < 2; times++) script.run(slice)
+  const expireOne: Command = expire(1)
+  for (let times = 0; times < 2; times++) script.run(expireOne)
   script.run(expire())
-  script.expectRefusal('reservation-ended', cancel(past), mona)
-  script.run(allocate(id, { ip: '10.40.0.120' }), { actor: 'dave' })
+  script.expectRefusal('reservation-ended', cancel(alreadyExpired), mona)
+  script.run(allocate(networkId, { ip: '10.40.0.120' }), { actor: 'dave' })
   script.until(expiresMs - 1)
   script.run(expire())
   script.until(expiresMs)
   script.run(expire())
-  script.expectRefusal('reservation-ended', cancel(exact), mona)
+  script.expectRefusal('reservation-ended', cancel(expiresInAnHour), mona)
   script.run(expire())
 }
 
-/** Reservations block allocations in, and the deletion of, the network that directly contains them. */
+/** A reservation gets in the way of allocations in its network, and prevents that network's deletion. */
 function inTheWay(script: GoldenScript): void {
-  const id = script.runForId(network('10.41.0.0/29'))
-  const kept = script.runForId(reserve('10.41.0.1', { expiresMs: script.timeMs + HOUR_MS }))
-  script.expectRefusal('network-in-use', deleteNetwork(id))
-  script.expectRefusal('no-space', allocate(id, { count: 6 }))
-  script.run(allocate(id, { prefixLength: 31 }))
+  const networkId = script.runForId(network('10.41.0.0/29'))
+  const reservation = script.runForId(reserve('10.41.0.1', { expiresMs: script.timeMs + HOUR_MS }))
+  script.expectRefusal('network-in-use', deleteNetwork(networkId))
+  script.expectRefusal('no-space', allocate(networkId, { count: 6 }))
+  script.run(allocate(networkId, { prefixLength: 31 }))
   script.expectRefusal('address-taken', reserve('10.41.0.3'))
-  script.run(cancel(kept, 'moved'))
-  script.expectRefusal('network-in-use', deleteNetwork(id))
+  script.run(cancel(reservation, 'moved'))
+  script.expectRefusal('network-in-use', deleteNetwork(networkId))
   const ipv6 = script.runForId(network('2001:db8:41::/64'))
   script.run(reserve('2001:DB8:41:0::7', { expiresMs: script.timeMs + HOUR_MS }))
   script.expectRefusal('reservation-in-the-way', network('2001:db8:41::7/128'))

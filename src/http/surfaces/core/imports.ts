@@ -87,6 +87,7 @@ const readImport = defineRoute({
   summary: 'Read an import and its progress',
   permission: 'read',
   reads: true,
+  // The documentation does not list If-None-Match and 304 for this route.
   tagged: false,
   answers: { 200: { description: 'The import.', schema: Import } },
   handle: async call => {
@@ -170,7 +171,7 @@ async function applyOrUndo(call: Call, type: 'import.apply' | 'import.undo'): Pr
   return importAnswer(findImport(call), 202)
 }
 
-/** @throws ApiError 422, 429 */
+/** Limits concurrent parsing; `app.importsRead` counts the files being parsed now. @throws ApiError 422, 429 */
 async function withParseSlot(app: App, work: () => Promise<string>): Promise<string> {
   if (app.importsRead >= CONCURRENT_PARSES_MAX)
     throw new ApiError(
@@ -191,11 +192,12 @@ async function withParseSlot(app: App, work: () => Promise<string>): Promise<str
   }
 }
 
-/** Yields to other requests while planning. @returns the id of the import */
+/** Parses the upload and stores its import plan, yielding to other requests meanwhile. @returns the import's id */
 async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<string> {
   const { name, bytes, choices, options } = await readUpload(call, query)
   const { rows, ...fileInfo } = await readInThread(bytes, choices)
   await call.awaitRead()
+  // The plan is stored in parts, each small enough for the replicated state.
   const parts = new PlanParts(rows.roughCount)
   const plan = makePlan(rows, new ImportState(call.app.store), options)
   await visitInSlices(call, parts.fill(plan), () => {})

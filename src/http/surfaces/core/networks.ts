@@ -77,6 +77,7 @@ const createNetwork = defineRoute({
   example: { cidr: '10.0.0.0/24', description: 'Servers' },
   answers: { 201: { description: 'The new network.', schema: views.Network.schema } },
   handle: async (call, { body }) => {
+    // `never` and '': this is not a step of a transaction, so it has no step references and no field name prefix.
     const { result, headers } = await submit(call, networkCommand<never>(body, ''), body)
     const network = expectNetwork(result)
     headers.push('Location', `/api/v1/networks/${formatId.network(network.id)}`)
@@ -172,25 +173,28 @@ function vrfOf({ app }: Call, { vrfId }: Network): Vrf | null {
   return app.store.reads.vrf(vrfId)
 }
 
-/** The network's revision, plus its VRF's if that changed later, because the response includes the VRF's name. */
+/** The network's revision. The response includes the VRF's name, so the VRF's revision is appended if it is newer. */
 function etagOf(call: Call, network: Network): string {
   const { revision } = network
   const vrfRevision = vrfOf(call, network)?.revision ?? 0
   return vrfRevision > revision ? `${revision}-${vrfRevision}` : String(revision)
 }
 
-/** Like `ifMatchRevision`, but also checks the VRF revision in the ETag. @throws ApiError 400, 412 */
+/**
+ * The network revision that If-Match requires, or null. If the ETag includes a VRF revision, that is checked here.
+ * @throws ApiError 400, 412
+ */
 export async function ifMatchNetwork(call: Call): Promise<number | null> {
   const revision = ifMatchRevision(call)
-  const tags = ifMatchTags(call) ?? []
-  if (!tags.some(etag => etag.includes('-'))) return revision
+  const etags = ifMatchTags(call) ?? []
+  if (!etags.some(etag => etag.includes('-'))) return revision
   await call.awaitNewest()
   const network = call.app.store.reads.network(requireId('Network', call.param('id')))
   // The network is gone or has another revision, perhaps because this is a retry. Submit the command anyway: the state
   // machine replays the result for a known idempotency key, and refuses otherwise.
-  if (network === null || !revisionsOf(tags).includes(network.revision)) return revision
+  if (network === null || !revisionsOf(etags).includes(network.revision)) return revision
   const [etag, revisionOnly] = [etagOf(call, network), String(network.revision)]
-  if (tags.includes(`"${etag}"`) || tags.includes(`"${revisionOnly}"`)) return network.revision
+  if (etags.includes(`"${etag}"`) || etags.includes(`"${revisionOnly}"`)) return network.revision
   throw new Refused({
     code: 'revision-mismatch',
     expected: revision ?? 0,

@@ -11,7 +11,7 @@ const writePage = jsonWriter(schemas.CommentPage)
 
 type CommentTarget = Pick<Comment, 'resourceType' | 'resourceId'>
 
-/** Call `awaitRead` first. */
+/** Responds with one page of the target's comments. Call `awaitRead` first. */
 export function commentsAnswer(call: Call, target: CommentTarget, query: PageAsked): Answer {
   const { rows, total } = call.app.store.reads.regions.commentPage(target, windowOf(query))
   const results = rows.map(comment => schemas.Comment.toObject(comment, call))

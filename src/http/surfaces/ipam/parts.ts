@@ -9,6 +9,7 @@ const ID_CHARS_MAX = 64
 /** Maximum number of items per bulk request. */
 export const BULK_MAX = 100
 
+/** Options for a number in a range, with the error message for a value outside it. */
 export const between = (minimum: number, maximum: number) => ({
   minimum,
   maximum,

@@ -16,13 +16,17 @@ import {
 /** `ranks[i]` is the rank of value i; `count` is the number of distinct values. */
 type Ranking = { readonly ranks: readonly number[]; readonly count: number }
 
-/** @returns each region's key (X · 256 + Y) and rank, as parallel arrays @throws ClientGone */
+/**
+ * @param hits the regions that the search found
+ * @returns two parallel arrays: `keys` identifies each region as X · 256 + Y, and `ranks` has its rank
+ * @throws ClientGone
+ */
 export async function ranked(
   call: Call,
   hits: readonly RegionHit[],
-  { keys }: SearchOrder,
+  { keys: sortKeys }: SearchOrder,
 ): Promise<NonNullable<HostQuery['regions']>> {
-  const [firstKey, ...laterKeys] = keys
+  const [firstKey, ...laterKeys] = sortKeys
   let ranking =
     firstKey === undefined
       ? { ranks: hits.map(() => 0), count: 1 }

@@ -85,6 +85,7 @@ export const MadeWebhook = Type.Object(
   { title: 'MadeWebhook', ...strict },
 )
 
+/** `pagedIfAll` adds the `pagination` field, which is present only with `all=true`. */
 export const Webhooks = Type.Object(
   { webhooks: Type.Array(Webhook.schema), ...pagedIfAll },
   { title: 'Webhooks', ...strict },
@@ -107,6 +108,7 @@ export const Delivery = view<DeliveryAttempt, Call>('Delivery', {
   error_message: [errorMessage, attempt => attempt.error],
 })
 
+/** `TrialsView` is the interface for sending test webhooks and test mail. */
 type TestResult = Awaited<ReturnType<TrialsView['webhook']>>
 
 /** The result of sending a test event. */

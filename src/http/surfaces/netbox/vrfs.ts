@@ -37,6 +37,7 @@ export const vrfKind = defineKind({
   nouns: 'VRFs',
   fields,
   unique: ['name', 'rd'],
+  // The fields of NetBox's brief form, besides id, url, display and description.
   brief: ['name', 'rd'],
   filters: {
     name: byText(({ name }: Vrf) => name),
@@ -46,6 +47,7 @@ export const vrfKind = defineKind({
   find: (id, { reads }) => (id === DEFAULT_VRF_ID ? null : reads.vrf(id)),
   sortedBy: ({ name }) => name,
   all: ({ reads }) => reads.vrfs().filter(({ id }) => id !== DEFAULT_VRF_ID),
+  // `common` gives the fields that all NetBox objects have; `show` gives those specific to VRFs.
   common: (vrf, { reads }) => ({
     display: displayOf(vrf),
     description: vrf.description,
@@ -89,11 +91,13 @@ function validated(input: Input, id: number | null, { reads }: Context): Input {
   if (input.enforce_unique === false)
     throw new WrongFields({ enforce_unique: ['Addresses are unique in every VRF here.'] })
   const { rd = null } = input
-  // A duplicate name is left to the command, which is either refused or recognized as a retry.
+  // On create, a VRF with the same name is not an `rd` conflict, because the request may be a retry. If it is not, the
+  // command is refused for the duplicate name.
   const ownId = id ?? reads.vrfNamed(input.name ?? '')?.id
   const isTaken = rd !== null && reads.vrfs().some(vrf => vrf.id !== ownId && rdOf(vrf) === rd)
   if (isTaken) throw new WrongFields({ rd: ['VRF with this route distinguisher already exists.'] })
   return input
 }
 
-export const vrfRoutes = objectRoutes(vrfKind, { name: 'Mgmt', description: 'Management' })
+const exampleBody = { name: 'Mgmt', description: 'Management' }
+export const vrfRoutes = objectRoutes(vrfKind, exampleBody)

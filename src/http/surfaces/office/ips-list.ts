@@ -28,6 +28,7 @@ import {
 import type { Status } from './ips-schemas.js'
 import type { Window } from './numbered-pages.js'
 
+/** A request for one page of addresses. `Window` is the page's `skip` and `limit`. */
 export type AskedAddresses = Window & {
   /** null means all subnets. */
   readonly subnet: Network | null
@@ -49,7 +50,7 @@ export type FoundAddresses = {
   readonly totalIsExact: boolean
 }
 
-/** Counting stops at this many conflicts. */
+/** Counting stops at this many conflicts (addresses seen with more than one MAC address). */
 const CONFLICTS_MAX = 10_000
 const CONFLICTS_PAGE = 500
 
