@@ -1,6 +1,6 @@
 // Rules for new passwords, following NIST SP 800-63B, 5.1.1.2: length limits, but no composition rules.
 
-/** Code points after normalization. */
+/** Both limits count code points after normalization. */
 export const PASSWORD_CHARS_MIN = 8
 export const PASSWORD_CHARS_MAX = 128
 /** In UTF-16 code units, before normalization. Longer input is rejected without any processing. */
@@ -30,7 +30,7 @@ export function explainPassword(password: string, username: string): PasswordRea
   const characters = [...normalizePassword(password)]
   if (characters.length < PASSWORD_CHARS_MIN) return 'too-short'
   if (characters.length > PASSWORD_CHARS_MAX) return 'too-long'
-  if (sameName(password, username)) return 'is-user-name'
+  if (equalsUsername(password, username)) return 'is-user-name'
   return new Set(characters).size === 1 ? 'one-character' : null
 }
 
@@ -39,6 +39,6 @@ export function normalizePassword(password: string): string {
   return password.normalize('NFKC')
 }
 
-function sameName(password: string, username: string): boolean {
+function equalsUsername(password: string, username: string): boolean {
   return normalizePassword(password).toLowerCase() === normalizePassword(username).toLowerCase()
 }

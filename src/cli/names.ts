@@ -49,7 +49,7 @@ export type Scope = { readonly network?: string | undefined; readonly vrf?: stri
 /**
  * The id of a live allocation.
  * @param name its id, its first address, or its range or block as `ipam list` shows it
- * @throws RefusedError when there is none, when several VRFs have one, and when the address is only a part of it
+ * @throws RefusedError if `name` matches no allocation, one in each of several VRFs, or only part of one
  */
 export async function allocationId(client: Client, name: string, scope: Scope): Promise<string> {
   const text = name.trim()

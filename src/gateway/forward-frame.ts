@@ -10,6 +10,7 @@ export const FORWARD_BYTES_MAX = 1 << 20
 const FORWARD = 1
 const REFUSED = 2
 
+/** `sequence` is the forwarding node's number for the request; a refusal refers to it. */
 export type ForwardedCommand = { readonly sequence: number; readonly bytes: Uint8Array }
 
 /**
@@ -19,6 +20,7 @@ export type ForwardedCommand = { readonly sequence: number; readonly bytes: Uint
 const refusalReasons = ['not-leader', 'overloaded', 'unreadable', 'too-new'] as const
 export type RefusalReason = (typeof refusalReasons)[number]
 
+/** `start` counts the forwarding node's process starts, so that it can ignore replies meant for an earlier run. */
 export type ForwardFrame =
   | {
       readonly type: 'forward'
@@ -51,7 +53,6 @@ export function splitIntoFrames<C extends ForwardedCommand>(commands: readonly C
   return frames
 }
 
-/** `start` is the forwarding node's start count, which lets it ignore replies meant for an earlier run. */
 export function encodeForwardFrame(frame: ForwardFrame): Uint8Array {
   return frame.type === 'forward'
     ? packr.pack([

@@ -15,7 +15,7 @@ export type AddressColumn = {
 
 /** Columns that describe only the main address's network or range. */
 const mainAddressUses: ReadonlySet<ColumnUse | null> = new Set(['mask', 'network', 'last'])
-/** Columns that describe the main interface, so they also apply to the other half of a dual-stack pair. */
+/** Columns that describe the main interface. They apply to the main address and to its IPv4 or IPv6 counterpart. */
 const mainInterfaceUses: ReadonlySet<ColumnUse | null> = new Set([
   'mac',
   'clientId',
@@ -26,7 +26,10 @@ const mainInterfaceUses: ReadonlySet<ColumnUse | null> = new Set([
   'port',
 ])
 
-/** The main column comes first: the first one with a plain header, or else the leftmost. */
+/**
+ * The main column comes first: the first one without a label, or else the leftmost. A label is what a header says
+ * besides "IP address" or "MAC", such as "iLO". A labelled MAC column belongs to the address with the same label.
+ */
 export function addressColumnsOf(
   columns: readonly Column[],
   rows: readonly SheetRow[],

@@ -1,4 +1,5 @@
-// Rows of tables that list networks, ranges, VLANs or VRFs.
+// Reads the rows of tables that list networks, ranges, VLANs, AS numbers or VRFs. A `Line` is one input row, with cells
+// accessed by column meaning; `Rows` collects what is read from it.
 import { formatAddress, networkRange, parseCidr, usableRange } from '../ledger/index.js'
 import {
   type ParsedAddressCell,
@@ -23,12 +24,12 @@ export function descriptionOf(line: Line): string | null {
 }
 
 /** Statuses that need no tag, as they are implied by how the row is imported. */
-const implied: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
+const impliedStatuses: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
 
 /** Values with no matching field are kept as tags, so that nothing is lost. */
 export function tagsOf(line: Line): string[] {
   const { status } = line
-  const statusTag = implied.has(status) ? null : (status ?? line.textOrNull('status'))
+  const statusTag = impliedStatuses.has(status) ? null : (status ?? line.textOrNull('status'))
   const role = line.textOrNull('role')
   const section = line.textOrNull('section')
   return [
@@ -42,6 +43,7 @@ export function tagsOf(line: Line): string[] {
 export function readNetworkLine(line: Line, rows: Rows): void {
   const { row } = line
   const text = line.text('network')
+  // A VLAN without a network is reported, unless it is just the IPv6 column that is empty.
   if (text === '' && line.text('vlan') !== '' && !/v6/i.test(line.columns.titleOf('network')))
     rows.leaveOut(row, 'network', '', 'the row has no network')
   else if (text.endsWith('(folder)'))
@@ -55,7 +57,7 @@ export function readNetworkLine(line: Line, rows: Rows): void {
 
 type NetworkCell = Extract<ParsedAddressCell, { kind: 'network' }>
 
-/** The row's network column, completed by its mask column. */
+/** The row's network column, completed by its mask column. `Unclear` holds the reason why a value is unusable. */
 function networksOf(line: Line): (NetworkCell | Unclear)[] {
   const mask = line.text('mask')
   return readAddresses(line.cell('network')).map(parsed => {
@@ -137,12 +139,12 @@ export function readRangeLine(line: Line, rows: Rows): void {
   const network = networkOf(line)
   const range = rangeIn(line, network)
   if (network !== null) {
-    const isOnlyNetwork =
+    const isWholeNetwork =
       range.kind === 'range' && spansWholeNetwork(network, range.first, range.last)
-    if (isOnlyNetwork || listsNetworks(line))
+    if (isWholeNetwork || listsNetworks(line))
       addNetwork(line, { kind: 'network', cidr: network }, rows)
     else rows.network(row, { vrf, cidr: network, location: line.textOrNull('location') })
-    if (isOnlyNetwork) return
+    if (isWholeNetwork) return
   }
   const isDhcp = /dhcp/i.test(line.columns.titleOf('first'))
   const common = {

@@ -5,7 +5,7 @@ import type { Item, ItemRow, ReadRow } from './rows.js'
 
 const BATCH_ROWS = 128
 
-/** Can be sent to another thread. `bytes`: a line of JSON for each row. */
+/** Can be sent to another thread. `bytes`: one line of JSON per row, compressed. `types`: the item types in it. */
 export type RowBatch = { readonly types: readonly Item['type'][]; readonly bytes: Uint8Array }
 
 export class RowPacker {
@@ -36,6 +36,7 @@ export class RowPacker {
 /** Rows are indexed from 0, in the order in which they were read. */
 export class PackedRows {
   readonly #batches: readonly RowBatch[]
+  /** Caches the batch that was unpacked last. */
   #unpacked: { readonly batch: number; readonly lines: readonly string[] } | null = null
 
   constructor(batches: readonly RowBatch[]) {
@@ -60,8 +61,8 @@ export class PackedRows {
     }
   }
 
-  at(at: number): ReadRow {
-    return JSON.parse(this.#linesOf(Math.floor(at / BATCH_ROWS))[at % BATCH_ROWS] as string)
+  at(index: number): ReadRow {
+    return JSON.parse(this.#linesOf(Math.floor(index / BATCH_ROWS))[index % BATCH_ROWS] as string)
   }
 
   *#rowsOf(batch: number): Generator<readonly [at: number, row: ReadRow]> {

@@ -16,7 +16,7 @@ export type SheetRow = {
   readonly above?: ReadonlyMap<number, Cell> | null
 }
 
-/** Placeholders that mean "empty". */
+/** Placeholders that mean "empty", in several languages, as `wordOf` normalizes them: lower case, no final dot. */
 const placeholders: ReadonlySet<string> = new Set(
   ' na n/a n.a #n/a [n/a] [n/s] none null nil undefined <empty> k.a n.v kein keine aucun aucune ninguno ninguna nessuno 无 ?'.split(
     ' ',

@@ -46,6 +46,7 @@ export function prepareJoining(
 ): Joining {
   const self = ownNodeSpec(config)
   const { dataUuid, bootstrap: recordedBootstrap } = directory.identity
+  // The configured initial members. A node that joins an existing cluster lists none.
   const listed = config.join ? [] : config.nodes.length > 0 ? [...config.nodes] : [self]
   listed.sort((left, right) => left.nodeId - right.nodeId)
   const bootstrap = new ClusterBootstrap(
@@ -54,14 +55,15 @@ export function prepareJoining(
       ...self,
       dataUuid,
       logEmpty: empty,
+      // The initial members as recorded on disk; null before bootstrap.
       beginning: recordedBootstrap,
     },
     { record: members => directory.recordBootstrap(members), log: dependencies.log },
   )
   // Cached, because peer links may still need it after the store has closed or failed.
   let cluster: ClusterIdentity | null = null
-  const program = { program: programVersion, commandVersion: COMMAND_VERSION }
-  const policy = createPeerPolicy({ clusterId: config.clusterId, ...program }, bootstrap, {
+  const ownVersions = { program: programVersion, commandVersion: COMMAND_VERSION }
+  const policy = createPeerPolicy({ clusterId: config.clusterId, ...ownVersions }, bootstrap, {
     members: () => cluster?.members ?? null,
     isRemoved: nodeId => cluster?.removed?.includes(nodeId) === true,
     clusterUuid: () => cluster?.clusterUuid ?? directory.identity.clusterUuid,
@@ -99,12 +101,13 @@ export function prepareJoining(
     bootstrap,
     connected: () => {
       const { nodeId, raftAddress, apiAddress } = self
+      // `named`: the addresses come from the `nodes` option and are not just listen addresses.
       const thisNode = { nodeId, raftAddress, apiAddress, dataUuid, named: !config.join }
       return [thisNode, ...bootstrap.connectedPeers()]
     },
     peerVersions: () => {
       return new Map(
-        [...bootstrap.heard(), { nodeId: self.nodeId, ...program }].map(version => [
+        [...bootstrap.heard(), { nodeId: self.nodeId, ...ownVersions }].map(version => [
           version.nodeId,
           version,
         ]),
@@ -116,7 +119,7 @@ export function prepareJoining(
       return refusal?.code === 'removed' ? refusal.message : null
     },
     useState(state) {
-      const check = (): void => {
+      const refreshCluster = (): void => {
         const previous = cluster
         cluster = state.reads.cluster()
         if (cluster === previous) return
@@ -124,8 +127,8 @@ export function prepareJoining(
         // Rechecks all peer links, so that a removed member learns of its removal.
         transport.announce()
       }
-      check()
-      return state.onApplied(check)
+      refreshCluster()
+      return state.onApplied(refreshCluster)
     },
   }
 }
@@ -154,12 +157,13 @@ function peerAddresses(
 
 /** Members whose replacement has connected from the same address, as after losing the disk of a machine. */
 function displacedNodeIds(members: readonly Member[]): readonly number[] {
-  const successors = members.filter(({ dataUuid }) => dataUuid !== null)
+  // An added member has no `dataUuid` until it first connects.
+  const contactedMembers = members.filter(({ dataUuid }) => dataUuid !== null)
   return members
     .filter(({ nodeId, leaving, raftAddress }) => {
       const isSuccessor = (other: Member) =>
         other.replaces === nodeId && other.raftAddress === raftAddress
-      return leaving === true && successors.some(isSuccessor)
+      return leaving === true && contactedMembers.some(isSuccessor)
     })
     .map(({ nodeId }) => nodeId)
 }

@@ -25,7 +25,7 @@ export type Restored = {
   readonly hasSecret: boolean
 }
 
-/** Names that an empty directory may contain. */
+/** A directory with only these entries still counts as empty. */
 const IGNORED_NAMES = new Set(['lost+found', OWN_SECRET_FILE])
 
 /**
@@ -46,7 +46,7 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
     const identity = freshIdentity(nodeId, clusterUuid)
     const { dataUuid } = identity
     // Rewrite the state as a new single-member cluster, make it current, and start an empty Raft log at its index.
-    const mark = refoundState(path, {
+    const logPosition = refoundState(path, {
       action: 'cluster.restored',
       clusterUuid,
       member: { nodeId, raftAddress: '', apiAddress: '', dataUuid },
@@ -56,11 +56,11 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
       effectsOff: true,
       termAbove: header.term,
     })
-    await adoptState(directory, path, mark)
-    await refoundLog(directory, identity, mark)
+    await adoptState(directory, path, logPosition)
+    await refoundLog(directory, identity, logPosition)
     await lock.release()
     const hasSecret = existsSync(join(directory, OWN_SECRET_FILE))
-    return { header, report, clusterUuid, index: mark.index, hasSecret }
+    return { header, report, clusterUuid, index: logPosition.index, hasSecret }
   } catch (error) {
     await lock.release()
     await clear(directory)
@@ -84,6 +84,6 @@ async function clear(directory: string): Promise<void> {
 }
 
 function damagedMessage({ findings }: CheckReport): string {
-  const first = findings.slice(0, 3).map(({ area, message }) => `${area}: ${message}`)
-  return `The state in the backup is damaged, and nothing was restored: ${first.join(' ')}`
+  const firstFindings = findings.slice(0, 3).map(({ area, message }) => `${area}: ${message}`)
+  return `The state in the backup is damaged, and nothing was restored: ${firstFindings.join(' ')}`
 }

@@ -7,8 +7,8 @@ export type RaftDriverOptions = {
   /** Length of one tick. Ticks are derived from elapsed time, not from counting timer callbacks. */
   readonly tickMs: number
   /**
-   * A gap of more than this many ticks between clock checks is a stall. Queued messages are then handled before any
-   * ticks.
+   * If more than this many ticks pass between two checks of the clock, the process has stalled. Queued messages are
+   * then handled before any ticks.
    */
   readonly stallTicksMax: number
   /** The most entries applied at once, so that the event loop is blocked for less than 10 ms. */
@@ -39,13 +39,13 @@ export class RaftError extends Error {
 }
 
 export type RaftStatus = RaftNodeStatus & {
-  /** Monotonic ms since this node last heard a leader (0 on the leader itself); null when never. */
+  /** Monotonic ms since this node last heard from a leader (0 on the leader itself); null if it never has. */
   readonly leaderHeardMs: number | null
   /** Highest commit index heard from the leader; on the leader, its own commit index. */
   readonly leaderCommit: Index
   /** Difference between the fastest and slowest known clock of a voter; only on the leader. */
   readonly clockSkewMs?: number | undefined
-  /** The voters' clocks minus the cluster's time; null while fewer than a majority are known. Only on the leader. */
+  /** How far the voters' clocks are ahead of cluster time; null until a majority are known. Only on the leader. */
   readonly clocksAheadMs?: number | null | undefined
   /** Duration of the current call to the log store; 0 when there is none. */
   readonly diskWaitMs: number
@@ -65,9 +65,9 @@ export interface Raft {
   /** Resolves when the change is applied here. @throws RaftError change-refused, no-leader, deadline */
   changeMembership(change: MembershipChange, deadlineMs: number): Promise<void>
   /**
-   * The index a read must wait for. With `quorum` it uses ReadIndex (thesis 6.4); otherwise the leader answers without
-   * confirming its leadership. Callers in one event loop turn share a request, which is retried across elections until
-   * `deadlineMs` (monotonic).
+   * The index a read must wait for. With `quorum` it uses ReadIndex (Raft thesis, 6.4); otherwise the leader answers
+   * without confirming its leadership. Callers in one event loop turn share a request, which is retried across
+   * elections until `deadlineMs` (monotonic).
    * @throws RaftError
    */
   readIndex(quorum: boolean, deadlineMs: number): Promise<Index>

@@ -18,20 +18,31 @@ const roles = ['nobody', 'user', 'manager', 'admin'] as const
 type Placeholders = ReadonlyMap<string, string>
 
 t.test('every /ipam endpoint, as every role', async t => {
+  // One node, which evaluates notification rules every second (FAST_REVIEWS).
   const cluster = await startSignedInCluster(t, 1, FAST_REVIEWS)
   const [url = ''] = cluster.urls
-  const { tokens, filling } = await prepare(cluster)
+  const { tokens, placeholdersByRole } = await prepare(cluster)
   t.comment(`${'endpoint'.padEnd(80)} ${roles.join(' ')}  fields`)
   const secrets: string[] = []
   for (const endpoint of ipamEndpoints) {
     const statuses: number[] = []
     let lastBody: unknown = null
-    for (const [n, token] of tokens.entries()) {
-      const placeholders = await createPrerequisite(url, token, endpoint, n, new Map(filling[n]))
+    for (const [roleIndex, token] of tokens.entries()) {
+      const placeholders = await createPrerequisite(
+        url,
+        token,
+        endpoint,
+        roleIndex,
+        new Map(placeholdersByRole[roleIndex]),
+      )
       // Alternate between the two path prefixes.
-      const path = fill(n % 2 === 0 ? endpoint.path : `/api/v1${endpoint.path}`, placeholders)
+      const path = fill(
+        roleIndex % 2 === 0 ? endpoint.path : `/api/v1${endpoint.path}`,
+        placeholders,
+      )
       const body =
-        JSON.parse(fill(JSON.stringify(endpoint.body?.(n) ?? null), placeholders)) ?? undefined
+        JSON.parse(fill(JSON.stringify(endpoint.body?.(roleIndex) ?? null), placeholders)) ??
+        undefined
       const answer = await ask(url, token, endpoint.method, path, body)
       statuses.push(answer.status)
       lastBody = answer.body
@@ -53,6 +64,7 @@ t.test('every /ipam endpoint, as every role', async t => {
     )
     t.comment(`${name.padEnd(80)} ${statuses.join('  ')}  ${fields.length}`)
   }
+  // Guards against endpoints being dropped from the table.
   t.ok(ipamEndpoints.length >= 32 + 25, `${ipamEndpoints.length} endpoints`)
 
   const [daemon] = cluster.daemons
@@ -78,8 +90,8 @@ function hasValidErrorBody(status: number, body: unknown): boolean {
   return success === false && typeof error === 'string' && typeof message === 'string'
 }
 
-function fill(path: string, placeholders: Placeholders): string {
-  return path.replace(
+function fill(template: string, placeholders: Placeholders): string {
+  return template.replace(
     /\{(\w+)\}/g,
     (all, placeholder: string) => placeholders.get(placeholder) ?? all,
   )
@@ -90,11 +102,11 @@ async function createPrerequisite(
   url: string,
   token: string | null,
   endpoint: IpamEndpoint,
-  n: number,
+  roleIndex: number,
   placeholders: Map<string, string>,
 ): Promise<Placeholders> {
   if (endpoint.before === undefined || token === null) return placeholders.set('made', 'nothing')
-  const [path, body, field] = endpoint.before(n)
+  const [path, body, field] = endpoint.before(roleIndex)
   const answer = await ask(
     url,
     token,
@@ -109,7 +121,7 @@ async function createPrerequisite(
 /** Creates users and test data. @returns each caller's token and placeholder values, in the order of `roles` */
 async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<{
   readonly tokens: readonly (string | null)[]
-  readonly filling: readonly Placeholders[]
+  readonly placeholdersByRole: readonly Placeholders[]
 }> {
   const world = new IpamWorld(url, admin)
   for (const [username, role] of [
@@ -120,7 +132,7 @@ async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<{
     await world.post('/api/users', { username, email, password: ADMIN_PASSWORD, role })
   }
   const region = await world.region(5, 23, 'base')
-  const made = await world.post('/ipam/hosts', {
+  const host = await world.post('/ipam/hosts', {
     ...{ region_id: region, hostname: 'web-1' },
     device_type: 'VM',
   })
@@ -128,33 +140,35 @@ async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<{
     webhook_url: `${url}/livez`,
     events: ['region.created'],
   })
+  // Creating a second region triggers the webhook, so that it has a delivery to list.
   await world.region(5, 24, 'an event')
   await world.delivery(stringField(hook, 'webhook_id'))
   const common = [
     ['region', region],
-    ['host', stringField(made, 'host_id')],
+    ['host', stringField(host, 'host_id')],
     ['hook', stringField(hook, 'webhook_id')],
   ] as const
   const tokens = [null, await signIn(url, 'reader'), await signIn(url, 'manager'), admin]
-  const filling: Placeholders[] = []
+  const placeholdersByRole: Placeholders[] = []
   for (const token of tokens) {
     const placeholders = new Map<string, string>(common)
     if (token !== null) {
       const userWorld = new IpamWorld(url, token)
+      // A utilization threshold of 0% matches every region, so the user gets a notification.
       await userWorld.rule('everything', 0)
       placeholders.set(
         'notification',
         await until('a notification arrives', () => userWorld.notification()),
       )
     }
-    filling.push(placeholders)
+    placeholdersByRole.push(placeholders)
   }
-  return { tokens, filling }
+  return { tokens, placeholdersByRole }
 }
 
 /** @param path such as `results.0.region_id` @returns undefined if there is no such field */
 function valueAt(value: unknown, path: string): unknown {
-  return path.split('.').reduce<unknown>((at, name) => {
-    return typeof at === 'object' && at !== null ? Reflect.get(at, name) : undefined
+  return path.split('.').reduce<unknown>((parent, name) => {
+    return typeof parent === 'object' && parent !== null ? Reflect.get(parent, name) : undefined
   }, value)
 }

@@ -21,7 +21,7 @@ const WARM_UP_SECONDS = Number(process.env.BENCH_WARM_UP_SECONDS ?? 15)
 const READ_CLIENTS = 64
 const BLOCK_CLIENTS = [1, 64]
 /** Child prefixes per second with one client, as published in go-ipam's README for its storage backends. */
-const GO_IPAM = { Redis: 777, etcd: 258 } as const
+const GO_IPAM_RATES = { Redis: 777, etcd: 258 } as const
 const CLIENTS = (process.env.BENCH_CLIENTS ?? '1,16,64,256').split(',').map(Number)
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-bench-'))
@@ -44,6 +44,7 @@ try {
 }
 
 type Requests = (url: URL, client: number) => readonly Buffer[]
+/** One workload, as requests to ipam (`ours`) and to etcd (`theirs`). `status` is the HTTP status ipam must return. */
 type Contest = {
   readonly name: string
   readonly clients: number
@@ -157,16 +158,16 @@ async function post(url: URL, path: string, body: object): Promise<{ id: string 
   return (await response.json()) as { id: string }
 }
 
-function report(work: string, turns: readonly Turn[]): void {
+function report(contestName: string, turns: readonly Turn[]): void {
   const ours = medians(turns.map(turn => turn.ours))
   const text = ({ perSecond, p50Ms, p99Ms }: Figures) =>
     `${Math.round(perSecond)}/s p50 ${p50Ms.toFixed(2)} p99 ${p99Ms.toFixed(2)} ms`
-  const beside = (side: 'theirs' | 'older') => {
+  const comparedWith = (side: 'theirs' | 'older') => {
     const other = medians(turns.flatMap(turn => turn[side] ?? []))
     return `${text(other)} | ${(ours.perSecond / other.perSecond).toFixed(2)} x`
   }
-  print(`${work}: ${text(ours)} | ${etcd === null ? '-' : beside('theirs')}`)
-  if (older.length > 0) print(`  older program: ${beside('older')}`)
+  print(`${contestName}: ${text(ours)} | ${etcd === null ? '-' : comparedWith('theirs')}`)
+  if (older.length > 0) print(`  older program: ${comparedWith('older')}`)
 }
 
 function medians(all: readonly Figures[]): Figures {
@@ -181,7 +182,7 @@ function medians(all: readonly Figures[]): Figures {
 
 function reportBesideGoIpam(turns: readonly Turn[]): void {
   const ours = median(turns.map(turn => turn.ours.perSecond))
-  const published = Object.entries(GO_IPAM).map(
+  const published = Object.entries(GO_IPAM_RATES).map(
     ([store, perSecond]) => `${(ours / perSecond).toFixed(2)} x its ${perSecond}/s on ${store}`,
   )
   print(`  beside go-ipam's published child prefixes: ${published.join(', ')}`)

@@ -15,7 +15,7 @@ const REPEATS = 40
 const PASSWORD = 'correct horse battery'
 const LOGINS_PER_SECOND = 50
 const LOGIN_SECONDS = 10
-const kinds = ['web', 'db', 'mail', 'printer', 'camera'] as const
+const hostKinds = ['web', 'db', 'mail', 'printer', 'camera'] as const
 
 const queries: readonly (readonly [name: string, path: string])[] = [
   ['all addresses', '/api/ips'],
@@ -67,7 +67,7 @@ async function run(): Promise<void> {
   await call(url, '/api/v1/networks', { method: 'POST', body: { cidr: '10.0.0.0/8' } })
   const subnet = { network: '192.168.0.0/16', gateway: '192.168.0.1', vlan_id: 7 }
   await call(url, '/api/subnets', { method: 'POST', headers, body: subnet })
-  await fill(url, ALLOCATIONS, factsOf)
+  await fill(url, ALLOCATIONS, allocationFieldsOf)
   const begunMs = performance.now()
   for (let status = 503; status === 503; await sleep(100)) {
     status = (await call(url, '/api/ips/search?q=needle', { headers })).status
@@ -77,7 +77,7 @@ async function run(): Promise<void> {
   )
   const plain = await timeQuery('a plain GET', '/api/v1/allocations/alloc-1', headers, null)
   for (const [name, path] of queries) await timeQuery(name, path, headers, plain)
-  await loginsAndLag()
+  await measureLagDuringLogins()
 }
 
 async function timeQuery(
@@ -95,6 +95,7 @@ async function timeQuery(
   }
   const [first = 0] = times
   times.sort((one, other) => one - other)
+  // `at` takes a percentile.
   const median = at(times, 0.5)
   const ratio = plainMs === null ? '' : `${(median / plainMs).toFixed(1)} x`
   const figures = [median, at(times, 0.95), first].map(ms => ms.toFixed(1))
@@ -105,17 +106,18 @@ async function timeQuery(
 }
 
 /** Sends real sign-ins, each of which hashes a password. The hasher's own limit decides how many succeed. */
-async function loginsAndLag(): Promise<void> {
+async function measureLagDuringLogins(): Promise<void> {
   const lag = async () => {
     const { body } = await call(url, '/metrics')
     return Number(/^nodejs_eventloop_lag_max_seconds (\S+)$/m.exec(String(body))?.[1]) * 1000
   }
+  // Each read resets the maximum, so discard what has built up so far.
   await lag()
   await sleep(1000)
-  const restMs = await lag()
+  const idleLagMs = await lag()
   const counts = new Map<number, number>()
   const logins: Promise<void>[] = []
-  let worstMs = 0
+  let worstLagMs = 0
   for (let second = 0; second < LOGIN_SECONDS; second++) {
     for (let n = 0; n < LOGINS_PER_SECOND; n++) {
       const body = { username: 'admin', password: PASSWORD }
@@ -126,13 +128,13 @@ async function loginsAndLag(): Promise<void> {
       )
       await sleep(1000 / LOGINS_PER_SECOND)
     }
-    worstMs = Math.max(worstMs, await lag())
+    worstLagMs = Math.max(worstLagMs, await lag())
   }
   await Promise.all(logins)
   const answers = [...counts].map(([status, count]) => `${count} x ${status}`).join(', ')
   print(`${LOGINS_PER_SECOND} sign-ins a second for ${LOGIN_SECONDS} s: ${answers}`)
   print(
-    `event loop lag, longest: ${restMs.toFixed(1)} ms at rest, ${worstMs.toFixed(1)} ms during them`,
+    `event loop lag, longest: ${idleLagMs.toFixed(1)} ms at rest, ${worstLagMs.toFixed(1)} ms during them`,
   )
 }
 
@@ -142,8 +144,8 @@ async function signIn(): Promise<string | null> {
   return status === 200 ? String(Reflect.get(response as object, 'access_token')) : null
 }
 
-function factsOf(n: number) {
-  const kind = kinds[n % kinds.length] ?? kinds[0]
+function allocationFieldsOf(n: number) {
+  const kind = hostKinds[n % hostKinds.length] ?? hostKinds[0]
   const hex = n.toString(16).padStart(6, '0')
   const isNeedle = n === Math.floor(ALLOCATIONS / 2)
   return {

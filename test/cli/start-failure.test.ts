@@ -14,8 +14,8 @@ t.test('a port in use: suggests another, in the syntax of npm start or ipam serv
   t.match(explainStart(error, config, {}), 'ipam serve --listen 127.0.0.1:8090')
   const npm = { npm_lifecycle_event: 'start' }
   t.match(explainStart(error, config, npm), 'npm start -- --listen 127.0.0.1:8090')
-  const last = listenError('EADDRINUSE', '::1', 65_530)
-  t.match(explainStart(last, config, {}), '--listen [::1]:65520')
+  const nearHighestPort = listenError('EADDRINUSE', '::1', 65_530)
+  t.match(explainStart(nearHighestPort, config, {}), '--listen [::1]:65520')
 })
 
 t.test('a peer port in use: suggests --peer-listen', async t => {

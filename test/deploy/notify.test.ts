@@ -8,7 +8,7 @@ import { Daemon, freePorts } from '../support/processes.js'
 import { endWithTest, temporaryDirectory } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
 
-const LISTEN = `
+const LISTENER_SCRIPT = `
 import socket, sys
 s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
 s.bind(sys.argv[1])
@@ -25,7 +25,7 @@ t.test(
   async t => {
     const directory = temporaryDirectory(t)
     const socket = join(directory, 'notify')
-    const listener = spawn('python3', ['-c', LISTEN, socket])
+    const listener = spawn('python3', ['-c', LISTENER_SCRIPT, socket])
     t.teardown(() => listener.kill())
     const lines = createInterface(listener.stdout)[Symbol.asyncIterator]()
     await lines.next()

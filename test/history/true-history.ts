@@ -12,8 +12,9 @@ export function ipOf(offset: number): string {
 type Server = { readonly holders: Map<number, string>; made: number }
 
 /**
- * Operation n is decided at time 10 n and revision n; it was asked up to `overlap` before and answered up to `overlap`
- * after. `unanswered`: share of operations whose client never heard; half of these were never decided.
+ * Operation n takes effect at revision n and time 10 * n. Its request is sent (`from`) up to `overlap` earlier, and its
+ * response arrives (`to`) up to `overlap` later. `unanswered` is the fraction of operations that get no response; half
+ * of those never take effect.
  */
 export function makeTrueHistory(
   count: number,
@@ -23,11 +24,11 @@ export function makeTrueHistory(
   const server: Server = { holders: new Map(), made: 0 }
   const acknowledged: Listed[] = []
   const operations: Operation[] = []
-  for (let at = 1; at <= count; at++) {
+  for (let revision = 1; revision <= count; revision++) {
     const client = Math.floor(random() * 8)
-    const from = 10 * at - random() * overlap
-    const to = 10 * at + random() * overlap
-    const times = { network: range.network, client, from }
+    const from = 10 * revision - random() * overlap
+    const to = 10 * revision + random() * overlap
+    const commonFields = { network: range.network, client, from }
     const isUnanswered = random() < unanswered
     const happens = !isUnanswered || random() < 0.5
     const decided = decide(server, acknowledged, random, { happens, from })
@@ -36,12 +37,12 @@ export function makeTrueHistory(
       if (decided.op !== 'read' && decided.op !== 'list') {
         const request =
           decided.op === 'release' ? { op: decided.op, id: decided.id } : { op: decided.op }
-        operations.push({ ...request, ...times, to: null, outcome: 'unknown' })
+        operations.push({ ...request, ...commonFields, to: null, outcome: 'unknown' })
       }
       continue
     }
     if (decided.op === 'allocate' && decided.answer !== undefined) acknowledged.push(decided.answer)
-    operations.push({ ...decided, ...times, to, revision: at })
+    operations.push({ ...decided, ...commonFields, to, revision })
   }
   return { networks: [range], operations }
 }
@@ -57,6 +58,7 @@ type Decided =
     }
   | { readonly op: 'list'; readonly outcome: 'ok'; readonly answer: readonly Listed[] }
 
+/** Picks a random operation and computes its response. It changes the allocations only if `happens`. */
 function decide(
   server: Server,
   acknowledged: readonly Listed[],

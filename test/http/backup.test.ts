@@ -16,6 +16,7 @@ const start = harnessStarter()
 t.test('a backup contains at least every write acknowledged before it', async t => {
   const harness = await start(t)
   let released = 0
+  // `takeCopy` supplies the snapshot that a backup is read from; `copyOf` makes a fake one at the given log index.
   harness.gateway.takeCopy = index => ({ ...copyOf(index + 5, STATE), release: () => released++ })
   for (const level of ['linearizable', 'none'] as const) {
     const response = await fetch(`${harness.url}/api/v1/backup?level=${level}`)
@@ -79,7 +80,7 @@ t.test('a client that reads nothing is disconnected', async t => {
   socket.destroy()
 })
 
-t.test('an error gives an error response, or aborts a download that has begun', async t => {
+t.test('a failure gives an error response, or aborts the download if it has begun', async t => {
   const harness = await start(t)
   harness.gateway.takeCopy = () => Promise.reject(new NoRoomError('There is no room for a copy.'))
   t.match(await harness.call('GET', '/api/v1/backup'), {
@@ -97,7 +98,7 @@ t.test('an error gives an error response, or aborts a download that has begun', 
   t.ok(Number(head.headers.get('content-length')) > STATE.length)
 })
 
-t.test('effects are shown and switched', async t => {
+t.test('the effects switch can be read and set', async t => {
   const harness = await start(t)
   const path = '/api/v1/effects'
   t.match(await harness.call('GET', path), { status: 200, json: { enabled: true } })

@@ -87,7 +87,7 @@ t.test(
     const other = await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1' }, key)
     t.match(other, { status: 422, json: { reason: 'idempotency-key-reused' } })
     const elsewhere = await harness.call('POST', '/api/v1/networks', { cidr: '10.1.0.0/24' }, key)
-    t.equal(elsewhere.status, 201, 'another path is another scope')
+    t.equal(elsewhere.status, 201, 'the same key may be used on another path')
     for (const bad of ['', 'x'.repeat(256), 'a b', 'é'])
       t.equal(
         (await harness.call('POST', '/api/v1/allocations', body, { 'idempotency-key': bad }))
@@ -107,7 +107,7 @@ t.test('a replayed refusal says when it was first refused', async t => {
   t.equal(again.headers.get('ipam-original-revision'), '3')
 })
 
-t.test('reads carry the level, age and revision that were asked for', async t => {
+t.test('reads pass the requested level, freshness and minimum revision to the gateway', async t => {
   const harness = await start(t)
   const lastRead = () => harness.gateway.readsAsked.at(-1)
   const path = '/api/v1/networks'
@@ -289,23 +289,23 @@ t.test('the ETag of a network changes when its VRF is renamed', async t => {
     vrf: 'blue',
   })
   const path = `/api/v1/networks/${json.id}`
-  const old = String((await harness.call('GET', path)).headers.get('etag'))
-  t.equal(old, `"${json.revision}"`)
+  const etagBlue = String((await harness.call('GET', path)).headers.get('etag'))
+  t.equal(etagBlue, `"${json.revision}"`)
   await harness.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'green' })
-  const read = await harness.call('GET', path, undefined, { 'if-none-match': old })
+  const read = await harness.call('GET', path, undefined, { 'if-none-match': etagBlue })
   t.match(read, { status: 200, json: { vrf: 'green' } })
-  const now = String(read.headers.get('etag'))
-  t.not(now, old)
-  t.equal((await harness.call('GET', path, undefined, { 'if-none-match': now })).status, 304)
+  const etagGreen = String(read.headers.get('etag'))
+  t.not(etagGreen, etagBlue)
+  t.equal((await harness.call('GET', path, undefined, { 'if-none-match': etagGreen })).status, 304)
   await harness.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'red' })
-  const late = await harness.call('PATCH', path, { description: 'x' }, { 'if-match': now })
-  t.equal(late.status, 412)
-  const tag = String((await harness.call('GET', path)).headers.get('etag'))
-  const changed = await harness.call('PATCH', path, { description: 'x' }, { 'if-match': tag })
+  const stale = await harness.call('PATCH', path, { description: 'x' }, { 'if-match': etagGreen })
+  t.equal(stale.status, 412)
+  const etagRed = String((await harness.call('GET', path)).headers.get('etag'))
+  const changed = await harness.call('PATCH', path, { description: 'x' }, { 'if-match': etagRed })
   t.equal(changed.status, 200)
 
   await harness.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'pink' })
-  const known = String((await harness.call('GET', path)).headers.get('etag'))
+  const etagPink = String((await harness.call('GET', path)).headers.get('etag'))
   await harness.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'grey' })
   const resize = (tag: string) =>
     harness.call(
@@ -314,14 +314,14 @@ t.test('the ETag of a network changes when its VRF is renamed', async t => {
       { cidr: '10.0.0.0/23' },
       { 'if-match': tag, 'idempotency-key': tag },
     )
-  t.equal((await resize(known)).status, 412, 'also when its size is changed')
-  const newest = String((await harness.call('GET', path)).headers.get('etag'))
-  const first = await resize(newest)
+  t.equal((await resize(etagPink)).status, 412, 'a resize with a stale ETag is refused too')
+  const etagGrey = String((await harness.call('GET', path)).headers.get('etag'))
+  const first = await resize(etagGrey)
   t.match(first, { status: 200, json: { vrf: 'grey', cidr: '10.0.0.0/23' } })
-  t.match(await resize(newest), { status: 200, text: first.text }, 'a retry has the same answer')
+  t.match(await resize(etagGrey), { status: 200, text: first.text }, 'a retry has the same answer')
 })
 
-t.test('If-Match takes a list, of which one is enough', async t => {
+t.test('If-Match takes a list of ETags, and one match is enough', async t => {
   const harness = await start(t)
   const { json } = await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
   const path = `/api/v1/allocations/${json.id}`
@@ -333,6 +333,6 @@ t.test('If-Match takes a list, of which one is enough', async t => {
   t.match(changed, { status: 200, json: { hostname: 'a' } })
   const again = await harness.call('PATCH', path, { hostname: 'a' }, headers)
   t.match(again, { status: 200, text: changed.text }, 'a retry has the same answer')
-  const none = { 'if-match': '"1", "2"' }
-  t.equal((await harness.call('PATCH', path, { hostname: 'b' }, none)).status, 412)
+  const noMatch = { 'if-match': '"1", "2"' }
+  t.equal((await harness.call('PATCH', path, { hostname: 'b' }, noMatch)).status, 412)
 })

@@ -8,7 +8,7 @@ const start = harnessStarter()
 const PAGE_ORIGIN = 'https://ipam.example.com'
 const OTHER_ORIGIN = 'https://elsewhere.example'
 const NETWORKS = '/api/v1/networks'
-const CIDR = { cidr: '10.0.0.0/24' }
+const NEW_NETWORK = { cidr: '10.0.0.0/24' }
 
 const allowOrigin = ({ headers }: { headers: Headers }) =>
   headers.get('access-control-allow-origin')
@@ -18,7 +18,7 @@ const preflightHeaders = (origin: string, method = 'POST') => ({
   'access-control-request-headers': 'authorization,content-type',
 })
 
-t.test('by default no page of another site reads or writes', async t => {
+t.test('by default, pages of other origins can neither read nor write', async t => {
   const harness = await start(t)
   const preflight = await harness.call(
     'OPTIONS',
@@ -30,7 +30,7 @@ t.test('by default no page of another site reads or writes', async t => {
   for (const [name] of preflight.headers) t.notMatch(name, /^access-control/)
   const read = await harness.call('GET', NETWORKS, undefined, { origin: PAGE_ORIGIN })
   t.match([read.status, allowOrigin(read), read.headers.get('vary')], [200, null, null])
-  t.equal((await harness.call('POST', NETWORKS, CIDR, { origin: PAGE_ORIGIN })).status, 403)
+  t.equal((await harness.call('POST', NETWORKS, NEW_NETWORK, { origin: PAGE_ORIGIN })).status, 403)
 })
 
 t.test('the preflight of an allowed origin lists the methods and headers it may send', async t => {
@@ -82,16 +82,16 @@ t.test('any other origin gets no CORS headers, and cannot write', async t => {
     t.match(
       [allowOrigin(read), read.headers.get('vary')],
       [null, 'Origin'],
-      'caches keep them apart',
+      'Vary tells caches to keep the responses for each origin apart',
     )
-    t.match(await harness.call('POST', NETWORKS, CIDR, { origin }), { status: 403 }, origin)
+    t.match(await harness.call('POST', NETWORKS, NEW_NETWORK, { origin }), { status: 403 }, origin)
   }
 })
 
-t.test('an allowed page reads every answer, refusals too, and may write', async t => {
+t.test('an allowed page can read every response, errors included, and can write', async t => {
   const harness = await start(t, { corsOrigins: [PAGE_ORIGIN] })
   const page = { origin: PAGE_ORIGIN, 'sec-fetch-site': 'cross-site' }
-  const created = await harness.call('POST', NETWORKS, CIDR, page)
+  const created = await harness.call('POST', NETWORKS, NEW_NETWORK, page)
   t.match([created.status, allowOrigin(created)], [201, PAGE_ORIGIN])
   const exposed = created.headers.get('access-control-expose-headers')?.split(', ') ?? []
   for (const name of [
@@ -118,9 +118,9 @@ t.test('an allowed page reads every answer, refusals too, and may write', async 
       PAGE_ORIGIN,
       `${method} ${path}`,
     )
-  const none = await harness.call('GET', NETWORKS)
+  const withoutOrigin = await harness.call('GET', NETWORKS)
   t.match(
-    [allowOrigin(none), none.headers.get('vary')],
+    [allowOrigin(withoutOrigin), withoutOrigin.headers.get('vary')],
     [null, 'Origin'],
     'a request without Origin',
   )
@@ -140,7 +140,7 @@ t.test('an allowed page signs in and uses its token', async t => {
   t.match([profile.status, allowOrigin(profile)], [200, PAGE_ORIGIN])
 })
 
-t.test('an allowed page watches, as events and by WebSocket', async t => {
+t.test('an allowed page can use /watch, by server-sent events and by WebSocket', async t => {
   const harness = await start(t, { corsOrigins: [PAGE_ORIGIN] })
   const events = await fetch(`${harness.url}/api/v1/watch`, {
     headers: { accept: 'text/event-stream', origin: PAGE_ORIGIN },
@@ -170,7 +170,7 @@ t.test('* allows every origin', async t => {
     preflightHeaders(OTHER_ORIGIN),
   )
   t.equal(allowOrigin(preflight), '*')
-  const created = await harness.call('POST', NETWORKS, CIDR, { origin: 'null' })
+  const created = await harness.call('POST', NETWORKS, NEW_NETWORK, { origin: 'null' })
   t.match([created.status, allowOrigin(created)], [201, '*'])
   t.equal(created.headers.get('access-control-allow-credentials'), null)
 })

@@ -7,6 +7,7 @@ import { ipam } from '../support/command-line.js'
 import { startImports as start } from '../support/import-server.js'
 import { StoreGateway } from '../support/store-gateway.js'
 
+/** A German spreadsheet: Netz = network, belegt = used, frei = free, reserviert = reserved. */
 const planCsv = [
   'Netz: 10.0.0.0/24;;;',
   'IP;Hostname;MAC;Status',
@@ -27,6 +28,7 @@ type Row = { row: number; result: string; value: string; reason: string | null }
 const brief = ({ row, result, value }: Row) => `${row} ${result} ${value}`
 
 t.test('a preview writes nothing, and an import is applied only once', async t => {
+  // `ask` sends a request to a path under the imports endpoint; `finished` waits for an apply or undo to end.
   const { gateway, ask, finished } = await start(t)
   const before = changeCount(gateway)
   const { status, json } = await ask('POST', '?name=plan.csv', planCsv)
@@ -82,20 +84,20 @@ t.test('a preview writes nothing, and an import is applied only once', async t =
 t.test('an import resumes after a node restart, and can be undone', async t => {
   const directory = t.testdir()
   const first = await StoreGateway.open(directory)
-  const before = await start(t, first)
+  const firstServer = await start(t, first)
   const lines = Array.from(
     { length: 900 },
     (_, at) => `10.1.${Math.floor(at / 250)}.${(at % 250) + 1},host-${at}`,
   )
   const file = `IP,Hostname\n${lines.join('\n')}`
-  const { json } = await before.ask('POST', '', file)
+  const { json } = await firstServer.ask('POST', '', file)
   t.match(json, { summary: { add: 904, refused: 0 } })
   let commands = 0
   first.beforeSubmit = async () => {
-    if (++commands === 3) before.job.close()
+    if (++commands === 3) firstServer.job.close()
     if (commands >= 3) throw new Error('this node is gone')
   }
-  const applying = before.ask('POST', `/${json.id}/apply`)
+  const applying = firstServer.ask('POST', `/${json.id}/apply`)
   t.equal((await applying).status, 202)
   while (commands < 3) await wait(10)
   await first.store.close()
@@ -105,10 +107,11 @@ t.test('an import resumes after a node restart, and can be undone', async t => {
   const { gateway, ask, finished } = await start(t, second)
   t.match(await finished(json.id), { state: 'applied', done: 904, summary: { refused: 0 } })
   const page = { afterId: 0, limit: 1000 }
-  const made = gateway.store.reads.allocationPage({ networkId: null, ended: true }, page)
-  t.equal(made.length, 900, 'each address was allocated once')
+  const allocations = gateway.store.reads.allocationPage({ networkId: null, ended: true }, page)
+  t.equal(allocations.length, 900, 'each address was allocated once')
 
   t.equal((await ask('POST', `/${json.id}/undo`)).status, 202)
+  // `made`: objects of the import that could still be undone. `kept`: those the undo left because they had changed.
   t.match(await finished(json.id), { state: 'undone', made: 0, kept: 0 })
   const left = gateway.store.reads.allocationPage({ networkId: null, ended: false }, page)
   t.equal(left.length, 0)
@@ -182,8 +185,9 @@ t.test(
     await Promise.all(ids.map(id => ask('POST', `/${id}/apply`)))
     const results = await Promise.all(ids.map(finished))
     const page = { afterId: 0, limit: 1000 }
-    const made = gateway.store.reads.allocationPage({ networkId: null, ended: true }, page)
-    t.equal(made.length, hosts.length, 'no address is allocated twice')
+    const allocations = gateway.store.reads.allocationPage({ networkId: null, ended: true }, page)
+    t.equal(allocations.length, hosts.length, 'no address is allocated twice')
+    // One step per host and one for the network. `made` counts the objects that an import created.
     const steps = hosts.length + 1
     t.equal(results[0]?.made + results[1]?.made, steps)
     for (const { state, made, summary } of results) {
@@ -256,14 +260,15 @@ t.test('ipam import', async t => {
   const { harness } = await start(t)
   const file = join(t.testdir(), 'plan.csv')
   writeFileSync(file, planCsv)
-  const on = (...args: string[]) => ipam(['import', file, ...args], { IPAM_SERVER: harness.url })
-  const preview = await on('--dry-run')
+  const runImport = (...args: string[]) =>
+    ipam(['import', file, ...args], { IPAM_SERVER: harness.url })
+  const preview = await runImport('--dry-run')
   t.equal(preview.code, 1, 'rows were refused')
   t.match(preview.out, /8 +refused +address +10\.0\.0\.255 .*broadcast/)
   t.match(preview.out, /table: 8 add, 1 left-out, 2 refused/)
-  const done = await on('--yes', '-o', 'json')
+  const done = await runImport('--yes', '-o', 'json')
   t.equal(done.code, 1)
   t.match(JSON.parse(done.out), { kind: 'table', summary: { add: 8 }, rows: [{ row: 1 }] })
   writeFileSync(file, 'IP,Hostname\n10.0.0.1,gw')
-  t.match(await on('--yes'), { code: 0, out: /Nothing in the file is new/ })
+  t.match(await runImport('--yes'), { code: 0, out: /Nothing in the file is new/ })
 })

@@ -3,6 +3,7 @@ import workbooks from 'node-xlsx'
 import t from 'tap'
 import { type Example, summaryOf } from './summary.js'
 
+/** Each is a name, a file, and the rows expected from it. A note on a row follows it in parentheses. */
 const examples: readonly Example[] = [
   [
     'tables side by side',

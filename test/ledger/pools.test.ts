@@ -1,6 +1,6 @@
 // Creating, updating and deleting IP pools. A pool is an optional part (a facet) of a network that hands out blocks.
-// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
-// available'.
+// Address counts are compared as text: world.figures() returns 'total allocated reserved available', and
+// world.poolFigures() returns 'total allocated available'.
 import t from 'tap'
 import type { Command, Refusal } from '../../src/ledger/index.js'
 import {
@@ -27,7 +27,7 @@ const actions = (world: World) =>
 t.test('creating a pool also creates its network if needed', async t => {
   const world = new World()
   const result = world.result(pool('mgmt', '10.100.0.77/24', { description: 'DC1' }))
-  const made = {
+  const expected = {
     id: 1,
     vrfId: 1,
     family: 4,
@@ -41,6 +41,7 @@ t.test('creating a pool also creates its network if needed', async t => {
       name: 'mgmt',
       description: 'DC1',
       strategy: 'first',
+      // The revision at which the strategy was set.
       strategyRevision: 2,
       createdMs: START_MS,
     },
@@ -51,10 +52,11 @@ t.test('creating a pool also creates its network if needed', async t => {
     revision: 2,
   }
   const figures = { total: 256n, allocated: 0n, available: 256n }
-  t.strictSame(result, { type: 'pool', network: made, figures })
-  t.strictSame(world.ledger.pool('mgmt'), made)
-  t.strictSame(world.ledger.network(1), made)
-  t.strictSame(world.rows.image().networks, [made])
+  t.strictSame(result, { type: 'pool', network: expected, figures })
+  t.strictSame(world.ledger.pool('mgmt'), expected)
+  t.strictSame(world.ledger.network(1), expected)
+  // `rows.image()` is what a ledger would load at startup.
+  t.strictSame(world.rows.image().networks, [expected])
   const image = {
     id: 1,
     vrf_id: 1,
@@ -117,7 +119,7 @@ t.test('live blocks of the network join the new pool; released ones do not', asy
   t.equal(world.allocation(allocate(1, { prefixLength: 28 })).blockId, 3)
 })
 
-t.test('a network with more live blocks than one command may write gets no pool', async t => {
+t.test('a pool is refused if its network has more blocks than one command can update', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
   for (let at = 0; at < 1001; at += 1) world.allocation(allocate(1, { prefixLength: 32 }))
@@ -147,10 +149,10 @@ t.test('invalid pool commands are refused with a reason and change nothing', asy
   world.pool(pool('a', '10.0.0.0/24'))
   world.network('10.1.0.0/16')
   world.allocation(allocate(2, { prefixLength: 24 }))
-  const long = '\u{1f310}'.repeat(100)
+  const longestName = '\u{1f310}'.repeat(100)
   const cases: [Command, Partial<Refusal>][] = [
     [pool('', '10.9.0.0/24'), { code: 'invalid', field: 'name', value: '' }],
-    [pool(`${long}x`, '10.9.0.0/24'), { code: 'invalid', field: 'name' }],
+    [pool(`${longestName}x`, '10.9.0.0/24'), { code: 'invalid', field: 'name' }],
     [pool('a\nb', '10.9.0.0/24'), { code: 'invalid', field: 'name', value: 'a\nb' }],
     [pool('a\u0085', '10.9.0.0/24'), { code: 'invalid', field: 'name' }],
     [pool('.', '10.9.0.0/24'), { code: 'invalid', field: 'name', value: '.' }],
@@ -183,7 +185,7 @@ t.test('invalid pool commands are refused with a reason and change nothing', asy
     t.match(world.refusal(command), wanted, JSON.stringify(command))
   }
   t.equal(world.rows.changes().length, before)
-  for (const name of [long, 'a/b', '50 %', 'Büro 東京', 'A']) {
+  for (const name of [longestName, 'a/b', '50 %', 'Büro 東京', 'A']) {
     world.pool(pool(name, `10.2.${world.revision}.0/24`))
   }
   t.equal(world.ledger.poolNetworks().length, 6)
@@ -191,6 +193,7 @@ t.test('invalid pool commands are refused with a reason and change nothing', asy
 
 t.test('before the cluster is founded there is no VRF for a pool', async t => {
   const wanted = { code: 'vrf-not-found', vrf: 'default' } as const
+  // `false`: skip the genesis command, which creates the default VRF.
   t.strictSame(new World(false).refusal(pool('a', '10.0.0.0/24')), wanted)
 })
 
@@ -207,17 +210,21 @@ t.test('the description and strategy of a pool can be updated', async t => {
   const changed = world.pool(update('a', { strategy: 'sparse' }))
   t.match(changed.pool, { strategy: 'sparse', strategyRevision: 5, description: null })
   t.strictSame(world.ledger.pool('a'), changed)
-  const facts = {
+  const networkUpdate = {
     type: 'network.update',
     id: 1,
     ifRevision: 5,
     set: { description: 'new' },
   } as const
-  t.strictSame(world.network(facts).pool, changed.pool, 'an edit of the network keeps it')
+  t.strictSame(
+    world.network(networkUpdate).pool,
+    changed.pool,
+    'an edit of the network keeps its pool',
+  )
   t.match(world.lastChanges()[0]?.after, { pool_name: 'a', pool_strategy: 'sparse' })
 })
 
-t.test('a deleted pool releases its blocks; its networks move up and its name is free', async t => {
+t.test('deleting a pool releases its blocks and name, and reparents its networks', async t => {
   const world = new World()
   world.network('10.0.0.0/8')
   world.pool(pool('a', '10.0.0.0/16'))
@@ -233,12 +240,12 @@ t.test('a deleted pool releases its blocks; its networks move up and its name is
     'pool.deleted 2',
     'network.deleted 2',
   ])
-  const [released, , deleted, gone] = world.lastChanges()
+  const [released, , poolDeleted, networkDeleted] = world.lastChanges()
   t.match(released?.after, { status: 'released', released_at: '2024-01-15T11:30:00.000Z' })
-  t.match(deleted?.before, { pool_name: 'a', revision: 3 })
-  t.match(deleted?.after, { cidr: '10.0.0.0/16', revision: world.revision })
-  t.notOk('pool_name' in (deleted?.after ?? {}))
-  t.strictSame(gone?.before, deleted?.after)
+  t.match(poolDeleted?.before, { pool_name: 'a', revision: 3 })
+  t.match(poolDeleted?.after, { cidr: '10.0.0.0/16', revision: world.revision })
+  t.notOk('pool_name' in (poolDeleted?.after ?? {}))
+  t.strictSame(networkDeleted?.before, poolDeleted?.after)
   t.equal(world.parent(inside.id), 1)
   t.equal(world.figures(inside.id), '126 1 0 125')
   t.equal(world.figures(1), '16777087 0 0 16777087')

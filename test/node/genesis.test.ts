@@ -11,12 +11,12 @@ const noop = () => {}
 /**
  * Runs `proposeGenesis` on a fake leader.
  * @param limit the highest command version that all members support
- * @param founded the cluster's current command version; null if it is not initialized
+ * @param clusterVersion the cluster's current command version; null if it is not initialized
  */
-function startLeader(limit: number, founded: number | null) {
+function startLeader(limit: number, clusterVersion: number | null) {
   const submitted: { command: Command; context: SubmitContext }[] = []
   const timers: (() => void)[] = []
-  const state = { limit, version: founded, role: 'leader' }
+  const state = { limit, version: clusterVersion, role: 'leader' }
   const { store } = new FakeGateway()
   const cluster = () =>
     state.version === null
@@ -43,6 +43,7 @@ function startLeader(limit: number, founded: number | null) {
     },
     log: { debug: noop, info: noop, warn: noop, error: noop },
   })
+  /** Fires the timer of the leader's next periodic check. */
   const runCheck = async () => {
     timers.shift()?.()
     await new Promise(setImmediate)
@@ -70,5 +71,5 @@ t.test('a cluster moves to the new command version once its last member is upgra
   t.match(submitted, [{ command: { type: 'genesis', clusterUuid: 'c-1' } }])
   t.equal(state.version, COMMAND_VERSION)
   await runCheck()
-  t.equal(submitted.length, 1, 'once')
+  t.equal(submitted.length, 1, 'it is proposed only once')
 })

@@ -58,7 +58,7 @@ const commands: readonly Command[] = [
 
 const makeState = (t: Test) => stateAfter(t, commands)
 
-t.test('a sound state passes, and is the same after a reopen', async t => {
+t.test('an undamaged state passes the check, and is the same after a reopen', async t => {
   const directory = await makeState(t)
   const report = checkState(directory)
   t.strictSame(report.findings, [])
@@ -104,7 +104,7 @@ t.test('comments are listed newest first, with a total', async t => {
   t.equal(regions.commentPage({ resourceType: 'host', resourceId: 1 }, FIRST_PAGE).total, 0)
 })
 
-t.test('default countries have no rows, and need no history', async t => {
+t.test('default countries are not stored, so the check needs no history for them', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   store.apply([new EntryMaker().command(genesis)])
@@ -115,7 +115,7 @@ t.test('default countries have no rows, and need no history', async t => {
 })
 
 t.test('an edited row is reported', async t => {
-  const sound = await makeState(t)
+  const undamaged = await makeState(t)
   const edits: [sql: string, area: string, finding: RegExp][] = [
     ["UPDATE networks SET region_name = 'X' WHERE id = 1", 'history', /region_name/],
     ['UPDATE networks SET region_status = 0 WHERE id = 2', 'history', /region_status/],
@@ -140,24 +140,26 @@ t.test('an edited row is reported', async t => {
       /details that cannot be read/,
     ],
   ]
-  for (const [sql, area, message] of edits) assertDamageFound(t, sound, { sql, area, message })
+  for (const [sql, area, message] of edits) assertDamageFound(t, undamaged, { sql, area, message })
 })
 
 t.test('a cluster restored twice keeps its original UUID namespace', async t => {
   const directory = await makeState(t)
   const path = join(directory, STATE_FILE)
-  const first = readOfflineState(directory)?.cluster?.clusterUuid ?? ''
+  const originalUuid = readOfflineState(directory)?.cluster?.clusterUuid ?? ''
   const member = { nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd' }
   for (const clusterUuid of ['second', 'third']) {
+    // As a restore does, rewrite the state as that of a new cluster with one member.
     const refounding = { clusterUuid, member, removed: [], effectsOff: false, termAbove: 0 }
     refoundState(path, { action: 'cluster.restored', ...refounding })
-    t.match(readOfflineState(directory)?.cluster, { clusterUuid, idSpace: first })
+    t.match(readOfflineState(directory)?.cluster, { clusterUuid, idSpace: originalUuid })
   }
   t.strictSame(checkStateFile(path).findings, [])
 })
 
 t.test('a Reserved region still refuses allocations after a reopen', async t => {
   const store = await openStore(t, await makeState(t))
+  // 2: these entries come from the second run of the node's process.
   const entries = new EntryMaker(store.appliedIndex(), 2)
   store.apply([entries.command(createAllocation(2)), entries.command(createAllocation(1))])
   t.equal(store.reads.figures(2)?.allocated, 0n)

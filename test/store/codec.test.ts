@@ -36,7 +36,7 @@ const texts = fc.array(text, { maxLength: 4 })
 const numberOrNull = fc.option(count)
 const allKeysOptional: { requiredKeys: [] } = { requiredKeys: [] }
 
-const create: fc.Arbitrary<Extract<Command, { type: 'allocation.create' }>> = fc.record({
+const createAllocation: fc.Arbitrary<Extract<Command, { type: 'allocation.create' }>> = fc.record({
   type: fc.constant('allocation.create'),
   networkId: id,
   place: fc.oneof(
@@ -141,6 +141,7 @@ const releaseNumber = fc.record({
   ifRevision: numberOrNull,
 })
 
+/** In a transaction, a field may refer to the result of an earlier step. */
 const stepReference = fc.record({ step: fc.nat(400) })
 const textOrStep = fc.oneof(text, stepReference)
 const idOrStep = fc.oneof(id, stepReference)
@@ -152,7 +153,7 @@ const step: fc.Arbitrary<TransactionStep> = fc.oneof(
       fc.record({ parentId: idOrStep, prefixLength: fc.integer() }),
     ),
   }),
-  fc.tuple(create, idOrStep).map(([rest, networkId]) => ({ ...rest, networkId })),
+  fc.tuple(createAllocation, idOrStep).map(([rest, networkId]) => ({ ...rest, networkId })),
   fc.record({
     type: fc.constant('allocation.release' as const),
     id: idOrStep,
@@ -272,7 +273,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
     ...target,
     set: fc.record({ description: textOrNull, tags: texts, holdHours: count }, allKeysOptional),
   }),
-  create,
+  createAllocation,
   fc.record({
     type: fc.constant('allocation.update' as const),
     ...target,
@@ -286,7 +287,10 @@ const command: fc.Arbitrary<Command> = fc.oneof(
     .record({ reason: text })
     .chain(withReason => releaseWithoutHold.map(one => ({ ...one, ...withReason }))),
   restore,
-  fc.record({ type: fc.constant('bulk' as const), steps: fc.array(fc.oneof(create, release)) }),
+  fc.record({
+    type: fc.constant('bulk' as const),
+    steps: fc.array(fc.oneof(createAllocation, release)),
+  }),
   fc.record({ type: fc.constant('expire' as const), rowsMax: count }),
   fc.record({
     type: fc.constant('prune' as const),
@@ -312,6 +316,8 @@ const principalFields = { userId: count, permission: fc.constantFrom(...permissi
 
 const request: fc.Arbitrary<Request> = fc.record({
   version: fc.constant(1),
+  // These three fields detect retries. `start` counts the runs of the sending node's process; `awaitedFrom` is the
+  // lowest sequence number for which it still awaits an outcome.
   session: fc.record({ nodeId: count, start: count }),
   sequence: count,
   awaitedFrom: count,
@@ -322,6 +328,7 @@ const request: fc.Arbitrary<Request> = fc.record({
         ...principalFields,
         kind: fc.constant('access' as const),
         tokenId: text,
+        // The user's epoch when the token was issued. Raising a user's epoch ends all their sessions.
         epoch: count,
       }),
       fc.record({ ...principalFields, kind: fc.constant('api' as const), apiTokenId: count }),
@@ -331,26 +338,26 @@ const request: fc.Arbitrary<Request> = fc.record({
   command,
 })
 
-const plain = (value: unknown) =>
+const toPlainJson = (value: unknown) =>
   JSON.parse(JSON.stringify(value, (_, item) => (typeof item === 'bigint' ? `${item}n` : item)))
 
 t.test('every request round-trips', async t => {
   fc.assert(
     fc.property(request, value => {
-      t.strictSame(plain(decodeRequest(encodeRequest(value))), plain(value))
+      t.strictSame(toPlainJson(decodeRequest(encodeRequest(value))), toPlainJson(value))
     }),
     { numRuns: 300 },
   )
 })
 
 t.test('a corrupt request either decodes or throws a readable error', async t => {
-  const change = fc.record({
+  const corruption = fc.record({
     at: fc.nat(),
     byte: fc.integer({ min: 1, max: 255 }),
     cut: fc.nat(),
   })
   fc.assert(
-    fc.property(request, change, (value, { at, byte, cut }) => {
+    fc.property(request, corruption, (value, { at, byte, cut }) => {
       const bytes = encodeRequest(value)
       const shorter = bytes.subarray(0, cut % bytes.length)
       t.throws(() => decodeRequest(shorter), Error, 'cut short')
@@ -359,7 +366,7 @@ t.test('a corrupt request either decodes or throws a readable error', async t =>
       try {
         encodeRequest(decodeRequest(flipped))
       } catch (error) {
-        t.match((error as Error).message, /\.$/, 'a full sentence')
+        t.match((error as Error).message, /\.$/, 'the error message is a full sentence')
       }
     }),
     { numRuns: 200 },
@@ -378,7 +385,7 @@ const sample: Request = {
 }
 
 const pool = { type: 'pool.create', name: 'a', cidr: '::/0', description: null, strategy: 'first' }
-const numbers = {
+const numberPoolCommand = {
   type: 'number-pool.create',
   name: 'a',
   description: null,
@@ -416,8 +423,8 @@ t.test('a request that other nodes could not decode is refused before it is logg
         command: { type: 'pool.update', name: 'a', ifRevision: null, set: { strategy: 'newest' } },
       },
     ],
-    ['an unknown format', { ...sample, command: { ...numbers, format: 3 } }],
-    ['an unknown kind', { ...sample, command: { ...numbers, kind: 'mac' } }],
+    ['an unknown format', { ...sample, command: { ...numberPoolCommand, format: 3 } }],
+    ['an unknown kind', { ...sample, command: { ...numberPoolCommand, kind: 'mac' } }],
     ['a fraction as step', { ...sample, command: transaction({ ...pool, cidr: { step: 0.5 } }) }],
     ['a negative step', { ...sample, command: transaction({ ...pool, cidr: { step: -1 } }) }],
     [
@@ -544,6 +551,7 @@ const outcome: fc.Arbitrary<Outcome> = fc.oneof(
     result: fc.oneof(
       stepResult,
       fc.record({ type: fc.constant('bulk' as const), allocations: fc.array(allocation) }),
+      // The result of one batch of background work.
       fc.record({ type: fc.constant('slice' as const), rows: id, more: fc.boolean() }),
       fc.record({
         type: fc.constant('vrf' as const),
@@ -582,14 +590,14 @@ t.test('every outcome round-trips, bigints included, and re-encodes identically'
     fc.property(outcome, value => {
       const bytes = encodeOutcome(value)
       const back = decodeOutcome(bytes)
-      t.strictSame(plain(back), plain(value))
+      t.strictSame(toPlainJson(back), toPlainJson(value))
       t.strictSame(encodeOutcome(back), bytes)
     }),
     { numRuns: 200 },
   )
   fc.assert(
     fc.property(fc.array(fc.tuple(count, outcome), { maxLength: 5 }), list => {
-      t.strictSame(plain(decodeOutcomes(encodeOutcomes(list))), plain(list))
+      t.strictSame(toPlainJson(decodeOutcomes(encodeOutcomes(list))), toPlainJson(list))
     }),
     { numRuns: 100 },
   )
@@ -637,7 +645,7 @@ t.test('commands keep their encoding in the log', async t => {
     [{ type: 'pool.delete', ...target }, [24, 'a', null]],
     [{ ...step, pool: 'a' }, [25, 'a', 30, null, null, null]],
     [{ type: 'block.release', pool: 'a', cidr: 'c', ifRevision: 5 }, [26, 'a', 'c', 5]],
-    [numbers, [27, 'a', null, 0, 0, '65000', 1, 2]],
+    [numberPoolCommand, [27, 'a', null, 0, 0, '65000', 1, 2]],
     [{ type: 'number-pool.update', ...target, set: {} }, [28, 'a', null, {}]],
     [{ type: 'number-pool.delete', ...target }, [29, 'a', null]],
     [{ type: 'number.allocate', pool: 'a', value: null, ...none }, [30, 'a', null, null, null]],
@@ -660,6 +668,7 @@ t.test('commands keep their encoding in the log', async t => {
 })
 
 t.test('a corrupt transaction throws a readable error', async t => {
+  // A step is [command, index of the step it refers to or null]. Codes: 26 block.release, 32 transaction, 33 sweep.
   const block = [26, 'a', 'c', null]
   for (const [steps, message] of [
     [[[block, 0]], /a block\.release names no earlier step/],
@@ -675,13 +684,13 @@ t.test('a corrupt transaction throws a readable error', async t => {
 })
 
 t.test('results without pool fields keep their older, shorter encoding', async t => {
-  const [plain] = fc.sample(allocation, 1)
-  const row = { ...(plain as Allocation), blockId: null, owner: null }
-  const [sampled] = fc.sample(network, 1)
+  const [sampledAllocation] = fc.sample(allocation, 1)
+  const row = { ...(sampledAllocation as Allocation), blockId: null, owner: null }
+  const [sampledNetwork] = fc.sample(network, 1)
   const results: [Result, number][] = [
     [{ type: 'allocation', allocation: row }, 18],
     [{ type: 'allocation', allocation: { ...row, blockId: 7 } }, 20],
-    [{ type: 'network', network: { ...(sampled as Network), pool: null } }, 12],
+    [{ type: 'network', network: { ...(sampledNetwork as Network), pool: null } }, 12],
   ]
   for (const [result, fieldCount] of results) {
     const fields = outcomeFields({ revision: 1, originalRevision: 1, ok: true, result })
@@ -690,6 +699,7 @@ t.test('results without pool fields keep their older, shorter encoding', async t
 })
 
 t.test('an outcome with nested transactions throws', async t => {
+  // An outcome is [revision, original revision, ok, result]; 10 is the code of a transaction's result.
   const nested = [1, 1, true, [10, [[10, []]]]]
   t.throws(() => decodeOutcome(packAs(1, nested)), /has the unknown result 10/)
 })

@@ -1,5 +1,6 @@
-// Builds a golden log command by command, without randomness, as three nodes would append it. A ledger executes each
-// command at once, so a script can use the ids it creates and assert each outcome.
+// Builds a golden log (a recorded Raft log whose replay must always give the same result) command by command, as three
+// nodes would append it. A ledger executes each command at once, so a script can use the ids it creates and assert each
+// outcome.
 import {
   type Alert,
   type Command,
@@ -36,10 +37,12 @@ export class GoldenScript {
   #lastMs = START_MS
   #rows = new MemoryRows()
   #ledger = new Ledger(this.#rows)
+  /** How often the nodes have been started; also serves as the Raft term. */
   #starts = 1
+  /** The last request sequence number, by node id. */
   readonly #sequences = new Map<number, number>()
 
-  /** The first entries of every cluster. */
+  /** Appends the entries that every cluster starts with. */
   begin(): void {
     this.#push('empty', new Uint8Array())
     this.run(foundingCommand)
@@ -63,6 +66,7 @@ export class GoldenScript {
     if (outcome.ok || outcome.refusal.code !== code) throw this.#unexpectedOutcome(command, outcome)
   }
 
+  /** Runs the command and returns its outcome, even if that is a refusal. */
   ask(command: Command, { principal = null, actor, idempotency = null }: Caller = {}): Outcome {
     const nodeId = 1 + (this.entries.length % 3)
     const sequence = (this.#sequences.get(nodeId) ?? 0) + 1
@@ -72,6 +76,7 @@ export class GoldenScript {
       version: commandVersionOf(command, principal),
       session: { nodeId, start: this.#starts },
       sequence,
+      // As if the node were still waiting for the outcomes of its last 20 requests, which may thus be retried.
       awaitedFrom: Math.max(0, sequence - 20),
       origin: { actor: actor ?? name ?? 'nobody', clientAddress: '192.0.2.1', userAgent: null },
       principal,
@@ -104,6 +109,7 @@ export class GoldenScript {
     this.#starts++
     this.#sequences.clear()
     this.#ledger = new Ledger(this.#rows)
+    // Loading is a generator; run it to its end.
     for (const _slice of this.#ledger.load(this.#rows.image())) void _slice
     this.#push('empty', new Uint8Array())
     this.#push('membership', new Uint8Array([1]), [3 + this.#starts])
@@ -115,6 +121,7 @@ export class GoldenScript {
 
   /** The user as a caller with a currently valid access token. */
   signedIn(userId: number, permission: Permission = 'read', tokenId = `jti-${userId}`): Caller {
+    // A token is valid only while it carries the user's current epoch, which a password change raises.
     const epoch = this.user(userId)?.epoch ?? 0
     return { principal: { kind: 'access', tokenId, epoch, userId, permission } }
   }

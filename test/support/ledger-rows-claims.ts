@@ -1,5 +1,7 @@
 // Contract tests for allocations in LedgerRows: lookup by range and by due time, and savepoints. A claim is an
 // allocation that occupies its addresses: live, or released but on hold. The image is what a ledger loads at startup.
+// `ended(ms)` gives the fields of a released allocation that is on hold until `ms`; `ended(null)` has no hold. The kind
+// `run` is a range of consecutive addresses.
 import type { LedgerRows } from '../../src/ledger/index.js'
 import {
   allocationRow,
@@ -127,7 +129,7 @@ export function testClaims(withRows: WithRows): void {
     },
   )
 
-  withRows('claimsIn keeps address order in the whole of IPv6', (t, { rows }) => {
+  withRows('claimsIn keeps address order across the whole IPv6 range', (t, { rows }) => {
     const firsts = [IPV6_LAST, 0n, 1n << 127n, 1n << 64n, (1n << 64n) - 1n, 255n, 256n]
     firsts.forEach((first, at) => {
       rows.insertAllocation(allocationRow({ id: at + 1, family: 6, first }))
@@ -136,21 +138,18 @@ export function testClaims(withRows: WithRows): void {
     t.strictSame(rows.claimsIn(1, IPV6_LAST, IPV6_LAST, MANY), [rows.allocation(1)])
   })
 
-  withRows(
-    'a held claim is found until its hold ends; an ended one is not',
-    (t, { rows, image }) => {
-      rows.insertAllocation(allocationRow({ id: 1, first: 10n }))
-      rows.insertAllocation(allocationRow({ id: 2, first: 11n }))
-      rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...ended(900) }))
-      rows.updateAllocation(allocationRow({ id: 2, first: 11n, ...ended(null) }))
-      t.strictSame(ids(rows.claimsIn(1, 0n, 99n, MANY)), [1])
-      t.strictSame(claimIds(image()), [1])
-      rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...ended(null) }))
-      t.strictSame(ids(rows.claimsIn(1, 0n, 99n, MANY)), [])
-      t.strictSame(claimIds(image()), [])
-      t.equal(rows.allocation(1)?.status, 'released', 'history stays')
-    },
-  )
+  withRows('a released allocation is found only while it is on hold', (t, { rows, image }) => {
+    rows.insertAllocation(allocationRow({ id: 1, first: 10n }))
+    rows.insertAllocation(allocationRow({ id: 2, first: 11n }))
+    rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...ended(900) }))
+    rows.updateAllocation(allocationRow({ id: 2, first: 11n, ...ended(null) }))
+    t.strictSame(ids(rows.claimsIn(1, 0n, 99n, MANY)), [1])
+    t.strictSame(claimIds(image()), [1])
+    rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...ended(null) }))
+    t.strictSame(ids(rows.claimsIn(1, 0n, 99n, MANY)), [])
+    t.strictSame(claimIds(image()), [])
+    t.equal(rows.allocation(1)?.status, 'released', 'the released row is kept')
+  })
 
   withRows('a moved claim is found in its new network only', (t, { rows, image }) => {
     rows.insertAllocation(allocationRow({ id: 1, first: 10n, networkId: 2 }))
@@ -161,14 +160,14 @@ export function testClaims(withRows: WithRows): void {
     t.strictSame(claimIds(image()), [1, 2])
   })
 
-  withRows('an address that ended may be claimed again', (t, { rows }) => {
+  withRows('a released address may be claimed again', (t, { rows }) => {
     rows.insertAllocation(allocationRow({ id: 1, first: 10n, ...ended(null) }))
     rows.insertAllocation(allocationRow({ id: 2, first: 10n, ...ended(null) }))
     rows.insertAllocation(allocationRow({ id: 3, first: 10n }))
     t.strictSame(ids(rows.claimsIn(1, 10n, 10n, MANY)), [3])
   })
 
-  withRows('the highest claim is live and of that network', (t, { rows }) => {
+  withRows('highestClaim considers only live claims of the given network', (t, { rows }) => {
     t.equal(rows.highestClaim(1), null)
     rows.insertAllocation(allocationRow({ id: 1, first: 10n }))
     rows.insertAllocation(allocationRow({ id: 2, first: 20n, last: 29n, kind: 'run' }))
@@ -236,8 +235,8 @@ export function testDueClaims(withRows: WithRows): void {
   })
 
   withRows('holds that are over come in (time, id) order', (t, { rows }) => {
-    const until = [300, 100, 200, 100, null]
-    until.forEach((heldUntilMs, at) => {
+    const holdEnds = [300, 100, 200, 100, null]
+    holdEnds.forEach((heldUntilMs, at) => {
       rows.insertAllocation(allocationRow({ id: at + 1, first: BigInt(at), ...ended(heldUntilMs) }))
     })
     rows.insertAllocation(allocationRow({ id: 6, first: 6n, expiresMs: 50 }))

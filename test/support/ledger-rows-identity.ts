@@ -1,8 +1,9 @@
 // Contract tests for every implementation of IdentityRows: saving replaces a row by key, and rows read back unchanged.
+// `fixture.image()` is what a ledger would load at startup.
 import type { ApiToken, User } from '../../src/ledger/index.js'
 import type { WithRows } from './ledger-rows-samples.js'
 
-export function userRow(set: Partial<User> = {}): User {
+export function userRow(overrides: Partial<User> = {}): User {
   return {
     id: 1,
     username: 'Anna',
@@ -11,6 +12,7 @@ export function userRow(set: Partial<User> = {}): User {
     theme: 'dark',
     isActive: true,
     passwordHash: '$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$aGFzaA',
+    // Raised to end all of the user's sessions.
     epoch: 3,
     lastLoginMs: null,
     failedLogins: 0,
@@ -18,22 +20,24 @@ export function userRow(set: Partial<User> = {}): User {
     createdMs: 1000,
     updatedMs: 2000,
     revision: 7,
-    ...set,
+    ...overrides,
   }
 }
 
-export function apiTokenRow(set: Partial<ApiToken> = {}): ApiToken {
+export function apiTokenRow(overrides: Partial<ApiToken> = {}): ApiToken {
   return {
     id: 1,
     userId: 1,
     description: null,
     hash: 'aGFzaA',
+    // The token's first characters.
     hint: 'ipam_abc',
+    // Where the token may be used from.
     addresses: ['10.0.0.0/8', '2001:db8::/32'],
     expiresMs: null,
     createdMs: 1000,
     revision: 8,
-    ...set,
+    ...overrides,
   }
 }
 

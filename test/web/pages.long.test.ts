@@ -44,6 +44,7 @@ t.test('all pages other than the network pages', { skip: noBrowser }, async t =>
   const share = { resource_type: 'region', resource_id: region_id, description: 'Frankfurt' }
   const { share_token } = await world.post('ipam/shares', share)
   const allPaths = [...paths, `places/DE/${region_id}`, `shared/${share_token}`]
+  // Records the endpoints that the pages call.
   const endpoints = new AskedEndpoints()
   for (const colorScheme of ['light', 'dark']) {
     await t.test(`axe finds no serious violations, ${colorScheme}`, async t => {

@@ -8,12 +8,12 @@ const DAY = '\\d{4}-\\d{2}-\\d{2}'
 const TIME_OF_DAY = 'T\\d{2}:\\d{2}:\\d{2}(?:\\.\\d{1,9})?(?:Z|[+-]\\d{2}:\\d{2})'
 /** An unencoded `+` in a query string is decoded as a space. */
 const QUERY_TIME_OF_DAY = TIME_OF_DAY.replace('[+-]', '[+ -]')
-/** A time without a fraction covers the whole second. */
 const SECOND_MS = 1000
 const INVALID_DAY = 'it must be a day like 2024-01-31'
 const INVALID_EXPIRY = 'it must be a time like 2026-12-31T23:59:59Z'
 const INVALID_DAY_OR_TIME = 'it must be a day like 2024-01-31 or a time like 2024-01-31T23:59:59Z'
 
+/** Schema of a filter that takes a date. ERROR_CLAUSE sets the message for text that does not match the pattern. */
 export const dayText = Type.String({
   pattern: `^${DAY}$`,
   [ERROR_CLAUSE]: INVALID_DAY,
@@ -43,6 +43,7 @@ const TIME_MS_MAX = Date.UTC(9999, 11, 31, 23, 59, 59, 999)
 
 /** @throws ApiError 400 if the time is invalid or not in the future */
 export function parseFutureTime(field: string, text: string, nowMs: number): number {
+  // Called only to reject a day that does not exist.
   midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), INVALID_EXPIRY)
   const timeMs = Date.parse(text)
   if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX) throw invalid(field, text, INVALID_EXPIRY)
@@ -73,6 +74,7 @@ export function beginOf(field: string, text: string): number {
 export function endOf(field: string, text: string): number {
   const beginMs = beginOf(field, text)
   if (!text.includes('T')) return beginMs + DAY_MS
+  // A time without a fraction covers the whole second.
   return beginMs + (text.includes('.') ? 1 : SECOND_MS)
 }
 

@@ -21,7 +21,7 @@ const VALUE = /\s*(?:'((?:[^'\\]|\\[\s\S]|'')*)'|([^,()']+))\s*([,)])/y
 export function tablesOf(text: string, wanted: readonly string[]): Map<string, Record[]> {
   const tables = new Map<string, Record[]>()
   const columns = new Map<string, string[]>()
-  const row = rowCounter(text)
+  const lineAt = lineCounter(text)
   for (const match of text.matchAll(STATEMENT)) {
     const table = match[1] ?? ''
     if (!wanted.includes(table)) continue
@@ -32,35 +32,38 @@ export function tablesOf(text: string, wanted: readonly string[]): Map<string, R
       columns.set(table, names)
       continue
     }
-    const start = /\bVALUES\s*/gi
-    start.lastIndex = from
-    const values = start.exec(text)
+    const valuesKeyword = /\bVALUES\s*/gi
+    valuesKeyword.lastIndex = from
+    const values = valuesKeyword.exec(text)
     if (values === null) continue
     const listed = [...text.slice(from, values.index).matchAll(/`(\w+)`/g)]
     const names =
       listed.length > 0 ? listed.map(([, name = '']) => name) : (columns.get(table) ?? [])
     const records = tables.get(table) ?? []
     tables.set(table, records)
-    for (const { at, texts } of tuplesOf(text, start.lastIndex))
-      records.push(new Record(row(at), new Map(names.map((name, n) => [name, texts[n] ?? '']))))
+    for (const { offset, texts } of tuplesOf(text, valuesKeyword.lastIndex))
+      records.push(
+        new Record(lineAt(offset), new Map(names.map((name, n) => [name, texts[n] ?? '']))),
+      )
   }
   return tables
 }
 
+/** The values of each `(…)` after VALUES, with the tuple's offset in the text. NULL becomes ''. */
 function* tuplesOf(text: string, from: number) {
-  const next = /\s*,?\s*\(/y
-  next.lastIndex = from
-  for (let open = next.exec(text); open !== null; open = next.exec(text)) {
+  const tupleStart = /\s*,?\s*\(/y
+  tupleStart.lastIndex = from
+  for (let open = tupleStart.exec(text); open !== null; open = tupleStart.exec(text)) {
     const texts: string[] = []
-    const at = next.lastIndex
-    VALUE.lastIndex = at
+    const offset = tupleStart.lastIndex
+    VALUE.lastIndex = offset
     for (let value = VALUE.exec(text); value !== null; value = VALUE.exec(text)) {
       const bare = value[2]?.trim()
       texts.push(bare === undefined ? unquoted(value[1] ?? '') : bare === 'NULL' ? '' : bare)
-      next.lastIndex = VALUE.lastIndex
+      tupleStart.lastIndex = VALUE.lastIndex
       if (value[3] === ')') break
     }
-    yield { at, texts }
+    yield { offset, texts }
   }
 }
 
@@ -71,18 +74,18 @@ function unquoted(text: string): string {
 }
 
 /** Maps offsets to line numbers; must be called with increasing offsets. */
-function rowCounter(text: string): (at: number) => number {
-  let row = 1
-  let seen = 0
+function lineCounter(text: string): (at: number) => number {
+  let line = 1
+  let lineStart = 0
   return at => {
     for (
-      let next = text.indexOf('\n', seen);
+      let next = text.indexOf('\n', lineStart);
       next >= 0 && next < at;
-      next = text.indexOf('\n', seen)
+      next = text.indexOf('\n', lineStart)
     ) {
-      row++
-      seen = next + 1
+      line++
+      lineStart = next + 1
     }
-    return row
+    return line
   }
 }

@@ -1,4 +1,5 @@
-// Plans a file's numbers and number pools.
+// Plans the import of a file's numbers and number pools. Each row gets a verdict: `add`, `same` (it already exists) or
+// `refused`.
 import { isReservedNumber, type NumberKind, type RouteFormat } from '../../ledger/index.js'
 import type { ItemRow, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
@@ -8,7 +9,7 @@ import { add, plannedRow, refused, same, type Verdict } from './verdict.js'
 const poolBase = { type: 'pool', description: null, administrator: null, format: null } as const
 /**
  * Default pools for numbers outside any pool. Route targets and distinguishers have none, as their pools depend on the
- * administrator field.
+ * administrator field: the 65000 of `65000:100`.
  */
 const defaultPools: { readonly [Kind in NumberKind]?: PoolItem } = {
   vlan: { ...poolBase, name: 'vlans', kind: 'vlan', first: 1, last: 4094 },
@@ -18,19 +19,19 @@ const defaultPools: { readonly [Kind in NumberKind]?: PoolItem } = {
 export class NumberPlan {
   readonly #state: State
   /** Names of the pools this import creates. */
-  readonly #pools = new Set<string>()
+  readonly #newPoolNames = new Set<string>()
   /** Kind and value → the first row with that number. */
-  readonly #seen = new Map<string, number>()
+  readonly #firstRowByNumber = new Map<string, number>()
 
   constructor(state: State) {
     this.#state = state
   }
 
   pool(item: PoolItem): Verdict {
-    if (this.#pools.has(item.name)) return same('the file has it twice')
+    if (this.#newPoolNames.has(item.name)) return same('the file has it twice')
     const known = this.#state.numbers(item.kind).some(({ pool }) => pool === item.name)
     if (known) return same()
-    this.#pools.add(item.name)
+    this.#newPoolNames.add(item.name)
     const { name, description, kind, administrator, first, last } = item
     const command = {
       type: 'number-pool.create' as const,
@@ -43,30 +44,32 @@ export class NumberPlan {
       rangeEnd: last,
       ...detailsOf(item),
     }
+    // Pools are created in the same phase as networks, before any number is allocated.
     return add({ phase: 'network', command })
   }
 
   /** @returns the planned row, preceded by one for its pool if that must be created */
-  number(wanted: ItemRow, item: NumberItem): PlannedRow[] {
+  number(fileRow: ItemRow, item: NumberItem): PlannedRow[] {
     const { kind, value, name: numberName, description, owner } = item
     // Each VLAN group has its own ids; other numbers are unique across pools.
     const isPerPool = kind === 'vlan' && !!item.pool
     const key = isPerPool ? `${kind} ${value} ${item.pool}` : `${kind} ${value}`
-    const seen = this.#seen.get(key)
-    if (seen !== undefined) return [plannedRow(wanted, refused(`row ${seen} has the same number`))]
-    this.#seen.set(key, wanted.row)
+    const earlierRow = this.#firstRowByNumber.get(key)
+    if (earlierRow !== undefined)
+      return [plannedRow(fileRow, refused(`row ${earlierRow} has the same number`))]
+    this.#firstRowByNumber.set(key, fileRow.row)
     const number = Number(value.slice(value.lastIndexOf(':') + 1))
     const pool = this.#poolOf(item, number)
     if (pool?.isAllocated(number))
-      return [plannedRow(wanted, same(`pool ${pool.pool} has given it out`))]
+      return [plannedRow(fileRow, same(`pool ${pool.pool} has given it out`))]
     if (isReservedNumber({ kind }, number))
-      return [plannedRow(wanted, refused('it is a reserved AS number, which nobody may use'))]
+      return [plannedRow(fileRow, refused('it is a reserved AS number, which nobody may use'))]
     // A value must be unique across all pools of its kind.
     const hasAllocatedIt = (one: NumberPoolView) =>
       one.isAllocated(number) && one.text(number) === value
-    const other = this.#state.numbers(kind).find(hasAllocatedIt)
-    if (other !== undefined && !isPerPool)
-      return [plannedRow(wanted, refused(`pool ${other.pool} has given it out`))]
+    const otherPool = this.#state.numbers(kind).find(hasAllocatedIt)
+    if (otherPool !== undefined && !isPerPool)
+      return [plannedRow(fileRow, refused(`pool ${otherPool.pool} has given it out`))]
     const defaultPool = defaultPools[kind]
     const name = item.pool ?? pool?.pool ?? defaultPool?.name ?? ''
     const step = {
@@ -81,16 +84,16 @@ export class NumberPlan {
         ...detailsOf(item),
       },
     } as const
-    const row = plannedRow(wanted, add(step))
-    if (pool !== undefined || this.#pools.has(name)) return [row]
+    const row = plannedRow(fileRow, add(step))
+    if (pool !== undefined || this.#newPoolNames.has(name)) return [row]
     if (defaultPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
-      return [plannedRow(wanted, refused(`no pool covers the number ${value}`))]
+      return [plannedRow(fileRow, refused(`no pool covers the number ${value}`))]
     // VLAN ids are unique per layer-2 domain, which a pool stores as its `administrator`. So each VLAN group gets its
     // own domain.
     const isGroup = isPerPool && name !== defaultPool.name
     const newPool = { ...defaultPool, name, administrator: isGroup ? name : null }
     const poolVerdict = this.pool(newPool)
-    const poolRow = { ...wanted, item: newPool, notes: [], cells: null }
+    const poolRow = { ...fileRow, item: newPool, notes: [], cells: null }
     const reason = 'there is no pool for these numbers yet'
     return [plannedRow(poolRow, { ...poolVerdict, reason }), row]
   }

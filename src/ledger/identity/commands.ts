@@ -16,6 +16,7 @@ export const SIGNING_KEYS_MAX = 16
 
 const target = { id: count, ifRevision: maybe(number) }
 
+/** The two numbers are the command's code in the log and the command version that introduced it. */
 export const identityCommands = {
   /** Creates the first admin. Does nothing if a user exists or ever did. */
   'user.bootstrap': command(40, 4, { username: text, email: text, passwordHash: text }),
@@ -42,7 +43,7 @@ export const identityCommands = {
   /** Records a successful login. */
   'login.record': command(44, 4, {
     userId: count,
-    /** Key of the `LoginFailures` to reset. */
+    /** Identifies the (username, address) pair whose count of failed logins is reset. */
     failuresKey: text,
     /** The same password rehashed with current parameters, or null to keep the hash. Sessions stay valid. */
     renewedHash: maybe(text),
@@ -66,7 +67,9 @@ export const identityCommands = {
     userId: count,
     description: maybe(text),
     hash: text,
+    /** The token's first characters, so that people can recognize it. */
     hint: text,
+    /** CIDRs that the token may be used from; empty = anywhere. */
     addresses: texts,
     /** From the entry's time; null = never. */
     ttlMs: maybe(number),

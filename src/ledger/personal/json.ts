@@ -1,4 +1,4 @@
-// Deterministic parsing (with limits), merging and measuring of the JSON objects that clients store.
+// Parses, merges and measures the JSON objects that clients store. Every node must get the same result.
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
 export type JsonObject = { readonly [name: string]: Json }

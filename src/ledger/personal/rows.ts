@@ -25,7 +25,8 @@ export interface PersonalRows {
   }
 
   /**
-   * Deletes up to `limit` of the oldest rows for `personal.tidy`, including webhook and job rows. Returns the count.
+   * For the `personal.tidy` command: deletes up to `limit` old or ownerless rows, including webhook deliveries and
+   * jobs. `before` has the cutoff time for each kind of row. Returns how many were deleted.
    */
   tidyPersonal(
     before: {

@@ -3,7 +3,7 @@
 export type RegionRefusal =
   | { readonly code: 'country-not-found'; readonly country: string }
   | { readonly code: 'country-exists'; readonly country: string }
-  /** The X range overlaps another country's. */
+  /** The country's range of second octets (the X of 10.X.Y.0/24) overlaps another country's. */
   | {
       readonly code: 'country-range-taken'
       readonly country: string

@@ -20,12 +20,14 @@ export function allocateBlock(
 ): Decision {
   const { pool: name, prefixLength, description, owner, ttlMs } = command
   const found = findPool(context, name)
+  // Only a refusal has `ok`.
   if ('ok' in found) return found
   const { node } = found
   const { network } = node
   const refused =
     checkLength(network, prefixLength) ?? checkTtl(ttlMs, context.timeMs) ?? checkMayAllocate(node)
   if (refused !== null) return refused
+  // Finds a free block; `claimPlace` below allocates it.
   const chosen = freeBlock(node, prefixLength)
   if (chosen === null) {
     const figures = { wanted: `/${prefixLength}`, free: String(node.space.freeCount) }
@@ -66,7 +68,7 @@ function hasHostBits(text: string, cidr: Cidr): boolean {
   return parseAddress(text.slice(0, text.indexOf('/')))?.value !== cidr.first
 }
 
-/** The live block directly in the network that is exactly that CIDR. */
+/** The network's own live block with exactly this CIDR, if any. */
 function blockAt(context: CommandContext, network: Network, cidr: Cidr): Allocation | null {
   if (cidr.family !== network.family) return null
   const [claim] = context.rows.claimsIn(network.id, cidr.first, lastAddress(cidr), 1)

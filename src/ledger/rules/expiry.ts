@@ -8,14 +8,18 @@ import { answer, type Decision } from './decision.js'
 import { endOverdueBlock } from './deletions.js'
 import { expireReservation } from './reservations.js'
 
-/** Nothing ends while the cluster's time is being corrected. A hold that begins in this batch does not end in it. */
+/**
+ * Nothing ends while the cluster's time is being corrected. A hold that begins in this batch does not end in it.
+ * The result, a `slice`, says how many items ended and whether another batch is needed.
+ */
 export function decideExpire(context: CommandContext, command: Command<'expire'>): Decision {
   const { rowsMax } = command
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused
   const { rows, expiryCutoffMs: timeMs, state } = context
-  const isMoving = (state.cluster?.time?.movingMs ?? 0) !== 0
-  if (isMoving) return answer({ type: 'slice', rows: 0, more: false })
+  // After a clock correction, `movingMs` is the shift that some expiry times have yet to receive.
+  const isCorrectingTime = (state.cluster?.time?.movingMs ?? 0) !== 0
+  if (isCorrectingTime) return answer({ type: 'slice', rows: 0, more: false })
   // Read one extra row to find out whether another batch is needed.
   const limit = rowsMax + 1
   const actions: (() => void)[] = []

@@ -12,7 +12,8 @@ type Stores = { readonly rows: LedgerRows; readonly space: AddressSpace }
 const CLAIMS_SCANNED_MAX = 100
 
 /**
- * `range` is where to resume. `state` is `found` if that range starts with a deletable claim, `end` after a full scan.
+ * `range` is where to resume. `state` is `found` if that range starts with a deletable claim, `end` if the scan has
+ * finished, and `under-way` if it has found nothing yet.
  */
 export type PastSearch = {
   readonly range: PastRange
@@ -34,6 +35,7 @@ export function forgetPast(
   )
 }
 
+/** Looks through up to `limit` rows for a claim that `forgetPast` could delete. */
 export function searchPast({ rows, space }: Stores, range: PastRange, limit: number): PastSearch {
   const scanned = rows.pastAllocations(range, limit)
   const deletable = scanned.find(claim => !isNeededByPool({ rows, space }, claim))
@@ -46,17 +48,18 @@ export function searchPast({ rows, space }: Stores, range: PastRange, limit: num
 }
 
 /**
- * A `least_recently_released` pool needs each address's last release. Addresses in live blocks are ignored: their next
- * release supersedes this one, and restoring a block erases its last release anyway.
+ * A pool with the strategy `least_recently_released` needs the ended claim that records each address's last release.
+ * Addresses that are now in live blocks do not count: their next release will supersede this one, and restoring a block
+ * erases its last release anyway.
  */
 function isNeededByPool({ rows, space }: Stores, claim: PastAllocation): boolean {
-  const choice = space.node(claim.networkId)?.choice
-  if (choice?.strategy !== 'least_recently_released') return false
+  const placement = space.node(claim.networkId)?.choice
+  if (placement?.strategy !== 'least_recently_released') return false
   const { networkId, first, last } = claim
   const claims = rows.claimsIn(networkId, first, last, CLAIMS_SCANNED_MAX + 1)
   if (claims.length > CLAIMS_SCANNED_MAX) return true
   const blocks = claims.filter(({ kind, status }) => kind === 'block' && status === 'allocated')
   let gaps: readonly AddressRange[] = [{ first, last }]
   for (const block of blocks) gaps = gaps.flatMap(gap => without(gap, overlap(gap, block)))
-  return gaps.some(gap => choice.remembers({ ...claim, ...gap }))
+  return gaps.some(gap => placement.remembers({ ...claim, ...gap }))
 }

@@ -8,7 +8,8 @@ import type { IdentityRefusal } from '../identity/outcomes.js'
 const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
 
 /**
- * The HTTP APIs also use this check for reads.
+ * Checks that the caller (`principal`) is still signed in and has the permission that the request needs. The HTTP APIs
+ * also use this check for reads.
  * @param timeMs the time of the log entry or of the read
  * @returns null if allowed
  */
@@ -21,6 +22,7 @@ export function refusePrincipal(
   const user = identities.user(userId)
   if (user === null || !user.isActive) return NOT_SIGNED_IN
   if (principal.kind === 'access') {
+    // A password change or deactivation raises the user's epoch, which invalidates all earlier access tokens.
     if (principal.epoch !== user.epoch || identities.isRevoked(principal.tokenId))
       return NOT_SIGNED_IN
   } else {

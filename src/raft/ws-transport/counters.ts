@@ -5,7 +5,7 @@ export type TransportCounters = {
   frameBytesSent: number
   framesReceived: number
   frameBytesReceived: number
-  /** Messages and application frames. */
+  /** An item is a Raft message or an application message, such as a forwarded command. */
   itemsSent: number
   itemsReceived: number
   /** Handed to `send` or `sendApplication` and not sent: no link, a full queue, or larger than a frame. */
@@ -13,7 +13,7 @@ export type TransportCounters = {
   /** Malformed frames, each of which closed its connection. */
   framesMalformed: number
   handshakesRefused: number
-  /** Connections closed during the handshake for exceeding the time, connection or byte limit. */
+  /** Connections closed before they had authenticated, for exceeding the time, connection or byte limit. */
   strangersClosed: number
   linksOpened: number
   linksBroken: number

@@ -6,6 +6,7 @@ import type { NodeIdentity } from './identity.js'
 import { closeGracefully, type LinkContext, secureContextOf } from './link-context.js'
 
 export type DialTarget = PeerAddress & {
+  /** What the connection will carry, such as Raft messages. */
   readonly channel: Channel
   /** Largest frame that this side accepts once the handshake is done. */
   readonly frameBytesMax: number
@@ -85,6 +86,7 @@ function closeRefused(
 ): void {
   if (step.send !== null) socket.send(step.send)
   closeGracefully(socket, context)
+  // `by`: which side refused.
   const { refusal, by, peer } = step
   context.counters.handshakesRefused += 1
   context.refusals.report({ refusal, by, direction: 'dialed', peer: `node ${target.nodeId}` })

@@ -34,7 +34,7 @@ export type WsTransportDependencies = {
   readonly log: Log
 }
 
-/** Receives a dedicated, authenticated connection for traffic that must not delay Raft messages. */
+/** Receives a stream: a dedicated, authenticated connection for traffic that must not delay Raft messages. */
 export type OnStream = (peer: NodeIdentity, channel: Channel, socket: WebSocket) => void
 
 export type PeerLinkStatus = {
@@ -60,9 +60,10 @@ export class WsTransport implements Transport {
   readonly #incoming = new Map<NodeId, IncomingLink>()
   /** Covers known peers and any other node with an incoming link. */
   readonly #traffic = new Map<NodeId, PeerTraffic>()
+  /** An abort function for each stream that is still being dialed. */
   readonly #streamDials = new Set<() => void>()
   #state: 'new' | 'started' | 'closed' = 'new'
-  #handlers: TransportHandlers = UNSET
+  #handlers: TransportHandlers = UNSET_HANDLERS
   #cancelLivenessCheck: () => void = () => {}
 
   constructor(options: WsTransportOptions, dependencies: WsTransportDependencies) {
@@ -128,7 +129,7 @@ export class WsTransport implements Transport {
 
   async start(): Promise<void> {
     assert(this.#state === 'new', 'a transport is started once')
-    assert(this.#handlers !== UNSET, 'the handlers are set before the transport starts')
+    assert(this.#handlers !== UNSET_HANDLERS, 'the handlers are set before the transport starts')
     await this.#listener.listen(this.#options.listen)
     this.#state = 'started'
     this.#checkLiveness()
@@ -156,6 +157,7 @@ export class WsTransport implements Transport {
     wanted.delete(this.#options.nodeId)
     for (const [nodeId, { link }] of this.#peers) {
       const address = wanted.get(nodeId)
+      // Keep the link if it can take the new addresses; otherwise replace it.
       if (address !== undefined && link.retarget(address)) wanted.delete(nodeId)
       else this.#drop(nodeId, address === undefined)
     }
@@ -303,6 +305,7 @@ export class WsTransport implements Transport {
     this.#peers.get(nodeId)?.link.probe()
   }
 
+  /** `beat` counts one ping interval, and closes a link that has been silent for too many. */
   #checkLiveness(): void {
     for (const { link } of this.#peers.values()) link.beat()
     for (const link of this.#incoming.values()) link.beat()
@@ -311,7 +314,11 @@ export class WsTransport implements Transport {
   }
 }
 
-function unset(): never {
+function throwUnset(): never {
   throw new Error('the handlers are set before the transport starts')
 }
-const UNSET: TransportHandlers = { onMessages: unset, onApplication: unset, onPeer: unset }
+const UNSET_HANDLERS: TransportHandlers = {
+  onMessages: throwUnset,
+  onApplication: throwUnset,
+  onPeer: throwUnset,
+}

@@ -8,7 +8,7 @@ export type AddressSpan = {
 }
 export type AddressMatches = {
   readonly spans: readonly AddressSpan[]
-  /** Set for a complete address or CIDR, in which case larger ranges that contain it also match. */
+  /** The complete address or CIDR that was given, if it was one. Larger ranges that cover it also match. */
   readonly covered: AddressSpan | null
 }
 
@@ -26,7 +26,7 @@ const GROUP_MAX = 0xffff
 /** The minimum number of zero groups that `::` stands for (RFC 5952, 4.2.2). */
 const ZEROS_MIN = 2
 
-/** @param word in lower case */
+/** @param word one word of a search, in lower case */
 export function partialAddressRanges(word: string): AddressMatches {
   const cidr = word.includes('/') ? parseCidr(word) : null
   if (cidr !== null) {
@@ -36,10 +36,10 @@ export function partialAddressRanges(word: string): AddressMatches {
   }
   const address = parseAddress(word)
   const exact = address === null ? null : spanOf(address.family, address.value, address.value, 0)
-  const spans = PARTIAL_IPV4.test(word) ? ipv4Spans(word) : []
+  const ipv4Matches = PARTIAL_IPV4.test(word) ? ipv4Spans(word) : []
   const ipv6Matches = PARTIAL_IPV6.test(word) ? ipv6Spans(word) : []
   return {
-    spans: mergeSpans([...spans, ...ipv6Matches, ...(exact === null ? [] : [exact])]),
+    spans: mergeSpans([...ipv4Matches, ...ipv6Matches, ...(exact === null ? [] : [exact])]),
     covered: exact,
   }
 }
@@ -121,11 +121,15 @@ function mergeSpans(spans: readonly AddressSpan[]): AddressSpan[] {
   const sorted = [...spans].sort((a, b) => a.family - b.family || (a.first < b.first ? -1 : 1))
   const result: AddressSpan[] = []
   for (const next of sorted) {
-    const last = result.at(-1)
-    if (last === undefined || last.family !== next.family || next.first > last.last + 1n) {
+    const previous = result.at(-1)
+    if (
+      previous === undefined ||
+      previous.family !== next.family ||
+      next.first > previous.last + 1n
+    ) {
       result.push(next)
-    } else if (next.last > last.last) {
-      result[result.length - 1] = { ...last, last: next.last }
+    } else if (next.last > previous.last) {
+      result[result.length - 1] = { ...previous, last: next.last }
     }
   }
   return result

@@ -1,5 +1,5 @@
-// The main thread's client for the search index's worker thread. The worker starts on the first call and is restarted
-// if it died, since the node does not depend on it.
+// The main thread's client for the search index's worker thread. The worker starts on the first call. Its death is not
+// fatal to the node: the next call starts a new one.
 import type { Worker } from 'node:worker_threads'
 import { type Deferred, deferred } from '../../lib/index.js'
 import { startWorker } from '../worker-thread.js'
@@ -16,9 +16,9 @@ type Thread = { readonly worker: Worker; readonly ended: Promise<void> }
 
 export class WorkerPort implements FinderPort {
   readonly #paths: FinderPaths
-  readonly #calls = new Map<number, Deferred<Reply>>()
+  readonly #pendingCalls = new Map<number, Deferred<Reply>>()
   #thread: Thread | null = null
-  #nextCall = 1
+  #nextCallId = 1
 
   constructor(paths: FinderPaths) {
     this.#paths = paths
@@ -26,14 +26,14 @@ export class WorkerPort implements FinderPort {
 
   call(request: FinderRequest): Promise<Reply> {
     this.#thread ??= this.#start()
-    const call = this.#nextCall++
+    const call = this.#nextCallId++
     const reply = deferred<Reply>()
-    this.#calls.set(call, reply)
+    this.#pendingCalls.set(call, reply)
     this.#thread.worker.postMessage({ type: 'call', call, request } satisfies ToFinder)
     return reply.promise
   }
 
-  /** Waits for the worker to close its files. The query timeout bounds its current work. */
+  /** Waits for the worker to close its files. A running query delays this by at most the query timeout. */
   async close(): Promise<void> {
     const thread = this.#thread
     if (thread === null) return
@@ -48,8 +48,8 @@ export class WorkerPort implements FinderPort {
       ended.resolve()
       if (this.#thread?.worker !== worker) return
       this.#thread = null
-      for (const call of this.#calls.values()) call.reject(error)
-      this.#calls.clear()
+      for (const call of this.#pendingCalls.values()) call.reject(error)
+      this.#pendingCalls.clear()
     }
     worker.on('message', (message: FromFinder) => this.#onMessage(message))
     worker.on('error', end)
@@ -58,8 +58,8 @@ export class WorkerPort implements FinderPort {
   }
 
   #onMessage(message: FromFinder): void {
-    const call = this.#calls.get(message.call)
-    this.#calls.delete(message.call)
+    const call = this.#pendingCalls.get(message.call)
+    this.#pendingCalls.delete(message.call)
     if ('error' in message) call?.reject(message.error)
     else call?.resolve(message.reply)
   }

@@ -1,4 +1,4 @@
-// The lists that can be scanned. How their rows are read is up to the subclass.
+// Maps each scan (a large, streamed read) to its `ScanSource`: a table and a filter. The subclass reads the rows.
 import type {
   Allocation,
   Network,
@@ -46,7 +46,7 @@ export abstract class ScansBySource implements Scans {
     signal: AbortSignal,
   ): AsyncIterable<readonly Row[]>
 
-  /** `total` is 0 for sources that are not counted. */
+  /** Like `pages`, but each batch also has the whole list's row count, `total`: 0 for sources that are not counted. */
   protected abstract slices<Row extends ScanRow>(
     source: ScanSource,
     signal: AbortSignal,

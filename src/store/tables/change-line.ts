@@ -1,6 +1,6 @@
-// Stores a change as one line of JSON, plus a hash of the previous hash and that line. The same text is stored and
-// hashed, so the two cannot diverge. A change's position is (revision, n): the log index, and its number within that
-// entry.
+// Stores a change as one line of JSON. The lines form a hash chain: each hash covers the previous hash and the line,
+// exactly as it is stored. A change's position is (revision, n): the log index, and the change's number within that
+// log entry.
 import * as crypto from 'node:crypto'
 import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
@@ -93,13 +93,13 @@ export function parseChangeLine(line: string): Change {
 }
 
 /** Twice as fast as createHash, but missing in early Node 20 releases. */
-const hashOnce = (crypto as Partial<Pick<typeof crypto, 'hash'>>).hash
+const oneShotHash = (crypto as Partial<Pick<typeof crypto, 'hash'>>).hash
 
 let scratch = Buffer.allocUnsafe(SCRATCH_BYTES)
 
 /** SHA-256(previous, line in UTF-8). */
 export function nextHash(previous: Uint8Array, line: string): Uint8Array {
-  if (hashOnce === undefined) {
+  if (oneShotHash === undefined) {
     return crypto.createHash('sha256').update(previous).update(line).digest()
   }
   // A UTF-16 code unit takes at most three bytes in UTF-8.
@@ -108,5 +108,5 @@ export function nextHash(previous: Uint8Array, line: string): Uint8Array {
   scratch.set(previous)
   const bytes = HASH_BYTES + scratch.write(line, HASH_BYTES)
   // Going through a string puts the hash in Node's buffer pool; a separate allocation costs more than hashing.
-  return Buffer.from(hashOnce('sha256', scratch.subarray(0, bytes), 'binary'), 'binary')
+  return Buffer.from(oneShotHash('sha256', scratch.subarray(0, bytes), 'binary'), 'binary')
 }

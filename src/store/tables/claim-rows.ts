@@ -1,4 +1,4 @@
-// Allocation rows: claims (live or on hold) in one table, ended allocations in another. In the SQL, status 0 is live
+// Allocation rows: claims (live or on hold) in one table, ended ("past") ones in another. In the SQL, status 0 is live
 // and kind 2 is a block.
 
 import { type Allocation, addressToBytes } from '../../ledger/index.js'
@@ -22,8 +22,8 @@ type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
 export class ClaimRows {
   readonly #insertClaim: Statement
-  readonly #insertLive: Statement
-  readonly #insertBlock: Statement
+  readonly #insertPlainClaim: Statement
+  readonly #insertLiveBlock: Statement
   readonly #insertPast: Statement
   readonly #updateClaim: Statement
   readonly #updatePast: Statement
@@ -44,11 +44,11 @@ export class ClaimRows {
         .raw() as Select<P>
     this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${placeholders})`)
     // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
-    this.#insertLive = db.prepare(
+    this.#insertPlainClaim = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, NULL, NULL,
          NULL, NULL, NULL)`,
     )
-    this.#insertBlock = db.prepare(
+    this.#insertLiveBlock = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, 2, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, ?, ?,
          NULL, NULL, NULL)`,
     )
@@ -89,8 +89,8 @@ export class ClaimRows {
   insert(allocation: Allocation): void {
     const raw = allocationToRaw(allocation)
     if (!isClaim(allocation)) this.#insertPast.run(...raw)
-    else if (isPlain(allocation)) this.#insertPlain(raw)
-    else if (isLiveBlock(allocation)) this.#insertOneBlock(raw)
+    else if (isPlain(allocation)) this.#runInsertPlainClaim(raw)
+    else if (isLiveBlock(allocation)) this.#runInsertLiveBlock(raw)
     else this.#insertClaim.run(...raw)
   }
 
@@ -136,8 +136,8 @@ export class ClaimRows {
   }
 
   /** Binds only the columns that are not constants in the statement; indexes follow ALLOCATION_COLUMNS. */
-  #insertPlain(raw: AllocationRaw): void {
-    this.#insertLive.run(
+  #runInsertPlainClaim(raw: AllocationRaw): void {
+    this.#insertPlainClaim.run(
       raw[0],
       raw[1],
       raw[2],
@@ -155,8 +155,8 @@ export class ClaimRows {
     )
   }
 
-  #insertOneBlock(raw: AllocationRaw): void {
-    this.#insertBlock.run(
+  #runInsertLiveBlock(raw: AllocationRaw): void {
+    this.#insertLiveBlock.run(
       raw[0],
       raw[1],
       raw[2],

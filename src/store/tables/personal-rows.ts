@@ -1,5 +1,5 @@
-// The tables of per-user data: share links, saved filters, notifications and rules. Each table is implemented in a
-// sibling file.
+// The tables of per-user data: share links, saved filters, notifications and notification rules. Each table is
+// implemented in a sibling file.
 import type { PersonalRows } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { FilterRows } from './filter-rows.js'
@@ -15,7 +15,7 @@ export class SqlitePersonalRows implements PersonalRows {
   readonly filters: FilterRows
   readonly notifications: NotificationRows
   readonly rules: RuleRows
-  /** The thresholds that each rule has already reported. */
+  /** The (notification rule, resource) pairs that have crossed their threshold and were already reported. */
   readonly crossings: CrossingRows
   readonly #tidy: PersonalTidy
 

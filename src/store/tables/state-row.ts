@@ -19,10 +19,10 @@ export type State = {
   cluster: ClusterIdentity | null
   /** The last id issued by each sequence. */
   readonly sequences: Record<Sequence, number>
-  /** The last change pruned from history; position 0 and an all-zero hash if none was. */
+  /** The anchor of the history's hash chain: the last change pruned. Position 0 and an all-zero hash if none was. */
   anchorPosition: number
   anchorHash: Uint8Array
-  /** The newest change; equals the anchor when there is none. */
+  /** The head of the hash chain: the newest change, or the anchor if there is none. */
   headPosition: number
   headHash: Uint8Array
   /** Row counts of `changes` and `idempotency`, tracked here to avoid full table scans. */
@@ -76,8 +76,8 @@ export function clusterTimeMsOf({ appliedTimeMs, cluster }: State): number {
 
 export class StateWriter {
   readonly #update: Statement
-  readonly #membershipText = rememberLast(membershipText)
-  readonly #clusterText = rememberLast(clusterText)
+  readonly #membershipText = memoizeLast(membershipText)
+  readonly #clusterText = memoizeLast(clusterText)
 
   constructor(db: Database) {
     this.#update = db.prepare(
@@ -107,7 +107,7 @@ export class StateWriter {
 }
 
 /** Memoizes the last result: these values rarely change but are written with every batch. */
-function rememberLast<T extends object>(toText: (value: T) => string): (value: T) => string {
+function memoizeLast<T extends object>(toText: (value: T) => string): (value: T) => string {
   let last: { readonly value: T; readonly text: string } | null = null
   return value => {
     if (last?.value !== value) last = { value, text: toText(value) }
@@ -133,6 +133,7 @@ function clusterText(cluster: ClusterIdentity): string {
   })
 }
 
+/** A copy with its keys in a fixed order, as in `membershipText`. The same goes for `orderedMember`. */
 function orderedTime(time: ClusterTime): ClusterTime {
   const { corrections, addedMs, waitingMs, standstillMs, setMs, movedMs, setBackMs, movingMs } =
     time

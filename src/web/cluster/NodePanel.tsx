@@ -27,6 +27,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
     await transferLeader(to)
     showNotice(
       t('leadsNow', { node: to }),
+      // The notice's Undo action.
       previousLeader === null
         ? undefined
         : async () => {
@@ -69,7 +70,7 @@ const conflictTexts = { forgot: 'diskPutBack', 'another-history': 'anotherHistor
 
 /** Removal is refused if too few reachable voters would remain. To force it, the user must type the node's name. */
 function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): ReactNode {
-  const [refusalMessage, setRisk] = useState('')
+  const [refusalMessage, setRefusalMessage] = useState('')
   const remainingVoters = votersOf(status).filter(({ node_id }) => node_id !== id).length
   const send = async (isForced: boolean): Promise<void> => {
     try {
@@ -78,9 +79,10 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
       navigate('cluster')
     } catch (error) {
       if (!(error instanceof Refusal) || error.status !== 409 || isForced) throw error
-      setRisk(error.message)
+      setRefusalMessage(error.message)
     }
   }
+  // The texts `restBears` and `restBearsNone` say how many failures the remaining voters can tolerate.
   return (
     <section className="removal">
       <h3>{t('removeNode', { node: id })}</h3>

@@ -9,10 +9,14 @@ import { CreateInGapForm } from './TakeForm'
 import type { Branch, Gap, Network } from './tree'
 
 /** The fewest grid columns that fit a full CIDR label. */
-const WIDE_COLUMNS = 4
+const FULL_LABEL_COLUMNS = 4
 
-/** A clickable map of the child networks and the free blocks between them, drawn to scale. */
+/**
+ * A clickable map of the child networks and the free blocks between them, drawn to scale. `branch` is the network
+ * with its children.
+ */
 export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
+  // The map's rectangles, laid out on a grid.
   const parts = useMemo(() => planOf(branch), [branch])
   const [selectedGap, setSelectedGap] = useState<Gap>()
   const anchor = useCallback(
@@ -37,16 +41,16 @@ export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
   )
 }
 
-type CellProps = { readonly part: Part; readonly onCreate: (gap: Gap) => void }
+type MapAreaProps = { readonly part: Part; readonly onCreate: (gap: Gap) => void }
 
-function MapArea({ part, onCreate }: CellProps): ReactNode {
+function MapArea({ part, onCreate }: MapAreaProps): ReactNode {
   const mayCreate = useMay('update')
   const { row, column, rows, columns } = part
   const style = {
     gridRow: `${row + 1} / span ${rows}`,
     gridColumn: `${column + 1} / span ${columns}`,
   }
-  const isWide = columns >= WIDE_COLUMNS
+  const isWide = columns >= FULL_LABEL_COLUMNS
   // Networks too small to draw share one cell, which shows their count.
   if (part.kind === 'several')
     return (
@@ -81,7 +85,7 @@ function MapArea({ part, onCreate }: CellProps): ReactNode {
   )
 }
 
-/** Screen readers get the full CIDR even when the visible label is shortened. */
+/** Screen readers get the full CIDR (class `unseen`) even when the visible label is shortened. */
 function CidrLabel({
   cidr,
   isWide,

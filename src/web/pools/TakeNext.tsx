@@ -8,7 +8,7 @@ import { allocate, type IpPool, type NumberPool, poolsKey } from './pools'
 type Props = {
   readonly family: 'ip' | 'number'
   readonly pool: IpPool | NumberPool
-  /** The previous allocation. Its prefix length is the default for the next block. */
+  /** The CIDR or number allocated last. A CIDR's prefix length is the default for the next block. */
   readonly last: string | undefined
   /** A specific number to allocate; empty for the next free one. */
   readonly requestedValue: string
@@ -99,6 +99,7 @@ export function TakeNext({
   )
 }
 
+/** The prefix lengths of all blocks smaller than the pool. */
 function lengthsIn(cidr: string): number[] {
   const poolLength = Number(cidr.split('/')[1])
   const longest = cidr.includes(':') ? 128 : 32

@@ -52,6 +52,7 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
     )
   return (
     <Panel title={t('newToken')} onClose={onClose}>
+      {/* Says what a token is permitted to do. */}
       <p className="quiet">{t('tokenMay')}</p>
       <Form button={t('makeToken')} onCancel={onClose} send={create}>
         <Field name="description" label={t('purpose')} placeholder="Ansible" autoFocus />

@@ -3,14 +3,14 @@ import type { MembershipChange } from '../../../src/raft/core/index.js'
 import { RaftError } from '../../../src/raft/index.js'
 import type { World } from './world.js'
 
-type Wanted = Pick<MembershipChange, 'transition' | 'changes'>
+type ProposedChange = Pick<MembershipChange, 'transition' | 'changes'>
 
-const CHANGE_MS = 3_000
+const CHANGE_TIMEOUT_MS = 3_000
 
 /** Proposes one random change; the observer checks the result. @returns whether a change was proposed */
 export async function changeMembership(world: World): Promise<boolean> {
   const leader = world.leaderNow()
-  const wanted = drawChange(world)
+  const wanted = randomChange(world)
   if (leader === undefined || wanted === null) return false
   for (const { type, nodeId } of wanted.changes) {
     const node = world.node(nodeId)
@@ -19,7 +19,7 @@ export async function changeMembership(world: World): Promise<boolean> {
   }
   const what = wanted.changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join(', ')
   world.trace.add(leader.nodeId, `is asked for: ${what} (${wanted.transition})`)
-  const deadlineMs = leader.process.monotonicMs() + CHANGE_MS
+  const deadlineMs = leader.process.monotonicMs() + CHANGE_TIMEOUT_MS
   leader.driver.changeMembership({ ...wanted, context: new Uint8Array() }, deadlineMs).then(
     () => world.trace.add(leader.nodeId, `has done: ${what}`),
     error => {
@@ -29,7 +29,7 @@ export async function changeMembership(world: World): Promise<boolean> {
   return true
 }
 
-function drawChange(world: World): Wanted | null {
+function randomChange(world: World): ProposedChange | null {
   const { voters, learners } = world.observer.members.membership
   const newNodes = world.nodes.filter(({ starts }) => starts === 0).map(({ nodeId }) => nodeId)
   const [voter, learner, newNode] = [voters, learners, newNodes].map(ids => world.pick(ids))
@@ -47,12 +47,12 @@ function drawChange(world: World): Wanted | null {
   }
 }
 
-/** Some voters go and as many come, in one joint change. */
+/** Replaces up to three voters in one joint change, which Raft then leaves automatically (`implicit`). */
 function replacement(
   world: World,
   voters: readonly number[],
   others: readonly number[],
-): Wanted | null {
+): ProposedChange | null {
   const count = Math.min(1 + Math.floor(world.random() * 3), others.length, voters.length)
   if (count === 0) return null
   const joining = shuffled(world, others).slice(0, count)
@@ -68,7 +68,7 @@ function replacement(
 
 function shuffled(world: World, ids: readonly number[]): readonly number[] {
   return ids
-    .map(id => ({ id, at: world.random() }))
-    .sort((a, b) => a.at - b.at)
+    .map(id => ({ id, sortKey: world.random() }))
+    .sort((a, b) => a.sortKey - b.sortKey)
     .map(({ id }) => id)
 }

@@ -29,23 +29,26 @@ export type SimNodeDependencies = {
   readonly observer: Observer
   readonly findings: Findings
   readonly trace: Trace
+  /** Called for each fault injected into a snapshot stream. */
   readonly onMeddle: (what: Meddling) => void
+  /** What the node's background jobs need to know about the rest of the cluster. */
   readonly company: ClusterContext
 }
 
-/** A state is some twenty pages of 4 KiB: many chunks, so that streams break in the middle. */
+/** A snapshot is only about 80 KiB. Small chunks let a stream break partway through it. */
 const CHUNK_BYTES = 8 * 1024
 const neverAborted = new AbortController().signal
 
 export class SimulatedNode extends GatewayNode {
+  /** The latency of its disk. */
   diskMs = 1
   /** The most that its wall clock was ever ahead. */
   wallOffsetMaxMs = 0
-  /** Snapshots that have replaced this node's state. */
+  /** The number of snapshots that have replaced this node's state. */
   installs = 0
   /** Faults injected into the snapshot streams that this node receives. */
   readonly streamFaults: StreamFaults
-  /** What a power cut leaves of the state file. */
+  /** What a power cut leaves of the state file. `'log'`: nothing, so the state is rebuilt from the log. */
   #durable: { readonly index: number; readonly image: Uint8Array | 'log' } = {
     index: 0,
     image: 'log',
@@ -66,12 +69,12 @@ export class SimulatedNode extends GatewayNode {
 
   /** Whether a disk error or a failed assertion has been fatal since the last start. */
   get failed(): boolean {
-    return this.alive && this.record.fatal.length > this.#fatalBefore
+    return this.alive && this.record.fatal.length > this.#fatalCountAtStart
   }
-  #fatalBefore = 0
+  #fatalCountAtStart = 0
 
   override async start(): Promise<void> {
-    this.#fatalBefore = this.record.fatal.length
+    this.#fatalCountAtStart = this.record.fatal.length
     await super.start()
     if (this.streams !== null) this.streams.meddle = this.streamFaults.meddle
     startJobs(this, this.#dependencies.company)
@@ -82,7 +85,10 @@ export class SimulatedNode extends GatewayNode {
     this.#durable = { index: this.store.appliedIndex(), image: this.store.serialize() }
   }
 
-  /** The state file falls back to its last checkpoint, or stays as it was when the process alone is killed. */
+  /**
+   * A power cut reverts the state file to its last checkpoint; a kill leaves it intact.
+   * @param keep given the number of unsynced log batches, returns how many survive
+   */
   async stop(how: 'kill' | 'power-cut', keep: (count: number) => number): Promise<void> {
     await this.crash(how === 'kill' ? 'state' : this.#durable.image, keep)
   }
@@ -92,7 +98,7 @@ export class SimulatedNode extends GatewayNode {
     overrides: Partial<SubmitContext> = {},
   ): Promise<Outcome> {
     const { observer, findings, trace } = this.#dependencies
-    const began = observer.history.highestSeen
+    const highestRevisionBefore = observer.history.highestSeen
     const name = describeCommand(command)
     trace.add(this.nodeId, `is asked: ${name}`)
     try {
@@ -100,7 +106,7 @@ export class SimulatedNode extends GatewayNode {
       const outcome = await super.submit(command, overrides)
       trace.add(this.nodeId, `answers: ${name} at ${outcome.revision}`)
       findings.guard(() => {
-        observer.history.written(began, outcome.revision)
+        observer.history.written(highestRevisionBefore, outcome.revision)
         observer.ledger.answered(outcome)
       })
       return outcome
@@ -111,6 +117,7 @@ export class SimulatedNode extends GatewayNode {
     }
   }
 
+  /** Sets how far this node's wall clock is ahead of the true time. */
   turnClock(offsetMs: number): void {
     this.wallOffsetMs = offsetMs
     this.process.wallOffsetMs = offsetMs
@@ -124,13 +131,13 @@ export class SimulatedNode extends GatewayNode {
   ): Promise<{ readonly revision: number; readonly claims: readonly Allocation[] }> {
     const { observer, findings } = this.#dependencies
     this.#assertFounded()
-    const began = observer.history.highestSeen
+    const highestRevisionBefore = observer.history.highestSeen
     const revision = await super.read({ level, minRevision, timeoutMs: 1_000 })
     // The process died at that very moment, so no client gets the response.
     if (!this.alive) throw new GatewayError('stopping', 'known', 'this node has stopped')
     const claims = this.#claims()
     findings.guard(() => {
-      observer.history.read(level, { began, least: minRevision }, revision)
+      observer.history.read(level, { began: highestRevisionBefore, least: minRevision }, revision)
       observer.ledger.read(this.nodeId, this.store.appliedIndex(), claims)
     })
     return { revision, claims }
@@ -162,6 +169,7 @@ export class SimulatedNode extends GatewayNode {
     return this.store.reads.allocationPage({ networkId: null, ended: false }, page)
   }
 
+  /** A "life" is one run of the node's Raft driver and core, from start to crash. */
   protected override newLife(
     options: RaftLifeOptions,
     dependencies: RaftLifeDependencies,
@@ -219,17 +227,17 @@ export class SimulatedNode extends GatewayNode {
   /** The store as a state machine that stops at every LOOK_EVERY-th index to have its state checked. */
   #watchedState(): StateMachine {
     const { store } = this
-    let decided: readonly AppliedRequest[] = []
+    let appliedRequests: readonly AppliedRequest[] = []
     store.onApplied(requests => {
-      decided = requests
+      appliedRequests = requests
     })
     const applySlice = (slice: readonly ApplyEntry[]) => {
-      const fresh = slice.filter(({ index }) => index > store.appliedIndex())
-      if (fresh.length === 0) return
-      decided = []
-      store.apply(fresh)
+      const unapplied = slice.filter(({ index }) => index > store.appliedIndex())
+      if (unapplied.length === 0) return
+      appliedRequests = []
+      store.apply(unapplied)
       const { observer } = this.#dependencies
-      observer.applied(this.nodeId, fresh, decided)
+      observer.applied(this.nodeId, unapplied, appliedRequests)
       observer.webhooks.applied(store.appliedIndex(), store.reads)
       if (store.appliedIndex() % LOOK_EVERY !== 0) return
       this.hashState()
@@ -264,6 +272,7 @@ function describeCommand(command: Command): string {
   return command.type
 }
 
+/** Splits the entries after each index that is a multiple of LOOK_EVERY. */
 function slicesOf(entries: readonly ApplyEntry[]): readonly ApplyEntry[][] {
   const slices: ApplyEntry[][] = [[]]
   for (const entry of entries) {

@@ -20,7 +20,7 @@ import { webhookCommands } from './webhook-job.js'
 /** The general-purpose clients' network. Small, so that addresses are reused and run out. */
 const ROAMING_CIDR = '10.1.0.0/26'
 const SETUP_TIMEOUT_MS = 20_000
-/** The first user. */
+/** The first user, signed in. The second 1 is the user's epoch, which a valid access token must carry. */
 const asRoot: Caller = signedIn({ id: 1, username: 'root' }, 1, 'update')
 
 export class World extends SimCluster<SimulatedNode> {
@@ -29,7 +29,7 @@ export class World extends SimCluster<SimulatedNode> {
   readonly observer: Observer
   /** How often snapshot streams were tampered with, by kind of fault. */
   readonly meddled: ReadonlyMap<Meddling, number>
-  /** The history of the single-address clients, which is checked for linearizability. */
+  /** The history of the clients that allocate and release single addresses. It is checked for linearizability. */
   readonly claims = new ClaimsHistory(() => this.clock.nowMs)
   /** Whether clients send requests only to members. */
   asksMembersOnly = false
@@ -38,6 +38,7 @@ export class World extends SimCluster<SimulatedNode> {
   /** The network of the general-purpose clients ("roamers"). */
   roamingId = 0
 
+  /** @param plan the settings of this simulation run */
   constructor(readonly plan: Plan) {
     const trace = new WorldTrace(() => this.clock.nowMs)
     const findings = new Findings(finding => trace.add('FINDING', finding))
@@ -52,12 +53,14 @@ export class World extends SimCluster<SimulatedNode> {
       nowMs: () => SIM_EPOCH_MS + this.clock.nowMs,
       aheadMs: (nodeId: number) => this.node(nodeId).wallOffsetMaxMs,
     }
+    // `book`: the leader changes the Raft membership to follow the replicated member list, its "address book".
+    // `lagMax` is how many entries a learner may be behind when it is promoted.
     const lagMax = plan.members === 'book' ? memberJobOptions.lagMax : null
     const observer = new Observer({ founders, lagMax, clocks }, { findings, trace })
     const { seed, nodeIds, spareIds, core, driver } = plan
     const meddled = new Map<Meddling, number>()
     const onMeddle = (what: Meddling) => void meddled.set(what, (meddled.get(what) ?? 0) + 1)
-    const company: ClusterContext = {
+    const clusterContext: ClusterContext = {
       followsBook: plan.members === 'book',
       nodes: () => this.nodes,
       onRetired: ({ nodeId }) => {
@@ -65,7 +68,7 @@ export class World extends SimCluster<SimulatedNode> {
         observer.retired.add(nodeId)
       },
     }
-    const dependencies = { observer, findings, trace, onMeddle, company }
+    const dependencies = { observer, findings, trace, onMeddle, company: clusterContext }
     super(
       { seed, nodeIds, spareIds, core, driver, snapshots: true },
       (world, nodeId) => new SimulatedNode(world, nodeId, dependencies),

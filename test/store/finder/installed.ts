@@ -4,6 +4,7 @@ import type { Store } from '../../../src/store/index.js'
 const CHUNK_BYTES = 100_000
 
 export async function installSnapshot(from: Store, to: Store): Promise<void> {
+  // Any snapshot at log index 1 or later will do.
   const source = await from.take(1)
   const { header } = source
   const sink = await to.receive(header)

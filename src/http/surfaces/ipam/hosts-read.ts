@@ -34,7 +34,7 @@ const tag = HOSTS_TAG
 
 const writePage = jsonWriter(schemas.HostPage)
 const writeLookupResult = jsonWriter(schemas.LookupResult)
-const writeNext = jsonWriter(schemas.NextHost)
+const writeNextHost = jsonWriter(schemas.NextHost)
 
 const defaultQuery: Omit<HostQuery, 'skip' | 'limit'> = {
   ranges: [],
@@ -69,6 +69,7 @@ const listHosts = defineRoute({
     const ranges = regionId === undefined ? [] : regionRanges(call, regionId)
     const hostQuery: HostQuery = {
       ...defaultQuery,
+      // The `skip` and `limit` of the requested page.
       ...windowOf(query),
       ranges,
       hostname: query.hostname || null,
@@ -123,7 +124,7 @@ const previewNext = defineRoute({
     if (address === null)
       throw new Refused({ code: 'no-space', networkId: id, wanted: '1', free: '0' })
     const { x, y, z } = octetsOf({ first: address.value })
-    const body = writeNext({
+    const body = writeNextHost({
       region_id: query.region_id,
       ip_address: formatAddress(address.family, address.value),
       x_octet: x,
@@ -164,6 +165,7 @@ const readHost = defineRoute({
   permission: 'read',
   exampleId: uuid => uuid('host', 7),
   reads: true,
+  // Leaves If-None-Match and 304 out of the documentation.
   tagged: false,
   answers: { 200: { description: 'The host.', schema: hostSchema } },
   handle: async call => {
@@ -202,6 +204,7 @@ const lookup = defineRoute({
   },
 })
 
+/** @param text the host's UUID */
 function activeHostById(call: Call, text: string): Allocation | null {
   const id = idOf(call, 'host', text)
   const allocation = id === null ? null : call.app.store.reads.allocation(id)

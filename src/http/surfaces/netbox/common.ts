@@ -51,6 +51,7 @@ const customFields: Field<CustomFieldChanges> = {
   },
 }
 
+/** `derived` fields are read-only. */
 export const commonFields = {
   description: text(DESCRIPTION_CHARACTERS_MAX),
   comments: text(COMMENTS_CHARACTERS_MAX),
@@ -132,7 +133,7 @@ export function filtersOf(kind: AnyKind): FilterTable<Stored> {
 export function matcherOf(kind: AnyKind, query: ListQuery, context: Context) {
   const table = filtersOf(kind)
   const lookUpFilter = (name: string) => filterNamed(kind, table, name)
-  // Called only to validate the names of the empty filters.
+  // Filters given without a value filter nothing. This call only validates their names.
   matcher(lookUpFilter, new Map(query.emptyFilters.map(name => [name, []])), context)
   return matcher(lookUpFilter, query.filters, context)
 }

@@ -1,5 +1,5 @@
 // /api/ipam/ip-ranges/: allocations of consecutive addresses. Unlike in NetBox, a range occupies all its addresses, so
-// single ones must be allocated from the prefix.
+// single ones must be allocated from the prefix. An `Interface` is an address with a mask, such as 10.20.0.7/24.
 import { Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -86,6 +86,7 @@ const filters: FilterTable<Allocation> = {
   status: byText(({ tags }) => statusOf(tags)),
 }
 
+/** Defines IP ranges as a NetBox object type. Status, tenant and role are stored as tags. */
 export const rangeKind = defineKind({
   path: 'ipam/ip-ranges',
   noun: 'IP range',
@@ -124,7 +125,12 @@ export const rangeKind = defineKind({
     const [start, end] = [input.start_address as Interface, input.end_address as Interface]
     if (end.family !== start.family || end.value <= start.value)
       throw new WrongFields({ end_address: ['It must come after start_address.'] })
-    const network = networkOf('start_address', start, vrfOfNew(input, start, context), context)
+    const network = networkOf(
+      'start_address',
+      start,
+      vrfIdForNewRange(input, start, context),
+      context,
+    )
     const [first, last] = [start, end].map(({ family, value }) => formatAddress(family, value))
     const place = { first: first ?? '', last: last ?? '' }
     const mask = maskToKeep(start.prefixLength, network)
@@ -159,7 +165,7 @@ export const rangeKind = defineKind({
  * Terraform sets the VRF only in a second request, but a range cannot be moved. So if no prefix in the default VRF
  * contains the range, use the only VRF that has such a prefix.
  */
-function vrfOfNew({ vrf }: Input, start: Interface, { reads }: Context): number {
+function vrfIdForNewRange({ vrf }: Input, start: Interface, { reads }: Context): number {
   const requestedId = vrf?.id ?? DEFAULT_VRF_ID
   if (requestedId !== DEFAULT_VRF_ID || reads.networkAt(requestedId, start) !== null)
     return requestedId
@@ -168,11 +174,15 @@ function vrfOfNew({ vrf }: Input, start: Interface, { reads }: Context): number 
   throw new WrongFields({ vrf: ['Several VRFs have a prefix for this range: name one.'] })
 }
 
+/** The NetBox fields that are stored as custom fields. */
 function storedFieldsOf({ comments, mark_populated, mark_utilized }: Input) {
   return { comments, mark_populated, mark_utilized }
 }
 
-/** @returns the mask to store, or undefined to leave it unchanged @throws WrongFields */
+/**
+ * @returns the mask to store, null if it equals the network's, or undefined to leave it unchanged
+ * @throws WrongFields
+ */
 function changedMask(
   { networkId, family, first, last }: Allocation,
   { start_address: start, end_address: end }: Input,
@@ -187,6 +197,7 @@ function changedMask(
   return start === undefined ? undefined : maskToKeep(start.prefixLength, reads.network(networkId))
 }
 
+/** The CIDRs to which the filters limit the search; null if they set no limit. */
 function requestedCidrs(filters: ListQuery['filters']) {
   const addresses = filters.get('start_address') ?? filters.get('end_address')
   const addressValues = addresses ?? filters.get('contains')
@@ -215,7 +226,7 @@ function rangeRefusalErrors(refusal: Refusal, context: Context): FieldErrors | n
 }
 
 /** A range occupies all its addresses, so none is ever available. */
-const availableBase = {
+const availableIpsRouteBase = {
   paths: [`/api/${rangeKind.path}/:id/available-ips/`],
   tag: rangeKind.nouns,
   reader,
@@ -225,7 +236,7 @@ const availableBase = {
 
 const availableRoutes: readonly Route[] = [
   {
-    ...availableBase,
+    ...availableIpsRouteBase,
     method: 'GET',
     id: 'ipam_ip_ranges_available_ips_list',
     summary: 'Always empty: a range occupies all its addresses',
@@ -240,7 +251,7 @@ const availableRoutes: readonly Route[] = [
     },
   },
   {
-    ...availableBase,
+    ...availableIpsRouteBase,
     method: 'POST',
     id: 'ipam_ip_ranges_available_ips_create',
     summary: 'Always refused: allocate from the prefix',
@@ -248,6 +259,7 @@ const availableRoutes: readonly Route[] = [
     body: Type.Unsafe<object>({}),
     answers: {},
     handle: async call => {
+      // A linearizable read, whatever level was requested.
       await call.awaitNewest()
       const context = contextOf(call)
       const range = requireObject(

@@ -45,6 +45,7 @@ export const officeSurface: Surface = {
   idFormat: plainIds,
   signIn: 'always',
   limits: officeLimits,
+  // Messages follow the Accept-Language header.
   speaksLanguages: true,
   // This API reports invalid input and these conflicts as 422, not 400, 403 or 409.
   statuses: {
@@ -63,5 +64,6 @@ export const officeSurface: Surface = {
     'reservation-not-yours': 422,
   },
   errorSchema: ErrorBody,
+  // Builds the error body.
   envelope,
 }
