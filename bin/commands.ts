@@ -4,7 +4,7 @@ import { createProgram, exitCodes, runProgram } from '../src/cli/index.js'
 import { localClusterCommands, localCommands } from '../src/cli/local/index.js'
 
 const { stdout, stderr } = process
-const surroundings = {
+const processIo = {
   environment: process.env,
   stdout: (text: string) => void stdout.write(text),
   stderr: (text: string) => void stderr.write(text),
@@ -26,9 +26,9 @@ stderr.on('error', () => {
   if (!isDaemon) process.exit(exitCodes.refused)
 })
 
-const program = createProgram(surroundings, localCommands, localClusterCommands)
+const program = createProgram(processIo, localCommands, localClusterCommands)
 // Default to failure, in case the event loop drains while the command is still pending.
 process.exitCode = exitCodes.refused
-void runProgram(program, process.argv.slice(2), surroundings).then(exitCode => {
+void runProgram(program, process.argv.slice(2), processIo).then(exitCode => {
   process.exitCode = exitCode
 })

@@ -53,7 +53,10 @@ export class ImportJob {
     }
   }
 
-  /** Commands apply in order. If a part needs a second command, the commands pipelined after it are no-ops. */
+  /**
+   * Submits one command for the current part and, when pipelining, one for each of the next parts. If a command does
+   * not finish its part, the commands after it do nothing.
+   */
   async #advance({ uid, state, part, step }: Import): Promise<void> {
     // An undo goes through the parts backwards.
     const direction = state === 'applying' ? 1 : -1

@@ -13,6 +13,7 @@ export type LeaderGracePeriodDependencies = {
 export class LeaderGracePeriod {
   readonly #settleMs: number
   readonly #dependencies: LeaderGracePeriodDependencies
+  /** `hasRead`: a linearizable read in this term has made sure that the predecessor's records are applied here. */
   #leadership: { readonly term: number; readonly sinceMs: number; hasRead: boolean } | null = null
 
   /** @param settleMs how long a new leader waits for its predecessor */
@@ -45,7 +46,7 @@ export class LeaderGracePeriod {
     return true
   }
 
-  /** The current term as found by `hasElapsed`; null once leadership was lost, even if it was won again. */
+  /** The term in which `hasElapsed` returned true, as long as this node still leads in that term; otherwise null. */
   get term(): number | null {
     const leadership = this.#leadership
     return leadership?.hasRead && this.#dependencies.leadingTerm() === leadership.term

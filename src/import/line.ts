@@ -34,6 +34,7 @@ export function vrfOf(name: string): string | null {
 
 export class Columns {
   readonly all: readonly Column[]
+  /** A column's `use` is its meaning, `field` for a custom field, or null if it was not recognized. */
   readonly #indexByUse: ReadonlyMap<string, number>
   /** Columns that become custom fields. */
   readonly fields: readonly (readonly [title: string, at: number])[]
@@ -42,9 +43,9 @@ export class Columns {
 
   constructor(columns: readonly Column[]) {
     this.all = columns
-    const known = columns.map(({ use }, at) => [use ?? 'none', at] as const)
+    const indexedUses = columns.map(({ use }, at) => [use ?? 'none', at] as const)
     // Reversed, so that the first column with each use wins.
-    this.#indexByUse = new Map(known.reverse())
+    this.#indexByUse = new Map(indexedUses.reverse())
     this.fields = columns.flatMap(({ use, title }, at) => (use === 'field' ? [[title, at]] : []))
     const isPhpipamStatus = ({ use, title }: Column) =>
       use === 'status' && phpipamHeaders.has(normalizeHeader(title))
@@ -79,6 +80,7 @@ export class Line {
 
   cell(meaning: Meaning): Cell {
     const at = this.columns.at(meaning)
+    // `source.above` has the values of merged cells that start in an earlier row.
     const cell = this.source.cells[at] ?? null
     return cell === null && mergeableMeanings.has(meaning)
       ? (this.source.above?.get(at) ?? null)
@@ -115,6 +117,7 @@ export class Line {
     return this.columns.has(meaning) && yesWords.has(wordOf(this.text(meaning)))
   }
 
+  /** The header matters: "yes" means free in a column titled "Free". */
   get status(): Status | null {
     const text = this.text('status')
     return text === '' ? null : statusUnder(this.columns.titleOf('status'), text)
@@ -135,7 +138,7 @@ export class Line {
   }
 }
 
-const entities: { readonly [name: string]: string } = {
+const htmlEntities: { readonly [name: string]: string } = {
   amp: '&',
   lt: '<',
   gt: '>',
@@ -146,5 +149,5 @@ const entities: { readonly [name: string]: string } = {
 
 /** Decodes the HTML entities that phpIPAM writes. */
 export function unescaped(text: string): string {
-  return text.replace(/&(#?\w+);/g, (whole, name: string) => entities[name] ?? whole)
+  return text.replace(/&(#?\w+);/g, (whole, name: string) => htmlEntities[name] ?? whole)
 }

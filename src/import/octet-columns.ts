@@ -2,19 +2,20 @@
 import { meaningOf, normalizeHeader } from './header-words.js'
 import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
 
-const HEAD_ROWS_MAX = 20
+/** The header must be among this many rows at the top. */
+const HEADER_SEARCH_ROWS = 20
 /** `Octet 1`, `1st octet`, `Oktett1`, `Byte 1` or `IP1`, after normalization. */
 const OCTET_HEADER = /^(?:ip)?(?:\d(?:st|nd|rd|th)?)?(?:o[ck]t(?:ett?o?)?|byte|ip)\d?$/
 
 /** @returns the same rows if there are no such columns */
 export function withOctetsJoined(rows: readonly SheetRow[]): readonly SheetRow[] {
-  for (const [headAt, head] of rows.slice(0, HEAD_ROWS_MAX).entries()) {
-    const below = rows[headAt + 1]?.cells ?? []
+  for (const [headerIndex, header] of rows.slice(0, HEADER_SEARCH_ROWS).entries()) {
+    const below = rows[headerIndex + 1]?.cells ?? []
     const start = below.findIndex(
-      (_, at) => areOctets(below.slice(at, at + 4)) && areOctetHeaders(head.cells, at),
+      (_, at) => areOctets(below.slice(at, at + 4)) && areOctetHeaders(header.cells, at),
     )
     if (start < 0) continue
-    return rows.map((row, at) => (at < headAt ? row : joinOctets(row, start)))
+    return rows.map((row, at) => (at < headerIndex ? row : joinOctets(row, start)))
   }
   return rows
 }
@@ -32,9 +33,9 @@ function areOctetHeaders(cells: readonly Cell[], start: number): boolean {
 
 function joinOctets(row: SheetRow, start: number): SheetRow {
   const octets = row.cells.slice(start, start + 4)
-  const isHead = areOctetHeaders(row.cells, start)
+  const isHeader = areOctetHeaders(row.cells, start)
   // A title or a total in the first of the columns stays as it is.
-  if (!isHead && octets.slice(1).every(isEmpty)) return row
-  const text = isHead ? 'IP' : octets.map(cell => textOf(cell).replace(/\.$/, '')).join('.')
+  if (!isHeader && octets.slice(1).every(isEmpty)) return row
+  const text = isHeader ? 'IP' : octets.map(cell => textOf(cell).replace(/\.$/, '')).join('.')
   return { ...row, cells: row.cells.toSpliced(start, 4, text, null, null, null) }
 }

@@ -13,17 +13,23 @@ const PREAMBLE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
 
 /** @throws FileRefused */
 export function readSeparated(text: string): Sheet {
-  const start = /^\s*/.exec(text)?.[0].lastIndexOf('\n') ?? -1
-  const preamble = PREAMBLE.exec(text.slice(start + 1))
-  // Leave an empty line in its place to preserve row numbers.
-  const body = preamble === null ? text : `\n${text.slice(start + 1 + preamble[0].length)}`
-  const skipped = preamble === null ? 0 : text.slice(0, start + 1).split('\n').length - 1
+  const lastBlankLineEnd = /^\s*/.exec(text)?.[0].lastIndexOf('\n') ?? -1
+  const preamble = PREAMBLE.exec(text.slice(lastBlankLineEnd + 1))
+  // Leave an empty line in place of the preamble to preserve row numbers.
+  const body =
+    preamble === null ? text : `\n${text.slice(lastBlankLineEnd + 1 + preamble[0].length)}`
+  const droppedLines =
+    preamble === null ? 0 : text.slice(0, lastBlankLineEnd + 1).split('\n').length - 1
   const separator = preamble?.[1] ?? separatorOf(body)
-  const rows = separator === null ? (readAligned(body) ?? readSpaced(body)) : null
-  const parsedRows = rows ?? split(body, separator ?? ',')
+  // Without a delimiter, try columns that are aligned or separated by spaces.
+  const spacedRows = separator === null ? (readAligned(body) ?? readSpaced(body)) : null
+  const parsedRows = spacedRows ?? split(body, separator ?? ',')
   return {
     name: null,
-    rows: skipped === 0 ? parsedRows : parsedRows.map(one => ({ ...one, row: one.row + skipped })),
+    rows:
+      droppedLines === 0
+        ? parsedRows
+        : parsedRows.map(one => ({ ...one, row: one.row + droppedLines })),
   }
 }
 

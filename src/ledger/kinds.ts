@@ -18,7 +18,10 @@ import { Comment, Country } from './regions/entities.js'
 import { Reservation } from './reservations/entities.js'
 import { DeliveryAttempt, Webhook } from './webhooks/entities.js'
 
-/** Keyed by table name. Their rows are read, saved and deleted by the first field: `rows.tags.save(tag)`. */
+/**
+ * The entity kinds that need only generic storage, keyed by table name: `rows.tags.save(tag)`. A row's primary key is
+ * its first field.
+ */
 export const plainKinds = {
   vrfs: Vrf,
   networks: Network,
@@ -86,7 +89,7 @@ export const answers = {
 } as const
 type Answers = typeof answers
 
-/** Excludes secrets, because results are stored for retries. */
+/** A command result that consists of one entity. It excludes secrets, because results are stored for retries. */
 export type EntityResult = {
   [Type in keyof Answers]: { readonly type: Type } & {
     readonly [Name in Answers[Type][1]]: WithoutSecrets<Answers[Type][2]>
@@ -150,6 +153,7 @@ export type ChangeAction =
   /** Recorded by `ipam restore` and `ipam cluster recover`, which give the cluster a new identity. */
   | 'cluster.restored'
   | 'cluster.recovered'
+  /** The leader's background jobs were turned on or off. */
   | 'effects.switched'
   /** The whole cluster was down, and its clock has caught up. */
   | 'clock.stood-still'
@@ -205,8 +209,10 @@ export type ChangeAction =
   | 'reservation.moved'
   | 'reservation.renewed'
   | 'reservation.expired'
+  /** The reservation became an allocation or a region. */
   | 'reservation.converted'
   | 'reservation.cancelled'
+  /** Hidden from its holder's view. */
   | 'reservation.dismissed'
   | 'country.created'
   | 'country.updated'

@@ -5,6 +5,7 @@ import type { Clock, Log } from './ports.js'
 /** Minimum timer delay, so that rounding errors do not cause extra wakeups. */
 const DELAY_MIN_MS = 1
 
+/** A gap of more than `stallTicksMax` ticks between two clock readings counts as a stall of the process. */
 export type TickerOptions = { readonly tickMs: number; readonly stallTicksMax: number }
 export type TickerDependencies = {
   readonly clock: Clock

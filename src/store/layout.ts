@@ -16,7 +16,7 @@ import { dirname, join } from 'node:path'
 const POINTER_FILE = 'CURRENT'
 const STATES_FOLDER = 'state'
 const DATABASE_FILE = 'state.db'
-/** Separate from the state, and not part of any snapshot, backup or hash. */
+/** The search index. It is separate from the state, and not part of any snapshot, backup or hash. */
 const FINDER_FILE = 'finder.db'
 const FRESH_STATE = `${STATES_FOLDER}/0-0`
 const STATE_NAME = /^state\/\d+-\d+$/
@@ -85,7 +85,7 @@ export function finderFile(directory: string): string {
   return join(directory, FINDER_FILE)
 }
 
-/** Path for the database of an installed snapshot. */
+/** Path for the database of an installed snapshot. @param name its folder, `<index>-<term>` */
 export function statePath(directory: string, name: string): string {
   return join(directory, STATES_FOLDER, name, DATABASE_FILE)
 }

@@ -51,7 +51,7 @@ export type ChangeRow = Change & { readonly hash: Uint8Array }
 /** `n` numbers the changes made by one log entry. */
 export type ChangePosition = { readonly revision: number; readonly n: number }
 
-/** `oldestMs`: entry time of the oldest row; null when there is none. */
+/** `oldestMs`: the time of the log entry that wrote the oldest row; null when there is none. */
 export type RetentionStats = { readonly count: number; readonly oldestMs: number | null }
 
 /** Whatever occupies an address or range directly in a network. A gateway belongs to the network itself. */
@@ -82,7 +82,8 @@ export type Window = { readonly skip: number; readonly limit: number }
 export type Counted<Row> = { readonly rows: readonly Row[]; readonly total: number }
 
 /**
- * Filters /24 and single-address reservations in the default VRF's 10.0.0.0/8. Never matches hidden or cancelled ones.
+ * Filters /24 and single-address reservations in the default VRF's 10.0.0.0/8. Never matches those that were cancelled,
+ * or hidden from their holder's view.
  */
 export type ReservationFilter = {
   /** null matches any holder. */
@@ -93,10 +94,10 @@ export type ReservationFilter = {
 
 /** Reads countries, regions, and region and host reservations. */
 export interface RegionReads {
-  /** In id order. Returns the defaults until the table is first edited. */
+  /** In id order. Returns the built-in countries until one is first added, changed or deleted. */
   countries(): readonly Country[]
   countryOfX(x: number): Country | null
-  /** In address order. From memory; pause now and then while iterating. */
+  /** In address order. From memory; yield to the event loop during long iterations. */
   regions(): Iterable<Network>
   regionCount(): number
   /** The region that contains this default-VRF address, even if other networks are nested in between. */
@@ -138,6 +139,7 @@ export interface Reads {
   readonly imports: ImportReads
   cluster(): ClusterIdentity | null
   identities(): IdentityView
+  /** Tag definitions, custom fields and settings. */
   catalogue(): CatalogueView
   tagUses(): TagUsesView
   vrf(id: number): Vrf | null
@@ -156,9 +158,9 @@ export interface Reads {
   surroundings(vrfId: number, cidr: Cidr, insideMax: number): Surroundings
   /** Counts live single addresses, or runs of addresses, directly in the network. From memory. */
   claimCount(networkId: number, kind: 'address' | 'run'): number
-  /** From memory; visits all of the network's descendants. */
+  /** Counts the network's ancestors and descendants. From memory, in O(descendants). */
   nesting(networkId: number): Nesting | null
-  /** The VRF's networks by address, larger first. From memory; pause now and then while iterating. */
+  /** The VRF's networks by address, larger first. From memory; yield to the event loop during long iterations. */
   networksInTreeOrder(vrfId: number): Iterable<Network>
   /** allocated / total of the network's own addresses, in hundredths of a percent; 0 if total is 0. */
   utilization(networkId: number): number
@@ -173,7 +175,7 @@ export interface Reads {
   reservation(id: number): Reservation | null
   /** Whether exactly this CIDR is reserved, inside a network or not. */
   hasExactReservation(vrfId: number, cidr: Cidr): boolean
-  /** The revision's entry time; null if its changes were pruned. */
+  /** The time of the revision's log entry; null if its changes were pruned. */
   revisionTimeMs(revision: number): number | null
   alert(id: number): Alert | null
   /** Newest first. Returns ids below `afterId`; 0 starts from the newest. */
@@ -267,7 +269,7 @@ export type AddressOrder = (typeof addressOrders)[number]
 /** Searches the default VRF's occupants. All conditions must match; null or empty ones are ignored. */
 export type AddressQuery = {
   readonly networkId: number | null
-  /** Exclude gateways, which would match on their network's text. */
+  /** If true, gateways are left out. They would match whenever their network's text does. */
   readonly isClaimed?: boolean
   /** `reserved` matches reservations and holds; `allocated` matches everything else, including gateways. */
   readonly status: 'allocated' | 'reserved' | null

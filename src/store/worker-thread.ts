@@ -1,2 +1,2 @@
-// The store's workers use the shared launcher.
+// Re-exports the function that starts the store's worker threads.
 export { startWorker } from '../lib/index.js'

@@ -14,6 +14,7 @@ import {
   runCurl,
 } from './document-examples.js'
 
+/** The server URL used in the examples; it is replaced with the test server's. */
 const BASE = 'http://localhost:8000'
 const examples = readExamples('document-003-examples.md')
 
@@ -25,24 +26,25 @@ type Step = {
   /** The expected JSON, for examples without a documented response. */
   readonly expected?: string
   /**
-   * Expected values that override the documented ones, by path: counters that depend on the order, and descriptions
-   * that the specification has differently in request and response. `#4` stands for the integer 4.
+   * Expected values that override the documented ones, by JSON path: counters that depend on the order of the steps,
+   * and descriptions that differ between the specification's request and response. `#4` stands for the integer 4.
    */
   readonly others?: { readonly [path: string]: unknown }
   /** Modifies the command, to create a second value that the specification lists but never allocates. */
   readonly edit?: (command: string) => string
 }
 
-const IP = '/api/v1/ip-pools'
-const RT = '/api/v1/rtrd-pools'
+const IP_POOLS = '/api/v1/ip-pools'
+/** Pools of route targets and route distinguishers. */
+const RTRD_POOLS = '/api/v1/rtrd-pools'
 const UPLINK = 'Point-to-point link to router'
 
 const steps: readonly Step[] = [
   { endpoint: 'GET /', status: 200 },
   { endpoint: 'GET /health', status: 200 },
-  { endpoint: `POST ${IP}`, status: 201 },
+  { endpoint: `POST ${IP_POOLS}`, status: 201 },
   {
-    endpoint: `POST ${IP}`,
+    endpoint: `POST ${IP_POOLS}`,
     nth: 1,
     status: 201,
     expected: `{ "id": 2, "name": "ipv6-site", "description": "IPv6 site allocation", "pool_type": "ipv6",
@@ -50,9 +52,9 @@ const steps: readonly Step[] = [
       "total_addresses": 1208925819614629174706176, "usable_addresses": 1208925819614629174706176,
       "allocated_count": 0, "available_count": 1208925819614629174706176, "created_at": "2026-01-07T15:35:00Z" }`,
   },
-  { endpoint: `POST ${IP}/{name}/allocate`, status: 200 },
+  { endpoint: `POST ${IP_POOLS}/{name}/allocate`, status: 200 },
   {
-    endpoint: `GET ${IP}/{name}`,
+    endpoint: `GET ${IP_POOLS}/{name}`,
     status: 200,
     others: {
       allocated_count: '#4',
@@ -61,13 +63,13 @@ const steps: readonly Step[] = [
     },
   },
   {
-    endpoint: `GET ${IP}`,
+    endpoint: `GET ${IP_POOLS}`,
     status: 200,
     others: { '0.allocated_count': '#4', '0.available_count': '#252' },
   },
-  { endpoint: `POST ${IP}/{name}/allocate`, nth: 1, status: 200 },
+  { endpoint: `POST ${IP_POOLS}/{name}/allocate`, nth: 1, status: 200 },
   {
-    endpoint: `GET ${IP}/{name}/allocations`,
+    endpoint: `GET ${IP_POOLS}/{name}/allocations`,
     status: 200,
     others: {
       'allocations.0.description': UPLINK,
@@ -75,7 +77,7 @@ const steps: readonly Step[] = [
     },
   },
   {
-    endpoint: `POST ${IP}/{name}/allocate`,
+    endpoint: `POST ${IP_POOLS}/{name}/allocate`,
     nth: 2,
     status: 200,
     expected: `{ "id": 3, "allocated_cidr": "2001:db8::/64", "network_address": "2001:db8::",
@@ -84,12 +86,12 @@ const steps: readonly Step[] = [
       "subnet_mask": null, "description": "Office LAN", "allocated_to": "office-building-1",
       "status": "allocated", "allocated_at": "2026-01-07T15:55:00Z", "ip_addresses_truncated": true }`,
   },
-  { endpoint: `POST ${IP}/{name}/release`, status: 200 },
-  { endpoint: `DELETE ${IP}/{name}`, status: 204 },
-  { endpoint: `POST ${RT}`, status: 201 },
-  { endpoint: `POST ${RT}/{name}/allocate`, status: 200 },
+  { endpoint: `POST ${IP_POOLS}/{name}/release`, status: 200 },
+  { endpoint: `DELETE ${IP_POOLS}/{name}`, status: 204 },
+  { endpoint: `POST ${RTRD_POOLS}`, status: 201 },
+  { endpoint: `POST ${RTRD_POOLS}/{name}/allocate`, status: 200 },
   {
-    endpoint: `POST ${RT}/{name}/allocate`,
+    endpoint: `POST ${RTRD_POOLS}/{name}/allocate`,
     status: 200,
     edit: command => command.replace('ABC', 'XYZ').replace('-abc', '-xyz'),
     others: {
@@ -100,14 +102,14 @@ const steps: readonly Step[] = [
     },
   },
   {
-    endpoint: `GET ${RT}`,
+    endpoint: `GET ${RTRD_POOLS}`,
     status: 200,
     others: { '0.allocated_count': '#2', '0.available_count': '#998' },
   },
-  { endpoint: `GET ${RT}/{name}`, status: 200 },
-  { endpoint: `GET ${RT}/{name}/allocations`, status: 200 },
+  { endpoint: `GET ${RTRD_POOLS}/{name}`, status: 200 },
+  { endpoint: `GET ${RTRD_POOLS}/{name}/allocations`, status: 200 },
   {
-    endpoint: `POST ${RT}`,
+    endpoint: `POST ${RTRD_POOLS}`,
     nth: 1,
     status: 201,
     expected: `{ "id": 2, "name": "site-rd-pool", "description": "Route distinguishers by site IP",
@@ -115,8 +117,8 @@ const steps: readonly Step[] = [
       "range_start": 1, "range_end": 1000, "total_values": 1000, "allocated_count": 0,
       "available_count": 1000, "created_at": "2026-01-07T16:05:00Z" }`,
   },
-  { endpoint: `POST ${RT}/{name}/release`, status: 200 },
-  { endpoint: `DELETE ${RT}/{name}`, status: 204 },
+  { endpoint: `POST ${RTRD_POOLS}/{name}/release`, status: 200 },
+  { endpoint: `DELETE ${RTRD_POOLS}/{name}`, status: 204 },
 ]
 
 function exampleOf({ endpoint, nth = 0 }: Step): Example {
@@ -127,6 +129,7 @@ function exampleOf({ endpoint, nth = 0 }: Step): Example {
 
 t.test('the specification has 20 examples for 16 endpoints, and each has a step', async t => {
   t.equal(examples.length, 20)
+  // `printed` is the response shown in the specification, or null if it shows none.
   t.equal(examples.filter(({ printed }) => printed !== null).length, 15)
   t.equal(new Set(steps.map(({ endpoint }) => endpoint)).size, 16)
   t.same(new Set(steps.map(exampleOf)), new Set(examples))
@@ -154,6 +157,7 @@ t.test('every example gets its documented response', async t => {
     t.comment(`${endpoint.padEnd(44)} ${status.padEnd(6)} ${fields.padStart(15)}  ${note}`)
 })
 
+/** @param sinceMs the earliest time that timestamps may show @returns the number of values compared */
 function checkAnswer(
   t: Test,
   step: Step,
@@ -163,13 +167,13 @@ function checkAnswer(
 ): number {
   const name = `${step.endpoint} ${step.nth ?? ''}: ${answer.body.slice(0, 200)}`
   t.equal(answer.status, step.status, name)
-  const printed = example.printed ?? step.expected
-  if (printed === undefined) {
+  const expectedJson = example.printed ?? step.expected
+  if (expectedJson === undefined) {
     t.equal(answer.body, '', name)
     return 0
   }
   const actual = parseExactly(answer.body)
-  const comparison = compareFields(parseExactly(printed), actual, step.others ?? {}, sinceMs)
+  const comparison = compareFields(parseExactly(expectedJson), actual, step.others ?? {}, sinceMs)
   t.same(comparison.objections, [], name)
   return comparison.compared
 }

@@ -1,5 +1,7 @@
 // The leader's alert job, on virtual time. It proposes an `alerts.review` command only for networks and leases whose
 // alerts are out of date. An alert's `figure` is the utilization in hundredths of a percent, or the number of MACs.
+// `world.subnet(cidr, n)` creates a network and allocates n addresses in it; `world.take(id, n)` allocates n more.
+// The job runs every REVIEW_MS.
 import t from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Command, REVIEW_SUBJECTS_MAX } from '../../src/ledger/index.js'
@@ -51,40 +53,42 @@ t.test('an alert is updated when its severity changes, until it is resolved', as
   const id = world.subnet('10.0.0.0/24', 210)
   await world.run(REVIEW_MS)
   t.match(world.alerts(), [{ severity: 'medium', figure: 8268 }])
-  const one = world.take(id, 1)
+  const singleAddressId = world.take(id, 1)
   await world.run(REVIEW_MS)
   t.match(world.alerts(), [{ severity: 'medium', figure: 8268 }])
   world.take(id, 40)
   await world.run(REVIEW_MS)
   t.match(world.alerts(), [{ severity: 'critical', figure: 9882, resolvedMs: null }])
-  world.apply(release(one))
+  world.apply(release(singleAddressId))
   await world.run(REVIEW_MS)
   t.match(world.alerts(), [{ severity: 'critical', figure: 9882 }])
+  // Allocation 1 holds the first 210 addresses.
   world.apply(release(1))
   await world.run(REVIEW_MS)
   t.match(world.alerts(), [{ resolvedMs: Number }])
-  const { length } = reviews(world)
+  const reviewCount = reviews(world).length
   await world.run(5 * REVIEW_MS)
-  t.equal(reviews(world).length, length, 'and then there is nothing more to propose')
+  t.equal(reviews(world).length, reviewCount, 'and then there is nothing more to propose')
 })
 
 t.test(
-  'a full point-to-point link raises no alert, and one from an older version is resolved',
+  'a full point-to-point link raises no alert, and alerts raised by older rules are resolved',
   async t => {
+    // Version 6 of the ledger's rules still raised alerts for these links.
     const world = new AlertingWorld(6)
     world.startAlertJob(t)
     world.subnet('10.0.0.0/30', 2)
     world.subnet('2001:db8::/127', 2)
     await world.run(REVIEW_MS)
     t.match(world.alerts({ open: true }), [{ networkId: 1 }, { networkId: 2 }])
-    // Any newer command moves the ledger on from the rules of version 6.
+    // Any command of a newer version switches the ledger to the newer rules.
     world.apply({ type: 'clock.move', rowsMax: 1 })
     await world.run(REVIEW_MS)
     t.strictSame(world.alerts({ open: true }), [])
-    const { length } = reviews(world)
+    const reviewCount = reviews(world).length
     world.subnet('10.0.0.4/31', 2)
     await world.run(2 * REVIEW_MS)
-    t.equal(reviews(world).length, length)
+    t.equal(reviews(world).length, reviewCount)
   },
 )
 
@@ -140,23 +144,23 @@ t.test('an address with two MACs is a conflict until one of them is confirmed', 
 })
 
 t.test(
-  'leases seen once are not read again each time, but those changed since are found',
+  'expiring leases are not reread in every review, but one that changes later is found',
   async t => {
     const world = new AlertingWorld()
     world.startAlertJob(t)
     const networkId = world.apply(network('10.0.0.0/22'))
     for (let at = 0; at < 500; at++)
       world.apply(allocate(networkId, { count: 1 }, { ttlMs: 5 * DAY_MS + at }))
-    const long = world.apply(allocate(networkId, { count: 1 }, { ttlMs: 100 * DAY_MS }))
+    const longLeaseId = world.apply(allocate(networkId, { count: 1 }, { ttlMs: 100 * DAY_MS }))
     await world.run(2 * REVIEW_MS)
     t.equal(world.leaseRowsRead, 500, 'in pages, each row once')
     await world.run(10 * REVIEW_MS)
     t.equal(world.leaseRowsRead, 500)
     world.skipTime(50 * DAY_MS)
-    world.apply(renew(long, 8 * DAY_MS))
+    world.apply(renew(longLeaseId, 8 * DAY_MS))
     world.skipTime(2 * DAY_MS)
     await world.run(HOUR_MS + REVIEW_MS)
-    t.match(world.alerts(), [{ kind: 'expiry', allocationId: long }])
+    t.match(world.alerts(), [{ kind: 'expiry', allocationId: longLeaseId }])
   },
 )
 
@@ -178,7 +182,7 @@ t.test('no review has more subjects than the ledger accepts', async t => {
   t.equal(reviews(world).length, 2)
 })
 
-t.test('a deposed leader stops at the next row, and the next leader starts over', async t => {
+t.test('a deposed leader stops proposing reviews, and the next leader does the rest', async t => {
   const world = new AlertingWorld()
   world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/16'))
@@ -245,6 +249,7 @@ t.test('alerts resolved long ago are deleted, within a day', async t => {
   world.isLeader = true
   await world.run(REVIEW_MS)
   t.equal(world.alerts().length, 0)
+  // Each command deletes up to 100 alerts.
   t.match(world.proposed.slice(before), [CLEANUP, CLEANUP, CLEANUP])
   await world.run(REVIEW_MS)
   t.equal(world.proposed.length, before + 3)

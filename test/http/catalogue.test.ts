@@ -23,8 +23,8 @@ t.test('a tag is created, read, updated and deleted', async t => {
   t.equal(created.status, 201)
   t.strictSame(created.json, { id: 1, ...production, ...times })
   t.equal(created.headers.get('location'), `${TAGS}/1`)
-  const bare = await office.as(manager, 'POST', TAGS, { name: 'env=test' })
-  t.match(bare.json, { id: 2, name: 'env=test', color: null, description: null })
+  const nameOnly = await office.as(manager, 'POST', TAGS, { name: 'env=test' })
+  t.match(nameOnly.json, { id: 2, name: 'env=test', color: null, description: null })
   const read = await office.as(manager, 'GET', `${TAGS}/1`)
   t.strictSame(read.json, created.json)
   const etag = String(read.headers.get('etag'))
@@ -40,9 +40,9 @@ t.test('a tag is created, read, updated and deleted', async t => {
     t.equal(statusAndCode(answer), '412 REVISION_MISMATCH', method)
   }
   const list = await office.as(manager, 'GET', TAGS)
-  t.strictSame(list.json, { data: [changed.json, bare.json] })
-  const gone = await office.as(manager, 'DELETE', `${TAGS}/1`)
-  t.strictSame([gone.status, gone.json], [200, { message: 'The tag was deleted.' }])
+  t.strictSame(list.json, { data: [changed.json, nameOnly.json] })
+  const deleted = await office.as(manager, 'DELETE', `${TAGS}/1`)
+  t.strictSame([deleted.status, deleted.json], [200, { message: 'The tag was deleted.' }])
   t.equal(statusAndCode(await office.as(manager, 'GET', `${TAGS}/1`)), '404 RESOURCE_NOT_FOUND')
 })
 
@@ -72,8 +72,8 @@ t.test('a custom field is created, filtered by entity type, updated and deleted'
     field_options: null,
   })
   t.equal((await office.as(manager, 'GET', `${FIELDS}/1`)).json.field_type, 'date')
-  const gone = await office.as(manager, 'DELETE', `${FIELDS}/1`)
-  t.strictSame([gone.status, gone.json], [200, { message: 'The custom field was deleted.' }])
+  const deleted = await office.as(manager, 'DELETE', `${FIELDS}/1`)
+  t.strictSame([deleted.status, deleted.json], [200, { message: 'The custom field was deleted.' }])
   t.equal(
     statusAndCode(await office.as(manager, 'DELETE', `${FIELDS}/1`)),
     '404 RESOURCE_NOT_FOUND',
@@ -144,10 +144,10 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     ],
   ] as const) {
     const answer = await office.as(manager, 'POST', path, body, zh)
-    const row = JSON.stringify(body)
-    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', row)
-    t.strictSame(answer.json.error.details, { field, reason }, row)
-    t.equal(answer.json.error.message, '请求参数无效', row)
+    const label = JSON.stringify(body)
+    t.equal(statusAndCode(answer), '422 INVALID_REQUEST', label)
+    t.strictSame(answer.json.error.details, { field, reason }, label)
+    t.equal(answer.json.error.message, '请求参数无效', label)
   }
   for (const [path, body, code, chinese] of [
     [TAGS, production, 'TAG_EXISTS', '标签名称已存在'],

@@ -10,6 +10,7 @@ const isDate = (pattern: unknown) => String(pattern).startsWith('^\\d{4}-\\d{2}-
 t.test('30 February is refused by every filter', async t => {
   const ipam = await startIpam(t)
   let tried = 0
+  // `documented.document` is the server's OpenAPI document.
   for (const [path, { get }] of Object.entries(
     ipam.office.harness.documented?.document.paths ?? {},
   ))
@@ -17,9 +18,13 @@ t.test('30 February is refused by every filter', async t => {
       if (!isDate(schema.pattern)) continue
       const { status, text } = await ipam.as('admin', 'GET', `${path}?${name}=${IMPOSSIBLE.day}`)
       t.ok([400, 422].includes(status) && text.includes(name), `${path}?${name}=${IMPOSSIBLE.day}`)
-      const plus = await ipam.as('admin', 'GET', `${path}?${name}=2024-01-15T12:00:00+01:00`)
+      const withOffset = await ipam.as('admin', 'GET', `${path}?${name}=2024-01-15T12:00:00+01:00`)
       const takesTimes = String(schema.pattern).includes('T')
-      t.equal(plus.status === 200, takesTimes, `${path}: ${name} with a plus that is not encoded`)
+      t.equal(
+        withOffset.status === 200,
+        takesTimes,
+        `${path}: ${name} with an unencoded + in the UTC offset`,
+      )
       tried++
     }
   t.ok(tried >= 8, `${tried} filters`)
@@ -28,19 +33,21 @@ t.test('30 February is refused by every filter', async t => {
 t.test('30 February and past dates are refused by every expiry field', async t => {
   const ipam = await startIpam(t)
   await ipam.as('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
-  const rows = [
+  // Method, path in the OpenAPI document, path to request, field.
+  const expiryFields = [
     ['PUT', '/api/ips/{ip_address}/reserve', '/api/ips/10.0.0.9/reserve', 'reserved_until'],
     ['POST', '/api/auth/permanent-tokens', '/api/auth/permanent-tokens', 'expires_at'],
   ] as const
-  for (const [method, , path, field] of rows) {
+  for (const [method, , path, field] of expiryFields) {
     for (const value of [IMPOSSIBLE.time, IMPOSSIBLE.day, PAST]) {
       const { status, text } = await ipam.as('manager', method, path, { [field]: value })
       t.ok(status === 422 && text.includes(field), `${method} ${path} ${value}`)
     }
     const end = '2027-01-01T00:00:00Z'
     const { json } = await ipam.as('manager', method, path, { [field]: end })
-    t.equal(json[field], end, `${path}: to the second`)
+    t.equal(json[field], end, `${path}: a valid expiry time is returned unchanged`)
   }
+  // Check that the list above has every route whose body takes a date.
   const { document } = ipam.office.harness.documented ?? {}
   for (const [path, methods] of Object.entries(document?.paths ?? {}))
     for (const [method, { requestBody }] of Object.entries(methods)) {
@@ -52,7 +59,7 @@ t.test('30 February and past dates are refused by every expiry field', async t =
       for (const [field, { pattern }] of Object.entries(properties))
         if (isDate(pattern))
           t.ok(
-            rows.some(row => row[0].toLowerCase() === method && row[1] === path),
+            expiryFields.some(row => row[0].toLowerCase() === method && row[1] === path),
             `${method} ${path} ${field} is covered by this test`,
           )
     }

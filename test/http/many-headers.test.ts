@@ -35,14 +35,14 @@ const padded = (count: number, last: readonly [string, string]): HeaderList => [
   last,
 ]
 
-t.test('a hundred headers are read to the last one', async t => {
+t.test('all headers of a request with a hundred are read, including the last', async t => {
   const { send } = await start(t)
   const stale = ['If-Match', '"999"'] as const
   t.equal((await send('DELETE', '/api/v1/networks/net-1', padded(100, stale))).status, 412)
 })
 
 t.test(
-  'a request with more than a hundred is refused on every path, and has no effect',
+  'a request with more than a hundred headers is refused on every path, and has no effect',
   async t => {
     const { harness, send } = await start(t, { trustedProxies: ['127.0.0.1'] })
     for (const count of [101, 128, 129, 500])

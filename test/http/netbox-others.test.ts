@@ -16,8 +16,11 @@ t.test(
     const twice = await ask('POST', 'ipam/aggregates/', body)
     t.match(twice, { status: 400, json: { prefix: [/Duplicate/] } })
     await netbox.create('ipam/prefixes/', { prefix: '172.16.0.0/12', description: 'Labs' })
-    const both = await netbox.create('ipam/aggregates/', { prefix: '172.16.0.0/12', rir: rir.id })
-    t.match(both, { id: 2, description: 'Labs' })
+    const fromPrefix = await netbox.create('ipam/aggregates/', {
+      prefix: '172.16.0.0/12',
+      rir: rir.id,
+    })
+    t.match(fromPrefix, { id: 2, description: 'Labs' })
     t.match(await ask('GET', `ipam/aggregates/?rir_id=${rir.id}`), { json: { count: 2 } })
     t.equal((await ask('DELETE', 'ipam/aggregates/2/')).status, 204)
     t.equal((await ask('GET', 'ipam/aggregates/2/')).status, 404)
@@ -31,11 +34,11 @@ t.test('one custom field can apply to both addresses and prefixes', async t => {
   const netbox = await startNetBox(t)
   const ask = netbox.ask.bind(netbox)
   const object_types = ['ipam.ipaddress', 'ipam.prefix']
-  const about = { type: 'integer', label: 'Floor', description: 'Where it stands' }
+  const definition = { type: 'integer', label: 'Floor', description: 'Where it stands' }
   const created = await netbox.create('extras/custom-fields/', {
     name: 'floor',
     object_types,
-    ...about,
+    ...definition,
   })
   t.match(created, { object_types, type: { value: 'integer' }, label: 'Floor', display: 'Floor' })
   t.match(await ask('GET', 'extras/custom-fields/?name=floor'), { json: { results: [created] } })
@@ -68,8 +71,8 @@ t.test('a name and a password get a token that works', async t => {
 
 t.test('device lists are empty, and Prometheus discovery lists active host names', async t => {
   const netbox = await startNetBox(t)
-  const described = await fetch(`${netbox.url}/api/schema/?format=json`)
-  const schema = (await described.json()) as {
+  const schemaResponse = await fetch(`${netbox.url}/api/schema/?format=json`)
+  const schema = (await schemaResponse.json()) as {
     paths: { [path: string]: { get: { parameters: unknown } } }
   }
   for (const path of [
@@ -113,8 +116,8 @@ t.test('device lists are empty, and Prometheus discovery lists active host names
 t.test('a token gets the requested restrictions, or is refused', async t => {
   const { harness } = (await startNetBox(t)).office
   const user = { username: 'manager', password: PASSWORD }
-  const provision = (limits: object) =>
-    harness.call('POST', '/api/users/tokens/provision/', { ...user, ...limits })
+  const provision = (restrictions: object) =>
+    harness.call('POST', '/api/users/tokens/provision/', { ...user, ...restrictions })
   const statusWith = async ({ key }: { key: string }) =>
     (await harness.call('GET', '/api/ipam/vrfs/', undefined, { authorization: `Token ${key}` }))
       .status
@@ -125,6 +128,7 @@ t.test('a token gets the requested restrictions, or is refused', async t => {
   t.match(localToken, { expires: '2030-01-15T11:00:00Z', allowed_ips: ['127.0.0.1/32'] })
   t.equal(await statusWith(localToken), 200)
   t.equal(await statusWith((await provision({ allowed_ips: ['192.0.2.0/24'] })).json), 403)
+  // An error body has one key for each invalid field.
   for (const wrong of [{ write_enabled: false }, { expires: '2020-01-01' }, { allowed_ips: ['x'] }])
     t.same(Object.keys((await provision(wrong)).json), Object.keys(wrong))
   harness.gateway.timeMs = Date.parse(localToken.expires)

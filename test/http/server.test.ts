@@ -4,7 +4,7 @@ import t from 'tap'
 import { Harness, startHarness } from './harness.js'
 
 /** A raw connection and what came back on it. */
-class Wire {
+class RawConnection {
   answer = ''
   closed = false
   readonly ended: Promise<void>
@@ -24,11 +24,11 @@ class Wire {
     )
   }
 
-  static async open(port: number): Promise<Wire> {
+  static async open(port: number): Promise<RawConnection> {
     const socket = connect(port, '127.0.0.1')
-    const wire = new Wire(socket)
+    const connection = new RawConnection(socket)
     await new Promise(resolve => socket.once('connect', resolve))
-    return wire
+    return connection
   }
 
   async until(pattern: RegExp): Promise<void> {
@@ -44,43 +44,47 @@ class Wire {
   }
 }
 
-const get = (path: string, more = '') => `GET ${path} HTTP/1.1\r\nHost: x\r\n${more}\r\n`
+const get = (path: string, extraHeaders = '') =>
+  `GET ${path} HTTP/1.1\r\nHost: x\r\n${extraHeaders}\r\n`
 
-t.test('a head or body that does not arrive in time is given up with 408', async t => {
+t.test('a request whose headers or body do not arrive in time gets 408', async t => {
   const harness = await startHarness(t, { headersTimeoutMs: 200, requestTimeoutMs: 600 })
-  const head = await Wire.open(harness.port)
-  head.socket.write('GET /livez HTTP/1.1\r\nHost: ')
-  const body = await Wire.open(harness.port)
-  body.socket.write(
+  const slowHeaders = await RawConnection.open(harness.port)
+  slowHeaders.socket.write('GET /livez HTTP/1.1\r\nHost: ')
+  const slowBody = await RawConnection.open(harness.port)
+  slowBody.socket.write(
     'POST /api/v1/networks HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 50\r\n\r\n{"cidr"',
   )
-  await Promise.all([head.ended, body.ended])
-  for (const wire of [head, body]) {
-    t.match(wire.answer, /^HTTP\/1\.1 408 /)
-    t.match(wire.answer, '"code":408')
+  await Promise.all([slowHeaders.ended, slowBody.ended])
+  for (const connection of [slowHeaders, slowBody]) {
+    t.match(connection.answer, /^HTTP\/1\.1 408 /)
+    t.match(connection.answer, '"code":408')
   }
 })
 
-t.test('connections above the bound are dropped, those below it are served', async t => {
+t.test('connections beyond the limit are dropped, and the others are served', async t => {
   const harness = await startHarness(t, { connectionsMax: 3 })
-  const wires: Wire[] = []
+  const connections: RawConnection[] = []
   // Close the harness's own keep-alive connection, which would count against the limit.
   const noKeepAlive = { connection: 'close' }
   await harness.call('GET', '/livez', undefined, noKeepAlive)
   for (let opened = 0; opened < 8; opened++) {
-    const wire = await Wire.open(harness.port)
-    wire.socket.write(get('/livez'))
-    wires.push(wire)
+    const connection = await RawConnection.open(harness.port)
+    connection.socket.write(get('/livez'))
+    connections.push(connection)
   }
-  await Promise.all(wires.map(wire => Promise.race([wire.until(/ok\n$/), wire.ended])))
-  const served = wires.filter(wire => wire.answer.endsWith('ok\n'))
+  await Promise.all(
+    connections.map(connection => Promise.race([connection.until(/ok\n$/), connection.ended])),
+  )
+  const served = connections.filter(connection => connection.answer.endsWith('ok\n'))
   t.ok(served.length >= 1 && served.length <= 3, `${served.length} served`)
-  for (const wire of wires) if (!served.includes(wire)) t.equal(wire.answer, '')
+  for (const connection of connections)
+    if (!served.includes(connection)) t.equal(connection.answer, '')
   t.match(await harness.registry.metrics(), /http_connections_dropped_total [5-7]/)
-  for (const wire of wires) wire.socket.destroy()
+  for (const connection of connections) connection.socket.destroy()
 })
 
-t.test('a thousand silent connections hold nobody up', async t => {
+t.test('a thousand stalled connections do not block other clients', async t => {
   const harness = await new Harness().start()
   const silent: Socket[] = []
   for (let batch = 0; batch < 10; batch++) {
@@ -101,58 +105,58 @@ t.test('an HTTP/2 upgrade offer is ignored and the request served, body included
   const harness = await startHarness(t)
   const offer =
     'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n'
-  const wire = await Wire.open(harness.port)
+  const connection = await RawConnection.open(harness.port)
   const body = '{"cidr":"10.0.0.0/24"}'
-  wire.socket.write(
+  connection.socket.write(
     `POST /api/v1/networks HTTP/1.1\r\nHost: x\r\n${offer}Content-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n${body.slice(0, 9)}`,
   )
   await new Promise(resolve => setImmediate(resolve))
-  wire.socket.write(body.slice(9))
-  await wire.until(/"revision":2\}$/)
-  t.match(wire.answer, /^HTTP\/1\.1 201 /)
-  wire.answer = ''
-  wire.socket.write(get('/api/v1/networks/net-1'))
-  await wire.until(/"revision":2\}$/)
-  t.match(wire.answer, /^HTTP\/1\.1 200 /, 'the connection goes on as usual')
-  wire.socket.destroy()
+  connection.socket.write(body.slice(9))
+  await connection.until(/"revision":2\}$/)
+  t.match(connection.answer, /^HTTP\/1\.1 201 /)
+  connection.answer = ''
+  connection.socket.write(get('/api/v1/networks/net-1'))
+  await connection.until(/"revision":2\}$/)
+  t.match(connection.answer, /^HTTP\/1\.1 200 /, 'the connection goes on as usual')
+  connection.socket.destroy()
 })
 
 t.test('pipelined requests are answered in order', async t => {
   const harness = await startHarness(t)
-  const wire = await Wire.open(harness.port)
-  wire.socket.write(get('/api/v1/networks') + get('/version') + get('/livez'))
-  await wire.until(/ok\n$/)
-  t.match(wire.answer, /\[\][\s\S]*"service":"ipam"[\s\S]*ok\n$/)
-  wire.socket.destroy()
+  const connection = await RawConnection.open(harness.port)
+  connection.socket.write(get('/api/v1/networks') + get('/version') + get('/livez'))
+  await connection.until(/ok\n$/)
+  t.match(connection.answer, /\[\][\s\S]*"service":"ipam"[\s\S]*ok\n$/)
+  connection.socket.destroy()
 })
 
 t.test(
   'closing finishes running requests, refuses new ones, and waits for no idle client',
   async t => {
     const harness = await new Harness().start()
-    let answer: () => void = () => undefined
-    const held = new Promise<number>(resolve => {
-      answer = () => resolve(1)
+    let finishRead: () => void = () => undefined
+    const pendingRead = new Promise<number>(resolve => {
+      finishRead = () => resolve(1)
     })
-    harness.gateway.read = () => held
-    const busy = await Wire.open(harness.port)
+    harness.gateway.read = () => pendingRead
+    const busy = await RawConnection.open(harness.port)
     busy.socket.write(get('/api/v1/networks'))
-    const idle = await Wire.open(harness.port)
+    const idle = await RawConnection.open(harness.port)
     idle.socket.write(get('/livez'))
     await idle.until(/ok\n$/)
-    const silent = await Wire.open(harness.port)
+    const silent = await RawConnection.open(harness.port)
     while (!(await harness.registry.metrics()).match(/http_connections [3-9]/))
       await new Promise(resolve => setImmediate(resolve))
     const closed = harness.server.close()
     await Promise.all([idle.ended, silent.ended])
-    const late = connect(harness.port, '127.0.0.1')
+    const lateSocket = connect(harness.port, '127.0.0.1')
     const refused = await new Promise(resolve => {
-      late.once('error', () => resolve(true))
-      late.once('connect', () => resolve(false))
+      lateSocket.once('error', () => resolve(true))
+      lateSocket.once('connect', () => resolve(false))
     })
     t.equal(refused, true)
     t.equal(busy.closed, false)
-    answer()
+    finishRead()
     await busy.ended
     t.match(busy.answer, /^HTTP\/1\.1 200 [\s\S]*Connection: close[\s\S]*\[\]$/i)
     await closed
@@ -163,16 +167,16 @@ t.test(
   'a draining server still responds, then closes the connection, and reports not ready',
   async t => {
     const harness = await startHarness(t)
-    const kept = await Wire.open(harness.port)
-    kept.socket.write(get('/livez'))
-    await kept.until(/ok\n$/)
+    const keepAlive = await RawConnection.open(harness.port)
+    keepAlive.socket.write(get('/livez'))
+    await keepAlive.until(/ok\n$/)
     harness.server.drain()
-    kept.socket.write(get('/api/v1/networks'))
-    await kept.ended
-    t.match(kept.answer, /HTTP\/1\.1 200 [\s\S]*Connection: close[\s\S]*\[\]$/i)
-    const late = await harness.call('GET', '/readyz')
-    t.equal(late.status, 503)
-    t.match(late.text, /^not ready: serving: the server is closing$/m)
+    keepAlive.socket.write(get('/api/v1/networks'))
+    await keepAlive.ended
+    t.match(keepAlive.answer, /HTTP\/1\.1 200 [\s\S]*Connection: close[\s\S]*\[\]$/i)
+    const readiness = await harness.call('GET', '/readyz')
+    t.equal(readiness.status, 503)
+    t.match(readiness.text, /^not ready: serving: the server is closing$/m)
   },
 )
 
@@ -180,18 +184,18 @@ t.test('a client that is connected when the server closes still gets a response'
   const harness = await new Harness().start()
   const request = 'GET /api/v1/networks HTTP/1.1\r\nHost: x\r\n\r\n'
   const sockets = Array.from({ length: 50 }, () => connect(harness.port, '127.0.0.1'))
-  const wires = sockets.map(socket => new Wire(socket))
+  const connections = sockets.map(socket => new RawConnection(socket))
   for (const socket of sockets) socket.once('connect', () => socket.write(request))
   await new Promise(resolve => sockets.at(-1)?.once('connect', resolve))
   // The kernel has completed these connections, but the server has accepted only a few.
   await harness.server.close()
-  await Promise.all(wires.map(wire => wire.ended))
-  for (const { answer } of wires) t.match(answer, /^HTTP\/1\.1 200 /)
+  await Promise.all(connections.map(connection => connection.ended))
+  for (const { answer } of connections) t.match(answer, /^HTTP\/1\.1 200 /)
 })
 
 t.test('closing does not wait for ever', async t => {
   const harness = await new Harness().start({ closeTimeoutMs: 50 })
-  const stuck = await Wire.open(harness.port)
+  const stuck = await RawConnection.open(harness.port)
   const readStarted = new Promise<void>(resolve => {
     harness.gateway.read = () => {
       resolve()
@@ -210,12 +214,12 @@ t.test('an address in use is an error, and several addresses are all served', as
   await t.rejects(new Harness().start({ listen: [{ host: '127.0.0.1', port: harness.port }] }), {
     code: 'EADDRINUSE',
   })
-  const two = await new Harness().start({
+  const onTwoAddresses = await new Harness().start({
     listen: [
       { host: '127.0.0.1', port: 0 },
       { host: '127.0.0.2', port: 0 },
     ],
   })
-  t.equal((await two.call('GET', '/livez')).status, 200)
-  await two.server.close()
+  t.equal((await onTwoAddresses.call('GET', '/livez')).status, 200)
+  await onTwoAddresses.server.close()
 })

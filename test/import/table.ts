@@ -20,7 +20,7 @@ const emptyState: State = {
   numbers: () => [],
 }
 
-type Line = readonly (string | number)[]
+type TableRow = readonly (string | number)[]
 
 const paths = process.argv.slice(2)
 const files =
@@ -32,9 +32,9 @@ if (paths.length === 0 && samplesFolder === null) throw new Error('The samples a
 const headers = ['file', 'read as', 'understood', 'left out', 'refused', 'as expected', 'causes']
 print(headers)
 print(headers.map(() => '---'))
-for (const { name, path } of files) print(lineOf(name, readFileSync(path)))
+for (const { name, path } of files) print(tableRowOf(name, readFileSync(path)))
 
-function lineOf(name: string, bytes: Buffer): Line {
+function tableRowOf(name: string, bytes: Buffer): TableRow {
   try {
     const reading = readFile(bytes)
     const rows = planOf(reading)
@@ -65,7 +65,7 @@ function causesOf(rows: readonly PlannedRow[]): string {
   return [...causes].map(([reason, { row, value }]) => `row ${row} ${value}: ${reason}`).join('; ')
 }
 
-function print(cells: Line): void {
+function print(cells: TableRow): void {
   process.stdout.write(
     `| ${cells.map(cell => String(cell).replaceAll('|', '\\|')).join(' | ')} |\n`,
   )

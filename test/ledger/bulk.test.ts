@@ -52,6 +52,7 @@ t.test('a refused step rolls back all earlier steps', async t => {
   t.strictSame(world.lastChanges(), [])
   t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
   t.equal(world.allocation(allocate(1)).id, 3, 'ids of rolled-back steps are reused')
+  // `expire` finds no lease or hold to end. It works in batches, and its result (`slice`) describes one batch.
   t.strictSame(world.result(expire()), { type: 'slice', rows: 0, more: false })
 })
 
@@ -76,8 +77,8 @@ t.test('a bulk command has 1 to 400 steps', async t => {
   const world = new World()
   world.network('10.0.0.0/16')
   const steps = (count: number) => Array.from({ length: count }, () => allocate(1))
-  const many = { code: 'too-many-rows', rows: BULK_STEPS_MAX + 1, rowsMax: BULK_STEPS_MAX }
-  t.strictSame(world.refusal(bulk(...steps(BULK_STEPS_MAX + 1))), many)
+  const tooMany = { code: 'too-many-rows', rows: BULK_STEPS_MAX + 1, rowsMax: BULK_STEPS_MAX }
+  t.strictSame(world.refusal(bulk(...steps(BULK_STEPS_MAX + 1))), tooMany)
   t.match(world.refusal(bulk()), { code: 'invalid', field: 'steps' })
   t.equal(world.run(bulk(...steps(BULK_STEPS_MAX))).ok, true)
   t.equal(world.ledger.statistics(1)?.allocated, BigInt(BULK_STEPS_MAX))

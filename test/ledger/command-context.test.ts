@@ -28,9 +28,11 @@ t.test('a rolled-back step leaves no gap in the numbering of history records', a
     tagUses: new TagUses(undo),
   }
   const origin = { actor: 'alice', clientAddress: null, userAgent: null }
-  const context = new CommandContext(rows, state, 5, 1000, origin, 1)
+  const [revision, timeMs, rulesVersion] = [5, 1000, 1]
+  const context = new CommandContext(rows, state, revision, timeMs, origin, rulesVersion)
   const record = (id: number) => context.record('vrf.created', 'vrf', id, null, { id })
   record(1)
+  // Returning false rolls the step back.
   context.atomically(() => {
     record(2)
     return false

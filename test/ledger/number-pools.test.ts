@@ -1,5 +1,6 @@
 // Pools of VLAN ids, AS numbers, route targets (rt) and route distinguishers (rd). In 65000:100, 65000 is the
 // administrator field and `format` is its RFC 4364 type.
+// `number(pool)` is the command that allocates a number; `world.number()` runs it and returns the allocation.
 // world.poolFigures() returns 'total allocated available'.
 import t from 'tap'
 import type { Command, Refusal } from '../../src/ledger/index.js'
@@ -14,7 +15,7 @@ const remove = (name: string, ifRevision: number | null = null): Command => {
 t.test('a number pool is returned, stored and recorded in history with all fields', async t => {
   const world = new World()
   const facts = { rangeStart: 1000, rangeEnd: 1999, description: 'VPNs' }
-  const made = {
+  const expectedPool = {
     id: 1,
     name: 'customers',
     description: 'VPNs',
@@ -30,11 +31,11 @@ t.test('a number pool is returned, stored and recorded in history with all field
   }
   t.strictSame(world.result(numberPool('customers', facts)), {
     type: 'number-pool',
-    pool: made,
+    pool: expectedPool,
     figures: { total: 1000, allocated: 0, available: 1000 },
   })
-  t.strictSame(world.ledger.numberPool('customers'), made)
-  t.strictSame(world.rows.image().numberPools, [made])
+  t.strictSame(world.ledger.numberPool('customers'), expectedPool)
+  t.strictSame(world.rows.image().numberPools, [expectedPool])
   const [change] = world.lastChanges()
   t.match(change, { action: 'number-pool.created', entity: 'number-pool', entityId: 1 })
   t.strictSame(change?.after, {
@@ -78,6 +79,7 @@ t.test('administrator and range are validated for each kind and format', async t
     numberPool('h', { rangeStart: max, rangeEnd: max }),
   ]
   for (const command of good) t.equal(world.result(command).type, 'number-pool', command.name)
+  // What to change in a valid command; the field and value that the refusal names.
   const bad: [Partial<Extract<Command, { type: 'number-pool.create' }>>, string, string][] = [
     [{ name: '' }, 'name', ''],
     [{ name: 'x'.repeat(101) }, 'name', 'x'.repeat(101)],
@@ -184,7 +186,11 @@ t.test('a deleted number pool releases its numbers, and its name is free', async
   t.equal(world.ledger.numberFigures(1), null)
   t.equal(world.ledger.hasPendingDeletions(), false)
   t.equal(world.poolFigures('b'), '5 1 4')
-  t.equal(world.number(number('b')).value, 0, 'they are free at once')
+  t.equal(
+    world.number(number('b')).value,
+    0,
+    'pool b overlaps pool a, and can reuse its numbers at once',
+  )
   t.match(world.result(numberPool('a')), { pool: { id: 3 }, figures: { available: 8 } })
   t.match(world.refusal(releaseNumber('a', '65000:0')), { code: 'number-not-found' })
 })

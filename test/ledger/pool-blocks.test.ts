@@ -1,7 +1,7 @@
 // Allocating and releasing blocks in IP pools. Unlike hosts, blocks may include a network's first and last address (its
 // edges).
-// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
-// available'.
+// world.figures() returns 'total allocated reserved available'.
+// world.poolFigures() returns 'total allocated available'.
 import t from 'tap'
 import type { Command, Refusal } from '../../src/ledger/index.js'
 import {
@@ -20,7 +20,7 @@ import {
 
 t.test('a block is returned, stored and recorded in history with all fields', async t => {
   const world = new World()
-  const made = world.pool(pool('mgmt', '10.100.0.0/24'))
+  const poolNetwork = world.pool(pool('mgmt', '10.100.0.0/24'))
   const facts = { description: 'Uplink', owner: 'router-01', ttlMs: HOUR_MS }
   const allocation = {
     id: 1,
@@ -45,7 +45,7 @@ t.test('a block is returned, stored and recorded in history with all fields', as
     revision: 3,
   }
   const result = world.result(block('mgmt', 30, facts))
-  t.strictSame(result, { type: 'block', allocation, network: made })
+  t.strictSame(result, { type: 'block', allocation, network: poolNetwork })
   t.strictSame(world.rows.allocation(1), allocation)
   const [change] = world.lastChanges()
   t.equal(change?.action, 'allocation.created')
@@ -188,12 +188,12 @@ t.test('invalid block commands are refused with a reason and change nothing', as
   world.pool(pool('six', '2001:db8::/48'))
   world.block(block('a', 30))
   world.allocation(allocate(1, { ip: '10.0.0.9' }))
-  const length = (
+  const invalidLength = (
     pool: string,
     prefixLength: number,
-    ends: string,
+    allowedRange: string,
   ): [Command, Partial<Refusal>] => {
-    const reason = `must be a whole number from ${ends}`
+    const reason = `must be a whole number from ${allowedRange}`
     const value = String(prefixLength)
     return [block(pool, prefixLength), { code: 'invalid', field: 'prefix_length', value, reason }]
   }
@@ -203,12 +203,12 @@ t.test('invalid block commands are refused with a reason and change nothing', as
   ]
   const cases: [Command, Partial<Refusal>][] = [
     [block('x', 30), { code: 'pool-not-found', kind: 'ip', pool: 'x' }],
-    length('a', 33, "24, the pool's own, to 32"),
-    length('a', 23, "24, the pool's own, to 32"),
-    length('a', -1, "24, the pool's own, to 32"),
-    length('a', 24.5, "24, the pool's own, to 32"),
-    length('six', 129, "48, the pool's own, to 128"),
-    length('six', 47, "48, the pool's own, to 128"),
+    invalidLength('a', 33, "24, the pool's own, to 32"),
+    invalidLength('a', 23, "24, the pool's own, to 32"),
+    invalidLength('a', -1, "24, the pool's own, to 32"),
+    invalidLength('a', 24.5, "24, the pool's own, to 32"),
+    invalidLength('six', 129, "48, the pool's own, to 128"),
+    invalidLength('six', 47, "48, the pool's own, to 128"),
     [block('a', 30, { ttlMs: 0 }), { code: 'invalid', field: 'ttlMs' }],
     [releaseBlock('x', '10.0.0.0/30'), { code: 'pool-not-found', kind: 'ip', pool: 'x' }],
     [releaseBlock('a', 'ten'), { code: 'invalid', field: 'allocated_cidr', value: 'ten' }],

@@ -14,6 +14,7 @@ import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } fro
 
 const X = 250
 const REGION_SIZE = 256
+/** 10.250.0.0, the first address of the test's only country. */
 const BASE = 0x0afa0000n
 
 const cidrs = [
@@ -33,13 +34,14 @@ const cidrs = [
 const cidr = fc.constantFrom(...cidrs)
 const id = fc.integer({ min: 1, max: 14 })
 const name = fc.constantFrom('a', 'b', 'c', 'd')
-const gateway = fc.constantFrom(null, 1, 129, 250)
+const gatewayOctet = fc.constantFrom(null, 1, 129, 250)
 const status = fc.constantFrom('Active', 'Reserved')
 
-function subnet(text: string, last: number | null): Command {
+/** @param lastOctet the last octet of the subnet's gateway; null for no gateway */
+function subnet(text: string, lastOctet: number | null): Command {
   const parsed = parseCidr(text)
   if ('reason' in parsed) throw new Error('the test makes no wrong CIDRs')
-  const address = last === null ? null : text.replace(/\d+\/\d+$/, String(last))
+  const address = lastOctet === null ? null : text.replace(/\d+\/\d+$/, String(lastOctet))
   const facts = { gateway: address, vlanId: null, location: null, customFields: {} }
   return {
     type: 'subnet.create',
@@ -53,25 +55,32 @@ function subnet(text: string, last: number | null): Command {
 
 const command: fc.Arbitrary<Command> = fc.oneof(
   fc.tuple(cidr, fc.constantFrom(0, 1)).map(([text, holdHours]) => network(text, { holdHours })),
-  fc.tuple(cidr, gateway).map(([text, last]) => subnet(text, last)),
+  fc.tuple(cidr, gatewayOctet).map(([text, lastOctet]) => subnet(text, lastOctet)),
   { weight: 2, arbitrary: cidr.map(text => region(text, { name: text })) },
   { weight: 2, arbitrary: name.map(text => region('ZZ', { name: text })) },
-  fc.tuple(id, status).map(([at, set]) => updateRegion(at, { status: set })),
-  fc.tuple(id, fc.boolean()).map(([at, cascade]) => retire(at, cascade)),
-  id.map(at => deleteNetwork(at)),
-  { weight: 2, arbitrary: fc.tuple(id, name).map(([at, text]) => hosts(at, [text, `${text}.x`])) },
-  fc.tuple(id, name).map(([at, hostname]) => updateHost(at, { hostname })),
-  fc.tuple(id, fc.integer({ min: 1, max: 120 })).map(([at, count]) => allocate(at, { count })),
+  fc
+    .tuple(id, status)
+    .map(([targetId, newStatus]) => updateRegion(targetId, { status: newStatus })),
+  fc.tuple(id, fc.boolean()).map(([targetId, cascade]) => retire(targetId, cascade)),
+  id.map(targetId => deleteNetwork(targetId)),
+  {
+    weight: 2,
+    arbitrary: fc.tuple(id, name).map(([targetId, text]) => hosts(targetId, [text, `${text}.x`])),
+  },
+  fc.tuple(id, name).map(([targetId, hostname]) => updateHost(targetId, { hostname })),
+  fc
+    .tuple(id, fc.integer({ min: 1, max: 120 }))
+    .map(([targetId, count]) => allocate(targetId, { count })),
   fc
     .tuple(id, fc.integer({ min: 25, max: 32 }))
-    .map(([at, prefixLength]) => allocate(at, { prefixLength })),
-  { weight: 2, arbitrary: id.map(at => release(at)) },
-  fc.tuple(cidr, id).map(([text, at]): Command => {
+    .map(([targetId, prefixLength]) => allocate(targetId, { prefixLength })),
+  { weight: 2, arbitrary: id.map(targetId => release(targetId)) },
+  fc.tuple(cidr, id).map(([text, targetId]): Command => {
     const place = { cidr: text }
     const facts = { vrf: 'default', description: null, tags: [], holdHours: 0 }
     return {
       type: 'transaction',
-      steps: [{ type: 'network.create', place, ...facts }, allocate(at)],
+      steps: [{ type: 'network.create', place, ...facts }, allocate(targetId)],
     }
   }),
   fc.constant(expire()),
@@ -125,13 +134,13 @@ class Recounter {
     return network.subnet?.gateway === address ? 'allocated' : 'free'
   }
 
-  /** Whether the /24 has no address in use and no network equal to it or inside it. */
-  isFreeSite(site: bigint): boolean {
+  /** Whether the /24 at `start` has no address in use and no network equal to it or inside it. */
+  isFreeForRegion(start: bigint): boolean {
     const inside = this.networks.some(
-      one => one.prefixLength >= 24 && one.first >> 8n === site >> 8n,
+      one => one.prefixLength >= 24 && one.first >> 8n === start >> 8n,
     )
     if (inside) return false
-    for (let address = site; address < site + BigInt(REGION_SIZE); address += 1n) {
+    for (let address = start; address < start + BigInt(REGION_SIZE); address += 1n) {
       if (!['free', 'not usable'].includes(this.use(address))) return false
     }
     return true
@@ -147,7 +156,7 @@ class Recounter {
   }
 }
 
-function expectSame(t: Test, world: World): void {
+function expectSameAsRecount(t: Test, world: World): void {
   const { ledger } = world
   const view = ledger.regions()
   const recounter = new Recounter(world)
@@ -155,8 +164,8 @@ function expectSame(t: Test, world: World): void {
   t.strictSame(Array.from(view.regions(), formatCidr), regions.map(formatCidr))
   t.equal(view.regionCount(), regions.length)
   const counts = regions.map(one => recounter.of(one))
-  for (const [at, one] of regions.entries()) {
-    t.strictSame(view.regionFigures(one.id), counts[at], formatCidr(one))
+  for (const [index, one] of regions.entries()) {
+    t.strictSame(view.regionFigures(one.id), counts[index], formatCidr(one))
     t.equal(view.regionAt({ family: 4, value: one.first + 77n })?.id, one.id)
   }
   const totals = view.regionTotals()
@@ -171,10 +180,10 @@ function expectSame(t: Test, world: World): void {
     sum(({ allocated }) => allocated),
   )
   t.equal(totals.full[X], counts.filter(({ allocated }) => allocated / 254 >= 0.8).length)
-  const sites = Array.from({ length: 256 }, (_, y) => BASE + BigInt(y * REGION_SIZE))
+  const regionStarts = Array.from({ length: 256 }, (_, y) => BASE + BigInt(y * REGION_SIZE))
   t.equal(
     view.nextRegion('ZZ')?.first,
-    sites.find(site => recounter.isFreeSite(site)),
+    regionStarts.find(start => recounter.isFreeForRegion(start)),
   )
 }
 
@@ -188,9 +197,9 @@ t.test('region statistics match a recount, also after a restart', async t => {
         if (one.type === 'expire') world.timeMs += HOUR_MS
         world.run(one)
       }
-      expectSame(t, world)
+      expectSameAsRecount(t, world)
       world.ledger = world.reopened()
-      expectSame(t, world)
+      expectSameAsRecount(t, world)
       return t.passing()
     }),
     { numRuns: 60 },

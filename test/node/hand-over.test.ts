@@ -27,7 +27,7 @@ t.test('when the hand-over returns, another node is the leader', async t => {
   leader.propose('first')
   await cluster.applied('first')
   const tookMs = await timeHandOver(cluster, leader)
-  t.ok(tookMs < ELECTION_MS, `${tookMs} ms, and no election timeout`)
+  t.ok(tookMs < ELECTION_MS, `${tookMs} ms, less than an election timeout`)
   const { role, leaderId } = leader.driver.roleStatus()
   t.equal(role, 'follower')
   t.ok(cluster.followersOf(leader).some(node => node.nodeId === leaderId))
@@ -46,7 +46,7 @@ t.test('when the first candidate does not take over, the next one does', async t
   cluster.network.heal()
   cluster.network.cut(leader.nodeId, unreachable.nodeId)
   const tookMs = await timeHandOver(cluster, leader)
-  t.ok(tookMs >= ELECTION_MS, `${tookMs} ms: the first was waited for`)
+  t.ok(tookMs >= ELECTION_MS, `${tookMs} ms: the leader first waited for the unreachable candidate`)
   t.equal(leader.driver.roleStatus().leaderId, successor.nodeId)
 })
 

@@ -36,8 +36,8 @@ export function goldenLogPath(number: number): string {
 }
 
 /**
- * 1: before pools existed; 2: pools; 3: members, users, subnets, reservations and alerts; 4: regions and per-user data;
- * 5: clock corrections; 6: details of VRFs, tags and numbers.
+ * The numbers of the logs, by the features each adds. 1: everything before pools; 2: pools; 3: members, users, subnets,
+ * reservations and alerts; 4: regions and per-user data; 5: clock corrections; 6: details of VRFs, tags and numbers.
  */
 export const goldenLogs = [1, 2, 3, 4, 5, 6] as const
 
@@ -62,7 +62,10 @@ function parseGoldenLog(text: string): GoldenLog {
   return { expected: JSON.parse(first ?? ''), entries }
 }
 
-/** @param batchEntries how many entries are applied in one transaction. */
+/**
+ * @param batchEntries how many entries are applied in one transaction
+ * @returns `found`, to compare with the log's expectation; `codes`, how often each result type or refusal code occurred
+ */
 export async function replayGoldenLog(
   entries: readonly ApplyEntry[],
   batchEntries: number,
@@ -96,7 +99,7 @@ export async function replayGoldenLog(
   return { found: actual, codes }
 }
 
-/** Whether the field was added for CIDR reservations and has the value that a single address implies. */
+/** Whether this is a reservation field that old logs lack, with the value that all their reservations imply. */
 function isImpliedField(reservation: Reservation, name: string): boolean {
   if (name === 'isHidden') return !reservation.isHidden
   return name === 'prefixLength' && isSingleAddress(reservation)
@@ -108,6 +111,7 @@ const laterFields = new Set([
   ...['region', 'host', 'madeNetworkId', 'name'],
 ])
 
+/** A `JSON.stringify` replacer that gives outcomes their recorded form. Only reservations have `holderId`. */
 function asRecorded(this: object, name: string, value: unknown): unknown {
   if (value === null && laterFields.has(name)) return undefined
   if ('holderId' in this && isImpliedField(this as Reservation, name)) return undefined

@@ -7,6 +7,7 @@ import {
   type SMTPServerSession,
 } from 'smtp-server'
 
+/** A mail as the server received it. */
 export type TakenMail = {
   readonly from: string
   readonly to: readonly string[]
@@ -25,6 +26,7 @@ export type TakenMail = {
 export type SmtpRefusal = { readonly code: number; readonly text: string }
 
 export class MailServer {
+  /** The accepted mails, in order of acceptance. */
   readonly taken: TakenMail[] = []
   connections = 0
   /** Called with each complete mail. Returns a refusal, or null to accept it. */

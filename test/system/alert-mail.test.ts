@@ -18,6 +18,7 @@ const REPLY_DELAY_MS_MAX = 8
 
 t.setTimeout(600_000 + KILLS * 30_000)
 
+/** `admin` is the admin's access token. */
 type MailSetup = ClusterOfThree & { readonly admin: string; readonly server: MailServer }
 type Alert = { readonly id: number; readonly network: string; readonly severity: string }
 
@@ -80,15 +81,15 @@ async function fillSubnets({ admin, urls }: MailSetup, round: number): Promise<v
 async function killLeaderWhileMailing(setup: MailSetup, round: number): Promise<string> {
   const { daemons, admin, server } = setup
   const leader = await leaderAmong(daemons, { headers: bearer(admin) })
-  // The number of mails after which the leader is killed; varies by round.
-  const killedAt = server.taken.length + 1 + ((round * 5) % (SUBNETS_PER_KILL - 1))
+  // `server.taken` lists the mails accepted so far. How many more come before the kill varies by round.
+  const killAfterMails = server.taken.length + 1 + ((round * 5) % (SUBNETS_PER_KILL - 1))
   const killDelayMs = KILL_DELAYS_MS[round % KILL_DELAYS_MS.length] as number
   // Hold back all mail replies until the subnets are filled, so that the kill does not break those requests.
   const filled = deferred<void>()
   let killed = false
   server.judge = async () => {
     await filled.promise
-    if (server.taken.length + 1 >= killedAt && !killed) {
+    if (server.taken.length + 1 >= killAfterMails && !killed) {
       killed = true
       setTimeout(() => leader.signal('SIGKILL'), killDelayMs)
     }
@@ -143,7 +144,7 @@ t.test(`every alert arrives while ${KILLS} leaders are killed`, async t => {
   t.ok(server.taken.every(({ user }) => user === 'ipam'))
   for (const daemon of setup.daemons) t.notMatch(logOf(daemon), SMTP_PASSWORD)
   t.comment(
-    `${KILLS} leaders killed: ${alerts.length} alerts, ${server.taken.length} mails, ${duplicates.length} second copies`,
+    `${KILLS} leaders killed: ${alerts.length} alerts, ${server.taken.length} mails, ${duplicates.length} duplicates`,
   )
 })
 

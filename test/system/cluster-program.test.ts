@@ -32,13 +32,14 @@ t.test('npm run cluster starts three nodes that form one cluster', async t => {
   for (const [position, port] of ports.entries()) {
     await t.test(`the example workflow on port ${port}`, async t => {
       const url = urls[position] as string
+      // Each run creates one network and one allocation; `first` is the N in their ids, `net-N` and `alloc-N`.
       await checkWorkflow(t, await runWorkflow(port), { url, first: position + 1 })
     })
   }
   await t.test('a write to one node is immediately visible on the others', t =>
     checkReadAfterWrite(t, urls),
   )
-  await t.test('a second cluster', t => checkSecondCluster(t, first))
+  await t.test('a second cluster needs its own ports', t => checkSecondCluster(t, first))
   await t.test('the cluster survives a killed leader', async t => {
     process.kill(pids[Number(leader) - 1] as number, 'SIGKILL')
     await program.prints(new RegExp(`^node ${leader} ended \\(killed\\); the others go on$`, 'm'))
@@ -51,7 +52,7 @@ t.test('npm run cluster starts three nodes that form one cluster', async t => {
   for (const port of ports) t.notOk(await isTaken(port), `${port} is free again`)
 })
 
-/** The first of three consecutive free ports, starting at `wanted`: another cluster may be running on this machine. */
+/** The first of three consecutive free ports, from `wanted` upwards. Another cluster may be running on this machine. */
 async function findThreeFreePorts(wanted: number): Promise<number> {
   for (let first = wanted; ; first += 10) {
     const taken = await Promise.all([first, first + 1, first + 2].map(isTaken))
@@ -62,21 +63,21 @@ async function findThreeFreePorts(wanted: number): Promise<number> {
 /**
  * A second cluster on the same ports fails without reporting the first one's leader, and the suggested option works.
  */
-async function checkSecondCluster(t: Test, taken: number): Promise<void> {
-  const refused = new NpmProgram(t, ['run', 'cluster', '--', '--port', String(taken)])
+async function checkSecondCluster(t: Test, takenPort: number): Promise<void> {
+  const refused = new NpmProgram(t, ['run', 'cluster', '--', '--port', String(takenPort)])
   t.equal(await refused.ended(), 1)
-  t.match(refused.printed, `127.0.0.1:${taken} is taken`)
+  t.match(refused.printed, `127.0.0.1:${takenPort} is taken`)
   t.match(refused.printed, /npm run cluster -- --listen 127\.0\.0\.1:\d+/)
   t.notMatch(refused.printed, /leads/)
 
-  const first = await findThreeFreePorts(taken + 10)
+  const first = await findThreeFreePorts(takenPort + 10)
   const second = new NpmProgram(t, ['run', 'cluster', '--', '--listen', `127.0.0.1:${first}`])
   await second.prints(/^node \d leads$/m)
   const idOf = async (port: number): Promise<unknown> => {
     const { body } = await call(`http://127.0.0.1:${port}`, '/api/v1/cluster/status')
     return (body as { cluster_id: number }).cluster_id
   }
-  t.not(await idOf(first), await idOf(taken), 'it is a separate cluster')
+  t.not(await idOf(first), await idOf(takenPort), 'it is a separate cluster')
   await second.interrupt()
 }
 

@@ -48,6 +48,7 @@ t.test('a standalone node becomes a cluster and is then replaced', async t => {
     })
   }) as [Daemon, Daemon, Daemon]
   const [first, second, third] = daemons
+  // Node 1 before it becomes a cluster: the same data directory, but no peer port and no secret.
   const standalone = new Daemon({
     ...first.options,
     environment: {},
@@ -58,9 +59,12 @@ t.test('a standalone node becomes a cluster and is then replaced', async t => {
   await standalone.ready()
   const network = await createNetwork(standalone.url, '10.0.0.0/24')
   const firstAllocation = await allocate(standalone.url, { network_id: network.id })
-  const nodes = '/api/v1/cluster/nodes'
-  const body = (nodeId: number) => ({ node_id: nodeId, addr: peer(nodeId) })
-  t.equal((await call(standalone.url, nodes, { method: 'POST', body: body(2) })).status, 404)
+  const nodesPath = '/api/v1/cluster/nodes'
+  const memberBody = (nodeId: number) => ({ node_id: nodeId, addr: peer(nodeId) })
+  t.equal(
+    (await call(standalone.url, nodesPath, { method: 'POST', body: memberBody(2) })).status,
+    404,
+  )
   t.equal(await standalone.end('SIGTERM'), 0)
 
   for (const daemon of daemons) daemon.start()
@@ -74,13 +78,13 @@ t.test('a standalone node becomes a cluster and is then replaced', async t => {
     const { body: status } = await call(first.url, '/api/v1/cluster/status')
     return (status as Status).members[0]?.addr === peer(1)
   })
-  t.equal((await call(first.url, nodes, { method: 'POST', body: body(2) })).status, 204)
+  t.equal((await call(first.url, nodesPath, { method: 'POST', body: memberBody(2) })).status, 204)
   await until('node 2 votes', async () => (await rolesOf(first.url)) === '1 votes, 2 votes')
   await second.ready()
 
   const replaced = await call(second.url, '/cluster/replace', {
     method: 'POST',
-    body: { old_node_id: 1, ...body(3) },
+    body: { old_node_id: 1, ...memberBody(3) },
   })
   t.equal(replaced.status, 204, JSON.stringify(replaced.body))
   await until('node 3 has taken the place of node 1', async () => {
@@ -104,9 +108,9 @@ t.test('a standalone node becomes a cluster and is then replaced', async t => {
   const urls = [second.url, third.url]
   for (const url of urls) await allocate(url, { network_id: network.id })
   t.equal(new Set(await stateHashes(urls)).size, 1, 'equal states')
-  t.equal((await call(second.url, `${nodes}/3`, { method: 'DELETE' })).status, 204)
+  t.equal((await call(second.url, `${nodesPath}/3`, { method: 'DELETE' })).status, 204)
   t.match(
-    await call(second.url, `${nodes}/2`, { method: 'DELETE' }),
+    await call(second.url, `${nodesPath}/2`, { method: 'DELETE' }),
     { status: 409, body: { reason: 'quorum-at-risk' } },
     'the last voter cannot be removed',
   )

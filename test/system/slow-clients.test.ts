@@ -45,20 +45,20 @@ t.test('10,000 connections with slow headers do not block other clients', async 
   await slow.open(count)
   // The kernel completes connections before the daemon accepts them. On a slow machine the first may have timed out
   // by then.
-  const held = await until('all connections are accepted', async () => {
+  const openAtOnce = await until('all connections are accepted', async () => {
     const open = await connectionsAt(url)
     return open + slow.cutCount >= count ? open : null
   })
-  t.comment(`${held} of them are held at once`)
+  t.comment(`${openAtOnce} of them are open at once`)
   for (let request = 0; request < REQUESTS; request++) {
     if (request % DRIP_EVERY === 0) slow.drip()
     await allocate(url, { network_id: network.id })
     t.equal((await call(url, '/livez')).status, 200)
   }
-  const grown = residentBytes(daemon.pid) - before
+  const grownBytes = residentBytes(daemon.pid) - before
   t.ok(
-    grown < count * BYTES_PER_CONNECTION_MAX,
-    `memory grew by ${Math.round(grown / 2 ** 20)} MiB`,
+    grownBytes < count * BYTES_PER_CONNECTION_MAX,
+    `memory grew by ${Math.round(grownBytes / 2 ** 20)} MiB`,
   )
   await until('all slow connections have timed out', async () => {
     slow.drip()

@@ -8,7 +8,7 @@ import type { TextFormat } from './format.js'
 const LOCAL_ADDRESS = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\w\w:)/i
 
 /** The comment that phpIPAM's export writes above a network's hosts: `# Office (10.0.0.0/24) - …`. */
-const NETWORK = /^# (.*) \((\S+\/\d+)\) - /
+const NETWORK_COMMENT = /^# (.*) \((\S+\/\d+)\) - /
 
 type Entry = { row: number; ip: string | null; address: string; names: string[]; comment: string }
 
@@ -34,15 +34,18 @@ export const hosts: TextFormat = {
     !/[;,|]/.test(text.slice(0, 4096).replace(/#.*/g, '')) && entriesOf(text) !== null,
   read(text, rows) {
     const lines = text.split('\n')
-    let next = 0
+    let lineIndex = 0
     for (const { row, ip, address, names, comment } of entriesOf(text) ?? []) {
-      for (; next < row; next++) {
-        const [, description = null, named = ''] = NETWORK.exec(lines[next] ?? '') ?? []
-        const cidr = cidrOf(named)
-        if (cidr !== null) rows.network(next + 1, { cidr, description })
+      // Add the networks that phpIPAM's comments name in the lines up to this entry.
+      for (; lineIndex < row; lineIndex++) {
+        const [, description = null, cidrText = ''] =
+          NETWORK_COMMENT.exec(lines[lineIndex] ?? '') ?? []
+        const cidr = cidrOf(cidrText)
+        if (cidr !== null) rows.network(lineIndex + 1, { cidr, description })
       }
       if (ip === null) {
         const [parsed] = readAddresses(address)
+        // An `unclear` result says why, and whether to refuse the row or leave it out.
         if (parsed?.kind === 'unclear') rows.skip(row, 'address', excerptOf(address), parsed)
         else if (parsed !== undefined)
           rows.refuse(row, 'address', excerptOf(address), 'it is not a single address')

@@ -77,14 +77,17 @@ export function addReservation({ row, ip, ...facts }: Reservation, rows: Rows): 
   else rows.address(row, { ip: address, ...facts, tags: ['status=reserved'] })
 }
 
-/** A pool is `first - last`, or a CIDR. A CIDR is trimmed to exclude the subnet's network and broadcast addresses. */
+/**
+ * The first and last address of a DHCP pool, written as `first - last` or as a CIDR. A CIDR is trimmed to exclude the
+ * subnet's network and broadcast addresses.
+ */
 export function endsOfPool(row: number, pool: string, subnet: string): Ends {
-  const [cidr, outer] = [parseCidr(pool.replaceAll(' ', '')), parseCidr(subnet)]
-  if (!pool.includes('/') || 'reason' in cidr || 'reason' in outer) {
+  const [cidr, subnetCidr] = [parseCidr(pool.replaceAll(' ', '')), parseCidr(subnet)]
+  if (!pool.includes('/') || 'reason' in cidr || 'reason' in subnetCidr) {
     const [first = '', last = first] = pool.split('-').map(end => end.trim())
     return { row, first, last }
   }
-  const [poolRange, usable] = [networkRange(cidr), usableRange(outer)]
+  const [poolRange, usable] = [networkRange(cidr), usableRange(subnetCidr)]
   const first = poolRange.first + 1n === usable.first ? usable.first : poolRange.first
   const last = poolRange.last - 1n === usable.last ? usable.last : poolRange.last
   return { row, first: formatAddress(cidr.family, first), last: formatAddress(cidr.family, last) }
@@ -104,6 +107,7 @@ export function addDynamicRange(range: Ends, rows: Rows, holes: readonly ParsedR
   }
   let from = whole.first
   const { family } = whole
+  // An extra hole just past the end closes the last piece.
   for (const hole of [...holes, { first: whole.last + 1n, last: whole.last + 1n }]) {
     const last = hole.first - 1n < whole.last ? hole.first - 1n : whole.last
     if (last >= from) addDhcpRange(range.row, { family, first: from, last }, rows)

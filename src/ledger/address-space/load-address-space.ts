@@ -9,19 +9,21 @@ import type { AddressSpace } from './address-space.js'
 import type { NetworkNode } from './network-node.js'
 import { SpaceFiller } from './space-filler.js'
 
-/** Fills an empty address space; yields after every batch. */
+/** Fills an empty address space; yields after every batch. @param image the stored rows */
 export function* loadAddressSpace(
   space: AddressSpace,
   image: Pick<LedgerImage, 'networks' | 'claims' | 'reservations' | 'deletions' | 'endedClaims'>,
 ): Generator<void, void, void> {
-  const slice = new LoadSlice()
-  const deleted = new Set(image.deletions.map(deletedNetworkId))
+  // `batch.isFull()` counts one item, and returns true when it is time to yield.
+  const batch = new LoadSlice()
+  const deletedNetworkIds = new Set(image.deletions.map(deletedNetworkId))
   let previous: NetworkNode | null = null
   for (const network of [...image.networks].sort(inTreeOrder)) {
     previous = space.append(network, previous)
-    if (slice.isFull()) yield
+    if (batch.isFull()) yield
   }
 
+  // A `SpaceFiller` builds one network's free space from its claims. Networks without claims get theirs afterwards.
   const unfilled = new Set(space.allNodes())
   let filler: SpaceFiller | null = null
   let networkId = 0
@@ -36,38 +38,41 @@ export function* loadAddressSpace(
     }
     const live = claim.status === 'allocated'
     if (filler === null && live)
-      assert(deleted.has(networkId), `live claim ${claim.id} lies in no network`)
+      assert(deletedNetworkIds.has(networkId), `live claim ${claim.id} lies in no network`)
     const state = live ? 'live' : 'held'
     filler?.addClaim({ first: claim.first, last: claim.last, state, block: claim.kind === 'block' })
-    if (slice.isFull()) yield
+    if (batch.isFull()) yield
   }
   filler?.finish()
 
   for (const node of unfilled) {
     new SpaceFiller(node).finish()
-    if (slice.isFull()) yield
+    if (batch.isFull()) yield
   }
 
-  // Reservations load first, because placement strategies must see everything that is taken.
+  // Reservations load before the pools' placement strategies, which must see everything that is taken.
   for (const reservation of image.reservations()) {
     const node = space.node(reservation.networkId)
     assert(node !== null, `active reservation ${reservation.id} lies in no network`)
     space.reserve(node, networkRange(reservation))
-    if (slice.isFull()) yield
+    if (batch.isFull()) yield
   }
 
-  // Set up each pool's placement strategy and replay past releases into it.
+  // Set up each pool's placement strategy (`node.choice`) and replay past releases into it.
   for (const node of space.poolNodes()) {
     space.initStrategy(node, [])
     for (const claim of endedClaimsFor(node, image)) {
       node.choice?.ended(claim)
-      if (slice.isFull()) yield
+      if (batch.isFull()) yield
     }
-    if (slice.isFull()) yield
+    if (batch.isFull()) yield
   }
 }
 
-/** The ended claims that the pool's strategy needs. Fed in one at a time, as there may be many and each is costly. */
+/**
+ * The released and expired claims that the pool's strategy needs. The caller replays them one at a time, as there may
+ * be many and each is costly.
+ */
 function endedClaimsFor({ network }: NetworkNode, image: Pick<LedgerImage, 'endedClaims'>) {
   const { id, pool } = network
   return pool?.strategy === 'least_recently_released'

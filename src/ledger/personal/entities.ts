@@ -1,4 +1,5 @@
-// Per-user items, private unless shared by a link. `personal.tidy` deletes them once their user is deleted.
+// Per-user items, private unless shared by a link. The `personal.tidy` command deletes those of deleted users.
+// The field type `count` is any non-negative integer, including ids.
 
 import {
   always,

@@ -5,7 +5,7 @@ import type { LedgerRows } from '../ports.js'
 
 const PAGE_ROWS_MAX = 256
 
-type Site = { readonly vrfId: number; readonly family: Family } & AddressRange
+type SearchRange = { readonly vrfId: number; readonly family: Family } & AddressRange
 
 export class ReservationCursor {
   private page: readonly AddressRange[] = []
@@ -15,10 +15,9 @@ export class ReservationCursor {
   private limit = 1
   private isLastPage = false
 
-  /** @param site the range to search */
   constructor(
     private readonly rows: Pick<LedgerRows, 'reservationsOutside'>,
-    private readonly site: Site,
+    private readonly searchRange: SearchRange,
   ) {}
 
   /** The first range that ends at or after the address. Addresses must not decrease between calls. */
@@ -36,12 +35,12 @@ export class ReservationCursor {
   }
 
   /**
-   * The page size doubles if the last page was fully used, and drops to 1 otherwise: of hundreds of reserved addresses
-   * in one /24, the caller needs only the first.
+   * The page size doubles if the last page was fully used, and drops to 1 otherwise. The caller looks for a free /24,
+   * so it skips the rest of a /24 once it has seen one reservation there.
    */
   private readNextPage(address: bigint): void {
     this.limit = this.returnedCount < this.page.length ? 1 : Math.min(2 * this.limit, PAGE_ROWS_MAX)
-    const found = this.rows.reservationsOutside({ ...this.site, first: address }, this.limit)
+    const found = this.rows.reservationsOutside({ ...this.searchRange, first: address }, this.limit)
     this.page = found.map(networkRange)
     this.isLastPage = found.length < this.limit
     this.index = 0

@@ -9,6 +9,7 @@ import { HOSTS_OF_REGION } from '../regions/region-cidr.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 
+/** What a notification rule can watch: a country or a region. */
 type WatchedType = Exclude<ResourceType, 'host'>
 
 /** 100 % in hundredths of a percent. */
@@ -35,8 +36,9 @@ export function checkResource(
 }
 
 /**
- * Allocated addresses out of 254 per region, including nested networks, in hundredths of a percent rounded down.
- * A country sums its regions in O(regions), giving 0 if it has none. null if the resource does not exist.
+ * The share of a region's 254 addresses that are allocated, also in nested networks, in hundredths of a percent rounded
+ * down. For a country, the same over all its regions (O(regions)), or 0 if it has none.
+ * @returns null if the resource does not exist
  */
 export function utilizationOfResource(
   context: CommandContext,

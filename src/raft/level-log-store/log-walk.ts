@@ -36,7 +36,7 @@ export class LogWalk {
     this.#verified = start
   }
 
-  /** The last verified entry. */
+  /** The index, term and chained CRC of the last verified entry. */
   get verified(): LogPoint {
     return this.#verified
   }
@@ -109,7 +109,11 @@ export class LogWalk {
   }
 }
 
-/** The head record, or null in a database that holds nothing. @throws LogDamagedError */
+/**
+ * Reads the head record, which holds the term, the vote, the compaction mark and the end of the log.
+ * @returns null if the database is empty
+ * @throws LogDamagedError
+ */
 export async function readHead(directory: string, database: LogDatabase): Promise<Head | null> {
   try {
     const bytes = await database.get(headKey)

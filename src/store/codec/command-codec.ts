@@ -49,6 +49,7 @@ const types = new Map<number, Command['type']>(
 type CreatePlace = CreateAllocationCommand['place']
 const placeCodes = { count: 0, ip: 1, prefixLength: 2, range: 3 } as const
 
+/** Encodes the fields that an update sets, in two parts: hostname, description and tags; then the facts. */
 const allocationUpdate = updatePacker(maybe(text))
 
 export function encodeCommand(command: Command): unknown[] {
@@ -73,8 +74,8 @@ export function encodeCommand(command: Command): unknown[] {
     case 'member.remove':
       return [command.forced === true ? REMOVE_FORCED : code, command.nodeId]
     case 'allocation.update': {
-      const [others, facts] = allocationUpdate.pack(command.set)
-      return [code, command.id, command.ifRevision, others, ...(facts === null ? [] : [facts])]
+      const [basicFields, facts] = allocationUpdate.pack(command.set)
+      return [code, command.id, command.ifRevision, basicFields, ...(facts === null ? [] : [facts])]
     }
     case 'allocation.release': {
       const { id, ifRevision, reason, hold } = command
@@ -108,6 +109,7 @@ export function encodeCommand(command: Command): unknown[] {
 /** @throws a readable error if `values` is not valid output of `encodeCommand` */
 export function decodeCommand(values: unknown): Command {
   const fields = new Fields(values, 'A command')
+  // `count()` reads the next field as a non-negative integer.
   const code = fields.count()
   const type = types.get(code)
   let command: Command
@@ -164,6 +166,7 @@ function readCommand(type: Command['type'], fields: Fields): Command {
   }
 }
 
+/** A `PastRange` selects the released, expired and cancelled items that `prune` deletes. */
 function pastFields({ fromRevision, fromId, beforeRevision }: PastRange): number[] {
   return [fromRevision, fromId, beforeRevision]
 }
@@ -267,6 +270,7 @@ function readSteps(fields: Fields): BulkCommand['steps'] {
   })
 }
 
+/** `reference` is the index of the earlier step whose result this step uses, or null. */
 function encodeStep(step: TransactionStep): unknown[] {
   const { command, reference } = splitStep(step)
   return [encodeCommand(command), reference]

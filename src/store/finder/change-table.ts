@@ -10,12 +10,12 @@ const DAY_MS = 86_400_000
 
 export class ChangeTable {
   readonly #rows: OccupantRows
-  readonly #insert: Statement
+  readonly #insertChange: Statement
   readonly #insertPlace: Statement
   readonly #insertName: Statement<[string]>
-  readonly #code: Statement<[string], number>
+  readonly #selectCode: Statement<[string], number>
   readonly #codes = new Map<string, number>()
-  readonly #count: Statement<number[]>
+  readonly #addToDay: Statement<number[]>
   readonly #prune: readonly Statement<[number, number]>[]
   readonly #pruneDays: Statement<[number]>
   readonly #oldestMs: Statement<[], number>
@@ -24,14 +24,14 @@ export class ChangeTable {
   /** @param rows the state's rows, used to look up an allocation's address range */
   constructor(db: Database, rows: OccupantRows) {
     this.#rows = rows
-    this.#insert = db.prepare('INSERT INTO audit VALUES (?, ?, ?, ?, ?)')
+    this.#insertChange = db.prepare('INSERT INTO audit VALUES (?, ?, ?, ?, ?)')
     this.#insertPlace = db.prepare('INSERT OR IGNORE INTO places VALUES (?, ?, ?, ?)')
     this.#insertName = db.prepare('INSERT OR IGNORE INTO names (name) VALUES (?)')
-    this.#code = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
+    this.#selectCode = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
       number
     >
-    this.#count = db.prepare(
+    this.#addToDay = db.prepare(
       `INSERT INTO days VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE
        SET allocated = allocated + excluded.allocated, released = released + excluded.released,
          addresses_allocated = addresses_allocated + excluded.addresses_allocated,
@@ -52,7 +52,7 @@ export class ChangeTable {
     const { action, entity, timeMs, origin } = change
     const position = positionOf(change)
     const codes = [this.#codeOf(action), this.#codeOf(entity)]
-    this.#insert.run(position, origin.userId ?? null, ...codes, timeMs)
+    this.#insertChange.run(position, origin.userId ?? null, ...codes, timeMs)
     for (const { spanClass, first, last } of this.#placesOf(change)) {
       this.#insertPlace.run(spanClass, first, position, last)
     }
@@ -60,12 +60,18 @@ export class ChangeTable {
     this.#regionDays.add(change)
   }
 
-  /** Deletes up to `limit` rows of pruned history from each table. @returns whether that was all */
+  /**
+   * Deletes up to `limit` rows from each table, for the changes up to `position` (a change's place in history).
+   * @returns whether none are left
+   */
   prune(position: number, limit: number): boolean {
     return this.#prune.every(statement => statement.run(position, limit).changes < limit)
   }
 
-  /** Deletes days older than the history. Uses the minimum time, as the first change's clock may have been ahead. */
+  /**
+   * Deletes the daily counts from before the earliest timestamp in history. That need not be the first change's
+   * timestamp, as the clock may have been ahead then.
+   */
   pruneDays(): void {
     const oldestMs = this.#oldestMs.get()
     if (oldestMs === undefined) return
@@ -74,11 +80,12 @@ export class ChangeTable {
     this.#regionDays.prune(oldest)
   }
 
+  /** The number that the index stores in place of an action or entity name, assigned on first use. */
   #codeOf(name: string): number {
     const cached = this.#codes.get(name)
     if (cached !== undefined) return cached
     this.#insertName.run(name)
-    const code = this.#code.get(name) as number
+    const code = this.#selectCode.get(name) as number
     this.#codes.set(name, code)
     return code
   }
@@ -97,8 +104,8 @@ export class ChangeTable {
     const day = Math.floor(timeMs / DAY_MS)
     const [network, vrf] = [after.network_id as number, after.vrf_id as number]
     const addresses = addressCountOf(after)
-    if (isAllocation) this.#count.run(day, network, vrf, 1, 0, addresses, 0)
-    else this.#count.run(day, network, vrf, 0, 1, 0, addresses)
+    if (isAllocation) this.#addToDay.run(day, network, vrf, 1, 0, addresses, 0)
+    else this.#addToDay.run(day, network, vrf, 0, 1, 0, addresses)
   }
 }
 

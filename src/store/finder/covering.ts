@@ -8,7 +8,7 @@ import { addressKey, classesOf, earliestFirst, type Space } from './places.js'
 
 /** Returns a lookup for the ids of multi-address allocations and reservations that fully cover a range. */
 export function coveringReader(db: Database): FindEnclosing {
-  const classes = classReader(db, 'spans')
+  const classesIn = classReader(db, 'spans')
   const select = db
     .prepare(
       `SELECT id FROM spans INDEXED BY spans_by_first
@@ -16,24 +16,32 @@ export function coveringReader(db: Database): FindEnclosing {
     )
     .pluck() as Statement<[number, Uint8Array, Uint8Array, Uint8Array], number>
   return ({ family, first, last }: AddressSpan) =>
-    classes({ vrfId: DEFAULT_VRF, family }).flatMap(spanClass => {
-      const from = addressKey(family, earliestFirst(spanClass, first))
-      return select.all(spanClass, from, addressKey(family, first), addressKey(family, last))
+    classesIn({ vrfId: DEFAULT_VRF, family }).flatMap(spanClass => {
+      const earliestStart = addressKey(family, earliestFirst(spanClass, first))
+      return select.all(
+        spanClass,
+        earliestStart,
+        addressKey(family, first),
+        addressKey(family, last),
+      )
     })
 }
 
-/** Returns a lookup for the size classes present in a table, at one index seek per class. */
+/**
+ * Returns a lookup for the size classes that a table has in one VRF and address family (a `Space`), at one index seek
+ * per class. `spans` holds the occupants of several addresses; `places` the ranges that changes in history affected.
+ */
 export function classReader(db: Database, table: 'spans' | 'places'): (space: Space) => number[] {
-  const next = db
+  const lowestClass = db
     .prepare(`SELECT min(class) FROM ${table} WHERE class BETWEEN ? AND ?`)
     .pluck() as Statement<[number, number], number | null>
   return space => {
     const { from, to } = classesOf(space)
     const classes: number[] = []
     for (
-      let spanClass = next.get(from, to) ?? null;
+      let spanClass = lowestClass.get(from, to) ?? null;
       spanClass !== null;
-      spanClass = next.get(spanClass + 1, to) ?? null
+      spanClass = lowestClass.get(spanClass + 1, to) ?? null
     ) {
       classes.push(spanClass)
     }

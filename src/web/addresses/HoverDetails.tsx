@@ -9,17 +9,22 @@ import type { TakenIndex } from './taken'
 
 type Props = {
   readonly network: Network
+  /** Looks up what occupies an address. */
   readonly taken: TakenIndex
   readonly mayAllocate: boolean
 }
 
-/** Details of the hovered address. Shown in a fixed line, because a tooltip would cover its neighbours. */
+/**
+ * Details of the hovered address. Shown in a fixed line (CSS class `hot`), because a tooltip would cover its
+ * neighbours. While no address is hovered, the line explains how to allocate one.
+ */
 export function HoverDetails({ network, taken, mayAllocate }: Props): ReactNode {
   const address = useHovered()
   const isPhone = useScreen('phone')
   if (address === undefined || address < network.start || address >= network.end)
     return <p className="hot quiet">{mayAllocate && t(isPhone ? 'howToTap' : 'howToGive')}</p>
   const holder = taken.at(address)
+  // The state `soon` means in use, but about to expire.
   const state = holder?.state ?? 'free'
   const { hostname, description, mac_address: mac, ends_at: endsAt } = holder?.record ?? {}
   return (

@@ -6,7 +6,7 @@ import type { Column } from '../parts/List'
 import { isClockOff, isDiskFull, isOutdated, type Member, type Status } from './status'
 
 /** The CSS class that highlights a cell in amber. */
-const warningClass = (isError: boolean): string => (isError ? 'soon-word' : '')
+const warningClass = (isWarning: boolean): string => (isWarning ? 'soon-word' : '')
 
 export function columnsFor(status: Status): Column<Member>[] {
   const { members } = status
@@ -47,6 +47,7 @@ export function columnsFor(status: Status): Column<Member>[] {
     },
     {
       title: t('version'),
+      // `member.program` is the node's software version.
       cell: member =>
         isOutdated(member, status) ? (
           <span className="soon-word">{t('updateIt', { version: member.program ?? '' })}</span>
@@ -58,6 +59,7 @@ export function columnsFor(status: Status): Column<Member>[] {
   return columns.filter(column => column !== false)
 }
 
+/** The translation key for each role. */
 const roleLabels = { leader: 'leads', follower: 'votes', learner: 'joins' } as const
 
 function NodeName({ member }: { readonly member: Member }): ReactNode {

@@ -64,6 +64,7 @@ export const routes: readonly Route[] = [
 
 /** Pages left out of the navigation bar. Other pages link to them when the feature is in use. */
 const unlistedRoutes: readonly Route[] = [
+  // Countries and their regions.
   {
     to: 'places',
     name: 'place',

@@ -9,7 +9,7 @@ import { useData } from '../parts/useData'
 import { type Import, isUnderWay, uploadFile } from './imports'
 
 /** Export formats that need no options, with the name of the program that reads each. */
-const programs = {
+const programByFormat = {
   hosts: '/etc/hosts',
   dnsmasq: 'dnsmasq',
   dhcpd: 'ISC DHCP',
@@ -20,7 +20,7 @@ const programs = {
   'netbox-ip-ranges': 'NetBox IP Ranges',
 }
 
-/** The import start page: a drop zone above the list of earlier imports. */
+/** The import start page: a drop zone, past imports (heading `before`), and export links (heading `takeOut`). */
 export function ImportStart(): ReactNode {
   const imports = useData<readonly Import[]>(['imports'], 'api/v1/imports')
   return (
@@ -41,7 +41,7 @@ export function ImportStart(): ReactNode {
         ))}
       </div>
       <div className="bar export-links">
-        {Object.entries(programs).map(([format, program]) => (
+        {Object.entries(programByFormat).map(([format, program]) => (
           <a key={format} className="word-button" href={exportUrl({ format })} download>
             {program}
           </a>
@@ -73,6 +73,7 @@ const columns = (): Column<Import>[] => [
   },
 ]
 
+/** The texts: `isBack` says it was undone, `someStay` undone except for n items, and `notYet` not imported. */
 function statusText(importJob: Import): string {
   const { state, made: changeCount, kept: notUndoneCount } = importJob
   if (state === 'applied' || state === 'stopped') return t('nMade', { n: changeCount })

@@ -12,24 +12,24 @@ export const TAG = 'sample-data'
 const hasSample = ({ roots }: Forest): boolean =>
   roots.get(VRF)?.some(({ network }) => network.tags.includes(TAG)) ?? false
 
-/** Offers to add sample data to an empty system, or to remove it if present. */
+/** Offers to add sample data to an empty system, or to remove it if present. @param forest all VRFs' networks */
 export function SampleData({ forest }: { readonly forest: Forest }): ReactNode {
   const mayChange = useMay('update')
   const [isBusy, setBusy] = useState(false)
   const isEmpty = forest.byId.size === 0
   if (!mayChange || (!isEmpty && !isBusy && !hasSample(forest))) return null
-  const run = async (): Promise<void> => {
+  const offersToAdd = isEmpty || (isBusy && !hasSample(forest))
+  const addOrRemove = async (): Promise<void> => {
     setBusy(true)
     const { createSample, removeSample } = await import('./sample')
     await (offersToAdd ? createSample() : removeSample(forest))
       .catch(error => showError((error as Error).message))
       .finally(() => setBusy(false))
   }
-  const offersToAdd = isEmpty || (isBusy && !hasSample(forest))
   return (
     <p className="sample">
       <span className="quiet">{t(offersToAdd ? 'lookAround' : 'isSample')}</span>
-      <Button variant="default" disabled={isBusy} onClick={() => void run()}>
+      <Button variant="default" disabled={isBusy} onClick={() => void addOrRemove()}>
         {t(offersToAdd ? 'addSample' : 'removeSample')}
       </Button>
     </p>

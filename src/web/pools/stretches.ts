@@ -13,7 +13,7 @@ export type Row = Claim | FreeRange
 
 export const isFree = (row: Row): row is FreeRange => 'next' in row
 
-/** The claim's number, without the prefix that route targets have ("64512:"). */
+/** The claim's number, without the prefix of a route target or distinguisher ("64512:"). */
 const numberIn = ({ value }: Claim): number => Number(value.split(':').at(-1))
 
 /**
@@ -21,8 +21,13 @@ const numberIn = ({ value }: Claim): number => Number(value.split(':').at(-1))
  * the range, returns only the claims, in allocation order.
  */
 export function withFree(claims: readonly Claim[], pool: NumberPool): readonly Row[] {
-  const { range_start: start, range_end: end, total_values: total, allocated_count: taken } = pool
-  if (claims.length !== taken || pool.available_count !== total - taken) return claims
+  const {
+    range_start: start,
+    range_end: end,
+    total_values: total,
+    allocated_count: allocated,
+  } = pool
+  if (claims.length !== allocated || pool.available_count !== total - allocated) return claims
   const prefix = pool.kind === 'rt' || pool.kind === 'rd' ? `${pool.admin_value}:` : ''
   const rows: Row[] = []
   let next = start

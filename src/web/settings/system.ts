@@ -12,11 +12,11 @@ export type SystemSettings = Readonly<Record<TextSetting, string | null>> & {
 }
 
 const PATH = 'api/system/config'
-const key = ['settings']
+const settingsKey = ['settings']
 
 /** @param isEnabled pass false for non-admins, who may not read the settings */
 export const useSystemSettings = (isEnabled = true): SystemSettings | undefined =>
-  useData<SystemSettings>(key, PATH, isEnabled)
+  useData<SystemSettings>(settingsKey, PATH, isEnabled)
 
 type Changes = { readonly [Name in keyof SystemSettings]?: string | number | null }
 
@@ -26,7 +26,7 @@ export async function changeSettings(before: SystemSettings, changed: Changes): 
   if (names.length === 0) return
   const put = async (body: Changes): Promise<void> => {
     await call('PUT', PATH, body)
-    await client.invalidateQueries({ queryKey: key })
+    await client.invalidateQueries({ queryKey: settingsKey })
   }
   await put(changed)
   const undo = () => put(Object.fromEntries(names.map(name => [name, before[name]])))

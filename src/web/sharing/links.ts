@@ -1,4 +1,4 @@
-// Public links give temporary read access to a country or region without sign-in.
+// Public links give temporary read access to a country, region or host without sign-in.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { showNotice } from '../look/Notice'

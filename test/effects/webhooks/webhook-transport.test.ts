@@ -86,11 +86,11 @@ t.test('only the beginning of a huge response is read', async t => {
   let closed = 0
   const { url } = await serve(t, (_, response) => {
     response.on('close', () => closed++)
-    const more = (): void => {
+    const writeMore = (): void => {
       while (!response.destroyed && response.write(Buffer.alloc(16_384)));
     }
-    response.on('drain', more)
-    more()
+    response.on('drain', writeMore)
+    writeMore()
   })
   t.strictSame(await sender(t)(url), { statusCode: 200, error: null })
   while (closed === 0) await new Promise(resolve => setTimeout(resolve, 5))
@@ -165,8 +165,8 @@ t.test('nothing is sent to a forbidden target, given by address or by name', asy
 
 t.test('a host name is resolved, and only its allowed addresses are used', async t => {
   const { url } = await serve(t, (_, response) => response.end())
-  const named = url.replace('127.0.0.1', 'localhost')
-  t.match(await sender(t, { deny: ['::1'] })(named), { statusCode: 200 })
+  const urlWithName = url.replace('127.0.0.1', 'localhost')
+  t.match(await sender(t, { deny: ['::1'] })(urlWithName), { statusCode: 200 })
   t.match(await sender(t)('http://no-such-name.invalid/'), { statusCode: null, error: /resolve/ })
 })
 

@@ -1,4 +1,6 @@
 // Tests log compaction, and snapshots for followers that are too far behind (Raft paper, §7).
+// `nodeWithLog(terms)` is node 1 with one log entry for each term listed. `node.take()` returns its pending output,
+// `node.persist()` completes the pending disk write, and `drain(node)` repeats both and returns the messages sent.
 import t from 'tap'
 import type { Message, SnapshotMark } from '../../../src/raft/core/index.js'
 import { CoreCluster, commandsOf } from './core-cluster.js'
@@ -12,7 +14,7 @@ const markAt = (index: number, term: number, voters = [1, 2, 3]): SnapshotMark =
   membership: membershipOf(voters),
 })
 
-function snapshotOf(snapshot: SnapshotMark): Message {
+function snapshotMessage(snapshot: SnapshotMark): Message {
   return { type: 'snapshot', from: 2, to: 1, term: 3, snapshot }
 }
 
@@ -37,7 +39,7 @@ t.test(
       cluster.sent.find(message => message.type === 'snapshot'),
       { to: 3, snapshot: { index: 3, term: 1, membership: membershipOf([1, 2, 3]) } },
     )
-    t.same(commandsOf(cluster.node(3)), ['c'], 'the rest came with the state')
+    t.same(commandsOf(cluster.node(3)), ['c'], 'the earlier commands came in the snapshot')
     t.match(cluster.core(3).status(), { commit: 4, firstIndex: 4 })
     t.match(cluster.core(1).status().progress[2], { state: 'replicate', match: 4 })
   },
@@ -48,10 +50,17 @@ t.test('nothing is sent to a follower while a snapshot is on its way to it', asy
   drain(node)
   node.checkpoint()
   node.compact(2)
+  // Node 1 becomes leader with the vote of node 2.
   electAlone(node, [2])
   for (const from of [2, 3]) {
-    const beat = { type: 'heartbeat-response', to: 1, term: 2, round: 0, clockMs: 0 } as const
-    node.core.step({ ...beat, from })
+    const heartbeatResponse = {
+      type: 'heartbeat-response',
+      to: 1,
+      term: 2,
+      round: 0,
+      clockMs: 0,
+    } as const
+    node.core.step({ ...heartbeatResponse, from })
   }
   const refusal = { type: 'append-response', from: 3, to: 1, term: 2, accepted: false } as const
   node.core.step({ ...refusal, rejectedIndex: 3, hintIndex: 0, hintTerm: 0 })
@@ -75,7 +84,7 @@ t.test('nothing is sent to a follower while a snapshot is on its way to it', asy
   )
 })
 
-t.test('a snapshot that could not be sent is tried again once the follower is heard', async t => {
+t.test('a snapshot that could not be sent is retried once the follower responds', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
   cluster.isolate(3)
   cluster.propose(1, 'a')
@@ -122,7 +131,7 @@ t.test('a snapshot replaces the whole log, conflicting entry included, with one 
   const node = nodeWithLog([1, 1, 2, 2], { term: 3, commit: 1 })
   drain(node)
   const snapshot = markAt(4, 3, [1, 2, 3, 4])
-  node.core.step(snapshotOf(snapshot))
+  node.core.step(snapshotMessage(snapshot))
   const { write, committed } = node.take()
   t.match(write, { snapshot, entries: [], mustSync: true, hardState: { commit: 4 } })
   t.match(write?.messages, [{ type: 'append-response', accepted: true, matchIndex: 4 }])
@@ -144,11 +153,11 @@ t.test('a snapshot replaces the whole log, conflicting entry included, with one 
 
 t.test('while a snapshot is installed the node accepts nothing and does not campaign', async t => {
   const node = nodeWithLog([1], { term: 3 })
-  node.core.step(snapshotOf(markAt(5, 3)))
+  node.core.step(snapshotMessage(markAt(5, 3)))
   const entries = entriesOf([3], 6)
   const next = append({ from: 2, term: 3, previousIndex: 5, previousTerm: 3, entries })
   node.core.step(next)
-  node.core.step(snapshotOf(markAt(9, 3)))
+  node.core.step(snapshotMessage(markAt(9, 3)))
   t.match(node.take().write, { snapshot: { index: 5 }, messages: [{ matchIndex: 5 }] })
   node.core.campaign()
   for (let tick = 0; tick < 40; tick++) node.core.tick()
@@ -165,28 +174,31 @@ t.test('while a snapshot is installed the node accepts nothing and does not camp
 
 t.test('a node votes according to the snapshot’s index and term', async t => {
   const node = nodeWithLog([1], { term: 3 })
-  node.core.step(snapshotOf(markAt(5, 3)))
+  node.core.step(snapshotMessage(markAt(5, 3)))
   drain(node)
   node.core.step(vote({ from: 3, term: 4, lastTerm: 3, lastIndex: 4, force: true }))
   t.match(drain(node), [{ granted: false }])
 })
 
-t.test('a snapshot that the log already covers only commits; an old one does nothing', async t => {
-  const node = nodeWithLog([1, 1, 1, 1], { term: 3, commit: 2 })
-  node.core.step(snapshotOf(markAt(3, 1)))
-  const { write } = node.take()
-  t.match(write, { snapshot: null, messages: [{ matchIndex: 3 }] })
-  node.persist()
-  t.match(node.core.status(), { commit: 3, lastIndex: 4 }, 'what follows it stays')
-  node.core.step(snapshotOf(markAt(1, 1)))
-  t.match(drain(node), [{ matchIndex: 3 }])
-})
+t.test(
+  'a snapshot that the log covers only advances the commit index; an old one does nothing',
+  async t => {
+    const node = nodeWithLog([1, 1, 1, 1], { term: 3, commit: 2 })
+    node.core.step(snapshotMessage(markAt(3, 1)))
+    const { write } = node.take()
+    t.match(write, { snapshot: null, messages: [{ matchIndex: 3 }] })
+    node.persist()
+    t.match(node.core.status(), { commit: 3, lastIndex: 4 }, 'entries after the snapshot are kept')
+    node.core.step(snapshotMessage(markAt(1, 1)))
+    t.match(drain(node), [{ matchIndex: 3 }])
+  },
+)
 
-t.test('a snapshot of a cluster that this node has no part in is not taken', async t => {
+t.test('a snapshot whose membership lacks this node is not installed', async t => {
   const node = nodeWithLog([1], { term: 3 })
-  node.core.step(snapshotOf(markAt(5, 3, [2, 3])))
+  node.core.step(snapshotMessage(markAt(5, 3, [2, 3])))
   t.match(drain(node), [{ matchIndex: 0 }])
-  node.core.step(snapshotOf({ ...markAt(5, 3), membership: membershipOf([3, 1]) }))
+  node.core.step(snapshotMessage({ ...markAt(5, 3), membership: membershipOf([3, 1]) }))
   t.same(drain(node), [], 'nor is one with an invalid membership')
 })
 
@@ -201,12 +213,12 @@ t.test('a node that is cut off is not sent a snapshot', async t => {
   t.notOk(cluster.sent.some(message => message.type === 'snapshot'))
 })
 
-t.test('only applied entries can be compacted, and the term at the cut is kept', async t => {
+t.test('only applied entries can be compacted, and the term of the last one is kept', async t => {
   const node = nodeWithLog([1, 1, 2], { commit: 3 })
   t.throws(() => node.core.compact(1), /below what was applied/)
   drain(node)
   t.same(node.core.compact(2), { index: 2, term: 1, timeMs: 0 })
-  t.same(node.core.compact(1), { index: 2, term: 1, timeMs: 0 }, 'cutting again changes nothing')
+  t.same(node.core.compact(1), { index: 2, term: 1, timeMs: 0 }, 'a lower index changes nothing')
   t.match(node.core.status(), { firstIndex: 3, lastIndex: 3 })
   node.core.step(
     append({ from: 2, term: 2, previousIndex: 3, previousTerm: 2, entries: entriesOf([2], 4) }),

@@ -1,21 +1,25 @@
 // Tests clusters in which disks are restored from older backups ("put back"): which nodes stop, which continue, and
-// that intact nodes are never suspected.
+// that intact nodes are never suspected. Nodes send each other reports of their progress, and remember them. A node
+// stops with a conflict if it has lost something it had reported (`forgot`), or has committed entries that differ from
+// the leader's (`another-history`).
+// `node.copy()` takes a backup, and returns a function that stops the node and restores it. `node.lines` is its log
+// output, and `node.state.texts` the commands it has applied.
 import t from 'tap'
 import type { ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
 import { clusterOf, conflictsOf, REPORT_WAIT_MS, write } from './clusters.js'
 
 /** Records the votes and append acknowledgments that the node sends from now on. */
-function promisesOf(cluster: RaftCluster, nodeId: number): string[] {
-  const promises: string[] = []
+function recordVotesAndAcks(cluster: RaftCluster, nodeId: number): string[] {
+  const votesAndAcks: string[] = []
   cluster.network.onSend = (from, _to, messages) => {
     if (from !== nodeId) return
     for (const message of messages) {
       const grants = message.type === 'vote-response' && message.granted
       const accepts = message.type === 'append-response' && message.accepted
-      if (grants || accepts) promises.push(message.type)
+      if (grants || accepts) votesAndAcks.push(message.type)
     }
   }
-  return promises
+  return votesAndAcks
 }
 
 function others(cluster: RaftCluster, node: ClusterNode): readonly ClusterNode[] {
@@ -32,27 +36,27 @@ t.test('a node restored from last night stops before it votes or acknowledges', 
     await cluster.clock.run(REPORT_WAIT_MS)
     const applied = node.state.applied.index
     putBack()
-    const promises = promisesOf(cluster, node.nodeId)
+    const votesAndAcks = recordVotesAndAcks(cluster, node.nodeId)
     await node.start()
     await write(cluster, 'd')
     await cluster.clock.run(100)
     t.match(conflictsOf(cluster), {
       [node.nodeId]: [{ type: 'forgot', forgot: { what: 'applied', index: applied } }],
     })
-    t.same(promises, [])
+    t.same(votesAndAcks, [])
     t.same(node.state.texts, ['a'], 'its state is left untouched')
     for (const other of others(cluster, node)) {
       t.same(other.state.texts, ['a', 'b', 'c', 'd'])
       t.same(other.driver.status().conflicts, new Map([[node.nodeId, 'forgot']]))
-      const named = other.lines.filter(({ message }) =>
+      const logLines = other.lines.filter(({ message }) =>
         message.startsWith(`node ${node.nodeId} has stopped: its disk was rolled back`),
       )
-      t.equal(named.length, 1, 'the others log once why it is silent')
+      t.equal(logLines.length, 1, 'the others log once why it is silent')
     }
   }
 })
 
-t.test('every member remembers every other: the leader may have changed, or be down', async t => {
+t.test('followers also detect a rollback, while the former leader is down', async t => {
   const cluster = await clusterOf(5)
   await write(cluster, 'a')
   const leader = await cluster.leader()
@@ -125,13 +129,13 @@ t.test('the node with the newest backup stops if the others have moved on withou
   await two.start()
   await write(cluster, 'without it')
   const leader = await cluster.leader()
-  const promises = promisesOf(cluster, 3)
+  const votesAndAcks = recordVotesAndAcks(cluster, 3)
   await newest.start()
   await cluster.clock.run(REPORT_WAIT_MS)
   t.match(conflictsOf(cluster), {
     3: [{ type: 'another-history', applied: newest.state.applied.index, leaderId: leader.nodeId }],
   })
-  t.same(promises, [])
+  t.same(votesAndAcks, [])
   t.ok(
     leader.lines.some(
       ({ level, message }) => level === 'error' && /^node 3 has committed/.test(message),
@@ -151,7 +155,7 @@ t.test('the node with the newest backup stops if the others have moved on withou
   )
 })
 
-t.test('histories are told apart where index and term are equal', async t => {
+t.test('diverged histories are detected even if index and term are equal', async t => {
   const cluster = await clusterOf(3)
   await write(cluster, 'a')
   const first = await cluster.leader()
@@ -169,11 +173,11 @@ t.test('histories are told apart where index and term are equal', async t => {
   for (const putBack of copies) putBack()
   await one.start()
   await two.start()
-  const again = await cluster.leader()
-  t.equal(again.driver.status().term, term + 1, 'the term is used a second time')
-  again.propose('another b')
-  await cluster.clock.runUntil(() => again.state.applied.index >= index)
-  t.same([again.state.applied.index, again.state.applied.term], [index, term + 1])
+  const newLeader = await cluster.leader()
+  t.equal(newLeader.driver.status().term, term + 1, 'the term is used a second time')
+  newLeader.propose('another b')
+  await cluster.clock.runUntil(() => newLeader.state.applied.index >= index)
+  t.same([newLeader.state.applied.index, newLeader.state.applied.term], [index, term + 1])
   await first.start()
   await cluster.clock.run(REPORT_WAIT_MS)
   t.match(conflictsOf(cluster), { [first.nodeId]: [{ type: 'another-history' }] })
@@ -200,18 +204,18 @@ t.test('a restored node stops while another is down, and the two intact ones con
   const cluster = await clusterOf(3)
   await write(cluster, 'a')
   const leader = await cluster.leader()
-  const [putBackNode, off] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
+  const [putBackNode, downNode] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
   const putBack = putBackNode.copy()
   await write(cluster, 'b')
   await cluster.clock.run(REPORT_WAIT_MS)
-  off.crash()
+  downNode.crash()
   putBack()
   await putBackNode.start()
   await cluster.clock.run(REPORT_WAIT_MS)
   t.same(Object.keys(conflictsOf(cluster)), [`${putBackNode.nodeId}`])
-  await off.start()
+  await downNode.start()
   await write(cluster, 'c')
-  for (const { state } of [leader, off]) t.same(state.texts, ['a', 'b', 'c'])
+  for (const { state } of [leader, downNode]) t.same(state.texts, ['a', 'b', 'c'])
 })
 
 t.test('a node that was removed since its copy was taken stops, too', async t => {
@@ -227,12 +231,12 @@ t.test('a node that was removed since its copy was taken stops, too', async t =>
   const deadlineMs = leader.process.monotonicMs() + 5_000
   await cluster.outcome(leader.driver.changeMembership(wanted, deadlineMs))
   putBack()
-  const promises = promisesOf(cluster, node.nodeId)
+  const votesAndAcks = recordVotesAndAcks(cluster, node.nodeId)
   await node.start()
   await write(cluster, 'c')
   await cluster.clock.run(REPORT_WAIT_MS)
   t.same(Object.keys(conflictsOf(cluster)), [`${node.nodeId}`])
-  t.same(promises, [])
+  t.same(votesAndAcks, [])
 })
 
 t.test('two restored nodes of five stop, and three continue', async t => {
@@ -270,12 +274,12 @@ t.test('a leader remembers what was acknowledged since the last report', async t
   })
 })
 
-t.test('restarts and power cuts are no reason for suspicion', async t => {
+t.test('restarts and power cuts are not mistaken for a rollback', async t => {
   const cluster = await clusterOf(3)
   for (let round = 0; round < 9; round++) {
     await write(cluster, `${round}`)
     const node = cluster.node((round % 3) + 1)
-    // The state falls back below what the node has reported; the log does not.
+    // The crash reverts the state to an index below the one that the node has reported. The log loses nothing.
     node.state.durable = Math.floor(node.state.applied.index / 2)
     node.crash()
     await write(cluster, `without ${round}`)
@@ -290,7 +294,7 @@ t.test('restarts and power cuts are no reason for suspicion', async t => {
   )
 })
 
-t.test('what a new leader has overwritten is not held against anybody', async t => {
+t.test('uncommitted entries that a new leader overwrites cause no conflict', async t => {
   const cluster = await clusterOf(3)
   await write(cluster, 'a')
   const old = await cluster.leader()
@@ -311,10 +315,10 @@ t.test('a report is the first frame on each link, in both directions', async t =
   const node = cluster.followersOf(await cluster.leader())[0] as ClusterNode
   node.crash()
   await cluster.clock.run(100)
-  const first = new Map<string, string>()
+  const firstFrames = new Map<string, string>()
   const note = (from: number, to: number, what: string) => {
     if (from !== node.nodeId && to !== node.nodeId) return
-    if (!first.has(`${from}>${to}`)) first.set(`${from}>${to}`, what)
+    if (!firstFrames.has(`${from}>${to}`)) firstFrames.set(`${from}>${to}`, what)
   }
   // Ignore frames sent while the node is down: they never reach a link.
   cluster.network.onSend = (from, to) => node.alive && note(from, to, 'messages')
@@ -325,8 +329,8 @@ t.test('a report is the first frame on each link, in both directions', async t =
     `${nodeId}>${node.nodeId}`,
     `${node.nodeId}>${nodeId}`,
   ])
-  t.same([...first.keys()].sort(), links.sort())
-  t.same([...new Set(first.values())], ['a report'])
+  t.same([...firstFrames.keys()].sort(), links.sort())
+  t.same([...new Set(firstFrames.values())], ['a report'])
 })
 
 t.test(
@@ -342,7 +346,7 @@ t.test(
     const leader = await cluster.leader()
     cluster.network.cut(leader.nodeId, 3)
     cluster.network.cut(3, leader.nodeId)
-    const promises = promisesOf(cluster, 3)
+    const votesAndAcks = recordVotesAndAcks(cluster, 3)
     await newest.start()
     await cluster.clock.run(5_000)
     t.same(conflictsOf(cluster), {}, 'nobody knows yet who is right')
@@ -354,7 +358,7 @@ t.test(
     cluster.network.heal()
     await cluster.clock.run(REPORT_WAIT_MS)
     t.same(Object.keys(conflictsOf(cluster)), ['3'])
-    t.same(promises, [])
+    t.same(votesAndAcks, [])
     await write(cluster, 'on')
   },
 )

@@ -1,5 +1,6 @@
-// Golden log commands for the optional details of allocations (command version 5): devices, MAC addresses, custom
-// fields and release reasons, in single commands, bulk commands and transactions.
+// Golden log commands for the optional facts of allocations (command version 5): devices, MAC addresses, custom
+// fields and release reasons, in single commands, bulk commands and transactions. A golden log is a recorded Raft log
+// that must always replay to the same result.
 import type {
   AllocationFacts,
   Command,
@@ -20,7 +21,6 @@ import type { ScriptUsers } from './identities.js'
 
 type UpdateSet = Extract<Command, { type: 'allocation.update' }>['set']
 
-/** An allocate command that carries details (`facts`). */
 export function allocateWithFacts(
   networkId: number,
   facts: AllocationFacts,
@@ -43,10 +43,10 @@ const mac = (n: number) => `02:00:00:00:00:${n.toString(16).padStart(2, '0')}`
 
 export function allocations(script: GoldenScript, { manager, reader }: ScriptUsers): void {
   const asManager = script.signedIn(manager, 'allocate')
-  const id = script.runForId(network('10.30.0.0/24', { holdHours: 2 }))
-  refusedFacts(script, id)
-  const allocation = script.runForId(
-    allocateWithFacts(id, {
+  const networkId = script.runForId(network('10.30.0.0/24', { holdHours: 2 }))
+  refusedFacts(script, networkId)
+  const allocationId = script.runForId(
+    allocateWithFacts(networkId, {
       mac: '02-00-00-AA-bb-01',
       deviceType: 'server',
       location: 'rack “7”',
@@ -56,20 +56,20 @@ export function allocations(script: GoldenScript, { manager, reader }: ScriptUse
     asManager,
   )
   for (const spelling of ['0200.00aa.bb02', '020000AABB03', '02:00:00:aa:bb:04', '020000-aabb05'])
-    script.run(allocateWithFacts(id, { mac: spelling }), asManager)
-  script.run(allocateWithFacts(id, {}))
+    script.run(allocateWithFacts(networkId, { mac: spelling }), asManager)
+  script.run(allocateWithFacts(networkId, {}))
   script.expectRefusal(
     'not-permitted',
-    allocateWithFacts(id, {}),
+    allocateWithFacts(networkId, {}),
     script.signedIn(reader, 'allocate'),
   )
-  updates(script, id, allocation)
-  releases(script, id)
-  bulks(script, id)
+  updates(script, networkId, allocationId)
+  releases(script, networkId)
+  bulks(script, networkId)
   transactions(script)
 }
 
-function refusedFacts(script: GoldenScript, id: number): void {
+function refusedFacts(script: GoldenScript, networkId: number): void {
   const wrong: readonly AllocationFacts[] = [
     { mac: '02:00:00:00:00' },
     { mac: '02:00:00-00:00:01' },
@@ -83,57 +83,60 @@ function refusedFacts(script: GoldenScript, id: number): void {
     { customFields: { asset: 'Miete' } },
     { customFields: { Seriennummer: '7' } },
   ]
-  for (const facts of wrong) script.expectRefusal('invalid', allocateWithFacts(id, facts))
+  for (const facts of wrong) script.expectRefusal('invalid', allocateWithFacts(networkId, facts))
   script.expectRefusal('network-not-found', allocateWithFacts(99, {}))
 }
 
-function updates(script: GoldenScript, id: number, allocation: number): void {
-  script.run(update(allocation, { mac: mac(1), deviceType: null }))
-  script.run(update(allocation, { mac: mac(2) }))
-  script.run(update(allocation, { mac: mac(1) }))
-  script.expectRefusal('invalid', update(allocation, { mac: 'x' }))
-  script.expectRefusal('invalid', update(allocation, { customFields: { asset: 1 } }))
-  script.expectRefusal('revision-mismatch', update(allocation, { mac: mac(3) }, 1))
-  script.run(update(allocation, { mac: mac(1).toUpperCase(), hostname: 'web-1' }))
-  for (let n = 2; n <= 12; n++) script.run(update(allocation, { mac: mac(n) }))
-  script.run(update(allocation, { customFields: {}, location: null, owner: null }))
-  script.run(update(allocation, { mac: null, tags: ['env=live'] }))
-  const bare = script.runForId(allocate(id))
-  script.run(update(bare, { hostname: 'web-2' }))
-  script.run(update(bare, { owner: 'Ülkü' }))
-  script.run(update(bare, { deviceType: 'printer' }))
+function updates(script: GoldenScript, networkId: number, allocationId: number): void {
+  script.run(update(allocationId, { mac: mac(1), deviceType: null }))
+  script.run(update(allocationId, { mac: mac(2) }))
+  script.run(update(allocationId, { mac: mac(1) }))
+  script.expectRefusal('invalid', update(allocationId, { mac: 'x' }))
+  script.expectRefusal('invalid', update(allocationId, { customFields: { asset: 1 } }))
+  script.expectRefusal('revision-mismatch', update(allocationId, { mac: mac(3) }, 1))
+  script.run(update(allocationId, { mac: mac(1).toUpperCase(), hostname: 'web-1' }))
+  for (let n = 2; n <= 12; n++) script.run(update(allocationId, { mac: mac(n) }))
+  script.run(update(allocationId, { customFields: {}, location: null, owner: null }))
+  script.run(update(allocationId, { mac: null, tags: ['env=live'] }))
+  const withoutFacts = script.runForId(allocate(networkId))
+  script.run(update(withoutFacts, { hostname: 'web-2' }))
+  script.run(update(withoutFacts, { owner: 'Ülkü' }))
+  script.run(update(withoutFacts, { deviceType: 'printer' }))
   script.expectRefusal('allocation-not-found', update(9999, { owner: 'x' }))
 }
 
-function releases(script: GoldenScript, id: number): void {
-  const allocateWith = (facts: AllocationFacts) => script.runForId(allocateWithFacts(id, facts))
+function releases(script: GoldenScript, networkId: number): void {
+  const allocateWith = (facts: AllocationFacts) =>
+    script.runForId(allocateWithFacts(networkId, facts))
   const first = allocateWith({ mac: mac(20) })
   script.expectRefusal('invalid', releaseWithReason(first, 'r'.repeat(501)))
   script.run(releaseWithReason(first, 'broken, “really”'))
   script.expectRefusal('allocation-ended', releaseWithReason(first, 'again'))
   script.expectRefusal('allocation-ended', update(first, { mac: mac(21) }))
   script.run(release(allocateWith({ deviceType: 'phone' })))
-  script.run(releaseWithReason(script.runForId(allocate(id)), ''))
-  const lease = script.runForId(allocateWithFacts(id, { mac: mac(22) }, { count: 1 }, HOUR_MS))
+  script.run(releaseWithReason(script.runForId(allocate(networkId)), ''))
+  const lease = script.runForId(
+    allocateWithFacts(networkId, { mac: mac(22) }, { count: 1 }, HOUR_MS),
+  )
   script.run({ type: 'allocation.renew', id: lease, ifRevision: null, ttlMs: 2 * HOUR_MS })
-  script.run(allocateWithFacts(id, { mac: mac(23) }, { ip: '10.30.0.200' }, HOUR_MS))
-  script.expectRefusal('address-taken', allocateWithFacts(id, {}, { ip: '10.30.0.200' }))
+  script.run(allocateWithFacts(networkId, { mac: mac(23) }, { ip: '10.30.0.200' }, HOUR_MS))
+  script.expectRefusal('address-taken', allocateWithFacts(networkId, {}, { ip: '10.30.0.200' }))
   script.wait(HOUR_MS)
   script.run(expire())
-  script.expectRefusal('address-taken', allocateWithFacts(id, {}, { ip: '10.30.0.200' }))
+  script.expectRefusal('address-taken', allocateWithFacts(networkId, {}, { ip: '10.30.0.200' }))
   script.wait(2 * HOUR_MS)
   script.run(expire(2))
   script.run(expire())
-  script.run(allocateWithFacts(id, { location: 'after the hold' }, { ip: '10.30.0.200' }))
+  script.run(allocateWithFacts(networkId, { location: 'after the hold' }, { ip: '10.30.0.200' }))
 }
 
-function bulks(script: GoldenScript, id: number): void {
-  const live = script.runForId(allocateWithFacts(id, { mac: mac(30) }))
+function bulks(script: GoldenScript, networkId: number): void {
+  const live = script.runForId(allocateWithFacts(networkId, { mac: mac(30) }))
   const facts = { mac: mac(31), customFields: { asset: 'lease' } }
   const steps = [
-    allocateWithFacts(id, facts, { count: 4 }),
+    allocateWithFacts(networkId, facts, { count: 4 }),
     releaseWithReason(live, 'moved'),
-    allocate(id),
+    allocate(networkId),
   ]
   const idempotency = { scopeHash: 'bulk', requestHash: 'r1' }
   script.expectRefusal('step-refused', {
@@ -142,7 +145,7 @@ function bulks(script: GoldenScript, id: number): void {
   })
   script.expectRefusal('step-refused', {
     type: 'bulk',
-    steps: [...steps, allocateWithFacts(id, { mac: 'x' })],
+    steps: [...steps, allocateWithFacts(networkId, { mac: 'x' })],
   })
   script.run({ type: 'bulk', steps }, { idempotency })
   script.run({ type: 'bulk', steps }, { idempotency })
@@ -155,6 +158,7 @@ function transactions(script: GoldenScript): void {
   const facts = { mac: mac(40), customFields: { asset: 'own', floor: 3 }, owner: 'mona' }
   const block = { type: 'block.allocate', description: null, owner: 'dc', ttlMs: null } as const
   const plain = { vrf: 'default', description: null, tags: [], holdHours: 0 }
+  // `{ step: n }` stands for the result of step n. It replaces the placeholder id 0 given to the helpers.
   const steps: readonly TransactionStep[] = [
     pool('site', '10.31.0.0/24'),
     { ...block, pool: { step: 0 }, prefixLength: 26 },

@@ -1,4 +1,6 @@
 // Golden log commands for users, logins, tokens, signing keys and permission checks (command version 4).
+// A golden log is a recorded Raft log that must always replay to the same result; each file here is one chapter of it.
+// `expire()` serves as an arbitrary command wherever only the caller's credentials matter.
 import type { Command, Refusal } from '../../../src/ledger/index.js'
 import { expire, HOUR_MS } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
@@ -34,36 +36,39 @@ function deleteUser(id: number, ifRevision: number | null = null): Command {
   return { type: 'user.delete', id, ifRevision }
 }
 
+/** @param renewedHash the same password, rehashed with current parameters */
 function login(userId: number, renewedHash: string | null = null): Command {
   return { type: 'login.record', userId, failuresKey: `key of ${userId}`, renewedHash }
 }
 
-function failure(userId: number | null): Command {
+function failedLogin(userId: number | null): Command {
   const limits = { windowMs: MINUTE_MS, lockAfter: 3, lockMs: 15 * MINUTE_MS }
   return { type: 'login.fail', userId, failuresKey: `key of ${userId}`, ...limits }
 }
 
-function token(userId: number, set: Partial<CreateToken> = {}): Command {
+function createToken(userId: number, set: Partial<CreateToken> = {}): Command {
   const facts = { description: null, hint: 'ipam_abcd', addresses: [], ttlMs: null }
   return { type: 'api-token.create', userId, hash: `hash of ${userId}`, ...facts, ...set }
 }
 
-function rotate(id: string, secret = `secret of ${id}`, onlyFirst = false): Command {
+/** @param onlyFirst add the key only if there is none yet */
+function rotateKey(id: string, secret = `secret of ${id}`, onlyFirst = false): Command {
   return { type: 'signing-key.rotate', id, secret, keepMs: HOUR_MS, onlyFirst }
 }
 
+/** Deletes expired revocations, API tokens, signing keys and login failures, up to `rowsMax` of each. */
 function tidy(rowsMax: number, failuresBeforeMs = 0): Command {
   return { type: 'identity.tidy', failuresBeforeMs, rowsMax }
 }
 
 export function identities(script: GoldenScript): ScriptUsers {
-  const cast = users(script)
-  logins(script, cast)
-  lockouts(script, cast)
-  apiTokens(script, cast)
-  accessTokens(script, cast)
+  const userIds = users(script)
+  logins(script, userIds)
+  lockouts(script, userIds)
+  apiTokens(script, userIds)
+  accessTokens(script, userIds)
   signingKeys(script)
-  return cast
+  return userIds
 }
 
 function users(script: GoldenScript): ScriptUsers {
@@ -94,61 +99,68 @@ function logins(script: GoldenScript, { admin, manager }: ScriptUsers): void {
   script.run(login(manager))
   script.run(login(manager, `${HASH} renewed`))
   script.expectRefusal('user-not-found', login(99))
-  const leaving = script.runForId(user('leo', { role: 'admin' }), asAdmin)
-  const asLeo = script.signedIn(leaving, 'admin')
-  const leosToken = script.runForId(token(leaving), asLeo)
-  script.run(updateUser(leaving, { isActive: false }), asAdmin)
-  script.expectRefusal('not-signed-in', login(leaving))
+  const leoId = script.runForId(user('leo', { role: 'admin' }), asAdmin)
+  const asLeo = script.signedIn(leoId, 'admin')
+  const leosToken = script.runForId(createToken(leoId), asLeo)
+  script.run(updateUser(leoId, { isActive: false }), asAdmin)
+  script.expectRefusal('not-signed-in', login(leoId))
   script.expectRefusal('not-signed-in', user('nina'), asLeo)
-  script.run(updateUser(leaving, { isActive: true }), asAdmin)
+  script.run(updateUser(leoId, { isActive: true }), asAdmin)
   script.expectRefusal('not-signed-in', user('nina'), asLeo)
-  script.expectRefusal('revision-mismatch', deleteUser(leaving, 3), asAdmin)
-  script.run(deleteUser(leaving), asAdmin)
+  script.expectRefusal('revision-mismatch', deleteUser(leoId, 3), asAdmin)
+  script.run(deleteUser(leoId), asAdmin)
   script.expectRefusal('api-token-not-found', { type: 'api-token.revoke', id: leosToken }, asAdmin)
-  script.expectRefusal('user-not-found', deleteUser(leaving), asAdmin)
-  const again = script.runForId(user('leo'), asAdmin)
-  script.run(deleteUser(again), asAdmin)
+  script.expectRefusal('user-not-found', deleteUser(leoId), asAdmin)
+  const secondLeoId = script.runForId(user('leo'), asAdmin)
+  script.run(deleteUser(secondLeoId), asAdmin)
 }
 
 function lockouts(script: GoldenScript, { admin, reader }: ScriptUsers): void {
-  for (let times = 0; times < 4; times++) script.run(failure(reader))
-  script.run(failure(null))
+  for (let times = 0; times < 4; times++) script.run(failedLogin(reader))
+  script.run(failedLogin(null))
   script.wait(2 * MINUTE_MS)
   // The window for counting failures has passed, but the account is still locked.
-  script.run(failure(reader))
+  script.run(failedLogin(reader))
   script.wait(14 * MINUTE_MS)
-  script.run(failure(reader))
-  script.run(failure(reader))
+  script.run(failedLogin(reader))
+  script.run(failedLogin(reader))
   script.run(login(reader))
-  for (let times = 0; times < 3; times++) script.run(failure(reader))
+  for (let times = 0; times < 3; times++) script.run(failedLogin(reader))
   script.run(updateUser(reader, { isActive: true }), script.signedIn(admin, 'admin'))
 }
 
 function apiTokens(script: GoldenScript, { admin, manager, reader }: ScriptUsers): void {
-  script.expectRefusal('user-not-found', token(99))
+  script.expectRefusal('user-not-found', createToken(99))
   for (const ttlMs of [0, -1, 1.5, 400_000_000_000_000])
-    script.expectRefusal('invalid', token(manager, { ttlMs }))
-  script.expectRefusal('invalid', token(manager, { addresses: ['10.0.0.0/8', '10.0.0.300/8'] }))
-  script.expectRefusal('invalid', token(manager, { addresses: Array(33).fill('10.0.0.0/8') }))
+    script.expectRefusal('invalid', createToken(manager, { ttlMs }))
+  script.expectRefusal(
+    'invalid',
+    createToken(manager, { addresses: ['10.0.0.0/8', '10.0.0.300/8'] }),
+  )
+  script.expectRefusal('invalid', createToken(manager, { addresses: Array(33).fill('10.0.0.0/8') }))
   const facts = { description: 'Büro “3”', addresses: ['10.0.0.0/8', '2001:db8::/32'] }
-  const kept = script.runForId(token(manager, { ...facts, hash: 'h1' }))
-  const short = script.runForId(token(manager, { ttlMs: MINUTE_MS, hash: 'h2' }))
+  const permanentToken = script.runForId(createToken(manager, { ...facts, hash: 'h1' }))
+  const shortLivedToken = script.runForId(createToken(manager, { ttlMs: MINUTE_MS, hash: 'h2' }))
   const withApiToken = (
     apiTokenId: number,
     userId = manager,
     permission: 'allocate' | 'admin' = 'allocate',
   ) => ({ principal: { kind: 'api', apiTokenId, userId, permission } }) as const
-  script.run(expire(), withApiToken(kept))
-  script.run(expire(), withApiToken(short))
-  script.expectRefusal('not-permitted', expire(), withApiToken(kept, manager, 'admin'))
-  script.expectRefusal('not-signed-in', expire(), withApiToken(kept, reader))
+  script.run(expire(), withApiToken(permanentToken))
+  script.run(expire(), withApiToken(shortLivedToken))
+  script.expectRefusal('not-permitted', expire(), withApiToken(permanentToken, manager, 'admin'))
+  script.expectRefusal('not-signed-in', expire(), withApiToken(permanentToken, reader))
   script.expectRefusal('not-signed-in', expire(), withApiToken(99))
   script.wait(MINUTE_MS)
-  script.expectRefusal('not-signed-in', expire(), withApiToken(short))
+  script.expectRefusal('not-signed-in', expire(), withApiToken(shortLivedToken))
   const asAdmin = script.signedIn(admin, 'admin')
-  script.run({ type: 'api-token.revoke', id: kept }, asAdmin)
-  script.expectRefusal('api-token-not-found', { type: 'api-token.revoke', id: kept }, asAdmin)
-  script.expectRefusal('not-signed-in', expire(), withApiToken(kept))
+  script.run({ type: 'api-token.revoke', id: permanentToken }, asAdmin)
+  script.expectRefusal(
+    'api-token-not-found',
+    { type: 'api-token.revoke', id: permanentToken },
+    asAdmin,
+  )
+  script.expectRefusal('not-signed-in', expire(), withApiToken(permanentToken))
 }
 
 function accessTokens(script: GoldenScript, { admin, manager, reader }: ScriptUsers): void {
@@ -181,18 +193,18 @@ function accessTokens(script: GoldenScript, { admin, manager, reader }: ScriptUs
 }
 
 function signingKeys(script: GoldenScript): void {
-  script.run(rotate('k1', 'secret', true))
-  script.run(rotate('k0', 'secret', true))
-  script.run(rotate('k1'))
-  script.run(rotate('k2', `sealed.1.${'n'.repeat(16)}.${'c'.repeat(64)}`))
-  for (let key = 3; key <= SIGNING_KEYS_MAX; key++) script.run(rotate(`k${key}`))
+  script.run(rotateKey('k1', 'secret', true))
+  script.run(rotateKey('k0', 'secret', true))
+  script.run(rotateKey('k1'))
+  script.run(rotateKey('k2', `sealed.1.${'n'.repeat(16)}.${'c'.repeat(64)}`))
+  for (let key = 3; key <= SIGNING_KEYS_MAX; key++) script.run(rotateKey(`k${key}`))
   const refused: Refusal['code'] = 'invalid'
-  script.expectRefusal(refused, rotate('k17'))
+  script.expectRefusal(refused, rotateKey('k17'))
   for (const rowsMax of [0, 251, 0.5]) script.expectRefusal(refused, tidy(rowsMax))
   script.run(tidy(100))
   script.wait(2 * HOUR_MS)
   script.run(tidy(1, script.timeMs))
   script.run(tidy(250, script.timeMs))
   script.run(tidy(250, script.timeMs))
-  script.run(rotate('k17'))
+  script.run(rotateKey('k17'))
 }

@@ -1,4 +1,5 @@
-// Explains why a membership change is blocked. The leader applies the same rules in effects/member-steps.ts.
+// Explains why a membership change is blocked (`held` in the cluster status). The leader applies the same rules in
+// effects/member-steps.ts.
 import { describeRisk, type LeaderView, quorumRisk, riskWithout } from '../../../gateway/index.js'
 import type { Member } from '../../../ledger/index.js'
 
@@ -15,6 +16,7 @@ export function heldReason(
     const successor = members.find(other => other.replaces === nodeId)
     if (successor !== undefined && !voters.includes(successor.nodeId))
       return `node ${successor.nodeId} has to catch up first`
+    // A risk means that no majority of the voters would be reachable after the change.
     const risk = forced === true ? null : riskWithout(nodeId, voters, isActive)
     return risk === null ? null : `without it ${describeRisk(risk)}`
   }

@@ -1,5 +1,6 @@
-// Membership routes. Any node accepts a request and records it in the replicated address book; the leader then
-// carries out the change.
+// Membership routes. Any node accepts a request and records it in the replicated member list; the leader then
+// carries out the change. A `guarded` route needs an admin token from non-loopback clients, even where sign-in is
+// otherwise off. A `direct` route submits no command.
 import { isIP } from 'node:net'
 import { Type } from '@sinclair/typebox'
 import { describeRisk, GatewayError, type LeaderView, riskWithout } from '../../../gateway/index.js'
@@ -195,7 +196,10 @@ function isVersionGate(error: unknown): boolean {
   return error instanceof GatewayError && error.code === 'version-gate'
 }
 
-/** Reported as a conflict because retrying cannot help: the lost node's version will never be known. */
+/**
+ * Reusing an address requires every member's software version to be known and recent enough. Retrying cannot help, as
+ * the lost node will never report its version, so this is a conflict.
+ */
 function addressNotReusableError({ raftAddress, replaces }: AddMemberCommand): ApiError {
   return new ApiError(
     409,

@@ -8,14 +8,17 @@ type CacheEntry = { readonly text: string; readonly createdMs: number }
 
 export class AnswerCache {
   readonly #maxAgeMs: number
-  /** In LRU order, most recently used last. */
+  /** One cache per app, each in LRU order with the most recently used entry last. */
   readonly #caches = new WeakMap<App, Map<string, CacheEntry>>()
 
   constructor(maxAgeMs: number) {
     this.#maxAgeMs = maxAgeMs
   }
 
-  /** Call `awaitRead` first. @param compute called on a cache miss; errors are not cached */
+  /**
+   * Await `call.awaitRead()` first, so that the applied index in the key is as fresh as the request asks.
+   * @param compute called on a cache miss; errors are not cached
+   */
   async answer(call: Call, query: unknown, compute: () => Promise<string>): Promise<string> {
     const { app, caller } = call
     const cache = this.#cacheOf(app)

@@ -32,6 +32,7 @@ export const NewBulkTags = Type.Object(
   { title: 'NewBulkTags', ...strict },
 )
 
+/** The response when the items were tagged immediately. */
 export const BulkTagged = Type.Object(
   {
     job_id: Type.Null(),
@@ -64,6 +65,7 @@ export const BulkQueued = Type.Object(
   { title: 'BulkQueued', ...strict },
 )
 
+// A view declares each response field as [schema, getter].
 // `outcomes` has one entry per processed item: an error message, or null for success.
 const JobProgress = view<TagJob>('BulkProgress', {
   total: [count, ({ items }) => items.length],

@@ -10,8 +10,8 @@ const FIRST_OCTET = 10n
 const FIRST_OCTET_SHIFT = 24n
 
 /**
- * Finds a reservation that is neither cancelled nor hidden, if the caller owns it or is an admin. Call `awaitRead`
- * first.
+ * Finds a reservation that is neither cancelled nor hidden (dismissed from its holder's view), if the caller owns it or
+ * is an admin. Await `call.awaitRead()` first, so that the state is as fresh as the request asks.
  * @throws ApiError 404
  */
 export function findReservation(call: Call, uid: string): Reservation {

@@ -39,7 +39,7 @@ export type SearchedRegions = {
 }
 
 /**
- * Call `awaitRead` first.
+ * Await `call.awaitRead()` first, so that the state is as fresh as the request asks.
  * @param resultsNeeded the number of results up to the end of the requested page
  * @throws ClientGone
  */
@@ -48,6 +48,7 @@ export async function searchRegions(
   { query, order }: { readonly query: SearchQuery; readonly order: SearchOrder },
   resultsNeeded: number,
 ): Promise<SearchedRegions> {
+  // With `matchesEitherName`, one search term is compared with both host names and region names.
   const includesRegions =
     query.type !== 'host' && (query.hostname === null || query.matchesEitherName)
   const [filtersHosts, sortsHosts] = [filtersHostsByRegion(query), sortsHostsByRegion(query, order)]
@@ -74,6 +75,7 @@ export async function searchRegions(
   return { ...matches, hostRegions, hostScope: filtersHosts ? hostScope : null }
 }
 
+/** Whether the order of hosts depends on their regions. */
 function sortsHostsByRegion({ hostname, regionName }: SearchQuery, { keys }: SearchOrder): boolean {
   const scoresByRegionName = regionName !== null && hostname === null
   return keys.some(({ field }) => field !== 'type' && (field !== 'relevance' || scoresByRegionName))
@@ -142,7 +144,10 @@ function overlap(left: AddressRange, right: AddressRange): boolean {
   return isNonEmpty && left.first <= right.last && right.first <= left.last
 }
 
-/** A full address must lie in the region; a partial one must match its beginning or end. */
+/**
+ * A full address must lie in the region. A partial one must match the start of the region's address or, if it begins
+ * with a dot (`.5.2`), a later part.
+ */
 function matchesAddress(region: Region, address: string): boolean {
   const { x, y } = octetsOf(region)
   if (address.startsWith('.')) {

@@ -45,8 +45,9 @@ export const ipamSurface: Surface = {
   idFormat: ipamIdFormat,
   signIn: 'always',
   limits: ipamLimits,
+  // Messages are always in English.
   speaksLanguages: false,
-  // Here this error only arises when converting a reservation, so it is a conflict rather than a 404.
+  // In this API the error arises only when a reservation is turned into an allocation, so it is 409 rather than 404.
   statuses: { 'address-in-no-network': 409 },
   errorSchema: ErrorBody,
   envelope,

@@ -2,6 +2,7 @@
 import type { ChangeAction, EntityKind } from '../../../ledger/index.js'
 import { actions, officeEntities } from '../../history/actions.js'
 
+/** All action names that the audit log shows. `actions[name].office` is the one for a stored action. */
 export const actionWords: readonly string[] = [
   ...new Set(Object.values(actions).map(({ office }) => office)),
 ]
