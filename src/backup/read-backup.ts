@@ -1,4 +1,6 @@
 // Streaming reader for a backup from a file or the network. Nothing is trusted until the trailer is verified.
+// A backup is a header line, the state (an SQLite database), and a trailer line. The trailer has the SHA-256 of the
+// header (`head`) and of each chunk of the state (`chunks`).
 import { createHash, type Hash } from 'node:crypto'
 import { assert } from '../lib/index.js'
 import { BackupDamagedError } from './backup-damaged-error.js'

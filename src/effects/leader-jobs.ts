@@ -15,13 +15,13 @@ import { stepContext, submitStep } from './step.js'
 export type LeaderJobsOptions = {
   /** How often leases are checked, ms. */
   readonly expiryEveryMs: number
-  /** How often allocations of deleted pools are checked, ms. */
+  /** How often to release the allocations that deleted pools left behind, ms. */
   readonly sweepEveryMs: number
-  /** How often the limits of history and idempotency keys are checked, ms. */
+  /** How often to prune history and idempotency keys, ms. */
   readonly pruneEveryMs: number
   /** How often tag jobs are checked, ms. */
   readonly tagEveryMs: number
-  /** How often old personal data is checked, ms. */
+  /** How often to delete old per-user data, ms. */
   readonly tidyEveryMs: number
   readonly history: Retention
   readonly idempotency: Retention
@@ -103,7 +103,7 @@ export class LeaderJobs {
   readonly #cancel = new Map<string, () => void>()
   #closed = false
   /** Nothing is left to delete below `revision`. `fullScanMs` is the time of the last full scan. */
-  #pastScan = { revision: 0, fullScanMs: 0 }
+  #endedAllocationScan = { revision: 0, fullScanMs: 0 }
 
   constructor(options: LeaderJobsOptions, dependencies: LeaderJobsDependencies) {
     this.#dependencies = dependencies
@@ -178,16 +178,18 @@ export class LeaderJobs {
   async #deletePastAllocations(): Promise<void> {
     const { effectsOff, past, entryTimeMs } = this.#dependencies
     const beforeRevision = past.oldestRevision()
-    if (effectsOff() || !past.canDelete() || beforeRevision <= this.#pastScan.revision) return
+    if (effectsOff() || !past.canDelete() || beforeRevision <= this.#endedAllocationScan.revision)
+      return
     const nowMs = entryTimeMs()
-    // Pools that reuse the least recently released block still need some of these rows. The scan skips them, so it
-    // starts over now and then.
-    if (nowMs - this.#pastScan.fullScanMs > FULL_SCAN_EVERY_MS)
-      this.#pastScan = { revision: 0, fullScanMs: nowMs }
-    let range = { fromRevision: this.#pastScan.revision, fromId: 0, beforeRevision }
+    // The scan skips rows that a `least_recently_released` pool still needs. It starts over now and then, to delete
+    // those that are no longer needed.
+    if (nowMs - this.#endedAllocationScan.fullScanMs > FULL_SCAN_EVERY_MS)
+      this.#endedAllocationScan = { revision: 0, fullScanMs: nowMs }
+    let range = { fromRevision: this.#endedAllocationScan.revision, fromId: 0, beforeRevision }
     for (let isDone = false; !isDone && this.#isActive(); ) {
       const scan = past.search(range, SCAN_ROWS_MAX)
       range = scan.range
+      // 'under-way': the scan has found nothing to delete yet.
       if (scan.state === 'under-way') await past.pause()
       else {
         const { result } = await submitStep(this.#dependencies.gateway, {
@@ -197,7 +199,8 @@ export class LeaderJobs {
         isDone = scan.state === 'end' && !(result.type === 'slice' && result.more)
       }
     }
-    if (this.#isActive()) this.#pastScan = { ...this.#pastScan, revision: beforeRevision }
+    if (this.#isActive())
+      this.#endedAllocationScan = { ...this.#endedAllocationScan, revision: beforeRevision }
   }
 
   /** Advances jobs round-robin, one batch each, so that a short job does not wait behind a long one. */
@@ -207,6 +210,7 @@ export class LeaderJobs {
       for (const { id, outcomes } of jobs) {
         if (!this.#isActive() || effectsOff()) return
         const count = TAGGED_AT_ONCE_MAX
+        // There is one outcome for each item done so far.
         await submitStep(gateway, { type: 'job.advance', id, from: outcomes.length, count })
       }
     }

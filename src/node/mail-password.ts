@@ -7,7 +7,7 @@ export function passwordNeedsTls(
   { reads }: { readonly reads: Pick<Reads, 'cluster' | 'catalogue'> },
 ): boolean {
   if (mailTls !== 'auto') return mailTls === 'required'
-  // A password stored by an older release may still be sent without TLS, as it was before.
+  // `mailTlsSince` is the revision at which the cluster began to require TLS. A password saved before then is exempt.
   const tlsRequiredSince = reads.cluster()?.mailTlsSince ?? Number.POSITIVE_INFINITY
   return (reads.catalogue().settings().smtpPasswordRevision ?? 0) >= tlsRequiredSince
 }

@@ -38,11 +38,14 @@ export async function runCurl(command: string, from: string, to: string): Promis
   const script = command.replaceAll(from, to).replace(/^curl /, "curl -sS -w '\\n%{http_code}' ")
   const { exitCode, printed, errors } = await runBash(script)
   if (exitCode !== 0) throw new Error(`${command}: ${errors}`)
-  const at = printed.trimEnd().lastIndexOf('\n')
-  return { status: Number(printed.slice(at + 1)), body: printed.slice(0, Math.max(0, at)) }
+  const lastNewline = printed.trimEnd().lastIndexOf('\n')
+  return {
+    status: Number(printed.slice(lastNewline + 1)),
+    body: printed.slice(0, Math.max(0, lastNewline)),
+  }
 }
 
-/** Parses JSON with integers as strings such as `#123`, because they may be too large for a number. */
+/** Parses JSON with integers turned into strings (123 becomes `#123`), as they may be too large for a number. */
 export function parseExactly(json: string): unknown {
   return JSON.parse(json.replace(/("[\w]+":\s*)(-?\d+)(?=\s*[,}\]])/g, '$1"#$2"'))
 }
@@ -65,7 +68,7 @@ export function compareFields(
   sinceMs: number,
 ): Comparison {
   const objections: string[] = []
-  const used = new Set<string>()
+  const usedOverrides = new Set<string>()
   let compared = 0
   const compare = (want: unknown, got: unknown, path: string): void => {
     if (typeof want === 'object' && want !== null && typeof got === 'object' && got !== null) {
@@ -78,17 +81,18 @@ export function compareFields(
     }
     compared++
     if (path in overrides) {
-      used.add(path)
+      usedOverrides.add(path)
       want = overrides[path]
     } else if (typeof want === 'string' && TIMESTAMP.test(want)) {
-      if (!isRecent(got, sinceMs)) objections.push(`${path}: ${got} is no time of this test`)
+      if (!isRecent(got, sinceMs))
+        objections.push(`${path}: ${got} is not a time within this test run`)
       return
     }
     if (want !== got) objections.push(`${path}: ${got}, not ${want}`)
   }
   compare(printed, actual, '')
   for (const path of Object.keys(overrides))
-    if (!used.has(path)) objections.push(`${path}: there is no such field`)
+    if (!usedOverrides.has(path)) objections.push(`${path}: there is no such field`)
   return { compared, objections }
 }
 

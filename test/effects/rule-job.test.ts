@@ -1,5 +1,6 @@
-// The leader's check of notification rules, on virtual time: it proposes a review only when a region or country crosses
-// a rule's utilization threshold (in hundredths of a percent), in either direction.
+// The leader's check of notification rules, on virtual time. It proposes a `rules.review` command only when a region or
+// country crosses a rule's utilization threshold (in hundredths of a percent), in either direction. A "crossing" names
+// the rule and that region or country.
 import t, { type Test } from 'tap'
 import { RuleJob } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
@@ -23,6 +24,7 @@ class RuleWorld {
   readonly rules: NotificationRule[] = []
   /** The thresholds that are currently crossed and have been notified. */
   readonly notified: Crossing[] = []
+  /** By region id: the region's X, and how many of its addresses are allocated. */
   readonly allocated = new Map<number, { readonly x: number; readonly count: number }>()
   readonly proposed: Crossing[][] = []
   readonly warnings: string[] = []
@@ -30,6 +32,7 @@ class RuleWorld {
   effectsOff = false
   failure: Error | null = null
   users = new Set([1])
+  /** The applied log index. Raising it tells the job that something has changed. */
   index = 1
   regionsRead = 0
 
@@ -66,17 +69,17 @@ class RuleWorld {
     t.teardown(() => job.close())
   }
 
-  region(id: number, count: number, x = 32): void {
+  setRegion(id: number, count: number, x = 32): void {
     this.allocated.set(id, { x, count })
     this.index += 1
   }
 
-  rule(set: Partial<NotificationRule> = {}): void {
+  addRule(overrides: Partial<NotificationRule> = {}): void {
     this.rules.push({
       ...{ id: this.rules.length + 1, userId: 1, name: 'r', threshold: 8000, resourceType: null },
       ...{ resourceIds: [], channels: ['in_app'], severity: 'warning', isActive: true },
       ...{ lastTriggeredMs: null, createdMs: 0, updatedMs: 0, revision: 1 },
-      ...set,
+      ...overrides,
     })
     this.index += 1
   }
@@ -92,6 +95,7 @@ class RuleWorld {
       .map(({ ruleId, resourceType, resourceId }) => [ruleId, resourceType, resourceId].join(' '))
   }
 
+  /** The number of regions and of allocated addresses, indexed by X. */
   #totals() {
     const [regions, allocated] = [Array(256).fill(0), Array(256).fill(0)]
     for (const { x, count } of this.allocated.values()) {
@@ -146,14 +150,14 @@ t.test(
   'a region is proposed once when it reaches a threshold, and again when it drops below',
   async t => {
     const world = new RuleWorld(t)
-    world.rule({ resourceType: 'region' })
-    world.region(10, 203)
+    world.addRule({ resourceType: 'region' })
+    world.setRegion(10, 203)
     await world.runChecks()
-    t.strictSame(world.proposals, [], '79.9 %')
-    world.region(10, 204)
+    t.strictSame(world.proposals, [], '79.9 % is below the threshold of 80 %')
+    world.setRegion(10, 204)
     await world.runChecks(5)
     t.strictSame(world.proposals, ['1 region 10'])
-    world.region(10, 100)
+    world.setRegion(10, 100)
     await world.runChecks(3)
     t.strictSame(
       world.proposals,
@@ -161,7 +165,7 @@ t.test(
       'the second proposal clears the crossing',
     )
     t.strictSame(world.notified, [])
-    world.region(10, 254)
+    world.setRegion(10, 254)
     await world.runChecks(3)
     t.equal(world.proposals.length, 3)
     t.strictSame(world.warnings, [])
@@ -170,10 +174,10 @@ t.test(
 
 t.test('a country is as full as all its regions together', async t => {
   const world = new RuleWorld(t)
-  world.rule({ resourceType: 'country', threshold: 5000 })
-  world.region(10, 254, 32)
-  world.region(11, 0, 47)
-  world.region(12, 126, 48)
+  world.addRule({ resourceType: 'country', threshold: 5000 })
+  world.setRegion(10, 254, 32)
+  world.setRegion(11, 0, 47)
+  world.setRegion(12, 126, 48)
   await world.runChecks()
   t.strictSame(world.proposals, [`1 country ${CANADA}`])
   t.equal(world.regionsRead, 0, 'computed from totals, without reading regions')
@@ -183,12 +187,12 @@ t.test(
   'a rule watches the resources it names, or all regions and countries if it names none',
   async t => {
     const world = new RuleWorld(t)
-    for (const id of [10, 11, 12]) world.region(id, 254)
-    world.rule({ resourceType: 'region', resourceIds: [11, 999] })
+    for (const id of [10, 11, 12]) world.setRegion(id, 254)
+    world.addRule({ resourceType: 'region', resourceIds: [11, 999] })
     await world.runChecks()
     t.strictSame(world.proposals, ['1 region 11'])
     t.equal(world.regionsRead, 2, 'and no other is read')
-    world.rule()
+    world.addRule()
     await world.runChecks(2)
     t.strictSame(world.proposals.slice(1).sort(), [
       '2 country 2',
@@ -201,9 +205,9 @@ t.test(
 
 t.test('a crossing is cleared when its resource is deleted or no longer watched', async t => {
   const world = new RuleWorld(t)
-  world.region(10, 254)
-  world.region(11, 254)
-  world.rule({ resourceType: 'region' })
+  world.setRegion(10, 254)
+  world.setRegion(11, 254)
+  world.addRule({ resourceType: 'region' })
   await world.runChecks()
   t.equal(world.notified.length, 2)
   world.allocated.delete(10)
@@ -219,9 +223,9 @@ t.test('a crossing is cleared when its resource is deleted or no longer watched'
 
 t.test('rules that are off, or whose user is gone, are left alone', async t => {
   const world = new RuleWorld(t)
-  world.region(10, 254)
-  world.rule({ isActive: false })
-  world.rule({ userId: 2 })
+  world.setRegion(10, 254)
+  world.addRule({ isActive: false })
+  world.addRule({ userId: 2 })
   await world.runChecks(3)
   t.strictSame(world.proposals, [])
   t.equal(world.regionsRead, 0)
@@ -229,8 +233,8 @@ t.test('rules that are off, or whose user is gone, are left alone', async t => {
 
 t.test('many crossings are proposed a hundred at a time', async t => {
   const world = new RuleWorld(t)
-  for (let id = 1; id <= 250; id += 1) world.region(id, 254)
-  world.rule({ resourceType: 'region' })
+  for (let id = 1; id <= 250; id += 1) world.setRegion(id, 254)
+  world.addRule({ resourceType: 'region' })
   await world.runChecks(2)
   t.strictSame(
     world.proposed.map(({ length }) => length),
@@ -242,8 +246,8 @@ t.test(
   'nothing is read on a follower, with background jobs off, or when nothing changed',
   async t => {
     const world = new RuleWorld(t)
-    world.rule({ resourceType: 'region' })
-    world.region(10, 10)
+    world.addRule({ resourceType: 'region' })
+    world.setRegion(10, 10)
     world.isLeader = false
     await world.runChecks(3)
     world.isLeader = true
@@ -258,8 +262,8 @@ t.test(
 
 t.test('a missing leader is retried silently; a bug is logged', async t => {
   const world = new RuleWorld(t)
-  world.rule({ resourceType: 'region' })
-  world.region(10, 254)
+  world.addRule({ resourceType: 'region' })
+  world.setRegion(10, 254)
   world.failure = new GatewayError('no-leader', 'known', 'no leader')
   await world.runChecks(2)
   t.strictSame(world.warnings, [])

@@ -14,9 +14,9 @@ const STALL_MS = 1_000
 /** Returns a function that lists the node's /readyz failures. The first call records that the node has caught up. */
 function readinessOf({ driver: raft, store, process: clock }: GatewayNode): () => string[] {
   const checks = readinessChecks({ raft, store, clock, unavailable: () => null })
-  const faults = () => checks.map(({ check }) => check()).filter(fault => fault !== null)
-  faults()
-  return faults
+  const readinessFailures = () => checks.map(({ check }) => check()).filter(fault => fault !== null)
+  readinessFailures()
+  return readinessFailures
 }
 
 t.test(
@@ -26,16 +26,18 @@ t.test(
     const { networkId } = await cluster.begin()
     const hung = await cluster.leader()
     const [other] = cluster.followersOf(hung)
-    if (other === undefined) throw new Error('three nodes')
-    const faults = readinessOf(hung)
-    t.same(faults(), [])
+    if (other === undefined) throw new Error('the leader has no follower')
+    const readinessFailures = readinessOf(hung)
+    t.same(readinessFailures(), [])
     hung.disk.hang()
-    const taken = watch(hung.submit(allocate(networkId, 'taken before it was noticed')))
+    // `watch` records the promise's result in `ending` once it settles.
+    const accepted = watch(hung.submit(allocate(networkId, 'taken before it was noticed')))
     const meanwhile = other.submit(allocate(networkId, 'elsewhere'), { timeoutMs: STALL_MS })
     allocationOf(await cluster.outcome(meanwhile))
     await cluster.leader(hung.driver.status().term)
     await cluster.clock.runUntil(() => hung.driver.roleStatus().role === 'follower')
 
+    // 'known': the request is certain to have had no effect.
     const refused = { code: 'disk-stalled', outcome: 'known' }
     const startMs = cluster.clock.nowMs
     await t.rejects(cluster.outcome(hung.submit(allocate(networkId, 'late'))), refused)
@@ -45,14 +47,14 @@ t.test(
     t.ok(cluster.clock.nowMs - startMs < 1_000, 'nobody waited for a deadline')
     t.ok(await cluster.outcome(hung.read({ level: 'none' })), 'its own state may still be read')
     const waitedS = Math.round(hung.driver.status().diskWaitMs / 1_000)
-    t.same(faults(), [`a write to the log has waited ${waitedS} s for the disk`])
+    t.same(readinessFailures(), [`a write to the log has waited ${waitedS} s for the disk`])
     t.same(readinessOf(other)(), [])
 
     hung.disk.stopHanging()
     await cluster.waitUntilCaughtUp()
-    t.same(faults(), [])
+    t.same(readinessFailures(), [])
     t.match(
-      taken.ending,
+      accepted.ending,
       { value: { ok: true } },
       'the request accepted earlier is answered once the disk recovers',
     )
@@ -66,14 +68,14 @@ t.test('a single node whose disk hangs accepts requests, and answers when it rec
   const cluster = new GatewayCluster({ nodeIds: [1] })
   const { networkId } = await cluster.begin()
   const node = cluster.node(1)
-  const faults = readinessOf(node)
+  const readinessFailures = readinessOf(node)
   node.disk.hang()
   const slow = node.submit(allocate(networkId, 'slow'))
   await cluster.clock.run(2 * STALL_MS)
-  t.match(faults(), [/waited 2 s for the disk/])
+  t.match(readinessFailures(), [/waited 2 s for the disk/])
   const second = node.submit(allocate(networkId, 'second'))
   node.disk.stopHanging()
   allocationOf(await cluster.outcome(slow))
   allocationOf(await cluster.outcome(second))
-  t.same(faults(), [])
+  t.same(readinessFailures(), [])
 })

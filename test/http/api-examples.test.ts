@@ -15,7 +15,7 @@ import { until } from '../system/until.js'
 class LinkedParameters {
   readonly #values = new Map<string, string>()
 
-  async note({ responses }: OpenApiOperation, response: Response, text: string): Promise<void> {
+  async remember({ responses }: OpenApiOperation, response: Response, text: string): Promise<void> {
     const links = Object.values(responses[response.status]?.links ?? {})
     for (const { operationId, parameters } of links)
       for (const [name, expression] of Object.entries(parameters)) {
@@ -37,6 +37,7 @@ class LinkedParameters {
 
 t.test('each example of a request body works on a new system, from top to bottom', async t => {
   const { url } = await startNewSystem(t)
+  // Starts stubs for the nodes that the examples add, and gives a function that puts their addresses into a body.
   const withTestAddresses = await startNewMachines(t)
   const document = (await (await fetch(`${url}/openapi.json`)).json()) as OpenApiDocument
   const linked = new LinkedParameters()
@@ -56,7 +57,7 @@ t.test('each example of a request body works on a new system, from top to bottom
   for (const example of examples) {
     const { method, contentType, operation } = example
     if (operation.operationId === 'markNotification')
-      await until('the leader has looked at the rules', async () => {
+      await until('a notification rule has created a notification', async () => {
         const answer = await fetch(`${url}/ipam/notifications/unread`, { headers: { cookie } })
         return ((await answer.json()) as { unread_count: number }).unread_count > 0
       })
@@ -67,7 +68,7 @@ t.test('each example of a request body works on a new system, from top to bottom
         : withTestAddresses(JSON.stringify(example.body ?? null))
     const response = await send(method.toUpperCase(), path, contentType, body)
     const text = await response.text()
-    if (response.ok) await linked.note(operation, response, text)
+    if (response.ok) await linked.remember(operation, response, text)
     else failed.push(`${method} ${path} ${body}: ${response.status} ${text}`)
   }
   t.comment(`${examples.length - failed.length} of ${examples.length} succeed`)

@@ -1,5 +1,6 @@
 // Membership changes over HTTP: the commands they submit, what the response waits for, and what is refused. The test
-// plays the leader's part: `member.forget` completes a removal.
+// plays the leader's part: `member.forget` completes a removal. `harness.gateway.view` is what the leader knows of the
+// members: a peer is `active` if the leader has heard from it lately, and `match` is the last log index it has.
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { COMMAND_VERSION, type Command } from '../../src/ledger/index.js'
@@ -72,9 +73,9 @@ t.test('a removal that times out is a 503 with unknown outcome, and continues', 
 t.test('a removal that would leave no live majority is refused, unless forced', async t => {
   const harness = await start(t)
   const { progress } = harness.gateway.view
-  const dead = (nodeId: number) =>
+  const progressWithDead = (nodeId: number) =>
     progress.map(peer => (peer.nodeId === nodeId ? { ...peer, active: false } : peer))
-  harness.gateway.view = { ...harness.gateway.view, progress: dead(2) }
+  harness.gateway.view = { ...harness.gateway.view, progress: progressWithDead(2) }
   t.match(await harness.call('DELETE', `${NODES}/3`), {
     status: 409,
     json: { reason: 'quorum-at-risk', voters: [1, 2], live: [1], error: /only 1/ },
@@ -86,7 +87,7 @@ t.test('a removal that would leave no live majority is refused, unless forced', 
   t.match(lastCommand(harness), { nodeId: 3, forced: true })
   harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
   t.equal((await forced).status, 204)
-  harness.gateway.view = { ...harness.gateway.view, voters: [1], progress: dead(2) }
+  harness.gateway.view = { ...harness.gateway.view, voters: [1], progress: progressWithDead(2) }
   t.match(await harness.call('DELETE', `${NODES}/1`), {
     status: 409,
     json: { reason: 'quorum-at-risk' },
@@ -95,12 +96,13 @@ t.test('a removal that would leave no live majority is refused, unless forced', 
   while (harness.gateway.ledger.cluster()?.members[1]?.leaving !== true)
     await new Promise(resolve => setTimeout(resolve, 5))
   harness.gateway.apply({ type: 'member.forget', nodeId: 2 })
-  t.equal((await removal).status, 204, 'a dead learner may go')
+  t.equal((await removal).status, 204, 'a dead node that is not a voter can be removed')
 })
 
-t.test('a removal that is on hold shows the reason, and can be cancelled', async t => {
+t.test('a removal that the leader postpones shows the reason, and can be cancelled', async t => {
   const harness = await start(t)
   harness.raftStatus = { ...leaderlessFollower, leaderId: 1 }
+  // `held` says why the leader is postponing this member's removal or promotion.
   const holdReason = async (nodeId: number): Promise<string | null> => {
     const { members } = (await harness.call('GET', '/cluster/status')).json
     return members.find((member: { node_id: number }) => member.node_id === nodeId).held
@@ -108,8 +110,10 @@ t.test('a removal that is on hold shows the reason, and can be cancelled', async
   harness.gateway.apply({ type: 'member.remove', nodeId: 3 })
   t.equal(await holdReason(3), null)
   const { progress } = harness.gateway.view
-  const silent = progress.map(peer => (peer.nodeId === 2 ? { ...peer, active: false } : peer))
-  harness.gateway.view = { ...harness.gateway.view, progress: silent }
+  const withNode2Silent = progress.map(peer =>
+    peer.nodeId === 2 ? { ...peer, active: false } : peer,
+  )
+  harness.gateway.view = { ...harness.gateway.view, progress: withNode2Silent }
   t.equal(
     await holdReason(3),
     'without it the voters would be 1, 2, and the leader can reach only 1 of them: no majority',
@@ -125,7 +129,7 @@ t.test('a removal that is on hold shows the reason, and can be cancelled', async
   t.equal((await harness.call('POST', keep, { node_id: 9 })).status, 404)
   t.equal((await harness.call('POST', keep, {})).status, 400)
   harness.gateway.apply({ type: 'member.remove', nodeId: 3, forced: true })
-  t.equal(await holdReason(3), null, 'a forced removal is never on hold')
+  t.equal(await holdReason(3), null, 'a forced removal is never postponed')
 
   harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
   const body = { old_node_id: 2, node_id: 4, addr: 'n4:5004' }
@@ -133,8 +137,8 @@ t.test('a removal that is on hold shows the reason, and can be cancelled', async
   harness.gateway.view = { ...harness.gateway.view, voters: [1, 2], learners: [4], progress }
   t.equal(await holdReason(2), 'node 4 has to catch up first')
   t.match(await holdReason(4), /does not answer the leader/)
-  const alone = { nodeId: 4, state: 'replicate', match: 1, active: true } as const
-  harness.gateway.view = { ...harness.gateway.view, voters: [1, 2, 5], progress: [alone] }
+  const onlyActivePeer = { nodeId: 4, state: 'replicate', match: 1, active: true } as const
+  harness.gateway.view = { ...harness.gateway.view, voters: [1, 2, 5], progress: [onlyActivePeer] }
   t.match(await holdReason(4), /with it the voters would be 1, 5, 4, .* only 4 of them/)
 })
 
@@ -212,7 +216,7 @@ t.test('leadership goes to the requested node, or else to the most up-to-date vo
   t.equal((await harness.call('POST', transfer, { node_id: 3 })).status, 204, 'it leads already')
   harness.raftStatus = { ...leaderlessFollower, leaderId: 1 }
   t.equal((await harness.call('POST', transfer)).status, 204)
-  t.same(harness.transfers, [3, 1], 'node 2 is no voter')
+  t.same(harness.transfers, [3, 1], 'node 2 is not a voter, so node 1 is chosen')
   for (const [body, status] of [
     [{ node_id: 9 }, 404],
     [{ node_id: 2 }, 409],

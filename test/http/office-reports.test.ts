@@ -11,6 +11,7 @@ const UTILIZATION = '/api/reports/utilization'
 const INVENTORY = '/api/reports/inventory'
 const EXPORT = '/api/reports/export'
 
+/** Totals of the sample data. */
 const sums = {
   total_subnets: 2,
   total_ips: 254,
@@ -208,6 +209,7 @@ t.test('everybody reads reports; only managers and admins export them', async t 
 })
 
 t.test('exports are limited to two a minute', async t => {
+  // `points` is the number of requests allowed per window.
   const window = { points: 100, windowMs: 1000 }
   const { ipam } = defaultHttpOptions.limits
   const limits = { enabled: true, waitMs: 0, waitersMax: 10, keysMax: 10, ipam }
@@ -223,12 +225,12 @@ t.test('exports are limited to two a minute', async t => {
   t.equal(
     (await office.as(manager, 'GET', INVENTORY)).status,
     200,
-    'reading a report is not limited as an export',
+    'the export limit does not apply to reading a report',
   )
 })
 
 type Row = readonly [path: string, field: string, english: RegExp, chinese: string]
-const refused: readonly Row[] = [
+const invalidRequests: readonly Row[] = [
   [`${UTILIZATION}?start_date=2024-1-1`, 'start_date', /a day like/, '必须是形如2024-01-31的日期'],
   [`${UTILIZATION}?end_date=2024-02-30`, 'end_date', /a day like/, '必须是形如2024-01-31的日期'],
   [
@@ -261,7 +263,7 @@ const refused: readonly Row[] = [
 t.test('an invalid parameter is refused and named, in both languages', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
-  for (const [path, field, english, chinese] of refused) {
+  for (const [path, field, english, chinese] of invalidRequests) {
     const answer = await office.as(reader, 'GET', path)
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', path)
     t.match(answer.json.error.details, { field, reason: english }, path)

@@ -65,7 +65,7 @@ t.test('readyz names every check and the first that fails; health agrees with it
     status: 503,
     json: { status: 'unhealthy', reason: 'leader: none for 12 s' },
   })
-  t.equal((await harness.call('GET', '/livez')).text, 'ok\n', 'alive all the same')
+  t.equal((await harness.call('GET', '/livez')).text, 'ok\n', 'the node is still alive')
 })
 
 t.test('metrics count by route and status, never by path', async t => {
@@ -127,11 +127,11 @@ t.test(
         t.notOk(ids.has(operation.operationId), where)
         ids.add(operation.operationId)
         t.ok(operation.summary.length > 0 && operation.tags.length === 1, where)
-        const named = [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => name)
+        const placeholders = [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => name)
         const inPath = operation.parameters.filter(parameter => parameter.in === 'path')
         t.same(
           inPath.map(parameter => parameter.name),
-          named,
+          placeholders,
           where,
         )
         for (const parameter of operation.parameters) t.ok(ajv.compile(parameter.schema), where)
@@ -146,7 +146,7 @@ t.test(
     t.same(
       document.tags.map(({ name }) => name).sort(),
       [...new Set(operations.flatMap(({ tags }) => tags))].sort(),
-      'groups.ts names each tag once',
+      'the document declares exactly the tags that its operations use, each once',
     )
     const references = JSON.stringify(document).match(/"\$ref":"[^"]+"/g) ?? []
     t.ok(references.length > 50)
@@ -243,6 +243,7 @@ t.test('percentages round half up from exact counts, times lose their fraction',
     [0n, 0n, 0],
     [254n, 254n, 100],
     [1n, 2000n, 0.1],
+    // Only an exact zero is shown as 0.
     [1n, 2001n, 0.1],
     [2n ** 127n, 2n ** 128n, 50],
     [115n, 254n, 45.3],

@@ -7,7 +7,12 @@ const PROFILE = '/api/auth/profile'
 /** A window so long that it never ends during a test, unless the test moves the clock. */
 const HOUR = 3_600_000
 
-function begin(t: Test, points: number, more: Partial<LimitOptions> = {}): Promise<Office> {
+/** Starts a server that allows `points` requests an hour. */
+function startWithLimit(
+  t: Test,
+  points: number,
+  more: Partial<LimitOptions> = {},
+): Promise<Office> {
   const api = { points, windowMs: HOUR }
   return startOffice(t, { limits: { ...defaultHttpOptions.limits, api, ...more } })
 }
@@ -15,12 +20,12 @@ function begin(t: Test, points: number, more: Partial<LimitOptions> = {}): Promi
 const remaining = ({ headers }: { headers: Headers }) => headers.get('x-ratelimit-remaining')
 
 t.test('every response has rate-limit headers; over the limit it is a 429', async t => {
-  const office = await begin(t, 3)
+  const office = await startWithLimit(t, 3)
   const token = await office.token('manager')
   const first = await office.as(token, 'GET', PROFILE)
   t.equal(first.status, 200)
   t.equal(first.headers.get('x-ratelimit-limit'), '3')
-  t.equal(remaining(first), '2', 'the login counted against the address, not the user')
+  t.equal(remaining(first), '2', "the login counted against the client's IP address, not the user")
   const resetSeconds = Number(first.headers.get('x-ratelimit-reset'))
   const maxSeconds = Math.ceil((office.harness.gateway.timeMs + HOUR) / 1000)
   t.ok(resetSeconds > maxSeconds - 3600 && resetSeconds <= maxSeconds, `${resetSeconds}`)
@@ -44,7 +49,7 @@ t.test('every response has rate-limit headers; over the limit it is a 429', asyn
 })
 
 t.test('a request without a valid token counts against its address', async t => {
-  const office = await begin(t, 5)
+  const office = await startWithLimit(t, 5)
   const token = await office.token('manager')
   const bad = await office.as(`${token.slice(0, -4)}AAAA`, 'GET', PROFILE)
   t.match([bad.status, remaining(bad)], [401, '3'])
@@ -67,7 +72,7 @@ t.test('a request without a valid token counts against its address', async t => 
 })
 
 t.test('the body of a rate-limited request is not parsed', async t => {
-  const office = await begin(t, 1)
+  const office = await startWithLimit(t, 1)
   t.equal(
     statusAndCode(await office.harness.call('POST', '/api/auth/login', '{')),
     '400 INVALID_REQUEST',
@@ -79,7 +84,7 @@ t.test('the body of a rate-limited request is not parsed', async t => {
 })
 
 t.test('/api/v1, probes and health checks have no limits', async t => {
-  const office = await begin(t, 1)
+  const office = await startWithLimit(t, 1)
   const { harness } = office
   const token = await office.token('manager')
   t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
@@ -89,11 +94,15 @@ t.test('/api/v1, probes and health checks have no limits', async t => {
       const answer = await office.as(token, 'GET', path)
       t.match([answer.status, remaining(answer)], [200, null], path)
     }
-  t.equal((await harness.call('OPTIONS', PROFILE)).status, 204, 'nor has a preflight')
+  t.equal(
+    (await harness.call('OPTIONS', PROFILE)).status,
+    204,
+    'a CORS preflight has no limit either',
+  )
 })
 
 t.test('with limits off, nothing is refused and no headers are sent', async t => {
-  const office = await begin(t, 1, { enabled: false })
+  const office = await startWithLimit(t, 1, { enabled: false })
   const token = await office.token('manager')
   for (let n = 0; n < 5; n++) {
     const answer = await office.as(token, 'GET', PROFILE)
@@ -102,7 +111,7 @@ t.test('with limits off, nothing is refused and no headers are sent', async t =>
 })
 
 t.test('a request does not wait longer than its Request-Timeout', async t => {
-  const office = await begin(t, 1, { waitMs: HOUR })
+  const office = await startWithLimit(t, 1, { waitMs: HOUR })
   const token = await office.token('manager')
   t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
   const shortTimeout = { 'request-timeout': '1' }
@@ -111,7 +120,7 @@ t.test('a request does not wait longer than its Request-Timeout', async t => {
 })
 
 t.test('a request over the limit waits, and is served in the next window', async t => {
-  const office = await begin(t, 1, { waitMs: 250_000 })
+  const office = await startWithLimit(t, 1, { waitMs: 250_000 })
   const { harness } = office
   const token = await office.token('manager')
   const startedMs = Date.now()
@@ -119,17 +128,22 @@ t.test('a request over the limit waits, and is served in the next window', async
   t.intercept(Date, 'now', { value: () => startedMs + aheadMs })
   t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
   aheadMs = HOUR - 200_000
+  // Capture the server's timers, to fire them by hand.
   const timers: (() => void)[] = []
   const { after } = harness
   harness.after = (_delayMs, callback) => {
     timers.push(callback)
     return () => undefined
   }
-  const long = { 'request-timeout': '300' }
-  const waiting = office.as(token, 'GET', PROFILE, undefined, long)
+  const longTimeout = { 'request-timeout': '300' }
+  const waiting = office.as(token, 'GET', PROFILE, undefined, longTimeout)
   while (timers.length === 0) await new Promise(setImmediate)
-  const next = await office.as(token, 'GET', PROFILE, undefined, long)
-  t.equal(statusAndCode(next), '429 RATE_LIMITED', 'the next window allows only one')
+  const next = await office.as(token, 'GET', PROFILE, undefined, longTimeout)
+  t.equal(
+    statusAndCode(next),
+    '429 RATE_LIMITED',
+    "the waiting request takes the next window's only slot",
+  )
   aheadMs = HOUR + 10
   for (const fire of timers) fire()
   harness.after = after

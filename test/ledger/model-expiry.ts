@@ -7,6 +7,7 @@ import { isHeld, isLive } from './model-space.js'
 type Expire = Extract<Command, { type: 'expire' }>
 
 export function expire(claims: ModelClaims, { rowsMax }: Expire): Result {
+  // `now` has the command's time and revision; `space` has the model's allocations and reservations.
   const { now, space } = claims
   const due = (dueMs: (claim: Allocation) => number | null) =>
     space.allocations
@@ -21,6 +22,7 @@ export function expire(claims: ModelClaims, { rowsMax }: Expire): Result {
   const all = [...leases, ...holds, ...reserved]
   const slice = all.slice(0, rowsMax)
   for (const claim of slice) {
+    // Only reservations have a `uid`.
     if ('uid' in claim) {
       const { timeMs: endedMs, revision } = now
       claims.putReservation({ ...claim, status: 'expired', endedMs, revision })

@@ -1,5 +1,6 @@
 // Creating, updating, nesting and deleting networks.
-// world.figures() returns 'total allocated reserved available'.
+// world.figures() returns 'total allocated reserved available'. world.reopened() loads a new ledger from the same
+// rows, as after a restart.
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { allocate, childNetwork, deleteNetwork, network, release, World } from './world.js'
@@ -12,10 +13,10 @@ const update = (
 
 t.test('a network is created with host bits cleared, and recorded with all fields', async t => {
   const world = new World()
-  const made = world.network(
+  const created = world.network(
     network('192.168.1.77/24', { description: 'Office', tags: ['a', 'b=1', 'a'], holdHours: 2 }),
   )
-  t.strictSame(made, {
+  t.strictSame(created, {
     id: 1,
     vrfId: 1,
     family: 4,
@@ -31,7 +32,7 @@ t.test('a network is created with host bits cleared, and recorded with all field
     updatedMs: world.timeMs,
     revision: 2,
   })
-  t.strictSame(world.ledger.network(1), made)
+  t.strictSame(world.ledger.network(1), created)
   t.strictSame(world.lastChanges(), [
     {
       revision: 2,
@@ -64,13 +65,13 @@ t.test('invalid network commands are refused with a reason and change nothing', 
   const invalid = (field: string, value: string, reason: string) => {
     return { code: 'invalid', field, value, reason }
   }
-  const hours = 'must be a whole number from 0 to 87600'
+  const hoursReason = 'must be a whole number from 0 to 87600'
   const cases = [
     [network('10.0.0.9/24'), { code: 'network-exists', id: 1, cidr: '10.0.0.0/24' }],
     [network('10.1.0.0/24', { vrf: 'x' }), { code: 'vrf-not-found', vrf: 'x' }],
     [network('10.300.0.0/8'), invalid('cidr', '10.300.0.0/8', 'octet 300 is above 255')],
-    [network('10.1.0.0/24', { holdHours: -1 }), invalid('holdHours', '-1', hours)],
-    [network('10.1.0.0/24', { holdHours: 1.5 }), invalid('holdHours', '1.5', hours)],
+    [network('10.1.0.0/24', { holdHours: -1 }), invalid('holdHours', '-1', hoursReason)],
+    [network('10.1.0.0/24', { holdHours: 1.5 }), invalid('holdHours', '1.5', hoursReason)],
     [network('10.1.0.0/24', { tags: ['=x'] }), invalid('tags', '=x', 'a tag begins with its key')],
     [childNetwork(9, 26), { code: 'network-not-found', id: 9 }],
     [childNetwork(1, 33), invalid('prefixLength', '33', 'must be a whole number from 0 to 32')],
@@ -79,7 +80,7 @@ t.test('invalid network commands are refused with a reason and change nothing', 
     [childNetwork(1, 23), { code: 'larger-than-network', wanted: '/23', size: '/24' }],
     [update(9, {}), { code: 'network-not-found', id: 9 }],
     [update(1, {}, 7), { code: 'revision-mismatch', expected: 7, actual: 2 }],
-    [update(1, { holdHours: 87_601 }), invalid('holdHours', '87601', hours)],
+    [update(1, { holdHours: 87_601 }), invalid('holdHours', '87601', hoursReason)],
     [update(1, { tags: ['a=1', 'a=2'] }), invalid('tags', 'a=2', 'the key a has two values')],
     [deleteNetwork(9), { code: 'network-not-found', id: 9 }],
     [deleteNetwork(1, 7), { code: 'revision-mismatch', expected: 7, actual: 2 }],
@@ -94,14 +95,14 @@ t.test('invalid network commands are refused with a reason and change nothing', 
 
 t.test('an update changes only the given fields', async t => {
   const world = new World()
-  const made = world.network(
+  const created = world.network(
     network('10.0.0.0/24', { description: 'a', tags: ['x'], holdHours: 3 }),
   )
   world.timeMs += 5000
-  const facts = { updatedMs: world.timeMs, revision: 3 }
+  const updateStamp = { updatedMs: world.timeMs, revision: 3 }
   t.strictSame(world.network(update(1, { description: null }, 2)), {
-    ...made,
-    ...facts,
+    ...created,
+    ...updateStamp,
     description: null,
   })
   t.match(world.lastChanges(), [
@@ -165,7 +166,11 @@ t.test('a deleted CIDR can be created again, with a new id', async t => {
     { action: 'network.deleted', before: { cidr: '10.0.0.0/24' }, after: null },
   ])
   t.equal(world.network('10.0.0.0/24').id, 2)
-  t.equal(world.rows.allocation(id)?.networkId, 1, 'released rows keep the deleted network')
+  t.equal(
+    world.rows.allocation(id)?.networkId,
+    1,
+    'a released allocation still refers to the deleted network',
+  )
 })
 
 t.test('a child takes its range out of its parent and gives it back', async t => {
@@ -229,6 +234,7 @@ t.test('usable addresses are counted correctly for every prefix length', async t
   ] as const
   for (const [cidr, usable] of cases.toReversed()) {
     const { id } = world.network(cidr)
+    // 0.0.0.0/0 is created last, so the other IPv4 networks take 7 addresses out of it.
     t.equal(world.figures(id).split(' ')[3], usable === '4294967294' ? '4294967287' : usable, cidr)
   }
 })

@@ -1,5 +1,6 @@
 // Exactly-once requests. Each node has a session per process start and numbers its requests. The ledger keeps their
 // outcomes from `awaitedFrom` (the lowest sequence the node still waits for) and refuses older requests as stale.
+// A session's `start` is the number of that process start.
 import t from 'tap'
 import { COMMAND_VERSION, type Request } from '../../src/ledger/index.js'
 import { allocate, World } from './world.js'
@@ -7,9 +8,9 @@ import { allocate, World } from './world.js'
 function setUp() {
   const world = new World()
   world.network('10.0.0.0/24')
-  const request = (set: Partial<Request>) => {
+  const request = (overrides: Partial<Request>) => {
     const session = { nodeId: 7, start: 1 }
-    return world.request(allocate(1), { session, awaitedFrom: 0, ...set })
+    return world.request(allocate(1), { session, awaitedFrom: 0, ...overrides })
   }
   const allocatedCount = () => Number(world.ledger.statistics(1)?.allocated)
   const storedSession = () => {
@@ -102,9 +103,12 @@ t.test('an unknown command or command version throws', async t => {
     () => world.apply(request({ sequence: 1, version: 0 })),
     /command version 0 is not known/,
   )
-  const strange = { type: 'network.explode' } as unknown as Request['command']
-  t.throws(() => world.apply(request({ sequence: 2, command: strange })), /unknown command/)
+  const unknownCommand = { type: 'network.explode' } as unknown as Request['command']
+  t.throws(() => world.apply(request({ sequence: 2, command: unknownCommand })), /unknown command/)
   const steps = [{ type: 'vrf.create', name: 'x', description: null }]
-  const odd = { type: 'bulk', steps } as unknown as Request['command']
-  t.throws(() => world.apply(request({ sequence: 3, command: odd })), /unknown step of a bulk/)
+  const bulkWithUnknownStep = { type: 'bulk', steps } as unknown as Request['command']
+  t.throws(
+    () => world.apply(request({ sequence: 3, command: bulkWithUnknownStep })),
+    /unknown step of a bulk/,
+  )
 })

@@ -4,7 +4,7 @@ import type { WithRows } from './ledger-rows-samples.js'
 
 const times = { createdMs: 1000, updatedMs: 2000, revision: 7 }
 
-export function tagRow(set: Partial<Tag> = {}): Tag {
+export function tagRow(overrides: Partial<Tag> = {}): Tag {
   return {
     id: 1,
     name: 'production',
@@ -12,11 +12,11 @@ export function tagRow(set: Partial<Tag> = {}): Tag {
     description: null,
     ...times,
     details: null,
-    ...set,
+    ...overrides,
   }
 }
 
-export function customFieldRow(set: Partial<CustomField> = {}): CustomField {
+export function customFieldRow(overrides: Partial<CustomField> = {}): CustomField {
   return {
     id: 1,
     entityType: 'ip',
@@ -26,10 +26,11 @@ export function customFieldRow(set: Partial<CustomField> = {}): CustomField {
     fieldOptions: null,
     ...times,
     details: null,
-    ...set,
+    ...overrides,
   }
 }
 
+/** `withRows` runs one test on empty storage. `image()` reads back everything that a ledger would load at startup. */
 export function testCatalogueRows(withRows: WithRows): void {
   withRows('tags are replaced by id, read in id order, and deleted', (t, { rows, image }) => {
     rows.tags.save(tagRow({ id: 2, name: 'Production', color: null, description: '生产\n环境' }))

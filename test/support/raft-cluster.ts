@@ -19,18 +19,26 @@ export class RaftCluster extends SimCluster<ClusterNode> {
 export class ClusterNode {
   readonly disk: MemoryDisk
   readonly state: MemoryStateMachine
+  /** The node's log lines, errors and metrics, across restarts. */
   readonly record = new NodeRecord()
+  /** How far the node's wall clock is off. */
   wallOffsetMs = 0
   alive = false
+  /** The current run of the node, from start to crash. */
   #life!: RaftLife
 
   constructor(
     readonly world: SimWorld,
     readonly nodeId: number,
   ) {
-    const lists = { votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false }
+    const restOfMembership = {
+      votersOutgoing: [],
+      learners: [],
+      learnersNext: [],
+      autoLeave: false,
+    }
     this.disk = new MemoryDisk()
-    this.state = new MemoryStateMachine({ voters: world.options.nodeIds, ...lists })
+    this.state = new MemoryStateMachine({ voters: world.options.nodeIds, ...restOfMembership })
   }
 
   get process() {
@@ -49,6 +57,7 @@ export class ClusterNode {
     return this.#life.driver
   }
 
+  /** The fatal errors that the driver has reported. */
   get fatal() {
     return this.record.fatal
   }
@@ -75,15 +84,16 @@ export class ClusterNode {
   crash(): void {
     this.alive = false
     this.#life.end()
+    // Drops the state that was not yet durable.
     this.state.fallBack()
   }
 
   /** Backs up the running node. @returns a function that restores the backup, leaving the node stopped */
   copy(): () => void {
-    const putBack = [this.disk.copy(), this.state.copy()]
+    const restorers = [this.disk.copy(), this.state.copy()]
     return () => {
       if (this.alive) this.crash()
-      for (const part of putBack) part()
+      for (const restore of restorers) restore()
     }
   }
 

@@ -1,7 +1,7 @@
 // Virtual time for whole clusters in one process: what runs next is decided by the event list alone.
 import type { Clock } from '../../src/raft/ports.js'
 
-/** Order of one turn of an event loop: timers, then what arrived, then `soon`. */
+/** The order within one turn of the event loop: timers, then disk and network I/O, then `soon` (like setImmediate). */
 const PHASE = { timer: 0, arrival: 1, soon: 2 } as const
 
 type Phase = (typeof PHASE)[keyof typeof PHASE]
@@ -29,7 +29,7 @@ export class SimClock {
     return new SimNode(this, wallOffsetMs)
   }
 
-  /** @param owner the event waits while it is paused and is dropped once it is dead. */
+  /** @param owner the event's process. The event waits while that is paused, and is dropped if it has died. */
   schedule(delayMs: number, phase: Phase, owner: SimNode | null, callback: () => void): SimEvent {
     const event: SimEvent = {
       atMs: this.nowMs + Math.max(0, delayMs),
@@ -79,15 +79,15 @@ export class SimClock {
 
   #push(event: SimEvent): void {
     const heap = this.#heap
-    let place = heap.push(event) - 1
-    while (place > 0) {
-      const parent = (place - 1) >> 1
+    let position = heap.push(event) - 1
+    while (position > 0) {
+      const parent = (position - 1) >> 1
       const above = heap[parent]
       if (above === undefined || !runsBefore(event, above)) break
-      heap[place] = above
-      place = parent
+      heap[position] = above
+      position = parent
     }
-    heap[place] = event
+    heap[position] = event
   }
 
   #pop(): SimEvent | undefined {
@@ -95,18 +95,18 @@ export class SimClock {
     const top = heap[0]
     const last = heap.pop()
     if (top === undefined || last === undefined || heap.length === 0) return top
-    let place = 0
+    let position = 0
     for (;;) {
-      let child = 2 * place + 1
+      let child = 2 * position + 1
       const [left, right] = [heap[child], heap[child + 1]]
       if (left === undefined) break
       if (right !== undefined && runsBefore(right, left)) child += 1
       const below = right !== undefined && runsBefore(right, left) ? right : left
       if (!runsBefore(below, last)) break
-      heap[place] = below
-      place = child
+      heap[position] = below
+      position = child
     }
-    heap[place] = last
+    heap[position] = last
     return top
   }
 }
@@ -120,7 +120,7 @@ export class SimNode implements Clock {
   #sleptMs = 0
   /** null while the machine is awake. */
   #asleepFromMs: number | null = null
-  readonly #held: SimEvent[] = []
+  readonly #waitingEvents: SimEvent[] = []
 
   constructor(
     readonly clock: SimClock,
@@ -156,12 +156,12 @@ export class SimNode implements Clock {
     this.clock.schedule(0, PHASE.soon, this, callback)
   }
 
-  /** For the fake disk and network: something arrives at this process. */
+  /** Schedules an I/O event for this process. Used by the fake disk and network. */
   arrive(delayMs: number, callback: () => void): void {
     this.clock.schedule(delayMs, PHASE.arrival, this, callback)
   }
 
-  /** As SIGSTOP: nothing runs, what arrives waits. */
+  /** Like SIGSTOP: nothing runs, and the process's events wait. */
   pause(): void {
     this.#paused = true
   }
@@ -172,24 +172,24 @@ export class SimNode implements Clock {
     this.pause()
   }
 
-  /** As SIGCONT: overdue timers first, then what arrived, then `soon`, as an event loop does. */
+  /** Like SIGCONT: the waiting events run, in the order of `PHASE`. */
   resume(): void {
     if (this.#asleepFromMs !== null) this.#sleptMs += this.clock.nowMs - this.#asleepFromMs
     this.#asleepFromMs = null
     this.#paused = false
-    for (const { phase, callback } of this.#held.splice(0))
+    for (const { phase, callback } of this.#waitingEvents.splice(0))
       if (callback !== null) this.clock.schedule(0, phase, this, callback)
   }
 
-  /** As SIGKILL: nothing of this process ever runs again. */
+  /** Like SIGKILL: nothing of this process ever runs again. */
   kill(): void {
     this.dead = true
-    this.#held.length = 0
+    this.#waitingEvents.length = 0
   }
 
   /** @returns whether the event has to wait, because the process is paused. */
   holdBack(event: SimEvent): boolean {
-    if (this.#paused) this.#held.push(event)
+    if (this.#paused) this.#waitingEvents.push(event)
     return this.#paused
   }
 }

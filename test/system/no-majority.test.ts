@@ -12,6 +12,7 @@ import { until } from './until.js'
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
 const NETWORKS = '/api/v1/networks'
 
+// The option `auth.core` says whether /api/v1 needs a token.
 for (const core of ['required', 'open'])
   t.test(`auth.core: ${core}`, async t => {
     const environment = { IPAM_ADMIN_PASSWORD: ADMIN.password, IPAM_AUTH_CORE: core }
@@ -19,22 +20,25 @@ for (const core of ['required', 'open'])
       return new Daemon({ ...options, environment })
     })
     const [survivor, ...others] = daemons as [Daemon, Daemon, Daemon]
-    const login = await signIn(survivor.url, ADMIN)
-    const created = await callAs(login, survivor.url, '/api/auth/permanent-tokens', {
+    const accessToken = await signIn(survivor.url, ADMIN)
+    const created = await callAs(accessToken, survivor.url, '/api/auth/permanent-tokens', {
       method: 'POST',
       body: { description: 'cron' },
     })
     const token = String(Reflect.get(created.body as object, 'token'))
     const body = { cidr: '10.0.0.0/16' }
-    t.equal((await callAs(login, survivor.url, NETWORKS, { method: 'POST', body })).status, 201)
+    t.equal(
+      (await callAs(accessToken, survivor.url, NETWORKS, { method: 'POST', body })).status,
+      201,
+    )
     for (const daemon of others) await daemon.end('SIGKILL')
     await until('the survivor has no leader', async () => {
-      const { body } = await callAs(login, survivor.url, '/api/v1/cluster/status')
+      const { body } = await callAs(accessToken, survivor.url, '/api/v1/cluster/status')
       return Reflect.get(body as object, 'leader_id') === null
     })
 
     for (const [who, credential] of [
-      ['a login', login],
+      ['a login', accessToken],
       ['a permanent token', token],
     ] as const)
       t.match(

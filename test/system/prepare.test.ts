@@ -12,7 +12,7 @@ import { runBash, withoutLoaders } from './workflow.js'
 const SMALL_DISK_BYTES = 48 * 1024 * 1024
 const NOBODY_UID = 65_534
 /** The only programs on the PATH of a simulated machine without a compiler. */
-const WITHOUT_COMPILER = ['sh', 'env', 'git']
+const PROGRAMS_WITHOUT_COMPILER = ['sh', 'env', 'git']
 
 type Outcome = { readonly exitCode: number | null; readonly printed: string }
 
@@ -74,7 +74,7 @@ t.test(
     const clone = await cloneInto(directory)
     const programs = join(directory, 'programs')
     mkdirSync(programs)
-    for (const name of WITHOUT_COMPILER) {
+    for (const name of PROGRAMS_WITHOUT_COMPILER) {
       const { printed } = await runBash(`command -v ${name}`)
       symlinkSync(printed.trim(), join(programs, name))
     }
@@ -97,8 +97,8 @@ t.test(
     t.match(readFileSync(log, 'utf8'), /gyp/, "the log contains the tools' output")
 
     // Skip optimization, which would take most of the time.
-    const quick = { CFLAGS: '-O0', CXXFLAGS: '-O0', npm_config_build_from_source: 'true' }
-    const done = await prepare(clone, { environment: { ...quick, npm_execpath: npm } })
+    const unoptimized = { CFLAGS: '-O0', CXXFLAGS: '-O0', npm_config_build_from_source: 'true' }
+    const done = await prepare(clone, { environment: { ...unoptimized, npm_execpath: npm } })
     t.same(done, { exitCode: 0, printed: 'ipam: compiling SQLite\n' })
     const again = await prepare(clone)
     t.same(again, { exitCode: 0, printed: '' }, 'the next start has nothing to do')

@@ -20,6 +20,7 @@ const DELIVERIES_PAGE = 100
 
 t.setTimeout(600_000 + KILLS * 30_000 + WEBHOOKS * EVENTS * 100)
 
+/** `admin` is the admin's access token. */
 type WebhookSetup = ClusterOfThree & { readonly admin: string; readonly receiver: WebhookReceiver }
 type DeliveryAttempt = {
   readonly delivery_id: string
@@ -54,9 +55,9 @@ async function createWithRetry(
   body: object,
   isDone: (status: number) => boolean = status => status === 201,
 ): Promise<Record<string, string>> {
-  let at = 0
-  return until(`${path} is made`, async () => {
-    const url = urls[at++ % urls.length] as string
+  let attempt = 0
+  return until(`POST ${path} succeeds`, async () => {
+    const url = urls[attempt++ % urls.length] as string
     const answer = await callAs(admin, url, path, { method: 'POST', body })
     return isDone(answer.status) ? (answer.body as Record<string, string>) : null
   })
@@ -98,7 +99,7 @@ async function allocateHosts(setup: WebhookSetup): Promise<readonly string[]> {
 }
 
 /** Kills the leader at evenly spaced points of the deliveries, and briefly takes the receiver down each time. */
-async function disturb({ daemons, admin, receiver }: WebhookSetup): Promise<void> {
+async function killLeaders({ daemons, admin, receiver }: WebhookSetup): Promise<void> {
   for (let round = 1; round <= KILLS; round += 1) {
     const requestsBeforeKill = Math.floor((round * WEBHOOKS * EVENTS) / (KILLS + 1))
     while (receiver.received.length < requestsBeforeKill) await sleep(5)
@@ -149,7 +150,7 @@ t.test(`${EVENTS} events to ${WEBHOOKS} webhooks while ${KILLS} leaders are kill
   const setup = await start(t)
   const { receiver } = setup
   const ids = await registerWebhooks(setup)
-  const [names] = await Promise.all([allocateHosts(setup), disturb(setup)])
+  const [names] = await Promise.all([allocateHosts(setup), killLeaders(setup)])
   for (const [path, id] of ids) {
     await until('every event is delivered or has failed for good', async () => {
       return finishedEventCount(await historyOf(setup, id)) === EVENTS
@@ -175,7 +176,7 @@ t.test(`${EVENTS} events to ${WEBHOOKS} webhooks while ${KILLS} leaders are kill
     'all signatures are valid',
   )
   const duplicates = receiver.received.length - distinctAttempts(receiver.received)
-  t.comment(`${receiver.received.length} requests, ${duplicates} of attempts made before`)
+  t.comment(`${receiver.received.length} requests, ${duplicates} of them duplicates`)
   t.ok(
     duplicates <= KILLS * WEBHOOKS * 2,
     'duplicates are limited to what was in flight when a leader died',

@@ -9,6 +9,7 @@ const CONSOLE_FILES = /^\/ui\//
 export class AskedEndpoints {
   readonly #requested = new Set<string>()
 
+  /** Records the requests that this browser context makes from now on. */
   follow(context: BrowserContext): void {
     context.on('request', request => {
       const { pathname, protocol } = new URL(request.url())

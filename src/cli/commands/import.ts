@@ -30,10 +30,12 @@ type Row = {
 }
 type Import = {
   readonly id: string
+  /** The detected file format. */
   readonly kind: string
   readonly notes: readonly string[]
   readonly state: string
   readonly summary: { readonly [Name in Result]: number }
+  /** How many changes the import makes in all. */
   readonly steps: number
   /** How many of the steps have been applied. */
   readonly done: number

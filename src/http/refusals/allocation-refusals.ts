@@ -1,4 +1,5 @@
 // Status and messages for each refusal (rejected command) about allocations and their addresses.
+// `spell` formats ids as the API in use writes them, e.g. `net-12` or `12`.
 import { wholeSeconds } from '../answer/timestamps.js'
 import { counted, holderFields, holderText, type IdFormat, type Refusals } from './refusal-table.js'
 

@@ -1,4 +1,4 @@
-// Interfaces for detecting and reading formats other than plain tables.
+// Interfaces for detecting and reading formats other than plain tables. `read` adds what it finds to `rows`.
 import type { Rows } from '../rows.js'
 import { isEmptyRow, type SheetRow } from '../sheet.js'
 
@@ -10,6 +10,7 @@ export type TextFormat = {
   /** @throws FileRefused */
   read(text: string, rows: Rows): void
 }
+/** A format whose files are first split into rows and cells. */
 export type TableFormat = {
   /** The format's name, as reported to the user. */
   readonly kind: string
@@ -19,18 +20,18 @@ export type TableFormat = {
 }
 
 /** How far to search for the header, as title rows may precede it. */
-const HEAD_ROWS_MAX = 20
+const HEADER_SEARCH_ROWS_MAX = 20
 
 /** The first header row near the start of the file, or null. */
 export function headOf(
   lines: readonly SheetRow[],
-  isHead: (line: SheetRow) => boolean,
+  isHeader: (line: SheetRow) => boolean,
 ): SheetRow | null {
   return (
     lines
       .filter(line => !isEmptyRow(line))
-      .slice(0, HEAD_ROWS_MAX)
-      .find(isHead) ?? null
+      .slice(0, HEADER_SEARCH_ROWS_MAX)
+      .find(isHeader) ?? null
   )
 }
 

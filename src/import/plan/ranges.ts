@@ -1,14 +1,15 @@
-// A file's ranges: overlap detection, and splitting around addresses that have their own rows.
+// The address ranges in an imported file: detects overlaps, and splits ranges around addresses that have their own row.
 import type { AddressRange } from '../../ledger/index.js'
 import { firstAtOrAfter } from '../sorted.js'
 
+/** `row` is the number of the file's row that gives the range. */
 type RowRange = AddressRange & { readonly row: number }
 
 export class Ranges {
   /** In address order, never overlapping. */
   readonly #ranges: RowRange[] = []
 
-  /** Claims the range if it is free. @returns null on success, otherwise the row of the overlapping range */
+  /** Adds the range unless it overlaps another. @returns null if added, otherwise the row of the other range */
   take(range: RowRange): number | null {
     const other = this.rowAt(range)
     if (other === null) this.#ranges.splice(this.#insertionIndex(range), 0, range)

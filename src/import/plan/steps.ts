@@ -1,5 +1,5 @@
-// Builds the step (a state machine command and its place in the order) that imports a row. Fields that the file does
-// not set are omitted.
+// Builds the step that imports a row: a command, plus the `phase` and `rank` by which steps are sorted. Fields that the
+// file does not set are omitted.
 import { randomUUID } from 'node:crypto'
 import type { Cidr, ImportCommand } from '../../ledger/index.js'
 import type {
@@ -12,14 +12,14 @@ import type {
 import type { NewNetwork } from './networks.js'
 import type { Step } from './types.js'
 
-export function networkStep(made: NewNetwork): Step {
+export function networkStep(network: NewNetwork): Step {
   return {
     phase: 'network',
     // Outer networks come first. Even ranks are networks; the odd rank after each is for its blocks.
-    rank: 2 * made.cidr.prefixLength,
+    rank: 2 * network.cidr.prefixLength,
     // A getter, as a later row may still add a gateway or a pool.
     get command() {
-      return made.command
+      return network.command
     },
   }
 }
@@ -48,24 +48,30 @@ export function reserveStep(vrf: string, item: ReservationItem | ReservedCidrIte
 }
 
 function withAllocationFields(
-  step: ImportCommand,
+  command: ImportCommand,
   item: AddressItem | RangeItem | BlockItem,
 ): ImportCommand {
   const { description, tags, owner, mac, deviceType, location, hostname, expiresMs } = item
   const customFields = unlessEmpty(item.customFields)
   const facts = unlessEmpty(assignNonNull({}, { owner, mac, deviceType, location, customFields }))
-  return assignNonNull(step, { description, hostname, expiresMs, tags: unlessEmpty(tags), facts })
+  return assignNonNull(command, {
+    description,
+    hostname,
+    expiresMs,
+    tags: unlessEmpty(tags),
+    facts,
+  })
 }
 
 function unlessEmpty(value: object): object | null {
   return Object.keys(value).length === 0 ? null : value
 }
 
-/** Copies the non-null `facts` to `target`. */
+/** Copies the non-null `fields` to `target`. */
 function assignNonNull<Target extends object>(
   target: Target,
-  facts: Record<string, unknown>,
+  fields: Record<string, unknown>,
 ): Target {
-  for (const name in facts) if (facts[name] !== null) Reflect.set(target, name, facts[name])
+  for (const name in fields) if (fields[name] !== null) Reflect.set(target, name, fields[name])
   return target
 }

@@ -10,7 +10,10 @@ export type ClusterTime = {
   readonly addedMs: number
   /** How long the whole cluster was down. Leases get this much extra time until `graceEndMs`. */
   readonly waitingMs: number
-  /** The part of `waitingMs` from the latest downtime. Expiry times set since may come from a wrong clock. */
+  /**
+   * The part of `waitingMs` that comes from the latest downtime. If that downtime turns out to be a clock error, the
+   * expiry times set since then are moved back by up to this much.
+   */
   readonly standstillMs: number
   /** Entry timestamp of the last `clock.set`. */
   readonly setMs: number
@@ -18,7 +21,7 @@ export type ClusterTime = {
   readonly movedMs: number | null
   /** Entry timestamp at which cluster time and expiry times were last set back; null if never. */
   readonly setBackMs: number | null
-  /** The shift that queued expiry times (the `moving` list) have yet to receive; 0 if none are queued. */
+  /** Expiry times are shifted in batches. This is what to add to those still queued; 0 if none are queued. */
   readonly movingMs: number
 }
 
@@ -30,7 +33,7 @@ export function graceEndMs({ waitingMs, setMs, addedMs }: ClusterTime): number |
   return waitingMs === 0 ? null : setMs + addedMs + DOWNTIME_GRACE_MS
 }
 
-/** Identifies an entity that has an expiry time (its "end"). A `claim` is an allocation, live or on hold. */
+/** Identifies an entity that has an expiry time. A `claim` is an allocation, live or on hold. */
 export type Expiry = {
   readonly kind: 'claim' | 'reservation' | 'api-token' | 'share'
   readonly id: number

@@ -1,4 +1,5 @@
 // Arithmetic on aligned blocks: which of them make up an interval, and which contain an address.
+// A block of 2^n addresses starts at a multiple of 2^n; n is its "exponent", or `sizeLog2`.
 import type { Interval } from './entry.js'
 
 /** Bits of `value` without leading zeros; 0 for 0. */
@@ -30,7 +31,8 @@ export function lowestBlockIn({ first, last }: Interval, sizeLog2: number): bigi
 
 /** Exponent of the largest block in the interval that contains `at`. `at` must be in the interval. */
 export function largestAround(at: bigint, { first, last }: Interval): number {
-  // A block that contains two addresses is at least as large as the highest bit in which they differ.
+  // The block must leave out `last + 1` and `first - 1`. It leaves an address out if its exponent is at most the
+  // position of the highest bit in which that address differs from `at`.
   const right = bitLength(at ^ (last + 1n)) - 1
   return first === 0n ? right : Math.min(right, bitLength(at ^ (first - 1n)) - 1)
 }
@@ -42,7 +44,8 @@ export function largestAround(at: bigint, { first, last }: Interval): number {
 export type Halves = { readonly middle: bigint; readonly left: bigint; readonly right: bigint }
 
 export function halvesOf({ first, last }: Interval): Halves {
-  // The middle is the most aligned address in first+1..last. Two complete halves form a single block.
+  // The middle is the address in first+1..last with the most trailing zero bits. An interval that is itself one aligned
+  // block is not split.
   const bit = BigInt(bitLength(first ^ last))
   const whole = 1n << bit
   if (last - first + 1n === whole) return { middle: first, left: 0n, right: whole }

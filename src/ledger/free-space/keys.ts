@@ -5,7 +5,7 @@ import type { AddressRange } from '../address/range.js'
 export type Keys = { readonly width: number; readonly origin: bigint }
 
 /**
- * Keys are `width`-word offsets from an origin aligned to 2^(32 width).
+ * A key is an address's offset from `origin`, stored in `width` 32-bit words. `origin` is a multiple of 2^(32 * width).
  * So IPv4 needs one word per key, an IPv6 /64 two and an IPv6 /32 three.
  */
 export function keysOf(range: AddressRange): Keys {

@@ -1,6 +1,7 @@
 // The `least_recently_released` strategy delays reusing an address for as long as possible, so caches, firewalls and
 // DNS have time to forget its last user.
-// An address's "age" identifies its last release; "younger" means released more recently. A "claim" is an allocation.
+// An address's "age" works like the timestamp of its last release: a greater age is "younger", that is, released more
+// recently. To "paint" a range is to set its age. The "exponent" of a block of 2^n addresses is n.
 import { assert } from '../../lib/index.js'
 import type { AddressRange } from '../address/range.js'
 import { splitWords } from '../address/words.js'
@@ -43,6 +44,7 @@ export class LeastRecentlyReleased implements BlockChoice {
     this.#origin = origin
     this.#width = width
     this.#ages = new ReleaseAges(width)
+    // The key is the age and the first address. The "mark" is the reach, and each branch keeps the greatest below it.
     this.#index = new IndexTree({
       keyWords: AGE_WORDS + width,
       markWords: 1,
@@ -54,6 +56,7 @@ export class LeastRecentlyReleased implements BlockChoice {
       const interval = this.#offsets(range)
       for (const segment of this.#segmentsIn(interval)) this.#set(segment, interval)
     }
+    // `around` is the whole free interval that contains `part` while `part` is free.
     space.observe({
       taken: (part, around) => this.#onTaken(this.#offsets(part), this.#offsets(around)),
       freed: (part, around) => this.#onFreed(this.#offsets(part), this.#offsets(around)),

@@ -1,5 +1,6 @@
 // Tracks route targets and distinguishers with the same text in formats 0 and 2, such as `65000:100`, which routers
-// treat as one value. Older releases could allocate both, so two pools may hold the same value until one releases it.
+// treat as one value. (Format 0 has a 2-byte AS number and a 4-byte number; format 2 is the other way round.)
+// Older versions could allocate both, so two pools may hold the same value until one releases it.
 import { type NumberSpaceId, SAME_TEXT_MAX, sameTextKey } from './number-format.js'
 import { NumberSpace } from './number-space.js'
 
@@ -8,10 +9,10 @@ type Range = { readonly rangeStart: number; readonly rangeEnd: number }
 export class SameTextNumbers {
   /** Numbers up to `SAME_TEXT_MAX` that are taken in either format, by `sameTextKey`. */
   private readonly spaces = new Map<string, NumberSpace>()
-  /** Numbers held twice: `key number` → the second pool's id. */
+  /** Numbers that two pools hold: the second pool's id, by `sameTextKey` and number. */
   private readonly secondHolders = new Map<string, number>()
 
-  /** @param ownSpace numbers of the pool's own format */
+  /** The pool's lowest number that is free in both formats. @param ownSpace the numbers of its own format */
   lowestFree(pool: NumberSpaceId & Range, ownSpace: NumberSpace): number | null {
     const space = this.spaceOf(pool)
     if (space === undefined) return ownSpace.lowestFree(pool)

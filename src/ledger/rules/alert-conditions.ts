@@ -9,7 +9,10 @@ import type { Allocation, Network } from '../entities.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 
-/** A reason for an alert. */
+/**
+ * A reason for an alert. `subject` is the CIDR or addresses as text. `figure` depends on `kind`: the utilization, the
+ * expiry time, or the number of conflicting MAC addresses.
+ */
 export type AlertCondition = Pick<
   Alert,
   'kind' | 'severity' | 'networkId' | 'allocationId' | 'subject' | 'figure'
@@ -51,7 +54,7 @@ export function conditionsOfNetwork(
 /**
  * An open alert never drops in severity, and resolves only well below the lowest threshold.
  * Otherwise a network hovering at a threshold would send mail all day.
- * @param utilization utilization in hundredths of a percent
+ * @param utilization in hundredths of a percent
  * @param alert the open utilization alert, if any
  * @param version the command version in force; since version 7, point-to-point links raise no alert
  */

@@ -49,5 +49,6 @@ function checkResource(
 ): Decision | null {
   const found =
     resourceType === 'region' ? findRegion(context, resourceId) : findHost(context, resourceId)
+  // Only a refusal has an `ok` field.
   return 'ok' in found ? found : null
 }

@@ -7,7 +7,10 @@ import { answer, type Decision } from './decision.js'
 import { endDeletedBlock } from './deletions.js'
 import { endNumber } from './number-claims.js'
 
-/** Handles the oldest deletions first. Removing a finished deletion also counts as a row. */
+/**
+ * Handles one batch (a `slice`), oldest deletions first. A `Deletion` records a deleted pool that still has to be
+ * emptied; removing that record also counts towards `rowsMax`.
+ */
 export function decideSweep(context: CommandContext, { rowsMax }: Command<'sweep'>): Decision {
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused

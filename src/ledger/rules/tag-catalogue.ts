@@ -1,4 +1,4 @@
-// Creates, updates and deletes tag definitions. Being in use restricts a tag only if it has a title.
+// Creates, updates and deletes tag definitions. A tag that is in use can be renamed or deleted unless it has a title.
 
 import { TAGS_MAX } from '../catalogue/commands.js'
 import { Tag } from '../catalogue/entities.js'

@@ -9,13 +9,14 @@ export type Forgotten =
   /** The log holds a command from a later start of this node, or one that this process did not send. */
   | { readonly what: 'start'; readonly start: number }
 
+/** `another-history`: the two nodes' logs contradict each other. `sound`: nothing is wrong. */
 export type Finding = { readonly forgot: Forgotten } | 'another-history' | 'sound'
 
 export type OwnHistory = {
   readonly term: Term
   readonly applied: Index
   readonly lastIndex: Index
-  /** Highest commit index heard from the sender as leader of the term in its report. */
+  /** The highest commit index that the report's sender has announced as leader of the report's term. */
   readonly leaderCommit: Index
   /** Whether this node has the entry. */
   holds(entry: EntryId): boolean
@@ -23,6 +24,10 @@ export type OwnHistory = {
   historyAt(index: Index): Uint8Array | null
 }
 
+/**
+ * `report.remembered` is the highest term and applied entry that this node has reported to the peer.
+ * `report.acknowledged` is the last entry that this node has acknowledged to it, if the peer is the leader.
+ */
 export function judge(report: HistoryReport, own: OwnHistory): Finding {
   const { remembered, acknowledged } = report
   if (own.term < remembered.term) return { forgot: { what: 'term', term: remembered.term } }
@@ -44,6 +49,7 @@ function lacksCommitted({ leads, term, lastIndex }: HistoryReport, own: OwnHisto
   return leads && term >= own.term && Math.max(lastIndex, own.leaderCommit) < own.applied
 }
 
+/** Compares the two nodes' hashes of everything applied up to the peer's applied index. */
 function historyDiffers({ applied, history }: HistoryReport, own: OwnHistory): boolean {
   if (own.applied < applied.index) return false
   const ours = own.historyAt(applied.index)

@@ -2,7 +2,10 @@
 import { type Principal, permissions } from '../../ledger/index.js'
 import type { Fields } from './fields.js'
 
-/** Access token: [user id, permission, token id, epoch]. API token: [user id, permission, API token id]. */
+/**
+ * Access token: [user id, permission, token id, epoch]. API token: [user id, permission, API token id].
+ * The epoch is a counter per user; raising it revokes all of that user's access tokens.
+ */
 export function principalFields(principal: Principal): unknown[] {
   const { userId } = principal
   const permission = permissions.codeOf(principal.permission)
@@ -11,6 +14,7 @@ export function principalFields(principal: Principal): unknown[] {
     : [userId, permission, principal.apiTokenId]
 }
 
+/** `fields` is read in order: `count()` takes the next field as a non-negative integer, `raw()` as it is. */
 export function readPrincipal(fields: Fields): Principal {
   const user = { userId: fields.count(), permission: permissions.nameOf(fields.count()) }
   const token = fields.raw()

@@ -21,7 +21,10 @@ export class DaySearch {
     )
   }
 
-  /** The day range is inclusive. Without a network id, covers all networks in the default VRF. */
+  /**
+   * Days are counted from 1970-01-01, and the range is inclusive. Without a network id, covers all networks in the
+   * default VRF.
+   */
   find({ networkId, fromDay, toDay }: DayQuery): DayCount[] {
     if (networkId === null) return this.#all.all(fromDay, toDay)
     return this.#ofNetwork.all(networkId, fromDay, toDay)

@@ -5,11 +5,12 @@ import { mkdir, rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import type { SnapshotMark } from '../../raft/index.js'
 
-const TAKEN_FOLDER = 'snapshots'
+const OUTGOING_FOLDER = 'snapshots'
 const RECEIVING_FOLDER = 'receiving'
 
+/** Where this node keeps the snapshots that it takes to send to others. */
 export function takenFolder(directory: string): string {
-  return join(directory, TAKEN_FOLDER)
+  return join(directory, OUTGOING_FOLDER)
 }
 
 export function receivingFolder(directory: string): string {
@@ -20,12 +21,12 @@ export async function makeFolder(path: string): Promise<void> {
   await mkdir(path, { recursive: true, mode: 0o700 })
 }
 
-/** A state's folder is named after its starting index and term. */
+/** Each state database has its own folder, named after the log index and term that it started from. */
 export function stateFolderName({ index, term }: Pick<SnapshotMark, 'index' | 'term'>): string {
   return `${index}-${term}`
 }
 
-/** Deletes unfinished and replaced states and old snapshots. Call at startup, while none is in use. */
+/** Deletes all snapshots, and every state database but the current one. Call at startup, while none is in use. */
 export function removeLeftovers(directory: string, databasePath: string): void {
   rmSync(takenFolder(directory), { recursive: true, force: true })
   rmSync(receivingFolder(directory), { recursive: true, force: true })
@@ -36,7 +37,7 @@ export function removeLeftovers(directory: string, databasePath: string): void {
   }
 }
 
-/** Deletes the folder of a state that the CURRENT file no longer points to. */
+/** Deletes the folder of a replaced state database, once the file CURRENT names the new one. */
 export async function removeReplaced(databasePath: string): Promise<void> {
   await rm(dirname(databasePath), { recursive: true, force: true })
 }

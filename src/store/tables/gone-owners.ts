@@ -2,8 +2,8 @@
 import type { Database } from '../open.js'
 
 /**
- * Yields the positive values of `column` that are not ids in `owners`, ascending, at one index seek per distinct value.
- * It is safe to delete their rows while iterating.
+ * Yields, in ascending order, the positive values of `column` that are not ids in the table `owners`. It costs one
+ * index seek per distinct value. It is safe to delete their rows while iterating.
  */
 export function deletedOwners(
   db: Database,

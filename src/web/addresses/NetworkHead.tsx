@@ -16,6 +16,7 @@ export function goUp({ parent }: Branch): void {
 }
 
 type Props = {
+  /** The network's node in the network tree. */
   readonly branch: Branch
   /** The current view's filter as export parameters; null if the view cannot be exported. */
   readonly exportFilter?: { readonly [name: string]: string } | null
@@ -78,6 +79,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
   )
 }
 
+/** A labelled value; renders nothing if the value is empty. */
 function Fact({
   name,
   children,

@@ -7,7 +7,7 @@ import { NetworkTree } from '../networks/NetworkTree'
 import { type Branch, buildForest, type Network } from '../networks/tree'
 import { goUp, NetworkHead } from './NetworkHead'
 
-/** Shows a network's children side by side as a map drawn to scale and as a tree. */
+/** The page of a network that contains other networks. It shows them as a map drawn to scale, next to a tree. */
 export function NetworkOfNetworks({ branch }: { readonly branch: Branch }): ReactNode {
   const forest = useMemo(() => buildForest(flattenBranch(branch)), [branch])
   const back = (): void => goUp(branch)

@@ -18,6 +18,7 @@ export function listen(): () => void {
   const networks = new Set<string>()
   const addresses = new Set<string>()
   let socket: WebSocket | undefined
+  // Without a revision to start from, changes may be missed, so everything is refetched on connecting.
   const startRevision = feedStartRevision()
   if (startRevision !== undefined) url.searchParams.set('from', String(startRevision))
   let [timer, reconnectMs, needsRefetch] = [0, RECONNECT_MS.first, startRevision === undefined]
@@ -35,9 +36,9 @@ export function listen(): () => void {
   const refreshTree = new CoalescedTask(() => client.invalidateQueries({ queryKey: ['networks'] }))
 
   const onChange = ({ action, before, after }: Change): void => {
-    for (const snapshot of [before, after]) {
-      if (typeof snapshot?.network_id === 'string') networks.add(snapshot.network_id)
-      if (typeof snapshot?.ip === 'string') addresses.add(snapshot.ip)
+    for (const entity of [before, after]) {
+      if (typeof entity?.network_id === 'string') networks.add(entity.network_id)
+      if (typeof entity?.ip === 'string') addresses.add(entity.ip)
     }
     refresh.schedule(BATCH_MS)
     refreshTree.schedule(/^(network|vrf)_/.test(action) ? BATCH_MS : TREE_DELAY_MS)

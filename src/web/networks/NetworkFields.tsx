@@ -26,7 +26,7 @@ type Props = {
 }
 
 export function NetworkFields({ network, refusal, hasFocus = false }: Props): ReactNode {
-  const before = network && formValuesOf(network)
+  const initialValues = network && formValuesOf(network)
   return (
     <div className="pairs">
       {fields.map(({ name, label, isWide }) => (
@@ -35,7 +35,7 @@ export function NetworkFields({ network, refusal, hasFocus = false }: Props): Re
           name={name}
           label={t(label)}
           className={isWide ? 'wide' : ''}
-          defaultValue={before?.[name] ?? ''}
+          defaultValue={initialValues?.[name] ?? ''}
           error={refusal?.field === name && refusal.message}
           inputMode={numericFields.has(name) ? 'numeric' : undefined}
           autoFocus={hasFocus && name === 'description'}
@@ -75,8 +75,8 @@ export type NetworkAttributes = {
 
 /** Returns only the changed fields, so concurrent edits to other fields are kept. */
 export function changedAttributes(data: FormData, network?: Network): NetworkAttributes {
-  const before = network && formValuesOf(network)
-  const changed = fields.filter(({ name }) => textOf(data, name) !== (before?.[name] ?? ''))
+  const initialValues = network && formValuesOf(network)
+  const changed = fields.filter(({ name }) => textOf(data, name) !== (initialValues?.[name] ?? ''))
   return Object.fromEntries(changed.map(({ name }) => [name, fieldValue(data, name)]))
 }
 

@@ -5,24 +5,25 @@ import { type Forest, initiallyCollapsed } from './tree'
 
 const STORAGE_KEY = 'ipam.closed'
 
-function remembered(): ReadonlySet<string> | null {
+function loadCollapsed(): ReadonlySet<string> | null {
   const text = localStorage.getItem(STORAGE_KEY)
   return text === null ? null : new Set(text.split('\n').filter(Boolean))
 }
-const collapsed: Store<ReadonlySet<string> | null> = makeStore(remembered())
+/** null until the user first collapses or expands a network. */
+const collapsed: Store<ReadonlySet<string> | null> = makeStore(loadCollapsed())
 
 type CollapsedState = readonly [ReadonlySet<string>, (next: ReadonlySet<string>) => void]
 
 /** @param isEmbedded true for the tree on a network's page, which has its own state and does not save it */
 export function useCollapsed(forest: Forest, isEmbedded: boolean): CollapsedState {
-  const remembered = collapsed.use()
+  const saved = collapsed.use()
   const [local, setLocal] = useState<ReadonlySet<string>>()
-  const chosen = isEmbedded ? local : remembered
+  const chosen = isEmbedded ? local : saved
   const current = useMemo(() => chosen ?? initiallyCollapsed(forest), [chosen, forest])
-  return [current, isEmbedded ? setLocal : remember]
+  return [current, isEmbedded ? setLocal : saveCollapsed]
 }
 
-function remember(next: ReadonlySet<string>): void {
+function saveCollapsed(next: ReadonlySet<string>): void {
   localStorage.setItem(STORAGE_KEY, [...next].join('\n'))
   collapsed.set(next)
 }

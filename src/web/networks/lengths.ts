@@ -2,7 +2,7 @@ import { firstBlock, formatAddress, type Version, widthOf } from './cidr'
 
 const CHOICES_MAX = 12
 
-/** Prefix lengths that fit in [start, end), largest block first. */
+/** The prefix lengths of aligned blocks that fit in [start, end), largest block first, up to `CHOICES_MAX`. */
 export function lengthsIn(version: Version, start: bigint, end: bigint): number[] {
   const lengths: number[] = []
   for (let length = 1; length <= widthOf(version) && lengths.length < CHOICES_MAX; length++)

@@ -12,7 +12,7 @@ const WEBHOOKS = 4
 const EVENTS = 40
 const WAIT_MS_MAX = 20_000
 
-t.test('every event ends delivered, or failed three times; signatures are good', async t => {
+t.test('every event is delivered or fails three times, and signatures are valid', async t => {
   const receiver = await new WebhookReceiver().open()
   t.teardown(() => receiver.close())
   receiver.statusOf = nth => (nth % 3 === 1 ? 503 : 200)
@@ -22,6 +22,7 @@ t.test('every event ends delivered, or failed three times; signatures are good',
     receiver.secrets.set(`/${at}`, secret)
     world.webhook({ url: `${receiver.url}/${at}`, secret })
   }
+  // Each event is identified by its revision.
   const revisions = world.events(EVENTS)
   const beganMs = Date.now()
   const policy = new TargetPolicy({ deny: [], allow: [] })
@@ -42,7 +43,7 @@ t.test('every event ends delivered, or failed three times; signatures are good',
   }
   const ids = world.rows.all().map(({ id }) => id)
   while (!ids.every(id => revisions.every(revision => hasEnded(id, revision)))) {
-    if (Date.now() - beganMs > WAIT_MS_MAX) throw new Error('waited in vain for the events to end')
+    if (Date.now() - beganMs > WAIT_MS_MAX) throw new Error('timed out waiting for the deliveries')
     world.clock.nowMs = Date.now() - beganMs
     if (restarts < 2 && receiver.received.length > (restarts + 1) * EVENTS) {
       restarts += 1

@@ -80,12 +80,12 @@ t.test('addresses are formatted in the canonical form of RFC 5952', async t => {
   }
 })
 
-t.test('IPv4 text is refused exactly where node refuses it', async () => {
+t.test('IPv4 text is refused exactly when Node refuses it', async () => {
   const check = (text: string) => (parseAddress(text)?.family === 4) === isIPv4(text)
   fc.assert(fc.property(fc.oneof(nearIpv4, fc.string(), fc.ipV4()), check), { numRuns: 5000 })
 })
 
-t.test('IPv6 text is refused where node refuses it, and whenever it has a zone id', async t => {
+t.test('IPv6 text is refused when Node refuses it, and whenever it has a zone id', async t => {
   const check = (text: string) =>
     (parseAddress(text)?.family === 6) === (isIPv6(text) && !text.includes('%'))
   fc.assert(fc.property(fc.oneof(nearIpv6, fc.string(), fc.ipV6()), check), { numRuns: 20_000 })

@@ -15,20 +15,22 @@ import {
   until,
 } from '../ws-transport/link-support.js'
 
+/** `dataUuid` identifies the data directory. `recorded` is the list of founding members; null before bootstrap. */
 type Disk = { dataUuid: string; recorded: readonly BootstrapMember[] | null }
-type Running = {
+type RunningNode = {
   readonly beginning: ClusterBootstrap
   readonly transport: WsTransport
   readonly lines: LogLine[]
 }
 
+/** @param listed the nodes in this node's configuration; empty for a node that joins an existing cluster */
 async function start(
   t: Test,
   self: ListedNode,
   listed: readonly ListedNode[],
   disk: Disk,
   members: AddressBook['members'] = () => null,
-): Promise<Running> {
+): Promise<RunningNode> {
   const { log, lines } = keptLog()
   const own = { ...self, dataUuid: disk.dataUuid, logEmpty: true, beginning: disk.recorded }
   const record = async (members: readonly BootstrapMember[]) => {
@@ -67,7 +69,7 @@ async function start(
   return { beginning, transport, lines }
 }
 
-async function newList(): Promise<ListedNode[]> {
+async function newNodeList(): Promise<ListedNode[]> {
   const ports = [await freePort(), await freePort(), await freePort()]
   return ports.map((port, position) => ({
     nodeId: position + 1,
@@ -80,35 +82,38 @@ function newDisk(dataUuid: string): Disk {
   return { dataUuid, recorded: null }
 }
 
-function isMember(node: Running): boolean {
+function isMember(node: RunningNode): boolean {
   return node.beginning.state().type === 'member'
 }
 
-t.test('two of three wait for the third, and then all begin with the same list', async t => {
-  const list = await newList()
-  const [first, second, third] = list as [ListedNode, ListedNode, ListedNode]
-  const disks = ['a', 'b', 'c'].map(newDisk) as [Disk, Disk, Disk]
-  const one = await start(t, first, list, disks[0])
-  const two = await start(t, second, list, disks[1])
-  const waitsForThird = (node: Running) => {
-    const state = node.beginning.state()
-    return state.type === 'gathering' && state.missing.join() === '3'
-  }
-  await until(() => waitsForThird(one) && waitsForThird(two))
-  const three = await start(t, third, list, disks[2])
-  await until(() => [one, two, three].every(isMember))
-  t.same(
-    disks[0].recorded?.map(member => member.dataUuid),
-    ['a', 'b', 'c'],
-  )
-  t.same(disks[1].recorded, disks[0].recorded)
-  t.same(disks[2].recorded, disks[0].recorded)
-})
+t.test(
+  'two of three wait for the third, and then all record the same founding members',
+  async t => {
+    const list = await newNodeList()
+    const [first, second, third] = list as [ListedNode, ListedNode, ListedNode]
+    const disks = ['a', 'b', 'c'].map(newDisk) as [Disk, Disk, Disk]
+    const one = await start(t, first, list, disks[0])
+    const two = await start(t, second, list, disks[1])
+    const waitsForThird = (node: RunningNode) => {
+      const state = node.beginning.state()
+      return state.type === 'gathering' && state.missing.join() === '3'
+    }
+    await until(() => waitsForThird(one) && waitsForThird(two))
+    const three = await start(t, third, list, disks[2])
+    await until(() => [one, two, three].every(isMember))
+    t.same(
+      disks[0].recorded?.map(member => member.dataUuid),
+      ['a', 'b', 'c'],
+    )
+    t.same(disks[1].recorded, disks[0].recorded)
+    t.same(disks[2].recorded, disks[0].recorded)
+  },
+)
 
 t.test(
   'differing node lists are logged on every node, and bootstrap succeeds once corrected',
   async t => {
-    const list = await newList()
+    const list = await newNodeList()
     const [first, second, third] = list as [ListedNode, ListedNode, ListedNode]
     const disks = ['a', 'b', 'c'].map(newDisk) as [Disk, Disk, Disk]
     const wrong = list.map(node =>
@@ -117,7 +122,7 @@ t.test(
     const one = await start(t, first, list, disks[0])
     const two = await start(t, second, wrong, disks[1])
     const three = await start(t, third, list, disks[2])
-    const warned = (node: Running) =>
+    const warned = (node: RunningNode) =>
       node.lines.some(
         line => line.level === 'warn' && /elsewhere:1/.test(JSON.stringify(line.fields)),
       )
@@ -133,7 +138,7 @@ t.test(
 t.test(
   'a wiped node is refused by the cluster, is told the remedy, and the others go on',
   async t => {
-    const list = await newList()
+    const list = await newNodeList()
     const [first, second, third] = list as [ListedNode, ListedNode, ListedNode]
     const disks = ['a', 'b', 'c'].map(newDisk) as [Disk, Disk, Disk]
     const one = await start(t, first, list, disks[0])
@@ -159,7 +164,7 @@ t.test(
 t.test(
   'a joining node is refused until it is added, and then records the founding members',
   async t => {
-    const list = await newList()
+    const list = await newNodeList()
     const [first, second] = list as [ListedNode, ListedNode, ListedNode]
     const memberList = [{ nodeId: 1, dataUuid: 'a' as string | null }]
     const disk = newDisk('b')

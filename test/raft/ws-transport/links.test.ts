@@ -1,4 +1,6 @@
 // Tests links between real transports on loopback: ordering, disconnects, reconnects and limits.
+// `one.meet(two)` makes node one dial node two. Heartbeats are numbered by their commit index, which `commits` lists.
+// An "item" is a Raft message or an application frame; several items are sent in one WebSocket frame.
 import t from 'tap'
 import type { WebSocket } from 'ws'
 import type { Message } from '../../../src/raft/core/index.js'
@@ -82,7 +84,7 @@ t.test('both links of a peer that dies break at once, and it is reported once', 
   await two.transport.close()
   await until(() => !isConnected(one, 2))
   t.same(one.events, ['2 connected', '2 disconnected'])
-  t.ok(one.lost.includes(2), 'the policy hears of it too')
+  t.ok(one.lost.includes(2), 'the peer policy is told of the lost link too')
 })
 
 t.test('a peer that returns on the same port is found again, several times over', async t => {
@@ -90,12 +92,12 @@ t.test('a peer that returns on the same port is found again, several times over'
   let two = await startNode(t, { nodeId: 2 })
   const port = two.port()
   one.meet(two)
-  for (let life = 1; life <= 3; life++) {
+  for (let round = 1; round <= 3; round++) {
     two.meet(one)
     await until(() => isConnected(one, 2) && isConnected(two, 1))
-    one.transport.send(2, [heartbeat(1, 2, life)])
+    one.transport.send(2, [heartbeat(1, 2, round)])
     await until(() => two.messages.length === 1)
-    t.same(commits(two), [life])
+    t.same(commits(two), [round])
     await two.transport.close()
     await until(() => !isConnected(one, 2))
     two = await startNode(t, { nodeId: 2, port })
@@ -122,9 +124,9 @@ t.test('when only the incoming link breaks, the outgoing one is probed and kept'
   const port = await listenRaw(t, 2, socket => void sockets.push(socket))
   one.transport.setPeers([{ nodeId: 2, raftAddress: `${HOST}:${port}` }])
   await until(() => isConnected(one, 2))
-  const theirs = await dialRaw(t, one, 2)
+  const incoming = await dialRaw(t, one, 2)
   await until(() => one.transport.links.every(link => link.incoming))
-  theirs.terminate()
+  incoming.terminate()
   await until(() => one.events.length === 3)
   t.same(one.events, ['2 connected', '2 disconnected', '2 connected'])
   t.equal(sockets.length, 1, 'and it is the same link as before')
@@ -138,7 +140,7 @@ t.test('a second connection of a peer takes the place of the first', async t => 
   t.equal(second.readyState, second.OPEN)
 })
 
-t.test('a peer that never reads costs no more than the queue’s bound', async t => {
+t.test('a peer that never reads uses no more memory than the queue limit', async t => {
   const limits = { queueBytesMax: 1_000_000, frameBytesMax: 500_000, pingMs: 600_000 }
   const one = await startNode(t, { nodeId: 1, limits })
   const port = await listenRaw(t, 2, socket => socket.pause())
@@ -252,12 +254,13 @@ t.test('a change of identity is announced, and checked again by the peer', async
 })
 
 t.test('a policy change closes a connection that was accepted before', async t => {
-  let wanted = true
-  const judge = () => (wanted ? null : ({ code: 'removed', message: 'it was removed' } as const))
+  let isPeerAllowed = true
+  const judge = () =>
+    isPeerAllowed ? null : ({ code: 'removed', message: 'it was removed' } as const)
   const one = await startNode(t, { nodeId: 1, judge })
   const socket = await dialRaw(t, one, 2)
   await until(() => one.accepted.length === 1)
-  wanted = false
+  isPeerAllowed = false
   one.transport.announce()
   await new Promise(resolve => socket.once('close', resolve))
   t.match(one.refused, [{ by: 'us', refusal: { code: 'removed' } }])
@@ -289,7 +292,7 @@ t.test('a stream without a handler is closed, and one to a dead peer fails', asy
   await t.rejects(one.transport.openStream(2, 'snapshot'), /no stream to node 2/)
 })
 
-t.test('an address in use fails the start with its reason', async t => {
+t.test('starting on a port that is in use fails with EADDRINUSE', async t => {
   const one = await startNode(t, { nodeId: 1 })
   await t.rejects(startNode(t, { nodeId: 2, port: one.port() }), { code: 'EADDRINUSE' })
 })

@@ -13,31 +13,32 @@ export class Administrator {
   isFinishing = false
   readonly counts = { wishes: 0, refused: 0 }
   readonly #world: World
-  #errand: RetriedRequest | null = null
+  /** The request in progress. */
+  #request: RetriedRequest | null = null
 
   constructor(world: World) {
     this.#world = world
   }
 
   get isIdle(): boolean {
-    return this.#errand === null
+    return this.#request === null
   }
 
   async step(): Promise<void> {
-    if (this.#errand === null && !this.isFinishing && this.#world.random() < REQUEST_RATE)
+    if (this.#request === null && !this.isFinishing && this.#world.random() < REQUEST_RATE)
       await this.#startRequest()
-    const ending = this.#errand?.step() ?? null
-    if (ending === null || ending === 'failed') return
-    if (!ending.ok) {
+    const outcome = this.#request?.step() ?? null
+    if (outcome === null || outcome === 'failed') return
+    if (!outcome.ok) {
       this.counts.refused += 1
-      this.#world.trace.add('admin', `is refused: ${ending.refusal.code}`)
+      this.#world.trace.add('admin', `is refused: ${outcome.refusal.code}`)
     }
-    this.#errand = null
+    this.#request = null
   }
 
   async #startRequest(): Promise<void> {
     const { random, pick, trace } = this.#world
-    const command = this.#draw()
+    const command = this.#randomCommand()
     if (command === null) return
     if (command.type === 'member.add') {
       const node = this.#world.node(command.nodeId)
@@ -46,24 +47,26 @@ export class Administrator {
     }
     this.counts.wishes += 1
     trace.add('admin', `wishes: ${JSON.stringify(command)}`)
-    const members = () => pick(this.#world.members().filter(({ alive }) => alive))
-    this.#errand = new RetriedRequest({ command }, `wish-${this.counts.wishes}`, {
+    const pickLiveMember = () => pick(this.#world.members().filter(({ alive }) => alive))
+    this.#request = new RetriedRequest({ command }, `wish-${this.counts.wishes}`, {
       random,
-      pick: members,
+      pick: pickLiveMember,
     })
   }
 
-  #draw(): Command | null {
+  #randomCommand(): Command | null {
     const { random, pick, nodes, observer } = this.#world
     const { book: memberList, removed } = observer.ledger
-    const fresh = nodes.find(node => node.starts === 0)?.nodeId
+    const neverStarted = nodes.find(node => node.starts === 0)?.nodeId
     const member = pick(memberList)?.nodeId
+    // A member's `dataUuid` is null until it has connected for the first time.
     const newcomer = pick(memberList.filter(({ dataUuid }) => dataUuid === null))?.nodeId
     const leaving = pick(memberList.filter(each => each.leaving === true))?.nodeId
     const dice = random()
-    if (dice < 0.35) return fresh === undefined ? null : add(fresh, null)
-    if (dice < 0.5) return fresh === undefined ? null : add(fresh, member ?? null)
-    if (dice < 0.6) return fresh === undefined || !member ? null : addInPlace(fresh, member)
+    if (dice < 0.35) return neverStarted === undefined ? null : add(neverStarted, null)
+    if (dice < 0.5) return neverStarted === undefined ? null : add(neverStarted, member ?? null)
+    if (dice < 0.6)
+      return neverStarted === undefined || !member ? null : addInPlace(neverStarted, member)
     if (dice < 0.66) return newcomer === undefined ? null : remove(newcomer)
     if (dice < 0.72) return leaving === undefined ? null : { type: 'member.keep', nodeId: leaving }
     if (dice < 0.84) {

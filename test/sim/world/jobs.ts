@@ -22,14 +22,14 @@ const REMOVAL_EVERY_MS = 100
 
 /** What a node's jobs need to know about the rest of the cluster. */
 export type ClusterContext = {
-  /** Whether the leader changes the Raft membership to match the replicated member list. */
+  /** Whether the leader changes the Raft membership to match the replicated member list (the "book"). */
   readonly followsBook: boolean
   readonly nodes: () => readonly SimulatedNode[]
   readonly onRetired: (node: SimulatedNode) => void
 }
 
 /** Call at each start of a node. A crash ends the jobs along with the node's timers. */
-export function startJobs(node: SimulatedNode, company: ClusterContext): void {
+export function startJobs(node: SimulatedNode, context: ClusterContext): void {
   const { gateway, driver, process: clock, record, store } = node
   const { log } = record
   new LeaderJobs(leaderJobsOptions, {
@@ -39,7 +39,7 @@ export function startJobs(node: SimulatedNode, company: ClusterContext): void {
     nextDueMs: () => store.reads.nextDueMs(),
     hasPendingDeletions: () => store.reads.hasPendingDeletions(),
     openJobs: limit => store.reads.jobs.openJobs(limit),
-    hasDataToTidy: before => store.reads.personal.hasRowsToTidy(before),
+    hasDataToTidy: cutoffs => store.reads.personal.hasRowsToTidy(cutoffs),
     kept: () => store.reads.retentionStats(),
     past: {
       // Ended allocations are kept, because the final check looks for every acknowledged one.
@@ -54,16 +54,16 @@ export function startJobs(node: SimulatedNode, company: ClusterContext): void {
   })
   startOfficeJobs(node)
   startWebhookJob(node)
-  if (!company.followsBook) return
+  if (!context.followsBook) return
   new MemberJob(memberJobOptions, {
     gateway,
     raft: driver,
     addressBook: () => store.reads.cluster()?.members ?? null,
-    connected: () => company.nodes().flatMap(asConnectedNode),
+    connected: () => context.nodes().flatMap(asConnectedNode),
     clock,
     log,
   })
-  watchForRemoval(node, company)
+  watchForRemoval(node, context)
 }
 
 export function raftAddress(nodeId: number): string {
@@ -72,6 +72,7 @@ export function raftAddress(nodeId: number): string {
 
 function asConnectedNode({ nodeId, alive }: SimulatedNode): readonly ConnectedNode[] {
   const addresses = { raftAddress: raftAddress(nodeId), apiAddress: `node-${nodeId}:8000` }
+  // `named`: the addresses come from the `nodes` list in the node's configuration.
   return alive ? [{ nodeId, dataUuid: `data-${nodeId}`, ...addresses, named: true }] : []
 }
 

@@ -17,7 +17,7 @@ const PAGE_ROWS = 1000
 
 /** Does not cache `store.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements State {
-  readonly #numbers = new Map<NumberKind, readonly NumberPoolView[]>()
+  readonly #poolsByKind = new Map<NumberKind, readonly NumberPoolView[]>()
 
   constructor(readonly store: Pick<StoreView, 'reads'>) {}
 
@@ -35,6 +35,7 @@ export class ImportState implements State {
     return storedVrf !== null && reads.hasExactReservation(storedVrf.id, cidr)
   }
 
+  /** The network with exactly this CIDR; null if there is none or the text is not a CIDR. */
   network(vrf: string, text: string): Network | null {
     const { reads } = this.store
     const storedVrf = reads.vrfNamed(vrf)
@@ -55,13 +56,14 @@ export class ImportState implements State {
     return this.store.reads.occupants(id, first, last, limit).map(holderOf)
   }
 
+  /** The number pools of this kind, as they were at the first call. */
   numbers(kind: NumberKind): readonly NumberPoolView[] {
-    let numbers = this.#numbers.get(kind)
+    let numbers = this.#poolsByKind.get(kind)
     if (numbers === undefined) {
       const { reads } = this.store
       const pools = allPages(page => reads.numberPoolPage([kind], page))
       numbers = Array.from(pools, pool => new NumberPoolSnapshot(reads, pool))
-      this.#numbers.set(kind, numbers)
+      this.#poolsByKind.set(kind, numbers)
     }
     return numbers
   }
@@ -92,6 +94,7 @@ function holderOf(occupant: Occupant): Holder {
 }
 
 class NumberPoolSnapshot implements NumberPoolView {
+  /** The pool's name. */
   readonly pool: string
   readonly first: number
   readonly last: number

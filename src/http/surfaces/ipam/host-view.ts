@@ -19,6 +19,7 @@ type HostContext = { readonly call: Call; readonly region: Region | null }
 const hostField = (name: keyof HostFacts) =>
   [stringOrNull, ({ details }: Allocation) => details?.host?.[name] ?? null] as const
 
+/** Each field is a pair: its schema, and a function that computes its value. */
 const HostView = view<Allocation, HostContext>('IpamHost', {
   host_id: [id, ({ id }, { call }) => uuidOf(call, 'host', id)],
   hostname: [stringOrNull, ({ hostname }) => hostname],

@@ -44,10 +44,10 @@ const createHost = defineRoute({
   example: uuid => ({ region_id: uuid('region', 6), hostname: 'web-1' }),
   answers: { 201: { description: 'The host.', schema: hostSchema } },
   handle: async (call, { body }) => {
-    const decided = await submitHosts(call, body, [body.hostname])
-    const [host] = resultOf(decided.result, 'bulk').allocations
+    const applied = await submitHosts(call, body, [body.hostname])
+    const [host] = resultOf(applied.result, 'bulk').allocations
     if (host === undefined) throw new Error('The ledger returned no host for the requested name.')
-    return hostAnswer(call, decided, host, `${IPAM_PATH}/hosts/${uuidOf(call, 'host', host.id)}`)
+    return hostAnswer(call, applied, host, `${IPAM_PATH}/hosts/${uuidOf(call, 'host', host.id)}`)
   },
 })
 
@@ -112,18 +112,18 @@ const updateHost = defineRoute({
     const ifRevision = ifMatchRevision(call)
     if (await isRelease(call, body)) {
       await requirePermission(call, 'release')
-      const decided = await release(call, { ifRevision }, body)
-      return hostAnswer(call, decided, expectAllocation(decided.result))
+      const applied = await release(call, { ifRevision }, body)
+      return hostAnswer(call, applied, expectAllocation(applied.result))
     }
     const command = { type: 'host.update', id, ifRevision, set: changesOf(body) } as const
-    const decided = await submit(call, command, body)
-    return hostAnswer(call, decided, expectAllocation(decided.result))
+    const applied = await submit(call, command, body)
+    return hostAnswer(call, applied, expectAllocation(applied.result))
   },
 })
 
 type HostChange = HostInput & { readonly hostname?: string; readonly status?: string }
 
-/** @throws ApiError 400, 404 */
+/** Whether the update releases the host, in which case it must change nothing else. @throws ApiError 400, 404 */
 async function isRelease(call: Call, { status, ...otherFields }: HostChange): Promise<boolean> {
   if (status === 'Reserved')
     throw invalid(
@@ -186,12 +186,12 @@ type ReleaseOptions = Pick<ReleaseAllocationCommand, 'ifRevision' | 'reason'>
 
 /** Releases the host named in the path. @throws ApiError 404, Refused */
 async function release(call: Call, options: ReleaseOptions, body: object): Promise<CommandResult> {
-  const text = call.param('id')
+  const uuid = call.param('id')
   await call.awaitNewest()
-  const { id } = findHostInAnyStatus(call, text)
+  const { id } = findHostInAnyStatus(call, uuid)
   return orNotFound(
     submit(call, { type: 'allocation.release', id, ...options }, body),
-    notFound('host', text),
+    notFound('host', uuid),
   )
 }
 
@@ -256,11 +256,11 @@ async function orNotFound(
 
 function hostAnswer(
   call: Call,
-  decided: CommandResult,
+  applied: CommandResult,
   host: Allocation,
   location?: string,
 ): Answer {
-  return writeAnswer(decided, host, hostText(call, host), location)
+  return writeAnswer(applied, host, hostText(call, host), location)
 }
 
 /** Fixed paths come before those with an id. */

@@ -21,6 +21,7 @@ export const pageQuery = {
   ),
 }
 
+/** The pagination parameters of a request. */
 export type PageAsked = { readonly page?: number; readonly page_size?: number }
 
 export function windowOf({ page = 1, page_size: size = PAGE_SIZE_DEFAULT }: PageAsked): Window {

@@ -18,7 +18,7 @@ type ConversionBody = HostInput & { readonly region_name?: string; readonly host
 /** Fields that regions and hosts share. */
 const sharedFields = ['description', 'owner', 'tags']
 
-/** @throws ApiError 400 if host fields are given for a region, or vice versa */
+/** The region or host to create. @throws ApiError 400 if host fields are given for a region, or vice versa */
 export function targetOf(
   reservation: Reservation,
   body: ConversionBody,

@@ -43,6 +43,7 @@ const createWebhook = defineRoute({
       {
         type: 'webhook.create',
         url: body.webhook_url,
+        // Stored encrypted. `WEBHOOK_SECRET` is not a key: it names what is being encrypted.
         secret: sealer.seal(newSecret(random), WEBHOOK_SECRET),
         events: body.events,
         description: body.description ?? null,
@@ -92,6 +93,7 @@ const updateWebhook = defineRoute({
   exampleId: uuid => uuid('webhook', 1),
   body: schemas.WebhookChange,
   example: { description: 'Tells the network team' },
+  // Reads the current webhook, so that an update may send its read-only fields back unchanged.
   shown: {
     schema: schemas.Webhook.schema,
     read: async call => {
