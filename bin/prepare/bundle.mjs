@@ -23,7 +23,7 @@ const banner = {
  * Only Express's Router is used. The rest (body parsers, charset and MIME tables) cannot be tree-shaken, and made up a
  * quarter of the code loaded at startup.
  */
-const routerOfExpress = {
+const expressRouterOnly = {
   name: 'router-of-express',
   setup(build) {
     build.onLoad({ filter: /node_modules[\\/]express[\\/]index\.js$/ }, () => ({
@@ -33,7 +33,7 @@ const routerOfExpress = {
 }
 
 /** Splits src/node into a bundle loaded on demand, as most commands do not need it. */
-const nodeApart = {
+const splitOffNode = {
   name: 'node-apart',
   setup(build) {
     build.onResolve({ filter: /\.\.\/node\/index\.js$/ }, () => ({
@@ -66,7 +66,7 @@ const common = {
   metafile: true,
 }
 const modules = { ...common, format: 'esm', banner }
-/** Each part is wrapped in a single function, as bin/load-part.ts expects. */
+/** A "part" is a bundle that bin/load-part.ts loads with V8's code cache. It must be wrapped in a single function. */
 const parts = {
   ...common,
   format: 'cjs',
@@ -90,10 +90,11 @@ const launcher = {
 export async function bundle() {
   const builds = [
     launcher,
-    { ...parts, entryPoints: ['bin/commands.ts'], plugins: [nodeApart] },
-    { ...parts, entryPoints: { node: 'src/node/index.ts' }, plugins: [routerOfExpress] },
-    { ...modules, entryPoints: ['bin/cluster.ts', ...threads('src')], splitting: true },
+    { ...parts, entryPoints: ['bin/commands.ts'], plugins: [splitOffNode] },
+    { ...parts, entryPoints: { node: 'src/node/index.ts' }, plugins: [expressRouterOnly] },
+    { ...modules, entryPoints: ['bin/cluster.ts', ...workerSources('src')], splitting: true },
   ]
+  // `translator()` returns the package name under which esbuild is installed.
   const results = await Promise.all(builds.map(options => require(translator()).build(options)))
   const files = which => results.flatMap(({ metafile }) => Object.keys(metafile[which]))
   const written = new Set(files('outputs').map(path => join(root, path)))
@@ -103,12 +104,12 @@ export async function bundle() {
   writeFileSync(join(bin, 'package.json'), '{ "type": "commonjs" }\n')
   writeFileSync(join(bin, 'cluster.js'), "import('../program/cluster.js')\n")
   writeFileSync(join(target, 'LICENSES.txt'), licences(files('inputs')))
-  redirectWorkersOfTests()
+  redirectTestWorkers()
 }
 
 /** Tests start hundreds of threads. They get the bundled ones, which users run too and which load faster. */
-function redirectWorkersOfTests() {
-  for (const source of threads('src')) {
+function redirectTestWorkers() {
+  for (const source of workerSources('src')) {
     const built = join(root, 'dist', source.replace(/\.ts$/, '.js'))
     const bundled = relative(dirname(built), join(target, basename(built))).replaceAll(sep, '/')
     if (existsSync(built)) writeFileSync(built, `import '${bundled}'\n`)
@@ -116,18 +117,18 @@ function redirectWorkersOfTests() {
 }
 
 /** Finds the worker entry points (`*-worker.ts`). */
-function threads(directory) {
+function workerSources(directory) {
   return readdirSync(join(root, directory), { withFileTypes: true }).flatMap(entry => {
     const path = join(directory, entry.name)
-    if (entry.isDirectory()) return path === join('src', 'web') ? [] : threads(path)
+    if (entry.isDirectory()) return path === join('src', 'web') ? [] : workerSources(path)
     return path.endsWith('-worker.ts') ? [path] : []
   })
 }
 
 /** The licence notices of the bundled packages. */
 function licences(inputs) {
-  const inside = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/
-  const folders = new Set(inputs.map(path => inside.exec(path)?.[0]).filter(Boolean))
+  const packageFolderPattern = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/
+  const folders = new Set(inputs.map(path => packageFolderPattern.exec(path)?.[0]).filter(Boolean))
   const texts = [...folders].sort().map(folder => {
     const { name, version, license } = JSON.parse(readFileSync(join(root, folder, 'package.json')))
     const file = readdirSync(join(root, folder)).find(entry => /^licen[cs]e/i.test(entry))

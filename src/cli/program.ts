@@ -254,8 +254,8 @@ function reportError(error: unknown, { stderr, isTerminal, environment }: Proces
   if (error instanceof CommanderError)
     return error.exitCode === 0 ? exitCodes.done : exitCodes.usage
   if (error instanceof InterruptedError) return exitCodes.interrupted
-  const { bad } = paintFor(isTerminal, environment)
-  stderr(`${bad('error:')} ${(error as Error).message}\n`)
+  const { bad: inErrorColor } = paintFor(isTerminal, environment)
+  stderr(`${inErrorColor('error:')} ${(error as Error).message}\n`)
   if (error instanceof CommandError) return error.exitCode
   if (error instanceof RefusedError && error.hint !== null) stderr(`${error.hint}\n`)
   return error instanceof UnreachableError ? exitCodes.unreachable : exitCodes.refused

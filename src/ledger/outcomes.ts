@@ -41,6 +41,7 @@ export type Refusal =
       readonly networks: number
       readonly reservations?: number
     }
+  /** The default VRF cannot be renamed or deleted. */
   | { readonly code: 'vrf-fixed'; readonly id: number }
   | { readonly code: 'network-not-found'; readonly id: number }
   | { readonly code: 'network-exists'; readonly id: number; readonly cidr: string }
@@ -68,7 +69,10 @@ export type Refusal =
       readonly claim: string
     }
   | { readonly code: 'too-many-vrfs'; readonly max: number }
-  /** Exceeds a command's row limit. `rows` is exact for a bulk; for moved claims, counting stops above `rowsMax`. */
+  /**
+   * The command would touch too many rows. `rows` is exact for a bulk request. For claims that would move to another
+   * network, counting stops once it exceeds `rowsMax`.
+   */
   | { readonly code: 'too-many-rows'; readonly rows: number; readonly rowsMax: number }
   | { readonly code: 'allocation-not-found'; readonly id: number }
   /** Already released or expired. */
@@ -85,7 +89,8 @@ export type Refusal =
   /** The allocation cannot be restored with its old expiry, because `until` has passed. */
   | { readonly code: 'lease-over'; readonly id: number; readonly until: string }
   /**
-   * The allocation cannot be restored, because its `least_recently_released` pool uses this release to choose blocks.
+   * The allocation cannot be restored: its pool has the strategy `least_recently_released`, which needs the record of
+   * the release to choose blocks.
    */
   | { readonly code: 'allocation-rests'; readonly id: number; readonly pool: string }
   | { readonly code: 'block-in-use'; readonly id: number; readonly networkIds: readonly number[] }
@@ -173,6 +178,7 @@ export type Refusal =
 /** `ip`: address blocks; `number`: RT, RD, VLAN, ASN. Each kind has its own namespace. */
 export type PoolKind = 'ip' | 'number'
 
+/** What occupies an address that was asked for. */
 export type ClaimHolder = {
   readonly kind: 'allocation' | 'hold' | 'reservation' | 'gateway'
   /** The claim's id, or the network's id for a gateway. */

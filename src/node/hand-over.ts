@@ -24,6 +24,7 @@ export async function handOver(
 /** Transfer candidates, most up to date first. Empty unless this node leads. */
 function candidates({ role, nodeId, progress, membership }: RaftStatus): NodeId[] {
   if (role !== 'leader') return []
+  // A peer's `match` is the last log index that it is known to have.
   return progress
     .filter(
       peer => peer.nodeId !== nodeId && peer.active && membership.voters.includes(peer.nodeId),

@@ -29,6 +29,7 @@ export async function openIdentity({
   // to decrypt older values.
   const localSecret =
     secret === null ? await ownSecret(dataDirectory) : await readOwnSecret(dataDirectory)
+  // Encrypts stored secrets, such as signing keys and webhook secrets.
   const sealer = new Sealer(
     secret ?? localSecret,
     random,

@@ -285,7 +285,7 @@ export class CoreLoop {
     for (const { from, messages } of this.#inbox.splice(0))
       for (const message of messages) if (message.from === from) this.#receive(message)
     this.#advanceTime()
-    this.ledgerClock.follow()
+    this.ledgerClock.follow() // A follower syncs to the leader's timestamps; a new leader starts issuing them.
     this.#events.onTurn()
     for (let round = 0; round < READY_ROUNDS_MAX && this.#running; round++) {
       this.#snapshots?.proceed()
@@ -330,6 +330,7 @@ export class CoreLoop {
 
   /** Sends before writing locally, so that leader and followers write in parallel (Ongaro's thesis, 10.2.1). */
   #perform(ready: Ready): void {
+    // `divert` starts a transfer for each snapshot message, and returns the other messages.
     this.#outbox.add(this.#snapshots?.divert(ready.messages) ?? ready.messages)
     this.#outbox.send()
     if (ready.status !== null) {
@@ -362,7 +363,7 @@ export class CoreLoop {
     this.#events.onEntry(entry)
   }
 
-  /** Runs at most once per tick, and only while no write is in progress. */
+  /** Runs at most once per tick, and never during a write. Followers still need the entries after `held`. */
   #compactIfWorthwhile(): void {
     if (!this.#compactionDue || this.#logWriter.busy) return
     this.#compactionDue = false

@@ -1,5 +1,5 @@
-// Indexed reads of per-user data: share links, saved filters, notifications and rules. Lists with a size limit are read
-// in full.
+// Indexed reads of per-user data: share links, saved filters, notifications and rules. Lists whose length is capped
+// are read whole, without paging.
 import type {
   Command,
   Crossing,
@@ -107,6 +107,7 @@ export class SqlitePersonalReads implements PersonalReads {
     return this.#activeRules.all(afterId, limit)
   }
 
+  /** The resources that have reached the rule's threshold and were already reported. */
   crossingsOf(ruleId: number): readonly Crossing[] {
     return this.#crossingsOf.all(ruleId)
   }

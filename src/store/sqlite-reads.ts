@@ -1,5 +1,6 @@
 // Reads on the main thread. Each is one indexed statement or a lookup in the memory of the ledger (the state machine).
-// reads.ts documents the methods. In the SQL, `claims` holds live (status 0) and held allocations.
+// reads.ts documents the methods. In the SQL, `claims` holds live (status 0) and held allocations, and
+// `changes.line` is a serialized change.
 import type {
   Address,
   AddressRange,
@@ -53,6 +54,7 @@ import { type DeletedPools, deletedPoolsReader, withDeletion } from './tables/de
 import type { State } from './tables/state-row.js'
 import { SqliteWebhookReads } from './webhook-reads.js'
 
+/** When the next lease, hold and reservation end. */
 type Due = Readonly<Record<'expires' | 'held' | 'reserved', number | null>>
 
 export class SqliteReads implements Reads {
@@ -75,8 +77,8 @@ export class SqliteReads implements Reads {
   readonly #oldestPosition: Statement<[], number>
   readonly #due: Statement<[], Due>
   readonly #expiredCountAt: Statement<[number, number, number], number>
-  readonly #oldestLine: Statement<[], string>
-  readonly #oldestKeyMs: Statement<[], number | null>
+  readonly #oldestChangeLine: Statement<[], string>
+  readonly #oldestIdempotencyKeyMs: Statement<[], number | null>
 
   constructor(db: Database, dependencies: { readonly ledger: Ledger; readonly state: State }) {
     this.#ledger = dependencies.ledger
@@ -118,10 +120,10 @@ export class SqliteReads implements Reads {
            + (SELECT count(*) FROM reservations WHERE expires_ms <= ?)`,
       )
       .pluck() as Statement<[number, number, number], number>
-    this.#oldestLine = db
+    this.#oldestChangeLine = db
       .prepare<[], string>('SELECT line FROM changes ORDER BY position LIMIT 1')
       .pluck() as Statement<[], string>
-    this.#oldestKeyMs = db
+    this.#oldestIdempotencyKeyMs = db
       .prepare<[], number | null>('SELECT min(time_ms) FROM idempotency')
       .pluck() as Statement<[], number | null>
   }
@@ -357,13 +359,16 @@ export class SqliteReads implements Reads {
 
   retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
     const { changeCount, idempotencyCount } = this.#state
-    const line = this.#oldestLine.get()
+    const line = this.#oldestChangeLine.get()
     return {
       changes: {
         count: changeCount,
         oldestMs: line === undefined ? null : parseChangeLine(line).timeMs,
       },
-      idempotency: { count: idempotencyCount, oldestMs: this.#oldestKeyMs.get() ?? null },
+      idempotency: {
+        count: idempotencyCount,
+        oldestMs: this.#oldestIdempotencyKeyMs.get() ?? null,
+      },
     }
   }
 

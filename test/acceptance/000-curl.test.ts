@@ -26,6 +26,7 @@ const createdIds: {
 }
 
 t.test('every curl example of the /ipam specification gets its documented response', async t => {
+  // FAST_REVIEWS makes the leader evaluate notification rules every second. `admin` is a token.
   const { urls, admin } = await startSignedInCluster(t, 3, FAST_REVIEWS)
   const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
   const world = new IpamWorld(baseUrl, admin)
@@ -66,6 +67,7 @@ async function prepare(
     ids.set('aa0e8400-e29b-41d4-a716-446655440005', await world.notification())
   }
   if (endpoint === 'GET /ipam/webhooks/{webhook_id}/deliveries') {
+    // The webhook posts to the cluster itself. That fails, but any delivery attempt will do.
     const hook = {
       webhook_url: `${world.url}/livez`,
       events: ['region.created'],
@@ -73,6 +75,7 @@ async function prepare(
     }
     const id = stringField(await world.post('/ipam/webhooks', hook), 'webhook_id')
     ids.set('cc0e8400-e29b-41d4-a716-446655440007', id)
+    // Creating the region 10.5.26.0/24 triggers the webhook.
     await world.region(5, 26, 'an event')
     await world.delivery(id)
   }
@@ -96,21 +99,25 @@ async function prepare(
 
 function checkResponse(
   t: Test,
-  { heading, endpoint, command, printed }: CurlExample,
+  { heading, endpoint, command, printed: documented }: CurlExample,
   answer: CurlAnswer,
 ): void {
   const body: unknown = answer.body === '' ? undefined : JSON.parse(answer.body)
-  const candidates = printed.filter(({ status }) => status === answer.status)
-  const objections = candidates.map(one =>
+  const candidates = documented.filter(({ status }) => status === answer.status)
+  const differencesPerCandidate = candidates.map(one =>
     one.body === undefined ? [] : differencesFrom(body, one.body, command),
   )
-  const best = objections.sort((a, b) => a.length - b.length)[0]
+  const fewestDifferences = differencesPerCandidate.sort((a, b) => a.length - b.length)[0]
   const name = `${heading}: ${endpoint}`
-  const expectedStatuses = printed.map(({ status }) => status).join(' or ')
+  const expectedStatuses = documented.map(({ status }) => status).join(' or ')
   t.ok(
-    best !== undefined,
+    fewestDifferences !== undefined,
     `${name} is ${expectedStatuses}, not ${answer.status}: ${answer.body.slice(0, 300)}`,
   )
-  t.same(best ?? [], [], `${name} matches the documented response: ${answer.body.slice(0, 300)}`)
+  t.same(
+    fewestDifferences ?? [],
+    [],
+    `${name} matches the documented response: ${answer.body.slice(0, 300)}`,
+  )
   t.comment(`${heading.padEnd(44)} ${endpoint.padEnd(52)} ${answer.status}`)
 }

@@ -1,4 +1,4 @@
-// Measures the state machine's cost of one allocation.create and one block.allocate, by entries per transaction.
+// Measures the state machine's cost of one allocation.create and one block.allocate, for several batch sizes.
 // npm run bench:apply
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -18,19 +18,19 @@ import {
 
 const ENTRIES = 16_384
 const NETWORKS = 8
-const BATCHES = [1, 64, 256]
+const BATCH_SIZES = [1, 64, 256]
 const ROUNDS = 3
 
 type Cost = { readonly wallMicros: number; readonly cpuMicros: number }
 
 /** A workload: `prepare` creates the numbered network or pool, and `take` allocates in it. */
-type Work = {
+type Workload = {
   readonly name: string
   readonly prepare: (network: number) => Command
   readonly take: (network: number, at: number) => Command
 }
 
-const works: readonly Work[] = [
+const workloads: readonly Workload[] = [
   {
     name: 'allocation.create',
     prepare: network => createNetwork(`10.${network}.0.0/16`),
@@ -43,7 +43,7 @@ const works: readonly Work[] = [
   },
 ]
 
-async function measure(work: Work, batchSize: number, directory: string): Promise<Cost> {
+async function measure(workload: Workload, batchSize: number, directory: string): Promise<Cost> {
   const store = await Store.open(
     { directory, cachePagesBytes: 64 << 20, initialMembership: membership },
     { log: silentLog },
@@ -51,14 +51,15 @@ async function measure(work: Work, batchSize: number, directory: string): Promis
   const entries = new EntryMaker()
   store.apply([entries.command(genesis)])
   for (let network = 1; network <= NETWORKS; network++) {
-    store.apply([entries.command(work.prepare(network))])
+    store.apply([entries.command(workload.prepare(network))])
   }
-  const creates = Array.from({ length: ENTRIES }, (_, at) =>
-    entries.command(work.take(1 + (at % NETWORKS), at)),
+  const allocations = Array.from({ length: ENTRIES }, (_, at) =>
+    entries.command(workload.take(1 + (at % NETWORKS), at)),
   )
   // The first quarter warms up the JIT compiler and is not measured.
-  for (let at = 0; at < ENTRIES / 4; at += batchSize) store.apply(creates.slice(at, at + batchSize))
-  const measured = creates.slice(ENTRIES / 4)
+  for (let at = 0; at < ENTRIES / 4; at += batchSize)
+    store.apply(allocations.slice(at, at + batchSize))
+  const measured = allocations.slice(ENTRIES / 4)
   const startedCpu = process.cpuUsage()
   const started = performance.now()
   for (let at = 0; at < measured.length; at += batchSize) {
@@ -70,23 +71,23 @@ async function measure(work: Work, batchSize: number, directory: string): Promis
   return { wallMicros, cpuMicros: (user + system) / measured.length }
 }
 
-async function report(work: Work, batchSize: number, directory: string): Promise<void> {
+async function report(workload: Workload, batchSize: number, directory: string): Promise<void> {
   const costs: Cost[] = []
   for (let round = 0; round < ROUNDS; round++) {
     costs.push(
-      await measure(work, batchSize, join(directory, `${work.name}-${batchSize}-${round}`)),
+      await measure(workload, batchSize, join(directory, `${workload.name}-${batchSize}-${round}`)),
     )
   }
   const least = (pick: (cost: Cost) => number) => Math.min(...costs.map(pick)).toFixed(1)
   console.log(
-    `batch ${String(batchSize).padStart(3)}: ${least(cost => cost.wallMicros)} us wall, ${least(cost => cost.cpuMicros)} us CPU per ${work.name} (best of ${ROUNDS})`,
+    `batch ${String(batchSize).padStart(3)}: ${least(cost => cost.wallMicros)} us wall, ${least(cost => cost.cpuMicros)} us CPU per ${workload.name} (best of ${ROUNDS})`,
   )
 }
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-bench-'))
 try {
-  for (const work of works) {
-    for (const batchSize of BATCHES) await report(work, batchSize, directory)
+  for (const workload of workloads) {
+    for (const batchSize of BATCH_SIZES) await report(workload, batchSize, directory)
   }
 } finally {
   rmSync(directory, { recursive: true, force: true })

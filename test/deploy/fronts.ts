@@ -7,6 +7,7 @@ import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { freePorts, projectRoot } from '../support/processes.js'
 import { until } from '../system/until.js'
 
+/** A running load balancer: its URL, and the CA that signed its certificate. */
 export type Front = { readonly url: string; readonly ca: string }
 export type Balancer = 'haproxy' | 'nginx'
 

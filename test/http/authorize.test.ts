@@ -1,5 +1,5 @@
 // Authentication and permissions on `/api/v1` ("core") and `/api` ("office"), also on a node that lags behind the log.
-// Commands in `gateway.unheard` are committed, but not yet applied on this node.
+// Commands in `gateway.unapplied` are committed, but not yet applied on this node.
 import { networkInterfaces } from 'node:os'
 import t from 'tap'
 import { WebSocket } from 'ws'
@@ -43,18 +43,18 @@ t.test(
     t.equal(
       (await harness.call('GET', NETWORKS, undefined, basic)).status,
       200,
-      "a proxy's own scheme",
+      'another scheme is ignored, as it may be meant for a proxy',
     )
-    for (const empty of ['Bearer', 'bearer ', 'Bearer a b'])
+    for (const malformed of ['Bearer', 'bearer ', 'Bearer a b'])
       t.equal(
-        (await harness.call('GET', NETWORKS, undefined, { authorization: empty })).status,
+        (await harness.call('GET', NETWORKS, undefined, { authorization: malformed })).status,
         401,
-        empty,
+        malformed,
       )
   },
 )
 
-t.test('where core requires a token, roles decide', async t => {
+t.test('when /api/v1 requires a token, the role decides what is allowed', async t => {
   const office = await startOffice(t, { auth: 'required' })
   const { harness } = office
   const tokens = { admin: '', manager: '', reader: '' }
@@ -111,7 +111,7 @@ t.test('a node that has not applied a deactivation yet still refuses the user', 
         if (kind === 'permanent' && path.endsWith('/refresh')) continue
         const token = kind === 'access' ? await office.token('manager') : permanent
         gateway.unapplied.push(deactivate(office, 'manager'))
-        t.equal(office.user('manager').isActive, true, 'it does not know yet')
+        t.equal(office.user('manager').isActive, true, 'the node has not applied it yet')
         const { status } = await office.as(token, method, path, body)
         t.equal(status, 401, `${auth}, ${kind}: ${method} ${path}`)
         gateway.apply({ type: 'user.update', id: 2, ifRevision: null, set: { isActive: true } })
@@ -179,31 +179,31 @@ t.test('a node without a leader still serves its metrics and status', async t =>
 })
 
 t.test(
-  'a page of another site may write with a token, which no browser sends by itself',
+  'a cross-site request may write only with a token, as browsers never send one automatically',
   async t => {
     const office = await startOffice(t)
-    const page = { 'sec-fetch-site': 'cross-site', origin: 'https://elsewhere.example' }
+    const crossSiteHeaders = { 'sec-fetch-site': 'cross-site', origin: 'https://elsewhere.example' }
     const token = await office.token('reader')
-    t.equal((await office.harness.call('POST', NETWORKS, CIDR, page)).status, 403)
-    t.equal(statusAndCode(await office.login('reader', 'x', page)), '403 FOREIGN_PAGE')
-    t.equal((await office.as(token, 'POST', NETWORKS, CIDR, page)).status, 201)
+    t.equal((await office.harness.call('POST', NETWORKS, CIDR, crossSiteHeaders)).status, 403)
+    t.equal(statusAndCode(await office.login('reader', 'x', crossSiteHeaders)), '403 FOREIGN_PAGE')
+    t.equal((await office.as(token, 'POST', NETWORKS, CIDR, crossSiteHeaders)).status, 201)
   },
 )
 
 t.test('from another machine, only admins may change members or take backups', async t => {
   const addresses = Object.values(networkInterfaces()).flatMap(list => list ?? [])
-  const outer = addresses.find(({ internal, family }) => !internal && family === 'IPv4')
-  if (outer === undefined) {
+  const external = addresses.find(({ internal, family }) => !internal && family === 'IPv4')
+  if (external === undefined) {
     t.pass('this machine has no other address', { skip: true })
     return
   }
   const office = await startOffice(t, { listen: [{ host: '0.0.0.0', port: 0 }] })
-  const keep = ['POST', '/api/v1/cluster/keep', { node_id: 9 }] as const
-  t.equal((await office.harness.call(...keep)).status, 404, 'from this machine')
+  const cancelRemoval = ['POST', '/api/v1/cluster/keep', { node_id: 9 }] as const
+  t.equal((await office.harness.call(...cancelRemoval)).status, 404, 'from this machine')
   const [admin, manager] = [await office.token('admin'), await office.token('manager')]
-  office.harness.url = `http://${outer.address}:${office.harness.port}`
+  office.harness.url = `http://${external.address}:${office.harness.port}`
   for (const [method, path, body] of [
-    keep,
+    cancelRemoval,
     ['DELETE', '/api/v1/cluster/nodes/9', undefined],
     ['GET', '/api/v1/backup', undefined],
   ] as const) {
@@ -212,7 +212,7 @@ t.test('from another machine, only admins may change members or take backups', a
     const { status } = await office.as(admin, method, path, body)
     t.notOk([401, 403].includes(status), `${path} as admin: ${status}`)
   }
-  t.equal((await office.as(admin, ...keep)).status, 404)
+  t.equal((await office.as(admin, ...cancelRemoval)).status, 404)
   t.equal((await office.harness.call('GET', NETWORKS)).status, 200, 'everything else is open')
 })
 
@@ -220,13 +220,13 @@ t.test('a watch ends when its user is deactivated or logs out', async t => {
   const office = await startOffice(t, { watchHeartbeatMs: 20 })
   const { harness } = office
   let text = ''
-  const begin = async (token: string) => {
+  const readWatch = async (token: string) => {
     const response = await fetch(`${harness.url}/api/v1/watch`, {
       headers: { authorization: `Bearer ${token}` },
     })
     for await (const chunk of response.body ?? []) text += Buffer.from(chunk).toString()
   }
-  const watched = begin(await office.token('reader'))
+  const watched = readWatch(await office.token('reader'))
   await until(() => harness.gateway.readsAsked.length > 1)
   harness.gateway.apply({ type: 'vrf.create', name: 'seen', description: null })
   await until(() => text.includes('"seen"'))
@@ -246,6 +246,7 @@ t.test('a watch ends when its user is deactivated or logs out', async t => {
   t.equal(await closed, 4401, 'a logout is noticed at the next heartbeat')
 })
 
+// `reads`: the route accepts a read consistency level. `direct`: it concerns only this node.
 t.test('every GET route that needs a token declares `reads` or `direct`', async t => {
   for (const surface of [coreSurface, poolsSurface, officeSurface])
     for (const route of surface.routes) {

@@ -192,17 +192,17 @@ t.test('an invalid allocation or reservation is refused with the field and the r
       reason: '必须是形如2026-12-31T23:59:59Z的时间',
     },
   )
-  const tagged = await office.as(
+  const conditional = await office.as(
     manager,
     'PUT',
     `${PATH}/10.0.0.2/reserve`,
     {},
     { 'if-match': '"1"' },
   )
-  t.equal(statusAndCode(tagged), '412 REVISION_MISMATCH', 'a free address has no entity tag')
+  t.equal(statusAndCode(conditional), '412 REVISION_MISMATCH', 'a free address has no entity tag')
 })
 
-t.test('a reservation is its holder’s until it is released', async t => {
+t.test('only its holder or an admin can release a reservation', async t => {
   const office = await startWithSubnet(t)
   await office.add('other', 'manager')
   const [manager, other, admin] = [
@@ -226,15 +226,15 @@ t.test('a reservation is its holder’s until it is released', async t => {
   })
   const { message: _message, ...fields } = reserved.json
   t.strictSame((await office.as(manager, 'GET', `${PATH}/10.0.0.2`)).json, fields)
-  const theirs = await office.as(
+  const byOtherUser = await office.as(
     other,
     'PUT',
     `${PATH}/10.0.0.2/release`,
     {},
     { 'accept-language': 'zh' },
   )
-  t.equal(statusAndCode(theirs), '422 IP_RESERVED_BY_OTHER')
-  t.equal(theirs.json.error.message, '该IP地址由其他用户保留，不能释放')
+  t.equal(statusAndCode(byOtherUser), '422 IP_RESERVED_BY_OTHER')
+  t.equal(byOtherUser.json.error.message, '该IP地址由其他用户保留，不能释放')
   const freed = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, { reason: 'no need' })
   t.match(freed.json, {
     status: 'available',
@@ -266,8 +266,8 @@ t.test(
     const release = (ip: string, headers = {}) =>
       office.as(manager, 'PUT', `${PATH}/${ip}/release`, { reason: '设备下线' }, headers)
     const created = await allocate(office, manager)
-    const late = await release('10.0.0.2', { 'if-match': '"1"' })
-    t.equal(statusAndCode(late), '412 REVISION_MISMATCH')
+    const stale = await release('10.0.0.2', { 'if-match': '"1"' })
+    t.equal(statusAndCode(stale), '412 REVISION_MISMATCH')
     const freed = await release('10.0.0.2', { 'if-match': String(created.headers.get('etag')) })
     t.match(freed.json, { id: null, status: 'available', hostname: null, subnet_id: 1 })
     t.match((await office.harness.call('GET', '/api/v1/allocations/alloc-1')).json, {

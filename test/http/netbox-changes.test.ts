@@ -5,7 +5,7 @@ import { startNetBox } from './netbox.js'
 const PREFIX = 'ipam/prefixes/1/'
 const IP = 'ipam/ip-addresses/1/'
 
-t.test('an object of any kind can be sent back, which changes nothing', async t => {
+t.test('a PUT of what GET returned changes nothing, for every kind of object', async t => {
   const netbox = await startNetBox(t)
   const { office, token } = netbox
   // Include values that the NetBox API would refuse, normalize or hide.
@@ -49,40 +49,43 @@ t.test('an object of any kind can be sent back, which changes nothing', async t 
   )
 })
 
-t.test('null for a list or a flag, and the same tags once more, change nothing', async t => {
-  const netbox = await startNetBox(t)
-  await netbox.callNativeApi('POST', 'networks', {
-    cidr: '10.0.0.0/24',
-    tags: ['status=reserved', 'a', 'b'],
-  })
-  const { headers } = await netbox.ask('PATCH', PREFIX, { is_pool: true })
-  for (const body of [
-    { tags: null, custom_fields: null, is_pool: null },
-    { status: { value: 'reserved' } },
-    { tags: [{ slug: 'b' }, { slug: 'a' }] },
-  ])
-    t.equal((await netbox.ask('PATCH', PREFIX, body)).headers.get('etag'), headers.get('etag'))
-})
+t.test(
+  'a PATCH changes nothing if it sends null for a list or flag, or repeats current values',
+  async t => {
+    const netbox = await startNetBox(t)
+    await netbox.callNativeApi('POST', 'networks', {
+      cidr: '10.0.0.0/24',
+      tags: ['status=reserved', 'a', 'b'],
+    })
+    const { headers } = await netbox.ask('PATCH', PREFIX, { is_pool: true })
+    for (const body of [
+      { tags: null, custom_fields: null, is_pool: null },
+      { status: { value: 'reserved' } },
+      { tags: [{ slug: 'b' }, { slug: 'a' }] },
+    ])
+      t.equal((await netbox.ask('PATCH', PREFIX, body)).headers.get('etag'), headers.get('etag'))
+  },
+)
 
 t.test(
   'the custom field "expires" is the lease expiry, unless a field of that name is defined',
   async t => {
     const netbox = await startNetBox(t)
     await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24' })
-    const until = (expires: string | null) => ({ custom_fields: { expires } })
+    const withExpiry = (expires: string | null) => ({ custom_fields: { expires } })
     const leaseExpiry = async () =>
       (await netbox.callNativeApi('GET', 'allocations/alloc-1')).json.expires_at ?? null
     const [first, second] = ['2030-02-01T00:00:00Z', '2030-03-01T00:00:00Z'] as const
-    await netbox.create(`${PREFIX}available-ips/`, until(first))
+    await netbox.create(`${PREFIX}available-ips/`, withExpiry(first))
     t.equal(await leaseExpiry(), first)
-    const renew = () => netbox.ask('PATCH', IP, until(second), { 'idempotency-key': 'once' })
-    t.match((await renew()).json, until(second))
-    t.match((await renew()).json, until(second), 'sent again')
+    const renew = () => netbox.ask('PATCH', IP, withExpiry(second), { 'idempotency-key': 'once' })
+    t.match((await renew()).json, withExpiry(second))
+    t.match((await renew()).json, withExpiry(second), 'sent again')
     t.equal(await leaseExpiry(), second)
-    t.equal((await netbox.ask('PATCH', IP, until('2020-01-01'))).status, 400)
-    t.same((await netbox.ask('PATCH', IP, until(null))).json.custom_fields, {})
+    t.equal((await netbox.ask('PATCH', IP, withExpiry('2020-01-01'))).status, 400)
+    t.same((await netbox.ask('PATCH', IP, withExpiry(null))).json.custom_fields, {})
     await netbox.create('extras/custom-fields/', { name: 'expires' })
-    t.match((await netbox.ask('PATCH', IP, until(first))).json, until(first))
+    t.match((await netbox.ask('PATCH', IP, withExpiry(first))).json, withExpiry(first))
     t.equal(await leaseExpiry(), null)
   },
 )
@@ -136,10 +139,10 @@ t.test('a bulk request may not use a route distinguisher twice', async t => {
     [2, 3].map(id => ({ id, name: 'a' })),
   )
   t.match(renamed.json, [{}, { name: [String] }], 'the error is at the index of its item')
-  for (const time of ['first', 'again'])
+  for (const attempt of ['first', 'again'])
     t.equal(
       (await netbox.ask('POST', path, { name: 'c', rd }, { 'idempotency-key': 'c' })).status,
       201,
-      time,
+      attempt,
     )
 })

@@ -21,7 +21,7 @@ t.test('the API version can be read with or without a token', async t => {
 })
 
 t.test(
-  'an object is made, read, changed and deleted, with a slash at the end or without',
+  'an object is created, read, updated and deleted, with or without a trailing slash',
   async t => {
     const { ask, url } = bound(await startNetBox(t))
     const created = await ask('POST', 'ipam/vrfs', { name: ' Mgmt ', description: '', parent: 7 })
@@ -46,7 +46,7 @@ t.test(
   },
 )
 
-t.test('lists have pages, filters, an order and a short form', async t => {
+t.test('lists support paging, filters, ordering and the brief form', async t => {
   const { ask, url } = bound(await startNetBox(t))
   const names = ['a', 'b', 'c', 'd', 'e']
   const bodies = names.map(name => ({ name, description: name === 'c' ? 'Third one' : '' }))
@@ -103,14 +103,14 @@ t.test('errors name the field, and in a bulk request appear at the index of the 
   t.match(list, { status: 400, json: [{}, { name: ['This field may not be blank.'] }] })
   t.equal((await ask('GET', 'ipam/vrfs/')).json.count, 0)
   await ask('POST', 'ipam/vrfs/', { name: 'a' })
-  const twice = await ask('POST', 'ipam/vrfs/', { name: 'a' })
-  t.match(twice, { status: 400, json: { name: ['VRF with this name already exists.'] } })
+  const duplicate = await ask('POST', 'ipam/vrfs/', { name: 'a' })
+  t.match(duplicate, { status: 400, json: { name: ['VRF with this name already exists.'] } })
   t.match(await ask('POST', 'ipam/vrfs/', '[1]'), { status: 400, json: { detail: String } })
   t.match(await ask('DELETE', 'ipam/vrfs/', [{}]), { status: 400 })
   t.match(await ask('PATCH', 'ipam/vrfs/', { name: 'b' }), { status: 400 })
 })
 
-t.test('several are changed and deleted by their ids', async t => {
+t.test('several objects are updated and deleted in one request, by id', async t => {
   const { ask } = bound(await startNetBox(t))
   await ask('POST', 'ipam/vrfs/', [{ name: 'a' }, { name: 'b' }])
   const changes = [2, 3].map(id => ({ id, description: `number ${id}` }))
@@ -128,9 +128,9 @@ t.test('ETags and idempotency keys work as in the other APIs', async t => {
   t.equal((await ask('GET', 'ipam/vrfs/2/', undefined, { 'if-none-match': tag })).status, 304)
   t.equal((await ask('PATCH', 'ipam/vrfs/2/', { name: 'b' }, { 'if-match': tag })).status, 200)
   t.equal((await ask('PATCH', 'ipam/vrfs/2/', { name: 'c' }, { 'if-match': tag })).status, 412)
-  const gone = { 'idempotency-key': 'gone' }
-  t.equal((await ask('DELETE', 'ipam/vrfs/2/', undefined, gone)).status, 204)
-  t.equal((await ask('DELETE', 'ipam/vrfs/2/', undefined, gone)).status, 204)
+  const deleteKey = { 'idempotency-key': 'gone' }
+  t.equal((await ask('DELETE', 'ipam/vrfs/2/', undefined, deleteKey)).status, 204)
+  t.equal((await ask('DELETE', 'ipam/vrfs/2/', undefined, deleteKey)).status, 204)
   t.equal((await ask('DELETE', 'ipam/vrfs/2/')).status, 404)
 })
 
@@ -148,7 +148,10 @@ t.test('OPTIONS describes the fields, and a CORS preflight still works', async t
   t.match(preflight.headers.get('access-control-allow-methods'), /POST/)
 })
 
-/** Binds `ask`, so that the result can be destructured. */
+/**
+ * Binds `ask`, so that the result can be destructured. `ask` sends a request under /api/ with a token;
+ * `office.harness.call` sends one without.
+ */
 function bound(netbox: Awaited<ReturnType<typeof startNetBox>>) {
   return { office: netbox.office, url: netbox.url, ask: netbox.ask.bind(netbox) }
 }

@@ -20,6 +20,7 @@ const NOT_FOUND = 'Resource not found'
 
 type TagOptions = { resourceType?: 'region' | 'host'; operation?: TagOperation; tags?: string[] }
 
+/** A resource to tag. `key` is its id as the client wrote it. */
 const item = (id: number): TagItem => ({ key: `key ${id}`, id })
 const items = (count: number) => Array.from({ length: count }, (_, at) => item(at + 1))
 const withDefaults = ({
@@ -29,11 +30,11 @@ const withDefaults = ({
 }: TagOptions) => ({
   ...{ resourceType, operation, tags },
 })
-const apply = (ids: readonly TagItem[], set: TagOptions = {}): Command => ({
-  ...{ type: 'tags.apply', items: ids, ...withDefaults(set) },
+const applyTags = (ids: readonly TagItem[], options: TagOptions = {}): Command => ({
+  ...{ type: 'tags.apply', items: ids, ...withDefaults(options) },
 })
-const createJob = (ids: readonly TagItem[], set: TagOptions = {}): Command => ({
-  ...{ type: 'job.create', items: ids, ...withDefaults(set) },
+const createJob = (ids: readonly TagItem[], options: TagOptions = {}): Command => ({
+  ...{ type: 'job.create', items: ids, ...withDefaults(options) },
 })
 const advance = (id: number, from: number, count: number): Command => ({
   ...{ type: 'job.advance', id, from, count },
@@ -74,7 +75,7 @@ t.test('tags are added, removed by key, and replaced', async t => {
   ] as [string[], TagOperation, string[], string[]][]) {
     const world = worldOfRegion(before)
     const what = `${operation} ${tags} to ${before}`
-    t.strictSame(applyAsAnn(world, apply([item(1)], { operation, tags })), [
+    t.strictSame(applyAsAnn(world, applyTags([item(1)], { operation, tags })), [
       { key: 'key 1', error: null },
     ])
     t.strictSame(tagsOf(world), after, what)
@@ -99,7 +100,7 @@ t.test('an operation that changes nothing succeeds and writes no history', async
     ['remove', ['c']],
     ['replace', ['a=1', 'b=']],
   ] as [TagOperation, string[]][]) {
-    t.match(applyAsAnn(world, apply([item(1)], { operation, tags })), [{ error: null }])
+    t.match(applyAsAnn(world, applyTags([item(1)], { operation, tags })), [{ error: null }])
     t.strictSame(world.lastChanges(), [])
   }
   t.strictSame(world.ledger.network(1), before)
@@ -109,7 +110,7 @@ t.test('an id that is not a region fails without affecting the others', async t 
   const world = worldOfRegion()
   const ids = [item(0), item(2), item(3), item(1), item(99)]
   t.strictSame(
-    applyAsAnn(world, apply(ids)).map(({ error }) => error),
+    applyAsAnn(world, applyTags(ids)).map(({ error }) => error),
     [NOT_FOUND, NOT_FOUND, NOT_FOUND, null, NOT_FOUND],
   )
   t.strictSame([tagsOf(world, 1), tagsOf(world, 2)], [['a=1'], []])
@@ -132,7 +133,7 @@ t.test('hosts are live addresses and ranges in a region or its child networks', 
   world.result(release(claims[6][0]))
   const ids = claims.map(([id], at) => ({ key: String(at), id }))
   t.strictSame(
-    applyAsAnn(world, apply(ids, { resourceType: 'host' })).map(({ error }) => error),
+    applyAsAnn(world, applyTags(ids, { resourceType: 'host' })).map(({ error }) => error),
     claims.map(([, error]) => error),
   )
   t.strictSame(world.rows.allocation(claims[2][0])?.tags, ['x', 'a=1'])
@@ -146,38 +147,38 @@ t.test('a Reserved region and its hosts can be tagged', async t => {
   const world = worldOfRegion()
   const host = world.allocation(allocate(1))
   world.result({ type: 'region.update', id: 1, ifRevision: null, set: { status: 'Reserved' } })
-  t.match(applyAsAnn(world, apply([item(1)])), [{ error: null }])
-  const tagHost = apply([item(host.id)], { resourceType: 'host' })
+  t.match(applyAsAnn(world, applyTags([item(1)])), [{ error: null }])
+  const tagHost = applyTags([item(host.id)], { resourceType: 'host' })
   t.match(applyAsAnn(world, tagHost), [{ error: null }])
 })
 
 t.test('a resource has at most 50 tags afterwards', async t => {
   const many = Array.from({ length: 49 }, (_, n) => `t${n}`)
   const world = worldOfRegion(many)
-  t.match(applyAsAnn(world, apply([item(1)], { tags: ['x', 'y'] })), [
+  t.match(applyAsAnn(world, applyTags([item(1)], { tags: ['x', 'y'] })), [
     { error: 'more than 50 tags' },
   ])
   t.strictSame(world.lastChanges(), [])
-  t.match(applyAsAnn(world, apply([item(1)], { tags: ['x', 't1=v'] })), [{ error: null }])
+  t.match(applyAsAnn(world, applyTags([item(1)], { tags: ['x', 't1=v'] })), [{ error: null }])
   t.equal(tagsOf(world)?.length, 50)
   const more = [...many, 'x', 'y', 'z']
   world.result({ type: 'network.update', id: 1, ifRevision: null, set: { tags: more } })
-  const fewer = apply([item(1)], { operation: 'remove', tags: ['x'] })
+  const fewer = applyTags([item(1)], { operation: 'remove', tags: ['x'] })
   t.match(applyAsAnn(world, fewer), [{ error: null }], 'removing is allowed even above the limit')
-  t.match(refusalOf(asUser(world, ANN, apply([item(1)], { tags: more }))), { field: 'tags' })
+  t.match(refusalOf(asUser(world, ANN, applyTags([item(1)], { tags: more }))), { field: 'tags' })
 })
 
 t.test('an invalid request is refused as a whole', async t => {
   const world = worldOfRegion()
-  for (const create of [apply, createJob]) {
+  for (const create of [applyTags, createJob]) {
     t.strictSame(world.refusal(create([item(1)])), { code: 'not-signed-in' })
-    const refusal = (ids: readonly TagItem[], set: TagOptions = {}) =>
-      refusalOf(asUser(world, ANN, create(ids, set)))
+    const refusal = (ids: readonly TagItem[], options: TagOptions = {}) =>
+      refusalOf(asUser(world, ANN, create(ids, options)))
     t.match(refusal([]), { code: 'invalid', field: 'resource_ids' })
     t.match(refusal([item(1), item(2), item(1)]), { field: 'resource_ids', value: 'key 1' })
     t.match(refusal([item(1)], { tags: ['=x'] }), { field: 'tags' })
     t.match(refusal([item(1)], { tags: ['a=1', 'a=2'] }), { field: 'tags' })
-    const max = create === apply ? TAGGED_AT_ONCE_MAX : TAGGED_BY_JOB_MAX
+    const max = create === applyTags ? TAGGED_AT_ONCE_MAX : TAGGED_BY_JOB_MAX
     const tooMany = { code: 'too-many-rows', rows: max + 1, rowsMax: max }
     t.strictSame(refusal(items(max + 1)), tooMany)
   }
@@ -248,14 +249,14 @@ t.test('the slice size is validated', async t => {
 })
 
 t.test('a job stops tagging when its user may no longer do so', async t => {
-  for (const end of [
+  for (const revocation of [
     { type: 'user.delete', id: ANN, ifRevision: null },
     { type: 'user.update', id: ANN, ifRevision: null, set: { isActive: false } },
     { type: 'user.update', id: ANN, ifRevision: null, set: { role: 'user' } },
   ] as Command[]) {
     const world = worldOfRegion()
     createJobAsAnn(world, createJob([item(1), item(2)]))
-    world.result(end)
+    world.result(revocation)
     t.strictSame(world.result(advance(1, 0, 100)), { type: 'slice', rows: 2, more: false })
     t.strictSame(tagsOf(world), [])
     t.strictSame(world.rows.jobs.byKey(1)?.outcomes, ['Not permitted', 'Not permitted'])

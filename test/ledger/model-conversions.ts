@@ -31,6 +31,7 @@ export class ModelConversions {
       readonly reservations: ModelReservations
       readonly regions: ModelRegions
     },
+    /** The log index, time and caller of the command being applied. */
     private readonly now: Now,
   ) {}
 
@@ -55,6 +56,7 @@ export class ModelConversions {
   private toHost(found: Reservation, { hostname, description, tags, facts }: HostFacts): Result {
     const { space } = this.claims
     const { first, family, networkId } = found
+    // `waiting` lists the active reservations that no network contains.
     const others = networkId === null ? space.waiting(family) : space.reserved(networkId)
     const covering = others.find(
       one => one.id !== found.id && contains(networkRange(one), { first, last: first }),
@@ -87,6 +89,7 @@ export class ModelConversions {
   }
 }
 
+/** Refuses the conversion unless a 10.X.Y.0/24 becomes a region, or a single address becomes a host. */
 function checkKind(found: Reservation, to: To): void {
   const text = reservationText(found)
   const isRegion = /^10\..*\.0\/24$/.test(text)

@@ -16,6 +16,7 @@ export class ModelCountries {
   countries: readonly Country[] = defaultCountries
   private lastId = defaultCountries.length
 
+  /** @param now the log index, time and caller of the command being applied */
   constructor(private readonly now: Now) {}
 
   ofX(x: number): Country | null {
@@ -35,6 +36,7 @@ export class ModelCountries {
 
   update({ code, ifRevision, set }: Of<'country.update'>): Result {
     const old = this.found(code, ifRevision)
+    // `edited` sets the new revision and update time, unless nothing changed.
     const country: Country = edited(this.now, old, { ...old, ...set })
     this.checkOthers(
       country,

@@ -44,19 +44,19 @@ t.test('a /16 fragmented by released /30s places /29s as the slow model does', a
     t.equal(world.refusal(block('a', prefixLength)).code, 'pool-exhausted')
     return placed
   }
-  /** Releases by id, which is fast on in-memory rows; only a few in every 500 are released by CIDR. */
+  /** Releases the /30 at this index. Most go by id, because a release by CIDR is slow on in-memory rows. */
   const free = (at: number) => {
-    const text = thirties[at] ?? ''
+    const text = slash30Blocks[at] ?? ''
     world.result(at % 500 < 4 ? releaseBlock('a', text) : release(at + 1))
     slow.release(Number(parseAddress(text.slice(0, -3))?.value) - Number(BASE), 4)
   }
 
-  const thirties = fill(30)
-  t.equal(thirties.length, 16_384)
-  for (let at = 1; at < thirties.length; at += 2) free(at)
+  const slash30Blocks = fill(30)
+  t.equal(slash30Blocks.length, 16_384)
+  for (let at = 1; at < slash30Blocks.length; at += 2) free(at)
   t.equal(world.poolFigures('a'), '65536 32768 32768')
   t.strictSame(fill(29), [], 'no two free /30s are adjacent')
-  for (let at = 2; at < thirties.length; at += 4) free(at)
+  for (let at = 2; at < slash30Blocks.length; at += 4) free(at)
   t.equal(fill(29).length, 4096)
   t.equal(fill(30).length, 4096)
   t.strictSame(misplaced, [])

@@ -1,5 +1,6 @@
 // Notification rules, which notify their user when a region (a 10.X.Y.0/24 network) or country reaches a utilization
-// threshold, in hundredths of a percent. A crossing is a rule and a resource; a review command checks a list of them.
+// threshold, in hundredths of a percent. A "crossing" pairs a rule with a resource, and is stored while the resource
+// is at or above the threshold. A review command checks a list of such pairs.
 import t from 'tap'
 import {
   type Command,
@@ -49,7 +50,7 @@ function createRule(
   return resultFor(world, userId, rule(set), 'rule').rule
 }
 
-/** Runs a review and returns the number of history records it wrote. */
+/** Runs a review and returns the number of history records it wrote: 2 for a notification and its rule's update. */
 function runReview(world: World, ...crossings: Crossing[]): number {
   const result = world.result(review(...crossings))
   if (result.type !== 'slice' || result.more) throw new Error('no slice, or more of them')
@@ -247,7 +248,7 @@ t.test('a region includes its child networks, and a country all its regions', as
     'Country India is at 85% capacity',
   ])
   createRule(world, { threshold: 1 })
-  t.equal(runReview(world, countryCrossing(1, 2)), 0, 'without regions it is empty')
+  t.equal(runReview(world, countryCrossing(1, 2)), 0, 'a country without regions is at 0%')
   createRule(world, { threshold: 0 })
   runReview(world, countryCrossing(1, 3))
   t.strictSame(messages(world), ['Country United States is at 0% capacity'])
@@ -305,6 +306,7 @@ t.test('a deleted region causes no notification, and its crossing is dropped', a
 t.test('with in-app notifications off, the rule triggers but notifies nobody', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.1.0.0/24', 254)
+  // `merge` builds the command that patches a user's preferences.
   const setInAppEnabled = (in_app_enabled: unknown) =>
     resultFor(world, ANNA, merge({ notification_settings: { in_app_enabled } }), 'preferences')
   setInAppEnabled(false)

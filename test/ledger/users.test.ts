@@ -33,7 +33,8 @@ const BOOTSTRAP: Command = {
   email: 'admin@localhost.localdomain',
   passwordHash: 'first',
 }
-const failure = (userId: number | null, key = 'k'): Command => ({
+/** A failed login. Failures are counted per `key`, which stands for a username and a client address. */
+const failedLogin = (userId: number | null, key = 'k'): Command => ({
   type: 'login.fail',
   userId,
   failuresKey: key,
@@ -48,14 +49,14 @@ function runForUser(world: World, command: Command): User {
   return result.user
 }
 
-t.test('the first admin is made once, and never again', async t => {
+t.test('the first admin is created only once', async t => {
   const world = new World()
   t.match(runForUser(world, BOOTSTRAP), { id: 1, username: 'admin', role: 'admin', isActive: true })
   t.strictSame(world.result({ ...BOOTSTRAP, username: 'other' } as Command), { type: 'none' })
   t.equal(world.ledger.identities().users().length, 1)
 })
 
-t.test('a user is made, changed and deleted; history holds no password', async t => {
+t.test('a user is created, updated and deleted; history holds no password', async t => {
   const world = new World()
   world.result(BOOTSTRAP)
   const anna = runForUser(world, creation('Anna', { role: 'manager' }))
@@ -124,19 +125,23 @@ t.test('a stale revision or an unknown id is refused', async t => {
 t.test('failed logins lock the account for a while; a success resets the count', async t => {
   const world = new World()
   runForUser(world, BOOTSTRAP)
-  t.strictSame(world.result(failure(1)), { type: 'login', failures: 1, lockedUntilMs: null })
-  t.strictSame(world.result(failure(1)), { type: 'login', failures: 2, lockedUntilMs: null })
+  t.strictSame(world.result(failedLogin(1)), { type: 'login', failures: 1, lockedUntilMs: null })
+  t.strictSame(world.result(failedLogin(1)), { type: 'login', failures: 2, lockedUntilMs: null })
   t.equal(world.ledger.identities().user(1)?.failedLogins, 2)
-  const record = { type: 'login.record', userId: 1, failuresKey: 'k', renewedHash: null } as const
-  t.match(runForUser(world, record), { failedLogins: 0, lastLoginMs: world.timeMs })
+  const login = { type: 'login.record', userId: 1, failuresKey: 'k', renewedHash: null } as const
+  t.match(runForUser(world, login), { failedLogins: 0, lastLoginMs: world.timeMs })
   t.equal(world.ledger.identities().loginFailures('k'), null)
-  for (const _ of [1, 2]) world.result(failure(1))
+  for (const _ of [1, 2]) world.result(failedLogin(1))
   const lockedUntilMs = world.timeMs + 15 * 60_000
-  t.strictSame(world.result(failure(1)), { type: 'login', failures: 3, lockedUntilMs })
+  t.strictSame(world.result(failedLogin(1)), { type: 'login', failures: 3, lockedUntilMs })
   world.timeMs += 60_000
-  t.match(world.result(failure(1)), { lockedUntilMs }, 'further attempts do not extend the lock')
+  t.match(
+    world.result(failedLogin(1)),
+    { lockedUntilMs },
+    'further attempts do not extend the lock',
+  )
   world.timeMs = lockedUntilMs
-  t.match(world.result(failure(1)), { failures: 1, lockedUntilMs: null }, 'counting restarts')
+  t.match(world.result(failedLogin(1)), { failures: 1, lockedUntilMs: null }, 'counting restarts')
   t.match(runForUser(world, update(1, { isActive: true })), {
     failedLogins: 0,
     lockedUntilMs: null,
@@ -145,22 +150,22 @@ t.test('failed logins lock the account for a while; a success resets the count',
 
 t.test('failures are counted per key in a time window, also for unknown users', async t => {
   const world = new World()
-  t.strictSame(world.result(failure(null, 'a')), {
+  t.strictSame(world.result(failedLogin(null, 'a')), {
     type: 'login',
     failures: 1,
     lockedUntilMs: null,
   })
   world.timeMs += 59_999
-  t.match(world.result(failure(null, 'a')), { failures: 2 })
+  t.match(world.result(failedLogin(null, 'a')), { failures: 2 })
   world.timeMs += 1
   t.match(
-    world.result(failure(null, 'a')),
+    world.result(failedLogin(null, 'a')),
     { failures: 1 },
     'the window starts at the first failure',
   )
   t.strictSame(world.lastChanges(), [], 'an unknown user leaves no history')
   world.timeMs += 1
-  for (let n = 0; n < 10_000; n++) world.result(failure(null, `n${n}`))
+  for (let n = 0; n < 10_000; n++) world.result(failedLogin(null, `n${n}`))
   t.equal(world.ledger.identities().loginFailures('a'), null, 'the oldest was forgotten')
   t.equal(world.rows.identity().loginFailures.length, 10_000)
 })
@@ -170,17 +175,17 @@ t.test('a login of an unknown or inactive user is refused', async t => {
   world.result(BOOTSTRAP)
   runForUser(world, creation('m'))
   runForUser(world, update(2, { isActive: false }))
-  const record = (userId: number) =>
+  const login = (userId: number) =>
     ({ type: 'login.record', userId, failuresKey: 'k', renewedHash: null }) as const
-  t.strictSame(world.refusal(record(2)), { code: 'not-signed-in' })
-  t.strictSame(world.refusal(record(9)), { code: 'user-not-found', id: 9 })
+  t.strictSame(world.refusal(login(2)), { code: 'not-signed-in' })
+  t.strictSame(world.refusal(login(9)), { code: 'user-not-found', id: 9 })
 })
 
 t.test('users and login failures are the same after a restart', async t => {
   const world = new World()
   world.result(BOOTSTRAP)
   runForUser(world, creation('m'))
-  world.result(failure(2))
+  world.result(failedLogin(2))
   world.timeMs += HOUR_MS
   const again = world.reopened().identities()
   t.strictSame(again.users(), world.ledger.identities().users())
@@ -191,8 +196,8 @@ t.test('users and login failures are the same after a restart', async t => {
 t.test('rehashing the password at login does not end sessions', async t => {
   const world = new World()
   const { epoch } = runForUser(world, BOOTSTRAP)
-  const record = { type: 'login.record', userId: 1, failuresKey: 'k', renewedHash: 'of today' }
-  t.match(runForUser(world, record as Command), { passwordHash: 'of today', epoch })
+  const login = { type: 'login.record', userId: 1, failuresKey: 'k', renewedHash: 'of today' }
+  t.match(runForUser(world, login as Command), { passwordHash: 'of today', epoch })
   t.match(world.lastChanges(), [{ action: 'user.logged-in' }])
   t.notMatch(JSON.stringify(world.lastChanges()), /of today/)
 })

@@ -1,4 +1,5 @@
-// Runs seeds in a child process, so that several can run in parallel and a crash ends only one seed.
+// Runs the simulation for each random seed in a child process, so that several can run in parallel and a crash ends
+// only one of them.
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { emptyReport, type SeedReport } from './report.js'
@@ -10,7 +11,7 @@ export type SeedRunner = {
 
 /** A seed that takes longer is considered hung. The slowest take a few seconds. */
 const SEED_MS_MAX = 180_000
-const STDERR_KEPT = 4_000
+const STDERR_CHARS_KEPT = 4_000
 
 const worker = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? 'worker.ts' : 'worker.js', import.meta.url),
@@ -21,11 +22,12 @@ export class ProcessRunner implements SeedRunner {
   #process: ChildProcess | null = null
   #stderr = ''
 
+  /** @param mutation the name of a deliberate bug to inject, or null */
   constructor(mutation: string | null) {
     this.#mutation = mutation
   }
 
-  /** If the child exits during a seed, that counts as a finding. The next seed gets a new child. */
+  /** If the child exits during a seed, that is reported as a failure (a "finding"). The next seed gets a new child. */
   run(seed: number): Promise<SeedReport> {
     const child = this.#ensureChild()
     return new Promise(resolve => {
@@ -60,7 +62,7 @@ export class ProcessRunner implements SeedRunner {
       serialization: 'advanced',
     })
     child.stderr?.on('data', data => {
-      this.#stderr = `${this.#stderr}${data}`.slice(-STDERR_KEPT)
+      this.#stderr = `${this.#stderr}${data}`.slice(-STDERR_CHARS_KEPT)
     })
     this.#process = child
     return child

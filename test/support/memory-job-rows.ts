@@ -15,17 +15,17 @@ export class MemoryJobRows extends MemoryRecordRows<TagJob> implements JobRows {
   }
 
   tidyJobs(beforeMs: number, limit: number): number {
-    const gone = this.jobs()
+    const ofDeletedUsers = this.jobs()
       .filter(({ userId }) => !this.#hasUser(userId))
       .sort((a, b) => a.userId - b.userId)
     const ended = this.jobs()
       .flatMap(({ id, completedMs }) => (completedMs === null ? [] : [{ id, completedMs }]))
       .filter(({ completedMs }) => completedMs < beforeMs)
       .sort((a, b) => a.completedMs - b.completedMs)
-    const before = this.map.size
-    for (const { id } of [...gone, ...ended])
-      if (before - this.map.size < limit) this.map.delete(id)
-    return before - this.map.size
+    const sizeBefore = this.map.size
+    for (const { id } of [...ofDeletedUsers, ...ended])
+      if (sizeBefore - this.map.size < limit) this.map.delete(id)
+    return sizeBefore - this.map.size
   }
 
   /** In id order. */

@@ -58,7 +58,7 @@ async function serve(
   const { openNode } = await import('../../node/index.js')
   const nodeEnvironment = { abort: stop.signal, environment, print: stdout }
   let node: IpamNode | null = null
-  // SIGHUP also comes from a closing terminal, so it never ends the node.
+  // SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node.
   process.on('SIGHUP', () => node?.reload())
   node = await openNode(config, nodeEnvironment).catch((error: unknown) => {
     throw new CommandError(explainStart(error as Error, config, environment), exitCodes.refused)

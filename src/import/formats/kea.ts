@@ -6,7 +6,7 @@ import { type SheetRow, textOf } from '../sheet.js'
 import { isTotal, wordOf } from '../words.js'
 import { headOf, type TableFormat } from './format.js'
 
-const isHead = ({ cells }: SheetRow) => {
+const isHeaderRow = ({ cells }: SheetRow) => {
   const words = cells.map(cell => normalizeHeader(textOf(cell)))
   return words.includes('address') && words.includes('validlifetime')
 }
@@ -15,16 +15,17 @@ const IN_USE = /^(?:0(?:\.0)?|default|)$/
 
 export const keaLeases: TableFormat = {
   kind: 'kea-leases',
-  recognizes: lines => headOf(lines, isHead) !== null,
+  recognizes: lines => headOf(lines, isHeaderRow) !== null,
   read(lines, rows) {
-    const head = headOf(lines, isHead)
-    const names = head?.cells.map(cell => normalizeHeader(textOf(cell))) ?? []
-    const last = new Map<string, SheetRow>()
+    const header = headOf(lines, isHeaderRow)
+    const names = header?.cells.map(cell => normalizeHeader(textOf(cell))) ?? []
+    const lastRowByAddress = new Map<string, SheetRow>()
     for (const line of lines) {
       const ip = textOf(line.cells[names.indexOf('address')])
-      if (line.row > (head?.row ?? 0) && ip !== '' && !isTotal(ip)) last.set(ip, line)
+      // `isTotal` skips a spreadsheet's summary row, such as "Total".
+      if (line.row > (header?.row ?? 0) && ip !== '' && !isTotal(ip)) lastRowByAddress.set(ip, line)
     }
-    for (const [text, { row, cells }] of last) {
+    for (const [text, { row, cells }] of lastRowByAddress) {
       // Kea escapes commas as `&#x2c`.
       const field = (name: string) => textOf(cells[names.indexOf(name)]).replace(/&#x2c;?/g, ',')
       const ip = readAddress(text)

@@ -1,4 +1,5 @@
 // Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
+// `lines` are the rows of the input, and `rows` collects what is parsed from them.
 import { addressBits, type NumberKind, numberKinds, strategies } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
@@ -145,7 +146,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         type: 'address',
         ip: addressIn(get('address')),
         isGateway: false,
-        knownOnly: false,
+        knownOnly: false, // Import it even if it lies in no known network.
         vlanId: null,
         ...common(),
         ...allocationFieldsIn(get),

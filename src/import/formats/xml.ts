@@ -12,6 +12,7 @@ export class Element {
     /** Without the namespace prefix. */
     readonly name: string,
     readonly attributes: Readonly<Record<string, string>>,
+    /** Its line number in the file. */
     readonly row: number,
   ) {}
 
@@ -25,7 +26,7 @@ export class Element {
     return this.all(name)[0]?.text.trim() ?? ''
   }
 
-  /** Descendants with that name, in document order. */
+  /** Descendants with that name, in document order. Does not search inside a match. */
   *below(name: string): Generator<Element> {
     for (const child of this.children) {
       if (child.name === name) yield child

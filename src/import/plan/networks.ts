@@ -31,7 +31,7 @@ export type EnclosingNetwork =
 
 export class Networks {
   /** By VRF, then by CIDR. */
-  readonly #new = new Map<string, Map<string, NewNetwork>>()
+  readonly #newNetworks = new Map<string, Map<string, NewNetwork>>()
   /** Prefix lengths of the new networks, longest first. */
   readonly #lengths = { 4: [] as number[], 6: [] as number[] }
 
@@ -39,6 +39,7 @@ export class Networks {
   readonly #sorted = new Map<string, NewNetwork[]>()
   #count = 0
 
+  /** @param state what exists before the import */
   constructor(readonly state: State) {}
 
   /** @throws FileRefused */
@@ -46,8 +47,8 @@ export class Networks {
     if (++this.#count > OTHER_ROWS_MAX) throw tooLarge(`needs more than ${OTHER_ROWS_MAX} networks`)
     const sorted = this.#sorted.get(`${vrf} ${made.cidr.family}`)
     sorted?.splice(firstAtOrAfter(sorted, made.cidr.first, firstAddressOf), 0, made)
-    const networksInVrf = this.#new.get(vrf) ?? new Map<string, NewNetwork>()
-    this.#new.set(vrf, networksInVrf)
+    const networksInVrf = this.#newNetworks.get(vrf) ?? new Map<string, NewNetwork>()
+    this.#newNetworks.set(vrf, networksInVrf)
     networksInVrf.set(formatCidr(made.cidr), made)
     const lengths = this.#lengths[made.cidr.family]
     if (lengths.includes(made.cidr.prefixLength)) return
@@ -57,7 +58,7 @@ export class Networks {
 
   /** The network with this CIDR that the import creates, or null. */
   made(vrf: string, cidr: string): NewNetwork | null {
-    return this.#new.get(vrf)?.get(cidr) ?? null
+    return this.#newNetworks.get(vrf)?.get(cidr) ?? null
   }
 
   /** Finds a new network nested in `outer` that starts within the range. */
@@ -65,7 +66,7 @@ export class Networks {
     const key = `${vrf} ${outer.family}`
     let sorted = this.#sorted.get(key)
     if (sorted === undefined) {
-      const networksInVrf = [...(this.#new.get(vrf)?.values() ?? [])]
+      const networksInVrf = [...(this.#newNetworks.get(vrf)?.values() ?? [])]
       sorted = networksInVrf
         .filter(({ cidr }) => cidr.family === outer.family)
         .sort((one, other) => (one.cidr.first < other.cidr.first ? -1 : 1))
@@ -81,7 +82,7 @@ export class Networks {
   /** The most specific network containing the address, new or existing. */
   at(vrf: string, address: Address): EnclosingNetwork | null {
     const known = this.state.networkAt(vrf, address)
-    const networksInVrf = this.#new.get(vrf)
+    const networksInVrf = this.#newNetworks.get(vrf)
     for (const length of networksInVrf === undefined ? [] : this.#lengths[address.family]) {
       if (known !== null && known.prefixLength >= length) break
       const cidr = prefixContaining(address, length)
@@ -94,13 +95,13 @@ export class Networks {
 
 const firstAddressOf = ({ cidr }: NewNetwork) => cidr.first
 
-/** The network to create for an address that has none. */
+/** The network to create for an address that has none. @param length the prefix length in the file, if any */
 export function defaultNetworkFor(address: Address, length: number | null): Cidr {
   const { family } = address
-  const isHost = length !== null && length > addressBits(family) - 2
+  const isTooSmall = length !== null && length > addressBits(family) - 2
   return prefixContaining(
     address,
-    length === null || isHost ? DEFAULT_PREFIX_LENGTH[family] : length,
+    length === null || isTooSmall ? DEFAULT_PREFIX_LENGTH[family] : length,
   )
 }
 

@@ -20,8 +20,8 @@ const defaultOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 const earlyTypes: readonly Item['type'][] = ['vrf', 'network', 'ip-pool', 'block', 'pool']
 
 /**
- * Yields rows in file order, with implicitly created objects inserted where first needed. Only the row number is kept
- * for each address. Yields null during the early passes, so that other work can run.
+ * Yields rows in file order, with implicitly created objects inserted where first needed. To save memory, it remembers
+ * only the row index of each address. Yields null during the early passes, so that other work can run.
  */
 export function* makePlan(
   rows: PackedRows,
@@ -44,6 +44,7 @@ export function* makePlan(
   }
   for (const [at, row] of rows.all()) {
     yield* plannedEarly.get(at) ?? []
+    // A row without an item already has its result: the parser refused or skipped it.
     if (!('item' in row)) yield { changes: [], step: null, ...row }
     else if (!earlyTypes.includes(row.item.type)) yield* planner.plan(at, row)
   }
@@ -55,7 +56,7 @@ class Planner {
   readonly #prefixes: Prefixes
   readonly #addresses: Addresses
   /** VRF and CIDR → the first row with that network. */
-  readonly #seen = new Map<string, number>()
+  readonly #firstRowOfNetwork = new Map<string, number>()
   readonly #numbers: NumberPlan
 
   constructor(
@@ -71,29 +72,31 @@ class Planner {
 
   /**
    * @param at the row's index
-   * @param wanted the parsed row
    * @returns the planned row, preceded by rows for anything that must be created first
    */
-  plan(at: number, wanted: ItemRow): PlannedRow[] {
-    const { item } = wanted
-    if (item.type === 'vrf') return [plannedRow(wanted, this.#vrf(item))]
-    if (item.type === 'pool') return [plannedRow(wanted, this.#numbers.pool(item))]
-    if (item.type === 'number') return this.#numbers.number(wanted, item)
+  plan(at: number, parsedRow: ItemRow): PlannedRow[] {
+    const { item } = parsedRow
+    if (item.type === 'vrf') return [plannedRow(parsedRow, this.#vrf(item))]
+    if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
+    if (item.type === 'number') return this.#numbers.number(parsedRow, item)
     const vrf = item.vrf ?? this.options.vrf
-    const prerequisites = this.#missingVrf(wanted, vrf)
-    if ('network' in item) prerequisites.push(...this.#missingNetwork(wanted, vrf, item.network))
-    const withPrerequisites = (verdict: Verdict) => [...prerequisites, plannedRow(wanted, verdict)]
+    const prerequisites = this.#missingVrf(parsedRow, vrf)
+    if ('network' in item) prerequisites.push(...this.#missingNetwork(parsedRow, vrf, item.network))
+    const withPrerequisites = (verdict: Verdict) => [
+      ...prerequisites,
+      plannedRow(parsedRow, verdict),
+    ]
     switch (item.type) {
       case 'network':
-        return withPrerequisites(this.#network(vrf, item, wanted.row))
+        return withPrerequisites(this.#network(vrf, item, parsedRow.row))
       case 'ip-pool':
-        return withPrerequisites(this.#prefixes.pool(wanted.row, vrf, item))
+        return withPrerequisites(this.#prefixes.pool(parsedRow.row, vrf, item))
       case 'block':
-        return withPrerequisites(this.#prefixes.block(wanted.row, vrf, item))
+        return withPrerequisites(this.#prefixes.block(parsedRow.row, vrf, item))
       case 'reserved-cidr':
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
       default:
-        return prerequisites.concat(this.#addresses.plan(at, wanted, vrf, item))
+        return prerequisites.concat(this.#addresses.plan(at, parsedRow, vrf, item))
     }
   }
 
@@ -101,18 +104,21 @@ class Planner {
    * Registers a single address early, so that ranges earlier in the file leave it out.
    * @returns rows for the VRF and network that must be created for it
    */
-  indexEarly(at: number, wanted: ItemRow): PlannedRow[] {
-    const { item } = wanted
+  indexEarly(at: number, parsedRow: ItemRow): PlannedRow[] {
+    const { item } = parsedRow
     if (!('ip' in item)) return []
     const vrf = item.vrf ?? this.options.vrf
-    return this.#missingVrf(wanted, vrf).concat(this.#addresses.indexEarly(at, wanted, vrf, item))
+    return this.#missingVrf(parsedRow, vrf).concat(
+      this.#addresses.indexEarly(at, parsedRow, vrf, item),
+    )
   }
 
   #missingNetwork({ row, sheet }: ItemRow, vrf: string, cidr: string): PlannedRow[] {
-    if (this.#seen.has(`${vrf} ${cidr}`) || this.state.network(vrf, cidr) !== null) return []
+    if (this.#firstRowOfNetwork.has(`${vrf} ${cidr}`) || this.state.network(vrf, cidr) !== null)
+      return []
     const item = { ...emptyNetwork, vrf, cidr }
-    const wanted = { row, sheet, item, notes: ['the file has no row for it'], cells: null }
-    return [plannedRow(wanted, this.#network(vrf, item, row))]
+    const parsedRow = { row, sheet, item, notes: ['the file has no row for it'], cells: null }
+    return [plannedRow(parsedRow, this.#network(vrf, item, row))]
   }
 
   #vrf(item: VrfItem): Verdict {
@@ -135,9 +141,9 @@ class Planner {
   #network(vrf: string, item: NetworkItem, row: number): Verdict {
     const { cidr: text, description, vlanId, location, tags, customFields } = item
     const key = `${vrf} ${text}`
-    const seen = this.#seen.get(key)
-    if (seen !== undefined) return same(`row ${seen} has it already`)
-    this.#seen.set(key, row)
+    const firstRow = this.#firstRowOfNetwork.get(key)
+    if (firstRow !== undefined) return same(`row ${firstRow} has it already`)
+    this.#firstRowOfNetwork.set(key, row)
     const cidr = cidrFrom(text)
     const isGatewayValid = item.gateway === null || mayBeGateway(addressFrom(item.gateway), cidr)
     const note = isGatewayValid ? null : `the gateway ${item.gateway} lies outside and is left out`
@@ -162,8 +168,9 @@ class Planner {
       this.#networks.add(vrf, made)
       return add(networkStep(made), note)
     }
-    const { existing } = this.options
-    const { set, changes, kept } = compareNetwork(known, { ...item, gateway }, existing)
+    const { existing: mergeMode } = this.options
+    // `kept` describes the fields that differ from the file but are not overwritten.
+    const { set, changes, kept } = compareNetwork(known, { ...item, gateway }, mergeMode)
     if (set !== null) {
       const command = { type: 'subnet.update', id: known.id, ifRevision: null, set } as const
       return change({ phase: 'network', command }, changes, kept)

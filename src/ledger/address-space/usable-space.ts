@@ -1,5 +1,5 @@
-// The free space available to hosts. It excludes the "edges" (the network and broadcast addresses),
-// which a pool keeps free because its blocks may contain them.
+// The free space available to hosts, which never get the "edges" (the network and broadcast addresses). In a pool the
+// edges count as free space, because blocks may contain them, so they are excluded here.
 import type { AddressRange } from '../address/range.js'
 import type { PoolFigures } from '../entities.js'
 import { clip, type NetworkNode, uncoveredEdges } from './network-node.js'
@@ -23,6 +23,7 @@ export function firstUsable(node: NetworkNode): bigint | null {
 export function firstUsableRun(node: NetworkNode, count: bigint): bigint | null {
   const { space } = node
   const edges = freeEdges(node)
+  // Take the edges for a moment, so that the search skips them.
   for (const edge of edges) space.take(edge.first, edge.last)
   const first = space.firstRun(count)
   for (const edge of edges) space.release(edge.first, edge.last)

@@ -1,7 +1,8 @@
-// Lists of expiry times that a clock correction may shift. They are empty except for a while after a `clock.set`.
+// Lists of entities whose expiry time may be shifted when the cluster's clock is corrected (the command `clock.set`).
+// They are empty except for a while after a correction.
 import type { Expiry } from './entities.js'
 
-/** `recent`: set since the last downtime. `moving`: still to be shifted. */
+/** `recent`: the expiry time was set since the whole cluster was last down. `moving`: it has yet to be shifted. */
 export type ExpiryList = 'recent' | 'moving'
 
 export interface ExpiryRows {

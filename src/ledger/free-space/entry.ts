@@ -1,10 +1,13 @@
-// What the nodes of the interval tree hold, as 32-bit words:
+// The layout of an entry in the tree of free intervals. It has three fields, stored as 32-bit words. A leaf entry
+// describes one interval, and a branch entry summarizes all intervals below one child:
 //
-//                 first          run           block
-//   in a leaf     first address  size - 1      largest aligned block   of one interval
-//   in a branch   the lowest     the longest   the largest             of everything below one child
+//   field   in a leaf               in a branch
+//   first   first address           the lowest
+//   run     size - 1                the longest
+//   block   largest aligned block   the largest
 //
-// `first` and `run` take `width` words each, highest first (size - 1, so that 2^128 fits); `block` is an exponent.
+// `first` and `run` take `width` words each, most significant first. `run` is size - 1, so that 2^128 fits. `block` is
+// log2 of the block's size.
 import { joinWords, splitWords } from '../address/words.js'
 import { largestBlock } from './aligned-block.js'
 
@@ -21,7 +24,7 @@ export function entryWords(width: number): number {
   return width * 2 + 1
 }
 
-/** Writes the leaf entry of first..last over `entry`. */
+/** Overwrites `entry` with the leaf entry for the interval. */
 export function encodeEntry(entry: Uint32Array, interval: Interval, width: number): void {
   splitWords(interval.first, entry, 0, width)
   splitWords(interval.last - interval.first, entry, width, width)

@@ -29,7 +29,10 @@ export function readAge(words: Uint32Array, at: number): Age {
 export type Segment = Interval & { readonly age: Age }
 
 export class ReleaseAges {
-  /** Non-fresh segments as (first address, age as the mark, last address). Invariant: adjacent ones differ in age. */
+  /**
+   * The segments that are not FRESH. An entry has the first address as its key, the age as its "mark" (the value that
+   * the tree can search by), and the last address as its "rest". Invariant: adjacent segments differ in age.
+   */
   readonly #tree: IndexTree
   readonly #width: number
 
@@ -74,7 +77,7 @@ export class ReleaseAges {
     return greatest.age > start.age ? greatest : start
   }
 
-  /** Extends the segment both ways until a younger address, clipped to `bounds`, which it must overlap. */
+  /** Extends the segment both ways, stopping at more recent releases and at `bounds`, which it must overlap. */
   notYoungerAround({ first, last, age }: Segment, bounds: Interval): Interval {
     const words = new Uint32Array(AGE_WORDS)
     splitWords(age, words, 0, AGE_WORDS)

@@ -8,7 +8,9 @@ export interface ImportRows {
     /** The oldest import that is not being applied or undone, or null. */
     oldestIdle(): Import | null
   }
+  /** An import's rows and steps, stored in chunks. */
   readonly parts: RecordRows<ImportPart, string> & {
+    /** Deletes all parts of the import with this uid. */
     deleteOf(uid: string): void
   }
 }

@@ -12,12 +12,13 @@ export const strategies = new NameCodes('placement strategy', [
 /** Used in stored state, not in commands. */
 export const allocationStatuses = new NameCodes('status', ['allocated', 'released', 'expired'])
 
+/** A `run` is a range of consecutive addresses. */
 export const allocationKinds = new NameCodes('kind of allocation', ['address', 'run', 'block'])
 
 /** Each value equals its code. */
 export const families = new NameCodes('address family', [null, null, null, null, 4, null, 6])
 
-/** Each value equals its code. */
+/** The type of a route target or distinguisher (RFC 4364). Each value equals its code. */
 export const routeFormats = new NameCodes('format of a number pool', [0, 1, 2])
 
 export const numberKinds = new NameCodes('kind of number', ['rt', 'rd', 'vlan', 'asn'])
@@ -34,6 +35,7 @@ export const permissions = new NameCodes('permission', [
   'admin',
 ])
 
+/** What a custom field can be defined for. */
 export const fieldEntities = new NameCodes('entity type', ['ip', 'subnet'])
 
 export const fieldTypes = new NameCodes('field type', [
@@ -92,6 +94,7 @@ export const commentedTypes = resourceTypes.only('region', 'host')
 /** Notification channels, stored by name. */
 export const channels = new NameCodes('channel', ['in_app'])
 
+/** `filling`: some parts of the import have yet to be stored. */
 export const importStates = new NameCodes('state of an import', [
   'filling',
   'planned',

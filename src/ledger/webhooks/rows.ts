@@ -10,6 +10,7 @@ export interface WebhookRows {
   deleteWebhook(id: number): void
   /** A null `userId` counts all users' webhooks. */
   webhookCount(userId: number | null): number
+  /** A delivery that awaits a retry. `position` identifies the change in history that it reports. */
   pendingDelivery(webhookId: number, position: HistoryPosition): PendingDelivery | null
   pendingCount(webhookId: number): number
   savePendingDelivery(pending: PendingDelivery): void

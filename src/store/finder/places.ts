@@ -5,6 +5,7 @@ import { addressToBytes, type Family } from '../../ledger/index.js'
 
 /** Codes per address: 0 to 32 for blocks by prefix length, then the codes below, then spares for collisions. */
 const CODES_PER_ADDRESS = 128
+/** An allocated range of consecutive addresses. */
 export const CODE_RUN = 33
 export const CODE_ADDRESS = 34
 export const CODE_RESERVATION = 35
@@ -12,14 +13,14 @@ export const CODE_GATEWAY = 36
 /** First spare code, for nested blocks of the same size. */
 export const CODE_SPARE = 37
 
-/** All lower ids are IPv4. */
+/** IPv6 row ids start here; all lower ids are IPv4. */
 export const IPV6_IDS = 2 ** 40
 /** An IPv6 row id leaves space for this many kinds of occupant. */
 const KINDS = 4
-/** Size classes reserved for each VRF and family; 0 to 128 are used. */
-const FAMILY_CLASSES = 256
+/** The number of size classes (see `spanClass`) reserved for each VRF and family; 0 to 128 are used. */
+const CLASSES_PER_FAMILY = 256
 /** The family's number (4 or 6) is used as an index, so each VRF has space for 8. */
-const VRF_CLASSES = 8 * FAMILY_CLASSES
+const CLASSES_PER_VRF = 8 * CLASSES_PER_FAMILY
 /** An IPv4 address is the last 4 of 16 bytes. */
 const IPV4_BYTES_FROM = 12
 
@@ -46,14 +47,17 @@ export function addressKey(family: Family, address: bigint): Uint8Array {
   return family === 4 ? bytes.slice(IPV4_BYTES_FROM) : bytes
 }
 
-/** Groups ranges by log2 of their size, which bounds how far before an address a covering range can start. */
+/**
+ * A range's size class: log2 of its size, rounded up, plus the offset of its VRF and family. The class limits how far
+ * before an address a range that covers it can start.
+ */
 export function spanClass(space: Space, first: bigint, last: bigint): number {
   return classesOf(space).from + (last - first).toString(2).length - (last === first ? 1 : 0)
 }
 
 /** The lowest start from which a range in this class can cover the address. */
 export function earliestFirst(spanClass: number, address: bigint): bigint {
-  const length = 1n << BigInt(spanClass % FAMILY_CLASSES)
+  const length = 1n << BigInt(spanClass % CLASSES_PER_FAMILY)
   return address < length ? 0n : address - length + 1n
 }
 
@@ -62,6 +66,6 @@ export function classesOf({ vrfId, family }: Space): {
   readonly from: number
   readonly to: number
 } {
-  const from = vrfId * VRF_CLASSES + family * FAMILY_CLASSES
-  return { from, to: from + FAMILY_CLASSES - 1 }
+  const from = vrfId * CLASSES_PER_VRF + family * CLASSES_PER_FAMILY
+  return { from, to: from + CLASSES_PER_FAMILY - 1 }
 }

@@ -1,7 +1,12 @@
-// Schema 7: regions (10.X.Y.0/24 networks), CIDR reservations, and the other data of the `/ipam` endpoints. Codes:
-// region status 0 Active, 1 Reserved; resource type 0 country, 1 region, 2 host; notification severity 0 info, 1
-// warning, 2 critical; job operation 0 add, 1 remove, 2 replace. `position` identifies a change in history, as revision
-// * 4096 + n. Text columns with plural names hold JSON.
+// Schema 7: regions (10.X.Y.0/24 networks), CIDR reservations, and the other data of the `/ipam` endpoints.
+// Codes:
+//   region status          0 Active, 1 Reserved
+//   resource type          0 country, 1 region, 2 host
+//   notification severity  0 info, 1 warning, 2 critical
+//   job operation          0 add, 1 remove, 2 replace
+// `position` identifies a change in history as revision * 4096 + n, where n is its index within the revision. A webhook
+// has attempted every event up to (`seen_revision`, `seen_n`). A row of `crossings` says that a resource has reached a
+// rule's threshold and was reported. Text columns with plural names hold JSON.
 
 export const ipam0007 = `
 -- While last_country_id is 0, the countries table has never been edited and the built-in defaults apply.

@@ -34,6 +34,7 @@ export type WorkerAnswers = {
   stop: null
 }
 
+/** `call` is an id that matches a reply to its request. */
 export type ToWorker = { readonly call: number; readonly request: WorkerRequest }
 export type FromWorker =
   | { readonly call: number; readonly answer: WorkerAnswers[keyof WorkerAnswers] }

@@ -6,7 +6,10 @@ import { assert } from '../../lib/index.js'
 import { decodeOutcomes, encodeOutcomes, type NumberedOutcome } from '../codec/outcome-codec.js'
 import type { Database, Statement } from '../open.js'
 
-/** `start` is the node's start count. Outcomes with a sequence number below `awaitedFrom` are no longer needed. */
+/**
+ * `start` identifies the session: it counts how often the node has started. Outcomes with a sequence number below
+ * `awaitedFrom` are no longer needed.
+ */
 type Session = {
   readonly start: number
   awaitedFrom: number
@@ -26,17 +29,17 @@ type OutcomesRaw = { readonly node_id: number; readonly packed: Uint8Array }
 
 /** Sessions in node order with the outcomes that are still awaited, in sequence order. */
 export function readSessions(db: Database): SessionState[] {
-  const packed = new Map<number, NumberedOutcome[]>()
+  const outcomesByNode = new Map<number, NumberedOutcome[]>()
   const selectOutcomes = db.prepare<[], OutcomesRaw>(
     'SELECT node_id, packed FROM outcomes ORDER BY node_id, batch_index',
   )
   for (const row of selectOutcomes.all()) {
-    const earlier = packed.get(row.node_id) ?? []
-    packed.set(row.node_id, earlier.concat(decodeOutcomes(row.packed)))
+    const earlier = outcomesByNode.get(row.node_id) ?? []
+    outcomesByNode.set(row.node_id, earlier.concat(decodeOutcomes(row.packed)))
   }
   const select = db.prepare<[], SessionRaw>('SELECT * FROM sessions ORDER BY node_id')
   return select.all().map(raw => {
-    const awaited = (packed.get(raw.node_id) ?? [])
+    const awaited = (outcomesByNode.get(raw.node_id) ?? [])
       .filter(([sequence]) => sequence >= raw.awaited_from)
       .sort(([a], [b]) => a - b)
     const { node_id: nodeId, start, awaited_from: awaitedFrom } = raw

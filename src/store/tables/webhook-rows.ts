@@ -29,17 +29,18 @@ export class SqliteWebhookRows implements WebhookRows {
   readonly #deleteAttemptsOf: Statement<[number, number]>
   readonly #deleteAttemptsBefore: Statement<[number, number]>
   readonly #oldestAttemptMs: Statement<[], number | null>
+  /** Ids of deleted users that still have webhooks, and of deleted webhooks that still have attempts. */
   readonly #deletedUsers: () => Generator<number>
   readonly #deletedWebhooks: () => Generator<number>
 
   constructor(db: Database) {
-    const number = <P extends unknown[]>(sql: string) =>
+    const prepareNumberQuery = <P extends unknown[]>(sql: string) =>
       db.prepare<P, number>(sql).pluck() as Statement<P, number>
     const pending = new RecordReader(db, storedLinks.pendingDeliveries)
     this.#webhooks = new RecordTable(db, stored.webhooks)
     this.#attempts = new RecordTable(db, stored.deliveryAttempts)
     this.#countOfUser = this.#webhooks.prepareCount('WHERE user_id = ?')
-    // The always-true bound makes SQLite count on the user index.
+    // The always-true condition makes SQLite use the index on user_id for counting.
     this.#countOfAll = this.#webhooks.prepareCount('WHERE user_id > -1')
     this.#putPending = db.prepare(
       `REPLACE INTO pending_deliveries (${storedLinks.pendingDeliveries.columns}) VALUES (?, ?, ?, ?)`,
@@ -51,7 +52,7 @@ export class SqliteWebhookRows implements WebhookRows {
     )
     this.#deleteAllPending = db.prepare('DELETE FROM pending_deliveries WHERE webhook_id = ?')
     this.#deleteWebhook = db.prepare('DELETE FROM webhooks WHERE id = ?')
-    this.#webhookIdsOf = number('SELECT id FROM webhooks WHERE user_id = ? ORDER BY id')
+    this.#webhookIdsOf = prepareNumberQuery('SELECT id FROM webhooks WHERE user_id = ? ORDER BY id')
     this.#deleteSomePending = db.prepare(
       `DELETE FROM pending_deliveries WHERE webhook_id = ? AND position IN (
          SELECT position FROM pending_deliveries WHERE webhook_id = ? ORDER BY position LIMIT ?)`,

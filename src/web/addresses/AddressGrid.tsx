@@ -41,8 +41,10 @@ type Props = {
   readonly loaded: LoadedAddresses
   /** Start addresses of the expanded pages. */
   readonly pages: readonly bigint[]
+  /** Expands the page that starts at this address. */
   readonly onOpen: (page: bigint) => void
   readonly onVisibleRange: (range: VisibleRange) => void
+  /** `holder` is whatever occupies an address, or undefined if it is free. */
   readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
   readonly selected: Range | undefined
   readonly onSelect: SelectHandler

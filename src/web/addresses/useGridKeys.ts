@@ -18,7 +18,7 @@ type Options = {
 
 /**
  * Arrow keys move, and extend the selection with Shift. Enter allocates or opens an address, Escape deselects, and `n`
- * jumps to the next free address.
+ * jumps to the next free address. Page Up and Page Down move by 256 addresses (`PAGE`).
  */
 export function useGridKeys(grid: Options) {
   const { network, taken, columns, selected, onSelect, goTo } = grid

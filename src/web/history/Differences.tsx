@@ -26,7 +26,7 @@ const ISO_TIME = /^\d{4}-\d\d-\d\dT/
 
 type Props = {
   readonly entry: Entry
-  /** Maximum number of fields to show in a table row. */
+  /** The maximum number of fields to show. Set only when this is rendered in a table row. */
   readonly fieldsMax?: number
 }
 

@@ -31,7 +31,7 @@ const targetFields = [
   'deviceType',
   'tags',
   'expires',
-  'field',
+  'field', // A custom field, named after the column.
   'none',
 ] as const
 type TargetField = (typeof targetFields)[number]
@@ -130,14 +130,14 @@ function ColumnMapping({ columns }: Pick<Import, 'columns'>): ReactNode {
   )
 }
 
-type HeadProps = {
+type ColumnHeaderProps = {
   readonly column: Column
   /** Whether the user can change the mapping. */
   readonly isEditable: boolean
 }
 
 /** The file's column title, above the field it maps to. */
-function ColumnHeader({ column, isEditable }: HeadProps): ReactNode {
+function ColumnHeader({ column, isEditable }: ColumnHeaderProps): ReactNode {
   const { title } = column
   const use = usePendingChoices().columns[title] ?? column.use ?? 'none'
   const label = isTargetField(use) ? t(`use_${use}`) : use
@@ -168,11 +168,12 @@ type CellsProps = {
   readonly row: Row
   readonly cells: readonly string[]
   readonly columns: readonly Column[]
+  /** false if the user may not correct cells. */
   readonly onCorrect: false | ((column: string, text: string) => void)
 }
 
 function Cells({ row, cells, columns, onCorrect }: CellsProps): ReactNode {
-  const errorColumn =
+  const faultyField =
     row.result !== 'refused'
       ? undefined
       : (errorColumns[row.type] ?? ['address']).find(use =>
@@ -188,11 +189,11 @@ function Cells({ row, cells, columns, onCorrect }: CellsProps): ReactNode {
     const change = changeOf(column)
     const showsReason =
       use ===
-      (errorColumn ??
+      (faultyField ??
         columns.find(candidate => candidate.use !== null && candidate.use !== 'none')?.use)
     return (
       <td key={title} data-title={title} className={classOf(use)}>
-        {use === errorColumn && errorColumn !== undefined && onCorrect ? (
+        {use === faultyField && faultyField !== undefined && onCorrect ? (
           <CellEditor title={title} text={text} onCorrect={value => onCorrect(title, value)} />
         ) : change?.from ? (
           <>

@@ -29,7 +29,7 @@ export const currentLocation = place.get
 /**
  * Navigates without reloading the page.
  * @param to a relative URL, such as "networks/net-5?a=10.0.0.7"
- * @param options can make it replace the current history entry instead of adding one
+ * @param options.replace replace the current history entry instead of adding one
  */
 export function navigate(to: string, { replace = false } = {}): void {
   const url = new URL(to || '.', document.baseURI)

@@ -15,7 +15,7 @@ type Props = {
   readonly tabIndex?: number
 }
 
-/** A row's checkbox. Visible on hover and whenever any row is selected. */
+/** A row's checkbox. Visible on hover and, through the class `used`, whenever any row is selected. */
 export function SelectBox({ kind, id, name, order, tabIndex }: Props): ReactNode {
   const { kind: selectedKind, ids } = useSelection()
   const mayChange = useMay('update')
@@ -46,14 +46,14 @@ export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
   const { kind: selectedKind, ids: selected } = useSelection()
   const mayChange = useMay('update')
   if (!mayChange || ids.length === 0) return null
-  const n = selectedKind === kind ? selected.size : 0
-  const isAll = n >= ids.length
+  const selectedCount = selectedKind === kind ? selected.size : 0
+  const isAll = selectedCount >= ids.length
   return (
     <Checkbox
       className="select-box used"
       aria-label={name}
       checked={isAll}
-      indeterminate={n > 0 && !isAll}
+      indeterminate={selectedCount > 0 && !isAll}
       onChange={() => (isAll ? clearSelection() : selectAll(kind, ids))}
     />
   )

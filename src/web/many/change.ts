@@ -13,6 +13,7 @@ type Row = Values & {
 }
 /** Includes the revision, so concurrent edits are not overwritten. */
 type Change = { readonly id: string; readonly revision: number; readonly set: Values }
+/** One step of a transaction: `{ [operation]: arguments }`. */
 type Step = { readonly [name: string]: Values }
 
 export type BulkEdit = {
@@ -42,6 +43,7 @@ export async function changeMany(
     [updateStepNames[kind]]: { ...idAndRevision, ...values },
   })
   const steps = edits.map(({ row: { id, revision }, set }) => update({ id, revision, set }))
+  // The notice's callback is its Undo action.
   await runInTransactions(steps, changed =>
     showNotice(t('nChanged', { n: changed.length }), async () => {
       const undoChanges = edits.slice(0, changed.length).map(({ row, set: values }, index) => ({

@@ -48,19 +48,20 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   const claims = pages?.flatMap(page =>
     'allocations' in page ? page.allocations.map(asClaim) : page,
   )
-  const free = pool?.available_count ?? 0
+  const freeCount = pool?.available_count ?? 0
+  // A number pool also lists its free ranges, between the allocations.
   const rows = claims && numberPool ? withFree(claims, numberPool) : claims
   return (
     <SummaryPage
       title={name}
-      headline={pool ? t(free === 0 ? 'poolIsFull' : 'poolHas', { name, n: free }) : name}
+      headline={pool ? t(freeCount === 0 ? 'poolIsFull' : 'poolHas', { name, n: freeCount }) : name}
       panel={
         isEditing &&
         pool && <EditPool family={family} pool={pool} onClose={() => setEditing(false)} />
       }
     >
       {pool && <PoolDetails pool={pool} onEdit={() => setEditing(true)} />}
-      {mayAllocate && pool && free > 0 && (
+      {mayAllocate && pool && freeCount > 0 && (
         <TakeNext
           family={family}
           pool={pool}
@@ -74,8 +75,8 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
         <ClaimList
           pool={{ family, name }}
           rows={rows}
-          onPickFree={({ next }) => {
-            setRequestedValue(next)
+          onPickFree={freeRange => {
+            setRequestedValue(freeRange.next)
             ownerInput.current?.focus()
           }}
         />

@@ -27,6 +27,7 @@ export type Received = {
 }
 export type Answer = WebhookAnswer | Promise<WebhookAnswer>
 
+/** The responses of a receiver that accepts a delivery, and of one that fails. */
 export const taken: WebhookAnswer = { statusCode: 200, error: null }
 export const broken: WebhookAnswer = { statusCode: 500, error: 'answered with status 500' }
 
@@ -42,6 +43,7 @@ export class WebhookWorld {
   readonly ended: string[] = []
   /** The Raft term in which this node leads; null while it is a follower. */
   term: number | null = 1
+  /** Whether the leader's jobs are switched off, as they are after a restore. */
   effectsOff = false
   /** Users who may not sign in. */
   readonly inactive = new Set<number>()
@@ -54,18 +56,20 @@ export class WebhookWorld {
   unheard: Command[] = []
   /** The number of linearizable reads. */
   readsAsked = 0
+  /** The number of reads of history. */
   pagesRead = 0
+  /** The number of transports opened. */
   transports = 0
   /** The number of checks of the hourly quota. */
   quotaChecks = 0
   answer: (received: Received) => Answer = () => taken
   revision = 100
-  #ids = 0
+  #lastId = 0
 
   start(
     t: Test,
     options: Partial<WebhookJobOptions> = {},
-    others: Partial<WebhookJobDependencies> = {},
+    dependencyOverrides: Partial<WebhookJobDependencies> = {},
   ): WebhookJob {
     const { clock, rows } = this
     const job = new WebhookJob(
@@ -82,6 +86,7 @@ export class WebhookWorld {
         leadingTerm: () => this.term,
         effectsOff: () => this.effectsOff,
         appliedIndex: () => this.revision,
+        // Fake decryption: a secret that starts with 'lost' cannot be decrypted.
         openSecret: sealed => (sealed.startsWith('lost') ? null : sealed.replace('sealed ', '')),
         reads: {
           cluster: () => ({ clusterUuid: 'c-1' }),
@@ -119,7 +124,7 @@ export class WebhookWorld {
         clock: clock.node(),
         log: { warn: (_, message) => void this.warnings.push(message) },
         metrics: { ended: result => void this.ended.push(result) },
-        ...others,
+        ...dependencyOverrides,
       },
     )
     // Not awaited: closing waits on virtual time, which no longer advances.
@@ -131,6 +136,7 @@ export class WebhookWorld {
     return SIM_EPOCH_MS + this.clock.nowMs
   }
 
+  /** Adds a webhook that receives only later events (those after `seen`), and returns its id. */
   webhook(overrides: Partial<Webhook> = {}): number {
     const id = this.rows.all().length + 1
     const seen = { revision: this.revision, n: 0 }
@@ -148,15 +154,15 @@ export class WebhookWorld {
    * @returns their revisions
    */
   events(count: number): readonly number[] {
-    return Array.from({ length: count }, () => this.#change({ action: 'allocation.created' }))
+    return Array.from({ length: count }, () => this.#addChange({ action: 'allocation.created' }))
   }
 
   /** Adds `count` changes that trigger no webhook. */
   addOtherChanges(count: number): void {
-    for (let at = 0; at < count; at += 1) this.#change({ action: 'allocation.moved' })
+    for (let at = 0; at < count; at += 1) this.#addChange({ action: 'allocation.moved' })
   }
 
-  #change({ action }: Pick<Change, 'action'>): number {
+  #addChange({ action }: Pick<Change, 'action'>): number {
     const revision = ++this.revision
     this.changes.push({
       ...{ revision, n: 0, timeMs: this.timeMs, action, entity: 'allocation' },
@@ -171,7 +177,7 @@ export class WebhookWorld {
     const revision = ++this.revision
     if (command.type !== 'deliveries.record') throw new Error(command.type)
     const context = {
-      rows: { webhooks: this.rows, nextId: () => ++this.#ids },
+      rows: { webhooks: this.rows, nextId: () => ++this.#lastId },
       ...{ revision, timeMs: this.timeMs, record: () => {} },
     }
     const decision = recordDeliveries(context as unknown as CommandContext, command)

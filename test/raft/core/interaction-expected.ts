@@ -2,7 +2,7 @@
 import type { Directive } from './datadriven.js'
 import { indexOf, readEntry } from './interaction-text.js'
 
-/** The known state of an etcd node. A field is undefined if it was not printed since output was last off. */
+/** The known state of an etcd node. A field is undefined if etcd has not printed it since output was last silenced. */
 export type ExpectedNode = {
   role?: string | undefined
   leaderId?: number | undefined
@@ -14,7 +14,7 @@ export type ExpectedNode = {
   readonly committed: Map<number, string>
 }
 
-/** `stabilize log-level=none` prints nothing, though the output is on otherwise. */
+/** Whether this one directive (a command of the test case) is silenced, as in `stabilize log-level=none`. */
 export function isSilent({ args }: Directive): boolean {
   return args.get('log-level')?.[0] === 'none'
 }

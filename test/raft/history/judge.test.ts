@@ -9,12 +9,16 @@ import {
   NO_ENTRY,
 } from '../../../src/raft/history/report.js'
 
-const at = (index: number, term: number) => ({ index, term })
+const entryId = (index: number, term: number) => ({ index, term })
 const hash = (byte: number) => new Uint8Array(32).fill(byte)
 
+/**
+ * The peer's report. `history` is the hash of all that it has applied. `remembered` is what this node once reported to
+ * the peer, and `acknowledged` is the last entry that this node acknowledged to it as leader.
+ */
 const report: HistoryReport = {
   term: 5,
-  applied: at(100, 5),
+  applied: entryId(100, 5),
   history: hash(100),
   leads: false,
   lastIndex: 100,
@@ -25,7 +29,10 @@ const report: HistoryReport = {
   forgot: false,
 }
 
-/** This node: entries 51 to 120, all of term 5. Its history hash at `index` is `hash(index)`. */
+/**
+ * This node: entries 51 to 120, all of term 5; earlier ones are compacted. Its history hash at `index` is
+ * `hash(index)`.
+ */
 const own: OwnHistory = {
   term: 5,
   applied: 110,
@@ -38,41 +45,45 @@ const own: OwnHistory = {
 t.test('a node that holds less than it once reported has lost data', async t => {
   const remembered = (term: number, index: number, entryTerm = 5) => ({
     term,
-    applied: at(index, entryTerm),
+    applied: entryId(index, entryTerm),
   })
   const rows: [string, Partial<HistoryReport>, unknown][] = [
     ['the peer remembers nothing', {}, 'sound'],
-    ['all of it is there', { remembered: remembered(5, 110) }, 'sound'],
+    ['this node has all that it reported', { remembered: remembered(5, 110) }, 'sound'],
     [
-      'it was in a later term',
+      'this node once reported a later term',
       { remembered: remembered(6, 110) },
       { forgot: { what: 'term', term: 6 } },
     ],
     [
-      'its log ends earlier',
+      'the log ends before the reported entry',
       { remembered: remembered(5, 121) },
       { forgot: { what: 'applied', index: 121 } },
     ],
     [
-      'the entry there is another one',
+      'the reported entry has a different term now',
       { remembered: remembered(5, 110, 4) },
       { forgot: { what: 'applied', index: 110 } },
     ],
-    ['what was cut away counts as there', { remembered: remembered(5, 30, 2) }, 'sound'],
+    ['a compacted entry counts as present', { remembered: remembered(5, 30, 2) }, 'sound'],
     [
-      'it has acknowledged more to this leader',
-      { acknowledged: at(121, 5) },
+      'this node acknowledged an entry that it lacks',
+      { acknowledged: entryId(121, 5) },
       { forgot: { what: 'acknowledged', index: 121 } },
     ],
     [
-      'and that leader has cut it away since',
-      { acknowledged: at(121, 0) },
+      'likewise, but the leader has compacted it (term 0)',
+      { acknowledged: entryId(121, 0) },
       { forgot: { what: 'acknowledged', index: 121 } },
     ],
-    ['all that was cut away there is here', { acknowledged: at(120, 0) }, 'sound'],
     [
-      'a later leader may have had that overwritten',
-      { term: 4, acknowledged: at(121, 4) },
+      'this node has the entry that the leader compacted',
+      { acknowledged: entryId(120, 0) },
+      'sound',
+    ],
+    [
+      'a later leader may have overwritten the entry',
+      { term: 4, acknowledged: entryId(121, 4) },
       'sound',
     ],
   ]
@@ -83,10 +94,14 @@ t.test('a node that holds less than it once reported has lost data', async t => 
 t.test('histories are compared where both are known', async t => {
   const other = hash(1)
   const rows: [string, Partial<HistoryReport>, unknown][] = [
-    ['the same', {}, 'sound'],
-    ['another one', { history: other }, 'another-history'],
-    ['the peer is ahead', { applied: at(111, 5), history: other }, 'sound'],
-    ['pruned here', { applied: at(40, 5), history: other }, 'sound'],
+    ['equal hashes', {}, 'sound'],
+    ['different hashes', { history: other }, 'another-history'],
+    ['the peer is ahead', { applied: entryId(111, 5), history: other }, 'sound'],
+    [
+      'this node no longer has the hash for that index',
+      { applied: entryId(40, 5), history: other },
+      'sound',
+    ],
   ]
   for (const [why, overrides, finding] of rows)
     t.equal(judge({ ...report, ...overrides }, own), finding, why)
@@ -95,11 +110,11 @@ t.test('histories are compared where both are known', async t => {
 t.test('a leader has everything that is committed', async t => {
   const behind = { leads: true, lastIndex: 105 }
   t.equal(judge({ ...report, ...behind }, own), 'another-history')
-  t.equal(judge({ ...report, ...behind, leads: false }, own), 'sound', 'others may lack some')
+  t.equal(judge({ ...report, ...behind, leads: false }, own), 'sound', 'a follower may lag')
   t.equal(judge({ ...report, ...behind, term: 4 }, own), 'sound', 'that leader was deposed')
-  const late = { ...own, leaderCommit: 110 }
+  const ownWithNewerCommit = { ...own, leaderCommit: 110 }
   t.equal(
-    judge({ ...report, ...behind }, late),
+    judge({ ...report, ...behind }, ownWithNewerCommit),
     'sound',
     'a late report: the leader has sent a higher commit index since',
   )
@@ -108,8 +123,8 @@ t.test('a leader has everything that is committed', async t => {
 t.test('a report survives encoding, and no other frame is mistaken for one', async t => {
   const full = {
     ...report,
-    remembered: { term: 4, applied: at(9, 3) },
-    acknowledged: at(8, 5),
+    remembered: { term: 4, applied: entryId(9, 3) },
+    acknowledged: entryId(8, 5),
     asks: true,
     forgot: true,
   }

@@ -3,7 +3,7 @@ import { WebhookJob, webhookJobDefaults } from '../../../src/effects/index.js'
 import { type Command, webhookEvents } from '../../../src/ledger/index.js'
 import type { SimulatedNode } from './sim-node.js'
 
-/** Shorter than the daemon's, because a simulation covers only seconds. */
+/** The intervals are shorter than the daemon's, because a simulation covers only seconds. */
 const webhookJobOptions = {
   ...webhookJobDefaults,
   ...{ everyMs: 20, syncMs: 100, settleMs: 100, batchMs: 5, stopMs: 0, retryMs: 100 },

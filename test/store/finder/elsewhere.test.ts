@@ -50,7 +50,7 @@ for (const where of ['on disk', 'in memory']) {
     t.strictSame(await find('web'), ['Web-first', 'web-late'], 'sorted by address')
     t.strictSame(await find('WEB first'), ['Web-first'], 'all words must match, ignoring case')
     t.strictSame(await find('10.2.0.7'), ['web-late'])
-    t.strictSame(await find('5e10'), [], 'the middle of a MAC')
+    t.strictSame(await find('5e10'), [], 'the middle of a MAC does not match')
     for (const mac of ['0200.5e10', '00:2a', '02-00-5e-10-00-2a'])
       t.strictSame(await find(mac), ['web-late'], mac)
     t.strictSame(await find('web', 2), ['Web-first'], 'in one network')

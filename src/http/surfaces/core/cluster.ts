@@ -21,6 +21,7 @@ const raftStates: { readonly [Role in RaftStatusView['role']]: string } = {
   'pre-candidate': 'StatePreCandidate',
 }
 
+/** The newest record of history. `n` is its index among the changes of its revision. */
 const LastChange = view<ChangePosition & { readonly hash: Uint8Array }>(
   null,
   {
@@ -36,6 +37,7 @@ const StateHash = view<{ readonly appliedIndex: number; readonly hash: string }>
   hash: [Type.String(), ({ hash }) => hash],
 })
 
+/** `change` is the membership change in progress, or null. */
 type Status = Cluster & { readonly change: Awaited<ReturnType<typeof memberChange>> }
 
 const ClusterStatus = view<Status>('ClusterStatus', {
@@ -104,7 +106,7 @@ const status = defineRoute({
     const { app } = call
     const raft = app.raft.status()
     const [leader, machines] = await Promise.all([
-      tryLeaderView(call),
+      tryLeaderView(call), // The cluster as the leader sees it, or null.
       machinesOf(call, memberIds(app, raft)),
     ])
     const change = await memberChange(call, leader)

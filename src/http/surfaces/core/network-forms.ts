@@ -14,7 +14,7 @@ const tag = 'Networks'
 const refusalNote =
   'Refused, with no changes, if an address in use would be left without a network or become an unusable first or last address.'
 
-type Target = { readonly id: number; readonly ifRevision: number | null }
+type TargetNetwork = { readonly id: number; readonly ifRevision: number | null }
 
 function bodySchema<Fields extends TProperties>(title: string, fields: Fields): TObject<Fields> {
   return Type.Object(fields, { title, ...strict })
@@ -102,7 +102,7 @@ const moveNetwork = defineRoute({
 async function submitReshape(
   call: Call,
   body: object,
-  commandOf: (target: Target) => ReshapeCommand,
+  commandOf: (target: TargetNetwork) => ReshapeCommand,
 ) {
   const { result, headers } = await submit(call, commandOf(await targetOf(call)), body)
   const network = expectNetwork(result)
@@ -110,7 +110,7 @@ async function submitReshape(
   return { status: 200, body: networkText(call, network), headers }
 }
 
-async function targetOf(call: Call): Promise<Target> {
+async function targetOf(call: Call): Promise<TargetNetwork> {
   return { id: requireId('Network', call.param('id')), ifRevision: await ifMatchNetwork(call) }
 }
 

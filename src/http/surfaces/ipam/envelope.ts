@@ -38,6 +38,7 @@ export function envelope(error: ApiError): string {
   return JSON.stringify(Object.keys(details).length === 0 ? body : { ...body, details })
 }
 
+/** A "clause" says what is wrong with a field of the request. `clause` is null for other kinds of error. */
 function detailsOf({ clause, clauses, fields }: ApiError): ErrorFields {
   if (clause !== null) return asSentences(clauses)
   const { field, known, permission } = fields

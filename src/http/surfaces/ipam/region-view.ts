@@ -59,6 +59,7 @@ const RegionView = view<Region, RegionContext>('IpamRegion', {
 })
 export const { schema: regionSchema } = RegionView
 
+/** The region as an object. `regionText` gives the same as JSON text. */
 export function presentRegion(call: Call, network: Region) {
   return RegionView.toObject(network, contextOf(call, network))
 }
