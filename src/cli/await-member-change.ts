@@ -12,12 +12,12 @@ export type MemberChange = {
   readonly isAccepted: (status: ClusterStatusAnswer) => boolean
   /** A short progress message, or null when done. */
   readonly progress: (status: ClusterStatusAnswer) => string | null
-  /** The node being removed. The change is complete once that node reports its own removal. */
+  /** The node being removed. If that node itself reports that it was removed, the change is complete. */
   readonly removedNodeId: number | null
 }
 
 export type WaitOptions = {
-  /** false: returns once the change is recorded. */
+  /** If false, return as soon as the change is accepted, without waiting for it to complete. */
   readonly wait: boolean
   /** null = no timeout. */
   readonly timeoutMs: number | null
@@ -37,7 +37,7 @@ const POLL_MS = 500
 const REQUEST_TIMEOUT_SECONDS = 2
 /** After this long without a response, try another node. */
 const RESPONSE_TIMEOUT_MS = 5_000
-const STATUS = {
+const STATUS_REQUEST = {
   method: 'GET',
   path: '/api/v1/cluster/status',
   timeoutMs: RESPONSE_TIMEOUT_MS,
@@ -77,6 +77,7 @@ class ChangeWatch {
   isAccepted = false
   /** An earlier request may have arrived, although its answer was lost. */
   #mayHaveArrived = false
+  /** Whether any node has ever responded. Until then, an unreachable server is a fatal error. */
   #hasResponse = false
   /** Revision of the change; the status of a node that has not reached it is ignored. */
   #revision = 0
@@ -98,7 +99,7 @@ class ChangeWatch {
     try {
       const problem = this.isAccepted ? null : await this.#sendRequest()
       if (this.isAccepted && !this.#wait) return null
-      return this.#progressOf(await this.#client.call<ClusterStatusAnswer>(STATUS), problem)
+      return this.#progressOf(await this.#client.call<ClusterStatusAnswer>(STATUS_REQUEST), problem)
     } catch (error) {
       const message = this.#describeOrRethrow(error)
       this.#client.rotateServer()
@@ -116,7 +117,7 @@ class ChangeWatch {
     } catch (error) {
       if (error instanceof RefusedError && error.status < 500 && this.#mayHaveArrived) {
         // An earlier request whose answer was lost may be the reason for the refusal.
-        const status = await this.#client.call<ClusterStatusAnswer>(STATUS)
+        const status = await this.#client.call<ClusterStatusAnswer>(STATUS_REQUEST)
         if (!this.#change.isAccepted(status)) throw error
         this.#markAccepted(status.applied_index)
         return null

@@ -34,8 +34,8 @@ export class Endpoint {
 
   /**
    * @param gate applies the route's rate limits; null if it has none
-   * @param shown reads the resource as GET returns it, so that an update may echo read-only fields; null if it has no
-   * GET representation
+   * @param shown fetches the resource as GET shows it, so that an update may send read-only fields back unchanged;
+   * null if there is no such GET
    */
   constructor(
     readonly route: Route,
@@ -44,6 +44,7 @@ export class Endpoint {
   ) {
     this.path = route.paths[0]
     this.#isPaged = route.method === 'GET' && route.query?.properties.page !== undefined
+    // A route with a `reader` parses its own query and body. Otherwise they are validated against its schemas.
     const { reader } = route
     if (reader !== undefined) this.#parseQuery = reader.query
     else this.#parseQuery = route.permission === 'open' ? null : compileQuery(queryOf(route))
@@ -67,6 +68,7 @@ export class Endpoint {
       const url = call.request.url ?? ''
       const queryStart = url.indexOf('?')
       const query = this.#parseQuery?.(queryStart < 0 ? '' : url.slice(queryStart + 1)) ?? noQuery
+      // A read keeps the default consistency and timeout, unless its query or Request-Timeout may override them.
       if (
         this.route.reads &&
         (queryStart >= 0 || call.timeoutMs !== call.app.options.outcomeTimeoutMs)
@@ -75,6 +77,7 @@ export class Endpoint {
       const body =
         this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
       const handle = (pageQuery: Query) => this.route.handle(call, { query: pageQuery, body })
+      // `pageWalks` keeps a client's pages from skipping or repeating rows while the list changes.
       const answer = this.#isPaged
         ? await call.app.pageWalks.answer(call, query, handle)
         : await handle(query)
@@ -85,6 +88,7 @@ export class Endpoint {
   }
 
   #authorize(call: Call): Promise<void> | null {
+    // Applies the Request-Timeout header.
     takeTimeout(call)
     return authorize(call, this.route)
   }

@@ -12,6 +12,7 @@ export type Fields = { readonly [name: string]: string | number | boolean }
 
 /** Optional details of a VRF, number or number pool. */
 export type ItemDetails = {
+  /** Display name. */
   readonly title?: string | null
   readonly tags?: readonly string[]
   readonly customFields?: Fields
@@ -41,7 +42,7 @@ export type AddressItem = {
   readonly ip: string
   /** Prefix length of the address's network, according to the file. */
   readonly prefixLength: number | null
-  /** The length was written on the address itself, and is preserved if its network's length differs. */
+  /** The file gave the prefix length on the address itself. If it differs from the network's, it is kept. */
   readonly hasOwnMask?: boolean
   /** The file marks this address as its network's gateway. */
   readonly isGateway: boolean
@@ -96,6 +97,7 @@ export type ReservedCidrItem = {
   readonly type: 'reserved-cidr'
   readonly cidr: string
 } & Omit<ReservationItem, 'type' | 'ip' | 'prefixLength'>
+/** A number pool. `administrator` (the part before the colon) and `format` are for route targets and distinguishers. */
 export type PoolItem = {
   readonly type: 'pool'
   readonly name: string
@@ -194,6 +196,7 @@ const LEASES_OFF_REASON = 'a DHCP lease; leases are imported only on request'
 /** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
 export class Rows {
   count = 0
+  /** The number of items that are not single addresses, which have their own limit. */
   #otherCount = 0
   /** Notes about the file as a whole. */
   readonly notes: string[] = []
@@ -202,6 +205,7 @@ export class Rows {
   /** Returns a row's original cells for the preview; set by the table reader. */
   cellsOf: (row: number) => readonly string[] | null = () => null
 
+  /** @param choices the user's import options @param take called with each row */
   constructor(
     readonly choices: Choices,
     readonly take: (row: ReadRow) => void,
@@ -268,7 +272,7 @@ export class Rows {
     this.#push({ row, sheet: this.sheet, result, type, value, reason, cells: null })
   }
 
-  /** Adds a note of a kind that can repeat many times; dropped once there are NOTES_MAX notes. */
+  /** Adds a note, unless there are already NOTES_MAX. Use it for notes that a file can cause many times. */
   note(text: string): void {
     if (this.notes.length < NOTES_MAX) this.notes.push(text)
   }

@@ -9,13 +9,13 @@ import {
 } from '../raft/index.js'
 import type { Store } from '../store/index.js'
 
-/** The first command version whose nodes understand the peer messages that detect a rolled-back disk. */
+/** Nodes understand history reports, the peer messages that detect a rolled-back disk, from this command version on. */
 const HISTORY_REPORTS_VERSION = 7
 
 export type HistoryConflicts = {
   /** Passed to the Raft driver. */
   readonly history: {
-    /** Whether that peer's version understands those messages. */
+    /** Whether that peer's version understands history reports. */
     readonly reports: (nodeId: number) => boolean
     readonly onConflict: (conflict: HistoryConflict) => void
   }
@@ -69,6 +69,7 @@ export function describeConflict(conflict: HistoryConflict, replaceCommand: stri
   return `this node ${describeLostData(conflict)}: its disk was rolled back to an older copy, or lost writes. Replace it: ${replaceCommand}`
 }
 
+/** `forgot` is what this node once told the others and no longer has on disk. */
 function describeLostData({
   forgot,
   lastIndex,

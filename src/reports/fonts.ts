@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 
 /** Debian and Fedora font paths. Smaller fonts come first, because each report reads the whole font. */
-const wellKnown: readonly string[] = [
+const fontPaths: readonly string[] = [
   '/usr/share/fonts/truetype/wqy/wqy-microhei.ttc',
   '/usr/share/fonts/wqy-microhei/wqy-microhei.ttc',
   '/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc',
@@ -17,5 +17,5 @@ const wellKnown: readonly string[] = [
 export const FONT_PACKAGES = 'fonts-wqy-microhei, fonts-noto-cjk or fonts-droid-fallback'
 
 export function findFont(): string | null {
-  return wellKnown.find(path => existsSync(path)) ?? null
+  return fontPaths.find(path => existsSync(path)) ?? null
 }

@@ -32,7 +32,7 @@ export function drawTitle(
   page.y += BOTTOM_MARGIN
 }
 
-/** Draws the figures as a grid of boxes. */
+/** Draws the key figures, each a label and a value, as a grid of boxes. */
 export function drawSummary(page: Page, typesetter: Typesetter, figures: readonly Figure[]): void {
   const perRow = Math.min(FIGURES_PER_ROW, Math.max(figures.length, 1))
   const width = (page.width - GAP * (perRow - 1)) / perRow

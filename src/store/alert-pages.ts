@@ -19,8 +19,8 @@ export class AlertPages {
     this.#newest = alerts.select('WHERE id < ? ORDER BY id DESC LIMIT ?')
     this.#newestOpen = alerts.select(`${open} AND id < ? ORDER BY id DESC LIMIT ?`)
     this.#open = alerts.select(`${open} AND id > ? ORDER BY id LIMIT ?`)
-    // `mails` counts the mails due and `mailed` those sent. Always-true bounds like `id > 0` make SQLite seek the
-    // index.
+    // `mails` counts the mails due and `mailed` those sent.
+    // Here and below, always-true bounds like `id > 0` make SQLite use an index search instead of a scan.
     this.#toMail = alerts.select(
       'INDEXED BY alerts_to_mail WHERE mailed < mails AND id > 0 ORDER BY id LIMIT ?',
     )

@@ -1,4 +1,5 @@
-// Extracts the curl examples, their documented responses and the example programs from the /ipam specification.
+// Extracts the curl examples, their documented responses and the example programs from the /ipam specification,
+// test/fixtures/document-000.md.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../support/processes.js'
@@ -48,7 +49,7 @@ export function readCurlExamples(): readonly CurlExample[] {
   return examples
 }
 
-/** The `n`th code block in this language, counting from 0, in the section with this number. */
+/** The `n`th code block (from 0) in this language. @param number the section's number, such as `1.1` */
 export function readProgram(number: string, language: 'python' | 'javascript', n = 0): string {
   const [, section = ''] =
     new RegExp(`^### ${number.replace('.', '\\.')} .+?$(.*?)(?=^##|(?![^]))`, 'ms').exec(
@@ -65,17 +66,17 @@ export function readProgram(number: string, language: 'python' | 'javascript', n
  * that come back changed. Extra fields are allowed, and null matches anything.
  */
 export function differencesFrom(answer: unknown, printed: unknown, command: string): string[] {
-  const objections: string[] = []
+  const differences: string[] = []
   const compare = (want: unknown, got: unknown, path: string): void => {
     if (want === null || got === null) return
     if (Array.isArray(want)) {
-      if (!Array.isArray(got)) objections.push(`${path} is no list`)
+      if (!Array.isArray(got)) differences.push(`${path} is no list`)
       else if (want.length > 0 && got.length > 0) compare(want[0], got[0], `${path}.0`)
-      else if (want.length > 0) objections.push(`${path} is empty`)
+      else if (want.length > 0) differences.push(`${path} is empty`)
       return
     }
     if (typeof want !== typeof got) {
-      objections.push(`${path} is ${got === undefined ? 'missing' : `a ${typeof got}`}`)
+      differences.push(`${path} is ${got === undefined ? 'missing' : `a ${typeof got}`}`)
       return
     }
     if (typeof want === 'object') {
@@ -85,8 +86,8 @@ export function differencesFrom(answer: unknown, printed: unknown, command: stri
     }
     const isFromRequest = typeof want === 'string' && command.includes(`"${want}"`)
     if (isFromRequest && want !== got)
-      objections.push(`${path} is ${got}, and ${want} was asked for`)
+      differences.push(`${path} is ${got}, and ${want} was asked for`)
   }
   compare(printed, answer, 'answer')
-  return objections
+  return differences
 }

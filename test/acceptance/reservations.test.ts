@@ -1,5 +1,5 @@
 // Tests that no endpoint group (/api/v1, its pools, /api, /ipam) on any node hands out reserved addresses. Only the
-// holder gets them, by converting the reservation.
+// holder gets them, by converting the reservation into a region or a host.
 import t from 'tap'
 import { ADMIN_PASSWORD, ask, signIn, startSignedInCluster } from './signed-in-cluster.js'
 
@@ -103,13 +103,13 @@ t.test('no endpoint hands out reserved addresses', async t => {
   })
 
   await t.test('a cancelled reservation frees its addresses', async () => {
-    const last = await reserve({ resource_type: 'region', x_octet: 7, y_octet: 7 })
+    const reservation = await reserve({ resource_type: 'region', x_octet: 7, y_octet: 7 })
     await asAdmin(409, 'POST', '/api/v1/networks', { cidr: '10.7.7.0/24' })
     const { status } = await ask(
       urls[0] ?? '',
       admin,
       'DELETE',
-      `/ipam/reservations/${last.reservation_id}`,
+      `/ipam/reservations/${reservation.reservation_id}`,
     )
     t.equal(status, 204)
     await asAdmin(201, 'POST', '/api/v1/networks', { cidr: '10.7.7.0/24' })

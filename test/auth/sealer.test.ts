@@ -27,7 +27,7 @@ t.test('every text round-trips, and the sealed form differs each time', t => {
   t.end()
 })
 
-t.test('another secret, another purpose, or none, opens nothing', t => {
+t.test('a sealed text does not open with a wrong or missing secret or purpose', t => {
   const sealed = sealer.seal('hunter2', PURPOSE)
   for (const secret of ['another secret for tests', `${SECRET} `, null])
     t.equal(new Sealer(secret, seededBytes(1)).open(sealed, PURPOSE), null, String(secret))
@@ -72,22 +72,26 @@ t.test(
   'a previous secret still opens its texts, and they can be resealed with the current one',
   t => {
     const old = sealer.seal('hunter2', PURPOSE)
-    const next = new Sealer('the secret of the cluster', seededBytes(3), [SECRET])
-    t.equal(next.open(old, PURPOSE), 'hunter2')
+    const afterRotation = new Sealer('the secret of the cluster', seededBytes(3), [SECRET])
+    t.equal(afterRotation.open(old, PURPOSE), 'hunter2')
     for (const text of [old, 'hunter2'])
       t.equal(
         new Sealer('the secret of the cluster', seededBytes(4)).open(
-          next.reseal(text, PURPOSE) ?? '',
+          afterRotation.reseal(text, PURPOSE) ?? '',
           PURPOSE,
         ),
         'hunter2',
       )
     t.equal(
-      next.reseal(next.seal('hunter2', PURPOSE), PURPOSE),
+      afterRotation.reseal(afterRotation.seal('hunter2', PURPOSE), PURPOSE),
       null,
       'already sealed with the current secret',
     )
-    t.equal(next.reseal(old, 'another purpose'), null, 'a text that cannot be opened is left alone')
+    t.equal(
+      afterRotation.reseal(old, 'another purpose'),
+      null,
+      'a text that cannot be opened is left alone',
+    )
     t.end()
   },
 )

@@ -1,4 +1,5 @@
-// The LRU cache of access tokens whose signature has already been verified.
+// The LRU cache of access tokens whose signature has already been verified. `trust` is what a token is verified
+// against: the signing keys and the cluster's UUID.
 import t from 'tap'
 import { VerifiedTokens, verifyAccessToken } from '../../src/auth/index.js'
 import {
@@ -30,20 +31,23 @@ t.test('a cached token expires on time, and is evicted', async t => {
   t.equal(verified.size, 0)
 })
 
-t.test('a cached token becomes invalid when its key goes or the cluster id changes', async t => {
-  const verified = new VerifiedTokens()
-  const { text } = await issueTestToken()
-  const retired = { keys: [signingKey('key-1', NOW_MS + 10)], clusterUuid: CLUSTER }
-  await verified.verify(text, trust, NOW_MS)
-  t.notOk('code' in (await verified.verify(text, retired, NOW_MS + 9)))
-  t.strictSame(await verified.verify(text, retired, NOW_MS + 10), { code: 'unknown-key' })
-  await verified.verify(text, trust, NOW_MS)
-  const gone = { keys: [], clusterUuid: CLUSTER }
-  t.strictSame(await verified.verify(text, gone, NOW_MS), { code: 'unknown-key' })
-  await verified.verify(text, trust, NOW_MS)
-  const restored = { ...trust, clusterUuid: 'other' }
-  t.strictSame(await verified.verify(text, restored, NOW_MS), { code: 'other-cluster' })
-})
+t.test(
+  'a cached token becomes invalid when its key is retired or deleted, or the cluster UUID changes',
+  async t => {
+    const verified = new VerifiedTokens()
+    const { text } = await issueTestToken()
+    const keyRetiring = { keys: [signingKey('key-1', NOW_MS + 10)], clusterUuid: CLUSTER }
+    await verified.verify(text, trust, NOW_MS)
+    t.notOk('code' in (await verified.verify(text, keyRetiring, NOW_MS + 9)))
+    t.strictSame(await verified.verify(text, keyRetiring, NOW_MS + 10), { code: 'unknown-key' })
+    await verified.verify(text, trust, NOW_MS)
+    const noKeys = { keys: [], clusterUuid: CLUSTER }
+    t.strictSame(await verified.verify(text, noKeys, NOW_MS), { code: 'unknown-key' })
+    await verified.verify(text, trust, NOW_MS)
+    const otherCluster = { ...trust, clusterUuid: 'other' }
+    t.strictSame(await verified.verify(text, otherCluster, NOW_MS), { code: 'other-cluster' })
+  },
+)
 
 t.test('an invalid token is not cached, and evicts nothing', async t => {
   const verified = new VerifiedTokens({ entriesMax: 1 })

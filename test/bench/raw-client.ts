@@ -29,7 +29,7 @@ export class RawClient {
     })
   }
 
-  /** Sends what `requestBytes` made; one at a time. */
+  /** Sends a request built by `requestBytes`. Wait for its answer before sending the next. */
   send(request: Buffer): void {
     this.#socket.write(request)
   }
@@ -77,8 +77,8 @@ export function requestBytes(
   headers: { readonly [name: string]: string } = {},
 ): Buffer {
   const payload = body === undefined ? '' : JSON.stringify(body)
-  const more = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`)
-  const head = `${method} ${url.pathname}${url.search} HTTP/1.1\r\nhost: ${url.host}\r\n${more.join('')}`
-  const type = `content-type: application/json\r\ncontent-length: ${Buffer.byteLength(payload)}\r\n`
-  return Buffer.from(payload === '' ? `${head}\r\n` : `${head}${type}\r\n${payload}`)
+  const extraHeaders = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`)
+  const head = `${method} ${url.pathname}${url.search} HTTP/1.1\r\nhost: ${url.host}\r\n${extraHeaders.join('')}`
+  const bodyHeaders = `content-type: application/json\r\ncontent-length: ${Buffer.byteLength(payload)}\r\n`
+  return Buffer.from(payload === '' ? `${head}\r\n` : `${head}${bodyHeaders}\r\n${payload}`)
 }

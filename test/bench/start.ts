@@ -1,5 +1,5 @@
-// npm run bench:start: measures one node's time until /readyz succeeds, and its memory then, both empty and with
-// START_ADDRESSES (1000000) addresses.
+// npm run bench:start: measures how long one node takes until /readyz succeeds, and its memory use at that point.
+// It does so with an empty node, then with START_ADDRESSES addresses (default: a million).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -20,16 +20,16 @@ const daemon = new Daemon({
   args: ['--port', String(port), '--data-dir', join(directory, 'data')],
 })
 try {
-  await restart('empty')
+  await measureStarts('empty')
   await call(daemon.url, '/api/v1/networks', { method: 'POST', body: { cidr: '10.0.0.0/8' } })
   await fill(daemon.url, ADDRESSES, n => ({ network_id: 'net-1', hostname: `host-${n}` }))
-  await restart(`${ADDRESSES} addresses`)
+  await measureStarts(`${ADDRESSES} addresses`)
 } finally {
   await daemon.end('SIGKILL')
   rmSync(directory, { recursive: true })
 }
 
-async function restart(what: string): Promise<void> {
+async function measureStarts(label: string): Promise<void> {
   const times: number[] = []
   for (let start = 0; start < STARTS; start++) {
     await daemon.end('SIGTERM')
@@ -38,5 +38,5 @@ async function restart(what: string): Promise<void> {
     await daemon.ready()
     times.push(performance.now() - begunMs)
   }
-  print(`${what}: ready in ${milliseconds(median(times))}, ${memoryOf([daemon])}`)
+  print(`${label}: ready in ${milliseconds(median(times))}, ${memoryOf([daemon])}`)
 }

@@ -10,8 +10,8 @@ import { startCluster, temporaryDirectory } from '../system/cluster-of-three.js'
 import { allocate, call, createNetwork } from '../system/http.js'
 import { until } from '../system/until.js'
 
-const shipped = join(projectRoot(), 'deploy')
-const alerts = join(shipped, 'prometheus', 'alerts.yaml')
+const deployDirectory = join(projectRoot(), 'deploy')
+const alerts = join(deployDirectory, 'prometheus', 'alerts.yaml')
 const skip = spawnSync('promtool', ['--version']).status === 0 ? false : 'promtool is not installed'
 
 type Rules = {
@@ -22,7 +22,7 @@ type Dashboard = {
 }
 const rules = (parse(readFileSync(alerts, 'utf8')) as Rules).groups.flatMap(group => group.rules)
 const dashboard = JSON.parse(
-  readFileSync(join(shipped, 'grafana', 'ipam.json'), 'utf8'),
+  readFileSync(join(deployDirectory, 'grafana', 'ipam.json'), 'utf8'),
 ) as Dashboard
 
 t.test('each alert fires on its condition', { skip }, async t => {
@@ -32,8 +32,8 @@ t.test('each alert fires on its condition', { skip }, async t => {
   copyFileSync(join(projectRoot(), 'test', 'deploy', 'alerts.test.yaml'), tests)
   const { status, stdout, stderr } = spawnSync('promtool', ['test', 'rules', tests])
   t.equal(status, 0, `${stdout}${stderr}`)
-  const tried = new Set(readFileSync(tests, 'utf8').match(/(?<=alertname: )\w+/g))
-  t.equal(tried.size, rules.length, 'every alert is tested')
+  const testedAlerts = new Set(readFileSync(tests, 'utf8').match(/(?<=alertname: )\w+/g))
+  t.equal(testedAlerts.size, rules.length, 'every alert is tested')
 })
 
 t.test(
@@ -72,7 +72,7 @@ t.test(
       const [port] = await freePorts(1)
       const targets = urls.map(url => `"${new URL(url).host}"`).join(', ')
       const file = join(directory, 'prometheus.yaml')
-      const text = readFileSync(join(shipped, 'prometheus', 'prometheus.yaml'), 'utf8')
+      const text = readFileSync(join(deployDirectory, 'prometheus', 'prometheus.yaml'), 'utf8')
         .replace(/targets: \[.*\]/, `targets: [${targets}]`)
         .replace('scrape_interval: 15s', 'scrape_interval: 1s')
       writeFileSync(file, text)

@@ -48,6 +48,7 @@ t.test('only entries that match the filters are exported', async t => {
     [{ state: 'conflict,reserved' }, ['nas-1', '10.0.0.9']],
     [{ state: 'block' }, ['pods']],
     [{ expires_before: '2024-01-16' }, ['web-2']],
+    // The pool, which shows its first number, and the allocated number.
     [{ pool: 'guests' }, ['200', '200']],
     [{ pool: 'guests', entries: 'number' }, ['200']],
     [{ q: 'nobody' }, []],

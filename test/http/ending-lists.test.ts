@@ -33,8 +33,8 @@ t.test('leases are listed by expiry, a page at a time', async t => {
 t.test('reservations are listed, also by expiry', async t => {
   const harness = await start(t)
   await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
-  const ends = [null, '2031-01-01T00:00:00Z', '2030-01-01T00:00:00Z']
-  const steps = ends.map((until, at) => ({
+  const expiries = [null, '2031-01-01T00:00:00Z', '2030-01-01T00:00:00Z']
+  const steps = expiries.map((until, at) => ({
     reserve: { network_id: 'net-1', ip: `10.0.0.${at + 1}`, until },
   }))
   t.equal((await harness.call('POST', `${PATH}/bulk`, { steps })).status, 201)
@@ -49,13 +49,14 @@ t.test('reservations are listed, also by expiry', async t => {
   t.strictSame(await ipsOf('limit=1'), ['10.0.0.2'], 'active ones only')
 })
 
-t.test('conflicts are listed, and what happened since a time', async t => {
+t.test('conflicts are listed, and so are audit entries since a given time', async t => {
   const harness = await start(t)
   await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
   const mac = (digit: number) => ({ mac_address: `02:00:00:00:00:0${digit}` })
   for (const digit of [1, 2])
     await harness.call('POST', PATH, { network_id: 'net-1', ...mac(digit) })
   harness.gateway.timeMs += 60_000
+  // Giving an allocation a different MAC address marks it as a conflict.
   await harness.call('PATCH', `${PATH}/alloc-2`, mac(3))
   t.match((await harness.call('GET', `${PATH}?conflict=true`)).json, [{ id: 'alloc-2' }])
   t.equal((await harness.call('GET', `${PATH}?conflict=true&sort=expires_at`)).status, 400)

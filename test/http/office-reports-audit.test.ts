@@ -44,7 +44,7 @@ t.test('an audit entry has the user, action, client address, and old and new val
   const [subnet] = await entries(office, manager, '?entity_type=subnet&size=1&page=2')
   t.match(subnet, { action: 'CREATE', new_values: { network: '192.168.1.0/24', vlan_id: 100 } })
   const [reserved] = await entries(office, manager, '?action=reserve')
-  t.match(reserved, { entity_type: 'ip', entity_id: 'uid-1' }, 'a reservation is about an address')
+  t.match(reserved, { entity_type: 'ip', entity_id: 'uid-1' }, 'a reservation is logged as type ip')
 })
 
 t.test('each entry has its own id, and later entries have higher ones', async t => {
@@ -104,7 +104,7 @@ t.test('only managers and admins read the audit log; wrong filters are refused',
     t.match(answer.json.error.details, { field, reason }, query)
   }
   office.harness.gateway.finder.failure = new FinderBusyError(40)
-  t.equal((await office.as(manager, 'GET', LOGS)).status, 503)
+  t.equal((await office.as(manager, 'GET', LOGS)).status, 503, 'the index is being built')
 })
 
 t.test('nothing that is secret is in the audit log', async t => {
@@ -127,7 +127,7 @@ t.test('nothing that is secret is in the audit log', async t => {
 })
 
 /** Raises two alerts: a full network, and a lease with one day left. */
-async function withAlerts(office: Office): Promise<void> {
+async function raiseAlerts(office: Office): Promise<void> {
   await office.harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/29' })
   await office.harness.call('POST', '/api/v1/allocations', {
     network_id: 'net-1',
@@ -138,6 +138,7 @@ async function withAlerts(office: Office): Promise<void> {
   review(office)
 }
 
+/** Raises or resolves the alerts of network 1 and allocation 1, as the leader's job would. */
 function review(office: Office): void {
   const subjects = { networkIds: [1], allocationIds: [1], forgetBeforeMs: 0 }
   apply(office, { type: 'alerts.review', ...subjects })
@@ -145,7 +146,7 @@ function review(office: Office): void {
 
 t.test('open alerts are listed in the reader’s language', async t => {
   const office = await startOffice(t)
-  await withAlerts(office)
+  await raiseAlerts(office)
   const reader = await office.token('reader')
   const { json } = await office.as(reader, 'GET', ALERTS)
   t.strictSame(json.pagination, { page: 1, size: 50, total: 2, pages: 1 })
@@ -178,22 +179,22 @@ t.test('open alerts are listed in the reader’s language', async t => {
 
 t.test('alerts are filtered by status and severity, and paged', async t => {
   const office = await startOffice(t)
-  await withAlerts(office)
+  await raiseAlerts(office)
   apply(office, { type: 'allocation.release', id: 2, ifRevision: null })
   office.harness.gateway.timeMs += 60_000
   review(office)
   const reader = await office.token('reader')
-  const typesOf = async (query: string) => {
+  const totalAndTypes = async (query: string) => {
     const { json } = await office.as(reader, 'GET', ALERTS + query)
     return [json.pagination.total, ...json.data.map((alert: Entry) => alert.type)]
   }
-  t.strictSame(await typesOf(''), [1, 'expiry'])
-  t.strictSame(await typesOf('?status=resolved'), [1, 'utilization'])
-  t.strictSame(await typesOf('?status=all'), [2, 'expiry', 'utilization'])
-  t.strictSame(await typesOf('?status=all&size=1&page=2'), [2, 'utilization'])
-  t.strictSame(await typesOf('?status=all&size=1&page=3'), [2])
-  t.strictSame(await typesOf('?status=all&severity=critical'), [1, 'utilization'])
-  t.strictSame(await typesOf('?severity=low'), [0])
+  t.strictSame(await totalAndTypes(''), [1, 'expiry'])
+  t.strictSame(await totalAndTypes('?status=resolved'), [1, 'utilization'])
+  t.strictSame(await totalAndTypes('?status=all'), [2, 'expiry', 'utilization'])
+  t.strictSame(await totalAndTypes('?status=all&size=1&page=2'), [2, 'utilization'])
+  t.strictSame(await totalAndTypes('?status=all&size=1&page=3'), [2])
+  t.strictSame(await totalAndTypes('?status=all&severity=critical'), [1, 'utilization'])
+  t.strictSame(await totalAndTypes('?severity=low'), [0])
   const { json } = await office.as(reader, 'GET', `${ALERTS}?status=resolved`)
   t.match(json.data[0], { is_resolved: true, resolved_at: '2024-02-13T10:31:00Z' })
 })

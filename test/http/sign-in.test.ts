@@ -31,12 +31,12 @@ t.test('a login returns an access token and the user', async t => {
 
 t.test('a login ignores the Authorization header', async t => {
   const office = await startOffice(t)
-  const old = { authorization: 'Bearer of old' }
-  t.equal((await office.login('admin', PASSWORD, old)).status, 200)
+  const staleHeader = { authorization: 'Bearer of old' }
+  t.equal((await office.login('admin', PASSWORD, staleHeader)).status, 200)
 })
 
 t.test(
-  'a wrong password, an unknown user and a deactivated one get the same response and cost',
+  'a wrong password, an unknown user and a deactivated one get the same response, and each costs one hash',
   async t => {
     const office = await startOffice(t)
     const gone = await office.add('gone', 'user')
@@ -119,11 +119,7 @@ t.test(
       }
       office.harness.gateway.timeMs += MINUTE + 1
       const locked = await office.login(name)
-      t.equal(
-        statusAndCode(locked),
-        '429 RATE_LIMITED',
-        'whatever the password, and from everywhere',
-      )
+      t.equal(statusAndCode(locked), '429 RATE_LIMITED', 'locked even for the right password')
       texts.push(`${locked.text} ${locked.headers.get('retry-after')}`)
       office.harness.gateway.timeMs = startMs + 13 * MINUTE
       t.equal(statusAndCode(await office.login(name)), '429 RATE_LIMITED')
@@ -135,7 +131,7 @@ t.test(
   },
 )
 
-t.test('an admin unlocks by activating', async t => {
+t.test('an admin unlocks a user by setting is_active', async t => {
   const office = await startOffice(t, {
     login: { failuresMax: 99, windowMs: MINUTE, lockAfter: 2, lockMs: MINUTE },
   })
@@ -150,15 +146,16 @@ t.test('an admin unlocks by activating', async t => {
 t.test('a login waits until a signing key and a user exist', async t => {
   const office = new Office(await new Harness().start())
   t.teardown(() => office.harness.server.close())
-  const soon = { 'request-timeout': '0.2' }
-  const answer = await office.login('admin', PASSWORD, soon)
+  const shortTimeout = { 'request-timeout': '0.2' }
+  const answer = await office.login('admin', PASSWORD, shortTimeout)
   t.equal(statusAndCode(answer), '503 NO_USERS_YET')
   t.ok(answer.headers.get('retry-after'))
-  const patient = office.login('admin')
+  const waitingLogin = office.login('admin')
+  // Creates the first signing key.
   rotateKey(office.harness)
-  t.equal(statusAndCode(await office.login('admin', PASSWORD, soon)), '503 NO_USERS_YET')
+  t.equal(statusAndCode(await office.login('admin', PASSWORD, shortTimeout)), '503 NO_USERS_YET')
   await office.add('admin', 'admin')
-  t.equal((await patient).status, 200)
+  t.equal((await waitingLogin).status, 200)
 })
 
 t.test('a hash with outdated parameters is replaced at the next login', async t => {
@@ -170,7 +167,7 @@ t.test('a hash with outdated parameters is replaced at the next login', async t 
   const renewed = office.user('old').passwordHash
   t.not(renewed, old)
   const token = await office.token('old')
-  t.equal(office.user('old').passwordHash, renewed, 'once')
+  t.equal(office.user('old').passwordHash, renewed, 'the next login does not replace it again')
   t.equal((await office.as(token, 'GET', '/api/auth/profile')).status, 200)
 })
 
@@ -205,7 +202,11 @@ t.test('logging out revokes only the token that was used', async t => {
   t.equal(statusAndCode(await office.as(one, 'GET', '/api/auth/profile')), '401 TOKEN_REVOKED')
   t.equal((await office.as(other, 'GET', '/api/auth/profile')).status, 200)
   const { token } = await office.permanentToken(other)
-  t.equal((await office.as(token, 'POST', '/api/auth/logout')).status, 200, 'a permanent one')
+  t.equal(
+    (await office.as(token, 'POST', '/api/auth/logout')).status,
+    200,
+    'an API token can log out too',
+  )
   t.equal(statusAndCode(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_INVALID')
 })
 

@@ -4,7 +4,7 @@ import { startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/subnets'
 const NOW = '2024-01-15T10:30:00Z'
-/** A sample request body. */
+/** A sample request body: the subnet of a branch office. */
 const branch = {
   network: '192.168.2.0/24',
   gateway: '192.168.2.1',
@@ -55,8 +55,8 @@ t.test('a subnet is created, read, updated and deleted', async t => {
     ['PUT', { vlan_id: 7 }],
     ['DELETE', undefined],
   ] as const) {
-    const late = await office.as(manager, method, `${PATH}/1`, body, { 'if-match': etag })
-    t.equal(statusAndCode(late), '412 REVISION_MISMATCH', method)
+    const stale = await office.as(manager, method, `${PATH}/1`, body, { 'if-match': etag })
+    t.equal(statusAndCode(stale), '412 REVISION_MISMATCH', method)
   }
   const gone = await office.as(manager, 'DELETE', `${PATH}/1`)
   t.strictSame([gone.status, gone.json], [200, { message: 'The subnet was deleted.' }])
@@ -76,11 +76,11 @@ t.test('a subnet is a network under /api/v1, and the other way round', async t =
     location: '分部',
     custom_fields: { floor: 3 },
   })
-  const bare = await office.harness.call('POST', '/api/v1/networks', {
+  const plainNetwork = await office.harness.call('POST', '/api/v1/networks', {
     cidr: '2001:db8::/64',
     description: 'lab',
   })
-  t.notOk('gateway' in bare.json)
+  t.notOk('gateway' in plainNetwork.json)
   t.match((await office.as(manager, 'GET', `${PATH}/2`)).json, {
     network: '2001:db8::/64',
     netmask: null,
@@ -89,7 +89,7 @@ t.test('a subnet is a network under /api/v1, and the other way round', async t =
     created_by: null,
   })
   const read = await office.as(manager, 'GET', `${PATH}/2`)
-  t.match(read.text, '"total_ips":18446744073709551615,', 'exact')
+  t.match(read.text, '"total_ips":18446744073709551615,', 'the count is not rounded')
   const created = await office.as(manager, 'POST', PATH, {
     network: '2001:db8::/64',
     gateway: '2001:DB8:0:0::1',
@@ -184,7 +184,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     is_required: true,
   })
   const network = '10.0.0.0/24'
-  for (const [method, path, body, code, field, zh] of [
+  for (const [method, path, body, code, field, chineseReason] of [
     ['POST', PATH, {}, '422 INVALID_REQUEST', 'network', '缺少该字段'],
     [
       'POST',
@@ -254,7 +254,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     const answer = await office.as(manager, method, path, body, { 'accept-language': 'zh' })
     const row = `${method} ${path} ${JSON.stringify(body)}`
     t.equal(statusAndCode(answer), code, row)
-    t.strictSame(answer.json.error.details, { field, reason: zh }, row)
+    t.strictSame(answer.json.error.details, { field, reason: chineseReason }, row)
   }
   for (const [method, path, body, code, message] of [
     ['POST', PATH, branch, '422 SUBNET_EXISTS', '网段已存在'],
@@ -284,8 +284,11 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     const english = await office.as(manager, method, path, sent)
     t.match(english.json.error.message, /^[A-Z0-9].*\.$/, row)
   }
-  const twice = await office.as(manager, 'POST', PATH, { ...branch, custom_fields: { floor: 1 } })
-  t.match(twice.json.error, {
+  const duplicate = await office.as(manager, 'POST', PATH, {
+    ...branch,
+    custom_fields: { floor: 1 },
+  })
+  t.match(duplicate.json.error, {
     details: { existing_id: 1 },
     message: /^Subnet 192\.168\.2\.0\/24 already exists: 1\.$/,
   })
@@ -310,7 +313,7 @@ t.test('a subnet with allocations or reservations cannot be deleted', async t =>
 })
 
 t.test(
-  'every role reads, writing needs the update permission, and other VRFs are hidden',
+  'every role may read, writing needs the update permission, and other VRFs are hidden',
   async t => {
     const office = await startOffice(t)
     const manager = await office.token('manager')
@@ -318,6 +321,7 @@ t.test(
     await office.harness.call('POST', '/api/v1/vrfs', { name: 'red' })
     await office.harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', vrf: 'red' })
     await office.as(manager, 'POST', PATH, branch)
+    // `submitsAsked` records the submitted commands; each names the permission that its caller needs.
     t.match(office.harness.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
     for (const [method, path, body] of [
       ['GET', PATH, undefined],
@@ -383,11 +387,11 @@ t.test('searching thousands of subnets does not block other requests', async t =
     const cidr = `10.${index >> 8}.${index & 255}.0/24`
     gateway.apply({ type: 'network.create', place: { cidr }, ...facts })
   }
-  const [{ json }, quick] = await Promise.all([
+  const [{ json }, liveness] = await Promise.all([
     office.as(reader, 'GET', `${PATH}?search=10.19.13&size=2`),
     office.harness.call('GET', '/livez'),
   ])
-  t.equal(quick.status, 200)
+  t.equal(liveness.status, 200)
   t.strictSame(json.pagination, { page: 1, size: 2, total: 7, pages: 4 })
   t.equal(json.data[0].network, '10.19.13.0/24')
 })

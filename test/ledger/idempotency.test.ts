@@ -28,7 +28,11 @@ t.test('reusing a key with another body is refused', async t => {
   const refusal = { code: 'idempotency-key-reused' } as const
   t.strictSame(refused, { revision: 4, originalRevision: 4, ok: false, refusal })
   t.equal(world.figures(1), '254 1 0 253')
-  t.strictSame(world.run(allocate(1), key('body')), { ...first, revision: 5 }, 'the key stays')
+  t.strictSame(
+    world.run(allocate(1), key('body')),
+    { ...first, revision: 5 },
+    'the key still replays the first result',
+  )
   t.match(world.run(allocate(1), key('other', 'another scope')), { ok: true })
 })
 
@@ -41,23 +45,27 @@ t.test('a refusal is replayed too, even if the request would now succeed', async
   t.match(world.run(allocate(1), key('body', 'new key')), { ok: true })
 })
 
-t.test('a retry within a session is distinguished from a new request with the key', async t => {
-  const world = new World()
-  world.network('10.0.0.0/24')
-  const request = world.request(network('10.1.0.0/24'), { idempotency: key('body') })
-  const first = world.apply(request)
-  t.strictSame(world.apply(request), first, 'the session answers with the first revision')
-  const replay = world.request(network('10.1.0.0/24'), { idempotency: key('body') })
-  const replayed = world.apply(replay)
-  t.match(replayed, { ok: true, revision: 5, originalRevision: 3 })
-  t.strictSame(world.apply(replay), replayed)
-})
+t.test(
+  'a resent request keeps its revision; a new request with the same key gets a new one',
+  async t => {
+    const world = new World()
+    world.network('10.0.0.0/24')
+    const request = world.request(network('10.1.0.0/24'), { idempotency: key('body') })
+    const first = world.apply(request)
+    t.strictSame(world.apply(request), first, 'the resent request gets the stored outcome')
+    const replay = world.request(network('10.1.0.0/24'), { idempotency: key('body') })
+    const replayed = world.apply(replay)
+    t.match(replayed, { ok: true, revision: 5, originalRevision: 3 })
+    t.strictSame(world.apply(replay), replayed)
+  },
+)
 
 t.test('a stale request stores nothing under its key', async t => {
   const world = new World()
   world.network('10.0.0.0/24')
-  const late = world.request(allocate(1), { sequence: 0, idempotency: key('body') })
-  t.match(world.apply(late), { ok: false, refusal: { code: 'stale-request' } })
+  // Sequence number 0 is below those that the session still waits for, which makes the request stale.
+  const staleRequest = world.request(allocate(1), { sequence: 0, idempotency: key('body') })
+  t.match(world.apply(staleRequest), { ok: false, refusal: { code: 'stale-request' } })
   t.equal(world.rows.idempotencyRecord('scope'), null)
   t.match(world.run(allocate(1), key('body')), { ok: true })
 })

@@ -27,7 +27,7 @@ t.test('loading yields after every thousand address claims', async t => {
   t.equal(world.allocation(allocate(1)).first, 0x0a0004e3n)
 })
 
-t.test('a loaded ledger knows VRFs, cluster, nesting, claims and holds', async t => {
+t.test('a loaded ledger has the same VRFs, cluster, network tree, claims and holds', async t => {
   const world = new World()
   world.result({ type: 'vrf.create', name: 'lab', description: null })
   world.network(network('10.0.0.0/24', { holdHours: 1 }))

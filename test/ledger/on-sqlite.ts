@@ -1,4 +1,4 @@
-// Ledger rows in SQLite, opened as the store opens them, for tests that compare them with the in-memory rows.
+// Ledger rows in SQLite, set up as the store does it, for tests that compare them with `MemoryRows`.
 import { readImage } from '../../src/store/image.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'

@@ -10,7 +10,8 @@ function document(world: World, userId = ANNA): string | undefined {
   return world.rows.preferences.byKey(userId)?.document
 }
 
-function merged(world: World, ...patches: unknown[]): string | undefined {
+/** Merges the patches into Anna's preferences. @returns her document afterwards */
+function applyPatches(world: World, ...patches: unknown[]): string | undefined {
   for (const patch of patches) resultFor(world, ANNA, merge(patch), 'preferences')
   return document(world)
 }
@@ -20,9 +21,12 @@ const nested = (depth: number): string => `${'{"a":'.repeat(depth)}1${'}'.repeat
 t.test('a patch is merged into the stored document at any depth', async t => {
   const world = worldOfUsers()
   const settings = { email_enabled: false, in_app_enabled: true }
-  merged(world, { notification_settings: settings, dashboard_layout: { widgets: ['a', 'b'] } })
+  applyPatches(world, {
+    notification_settings: settings,
+    dashboard_layout: { widgets: ['a', 'b'] },
+  })
   const patch = { notification_settings: { in_app_enabled: false }, theme_preference: 'dark' }
-  merged(world, patch, { dashboard_layout: { widgets: ['c'] } })
+  applyPatches(world, patch, { dashboard_layout: { widgets: ['c'] } })
   t.equal(
     document(world),
     JSON.stringify({
@@ -35,10 +39,10 @@ t.test('a patch is merged into the stored document at any depth', async t => {
 
 t.test('null removes a key, but is an ordinary value inside an array', async t => {
   const world = worldOfUsers()
-  t.equal(merged(world, { a: { b: 1, c: 2 }, d: 3 }), '{"a":{"b":1,"c":2},"d":3}')
-  t.equal(merged(world, { a: { b: null }, d: null, e: null }), '{"a":{"c":2}}')
-  t.equal(merged(world, { a: [null], b: { c: { d: null } } }), '{"a":[null],"b":{"c":{}}}')
-  t.equal(merged(world, { a: { x: 1 }, b: 1 }), '{"a":{"x":1},"b":1}')
+  t.equal(applyPatches(world, { a: { b: 1, c: 2 }, d: 3 }), '{"a":{"b":1,"c":2},"d":3}')
+  t.equal(applyPatches(world, { a: { b: null }, d: null, e: null }), '{"a":{"c":2}}')
+  t.equal(applyPatches(world, { a: [null], b: { c: { d: null } } }), '{"a":[null],"b":{"c":{}}}')
+  t.equal(applyPatches(world, { a: { x: 1 }, b: 1 }), '{"a":{"x":1},"b":1}')
 })
 
 t.test('keys such as __proto__ are treated as plain data', async t => {
@@ -66,7 +70,7 @@ t.test('each user has one document; history records only its size', async t => {
     },
   ])
   const { revision } = world
-  merged(world, { secret: null })
+  applyPatches(world, { secret: null })
   t.match(world.lastChanges(), [
     { before: { user_id: ANNA, bytes: 15, revision }, after: { bytes: 2 } },
   ])
@@ -78,7 +82,7 @@ t.test('the document size is limited, in UTF-8 bytes', async t => {
   const world = worldOfUsers()
   const overhead = JSON.stringify({ a: '' }).length
   const textBytesMax = PREFERENCES_BYTES_MAX - overhead
-  merged(world, { a: 'ü'.repeat(textBytesMax / 2) })
+  applyPatches(world, { a: 'ü'.repeat(textBytesMax / 2) })
   t.equal(utf8Bytes(document(world) ?? ''), overhead + 2 * Math.floor(textBytesMax / 2))
   const refused = { code: 'invalid', field: 'preferences' }
   t.match(refusalFor(world, ANNA, merge({ b: 'x'.repeat(20) })), refused)
@@ -86,7 +90,7 @@ t.test('the document size is limited, in UTF-8 bytes', async t => {
   t.match(refusalFor(world, ANNA, merge({ a: 'x'.repeat(textBytesMax + 1) })), {
     ...{ ...refused, value: String(PREFERENCES_BYTES_MAX + 1) },
   })
-  t.equal(merged(world, { a: 'x'.repeat(textBytesMax) })?.length, PREFERENCES_BYTES_MAX)
+  t.equal(applyPatches(world, { a: 'x'.repeat(textBytesMax) })?.length, PREFERENCES_BYTES_MAX)
 })
 
 t.test('a patch must be a JSON object that round-trips and is not nested too deeply', async t => {
@@ -95,12 +99,12 @@ t.test('a patch must be a JSON object that round-trips and is not nested too dee
     const refusal = refusalFor(world, ANNA, { type: 'preferences.merge', patch })
     t.match(refusal, { code: 'invalid', field: 'preferences' }, patch)
   }
-  const deep = (patch: string) => ({ type: 'preferences.merge', patch }) as const
-  t.match(refusalFor(world, ANNA, deep(nested(21))), { reason: /20 deep/ })
-  t.match(refusalFor(world, ANNA, deep(`{"a":${'['.repeat(25_000)}${']'.repeat(25_000)}}`)), {
+  const mergeText = (patch: string) => ({ type: 'preferences.merge', patch }) as const
+  t.match(refusalFor(world, ANNA, mergeText(nested(21))), { reason: /20 deep/ })
+  t.match(refusalFor(world, ANNA, mergeText(`{"a":${'['.repeat(25_000)}${']'.repeat(25_000)}}`)), {
     ...{ reason: /20 deep/ },
   })
-  resultFor(world, ANNA, deep(nested(20)), 'preferences')
+  resultFor(world, ANNA, mergeText(nested(20)), 'preferences')
   t.equal(document(world), nested(20))
 })
 

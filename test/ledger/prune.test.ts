@@ -13,8 +13,9 @@ const prune = (beforeMs: number, rowsMax = 1000) =>
     idempotencyMax: null,
     rowsMax,
   }) as const
-const keep = (changesMax: number | null, idempotencyMax: number | null, rowsMax = 1000) =>
+const pruneToCount = (changesMax: number | null, idempotencyMax: number | null, rowsMax = 1000) =>
   ({ ...prune(0, rowsMax), changesMax, idempotencyMax }) as const
+/** The result of a prune command: how many rows it deleted, and whether more are due. */
 const slice = (rows: number, more: boolean) => ({ type: 'slice', rows, more })
 
 t.test('history is pruned first, then keys, within one row limit', async t => {
@@ -32,7 +33,7 @@ t.test('history is pruned first, then keys, within one row limit', async t => {
     {
       action: 'history.pruned',
       entity: 'cluster',
-      entityId: 100,
+      entityId: 100, // The cluster's id.
       before: null,
       after: { changes: 3, before: '2024-01-15T10:30:00.001Z' },
     },
@@ -62,24 +63,32 @@ t.test('rows beyond the maximum count are pruned oldest first, whatever their ag
     world.timeMs += 1000
     world.run(allocate(1), { scopeHash: key, requestHash: 'r' })
   }
-  // Genesis wrote two Changes, the network one, each allocation one.
+  // Creating the cluster wrote two Changes; the network and each allocation wrote one.
   t.equal(world.rows.changeCount(), 7)
-  t.strictSame(world.result(keep(7, 4)), slice(0, false), 'exactly at the limits')
-  t.strictSame(world.result(keep(null, null)), slice(0, false), 'no limits')
+  t.strictSame(world.result(pruneToCount(7, 4)), slice(0, false), 'exactly at the limits')
+  t.strictSame(world.result(pruneToCount(null, null)), slice(0, false), 'no limits')
   t.strictSame(world.lastChanges(), [])
 
-  t.strictSame(world.result(keep(null, 3)), slice(1, false))
+  t.strictSame(world.result(pruneToCount(null, 3)), slice(1, false))
   t.strictSame(world.lastChanges(), [], 'pruning keys writes no history')
   t.equal(world.rows.idempotencyRecord('a'), null)
 
-  t.strictSame(world.result(keep(2, 1, 3)), slice(3, true), 'a slice of a larger excess')
+  t.strictSame(
+    world.result(pruneToCount(2, 1, 3)),
+    slice(3, true),
+    'one slice deletes only part of the excess',
+  )
   t.match(world.lastChanges(), [
     { action: 'history.pruned', before: null, after: { changes: 3, kept_max: 2 } },
   ])
-  t.strictSame(world.result(keep(2, 1, 10)), slice(5, false), 'three Changes and two keys')
+  t.strictSame(world.result(pruneToCount(2, 1, 10)), slice(5, false), 'three Changes and two keys')
   t.equal(world.rows.changeCount(), 3, 'two, plus the record of the pruning')
   t.equal(world.rows.idempotencyCount(), 1)
   t.ok(world.rows.idempotencyRecord('d') !== null)
-  t.match(world.refusal(keep(-1, null)), { code: 'invalid', field: 'changesMax', value: '-1' })
-  t.match(world.refusal(keep(null, 0.5)), { code: 'invalid', field: 'idempotencyMax' })
+  t.match(world.refusal(pruneToCount(-1, null)), {
+    code: 'invalid',
+    field: 'changesMax',
+    value: '-1',
+  })
+  t.match(world.refusal(pruneToCount(null, 0.5)), { code: 'invalid', field: 'idempotencyMax' })
 })

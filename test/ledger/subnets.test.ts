@@ -5,6 +5,7 @@ import t from 'tap'
 import { asUser, reserve, subnet, updateSubnet } from './office.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, pool, release, World } from './world.js'
 
+/** How a refusal names the gateway of network 1 as the holder of an address. */
 const GATEWAY = { kind: 'gateway', id: 1, hostname: null, until: null }
 
 t.test('a subnet and its network are created with one history record', async t => {
@@ -36,14 +37,14 @@ t.test('history records of a plain network have no subnet fields', async t => {
   t.notOk('gateway' in (world.lastChanges()[0]?.after ?? {}))
 })
 
-t.test('an existing network becomes a subnet once, and takes the given fields', async t => {
+t.test('an existing network becomes a subnet with the given fields, but only once', async t => {
   const world = new World()
   world.network(network('10.0.0.0/24', { description: 'old', tags: ['a'], holdHours: 3 }))
   const made = world.network(subnet('10.0.0.0/24', { description: 'new', vlanId: 7 }))
   t.match(made, { id: 1, description: 'new', tags: [], holdHours: 3, subnet: { vlanId: 7 } })
   t.match(world.lastChanges(), [{ action: 'network.updated', before: { description: 'old' } }])
-  const twice = { code: 'subnet-exists', id: 1, cidr: '10.0.0.0/24' }
-  t.strictSame(world.refusal(subnet('10.0.0.0/24')), twice)
+  const alreadyExists = { code: 'subnet-exists', id: 1, cidr: '10.0.0.0/24' }
+  t.strictSame(world.refusal(subnet('10.0.0.0/24')), alreadyExists)
 })
 
 t.test('an update keeps omitted fields, and turns a plain network into a subnet', async t => {
@@ -112,21 +113,24 @@ t.test('a gateway cannot be allocated or reserved, and does not prevent deletion
   t.equal(world.ledger.network(1), null)
 })
 
-t.test('an allocated address counts as the gateway only after its release and hold', async t => {
-  const world = new World()
-  world.network(network('10.0.0.0/24', { holdHours: 1 }))
-  const { id } = world.allocation(allocate(1, { ip: '10.0.0.1' }))
-  world.result(updateSubnet(1, { gateway: '10.0.0.1' }))
-  t.equal(world.figures(1), '254 1 0 253', 'counted once, as the allocation')
-  t.match(world.refusal(allocate(1, { ip: '10.0.0.1' })), { holder: { kind: 'allocation', id } })
-  world.result(release(id))
-  t.equal(world.figures(1), '254 0 1 253', 'the hold counts')
-  world.timeMs += HOUR_MS
-  world.result(expire())
-  t.equal(world.figures(1), '254 1 0 253', 'the gateway counts')
-  t.strictSame(world.refusal(allocate(1, { ip: '10.0.0.1' })).code, 'address-taken')
-  t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
-})
+t.test(
+  'a gateway on an allocated address is counted only after the release and the hold',
+  async t => {
+    const world = new World()
+    world.network(network('10.0.0.0/24', { holdHours: 1 }))
+    const { id } = world.allocation(allocate(1, { ip: '10.0.0.1' }))
+    world.result(updateSubnet(1, { gateway: '10.0.0.1' }))
+    t.equal(world.figures(1), '254 1 0 253', 'counted once, as the allocation')
+    t.match(world.refusal(allocate(1, { ip: '10.0.0.1' })), { holder: { kind: 'allocation', id } })
+    world.result(release(id))
+    t.equal(world.figures(1), '254 0 1 253', 'the hold counts')
+    world.timeMs += HOUR_MS
+    world.result(expire())
+    t.equal(world.figures(1), '254 1 0 253', 'the gateway counts')
+    t.strictSame(world.refusal(allocate(1, { ip: '10.0.0.1' })).code, 'address-taken')
+    t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
+  },
+)
 
 t.test('a reserved address cannot become a gateway', async t => {
   const world = new World()

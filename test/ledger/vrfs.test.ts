@@ -13,7 +13,7 @@ const deleteVrf = (id: number, ifRevision: number | null = null) =>
   ({ type: 'vrf.delete', id, ifRevision }) as const
 
 t.test('genesis creates the cluster and the default VRF, once', async t => {
-  const world = new World(false)
+  const world = new World(false) // false: without genesis.
   t.equal(world.ledger.cluster(), null)
   t.strictSame(world.result(GENESIS), { type: 'none' })
   const { clusterId, clusterUuid, members } = GENESIS as Extract<
@@ -90,7 +90,7 @@ t.test('invalid VRF commands are refused with a reason', async t => {
   }
 })
 
-t.test('the default VRF can get a description if its name stays', async t => {
+t.test('the default VRF can be updated, as long as it is not renamed', async t => {
   const world = new World()
   const result = world.result(updateVrf(1, { name: 'default', description: 'all of us' }))
   t.match(result, { vrf: { id: 1, description: 'all of us', revision: 2 } })
@@ -117,6 +117,7 @@ t.test('different VRFs can hold the same CIDR and the same addresses', async t =
 })
 
 t.test('the number of VRFs is limited, but those an older release created stay', async t => {
+  // Command version 6 has no limit; version 7 introduces it.
   const world = new World(true, 6)
   const create = (name: string) => createVrf(name)
   for (let made = 1; made < 10_001; made += 1) world.result(create(`v${made}`))

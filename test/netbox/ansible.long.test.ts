@@ -1,5 +1,5 @@
 // Runs Ansible's netbox.netbox modules against the NetBox-compatible API. Each must create its object, change nothing
-// on a second run, only report what it would do with --check, and delete the object.
+// on a second run, and delete the object. With --check it must only report what it would do.
 import { execFile } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -71,6 +71,7 @@ t.test(
 t.test('slices that take long become smaller, and grow again when they are quick', async t => {
   const { clock, state, loop } = createApplyLoop(8)
   const apply = state.apply.bind(state)
+  // The loop halves a slice that took over 10 ms, and doubles a full one that took under 5 ms.
   let entryMs = 4
   state.apply = slice => {
     clock.nowMs += slice.length * entryMs
@@ -92,7 +93,7 @@ t.test('entries are not taken while others are being applied', async t => {
 })
 
 t.test(
-  'a membership entry changes the core first, and carries the result to the state',
+  'a membership entry is applied to the core first, and the state machine gets the new membership',
   async t => {
     const { state, calls, loop } = createApplyLoop(4)
     loop.take(entries(1, 3, 2))

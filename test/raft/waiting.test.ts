@@ -59,7 +59,8 @@ t.test('waiters wake exactly when their index is applied, or their deadline pass
   t.pass('for any order of waiting, applying and time')
 })
 
-function applied(index: number, term: number, joint: boolean | null): ApplyEntry {
+/** @param joint for a membership entry, whether it leads to a joint configuration; null for a command entry */
+function entry(index: number, term: number, joint: boolean | null): ApplyEntry {
   const lists = { learners: [], learnersNext: [] }
   const votersOutgoing = joint ? [1] : []
   const membership =
@@ -68,32 +69,35 @@ function applied(index: number, term: number, joint: boolean | null): ApplyEntry
   return { index, term, kind, timeMs: 0, data: new Uint8Array(), membership }
 }
 
-t.test('a change is done by its own entry, or when its joint configuration is left', async t => {
-  const changes = new PendingChanges()
-  let done = ''
-  const note = (text: string) => () => {
-    done += text
-  }
-  changes.wait({ index: 5, term: 2 }, 1_000).then(note('simple '))
-  changes.applied(applied(4, 2, false))
-  await settle()
-  t.equal(done, '', 'an earlier change does not resolve it')
-  changes.applied(applied(5, 2, false))
-  await settle()
-  t.equal(done, 'simple ')
-  changes.wait({ index: 6, term: 2 }, 1_000).then(note('joint '))
-  changes.applied(applied(6, 2, true))
-  changes.applied(applied(7, 2, null))
-  await settle()
-  t.equal(done, 'simple ')
-  changes.applied(applied(8, 3, false))
-  await settle()
-  t.equal(done, 'simple joint ', 'even under another leader')
-})
+t.test(
+  'a change resolves when its entry is applied, or, if joint, when the joint phase ends',
+  async t => {
+    const changes = new PendingChanges()
+    let done = ''
+    const note = (text: string) => () => {
+      done += text
+    }
+    changes.wait({ index: 5, term: 2 }, 1_000).then(note('simple '))
+    changes.applied(entry(4, 2, false))
+    await settle()
+    t.equal(done, '', 'an earlier change does not resolve it')
+    changes.applied(entry(5, 2, false))
+    await settle()
+    t.equal(done, 'simple ')
+    changes.wait({ index: 6, term: 2 }, 1_000).then(note('joint '))
+    changes.applied(entry(6, 2, true))
+    changes.applied(entry(7, 2, null))
+    await settle()
+    t.equal(done, 'simple ')
+    changes.applied(entry(8, 3, false))
+    await settle()
+    t.equal(done, 'simple joint ', 'even under another leader')
+  },
+)
 
-t.test('an entry of another term in its place says that the change is lost', async t => {
+t.test('a change is rejected if an entry of another term is applied at its index', async t => {
   const changes = new PendingChanges()
   const lost = changes.wait({ index: 5, term: 2 }, 1_000)
-  changes.applied(applied(5, 3, null))
+  changes.applied(entry(5, 3, null))
   await t.rejects(lost, { code: 'no-leader' })
 })

@@ -8,9 +8,11 @@ import { current } from './current-test.js'
 
 /** Far above what any file takes, also on a busy machine: only a hanging test reaches it. */
 const FILE_MS_MAX = 1_200_000
+/** How long the process may stay alive after the last file. */
 const CLOSING_MS_MAX = 30_000
 
-// Both must happen before tap is loaded: tap names folders after the whole command line, which would be too long with the files.
+// The next two lines must run before tap is loaded. The files are removed from argv because tap names folders after
+// the whole command line, which would be too long.
 const files = process.argv.splice(2)
 register('./tap-hook.js', import.meta.url)
 const { t } = await import('tap')
@@ -20,7 +22,7 @@ function runningTest(from: Test): Test {
   return inner === undefined ? from : runningTest(inner as Test)
 }
 
-// A failed assertion rather than a throw: tap would end the test and go on while the test still runs.
+// Report these as failed assertions. On a throw, tap would start the next test while this one's code is still running.
 for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
   process.on(event, (error: unknown) => {
     const { message, stack } = error instanceof Error ? error : new Error(String(error))
@@ -28,7 +30,7 @@ for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
   })
 }
 
-t.setTimeout(0) // Each file has a limit, not all together.
+t.setTimeout(0) // No overall timeout; each file has its own.
 for (const file of files) {
   const startedMs = performance.now()
   await t.test(file, { timeout: FILE_MS_MAX }, async t => {
@@ -38,7 +40,7 @@ for (const file of files) {
   t.comment(`took: ${Math.round(performance.now() - startedMs)} ms, ${file}`)
 }
 
-// Does not keep the process alive, so it fires only if a test left something open that does.
+// This timer does not keep the process alive, so it fires only if a test left something open.
 setTimeout(() => {
   console.error(`left open by a test: ${process.getActiveResourcesInfo().join(', ')}`)
   process.exit(1)

@@ -26,12 +26,12 @@ async function replayed(log: 1 | 2): Promise<string> {
   return directory
 }
 
-const [firstLog, secondLog] = [await replayed(1), await replayed(2)]
+const [stateOfLog1, stateOfLog2] = [await replayed(1), await replayed(2)]
 
-/** Copies a state that uses only features which existed in that schema version. */
+/** Returns a new data directory, in the current schema, whose data also fits the given older schema. */
 function makeState(t: Test, schema: number): string {
   const directory = temporaryDirectory(t)
-  cpSync(schema < 3 ? firstLog : secondLog, directory, { recursive: true })
+  cpSync(schema < 3 ? stateOfLog1 : stateOfLog2, directory, { recursive: true })
   return directory
 }
 
@@ -69,7 +69,7 @@ for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
     const fresh = contentOf(join(directory, FILE))
     const store = await openStore(t, directory)
     const hash = await store.scans.stateHash(neverAborted)
-    const kept = store.reads.retentionStats()
+    const retention = store.reads.retentionStats()
     await store.close()
 
     const older = join(temporaryDirectory(t), 'older.db')
@@ -79,15 +79,16 @@ for (let schema = 1; schema < SCHEMA_VERSION; schema += 1) {
     }
     copyFileSync(older, join(directory, FILE))
     t.throws(() => checkState(directory), /start the daemon once, then check/)
-    const again = await openStore(t, directory)
-    t.strictSame(await again.scans.stateHash(neverAborted), hash)
-    t.strictSame(again.reads.retentionStats(), kept)
-    await again.close()
+    const migrated = await openStore(t, directory)
+    t.strictSame(await migrated.scans.stateHash(neverAborted), hash)
+    t.strictSame(migrated.reads.retentionStats(), retention)
+    await migrated.close()
     t.strictSame(contentOf(join(directory, FILE)), fresh)
     t.strictSame(checkState(directory).findings, [])
 
     const reopened = await openStore(t, directory)
-    const { count } = kept.changes
+    const { count } = retention.changes
+    // 99 is the sending node's start count: high, so that the command belongs to a new session.
     reopened.apply([
       new EntryMaker(reopened.appliedIndex(), 99).command(createNetwork('172.16.0.0/12')),
     ])

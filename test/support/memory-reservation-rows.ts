@@ -36,17 +36,17 @@ export class MemoryReservationRows extends MemoryAlertRows implements Reservatio
     { vrfId, family, ...range }: Parameters<ReservationRows['reservationsOutside']>[0],
     limit: number,
   ): Reservation[] {
-    const waiting = this.activeReservations().filter(
+    const outsideNetworks = this.activeReservations().filter(
       one => one.networkId === null && one.vrfId === vrfId && one.family === family,
     )
-    return overlapping(waiting, range).slice(0, limit)
+    return overlapping(outsideNetworks, range).slice(0, limit)
   }
 
   dueReservations(timeMs: number, limit: number): Reservation[] {
-    const due = (one: Reservation) => one.expiresMs ?? Number.POSITIVE_INFINITY
+    const expiryOf = (one: Reservation) => one.expiresMs ?? Number.POSITIVE_INFINITY
     return this.activeReservations()
-      .filter(one => due(one) <= timeMs)
-      .sort((a, b) => due(a) - due(b) || a.id - b.id)
+      .filter(one => expiryOf(one) <= timeMs)
+      .sort((a, b) => expiryOf(a) - expiryOf(b) || a.id - b.id)
       .slice(0, limit)
   }
 

@@ -6,7 +6,7 @@ import type { Listed, Operation } from '../history/operation.js'
 import { type HistoryRecorder, revisionOf } from '../history/recorder.js'
 import { notInService } from './http.js'
 
-/** Pause after every node has failed in a row. */
+/** The pause after a full round in which no node answered. */
 const ALL_BROKEN_PAUSE_MS = 50
 /** How many of its own allocations a client remembers for releasing. */
 const OWN_MAX = 20
@@ -19,7 +19,7 @@ export type RecordingTask = {
   readonly networkId: string
   readonly recorder: HistoryRecorder
   readonly random: () => number
-  /** Allocations that any client may read. */
+  /** Allocations that any client may read. A `Listed` is an allocation's id and address. */
   readonly shared: Listed[]
 }
 
@@ -80,7 +80,8 @@ async function read(task: RecordingTask, failures: string[]): Promise<void> {
   } else failures.push(`${reply.status} ${JSON.stringify(reply.body)}`)
 }
 
-type Times = Pick<Operation, 'network' | 'client' | 'from'> & {
+/** The fields that every recorded operation has. `from` and `to` are its start and end times. */
+type CommonFields = Pick<Operation, 'network' | 'client' | 'from'> & {
   readonly to: number
   readonly revision: number
 }
@@ -90,7 +91,7 @@ async function sendWithRetry(
   task: RecordingTask,
   path: string,
   body: object | null,
-): Promise<{ reply: Reply; times: Times }> {
+): Promise<{ reply: Reply; times: CommonFields }> {
   const { client, recorder, urls, networkId: network } = task
   const key = randomUUID()
   const from = recorder.now()

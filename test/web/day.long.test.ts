@@ -19,16 +19,20 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
   await Promise.all(daemons.map(daemon => daemon.ready()))
   const [first] = daemons
   if (!first) throw new Error('there is no node')
-  const world = await BrowserFixture.attachTo(t, first)
-  const network = await world.post('api/v1/networks', { cidr: '10.91.0.0/24', description: 'Lab' })
+  const fixture = await BrowserFixture.attachTo(t, first)
+  const network = await fixture.post('api/v1/networks', {
+    cidr: '10.91.0.0/24',
+    description: 'Lab',
+  })
   const steps = Array.from({ length: 40 }, (_, index) => ({
     allocate: { network_id: network.id, hostname: `host-${index + 1}`, location: 'old' },
   }))
-  await world.post('api/v1/allocations/bulk', { steps })
+  await fixture.post('api/v1/allocations/bulk', { steps })
+  // Node 4 runs with --join, and is not a member until the first test adds it.
   const { daemon: joiner, peerAddress } = await newcomer({ directory, daemons }, 4)
   endWithTest(t, [joiner])
   joiner.start()
-  const page = await world.openAs(t, 'admin', 'cluster')
+  const page = await fixture.openAs(t, 'admin', 'cluster')
 
   await t.test('a node is added, and becomes a voter once it has caught up', async () => {
     await page.getByRole('heading', { name: 'All nodes are up; one can fail.' }).waitFor()
@@ -39,13 +43,13 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
   })
 
   await t.test('a node is removed, after the page shows the remaining voters', async t => {
-    const status = (await world.get('api/v1/cluster/status')) as { leader_id: number }
+    const status = (await fixture.get('api/v1/cluster/status')) as { leader_id: number }
     const removedId = status.leader_id === 3 ? 2 : 3
     await page.getByRole('link', { name: `Node ${removedId}` }).click()
     await page.getByText('3 voters will remain; 1 can fail.').waitFor()
     await page.getByRole('button', { name: 'Remove node' }).click()
     await page.getByRole('row', { name: `Node ${removedId}` }).waitFor({ state: 'detached' })
-    const { members } = (await world.get('api/v1/cluster/status')) as { members: unknown[] }
+    const { members } = (await fixture.get('api/v1/cluster/status')) as { members: unknown[] }
     t.equal(members.length, 3)
   })
 
@@ -66,7 +70,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     const receiver = await new WebhookReceiver().open()
     t.teardown(() => receiver.close())
     const body = { webhook_url: `${receiver.url}/day`, events: ['host.allocated'] }
-    const webhook = await world.post('ipam/webhooks', body)
+    const webhook = await fixture.post('ipam/webhooks', body)
     receiver.secrets.set('/day', String(webhook.secret_key))
     await page.getByRole('link', { name: 'Webhooks' }).click()
     await page.getByRole('link', { name: `${receiver.url}/day` }).click()
@@ -78,7 +82,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
   await t.test('forty addresses are edited at once, and the edit is undone', async t => {
     const locations = async () => {
       const path = `api/v1/allocations?network_id=${network.id}`
-      const found = (await world.get(path)) as { location: string }[]
+      const found = (await fixture.get(path)) as { location: string }[]
       return [...new Set(found.map(({ location }) => location))]
     }
     await page.goto(`${first.url}/ui/networks/${network.id}`)

@@ -1,5 +1,5 @@
-// Sends one request and reads the response. It always settles, whatever the receiver does: Node's client reports
-// nothing in some cases, and does not limit the bytes that precede a response.
+// Sends one request and reads the response. The promise always settles, whatever the receiver does. That takes extra
+// care: Node's client emits no event in some cases, and does not limit the bytes that precede a response.
 import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http'
 import type { LookupFunction, Socket } from 'node:net'
 import { NoAnswerError } from './delivery-errors.js'

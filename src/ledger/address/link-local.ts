@@ -7,7 +7,7 @@ export function isLinkLocal({ family, value }: Address): boolean {
   return family === 6 && value >> 118n === 0x3fan
 }
 
-/** Such a gateway is recorded but takes none of the network's addresses. */
+/** Whether the gateway is link-local and outside the network. It is then stored, but uses none of its addresses. */
 export function isLinkLocalGateway(network: Cidr, value: bigint): boolean {
   if (!isLinkLocal({ family: network.family, value })) return false
   return !rangeContains(networkRange(network), { first: value, last: value })

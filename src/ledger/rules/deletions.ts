@@ -27,7 +27,7 @@ export function endDeletedBlock(
   replaceAllocation(context, 'allocation.released', block, after)
 }
 
-/** If a deleted pool's lease expires before `sweep` reaches it, it counts as released at the deletion. */
+/** Ends a deleted pool's lease that expired before `sweep` reached it. It counts as released at the deletion time. */
 export function endOverdueBlock(context: CommandContext, block: Allocation): void {
   const deletion = context.state.deletions.ofNetwork(block.networkId)
   assert(deletion !== null, `live allocation ${block.id} lies in no network`)

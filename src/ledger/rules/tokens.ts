@@ -10,6 +10,7 @@ import { checkRowsMax, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
 
+/** The most CIDRs in an API token's `addresses`, the places from which it may be used. */
 const ADDRESSES_MAX = 32
 /** The number of row kinds that `identity.tidy` deletes. */
 const TIDIED_KINDS = 4
@@ -80,6 +81,10 @@ export function revokeAccessToken(
   return done()
 }
 
+/**
+ * Adds a signing key. The current key remains valid for verifying tokens for another `keepMs`. With `onlyFirst`, does
+ * nothing if a key already exists.
+ */
 export function rotateSigningKey(
   context: CommandContext,
   command: Command<'signing-key.rotate'>,
@@ -98,11 +103,11 @@ export function rotateSigningKey(
     if (key.retiresMs === null) identities.saveSigningKey({ ...key, retiresMs: timeMs + keepMs })
   }
   // Keys are ordered by age, so no two may have the same time.
-  const newest = keys.at(-1)?.createdMs ?? 0
+  const newestCreatedMs = keys.at(-1)?.createdMs ?? 0
   identities.saveSigningKey({
     id,
     secret,
-    createdMs: Math.max(timeMs, newest + 1),
+    createdMs: Math.max(timeMs, newestCreatedMs + 1),
     retiresMs: null,
   })
   context.record('signing-key.rotated', 'cluster', context.state.cluster?.clusterId ?? 0, null, {
@@ -112,7 +117,8 @@ export function rotateSigningKey(
 }
 
 /**
- * Deletes expired revocations, API tokens, keys and login failures: at most `rowsMax` of each, the same on every node.
+ * Deletes expired revocations, API tokens, keys and login failures: at most `rowsMax` of each. The result's `more`
+ * says whether to run the command again.
  */
 export function tidyIdentity(context: CommandContext, command: Command<'identity.tidy'>): Decision {
   const { rowsMax, failuresBeforeMs } = command
@@ -147,6 +153,7 @@ export function tidyIdentity(context: CommandContext, command: Command<'identity
   return answer({ type: 'slice', rows, more: largestBatch === rowsMax })
 }
 
+/** Up to `limit` items that are due. If there are more, the lowest keys win, so that every node picks the same. */
 function firstDue<T, Key extends string | number>(
   items: Iterable<T>,
   limit: number,

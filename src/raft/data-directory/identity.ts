@@ -18,7 +18,7 @@ export type Identity = {
   readonly clusterUuid: string | null
   /** Number of daemon starts on this directory, including this one. Used as the session number of commands. */
   readonly startCount: number
-  /** Copy of the log's term and vote (0 = none). The log's may be newer, never older. */
+  /** A copy of the term and vote (0 = none) that the log stores. Those in the log may be newer, but never older. */
   readonly term: Term
   readonly vote: NodeId
   /** The cluster's initial members; null before bootstrap. */
@@ -26,8 +26,8 @@ export type Identity = {
   /** A snapshot that may have replaced the state but not yet the log (see verifyLogAtStartup). */
   readonly installing: { readonly index: Index; readonly term: Term } | null
   /**
-   * Blocks startup because the state differed from the majority's at this index. If `why` is set, the data is intact
-   * but conflicts with what the node had told the cluster.
+   * If set, the node refuses to start. Without `why`, its state differed from the majority's at `index`. With `why`,
+   * the data is intact but conflicts with the cluster's history (as after a disk rollback), and `why` is the message.
    */
   readonly diverged?: { readonly index: Index; readonly why?: string }
   /** A recovery into a new cluster has begun; until it is finished, no daemon starts here. */
@@ -37,7 +37,7 @@ export type Identity = {
 export const identityFile = 'identity.json'
 const format = 1
 
-/** Readable JSON; the checksum is over the identity as JSON without spaces. */
+/** Returns indented JSON. The checksum is computed over the compact JSON of `identity`. */
 export function encodeIdentity(identity: Identity): string {
   return `${JSON.stringify({ format, checksum: checksumOf(identity), identity }, null, 2)}\n`
 }

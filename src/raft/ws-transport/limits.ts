@@ -54,9 +54,10 @@ export const LINK_LIMITS: LinkLimits = {
 /** Limits on lists and strings in a handshake, far above what a real cluster needs. */
 export const LISTED_NODES_MAX = 100
 export const ADDRESS_LENGTH_MAX = 300
+/** The length of a peer's software version string. */
 export const PROGRAM_LENGTH_MAX = 100
 export const REFUSAL_LENGTH_MAX = 600
 /** The most members in one snapshot's membership list. */
 export const MEMBERS_MAX = 1_000
-/** The most Raft messages and application frames batched into one WebSocket frame. */
+/** The most messages, Raft's and the application's together, that are batched into one WebSocket frame. */
 export const FRAME_ITEMS_MAX = 65_536

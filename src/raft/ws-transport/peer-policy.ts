@@ -8,11 +8,13 @@ export type RefusalCode =
   | 'protocol-version'
   | 'wrong-secret'
   | 'wrong-cluster'
+  // The node that answered is not the one that was dialed.
   | 'wrong-node'
   | 'self-connection'
   | 'same-node-id'
   | 'unknown-node'
   | 'removed'
+  // The node id is a member's, but the data directory is not the one that member had.
   | 'other-data'
   | 'program-too-old'
 
@@ -22,13 +24,13 @@ export type Refusal = { readonly code: RefusalCode; readonly message: string }
 export type PeerPolicy = {
   /** This node's current identity. Called for each handshake. */
   readonly self: () => NodeIdentity
-  /** Called for an authenticated peer that, as far as either side knows, is in the same cluster. */
+  /** Returns null to accept the peer. Called once it has authenticated and passed `judgeCluster`. */
   readonly judge: (peer: NodeIdentity) => Refusal | null
   /** The link is up. Also called when a connected peer announces that its identity changed. */
   readonly accepted: (peer: NodeIdentity) => void
   /** Called when the peer has authenticated but either side refuses the connection. */
   readonly refused: (peer: NodeIdentity, refusal: Refusal, by: 'us' | 'them') => void
-  /** Called when a link to the peer breaks. Its identity may be stale until it reconnects. */
+  /** Called when a link to the peer breaks. What is known of the peer may be stale until it reconnects. */
   readonly lost: (nodeId: NodeId) => void
 }
 

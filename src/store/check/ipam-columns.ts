@@ -13,6 +13,7 @@ import { type ColumnRule, notJson } from './column-rule.js'
 
 const ADDRESS_BYTES = 16
 const REGION = resourceTypes.codeOf('region')
+// SQL conditions on a resource type's code. The codes are in the order country, region, host.
 const COUNTRY_OR_REGION = `BETWEEN 0 AND ${REGION}`
 const REGION_OR_HOST = `BETWEEN ${REGION} AND ${resourceTypes.codeOf('host')}`
 
@@ -70,6 +71,7 @@ const personalColumns: readonly ColumnRule[] = [
     message: 'has lists or codes that cannot be read',
   },
   {
+    // A crossing records that a country or region has been reported for reaching a rule's threshold.
     table: 'crossings',
     key: 'rule_id',
     noun: 'A crossing of rule',
@@ -113,7 +115,7 @@ export const ipamColumns: readonly ColumnRule[] = [
   ...webhookAndJobColumns,
 ]
 
-/** Rules for rows that decode but hold inconsistent values, which the history check would not find. */
+/** Rules for rows that decode but hold inconsistent values. Checking the history would not reveal these. */
 export const ipamConsistencyRules: readonly ColumnRule[] = [
   {
     table: 'countries',
@@ -134,6 +136,7 @@ export const ipamConsistencyRules: readonly ColumnRule[] = [
     table: 'webhooks',
     noun: 'Webhook',
     message: 'has seen a revision beyond the applied index',
+    // `seen_revision` is how far into the history the webhook's deliveries have got.
     violation: 'seen_revision > (SELECT applied_index FROM state)',
   },
   {

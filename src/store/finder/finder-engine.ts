@@ -1,5 +1,5 @@
 // Runs queries on the search index. Each call first spends one time slice updating the index. If the index has then
-// caught up, the query runs within the same read transaction on the state.
+// caught up with the state database, the query runs. Both happen in one read transaction on that database.
 import type { Allocation } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import type { AddressQuery, ChangeQuery, ChangeRow, Found, HostQuery, Occupant } from '../reads.js'
@@ -25,10 +25,12 @@ type Tables = {
   readonly updater: IndexUpdater
   readonly addresses: AddressSearch
   readonly changes: ChangeSearch
+  /** Daily counts of allocations and releases. */
   readonly days: DaySearch
   /** Text search outside the default VRF. */
   readonly elsewhere: OtherVrfIndex
   readonly hosts: HostSearch
+  /** Daily counts of regions and hosts that were added and removed. */
   readonly regionDays: RegionDaySearch
 }
 
@@ -36,6 +38,7 @@ export class FinderEngine {
   readonly #state: Database
   readonly #path: string | null
   readonly #rows: OccupantRows
+  /** Reads the history, which is a hash chain of changes. */
   readonly #chain: Chain
   #tables: Tables | null = null
 
@@ -80,7 +83,7 @@ export class FinderEngine {
     const { updater } = tables
     if (!updater.status().isCurrent) updater.advance()
     const { isCurrent, percent } = updater.status()
-    // Cleanup runs only when there is no query and the index is current.
+    // Cleanup runs only when there is no query and the index is current. `tidy()` returns whether more remains.
     const isTidy = question !== null || !isCurrent || !updater.tidy()
     const answer =
       question !== null && isCurrent ? this.#answer(tables, question, checkDeadline) : null
@@ -147,6 +150,7 @@ export class FinderEngine {
   ): Found<Occupant> {
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
     const { ids, ...found } = addresses.find(bounded, updater.deletedNetworks(), checkDeadline)
+    // An id in the index maps to the occupant's kind and its id in the state (`ref`).
     const references = ids.map(id => addresses.reference(id))
     const rows = references.map(([kind, ref]) => this.#rows.occupant(kind, ref))
     return { ...found, rows: rows.filter(row => row !== null) }

@@ -22,10 +22,10 @@ export function readMark(db: Database): SnapshotMark {
   return { index, term, timeMs, membership }
 }
 
-type Bytes = Pick<SnapshotHeader, 'bytes' | 'sha256'>
+type SizeAndHash = Pick<SnapshotHeader, 'bytes' | 'sha256'>
 
 /** @throws a readable error */
-export function assertSameBytes(found: Bytes, announced: Bytes): void {
+export function assertSameBytes(found: SizeAndHash, announced: SizeAndHash): void {
   if (found.sha256 === announced.sha256 && found.bytes === announced.bytes) return
   throw new Error('The snapshot is damaged: its SHA-256 is not the one that was announced.')
 }

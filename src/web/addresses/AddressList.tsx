@@ -1,4 +1,4 @@
-// The grid's addresses as a list, including free ranges. It follows the grid's scroll position.
+// Lists a network's addresses, including free ranges. It follows the scroll position of the address grid.
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Link } from '../look/Link'
@@ -18,6 +18,7 @@ const ROW_HEIGHT = { wide: 28, phone: 44 }
 type Item = { readonly first: bigint; readonly last: bigint; readonly holder: Holder | undefined }
 type Props = {
   readonly network: Network
+  /** The network's occupied ranges, in address order. */
   readonly taken: TakenIndex
   readonly first: bigint
   readonly last: bigint
@@ -25,7 +26,7 @@ type Props = {
   /** Search results from the whole of a large network, shown instead of the visible range. */
   readonly found: Found | undefined
   readonly selected: bigint | undefined
-  /** Hides the MAC and expiry columns to make room for the panel. */
+  /** Hides the MAC and expiry columns to make room for the details panel. */
   readonly isCompact: boolean
 }
 
@@ -131,7 +132,7 @@ function ListRow({
   const state = holder?.state ?? 'free'
   const { allocation: id, hostname, description, mac_address: mac } = holder?.record ?? {}
   const endsAt = holder?.record?.ends_at
-  const free = last === first ? t('isFree') : t('nFree', { n: last - first + 1n })
+  const freeLabel = last === first ? t('isFree') : t('nFree', { n: last - first + 1n })
   const classes = ['list-row', state, isHovered && 'hot', isSelected && 'picked']
   return (
     <li
@@ -155,7 +156,7 @@ function ListRow({
         </Link>
       </span>
       <span className="cut">
-        {holder ? (hostname ?? description ?? t(stateNames[state])) : free}
+        {holder ? (hostname ?? description ?? t(stateNames[state])) : freeLabel}
       </span>
       <span className="mono quiet cut">{mac}</span>
       <span className="cut when">
@@ -171,8 +172,8 @@ function formatRange({ version }: Network, first: bigint, last: bigint): string 
   if (first === last) return from
   const to = formatAddress(version, last)
   const separator = version === 4 ? '.' : ':'
-  const prefixLength = to.lastIndexOf(separator) + 1
-  return from.slice(0, prefixLength) === to.slice(0, prefixLength)
-    ? `${from}–${to.slice(prefixLength)}`
+  const sharedLength = to.lastIndexOf(separator) + 1
+  return from.slice(0, sharedLength) === to.slice(0, sharedLength)
+    ? `${from}–${to.slice(sharedLength)}`
     : `${from}–${to}`
 }

@@ -34,6 +34,7 @@ function Joining({ member, status }: Props): ReactNode {
     held: waitReason,
     replaces,
   } = member
+  // The number of voters once this node has joined. A replacement does not add one.
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
   const isReachable = isActive === true
   const isAdmin = useMay('admin')

@@ -16,7 +16,7 @@ async function requestChange(
     await call(method, path, body, { skipsRetry: true })
     return 'done'
   } catch (error) {
-    // The outcome `known` means that the change was certainly not applied.
+    // A 503 whose `outcome` is 'known' is a real failure: the server knows that the change was not applied.
     if (
       error instanceof Refusal &&
       error.status === STATUS_STILL_RUNNING &&

@@ -1,4 +1,6 @@
 // The Mantine theme. mantine.css maps its variables to our colours; button colours are set here.
+// The colours are in tokens.css: --free is the accent (the green of free addresses), --on-free the text on it, --ink
+// ordinary text, --sunken a recessed background and --control the border of a control.
 import { Button, createTheme, TextInput } from '@mantine/core'
 
 const size = {

@@ -17,14 +17,15 @@ type Props = { readonly id: string; readonly onClose: () => void }
 /** The details and comments of a region (a country's /24). Its addresses are on its network's page. */
 export function RegionPanel({ id, onClose }: Props): ReactNode {
   const region = useData<Region>([...countriesKey, 'region', id], `ipam/regions/${id}`)
+  // The network trees of all VRFs.
   const forest = useForest()
   const mayEdit = useMay('update')
   const [isEditing, setEditing] = useState(false)
   if (!region) return null
   if (isEditing) return <EditRegion region={region} onClose={() => setEditing(false)} />
   const { region_name: name, cidr, allocated_hosts: used, capacity, owner, description } = region
-  const network = [...(forest?.byId.values() ?? [])].find(
-    branch => branch.network.cidr === cidr && branch.network.vrf === 'default',
+  const treeNode = [...(forest?.byId.values() ?? [])].find(
+    ({ network }) => network.cidr === cidr && network.vrf === 'default',
   )
   return (
     <Panel title={name} onClose={onClose}>
@@ -46,9 +47,9 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
           </>
         )}
       </dl>
-      {network && (
+      {treeNode && (
         <p className="way">
-          <Link to={`networks/${network.network.id}`}>{t('openNetwork')}</Link>
+          <Link to={`networks/${treeNode.network.id}`}>{t('openNetwork')}</Link>
         </p>
       )}
       <Comments path={`ipam/regions/${id}/comments`} />

@@ -13,6 +13,7 @@ import {
   type Watched,
 } from './notices'
 
+/** The country or region whose utilization is watched. */
 type Props = { readonly type: Watched; readonly id: string; readonly name: string }
 
 const DEFAULT_PERCENT = '80'

@@ -21,10 +21,11 @@ export function Search(): ReactNode {
   const [text, setText] = useState('')
   const [activeIndex, setActiveIndex] = useState(0)
   const debouncedText = useDebounced(text.trim(), DEBOUNCE_MS)
+  // Whether the node is still building its search index.
   const isIndexing = indexing.use()
   const { data: results = [], isFetching } = useQuery({
     ...searchQuery(debouncedText),
-    placeholderData: before => (debouncedText === '' ? [] : before),
+    placeholderData: previous => (debouncedText === '' ? [] : previous),
   })
 
   const open = (): void => {

@@ -19,7 +19,7 @@ t.test('blobs are big-endian', async t => {
   )
 })
 
-t.test('blobs agree with hexadecimal text, and read back', async () => {
+t.test('a blob matches the address in hexadecimal, and converts back to it', async () => {
   fc.assert(
     fc.property(addresses, value => {
       const bytes = addressToBytes(value)
@@ -34,7 +34,7 @@ t.test('blobs agree with hexadecimal text, and read back', async () => {
   )
 })
 
-t.test('byte order is address order', async () => {
+t.test('blobs sort in the same order as their addresses', async () => {
   fc.assert(
     fc.property(addresses, addresses, (a, b) => {
       const order = Buffer.compare(addressToBytes(a), addressToBytes(b))

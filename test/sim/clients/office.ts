@@ -1,5 +1,6 @@
 // Draws random commands of the /api endpoints (office network management) for the general-purpose clients (roamer.ts):
-// subnets with gateways, reservations, allocation details and users.
+// subnets with gateways, reservations, allocation details and users. `otherNetworks` and `otherLiveClaims` leave out
+// the one network that is set aside for the clients that only allocate single addresses.
 import {
   type AllocationFacts,
   type Command,
@@ -15,7 +16,7 @@ import { drawCaller, holderOf } from './callers.js'
 import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
 import type { ClientRequest } from './retried-request.js'
 
-const RESERVED_MS_MAX = 3_000
+const RESERVATION_MS_MAX = 3_000
 const roles: readonly User['role'][] = ['admin', 'manager', 'manager', 'user']
 
 export class Office {
@@ -37,21 +38,21 @@ export class Office {
   facts(): { readonly facts: AllocationFacts } | null {
     const { random } = this.#world
     if (random() < 0.7) return null
-    const mac = random() < 0.5 ? this.#mac() : null
+    const mac = random() < 0.5 ? this.#randomMac() : null
     return { facts: { mac, deviceType: 'printer', owner: 'ann', customFields: { rack: 'A1' } } }
   }
 
   #command(dice: number, key: string): Command | null {
     if (dice < 0.35) return this.#reserve(key)
-    if (dice < 0.5) return this.#subnet()
+    if (dice < 0.5) return this.#createSubnet()
     if (dice < 0.68) return this.#updateSubnet()
-    if (dice < 0.8) return this.#describe()
+    if (dice < 0.8) return this.#updateAllocation()
     if (dice < 0.87) return this.#release()
-    if (dice < 0.91) return this.#user(key)
+    if (dice < 0.91) return this.#createUser(key)
     return this.#updateUser()
   }
 
-  /** Allocates or cancels a reservation, as its holder or as someone else. */
+  /** Allocates a reserved address or cancels its reservation, as its holder or as someone else. */
   #endReservation(hostname: string): ClientRequest | null {
     const { random, pick } = this.#world
     const reservation = pick(activeReservations(this.#world))
@@ -74,18 +75,18 @@ export class Office {
   /** Reserves an address: sometimes without expiry, sometimes with an expiry in the past. */
   #reserve(uid: string): Command | null {
     const { random, clock } = this.#world
-    const network = this.#network()
+    const network = this.#randomNetwork()
     if (network === undefined) return null
-    const untilMs = SIM_EPOCH_MS + Math.floor(clock.nowMs + random() * RESERVED_MS_MAX) - 100
+    const untilMs = SIM_EPOCH_MS + Math.floor(clock.nowMs + random() * RESERVATION_MS_MAX) - 100
     const expiresMs = random() < 0.15 ? null : untilMs
     const ip = addressIn(this.#world, network)
     return { type: 'reservation.create', uid, vrf: 'default', ip, reason: null, expiresMs }
   }
 
-  /** Makes a subnet of a network or of part of it, sometimes with that network's own gateway. */
-  #subnet(): Command | null {
+  /** Turns a network, or a part of it, into a subnet, sometimes with that network's own gateway. */
+  #createSubnet(): Command | null {
     const { random } = this.#world
-    const network = this.#network()
+    const network = this.#randomNetwork()
     if (network === undefined) return null
     const { family, first } = network
     const longer = Math.min(30, network.prefixLength + Math.floor(random() * 3))
@@ -107,7 +108,7 @@ export class Office {
   /** Changes the gateway, often to an address that is allocated. */
   #updateSubnet(): Command | null {
     const { random, pick } = this.#world
-    const network = this.#network()
+    const network = this.#randomNetwork()
     if (network === undefined) return null
     const claim = pick(
       otherLiveClaims(this.#world).filter(({ networkId }) => networkId === network.id),
@@ -123,11 +124,11 @@ export class Office {
     return { type: 'subnet.update', id: network.id, ifRevision, set: { gateway } }
   }
 
-  #describe(): Command | null {
+  #updateAllocation(): Command | null {
     const { random, pick } = this.#world
     const claim = pick(otherLiveClaims(this.#world))
     if (claim === undefined) return null
-    const set = random() < 0.7 ? { mac: this.#mac() } : { description: 'seen', owner: 'bea' }
+    const set = random() < 0.7 ? { mac: this.#randomMac() } : { description: 'seen', owner: 'bea' }
     return { type: 'allocation.update', id: claim.id, ifRevision: null, set }
   }
 
@@ -137,7 +138,7 @@ export class Office {
     return { type: 'allocation.release', id: claim.id, ifRevision: null, reason: 'replaced' }
   }
 
-  #user(username: string): Command {
+  #createUser(username: string): Command {
     const { random, pick } = this.#world
     const role = pick(roles) ?? 'manager'
     const otherFields = {
@@ -156,11 +157,11 @@ export class Office {
     return { type: 'user.update', id: user.id, ifRevision: null, set }
   }
 
-  #network(): Network | undefined {
+  #randomNetwork(): Network | undefined {
     return this.#world.pick(otherNetworks(this.#world))
   }
 
-  #mac(): string {
+  #randomMac(): string {
     return `02:00:00:00:00:0${Math.floor(this.#world.random() * 6)}`
   }
 }

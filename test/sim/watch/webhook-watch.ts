@@ -14,6 +14,7 @@ import {
 import type { Reads } from '../../../src/store/index.js'
 import { check } from '../../raft/core/invariants.js'
 
+/** A change's events. Its position is the log index (`revision`) and its number within that entry (`n`). */
 type ChangeEvents = HistoryPosition & { readonly events: readonly WebhookPayload[] }
 /** A change, with the event that a particular webhook should receive for it. */
 type SubscribedEvent = HistoryPosition & { readonly event: WebhookEvent }
@@ -24,7 +25,7 @@ export class WebhookWatch {
   /** The events of all applied entries, in order. */
   readonly #events: ChangeEvents[] = []
   #appliedTo = 0
-  /** By webhook id: the last entry at which its owner could not sign in. Events up to there may never be sent. */
+  /** By webhook id: the last entry at which it was muted (its owner could not sign in). Events up to it may be lost. */
   readonly #mutedTo = new Map<number, number>()
 
   /** @param reads the state of the first node to apply the entry, right after it did */
@@ -53,13 +54,16 @@ export class WebhookWatch {
       const notDue = reads.webhooks
         .pendingDeliveries(webhook.id)
         .filter(({ dueMs }) => dueMs > nowMs)
-      const waits = new Set(notDue.map(({ position }) => textOf(position)))
+      const awaitingRetry = new Set(notDue.map(({ position }) => positionText(position)))
       const mutedTo = this.#mutedTo.get(webhook.id) ?? 0
       return this.#eventsOf(webhook)
         .filter(({ revision }) => revision > mutedTo)
-        .filter(event => !waits.has(textOf(event)) && reads.webhooks.changeAt(event) !== null)
+        .filter(
+          event =>
+            !awaitingRetry.has(positionText(event)) && reads.webhooks.changeAt(event) !== null,
+        )
         .filter(event => !isSettled(event, attempts))
-        .map(event => `${textOf(event)} is not settled with webhook ${webhook.id}`)
+        .map(event => `${positionText(event)} is not settled with webhook ${webhook.id}`)
     })
   }
 
@@ -77,19 +81,19 @@ export class WebhookWatch {
   }
 
   #checkAttempts(webhook: Webhook, attempts: readonly DeliveryAttempt[]): void {
-    const events = new Map(this.#eventsOf(webhook).map(each => [textOf(each), each.event]))
+    const events = new Map(this.#eventsOf(webhook).map(each => [positionText(each), each.event]))
     const attemptsByEvent = new Map<string, DeliveryAttempt[]>()
     let lastStarted = { revision: 0, n: 0 }
     for (const attempt of attempts) {
       const { position, event } = attempt
-      const name = textOf(position)
+      const name = positionText(position)
       const before = attemptsByEvent.get(name) ?? []
       const what = `attempt ${attempt.attempt} of ${name} for webhook ${webhook.id}`
       check(events.get(name) === event, `${what} belongs to no event`)
       check(attempt.attempt === before.length + 1, `${what} follows ${before.length}`)
       check(!before.some(isDelivered), `${what} follows a delivery`)
       if (attempt.attempt === 1) {
-        check(isBefore(lastStarted, position), `${what} follows ${textOf(lastStarted)}`)
+        check(isBefore(lastStarted, position), `${what} follows ${positionText(lastStarted)}`)
         lastStarted = position
       }
       attemptsByEvent.set(name, [...before, attempt])
@@ -98,9 +102,11 @@ export class WebhookWatch {
 
   /** The simulation never edits a webhook, so its revision is the one at which it was created. */
   #eventsOf({ events, revision }: Webhook): readonly SubscribedEvent[] {
-    return this.#events.flatMap(happened => {
-      const event = subscribedEvent(happened.events, events)?.event
-      return event === undefined || happened.revision <= revision ? [] : [{ ...happened, event }]
+    return this.#events.flatMap(changeEvents => {
+      const event = subscribedEvent(changeEvents.events, events)?.event
+      return event === undefined || changeEvents.revision <= revision
+        ? []
+        : [{ ...changeEvents, event }]
     })
   }
 }
@@ -110,8 +116,11 @@ function attemptsOf(reads: Reads, { id }: Webhook): readonly DeliveryAttempt[] {
   return [...reads.webhooks.attemptPage(id, singlePage).rows].sort((a, b) => a.id - b.id)
 }
 
+/** Whether the event was delivered or given up. */
 function isSettled(event: SubscribedEvent, attempts: readonly DeliveryAttempt[]): boolean {
-  const eventAttempts = attempts.filter(({ position }) => textOf(position) === textOf(event))
+  const eventAttempts = attempts.filter(
+    ({ position }) => positionText(position) === positionText(event),
+  )
   return eventAttempts.some(isDelivered) || eventAttempts.length === ATTEMPTS_MAX
 }
 
@@ -123,6 +132,6 @@ function isBefore(one: HistoryPosition, other: HistoryPosition): boolean {
   return one.revision < other.revision || (one.revision === other.revision && one.n < other.n)
 }
 
-function textOf({ revision, n }: HistoryPosition): string {
+function positionText({ revision, n }: HistoryPosition): string {
   return `${revision}.${n}`
 }

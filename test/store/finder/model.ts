@@ -29,6 +29,7 @@ export type Known = {
   readonly description: string
   readonly mac: string | null
   readonly tags: readonly string[]
+  /** When it was allocated or created. */
   readonly takenMs: number
 }
 
@@ -65,31 +66,32 @@ export async function readOccupants(store: Store): Promise<Known[]> {
     if (reservation === null) break
     if (reservation.status === 'active') known.push(knownReservation(reservation))
   }
-  const claims = [...known]
+  const withoutGateways = [...known]
   for (const network of networks.values()) {
     const gateway = network.subnet?.gateway ?? null
-    const hides = (each: Known) =>
+    const coversGateway = (each: Known) =>
       each.networkId === network.id &&
       gateway !== null &&
       each.first <= gateway &&
       each.last >= gateway
-    if (gateway !== null && !claims.some(hides)) known.push(knownGateway(network, gateway))
+    if (gateway !== null && !withoutGateways.some(coversGateway))
+      known.push(knownGateway(network, gateway))
   }
   return known
 }
 
 /** Network id for a reservation that no network contains. */
 const NO_NETWORK = -1
-const nothing = { hostname: null, mac: null, tags: [] }
+const emptyFields = { hostname: null, mac: null, tags: [] }
 
 function knownReservation(reservation: Reservation): Known {
-  const { family, first, networkId: home, reason, holder, createdMs } = reservation
-  const [last, networkId] = [lastAddress(reservation), home ?? NO_NETWORK]
+  const { family, first, networkId: ownNetworkId, reason, holder, createdMs } = reservation
+  const [last, networkId] = [lastAddress(reservation), ownNetworkId ?? NO_NETWORK]
   const occupant: Occupant = { kind: 'reservation', reservation }
   const words = [...(reason === null ? [] : [reason]), holder]
   return {
     key: keyOfOccupant(occupant),
-    ...{ ...nothing, occupant, family, first, last, networkId, takenMs: createdMs },
+    ...{ ...emptyFields, occupant, family, first, last, networkId, takenMs: createdMs },
     code: first === last ? 35 : reservation.prefixLength,
     status: 'reserved',
     description: words.join('\n').toLowerCase(),
@@ -102,7 +104,7 @@ function knownGateway(network: Network, address: bigint): Known {
   const words = [description, subnet?.location ?? null].filter(text => text !== null)
   return {
     key: keyOfOccupant(occupant),
-    ...{ ...nothing, occupant, family, first: address, last: address, networkId: network.id },
+    ...{ ...emptyFields, occupant, family, first: address, last: address, networkId: network.id },
     ...{ code: 36, status: 'allocated', takenMs: createdMs, tags },
     description: words.join('\n').toLowerCase(),
   }
@@ -128,13 +130,14 @@ function knownAllocation(allocation: Allocation): Known {
   }
 }
 
+/** The answer that the finder should give to the query, with each row as its key. */
 export function answerOf(known: readonly Known[], query: AddressQuery) {
-  const hits = known.filter(each => fits(each, query)).sort(comparing(query))
+  const hits = known.filter(each => matchesQuery(each, query)).sort(comparing(query))
   const rows = hits.slice(query.skip, query.skip + query.limit)
   return { rows: rows.map(({ key }) => key), total: hits.length, totalIsExact: true }
 }
 
-function fits(each: Known, query: AddressQuery): boolean {
+function matchesQuery(each: Known, query: AddressQuery): boolean {
   if (query.networkId !== null && each.networkId !== query.networkId) return false
   if (query.status !== null && each.status !== query.status) return false
   const isTagged = (tag: string) => each.tags.some(own => own === tag || own.startsWith(`${tag}=`))
@@ -147,15 +150,15 @@ function fits(each: Known, query: AddressQuery): boolean {
 }
 
 function hasWord(each: Known, word: string, fields: AddressQuery['fields']): boolean {
-  const asked = (field: AddressQuery['fields'][number]) =>
+  const isSearched = (field: AddressQuery['fields'][number]) =>
     fields.length === 0 || fields.includes(field)
-  if (asked('hostname') && each.hostname?.includes(word)) return true
-  if (asked('description') && each.description.includes(word)) return true
-  if (asked('mac_address') && /^[:.-]?[0-9a-f][0-9a-f:.-]*$/.test(word)) {
+  if (isSearched('hostname') && each.hostname?.includes(word)) return true
+  if (isSearched('description') && each.description.includes(word)) return true
+  if (isSearched('mac_address') && /^[:.-]?[0-9a-f][0-9a-f:.-]*$/.test(word)) {
     const digits = word.replaceAll(/[:.-]/g, '')
     if (each.mac?.startsWith(digits) || each.mac?.endsWith(digits)) return true
   }
-  return asked('ip_address') && hasAddress(each, word)
+  return isSearched('ip_address') && hasAddress(each, word)
 }
 
 function hasAddress({ family, first, last }: Known, word: string): boolean {
@@ -173,45 +176,52 @@ function hasAddress({ family, first, last }: Known, word: string): boolean {
   }
   if (text.startsWith(word) && /^[0-9a-f.:]+$/.test(word)) return true
   if (family === 4 && /^\.\d/.test(word) && text.includes(word)) return true
-  const whole = family === 6 && word.includes(':') ? parseCidr(`${word}/128`) : null
-  return whole !== null && !('reason' in whole) && first <= whole.first && last >= whole.first
+  const asAddress = family === 6 && word.includes(':') ? parseCidr(`${word}/128`) : null
+  return (
+    asAddress !== null &&
+    !('reason' in asAddress) &&
+    first <= asAddress.first &&
+    last >= asAddress.first
+  )
 }
 
 function comparing({ order, descending }: AddressQuery): (a: Known, b: Known) => number {
   const keys = (each: Known): readonly (string | number | bigint)[] => {
-    const place = each.family === 4 ? [4, each.first, each.code] : [6, each.first, idOf(each)]
-    const tie = each.family === 4 ? place : [6, idOf(each)]
+    const addressKeys =
+      each.family === 4 ? [4, each.first, each.code] : [6, each.first, tieBreakerOf(each)]
+    const tie = each.family === 4 ? addressKeys : [6, tieBreakerOf(each)]
     switch (order) {
       case 'ip_address':
-        return place
+        return addressKeys
       case 'hostname':
         return [each.hostname === null ? 1 : 0, each.hostname ?? '', ...tie]
       case 'mac_address':
         return [each.mac === null ? 1 : 0, each.mac ?? '', ...tie]
       case 'status':
-        return [each.status, ...place]
+        return [each.status, ...addressKeys]
       case 'allocated_at':
       case 'created_at':
         return [each.takenMs, ...tie]
       case 'subnet_id':
-        return [each.networkId, ...place]
+        return [each.networkId, ...addressKeys]
       default:
         throw new Error(`the model knows no order by ${order}`)
     }
   }
   const sign = descending ? -1 : 1
-  const made = new Map<Known, ReturnType<typeof keys>>()
-  const keysOnce = (each: Known) => made.get(each) ?? made.set(each, keys(each)).get(each) ?? []
+  const keyCache = new Map<Known, ReturnType<typeof keys>>()
+  const cachedKeys = (each: Known) =>
+    keyCache.get(each) ?? keyCache.set(each, keys(each)).get(each) ?? []
   return (a, b) => {
-    const [left, right] = [keysOnce(a), keysOnce(b)]
+    const [left, right] = [cachedKeys(a), cachedKeys(b)]
     const at = left.findIndex((value, index) => value !== right[index])
     if (at === -1) return 0
     return (left[at] as bigint) < (right[at] as bigint) ? -sign : sign
   }
 }
 
-/** The finder's tie-breaker for IPv6 occupants: id * 4 + kind. */
-function idOf({ key, occupant }: Known): number {
+/** The finder's tie-breaker for IPv6 occupants: id * 4 + kind (0: allocation or hold, 1: reservation, 2: gateway). */
+function tieBreakerOf({ key, occupant }: Known): number {
   const kind = ['reservation', 'gateway'].indexOf(occupant.kind) + 1
   return Number(key.split(' ')[1]) * 4 + kind
 }

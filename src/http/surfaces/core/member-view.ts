@@ -12,6 +12,7 @@ export type Cluster = {
   readonly raft: RaftStatusView
   /** null if the leader did not respond in time. */
   readonly leader: LeaderView | null
+  /** The clock offset and disk usage that each member reported. */
   readonly machines: Machines
 }
 
@@ -19,7 +20,7 @@ export type Cluster = {
 function nodeInfoOf({ app, raft, leader, machines }: Cluster, nodeId: number) {
   const { members = [], removed = [] } = app.store.reads.cluster() ?? {}
   return {
-    // Raft's status is read before the leader is asked, so it may list a node that has been removed since.
+    // Raft's status was read before waiting for the leader's view, so it may list a node that has been removed since.
     isRemoved: removed.includes(nodeId),
     nodeId,
     raft,

@@ -8,9 +8,9 @@ import { IPAM_PATH } from './paths.js'
 const periods = { minute: 60_000, hour: 3_600_000 } as const
 type Period = keyof typeof periods
 
-/** A rate limit as listed by `quotas/me`. */
+/** A rate limit as `GET /ipam/quotas/me` lists it. */
 export type IpamLimit = {
-  /** Also used in metrics. */
+  /** The limit's name, which also appears in metrics. */
   readonly name: string
   /** Requests allowed per period. */
   readonly points: number
@@ -53,6 +53,7 @@ function ruleOf({ name, points, period, routes }: IpamLimit): LimitRule {
     windowMs: periods[period],
     key: callerKey,
     routes,
+    // A request over the limit gets a 429 instead of waiting for the next window.
     refusesAtOnce: true,
     refusal: retrySeconds => ({
       message: 'Too many requests. Please try again later.',

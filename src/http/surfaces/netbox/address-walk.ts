@@ -21,7 +21,7 @@ type AllocationKind = 'address' | 'run'
 export type Place = Pick<Allocation, 'vrfId' | 'family' | 'first'>
 
 /**
- * Yields allocations by VRF, then address. A null lets the caller pause for other work.
+ * Yields allocations by VRF, then address. It also yields nulls, at which the caller may pause for other work.
  * @param cidrs CIDRs to search, or null for all
  */
 export function* claimsIn(
@@ -56,7 +56,7 @@ type WalkStart = {
   readonly cidr: Cidr | null
 }
 
-/** Yields the addresses after the cursor. The first `skip` are dropped; nulls let the caller pause meanwhile. */
+/** Yields the addresses after the cursor. The first `skip` are yielded as null, so the caller may pause. */
 export function* addressesFrom(
   reads: Reads,
   vrfIds: readonly number[],
@@ -111,6 +111,7 @@ function* walkNetworks(
     if (count === 0 || isBefore(network, after)) continue
     const canSkipAll = remaining !== undefined && count <= remaining.skip && after === undefined
     // Skip the network unread only if no parent's or child's addresses can lie between its own.
+    // `below` is the number of networks inside it.
     if (canSkipAll && cursors.length === 0 && reads.nesting(network.id)?.below === 0) {
       remaining.skip -= count
       continue
@@ -122,6 +123,7 @@ function* walkNetworks(
   yield* drainUpTo(cursors, null)
 }
 
+/** Whether the network has no address after the cursor. */
 function isBefore(network: Network, after: Place | undefined): boolean {
   if (after === undefined) return false
   if (network.family !== after.family) return network.family < after.family
@@ -134,7 +136,10 @@ function rangeIn(network: Network, cidr: Cidr | undefined, after: Place | undefi
   return startsAtCursor ? { ...range, first: after.first + 1n } : range
 }
 
-/** Yields the pending addresses before `end`, or all if it is null. @returns the unfinished cursors */
+/**
+ * Yields the cursors' allocations in address order, up to where the network `end` begins; all of them if it is null.
+ * @returns the unfinished cursors
+ */
 function* drainUpTo(
   cursors: NetworkCursor[],
   end: Network | null,
@@ -163,9 +168,9 @@ function* allocationsIn(
     for (const occupant of page)
       if (occupant.kind === 'allocation' && occupant.allocation.kind === kind)
         yield occupant.allocation
-    const end = page.at(-1)
-    if (end === undefined || page.length < PAGE_ROWS) return
-    first = rangeOfOccupant(end).last + 1n
+    const lastRow = page.at(-1)
+    if (lastRow === undefined || page.length < PAGE_ROWS) return
+    first = rangeOfOccupant(lastRow).last + 1n
   }
 }
 

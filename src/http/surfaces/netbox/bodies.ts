@@ -54,12 +54,12 @@ export function readBody(body: Body, table: FieldTable, context: Context, isNew:
   return input
 }
 
-/** Null clears a string, number or link. It is ignored for booleans, lists and `custom_fields`. */
+/** Null clears a string, number or object reference. It is ignored for booleans, lists and `custom_fields`. */
 function takesNull({ requestSchema }: Field): boolean {
   return !['boolean', 'array', 'object'].includes(requestSchema?.type)
 }
 
-/** Maps every body before throwing, so the client gets all errors at once. @throws ApiError 400 */
+/** Converts each body. Tries all before throwing, so the client gets all errors at once. @throws ApiError 400 */
 export function forEachBody<Output>(
   { bodies, isList }: Sent,
   convert: (body: Body) => Output,

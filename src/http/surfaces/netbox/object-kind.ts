@@ -39,7 +39,7 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   /** NetBox's singular and plural names. */
   readonly noun: string
   readonly nouns: string
-  /** In addition to those in common.ts. */
+  /** This kind's own fields, in addition to those in common.ts. */
   readonly fields: Fields
   /** The fields of the brief form, in addition to id, url, display and description. */
   readonly brief: readonly (keyof Fields & string)[]
@@ -47,9 +47,9 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   readonly filters: FilterTable<Item>
   /** The entity type whose custom field definitions apply, if any. */
   readonly customFieldsOf?: FieldEntity
-  /** Default: `update`. */
+  /** The permissions needed to create and to delete an object. Both default to `update`. */
   readonly permissions?: { readonly create: Permission; readonly remove: Permission }
-  /** Fields in which the objects of one request must differ. */
+  /** Fields whose values may not repeat among the objects of one bulk request. */
   readonly unique?: readonly (keyof Fields & string)[]
   /** A PUT that sets none of these fields clears them all. Other omitted fields keep their values. */
   readonly clearedByPut?: readonly (keyof Fields & string)[]
@@ -58,8 +58,8 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
   /** What lists are sorted by, before the id. */
   readonly sortedBy: (item: Item, context: Context) => string | number
   /**
-   * The candidates for a list; the caller filters them, so using `filters` is optional. Anything but an array must be
-   * in `sortedBy` order, and may yield null to let the caller pause.
+   * The candidates for a list. The caller filters them, so `filters` may be ignored. An array may be in any order; any
+   * other iterable must be in `sortedBy` order, and may yield null to let the caller pause.
    */
   readonly all: (
     context: Context,
