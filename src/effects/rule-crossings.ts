@@ -1,6 +1,6 @@
 // Finds notification rules whose threshold was crossed in either direction. A rule watches the utilization of regions
-// (10.X.Y.0/24 networks) or countries (ranges of X). The test is the same one that the state machine applies, so an
-// idle cluster writes nothing to its log.
+// (10.X.Y.0/24 networks) or countries (ranges of X). It uses the same threshold test as the state machine, so
+// that commands are only proposed for real crossings, and an idle cluster writes nothing to its log.
 import {
   type Country,
   type Crossing,
@@ -11,7 +11,7 @@ import {
   watches,
 } from '../ledger/index.js'
 
-/** The state queries that the rule review needs. */
+/** The queries that the scan needs. `personal` is the data that belongs to single users, such as their rules. */
 export type RuleReads = {
   readonly personal: {
     activeRules(page: {

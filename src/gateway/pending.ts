@@ -1,4 +1,4 @@
-// Commands of this node that wait for an outcome, by sequence.
+// The commands that this node has submitted and that still wait for an outcome, keyed by their sequence number.
 import type { Outcome } from '../ledger/index.js'
 import { type Deferred, deferred } from '../lib/index.js'
 

@@ -8,6 +8,7 @@ import type { LedgerRows } from './ports.js'
  * Refusals are replayed too, so the response never depends on when the client retries.
  */
 export function replayKey(rows: LedgerRows, key: IdempotencyKey, revision: number): Outcome | null {
+  // `scopeHash` covers the user, method, path and key; `requestHash` covers the body and If-Match.
   const record = rows.idempotencyRecord(key.scopeHash)
   if (record === null) return null
   if (record.requestHash === key.requestHash) return { ...record.outcome, revision }
@@ -15,6 +16,7 @@ export function replayKey(rows: LedgerRows, key: IdempotencyKey, revision: numbe
   return { revision, originalRevision: revision, ok: false, refusal }
 }
 
+/** Stores the outcome of the first request with this key. */
 export function keepKey(
   rows: LedgerRows,
   key: IdempotencyKey,

@@ -33,7 +33,7 @@ import type { WebhookRows } from './webhooks/rows.js'
 export type ClusterIdentity = {
   readonly clusterId: number
   readonly clusterUuid: string
-  /** The list of members. Sorted by id after its first change. */
+  /** In the order given when the cluster was created; sorted by id once the membership has changed. */
   readonly members: readonly Member[]
   /** Ids of nodes that were removed, ascending; absent while there are none. */
   readonly removed?: readonly number[]
@@ -54,10 +54,12 @@ export type ClusterIdentity = {
   readonly time?: ClusterTime
 }
 
+/** One run of a node's process, with the outcomes of its commands by sequence number, so that none is applied twice. */
 export type SessionState = {
   readonly nodeId: number
+  /** How many times the node's process has started. */
   readonly start: number
-  /** Outcomes with a lower sequence are discarded. */
+  /** The lowest sequence number that the node still waits for. Outcomes below it are discarded. */
   readonly awaitedFrom: number
   readonly outcomes: ReadonlyMap<number, Outcome>
 }
@@ -70,7 +72,7 @@ export type IdempotencyRecord = {
   readonly outcome: Outcome
 }
 
-/** The oldest rows that are older than `beforeMs` or among the first `excess`, at most `limit`. */
+/** One batch to prune, oldest first: up to `limit` rows that are older than `beforeMs` or among the `excess` oldest. */
 export type PruneSlice = {
   readonly beforeMs: number
   readonly excess: number
@@ -87,6 +89,7 @@ export type EndedClaim = {
 
 export type PastAllocation = EndedClaim & { readonly networkId: number }
 
+/** `PlainRows` has one table for each kind of entity that needs no queries of its own (kinds.ts). */
 export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, AlertRows {
   readonly regions: RegionRows
   readonly personal: PersonalRows
@@ -155,6 +158,7 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
 
   /** Up to `limit` ended allocations in (revision, id) order. */
   pastAllocations(range: PastRange, limit: number): PastAllocation[]
+  /** Deletes the row of an ended allocation. */
   forgetAllocation(id: number): void
   /** Deletes ended number claims and reservations, lowest revision first. Returns the count. */
   forgetEndedNumbersAndReservations(beforeRevision: number, limit: number): number

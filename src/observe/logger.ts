@@ -24,7 +24,8 @@ export function createLogger(options: {
       base: { node: options.nodeId },
       timestamp: stdTimeFunctions.isoTime,
       formatters: { level: label => ({ level: label }) },
-      // Errors are logged under these two keys. They have no enumerable fields, so they would otherwise appear as {}.
+      // Errors have no enumerable fields, so without a serializer they would appear as {}. `second` is the key for an
+      // error that occurred while handling `error`.
       serializers: { error: stdSerializers.err, second: stdSerializers.err },
       redact: { paths: secretPaths, censor: '[secret]' },
     },

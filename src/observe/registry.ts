@@ -30,6 +30,7 @@ export function addGauge(registry: Registry, name: string, help: string, read: (
   })
 }
 
+/** The current value of one series. */
 export type Labelled = {
   readonly labels: { readonly [name: string]: string }
   readonly value: number
@@ -70,6 +71,7 @@ export function addLabelledCounter(
   })
 }
 
+/** Adds a histogram without labels. Returns its only series (a `Tally`), on which to observe values. */
 export function addHistogram(
   registry: Registry,
   name: string,

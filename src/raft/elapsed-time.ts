@@ -1,7 +1,10 @@
 // Measures elapsed time independently of the wall clock, including time the machine was suspended.
 import type { Clock } from './ports.js'
 
-/** Smaller differences come from the resolution of the two clocks. */
+/**
+ * Uptime goes on during a suspend and the monotonic clock does not, so their difference is the time slept. Differences
+ * below this come from the resolution of the two clocks.
+ */
 const SLEEP_MIN_MS = 1_000
 
 type Reading = {

@@ -18,7 +18,7 @@ export type OccupantRange = {
   readonly limit: number
 }
 
-/** Reading `limit` of each kind is enough: anything omitted sorts after the page. */
+/** The first `limit` occupants. Reading `limit` claims is enough, as any further claim sorts after the page. */
 export function occupantsOf(
   network: Network,
   rows: Pick<LedgerRows, 'claimsIn' | 'reservationsIn'>,
@@ -56,12 +56,16 @@ export function rangeOfOccupant(occupant: Occupant): AddressRange {
   }
 }
 
-/** @param reservations those that overlap the range, each CIDR before the addresses inside it */
+/**
+ * Turns reservations into occupants, splitting each reserved CIDR around the reserved addresses inside it.
+ * @param reservations those that overlap the range, each CIDR before the addresses inside it
+ */
 function reservedParts(reservations: readonly Reservation[], range: AddressRange): Occupant[] {
   const parts: Occupant[] = []
   let outerCidr: Reservation | null = null
   // The first address in the range that has not been emitted yet.
   let next = range.first
+  // Emits the part of `outerCidr` from `next` up to, but not including, `before`.
   const emitUpTo = (before: bigint) => {
     if (outerCidr === null) return
     const end = lastAddress(outerCidr)

@@ -1,5 +1,5 @@
 // Test table of the /ipam endpoints: the request that is sent anonymously and as a user, manager and admin, and the
-// response that each should get.
+// response that each should get. `x`, `y` and `z` are the octets of an address 10.X.Y.Z.
 
 export type IpamEndpoint = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
@@ -12,14 +12,14 @@ export type IpamEndpoint = {
   readonly statuses: string
   /** Paths of the fields that the response must have, separated by spaces; `0` is the first element of a list. */
   readonly fields: string
-  /** @param n the caller: 0 anonymous, 1 user, 2 manager, 3 admin */
-  readonly body?: (n: number) => unknown
+  /** @param caller 0 anonymous, 1 user, 2 manager, 3 admin */
+  readonly body?: (caller: number) => unknown
   /** A POST that the caller sends first (it may be refused), and the response field with the new object's id. */
-  readonly before?: (n: number) => readonly [path: string, body: unknown, field: string]
+  readonly before?: (caller: number) => readonly [path: string, body: unknown, field: string]
 }
 
 /** Prefixes each field with `name.0.`, the path of the list's first element. */
-const list = (name: string, fields: string) => fields.replace(/\S+/g, `${name}.0.$&`)
+const inList = (name: string, fields: string) => fields.replace(/\S+/g, `${name}.0.$&`)
 const paginationFields =
   'pagination.page pagination.page_size pagination.total_count pagination.total_pages pagination.has_next pagination.has_prev'
 
@@ -44,12 +44,13 @@ const rule = {
   severity: 'critical',
 }
 const hook = { webhook_url: 'http://127.0.0.1:9/hook', events: ['capacity.critical'] }
-const tagging = (ids: readonly string[]) => ({
+const bulkTagRequest = (ids: readonly string[]) => ({
   resource_type: 'region',
   resource_ids: ids,
   operation: 'add',
   tags: { environment: 'production' },
 })
+/** More than 100 ids, so that the request runs as a background job. */
 const unknownIds = Array.from({ length: 101 }, (_, n) => `unknown_${n}`)
 const notificationFields =
   'notification_id notification_type severity message resource_type resource_id resource_link is_read created_at'
@@ -61,10 +62,10 @@ const regionFields =
   'region_id region_name country country_code x_octet y_octet cidr description owner status tags utilization host_count created_at updated_at'
 const hostFields =
   'host_id hostname ip_address x_octet y_octet z_octet region_id device_type os_type application owner tags status created_at updated_at'
-const region = (x: number, n: number) => ({
+const region = (x: number, y: number) => ({
   x_octet: x,
-  y_octet: n,
-  region_name: `r-${x}-${n}`,
+  y_octet: y,
+  region_name: `r-${x}-${y}`,
   tags: { of: 'test' },
 })
 const host = (name: string) => ({ region_id: '{region}', hostname: name, device_type: 'VM' })
@@ -75,20 +76,20 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     path: '/ipam/reservations',
     statuses: '401 403 201 201',
     fields: reservationFields,
-    body: n => reserve('region', 60, n),
+    body: caller => reserve('region', 60, caller),
   },
   {
     method: 'GET',
     path: '/ipam/reservations?status=active&resource_type=region&page=1&page_size=20',
     statuses: '401 200 200 200',
-    fields: `${list('results', reservationFields)} ${paginationFields}`,
+    fields: `${inList('results', reservationFields)} ${paginationFields}`,
   },
   {
     method: 'GET',
     path: '/ipam/reservations/{made}',
     statuses: '401 404 200 200',
     fields: reservationFields,
-    before: n => ['/ipam/reservations', reserve('host', 61, n), 'reservation_id'],
+    before: caller => ['/ipam/reservations', reserve('host', 61, caller), 'reservation_id'],
   },
   {
     method: 'POST',
@@ -96,15 +97,15 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     statuses: '401 403 201 201',
     fields:
       'resource_id resource_type allocation.region_id allocation.region_name allocation.x_octet allocation.y_octet allocation.cidr allocation.status allocation.created_at',
-    before: n => ['/ipam/reservations', reserve('region', 62, n), 'reservation_id'],
-    body: n => ({ region_name: `converted ${n}`, owner: 'DevOps', tags: { a: 'b' } }),
+    before: caller => ['/ipam/reservations', reserve('region', 62, caller), 'reservation_id'],
+    body: caller => ({ region_name: `converted ${caller}`, owner: 'DevOps', tags: { a: 'b' } }),
   },
   {
     method: 'DELETE',
     path: '/ipam/reservations/{made}',
     statuses: '401 403 204 204',
     fields: '',
-    before: n => ['/ipam/reservations', reserve('region', 63, n), 'reservation_id'],
+    before: caller => ['/ipam/reservations', reserve('region', 63, caller), 'reservation_id'],
   },
   {
     method: 'POST',
@@ -125,7 +126,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/shares',
     statuses: '401 200 200 200',
-    fields: list(
+    fields: inList(
       'shares',
       'share_id resource_type resource_id share_url view_count last_accessed expires_at is_active',
     ),
@@ -162,7 +163,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/preferences/filters',
     statuses: '401 200 200 200',
-    fields: list('filters', 'filter_id name criteria.utilization_min created_at'),
+    fields: inList('filters', 'filter_id name criteria.utilization_min created_at'),
   },
   {
     method: 'DELETE',
@@ -175,13 +176,13 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/notifications?is_read=false&severity=warning',
     statuses: '401 200 200 200',
-    fields: `${list('notifications', notificationFields)} unread_count ${paginationFields}`,
+    fields: `${inList('notifications', notificationFields)} unread_count ${paginationFields}`,
   },
   {
     method: 'GET',
     path: '/ipam/notifications/unread',
     statuses: '401 200 200 200',
-    fields: `unread_count ${list('recent', 'notification_id severity message created_at')}`,
+    fields: `unread_count ${inList('recent', 'notification_id severity message created_at')}`,
   },
   {
     method: 'PATCH',
@@ -207,7 +208,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/notifications/rules',
     statuses: '401 200 200 200',
-    fields: list(
+    fields: inList(
       'rules',
       'rule_id rule_name conditions.utilization_threshold conditions.resource_type notification_channels severity is_active last_triggered created_at',
     ),
@@ -231,7 +232,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/statistics/dashboard',
     statuses: '401 200 200 200',
-    fields: `total_countries total_regions total_hosts overall_utilization ${list('top_countries', 'country_code country_name region_count host_count utilization')} recent_activity_count capacity_warnings generated_at`,
+    fields: `total_countries total_regions total_hosts overall_utilization ${inList('top_countries', 'country_code country_name region_count host_count utilization')} recent_activity_count capacity_warnings generated_at`,
   },
   {
     method: 'GET',
@@ -249,7 +250,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/statistics/trends?group_by=week&resource_type=host&country_code=US',
     statuses: '401 200 200 200',
-    fields: `${list('time_series', 'timestamp allocations releases net_growth')} summary.total_allocations summary.total_releases summary.net_growth summary.average_daily_rate summary.period_start summary.period_end`,
+    fields: `${inList('time_series', 'timestamp allocations releases net_growth')} summary.total_allocations summary.total_releases summary.net_growth summary.average_daily_rate summary.period_start summary.period_end`,
   },
   {
     method: 'POST',
@@ -262,7 +263,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/webhooks',
     statuses: '401 200 200 200',
-    fields: list(
+    fields: inList(
       'webhooks',
       'webhook_id webhook_url events is_active last_delivery failure_count created_at',
     ),
@@ -271,7 +272,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/webhooks/{hook}/deliveries?page=1',
     statuses: '401 404 404 200',
-    fields: `${list('deliveries', deliveryFields)} ${paginationFields}`,
+    fields: `${inList('deliveries', deliveryFields)} ${paginationFields}`,
   },
   {
     method: 'PATCH',
@@ -292,15 +293,15 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'POST',
     path: '/ipam/bulk/tags',
     statuses: '401 403 200 200',
-    fields: `job_id total_requested successful failed ${list('results', 'resource_id success message')}`,
-    body: () => tagging(['{region}', 'unknown']),
+    fields: `job_id total_requested successful failed ${inList('results', 'resource_id success message')}`,
+    body: () => bulkTagRequest(['{region}', 'unknown']),
   },
   {
     method: 'POST',
     path: '/ipam/bulk/tags',
     statuses: '401 403 202 202',
     fields: 'job_id status total_requested message status_url',
-    body: () => tagging(unknownIds),
+    body: () => bulkTagRequest(unknownIds),
   },
   {
     method: 'GET',
@@ -308,19 +309,19 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     statuses: '401 404 200 200',
     fields:
       'job_id status progress.total progress.processed progress.successful progress.failed created_at completed_at',
-    before: () => ['/ipam/bulk/tags', tagging(unknownIds), 'job_id'],
+    before: () => ['/ipam/bulk/tags', bulkTagRequest(unknownIds), 'job_id'],
   },
   {
     method: 'GET',
     path: '/ipam/search?cidr=10.5.0.0/16&sort_by=country:asc,utilization:desc&page=1',
     statuses: '401 200 200 200',
-    fields: `${list('results', 'type region_id cidr region_name country utilization relevance_score')} ${paginationFields}`,
+    fields: `${inList('results', 'type region_id cidr region_name country utilization relevance_score')} ${paginationFields}`,
   },
   {
     method: 'GET',
     path: '/ipam/search?ip_range=10.5.23.1-10.5.23.50&hostname=web',
     statuses: '401 200 200 200',
-    fields: `${list('results', 'type host_id ip_address hostname region_name relevance_score')} ${paginationFields}`,
+    fields: `${inList('results', 'type host_id ip_address hostname region_name relevance_score')} ${paginationFields}`,
   },
   {
     method: 'GET',
@@ -340,9 +341,9 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     path: '/ipam/countries',
     statuses: '401 403 403 201',
     fields: countryFields,
-    body: n => ({
+    body: caller => ({
       country_code: 'KE',
-      country: `Kenya ${n}`,
+      country: `Kenya ${caller}`,
       continent: 'Africa',
       x_start: 230,
       x_end: 231,
@@ -360,14 +361,19 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/regions?country_code=US&page=1',
     statuses: '401 200 200 200',
-    fields: `${list('results', regionFields)} ${paginationFields}`,
+    fields: `${inList('results', regionFields)} ${paginationFields}`,
   },
   {
     method: 'POST',
     path: '/ipam/regions',
     statuses: '401 403 201 201',
     fields: regionFields,
-    body: n => ({ country: 'Chile', region_name: `lowest ${n}`, description: 'd', owner: 'o' }),
+    body: caller => ({
+      country: 'Chile',
+      region_name: `lowest ${caller}`,
+      description: 'd',
+      owner: 'o',
+    }),
   },
   {
     method: 'GET',
@@ -392,7 +398,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     path: '/ipam/regions/{made}',
     statuses: '401 403 200 200',
     fields: regionFields,
-    before: n => ['/ipam/regions', region(65, n), 'region_id'],
+    before: caller => ['/ipam/regions', region(65, caller), 'region_id'],
     body: () => ({ status: 'Reserved', owner: 'nobody yet' }),
   },
   {
@@ -400,7 +406,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     path: '/ipam/regions/{made}?reason=test&cascade=true',
     statuses: '401 403 200 200',
     fields: 'status message region_id cascade hosts_retired',
-    before: n => ['/ipam/regions', region(66, n), 'region_id'],
+    before: caller => ['/ipam/regions', region(66, caller), 'region_id'],
   },
   {
     method: 'POST',
@@ -413,27 +419,31 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/regions/{region}/comments',
     statuses: '401 200 200 200',
-    fields: `${list('results', 'comment_id text created_by created_at')} ${paginationFields}`,
+    fields: `${inList('results', 'comment_id text created_by created_at')} ${paginationFields}`,
   },
   {
     method: 'GET',
     path: '/ipam/hosts?region_id={region}&device_type=VM',
     statuses: '401 200 200 200',
-    fields: `${list('results', hostFields)} ${paginationFields}`,
+    fields: `${inList('results', hostFields)} ${paginationFields}`,
   },
   {
     method: 'POST',
     path: '/ipam/hosts',
     statuses: '401 403 201 201',
     fields: hostFields,
-    body: n => ({ ...host(`made-${n}`), os_type: 'Ubuntu 22.04', application: 'PostgreSQL' }),
+    body: caller => ({
+      ...host(`made-${caller}`),
+      os_type: 'Ubuntu 22.04',
+      application: 'PostgreSQL',
+    }),
   },
   {
     method: 'POST',
     path: '/ipam/hosts/batch',
     statuses: '401 403 201 201',
-    fields: list('hosts', hostFields),
-    body: n => ({ region_id: '{region}', count: 3, hostname_prefix: `batch-${n}` }),
+    fields: inList('hosts', hostFields),
+    body: caller => ({ region_id: '{region}', count: 3, hostname_prefix: `batch-${caller}` }),
   },
   {
     method: 'GET',
@@ -452,7 +462,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'POST',
     path: '/ipam/hosts/bulk-lookup',
     statuses: '401 200 200 200',
-    fields: list('results', 'host_id'),
+    fields: inList('results', 'host_id'),
     body: () => ({ host_ids: ['{host}'] }),
   },
   {
@@ -460,7 +470,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     path: '/ipam/hosts/{made}',
     statuses: '401 403 200 200',
     fields: hostFields,
-    before: n => ['/ipam/hosts', host(`patched-${n}`), 'host_id'],
+    before: caller => ['/ipam/hosts', host(`patched-${caller}`), 'host_id'],
     body: () => ({ os_type: 'Debian 12', notes: 'reinstalled' }),
   },
   {
@@ -468,14 +478,14 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     path: '/ipam/hosts/{made}?reason=test',
     statuses: '401 403 200 200',
     fields: 'status message host_id',
-    before: n => ['/ipam/hosts', host(`released-${n}`), 'host_id'],
+    before: caller => ['/ipam/hosts', host(`released-${caller}`), 'host_id'],
   },
   {
     method: 'POST',
     path: '/ipam/hosts/bulk-release',
     statuses: '401 403 200 200',
     fields: 'status message host_ids.0 hosts_released',
-    before: n => ['/ipam/hosts', host(`bulk-${n}`), 'host_id'],
+    before: caller => ['/ipam/hosts', host(`bulk-${caller}`), 'host_id'],
     body: () => ({ host_ids: ['{made}'], reason: 'no longer used' }),
   },
   {
@@ -489,7 +499,7 @@ export const ipamEndpoints: readonly IpamEndpoint[] = [
     method: 'GET',
     path: '/ipam/hosts/{host}/comments',
     statuses: '401 200 200 200',
-    fields: `${list('results', 'comment_id text created_by created_at')} ${paginationFields}`,
+    fields: `${inList('results', 'comment_id text created_by created_at')} ${paginationFields}`,
   },
   {
     method: 'POST',

@@ -37,14 +37,14 @@ t.test('jobs run one at a time in the order in which they came', async t => {
   t.strictSame(await Promise.all(results), ['a', 'b', 'c'])
 })
 
-t.test('as many run at once as are allowed', async t => {
+t.test('up to `runningMax` jobs run at once', async t => {
   const { begun, run } = arrange({ runningMax: 2 })
   for (const name of ['a', 'b', 'c']) run(name)
   await settle()
   t.strictSame(begun, ['a', 'b'])
 })
 
-t.test('beyond the queue a job is refused at once', async t => {
+t.test('a job is refused at once when the queue is full', async t => {
   const { limiter, run, finish } = arrange()
   const waiting = ['a', 'b', 'c'].map(run)
   await t.rejects(run('d'), { name: 'TooBusyError', code: 'queue-full', waitingCount: 2 })
@@ -57,8 +57,8 @@ t.test('beyond the queue a job is refused at once', async t => {
 t.test('a job that waits too long is refused and leaves the queue', async t => {
   const { clock, begun, run, finish } = arrange()
   const first = run('a')
-  const late = run('b')
-  const refused = t.rejects(late, { code: 'waited-too-long' })
+  const timingOut = run('b')
+  const refused = t.rejects(timingOut, { code: 'waited-too-long' })
   await clock.run(99)
   const next = run('c')
   await clock.run(1)

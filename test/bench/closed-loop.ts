@@ -24,7 +24,7 @@ type Client = {
   readonly requests: readonly Buffer[]
 }
 
-/** @throws when an answer has another status. */
+/** @throws if a response's status is not `expectedStatus` */
 export async function measure(work: Work): Promise<Figures> {
   const clients = await Promise.all(Array.from({ length: work.clients }, (_, n) => open(work, n)))
   const latencies: number[] = []
@@ -33,11 +33,12 @@ export async function measure(work: Work): Promise<Figures> {
   await Promise.all(clients.map(client => run(client, { work, end, latencies })))
   const seconds = (performance.now() - start) / 1000
   latencies.sort((a, b) => a - b)
-  const at = (share: number): number => latencies[Math.floor((latencies.length - 1) * share)] ?? 0
+  const quantile = (fraction: number): number =>
+    latencies[Math.floor((latencies.length - 1) * fraction)] ?? 0
   return {
     perSecond: latencies.length / seconds,
-    p50Ms: at(0.5),
-    p99Ms: at(0.99),
+    p50Ms: quantile(0.5),
+    p99Ms: quantile(0.99),
     count: latencies.length,
   }
 }
@@ -52,9 +53,9 @@ type Run = { readonly work: Work; readonly end: number; readonly latencies: numb
 
 function run({ connection, url, requests }: Client, { work, end, latencies }: Run): Promise<void> {
   return new Promise((resolve, reject) => {
-    let n = 0
-    let sent = performance.now()
-    const send = () => connection.send(requests[n++ % requests.length] as Buffer)
+    let sentCount = 0
+    let sentAtMs = performance.now()
+    const send = () => connection.send(requests[sentCount++ % requests.length] as Buffer)
     connection.onAnswer = answer => {
       const now = performance.now()
       if (answer instanceof Error) {
@@ -67,8 +68,8 @@ function run({ connection, url, requests }: Client, { work, end, latencies }: Ru
         reject(new Error(`${url.origin} answered ${status}: ${text}`))
         return
       }
-      latencies.push(now - sent)
-      sent = now
+      latencies.push(now - sentAtMs)
+      sentAtMs = now
       if (now < end) send()
       else {
         connection.close()

@@ -1,8 +1,8 @@
 // Statistics and output helpers for the benchmarks.
 
-/** A percentile of sorted values, with `share` from 0 to 1; 0 if there are none. */
-export function at(sorted: readonly number[], share: number): number {
-  return sorted[Math.ceil((sorted.length - 1) * share)] ?? 0
+/** A percentile of sorted values, with `fraction` from 0 to 1; 0 if there are none. */
+export function at(sorted: readonly number[], fraction: number): number {
+  return sorted[Math.ceil((sorted.length - 1) * fraction)] ?? 0
 }
 
 export function median(values: readonly number[]): number {

@@ -16,7 +16,8 @@ import { at, print } from './figures.js'
 const HOSTS = Number(process.env.IPAM_HOSTS ?? 1_000_000)
 /** The built-in countries have room for 58,112 regions. */
 const REGIONS = Number(process.env.IPAM_REGIONS ?? 8000)
-const PLACES_MAX = 65_536
+/** The number of /24s in 10.0.0.0/8, which no country can exceed. */
+const REGIONS_PER_COUNTRY_MAX = 65_536
 /** Hosts per command. They share one set of tags. */
 const BATCH = 25
 /** Runs only the queries whose name contains this text. */
@@ -24,13 +25,14 @@ const ONLY = process.env.IPAM_ONLY ?? ''
 const DAYS = 80
 const REPEATS = Number(process.env.IPAM_ASKED ?? 20)
 const DAY_MS = 86_400_000
-const kinds = ['web', 'db', 'mail', 'cache', 'build', 'proxy', 'queue'] as const
+const hostnamePrefixes = ['web', 'db', 'mail', 'cache', 'build', 'proxy', 'queue'] as const
 const devices = ['VM', 'Container', 'Physical', 'Network'] as const
 
 const region = (id: number) => uuidFromId('c-1', 'region', id)
 const tags = (logic: string, map: object) =>
   `tags=${encodeURIComponent(JSON.stringify({ logic, tags: map }))}`
 
+/** A name often says how many hosts match: "one in 7", "of half", "of few", or no host ("of none", "never meet"). */
 const queries: readonly (readonly [name: string, path: string])[] = [
   ['dashboard', 'statistics/dashboard'],
   ['forecast of a region', `statistics/forecast/region/${region(7)}`],
@@ -116,10 +118,10 @@ async function run(): Promise<void> {
 
 /** Yields /24s from each country in turn, while it has room. */
 function* regionCidrs(): Generator<string> {
-  for (let place = 0; place < PLACES_MAX; place++) {
+  for (let index = 0; index < REGIONS_PER_COUNTRY_MAX; index++) {
     for (const { xFirst, xLast } of defaultCountries) {
-      const x = xFirst + (place >> 8)
-      if (x <= xLast) yield `10.${x}.${place & 255}.0/24`
+      const x = xFirst + (index >> 8)
+      if (x <= xLast) yield `10.${x}.${index & 255}.0/24`
     }
   }
 }
@@ -129,17 +131,22 @@ function fill(gateway: StoreGateway, nowMs: number): void {
   const begunMs = performance.now()
   const stepMs = Math.floor((nowMs - gateway.timeMs) / (HOSTS / BATCH + REGIONS))
   let made = 0
-  let at = 0
+  let regionIndex = 0
   for (const cidr of regionCidrs()) {
-    if (at === REGIONS || made >= HOSTS) break
+    if (regionIndex === REGIONS || made >= HOSTS) break
     const outcome = gateway.apply({
       type: 'region.create',
       place: { cidr },
-      region: { name: `region-${at}`, owner: `team-${at % 500}`, description: null, tags: [] },
+      region: {
+        name: `region-${regionIndex}`,
+        owner: `team-${regionIndex % 500}`,
+        description: null,
+        tags: [],
+      },
     })
     if (!outcome.ok || outcome.result.type !== 'network') throw new Error(JSON.stringify(outcome))
-    const wanted = Math.ceil((50 + ((at * 37) % 151)) * (8000 / REGIONS))
-    at += 1
+    const wanted = Math.ceil((50 + ((regionIndex * 37) % 151)) * (8000 / REGIONS))
+    regionIndex += 1
     for (let host = 0; host < wanted; host += BATCH) {
       const count = Math.min(BATCH, wanted - host)
       makeHosts(gateway, outcome.result.network.id, made, count)
@@ -158,7 +165,7 @@ function makeHosts(gateway: StoreGateway, regionId: number, from: number, count:
     regionId,
     hostnames: Array.from(
       { length: count },
-      (_, n) => `${kinds[(from + n) % kinds.length]}-${from + n}`,
+      (_, n) => `${hostnamePrefixes[(from + n) % hostnamePrefixes.length]}-${from + n}`,
     ),
     description: null,
     tags: batch % 7 === 0 ? [...env, 'tier=gold'] : env,
@@ -186,6 +193,7 @@ async function timeQuery(
     times.push(performance.now() - begunMs)
   }
   times.sort((one, other) => one - other)
+  // `at` returns a percentile.
   const median = at(times, 0.5)
   const ratio = plainMs === null ? '' : `${(median / plainMs).toFixed(1)} x`
   print(

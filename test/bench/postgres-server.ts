@@ -11,19 +11,20 @@ export type Postgres = {
 }
 
 /** Debian keeps the server's programs out of PATH. */
-const DEBIAN = '/usr/lib/postgresql'
-const NOBODY = 65_534
+const DEBIAN_INSTALL_DIRECTORY = '/usr/lib/postgresql'
+const NOBODY_ID = 65_534
 
 /** @throws when PostgreSQL is not installed */
 export function startPostgres(): Postgres {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-postgres-'))
   // PostgreSQL refuses to run as root.
-  const user = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : null
+  const user = process.getuid?.() === 0 ? { uid: NOBODY_ID, gid: NOBODY_ID } : null
   if (user !== null) chownSync(directory, user.uid, user.gid)
-  const versions = existsSync(DEBIAN) ? readdirSync(DEBIAN) : []
-  const PATH = [...versions.map(version => join(DEBIAN, version, 'bin')), process.env.PATH].join(
-    ':',
-  )
+  const versions = existsSync(DEBIAN_INSTALL_DIRECTORY) ? readdirSync(DEBIAN_INSTALL_DIRECTORY) : []
+  const PATH = [
+    ...versions.map(version => join(DEBIAN_INSTALL_DIRECTORY, version, 'bin')),
+    process.env.PATH,
+  ].join(':')
   const env = { PATH, PGHOST: directory, PGDATA: join(directory, 'data'), PGDATABASE: 'postgres' }
   const run: Postgres['run'] = (program, args, input = '') =>
     execFileSync(program, args, { ...user, env, input, cwd: directory, encoding: 'utf8' })

@@ -1,4 +1,6 @@
 // What happens to leases and timestamps when wall clocks are wrong, or after a "standstill" (all nodes were off).
+// `world.errorMs()` is cluster time minus true time. `world.lastsMs(lease)` runs the cluster until the lease is
+// released, and returns how long that took. `world.standstill(offMs, errorMs)` restarts with clocks wrong by `errorMs`.
 import t from 'tap'
 import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS, YEAR_MS } from './clock-world.js'
 
@@ -7,7 +9,7 @@ const isAbout = (actualMs: number, expectedMs: number) =>
   Math.abs(actualMs - expectedMs) <= expectedMs / 100 + 2 * MINUTE_MS
 
 for (const nodeCount of [1, 3])
-  t.test(`clocks wrong for seconds, ${nodeCount} nodes`, async t => {
+  t.test(`clocks that are wrong for 40 seconds are ignored, ${nodeCount} nodes`, async t => {
     for (const errorMs of [10 * YEAR_MS, -3 * DAY_MS]) {
       const world = await ClockWorld.begin(nodeCount)
       const lease = await world.lease(HOUR_MS)
@@ -21,7 +23,7 @@ for (const nodeCount of [1, 3])
         isAbout(await world.lastsMs(meanwhile), 30 * MINUTE_MS),
         'a lease granted meanwhile lasts as long as it should',
       )
-      t.ok(isAbout(await world.lastsMs(lease), 29 * MINUTE_MS), 'and so is the one from before')
+      t.ok(isAbout(await world.lastsMs(lease), 29 * MINUTE_MS), 'and so does the one from before')
       t.equal(
         (await world.cluster.leader()).store.reads.cluster()?.time,
         undefined,
@@ -43,7 +45,10 @@ t.test('a majority of clocks is wrong for twenty minutes while the cluster runs'
     const meanwhile = await world.lease(30 * MINUTE_MS)
     world.setClocks(0)
     await world.run(2 * MINUTE_MS)
-    t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'and are right a minute after the clocks are')
+    t.ok(
+      Math.abs(await world.errorMs()) < MINUTE_MS,
+      'and are right soon after the clocks are fixed',
+    )
     t.equal((await world.reload(permanent)).expiresMs, null)
     t.ok(isAbout(await world.lastsMs(meanwhile), 28 * MINUTE_MS))
     t.ok(isAbout(await world.lastsMs(lease), 10 * MINUTE_MS))
@@ -51,7 +56,7 @@ t.test('a majority of clocks is wrong for twenty minutes while the cluster runs'
   }
 })
 
-t.test('a first start in 1970, or a year ahead', async t => {
+t.test('a first start with the clock in 1970, or a year ahead', async t => {
   for (const errorMs of [-56 * YEAR_MS, YEAR_MS]) {
     const world = await ClockWorld.begin(1, errorMs)
     t.ok(Math.abs((await world.errorMs()) - errorMs) < MINUTE_MS)
@@ -112,19 +117,22 @@ t.test('a start with clocks ahead, corrected within the hour', async t => {
   t.ok(isAbout(await world.lastsMs(old), 6 * HOUR_MS))
 })
 
-t.test('a start with clocks ahead, wrong for longer: leases end early by the error', async t => {
+t.test('a start with clocks ahead, not corrected within the hour: leases end early', async t => {
   const world = await ClockWorld.begin()
   const lease = await world.lease(10 * DAY_MS)
   await world.standstill(HOUR_MS, 200 * DAY_MS)
   t.ok(isAbout(await world.lastsMs(lease), HOUR_MS))
-  const far = await ClockWorld.begin()
-  const kept = await far.lease(DAY_MS)
-  await far.standstill(HOUR_MS, 3 * YEAR_MS)
-  t.ok(isAbout(await far.lastsMs(kept), DAY_MS), 'but not when they are ahead by more than a year')
+  const yearsAhead = await ClockWorld.begin()
+  const kept = await yearsAhead.lease(DAY_MS)
+  await yearsAhead.standstill(HOUR_MS, 3 * YEAR_MS)
+  t.ok(
+    isAbout(await yearsAhead.lastsMs(kept), DAY_MS),
+    'but not when they are ahead by more than a year',
+  )
 })
 
 t.test(
-  'clocks behind for over an hour, then right at a start: leases end early by the error',
+  'clocks behind for over an hour, then correct after a restart: leases end early',
   async t => {
     const world = await ClockWorld.begin()
     const lease = await world.lease(10 * DAY_MS)
@@ -132,13 +140,13 @@ t.test(
     await world.run(2 * HOUR_MS)
     await world.standstill(MINUTE_MS)
     t.ok(isAbout(await world.lastsMs(lease), HOUR_MS))
-    const soon = await ClockWorld.begin()
-    const kept = await soon.lease(DAY_MS)
-    soon.setClocks(-20 * DAY_MS)
-    await soon.run(30 * MINUTE_MS)
-    await soon.standstill(MINUTE_MS)
+    const brieflyBehind = await ClockWorld.begin()
+    const kept = await brieflyBehind.lease(DAY_MS)
+    brieflyBehind.setClocks(-20 * DAY_MS)
+    await brieflyBehind.run(30 * MINUTE_MS)
+    await brieflyBehind.standstill(MINUTE_MS)
     t.ok(
-      isAbout(await soon.lastsMs(kept), DAY_MS - 30 * MINUTE_MS),
+      isAbout(await brieflyBehind.lastsMs(kept), DAY_MS - 30 * MINUTE_MS),
       'but not if they were behind for less than an hour',
     )
   },
@@ -152,19 +160,22 @@ t.test('a short lease granted in the hour after a standstill', async t => {
   t.ok(isAbout(await world.lastsMs(lease), HOUR_MS), 'it is released when the hour is over')
 })
 
-t.test('a start before the time server answered, after a night off', async t => {
-  const world = await ClockWorld.begin()
-  const lease = await world.lease(12 * HOUR_MS)
-  await world.standstill(10 * HOUR_MS, -56 * YEAR_MS)
-  t.ok(
-    Math.abs((await world.errorMs()) + 10 * HOUR_MS) < MINUTE_MS,
-    'time resumes where it stopped',
-  )
-  world.setClocks(0)
-  await world.run(2 * MINUTE_MS)
-  t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'and is right after a minute')
-  t.ok(isAbout(await world.lastsMs(lease), 12 * HOUR_MS), 'the lease is extended by the night')
-})
+t.test(
+  'a start after a night off, with the clock in 1970 until the time server answers',
+  async t => {
+    const world = await ClockWorld.begin()
+    const lease = await world.lease(12 * HOUR_MS)
+    await world.standstill(10 * HOUR_MS, -56 * YEAR_MS)
+    t.ok(
+      Math.abs((await world.errorMs()) + 10 * HOUR_MS) < MINUTE_MS,
+      'time resumes where it stopped',
+    )
+    world.setClocks(0)
+    await world.run(2 * MINUTE_MS)
+    t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'and is right after a minute')
+    t.ok(isAbout(await world.lastsMs(lease), 12 * HOUR_MS), 'the lease is extended by the night')
+  },
+)
 
 t.test('virtual machines were paused together, and did not notice', async t => {
   const world = await ClockWorld.begin()
@@ -195,7 +206,7 @@ t.test('stored state with timestamps in the future is corrected at the start', a
   const lease = await world.lease(4 * HOUR_MS)
   await world.standstill(MINUTE_MS)
   t.ok(Math.abs(await world.errorMs()) < MINUTE_MS, 'dates are right at once')
-  t.ok(isAbout(await world.lastsMs(lease), 4 * HOUR_MS), 'leases go on with what they had left')
+  t.ok(isAbout(await world.lastsMs(lease), 4 * HOUR_MS), 'leases keep their remaining time')
 })
 
 t.test(
@@ -206,6 +217,7 @@ t.test(
       const ended = await world.lease(2 * HOUR_MS)
       await world.standstill(10 * HOUR_MS)
       const granted = await world.lease(5 * HOUR_MS)
+      // The command behind both `ipam clock count` and `ipam clock keep`.
       await world.ask({ type: 'clock.settle', keep })
       await world.run(30_000)
       t.equal(await world.isLive(ended), keep)
@@ -234,7 +246,7 @@ t.test(
     t.ok(await world.isLive(ended))
     await world.ask({ type: 'clock.settle', keep: true })
     await world.ask({ type: 'effects.switch', on: true })
-    t.ok(isAbout(await world.lastsMs(ended), 2 * HOUR_MS), 'it goes on with what it had left')
+    t.ok(isAbout(await world.lastsMs(ended), 2 * HOUR_MS), 'it keeps its remaining time')
   },
 )
 
@@ -250,6 +262,6 @@ t.test('a lease until 31 January, granted while clocks were 3 days ahead', async
   const { expiresMs } = await world.reload(lease)
   t.ok(
     Math.abs((expiresMs ?? 0) - untilMs + 3 * DAY_MS) < MINUTE_MS,
-    'it ends on the 28th, and shows it',
+    'its expiry date moves back to 28 January',
   )
 })

@@ -9,7 +9,7 @@ const HOUR_MS = 3_600_000
 const CLOCK_PATH = '/api/v1/cluster/clock'
 
 /** All nodes were off for ten hours, and one of two leases ended meanwhile. */
-async function afterNight(t: Test, mode: 'cluster' | 'standalone' = 'cluster') {
+async function afterStandstill(t: Test, mode: 'cluster' | 'standalone' = 'cluster') {
   const gateway = await StoreGateway.open()
   const harness = new Harness<StoreGateway>(gateway)
   harness.mode = mode
@@ -29,7 +29,7 @@ const expiry = async (harness: Harness<StoreGateway>, id: string) =>
 
 t.test('leases that expired in a standstill are reported, and released by "count"', async t => {
   for (const mode of ['cluster', 'standalone'] as const) {
-    const { harness, gateway, clockCommand } = await afterNight(t, mode)
+    const { harness, gateway, clockCommand } = await afterStandstill(t, mode)
     const clock = {
       time: '2025-11-12T20:00:00Z',
       clocks_ahead_seconds: mode === 'cluster' ? 0 : null,
@@ -62,11 +62,12 @@ t.test('leases that expired in a standstill are reported, and released by "count
 })
 
 t.test('"keep" extends all earlier leases by the length of the standstill', async t => {
-  const { harness, gateway, clockCommand } = await afterNight(t)
+  const { harness, gateway, clockCommand } = await afterStandstill(t)
   t.match(await clockCommand('keep', '--json'), { code: 0, out: /"ends_moving": true/ })
   t.match(await clockCommand('status'), {
     out: /\nLease end times are being shifted to match; no lease expires until that is done\.\n/,
   })
+  // The background job's command that shifts the expiry times.
   gateway.apply({ type: 'clock.move', rowsMax: 10 })
   t.match((await harness.call('GET', CLOCK_PATH)).json, { ends_moving: false })
   t.equal(await expiry(harness, 'alloc-1'), '2025-11-12T21:00:00Z')
@@ -80,7 +81,7 @@ t.test('"keep" extends all earlier leases by the length of the standstill', asyn
 })
 
 t.test('clocks that are far off are reported, also in the cluster status', async t => {
-  const { harness, gateway, clockCommand } = await afterNight(t)
+  const { harness, gateway, clockCommand } = await afterStandstill(t)
   harness.raftStatus = { ...harness.raftStatus, leaderId: 1 }
   const view = await gateway.leaderView()
   gateway.leaderView = async () => ({ ...view, clocksAheadMs: -3 * 24 * HOUR_MS })
@@ -93,7 +94,7 @@ t.test('clocks that are far off are reported, also in the cluster status', async
 })
 
 t.test('an unknown or missing choice is refused', async t => {
-  const { harness, clockCommand } = await afterNight(t)
+  const { harness, clockCommand } = await afterStandstill(t)
   t.match(await harness.call('POST', CLOCK_PATH, { standstill: 'forget' }), { status: 400 })
   t.match(await harness.call('POST', CLOCK_PATH, {}), { status: 400 })
   t.match(await clockCommand('forget'), { code: 2, err: /Allowed choices are status, count, keep/ })

@@ -93,7 +93,7 @@ t.test('large IPv6 figures are exact integers', async t => {
 })
 
 t.test(
-  'an allocation can be a specific address or a block, and be tagged, changed and renewed',
+  'an allocation can be a specific address or a block, and can be tagged, changed and renewed',
   async t => {
     const harness = await start(t)
     await harness.call('POST', '/api/v1/networks', {
@@ -121,49 +121,55 @@ t.test(
       ttl_hours: 0.5,
     })
     t.match(renewed.json, { expires_at: '2024-01-15T11:00:00Z' })
-    const kept = await harness.call('POST', '/api/v1/allocations/alloc-1/renew', {
+    const permanent = await harness.call('POST', '/api/v1/allocations/alloc-1/renew', {
       ttl_hours: null,
     })
-    t.match(kept.json, { expires_at: null })
+    t.match(permanent.json, { expires_at: null })
   },
 )
 
-t.test('a network can be the next free child, in a VRF, and be changed', async t => {
-  const harness = await start(t)
-  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
-  const child = await harness.call('POST', '/api/v1/networks', {
-    parent: 'net-1',
-    prefix_length: 24,
-  })
-  t.match(child, { status: 201, json: { cidr: '10.0.0.0/24', vrf: 'default' } })
-  const changed = await harness.call('PATCH', '/api/v1/networks/net-2', {
-    hold_hours: 2,
-    description: 'x',
-  })
-  t.match(changed, { status: 200, json: { hold_hours: 2, description: 'x' } })
-  const longest = await harness.call('PATCH', '/api/v1/networks/net-2', {
-    hold_hours: HOLD_HOURS_MAX,
-  })
-  t.match(longest, { status: 200, json: { hold_hours: 87_600 } })
-  const vrf = await harness.call('POST', '/api/v1/vrfs', { name: 'blue' })
-  t.match(vrf, { status: 201, json: { id: 'vrf-2', name: 'blue' } })
-  const twin = await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16', vrf: 'blue' })
-  t.match(twin, { status: 201, json: { vrf: 'blue' } })
-  const listed = await harness.call('GET', '/api/v1/networks?vrf=blue')
-  t.same(
-    listed.json.map((network: { id: string }) => network.id),
-    [twin.json.id],
-  )
-  t.equal((await harness.call('GET', '/api/v1/networks?vrf=red')).status, 404)
-  t.match(await harness.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'green' }), {
-    json: { name: 'green' },
-  })
-  t.match(await harness.call('GET', '/api/v1/vrfs/vrf-2'), { json: { name: 'green' } })
-  t.equal((await harness.call('GET', '/api/v1/vrfs')).json.length, 2)
-  t.equal((await harness.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 409)
-  t.equal((await harness.call('DELETE', `/api/v1/networks/${twin.json.id}`)).status, 204)
-  t.equal((await harness.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 204)
-})
+t.test(
+  'a network can be created as the next free child or in a VRF, and can be changed',
+  async t => {
+    const harness = await start(t)
+    await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
+    const child = await harness.call('POST', '/api/v1/networks', {
+      parent: 'net-1',
+      prefix_length: 24,
+    })
+    t.match(child, { status: 201, json: { cidr: '10.0.0.0/24', vrf: 'default' } })
+    const changed = await harness.call('PATCH', '/api/v1/networks/net-2', {
+      hold_hours: 2,
+      description: 'x',
+    })
+    t.match(changed, { status: 200, json: { hold_hours: 2, description: 'x' } })
+    const longest = await harness.call('PATCH', '/api/v1/networks/net-2', {
+      hold_hours: HOLD_HOURS_MAX,
+    })
+    t.match(longest, { status: 200, json: { hold_hours: 87_600 } })
+    const vrf = await harness.call('POST', '/api/v1/vrfs', { name: 'blue' })
+    t.match(vrf, { status: 201, json: { id: 'vrf-2', name: 'blue' } })
+    const sameCidr = await harness.call('POST', '/api/v1/networks', {
+      cidr: '10.0.0.0/16',
+      vrf: 'blue',
+    })
+    t.match(sameCidr, { status: 201, json: { vrf: 'blue' } })
+    const listed = await harness.call('GET', '/api/v1/networks?vrf=blue')
+    t.same(
+      listed.json.map((network: { id: string }) => network.id),
+      [sameCidr.json.id],
+    )
+    t.equal((await harness.call('GET', '/api/v1/networks?vrf=red')).status, 404)
+    t.match(await harness.call('PATCH', '/api/v1/vrfs/vrf-2', { name: 'green' }), {
+      json: { name: 'green' },
+    })
+    t.match(await harness.call('GET', '/api/v1/vrfs/vrf-2'), { json: { name: 'green' } })
+    t.equal((await harness.call('GET', '/api/v1/vrfs')).json.length, 2)
+    t.equal((await harness.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 409)
+    t.equal((await harness.call('DELETE', `/api/v1/networks/${sameCidr.json.id}`)).status, 204)
+    t.equal((await harness.call('DELETE', '/api/v1/vrfs/vrf-2')).status, 204)
+  },
+)
 
 t.test('a bulk request applies all of its steps or none', async t => {
   const harness = await start(t)
@@ -267,6 +273,7 @@ t.test('the audit log returns up to `limit` entries, 100 by default', async t =>
       ttlMs: null,
     })
   const audit = await harness.call('GET', '/api/v1/audit?limit=10000')
+  // The other three entries are the creation of the cluster, the default VRF and the network.
   t.equal(audit.json.length, 603)
   t.equal((await harness.call('GET', '/api/v1/audit')).json.length, 100)
 })
@@ -351,6 +358,7 @@ t.test("the status shows each member's machine, and a wrong clock stands out", a
   t.match(json, {
     change: null,
     members: [
+      // Clock offsets are relative to the median. The harness says that every peer was last heard from 61 ms ago.
       { name: 'rack-1', heard_ms: 0, clock_offset_ms: -840, disk_total_bytes: 8e9 },
       { name: 'rack-2', heard_ms: 61, clock_offset_ms: 0, disk_used_bytes: 3e9 },
       { name: 'rack-3', clock_offset_ms: 3 },

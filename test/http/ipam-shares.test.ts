@@ -7,6 +7,7 @@ const DAY_MS = 86_400_000
 
 async function begin(t: Test) {
   const ipam = await startIpam(t)
+  // The region 10.5.23.0/24.
   const regionId = ipam.region(5, 23, 'Production Network', ['environment=production', 'wan'])
   const [hostId = 0] = ipam.hosts(regionId, 'db-1', 'db-2')
   const region = ipam.uuid('region', regionId)
@@ -14,8 +15,10 @@ async function begin(t: Test) {
   return { ipam, region, host, regionId, hostId }
 }
 
-const share = (ipam: Ipam, body: object, name = 'reader', headers = {}) =>
-  ipam.as(name, 'POST', '/ipam/shares', body, headers)
+/** Creates a share as that user. */
+const share = (ipam: Ipam, body: object, username = 'reader', headers = {}) =>
+  ipam.as(username, 'POST', '/ipam/shares', body, headers)
+/** Follows a share's link without signing in. */
 const open = (ipam: Ipam, token: string) => ipam.office.harness.call('GET', `/ipam/shares/${token}`)
 
 t.test('any reader can create a share, valid for seven days by default', async t => {
@@ -99,8 +102,8 @@ t.test('what cannot be shared is refused', async t => {
     ],
   ] as const)
     t.equal(statusAndCode(await share(ipam, body)), expected, JSON.stringify(body).slice(0, 100))
-  const nobody = await ipam.office.harness.call('POST', '/ipam/shares', {})
-  t.equal(statusAndCode(nobody), '401 unauthorized')
+  const anonymous = await ipam.office.harness.call('POST', '/ipam/shares', {})
+  t.equal(statusAndCode(anonymous), '401 unauthorized')
 })
 
 t.test('a link works until it expires, is revoked, or its resource or user is gone', async t => {
@@ -174,38 +177,41 @@ t.test('users list their own shares, newest first, with view counts', async t =>
   t.match(headers.get('cache-control'), 'no-store')
 })
 
-t.test('views that arrive during a count are batched into the next command', async t => {
-  const { ipam, region } = await begin(t)
-  const { json } = await share(ipam, { resource_type: 'region', resource_id: region })
-  // Each submit blocks until the test calls its resolver.
-  const blockedSubmits: (() => void)[] = []
-  ipam.gateway.beforeSubmit = () => new Promise(resolve => blockedSubmits.push(() => resolve()))
-  const before = ipam.gateway.submitsAsked.length
-  let readCount = 0
-  const read = ipam.gateway.read.bind(ipam.gateway)
-  ipam.gateway.read = context => {
-    readCount += 1
-    return read(context)
-  }
-  const seen = Array.from({ length: 6 }, () => open(ipam, json.share_token))
-  const commands = () => ipam.gateway.submitsAsked.slice(before).map(({ command }) => command)
-  while (blockedSubmits.length === 0) await new Promise(setImmediate)
-  // Keep the first view's command blocked until all six requests have arrived.
-  while (readCount < seen.length) await new Promise(setImmediate)
-  await new Promise(resolve => setTimeout(resolve, 100))
-  t.equal(commands().length, 1, 'one at a time')
-  blockedSubmits.shift()?.()
-  while (blockedSubmits.length === 0) await new Promise(setImmediate)
-  blockedSubmits.shift()?.()
-  for (const reply of await Promise.all(seen)) t.equal(reply.status, 200)
-  ipam.gateway.beforeSubmit = () => Promise.resolve()
-  const counts = commands().map(command =>
-    command.type === 'shares.viewed' ? command.views.map(({ count }) => count) : command.type,
-  )
-  t.strictSame(counts, [[1], [5]])
-  const { shares } = (await ipam.as('reader', 'GET', '/ipam/shares')).json
-  t.equal(shares[0].view_count, 6)
-})
+t.test(
+  'views that arrive while one is being recorded are batched into the next command',
+  async t => {
+    const { ipam, region } = await begin(t)
+    const { json } = await share(ipam, { resource_type: 'region', resource_id: region })
+    // Each submit blocks until the test calls its resolver.
+    const blockedSubmits: (() => void)[] = []
+    ipam.gateway.beforeSubmit = () => new Promise(resolve => blockedSubmits.push(() => resolve()))
+    const before = ipam.gateway.submitsAsked.length
+    let readCount = 0
+    const read = ipam.gateway.read.bind(ipam.gateway)
+    ipam.gateway.read = context => {
+      readCount += 1
+      return read(context)
+    }
+    const viewRequests = Array.from({ length: 6 }, () => open(ipam, json.share_token))
+    const commands = () => ipam.gateway.submitsAsked.slice(before).map(({ command }) => command)
+    while (blockedSubmits.length === 0) await new Promise(setImmediate)
+    // Keep the first view's command blocked until all six requests have arrived.
+    while (readCount < viewRequests.length) await new Promise(setImmediate)
+    await new Promise(resolve => setTimeout(resolve, 100))
+    t.equal(commands().length, 1, 'one at a time')
+    blockedSubmits.shift()?.()
+    while (blockedSubmits.length === 0) await new Promise(setImmediate)
+    blockedSubmits.shift()?.()
+    for (const reply of await Promise.all(viewRequests)) t.equal(reply.status, 200)
+    ipam.gateway.beforeSubmit = () => Promise.resolve()
+    const counts = commands().map(command =>
+      command.type === 'shares.viewed' ? command.views.map(({ count }) => count) : command.type,
+    )
+    t.strictSame(counts, [[1], [5]])
+    const { shares } = (await ipam.as('reader', 'GET', '/ipam/shares')).json
+    t.equal(shares[0].view_count, 6)
+  },
+)
 
 t.test('a view that cannot be counted is answered all the same', async t => {
   const { ipam, region } = await begin(t)
@@ -228,7 +234,7 @@ t.test('a 500 on a share link does not log the token', async t => {
   t.notMatch(JSON.stringify(logged), json.share_token)
 })
 
-t.test('with the same Idempotency-Key it is the same link', async t => {
+t.test('a retry with the same Idempotency-Key returns the same link', async t => {
   const { ipam, region } = await begin(t)
   const body = { resource_type: 'region', resource_id: region }
   const key = { 'idempotency-key': 'once' }
@@ -246,17 +252,17 @@ t.test('with the same Idempotency-Key it is the same link', async t => {
 })
 
 t.test('a share URL uses the public URL, or the host forwarded by a trusted proxy', async t => {
-  const outside = { 'x-forwarded-proto': 'https', 'x-forwarded-host': 'ipam.example.com' }
+  const forwarded = { 'x-forwarded-proto': 'https', 'x-forwarded-host': 'ipam.example.com' }
   for (const [options, headers, base] of [
     [{ publicUrl: 'https://ipam.example.com/' }, {}, 'https://ipam.example.com'],
-    [{ trustedProxies: ['127.0.0.1'] }, outside, 'https://ipam.example.com'],
+    [{ trustedProxies: ['127.0.0.1'] }, forwarded, 'https://ipam.example.com'],
     [
       { trustedProxies: ['127.0.0.1'] },
       { 'x-forwarded-host': 'evil.example, ipam.example.com:8443' },
       'http://ipam.example.com:8443',
     ],
     [{ trustedProxies: ['127.0.0.1'] }, { 'x-forwarded-host': 'a/b?c' }, null],
-    [{}, outside, null],
+    [{}, forwarded, null],
   ] as const) {
     const ipam = await startIpam(t, options)
     const body = { resource_type: 'country', resource_id: 'US' }
@@ -275,7 +281,7 @@ t.test('an expiry out of range is refused with the allowed range', async t => {
   }
 })
 
-t.test('an admin sees the shares of everybody, by pages', async t => {
+t.test('an admin can list all users’ shares, a page at a time', async t => {
   const { ipam, region } = await begin(t)
   const shareIds: string[] = []
   for (const name of ['reader', 'other', 'manager']) {

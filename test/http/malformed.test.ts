@@ -89,11 +89,11 @@ t.test('only uncompressed JSON in UTF-8 is accepted', async t => {
     t.match(await send({ 'content-type': type }), { status: 415, json: { code: 415 } }, type)
   t.equal((await send({ 'content-encoding': 'gzip' })).status, 415)
   t.equal((await send({ 'content-type': 'Application/JSON; charset="UTF-8"' })).status, 201)
-  const none = await fetch(`${harness.url}/api/v1/networks`, {
+  const withoutType = await fetch(`${harness.url}/api/v1/networks`, {
     method: 'POST',
     body: new Blob([body]),
   })
-  t.equal(none.status, 415)
+  t.equal(withoutType.status, 415)
   t.match(await harness.call('POST', '/api/v1/networks'), {
     status: 400,
     json: { reason: 'body-missing' },
@@ -123,10 +123,10 @@ t.test('a body that is too large is 413, and later requests still work', async t
     duplex: 'half',
   })
   t.equal(chunked.status, 413)
-  const endless = JSON.stringify({ description: 'x'.repeat(100_000) })
+  const bodyStart = JSON.stringify({ description: 'x'.repeat(100_000) })
   const answer = await raw(
     harness.port,
-    `POST /api/v1/networks HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 10000000\r\n\r\n${endless}`,
+    `POST /api/v1/networks HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 10000000\r\n\r\n${bodyStart}`,
   )
   t.match(answer, /^HTTP\/1\.1 413 /)
   t.match(answer, /Connection: close/i)

@@ -9,12 +9,12 @@ t.test('after a few milliseconds the work pauses and other callbacks run', async
   const slicer = new TimeSlicer(clock, controller.signal)
   t.equal(slicer.pauseIfDue(), null)
   nowMs = 3
-  let served = false
+  let otherCallbackRan = false
   setImmediate(() => {
-    served = true
+    otherCallbackRan = true
   })
   await slicer.pauseIfDue()
-  t.ok(served)
+  t.ok(otherCallbackRan)
   t.equal(slicer.pauseIfDue(), null, 'a new slice has begun')
   nowMs = 6
   controller.abort(new Error('nobody waits any more'))

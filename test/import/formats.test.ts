@@ -3,6 +3,10 @@ import t from 'tap'
 import { readFile } from './read.js'
 import { type Example, summaryOf } from './summary.js'
 
+/**
+ * Each is [name, file content, expected rows]. `knownOnly=true` marks an address that is imported only if it is in a
+ * known network.
+ */
 const examples: readonly Example[] = [
   [
     'dnsmasq',

@@ -27,6 +27,7 @@ const network = (field: string): Read => ({
   what: 'a network or pool',
   read: result => (result.type === 'network' || result.type === 'pool' ? result.network.id : null),
 })
+/** Keyed by the command property that may hold a reference. */
 const reads = {
   cidr,
   parentId: network('parent'),
@@ -49,12 +50,13 @@ const numberPool: Read = {
   read: result => (result.type === 'number-pool' ? result.pool.name : null),
 }
 
-/** @throws Refused when a reference is invalid. */
+/** The step with each reference replaced by its value. @throws Refused when a reference is invalid. */
 export function resolved(step: TransactionStep, results: readonly Result[]): Command {
   const all = { ...reads, pool: step.type === 'number.allocate' ? numberPool : pool }
   return replaced(step, all, results) as Command
 }
 
+/** Copies `value`, resolving the references in it and in its `place`. @param all the `Read` for each property */
 function replaced(value: object, all: Record<string, Read>, results: readonly Result[]): object {
   const entries = Object.entries(value).map(([key, part]) => {
     if (key === 'place') return [key, replaced(part, all, results)]
@@ -68,6 +70,7 @@ function isReference(value: unknown): value is StepReference {
   return typeof value === 'object' && value !== null && 'step' in value
 }
 
+/** The value that a reference stands for. */
 function refer({ step }: StepReference, { field, what, read }: Read, results: readonly Result[]) {
   const result = results[step]
   const wrong = (reason: string) =>

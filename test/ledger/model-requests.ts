@@ -38,7 +38,7 @@ import {
  */
 export type Step =
   | { readonly do: 'request'; readonly command: Command; readonly key: number | null }
-  /** Creates a network at the start of a live block, with a prefix `longer` bits longer. */
+  /** Creates a network at the start of a live block, whose prefix length is the block's plus `longer`. */
   | { readonly do: 'delegate'; readonly pick: number; readonly longer: number }
   /** Resends an identical request. */
   | { readonly do: 'retry'; readonly pick: number }
@@ -64,6 +64,7 @@ export type Targets = {
 }
 
 const BASES = { 4: 0x0a000000n, 6: 0x20010db8n << 96n } as const
+/** The prefix length of the whole address range that the tests use. */
 const SHORTEST = { 4: 26, 6: 124 } as const
 const SIZES = { 4: 64, 6: 16 } as const
 
@@ -166,6 +167,7 @@ const commandsAboutRegions: fc.Arbitrary<Command> = fc.oneof(
   { weight: 3, arbitrary: allocations },
   { weight: 1, arbitrary: bulks },
 )
+/** Idempotency keys; null for none. */
 const keys = fc.oneof(
   { weight: 8, arbitrary: fc.constant(null) },
   { weight: 1, arbitrary: fc.nat(20) },
@@ -207,7 +209,10 @@ export const historiesOfRegions: fc.Arbitrary<Step[]> = fc.array(
   LENGTH,
 )
 
-/** Moves a place into or just outside the network: at most one address outside, or a prefix one bit too short. */
+/**
+ * Adjusts what an allocation asks for (its `place`) to fit the network, or to just miss: by at most one address, or
+ * with a prefix one bit too short.
+ */
 function placeIn(network: Network | undefined, place: Place): Place {
   if (network === undefined) return place
   const { family, first, prefixLength } = network
@@ -233,6 +238,7 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
   switch (command.type) {
     case 'network.create': {
       if ('cidr' in command.place) {
+        // `atWaiting` often swaps the CIDR for one that overlaps a reservation outside every network.
         return { ...command, place: { cidr: atWaiting(command.place.cidr, targets) } }
       }
       const parentId = aim(command.place.parentId, networks)
@@ -243,6 +249,7 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
       const target = networks.find(({ id }) => id === networkId)
       const place = placeIn(target, command.place)
       if (!('ip' in place)) return { ...command, networkId, place }
+      // `atHolder` often swaps the address for a reserved one or the gateway.
       return { ...command, networkId, place: { ip: atHolder(place.ip, networkId, targets) } }
     }
     case 'bulk':

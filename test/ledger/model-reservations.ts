@@ -1,4 +1,5 @@
 // Reservations of addresses and CIDRs. Part of the slow reference model that the ledger is compared with.
+// A `cell` is the model's state of one address. `space.waiting` lists the active reservations outside every network.
 import {
   addressBits,
   type Cidr,
@@ -31,9 +32,11 @@ type Facts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'>
 export class ModelReservations {
   constructor(
     private readonly claims: ModelClaims,
+    /** The revision, time and caller of the command being applied. */
     private readonly now: Now,
   ) {}
 
+  /** Reserves one address, which must be in a network. */
   create({ ip, ...facts }: Of<'reservation.create'>): Reservation {
     const address = parseAddress(ip)
     if (address === null) throw new Error('the test makes no wrong addresses')
@@ -44,6 +47,7 @@ export class ModelReservations {
     return this.reserve({ family, first, prefixLength: addressBits(family) }, network, facts)
   }
 
+  /** Reserves any CIDR, even outside all networks. */
   place({ cidr: text, ttlMs, uid, reason }: Of<'reservation.place'>): Reservation {
     const cidr = parseCidr(text)
     if ('reason' in cidr) throw new Error('the test makes no wrong CIDRs')
@@ -63,6 +67,7 @@ export class ModelReservations {
     return this.claims.putReservation({ ...found, ...end })
   }
 
+  /** Hides a reservation that has ended. */
   dismiss({ id, ifRevision }: Of<'reservation.dismiss'>): Reservation {
     const found = this.find(id)
     this.checkMine(found)
@@ -100,6 +105,7 @@ export class ModelReservations {
     refuse(takenAt(network, cell, ip))
   }
 
+  /** Refuses an address that is taken. Returns the network it is in, if any. */
   private placeAddress({ family, first }: Cidr): Network | undefined {
     const ip = formatAddress(family, first)
     const network = this.networkOf(family, first)
@@ -113,6 +119,7 @@ export class ModelReservations {
     return refuse(takenByReservation(taker, ip))
   }
 
+  /** Refuses a CIDR that contains a network or anything taken. Returns the network it is in, if any. */
   private placeRange(cidr: Cidr): Network | undefined {
     const { space } = this.claims
     const range = networkRange(cidr)

@@ -37,11 +37,11 @@ type AllocationOptions = {
   ttlMs?: number | null
 }
 
-const networkFacts = { vrf: 'default', description: null, tags: [], holdHours: 0 }
-const allocationFacts = { hostname: null, description: null, tags: [], ttlMs: null }
+const networkDefaults = { vrf: 'default', description: null, tags: [], holdHours: 0 }
+const allocationDefaults = { hostname: null, description: null, tags: [], ttlMs: null }
 
 export function network(cidr: string, options: NetworkOptions = {}): Command {
-  return { type: 'network.create', place: { cidr }, ...networkFacts, ...options }
+  return { type: 'network.create', place: { cidr }, ...networkDefaults, ...options }
 }
 
 export function childNetwork(
@@ -50,7 +50,7 @@ export function childNetwork(
   options: NetworkOptions = {},
 ): Command {
   const place = { parentId, prefixLength }
-  return { type: 'network.create', place, ...networkFacts, ...options }
+  return { type: 'network.create', place, ...networkDefaults, ...options }
 }
 
 export function deleteNetwork(id: number, ifRevision: number | null = null): Command {
@@ -62,15 +62,15 @@ export function allocate(
   place: CreateAllocationCommand['place'] = { count: 1 },
   options: AllocationOptions = {},
 ): CreateAllocationCommand {
-  return { type: 'allocation.create', networkId, place, ...allocationFacts, ...options }
+  return { type: 'allocation.create', networkId, place, ...allocationDefaults, ...options }
 }
 
 export function release(id: number, ifRevision: number | null = null) {
   return { type: 'allocation.release', id, ifRevision } as const
 }
 
-export function restore(id: number, set: Partial<Command<'allocation.restore'>> = {}) {
-  return { type: 'allocation.restore', id, ifRevision: null, ...set } as const
+export function restore(id: number, overrides: Partial<Command<'allocation.restore'>> = {}) {
+  return { type: 'allocation.restore', id, ifRevision: null, ...overrides } as const
 }
 
 export function renew(id: number, ttlMs: number | null, ifRevision: number | null = null): Command {
@@ -81,9 +81,9 @@ export function expire(rowsMax = 1000): Command {
   return { type: 'expire', rowsMax }
 }
 
-export function pool(name: string, cidr: string, set: Partial<Command<'pool.create'>> = {}) {
-  const facts = { description: null, strategy: 'first' } as const
-  return { type: 'pool.create', name, cidr, ...facts, ...set } as const
+export function pool(name: string, cidr: string, overrides: Partial<Command<'pool.create'>> = {}) {
+  const defaults = { description: null, strategy: 'first' } as const
+  return { type: 'pool.create', name, cidr, ...defaults, ...overrides } as const
 }
 
 export function deletePool(name: string, ifRevision: number | null = null): Command {
@@ -93,21 +93,21 @@ export function deletePool(name: string, ifRevision: number | null = null): Comm
 export function block(
   pool: string,
   prefixLength: number,
-  set: Partial<Command<'block.allocate'>> = {},
+  overrides: Partial<Command<'block.allocate'>> = {},
 ) {
-  const facts = { description: null, owner: null, ttlMs: null }
-  return { type: 'block.allocate', pool, prefixLength, ...facts, ...set } as const
+  const defaults = { description: null, owner: null, ttlMs: null }
+  return { type: 'block.allocate', pool, prefixLength, ...defaults, ...overrides } as const
 }
 
 export function releaseBlock(pool: string, cidr: string, ifRevision: number | null = null) {
   return { type: 'block.release', pool, cidr, ifRevision } as const
 }
 
-/** By default a pool of the route targets 65000:0 to 65000:9. */
-export function numberPool(name: string, set: Partial<Command<'number-pool.create'>> = {}) {
-  const facts = { kind: 'rt', format: 0, administrator: '65000', description: null } as const
+/** By default a pool of the route targets (`rt`) 65000:0 to 65000:9. */
+export function numberPool(name: string, overrides: Partial<Command<'number-pool.create'>> = {}) {
+  const defaults = { kind: 'rt', format: 0, administrator: '65000', description: null } as const
   const range = { rangeStart: 0, rangeEnd: 9 }
-  return { type: 'number-pool.create', name, ...facts, ...range, ...set } as const
+  return { type: 'number-pool.create', name, ...defaults, ...range, ...overrides } as const
 }
 
 export function number(pool: string, value: string | null = null, owner: string | null = null) {
@@ -118,6 +118,7 @@ export function releaseNumber(pool: string, value: string, ifRevision: number | 
   return { type: 'number.release', pool, value, ifRevision } as const
 }
 
+/** Releases up to `rowsMax` allocations that remain of deleted pools. */
 export function sweep(rowsMax = 1000): Command {
   return { type: 'sweep', rowsMax }
 }
@@ -138,18 +139,20 @@ export class World {
     if (genesis) this.apply(this.request(GENESIS, { version }))
   }
 
-  request(command: Command, set: Partial<Request> = {}): Request {
+  request(command: Command, overrides: Partial<Request> = {}): Request {
     this.sequence += 1
     return {
       version: commandVersionOf(command),
+      // Node 1, in the first run of its process.
       session: { nodeId: 1, start: 1 },
       sequence: this.sequence,
+      // The node waits for no earlier outcome, so the ledger may discard them.
       awaitedFrom: this.sequence,
       origin: { actor: 'alice', clientAddress: '192.0.2.7', userAgent: 'test' },
       principal: null,
       idempotency: null,
       command,
-      ...set,
+      ...overrides,
     }
   }
 

@@ -4,7 +4,7 @@ import { Histogram, type Metric, Registry } from 'prom-client'
 import t from 'tap'
 import { TallyHistogram } from '../../src/lib/index.js'
 
-t.test('its text is that of prom-client for any observations', async t => {
+t.test('its output equals prom-client’s for any observations', async t => {
   const value = fc.double({ min: 0, max: 20, noNaN: true })
   const label = fc.constantFrom('a', 'b')
   await fc.assert(
@@ -12,8 +12,8 @@ t.test('its text is that of prom-client for any observations', async t => {
       const bounds = [0.5, 1, 10]
       const common = { name: 'seconds', help: 'Seconds.' }
       const [ours, theirs] = [new Registry(), new Registry()]
-      const tallies = new TallyHistogram({ ...common, bounds })
-      ours.registerMetric(tallies as unknown as Metric)
+      const tallyHistogram = new TallyHistogram({ ...common, bounds })
+      ours.registerMetric(tallyHistogram as unknown as Metric)
       const histogram = new Histogram({
         ...common,
         buckets: bounds,
@@ -22,9 +22,9 @@ t.test('its text is that of prom-client for any observations', async t => {
       })
       const byKind = new Map<string, ReturnType<TallyHistogram['add']>>()
       for (const [kind, seconds] of observations) {
-        const tally = byKind.get(kind) ?? tallies.add({ kind })
-        byKind.set(kind, tally)
-        tally.observe(seconds)
+        const series = byKind.get(kind) ?? tallyHistogram.add({ kind })
+        byKind.set(kind, series)
+        series.observe(seconds)
         histogram.labels(kind).observe(seconds)
       }
       t.equal(await ours.metrics(), await theirs.metrics())
@@ -34,10 +34,10 @@ t.test('its text is that of prom-client for any observations', async t => {
 })
 
 t.test('a value equal to a bound counts in that bucket', async t => {
-  const tallies = new TallyHistogram({ name: 'n', help: 'h', bounds: [1, 2] })
-  const tally = tallies.add({})
-  for (const value of [1, 2, 3]) tally.observe(value)
-  const { values } = await tallies.get()
+  const tallyHistogram = new TallyHistogram({ name: 'n', help: 'h', bounds: [1, 2] })
+  const series = tallyHistogram.add({})
+  for (const value of [1, 2, 3]) series.observe(value)
+  const { values } = await tallyHistogram.get()
   // Three cumulative buckets (1, 2, +Inf), then the sum and the count.
   t.strictSame(
     values.map(({ value }) => value),

@@ -49,10 +49,11 @@ async function stoppedPair(t: Test) {
     configs.map(config =>
       openNode(
         config,
-        surroundings(text => printed.push(text)),
+        nodeEnvironment(text => printed.push(text)),
       ),
     ),
   )) as [IpamNode, IpamNode]
+  // The first admin's password is printed when that user is created.
   while (printed.length === 0) await new Promise(resolve => setTimeout(resolve, 50))
   const { host, port } = first.httpAddress
   const backup = join(directory, 'the.backup')
@@ -69,7 +70,7 @@ function configure(flags: { readonly [Key in OptionKey]?: unknown }): Config {
     .config
 }
 
-function surroundings(print: (text: string) => void) {
+function nodeEnvironment(print: (text: string) => void) {
   return { abort: new AbortController().signal, environment: {}, print }
 }
 
@@ -107,8 +108,12 @@ t.test('tokens of the original cluster are refused after a restore or recovery',
   const { backup, dataDirectory } = await stoppedPair(t)
   const old = await identityIn(t, dataDirectory)
   const { text } = old
-  if (text === null) throw new Error('the cluster that was has no key')
-  t.match(await old.judge(text), { user: { username: 'admin' } }, 'good where it was issued')
+  if (text === null) throw new Error('the original cluster has no signing key')
+  t.match(
+    await old.judge(text),
+    { user: { username: 'admin' } },
+    'valid in the cluster that issued it',
+  )
   await old.close()
 
   const restored = join(temporaryDirectory(t), 'restored')
@@ -133,7 +138,7 @@ t.test('a restored cluster creates no second admin, and prints no password', asy
   const config = configure({ node: 5, data_dir, listen: ['127.0.0.1:0'] })
   const node = await openNode(
     config,
-    surroundings(text => printed.push(text)),
+    nodeEnvironment(text => printed.push(text)),
   )
   await new Promise(resolve => setTimeout(resolve, 1000))
   await node.close('stopping')

@@ -1,4 +1,5 @@
-// Tests log compaction with snapshot transfer off: leader and followers cut only entries that every member holds.
+// Tests log compaction with snapshot transfer off: leader and followers cut (discard) only entries that every member
+// has. `tailEntries` of those are kept anyway, and nothing is cut until `compactEntries` can be.
 import t from 'tap'
 import { compactionCut } from '../../src/raft/compaction.js'
 import { RaftCluster } from '../support/raft-cluster.js'
@@ -34,11 +35,11 @@ t.test('entries that a stopped member lacks are kept by all others until it is b
   const [dead] = cluster.followersOf(leader)
   if (dead === undefined) throw new Error('three nodes have a follower')
   dead.crash()
-  const held = dead.disk.loaded().entries.length
+  const deadLastIndex = dead.disk.loaded().entries.length
   await proposeMany(cluster, 100)
   const living = cluster.nodes.filter(node => node.alive)
-  for (const node of living) t.ok(node.driver.status().firstIndex <= held + 1)
-  // Whoever leads now can serve the one that was away.
+  for (const node of living) t.ok(node.driver.status().firstIndex <= deadLastIndex + 1)
+  // Whichever node leads next still has the entries that the stopped member lacks.
   leader.crash()
   await dead.start()
   await cluster.applied('command 99', [dead])
@@ -46,11 +47,13 @@ t.test('entries that a stopped member lacks are kept by all others until it is b
   await leader.start()
   await cluster.leader()
   await proposeMany(cluster, 30)
-  for (const node of cluster.nodes) t.ok(node.driver.status().firstIndex > 70, 'then all cut')
+  for (const node of cluster.nodes)
+    t.ok(node.driver.status().firstIndex > 70, 'then every node cuts its log')
 })
 
 t.test('the log is not cut beyond the state’s durable index', async t => {
   const cluster = new RaftCluster(OPTIONS)
+  // The state claims that only the entries up to 40 would survive a power cut.
   for (const node of cluster.nodes) node.state.durable = 40
   await cluster.start()
   await proposeMany(cluster, 100)
@@ -65,9 +68,10 @@ t.test('the log is not cut beyond the state’s durable index', async t => {
 })
 
 t.test(
-  'the cut keeps a tail below the lowest of applied, durable and held by all members',
+  'the log is cut `tailEntries` before the lowest of the applied, durable and held indexes',
   async t => {
     const options = { compactEntries: 10, tailEntries: 5 }
+    // `held` is the last index that a lagging follower has; null if no follower is waited for.
     const facts = { bytes: 0, firstIndex: 1, applied: 100, durable: 100, held: 100 }
     t.equal(compactionCut(facts, options), 95)
     t.equal(compactionCut({ ...facts, held: null }, options), 95, 'nobody is waited for')
@@ -79,8 +83,16 @@ t.test(
     const usual = { compactEntries: 50_000, tailEntries: 10_000 }
     const heavy = { ...facts, bytes: 100 << 20 }
     t.equal(compactionCut(facts, usual), null)
-    t.equal(compactionCut(heavy, usual), 66, 'of large entries a third stays')
-    t.equal(compactionCut({ ...heavy, durable: 40 }, usual), null, 'never what is not durable')
+    t.equal(
+      compactionCut(heavy, usual),
+      66,
+      'a log that is large in bytes is cut early, and a third is kept',
+    )
+    t.equal(
+      compactionCut({ ...heavy, durable: 40 }, usual),
+      null,
+      'entries that are not durable are never cut',
+    )
     t.equal(compactionCut({ ...facts, held: 0 }, options), null)
     t.equal(compactionCut({ ...facts, firstIndex: 96 }, { ...options, compactEntries: 0 }), null)
   },

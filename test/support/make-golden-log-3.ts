@@ -1,5 +1,6 @@
-// Makes test/fixtures/golden-log-3.jsonl, once, from scripted chapters without randomness: members (command versions 1
-// and 2), users, tags and settings (4), subnets, allocation details, reservations and alerts (5).
+// Makes test/fixtures/golden-log-3.jsonl, a recorded log that tests replay. It is recorded once, from deterministic
+// scripts ("chapters"): members (command versions 1 and 2); users, tags and settings (version 4); subnets, allocation
+// details, reservations and alerts (version 5).
 // Run: node --import tsx test/support/make-golden-log-3.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { alerts } from './golden-chapters/alerts.js'
@@ -17,18 +18,18 @@ const script = new GoldenScript()
 function record(): readonly ApplyEntry[] {
   script.begin()
   members(script)
-  const cast = identities(script)
-  catalogue(script, cast)
-  subnets(script, cast)
-  const last = script.entries.length
-  script.retryEntry(last)
+  const users = identities(script)
+  catalogue(script, users)
+  subnets(script, users)
+  const retriedIndex = script.entries.length
+  script.retryEntry(retriedIndex)
   script.restart()
-  allocations(script, cast)
+  allocations(script, users)
   // The same retry again, after the sending node has restarted and sent other commands.
-  script.retryEntry(last)
-  reservations(script, cast)
+  script.retryEntry(retriedIndex)
+  reservations(script, users)
   script.restart()
-  alerts(script, cast)
+  alerts(script, users)
   return script.entries
 }
 

@@ -5,5 +5,6 @@ import { MemoryRows } from './memory-rows.js'
 
 testLedgerRows(t, () => {
   const rows = new MemoryRows()
+  // `image` returns the data that a ledger loads at startup.
   return { rows, image: () => rows.image(), changes: () => rows.changes(), close: () => {} }
 })

@@ -8,6 +8,7 @@ export class NodeRecord {
   readonly fatal: Error[] = []
   /** The history conflicts that made this node stop taking part, across all restarts. */
   readonly conflicts: HistoryConflict[] = []
+  /** `stalls` are those of the event loop. */
   readonly counts = { elections: 0, stalls: 0, diskStalls: 0 }
 
   readonly log: Log = {

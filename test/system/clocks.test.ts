@@ -13,7 +13,7 @@ const SHIFTS_MS = [5 * HOUR_MS, 0, -7 * HOUR_MS]
 const TOLERANCE_MS = HOUR_MS
 const SHORT_TTL_HOURS = 1.5 / 3600
 const LONG_TTL_HOURS = 4
-/** Maximum leadership transfers to let each node lead once; more than two, as a leader may be lost in between. */
+/** Two transfers let each node lead once, but an unplanned election in between may make more necessary. */
 const TRANSFERS_MAX = 10
 
 t.test('with clocks hours apart, leases expire on time under every leader', async t => {
@@ -23,7 +23,7 @@ t.test('with clocks hours apart, leases expire on time under every leader', asyn
   const network = await createNetwork(cluster.urls[0] as string, '10.0.0.0/16')
   const formerLeaders = new Set<string>()
   const longLeases: Allocation[] = []
-  for (let turns = 0; formerLeaders.size < 3 && turns <= TRANSFERS_MAX; turns++) {
+  for (let transfers = 0; formerLeaders.size < 3 && transfers <= TRANSFERS_MAX; transfers++) {
     const leader = await leaderAmong(cluster.daemons)
     const shiftMs = SHIFTS_MS[cluster.daemons.indexOf(leader)] as number
     if (!formerLeaders.has(leader.url)) {

@@ -16,6 +16,7 @@ export function clockCommand(io: ProcessIo): Command {
     .addHelpText('after', HELP)
   return command.action(async (action: 'status' | 'count' | 'keep') => {
     const { client, output } = contextOf(command, io)
+    // The API calls the time during which all nodes were off a "standstill".
     const path = '/api/v1/cluster/clock'
     const answer = await client.call<ClockAnswer>(
       action === 'status'
@@ -45,6 +46,7 @@ function describeDowntime({ standstill_seconds, waiting, released_at }: ClockAns
   if (standstill_seconds === 0) return 'No leases are waiting to be released.'
   const downtimeText = `All nodes were off for ${roughDuration(standstill_seconds * 1000)}`
   if (waiting === 0) return `${downtimeText}; no lease or reservation ended meanwhile.`
+  // Nothing expires while effects (the leader's jobs) are switched off, as they are after a restore.
   const when = released_at === null ? 'once effects are on' : `at ${released_at}`
   const leases = waiting === 1 ? '1 lease or reservation' : `${waiting} leases and reservations`
   return `${downtimeText}. ${leases} expired meanwhile and will be released ${when} (to release now: ipam clock count; to keep: ipam clock keep).`

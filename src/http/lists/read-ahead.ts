@@ -1,5 +1,5 @@
-// Finishes reading a list even if the client is slow, spilling the rest to a temporary file. A long scan would keep the
-// database's write-ahead log from being reset.
+// Finishes reading a list even if the client is slow, spilling the rest to a temporary file. Otherwise the scan's
+// transaction would stay open, and keep the database's write-ahead log from being reset.
 import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, unlink } from 'node:fs/promises'
 import { join } from 'node:path'

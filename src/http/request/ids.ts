@@ -20,6 +20,7 @@ export const plainIds: IdFormat = {
   other: (_noun, id) => id,
 }
 
+/** The id of an allocated number, such as a VLAN id or an AS number. */
 export const formatNumberId = (id: number) => `num-${id}`
 
 type EntityName = 'Network' | 'Allocation' | 'Reservation' | 'VRF'

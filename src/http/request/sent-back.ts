@@ -29,13 +29,14 @@ export function resourceFromGetRoute(getRoute: Route | undefined): Shown | null 
   }
 }
 
+/** The part of an error message that says why a field is invalid. */
 const READ_ONLY_CLAUSE = 'it cannot be changed: leave it out, or send it as it is'
 
 /**
  * Drops read-only fields that were sent back unchanged.
  * @param invalidFields fields that the route's schema rejects
- * @returns `remaining`, the body without those fields, and `changed`, the part still to validate (without unchanged map
- * entries); or null if GET returns none of the rejected fields
+ * @returns null if GET returns none of the invalid fields. Otherwise `remaining` is the body without the dropped
+ * fields, and `changed` is what still needs validating: `remaining` without the unchanged entries of its maps.
  * @throws ApiError 400 naming any read-only fields that were changed
  */
 export async function withoutSentBack(
@@ -61,7 +62,7 @@ export async function withoutSentBack(
   return { remaining: Object.fromEntries(remainingEntries), changed: Object.fromEntries(changed) }
 }
 
-/** The entries of a map that are new or changed. */
+/** The entries of a map (a JSON object) that are new or changed. Any other value is returned as it is. */
 function newEntries(sent: unknown, stored: unknown): unknown {
   if (typeof sent !== 'object' || sent === null || Array.isArray(sent)) return sent
   const entries = Object.entries(sent)
@@ -102,8 +103,8 @@ export function isSame(sent: unknown, stored: unknown): boolean {
   // Fields that GET omits may be sent as null.
   if (sent === null || sent === undefined) return stored === null || stored === undefined
   if (typeof sent === 'string') {
-    const second = epochSecondsOf(sent)
-    return second !== null && second === epochSecondsOf(stored)
+    const sentSeconds = epochSecondsOf(sent)
+    return sentSeconds !== null && sentSeconds === epochSecondsOf(stored)
   }
   if (typeof sent !== 'object' || typeof stored !== 'object' || stored === null) return false
   if (Array.isArray(sent) !== Array.isArray(stored)) return false

@@ -9,16 +9,16 @@ import type { WatchSink } from './watcher.js'
 
 export const EVENT_STREAM = 'text/event-stream; charset=utf-8'
 const RETRY_MS = 1000
-/** How long a client may take to read the last event. */
+/** After the stream has ended, how long a client may take to read the last event before it is disconnected. */
 export const WATCH_CLOSE_GRACE_MS = 1000
 
 /** Sends the position first, so that a client can resume before its first event. */
 export function openEventStream(call: Call, position: ChangePosition): WatchSink {
   const { response } = call
-  const head = headOf(call)
+  const headers = headOf(call)
   // Proxies that buffer responses would hold events back.
-  head.push('Content-Type', EVENT_STREAM, 'X-Accel-Buffering', 'no')
-  response.writeHead(200, head)
+  headers.push('Content-Type', EVENT_STREAM, 'X-Accel-Buffering', 'no')
+  response.writeHead(200, headers)
   // An id without data fires no event, but browsers resume from it.
   response.write(`retry: ${RETRY_MS}\nid: ${positionId(position)}\n\n`)
   return {

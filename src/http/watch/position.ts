@@ -18,7 +18,7 @@ export type WatchStart = {
 /** How WHOLE_REVISION is written in an event id. */
 const ID_WHOLE_REVISION = 999_999_999
 
-/** The id of an event. */
+/** The event id of a position. The start of a revision is written as the end of the revision before it. */
 export function positionId({ revision, n }: ChangePosition): string {
   if (n < 0) return `${Math.max(0, revision - 1)}.${ID_WHOLE_REVISION}`
   return `${revision}.${Math.min(n, ID_WHOLE_REVISION)}`

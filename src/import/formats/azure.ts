@@ -25,13 +25,13 @@ export const azureNetworks: TextFormat = {
     const names = vnets.map(({ name }) => name)
     const hasOverlap = anyOverlap(vnets.map(prefixesOf))
     const isNameShared = new Set(names).size < names.length
-    for (const [at, vnet] of vnets.entries()) {
+    for (const [index, vnet] of vnets.entries()) {
       const name = isNameShared
-        ? `${vnet.resourceGroup ?? at + 1}/${vnet.name}`
+        ? `${vnet.resourceGroup ?? index + 1}/${vnet.name}`
         : stringIn(vnet.name)
       const common = { vrf: hasOverlap ? name : null, location: stringIn(vnet.location) }
       for (const resource of [vnet, ...resourcesIn(vnet.subnets)])
-        readResource(at + 1, resource, common, rows)
+        readResource(index + 1, resource, common, rows)
     }
     if (hasOverlap) rows.notes.push('Some virtual networks overlap, so each gets its own VRF.')
   },
@@ -72,8 +72,8 @@ function anyOverlap(prefixes: readonly (readonly string[])[]): boolean {
     .map(text => parseCidr(text))
     .flatMap(cidr => ('reason' in cidr ? [] : [{ family: cidr.family, ...networkRange(cidr) }]))
     .sort((one, other) => one.family - other.family || Number(one.first - other.first))
-  return ranges.some(({ family, last }, at) => {
-    const next = ranges[at + 1]
+  return ranges.some(({ family, last }, index) => {
+    const next = ranges[index + 1]
     return next?.family === family && next.first <= last
   })
 }

@@ -20,8 +20,8 @@ export function parseAddress(text: string): Address | null {
 }
 
 /**
- * Canonical text: dotted decimal, or RFC 5952 with IPv4-mapped addresses (::ffff:0:0/96) in mixed notation (its section
- * 5).
+ * Canonical text: dotted decimal for IPv4, RFC 5952 for IPv6. IPv4-mapped addresses end in dotted decimal, as in
+ * ::ffff:192.0.2.1 (RFC 5952, 5).
  */
 export function formatAddress(family: Family, value: bigint): string {
   return family === 4 ? formatIpv4(Number(value)) : formatIpv6(value)

@@ -28,6 +28,7 @@ export function isoTimeOrNull(timeMs: number | null): string | null {
 
 function isoDay(daySince1970: number): string {
   const day = daySince1970 + DAYS_BEFORE_1970
+  // An era is 400 years, after which the calendar repeats.
   const era = Math.floor(day / DAYS_IN_400_YEARS)
   const dayOfEra = day - era * DAYS_IN_400_YEARS
   // Subtract earlier leap days: one every 4 years, except every 100, but including every 400.

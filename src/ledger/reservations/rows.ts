@@ -15,7 +15,7 @@ export interface ReservationRows {
   reservationsIn(networkId: number, first: bigint, last: bigint, limit: number): Reservation[]
   /** Like `reservationsIn`, for reservations outside every network. */
   reservationsOutside(
-    site: { readonly vrfId: number; readonly family: Family } & AddressRange,
+    range: { readonly vrfId: number; readonly family: Family } & AddressRange,
     limit: number,
   ): Reservation[]
   /** Active ones with expiresMs <= timeMs in (expiresMs, id) order, at most `limit`. */

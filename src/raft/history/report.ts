@@ -1,4 +1,5 @@
-// The history report that nodes exchange: the sender's progress and what it remembers of the receiver's.
+// The history report that nodes exchange: the sender's progress and what it remembers of the receiver's. Nodes
+// compare them to detect a disk that has lost data, such as one restored from an older backup.
 import { Packr } from 'msgpackr'
 import type { EntryId, Index, Term } from '../core/index.js'
 import { isCount } from '../ws-transport/identity.js'
@@ -84,25 +85,25 @@ export function decodeReport(frame: Uint8Array): HistoryReport | null {
   const history = fields[4]
   if (!(history instanceof Uint8Array) || history.length !== HASH_BYTES) return null
   // The positions of the integer fields in the array that `encodeReport` builds.
-  const counts = [1, 2, 3, 6, 7, 8, 9, 10, 11].map(position => fields[position])
-  if (!counts.every(isCount)) return null
-  const [term, index, indexTerm, lastIndex, ...others] = counts
+  const integers = [1, 2, 3, 6, 7, 8, 9, 10, 11].map(position => fields[position])
+  if (!integers.every(isCount)) return null
+  const [term, appliedIndex, appliedTerm, lastIndex, ...others] = integers
   const [
     rememberedTerm,
-    rememberedIndex,
-    rememberedIndexTerm,
+    rememberedAppliedIndex,
+    rememberedAppliedTerm,
     acknowledgedIndex,
     acknowledgedTerm,
   ] = others
   return {
     term,
-    applied: { index, term: indexTerm },
+    applied: { index: appliedIndex, term: appliedTerm },
     history,
     leads: fields[5] === true,
     lastIndex,
     remembered: {
       term: rememberedTerm,
-      applied: { index: rememberedIndex, term: rememberedIndexTerm },
+      applied: { index: rememberedAppliedIndex, term: rememberedAppliedTerm },
     },
     acknowledged: { index: acknowledgedIndex, term: acknowledgedTerm },
     contradicts: fields[12] === true,

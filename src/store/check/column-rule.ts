@@ -2,9 +2,9 @@
 
 export type ColumnRule = {
   readonly table: string
-  /** The noun before the row's id in messages; derived from the table by default. */
+  /** What messages call a row, before its id. By default it is derived from the table name. */
   readonly noun?: string
-  /** Defaults to `id`. */
+  /** The column that identifies a row in messages. Defaults to `id`. */
   readonly key?: string
   /** An SQL condition that matches invalid rows. */
   readonly violation: string
@@ -12,6 +12,7 @@ export type ColumnRule = {
   readonly message: string
 }
 
+/** An SQL condition: the column is set, but is not JSON of that type. */
 export function notJson(column: string, type: 'object' | 'array'): string {
   return `${column} IS NOT NULL AND (NOT json_valid(${column}) OR json_type(${column}) <> '${type}')`
 }

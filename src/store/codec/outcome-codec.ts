@@ -1,5 +1,6 @@
 // Encodes command outcomes (a result or a refusal), which are stored so that a retried request gets the same response.
-// They are compact fixed-order arrays, so equal outcomes have equal bytes.
+// They are compact fixed-order arrays, so equal outcomes have equal bytes. `Fields` reads such an array element by
+// element; its `count()` reads any non-negative integer. `stored` and `packedOnly` hold the codecs of the entities.
 
 import {
   answers,
@@ -106,6 +107,7 @@ function resultFields(result: Result): unknown[] {
     case 'bulk':
       return [code, result.allocations.map(encodeAllocation)]
     case 'slice':
+      // One batch of background work: the number of rows it handled, and whether another batch should follow.
       return [code, result.rows, result.more]
     case 'pool': {
       const { total, allocated, available } = result.figures

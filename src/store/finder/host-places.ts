@@ -31,22 +31,25 @@ export class HostPlaces {
   readonly #wanted: Uint8Array
   /** Rank by region key; null unless the query orders its regions. */
   readonly #ranks: Uint16Array | null
+  /** The keys of the regions that the query names; null if it covers all regions. */
   readonly #keys: Uint16Array | null
-  /** null if the query covers whole regions. */
+  /** The address ranges that the query is limited to; null if it covers whole regions. */
   readonly #spans: readonly Span[] | null
   /** Ids of multi-address allocations (runs) that start before the queried address and cover it. */
   readonly #covering: ReadonlySet<number>
 
   /** @param bits one bit per region key, set if that network is a region */
-  constructor(query: HostQuery, bits: Uint8Array, covering: FindEnclosing) {
+  constructor(query: HostQuery, bits: Uint8Array, findEnclosing: FindEnclosing) {
     const { regions } = query
     this.#keys = regions?.keys ?? null
     this.#ranks = regions === undefined ? null : ranksOf(regions)
     this.#wanted = wantedRegions(bits, this.#keys)
+    // `beginning` is the start of an address as text, such as `10.5.2`. If it is a whole address or CIDR, `covered` is
+    // its range.
     const partial = matchPartialAddress(query.beginning, this.#wanted)
     this.#spans = spansOf(query, partial)
     const { covered = null } = partial ?? {}
-    const runs = covered?.family === 4 ? covering(covered) : []
+    const runs = covered?.family === 4 ? findEnclosing(covered) : []
     // A run that starts inside the spans is found there, and must not be listed twice.
     this.#covering = new Set(runs.filter(id => !isIn(this.#spans ?? ALL_SPANS, addressOfId(id))))
     const coveringRanges = [...this.#covering].map(id => ({ first: id, last: id }))
@@ -148,14 +151,14 @@ export class HostPlaces {
 function matchPartialAddress(text: string | null, wanted: Uint8Array): AddressMatches | null {
   if (text === null) return null
   if (!text.startsWith('.')) return partialAddressRanges(text)
-  const before = text.slice(0, text.lastIndexOf('.') + 1)
+  const upToLastDot = text.slice(0, text.lastIndexOf('.') + 1)
   const spans: AddressSpan[] = []
   for (let key = 0; key < REGION_KEYS; key++) {
     if (wanted[key] !== 1) continue
     const region = `10.${key >> 8}.${key & 255}.`
     if (region.includes(text)) spans.push(...partialAddressRanges(region).spans)
-    else if (region.endsWith(before))
-      spans.push(...partialAddressRanges(region + text.slice(before.length)).spans)
+    else if (region.endsWith(upToLastDot))
+      spans.push(...partialAddressRanges(region + text.slice(upToLastDot.length)).spans)
   }
   return { spans, covered: null }
 }
@@ -219,14 +222,14 @@ function intersect(range: { readonly first: bigint; readonly last: bigint }, wit
 
 /** @param spans disjoint, in order */
 function isIn(spans: readonly Span[], address: number): boolean {
-  const span = spans[firstEndingAt(spans, address)]
+  const span = spans[firstEndingAtOrAfter(spans, address)]
   return span !== undefined && span.first <= address
 }
 
 function overlapping(spans: readonly Span[], { first, last }: IdRange): Span[] {
   const result: Span[] = []
   const [from, to] = [addressOfId(first), addressOfId(last)]
-  for (let index = firstEndingAt(spans, from); index < spans.length; index++) {
+  for (let index = firstEndingAtOrAfter(spans, from); index < spans.length; index++) {
     const span = spans[index] as Span
     if (span.first > to) break
     result.push(span)
@@ -235,7 +238,7 @@ function overlapping(spans: readonly Span[], { first, last }: IdRange): Span[] {
 }
 
 /** Index of the first span that ends at or after the address. */
-function firstEndingAt(spans: readonly Span[], address: number): number {
+function firstEndingAtOrAfter(spans: readonly Span[], address: number): number {
   let [low, high] = [0, spans.length]
   while (low < high) {
     const middle = (low + high) >>> 1

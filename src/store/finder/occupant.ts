@@ -33,7 +33,7 @@ export type IndexedOccupant = {
   readonly family: Family
   readonly first: bigint
   readonly last: bigint
-  /** Orders occupants that start at the same address: a block's prefix length, or a CODE_ constant. */
+  /** Orders occupants that start at the same address: a block's prefix length, or a CODE_ constant (places.ts). */
   readonly code: number
   readonly networkId: number
   readonly status: number
@@ -50,7 +50,7 @@ export type IndexedOccupant = {
   /** Id of the user who allocated it. */
   readonly takenBy: number | null
   readonly tags: readonly string[]
-  /** True for a live address or run of addresses, which counts as a host if it is in a region (a 10.X.Y.0/24). */
+  /** True for a live address or range (`run`). It counts as a host only if it is in a region (a 10.X.Y.0/24). */
   readonly isHost: boolean
   /** Lower case. */
   readonly deviceType: string | null
@@ -135,10 +135,11 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
   }
 }
 
-/** The fields before the description in an occupant's text. Each has its own line, so lists can sort by it. */
+/** The first lines of `IndexedOccupant.description`. Each field has its own line, so that lists can sort by it. */
 export const sortableTextFields = ['assigned_to', 'device_type', 'location'] as const
 type TextFields = { readonly [Line in (typeof sortableTextFields)[number]]?: string | null }
 
+/** One line per field and text. `fold` lowercases them and normalizes their Unicode form. */
 function searchText(fields: TextFields, ...texts: readonly (string | null)[]): string {
   const lines = sortableTextFields.map(line => fields[line] ?? '')
   return fold([...lines, ...texts.filter(text => text !== null)].join('\n'))

@@ -9,6 +9,7 @@ import { NetworkOfNetworks } from './NetworkOfNetworks'
 
 /** One network: its addresses, or the networks in it. */
 export function NetworkPage({ subpath: id }: PageProps): ReactNode {
+  // The tree of all networks, undefined while loading. A branch is one network with its children.
   const forest = useForest()
   const { query } = useLocation()
   const branch = forest?.byId.get(id)

@@ -9,6 +9,7 @@ import { changedAttributes, isShownAtField, NetworkFields } from './NetworkField
 
 type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
+/** An error is shown at the CIDR input, unless it concerns one of the `NetworkFields` (`isShownAtField`). */
 export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
   const { data: vrfs = [] } = useQuery({
     queryKey: ['networks', 'vrfs'],

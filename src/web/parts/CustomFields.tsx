@@ -30,7 +30,7 @@ export function CustomFields({ of, values = {} }: Props): ReactNode {
   return [...(definitions ?? []), ...withoutDefinition.map(inferDefinition)].map(
     ({ field_name: name, field_type: kind, field_options: options }) => {
       const value = String(values[name] ?? '')
-      // `changedValues` reads these to parse the input and to detect a change.
+      // `changedValues` (customValues.ts) reads these to parse the input and to detect a change.
       const dataAttributes = { 'data-kind': kind, 'data-before': value }
       const field = { name: `${PREFIX}${name}`, label: name, ...dataAttributes }
       if (kind !== 'boolean' && kind !== 'select')

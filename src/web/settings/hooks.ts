@@ -1,3 +1,4 @@
+// Webhooks on the settings page (not React hooks): their types, and the calls that change and delete them.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import { showNotice } from '../look/Notice'
@@ -38,6 +39,7 @@ export const webhooksKey = ['webhooks']
 export const refreshWebhooks = (): Promise<void> =>
   client.invalidateQueries({ queryKey: webhooksKey })
 
+/** Saves the changes, and shows a notice that offers to undo them. */
 export async function changeWebhook(webhook: Webhook, changes: Partial<Webhook>): Promise<void> {
   const path = `ipam/webhooks/${webhook.webhook_id}`
   await call('PATCH', path, changes)

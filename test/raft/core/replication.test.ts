@@ -1,5 +1,7 @@
 // Tests log replication (Raft paper, §5.3), with pipelining and in-flight windows as in etcd-io/raft. A "quiet" append
-// is one that needs no response if it is accepted.
+// is one that needs no response if it is accepted. A log is written as the list of its entries' terms.
+// `electAlone(node, voters)` makes node 1 the leader by faking those votes, `accepted(from, term, matchIndex)` is a
+// follower's response, and `drain(node)` finishes the node's pending work and returns the messages it sent.
 import t from 'tap'
 import type { Message } from '../../../src/raft/core/index.js'
 import { bytesOf, CoreCluster, commandsOf } from './core-cluster.js'
@@ -67,7 +69,7 @@ t.test('a quiet append is answered only if it is rejected', async t => {
   t.match(drain(node), [{ type: 'append-response', accepted: false, rejectedIndex: 9 }])
 })
 
-t.test('§5.3: an append after an entry that is not there is refused with a hint', async t => {
+t.test('§5.3: an append whose previous entry is missing is refused with a hint', async t => {
   const rows = [
     { log: [1, 1], previousIndex: 5, previousTerm: 2, hint: [2, 1], why: 'too short' },
     {
@@ -97,9 +99,14 @@ t.test('§5.3: an append after an entry that is not there is refused with a hint
 t.test('§5.3: what conflicts is deleted with all that follows; what matches stays', async t => {
   const rows = [
     { log: [1, 1, 1], entries: entriesOf([2], 2), after: [1, 2], why: 'conflict' },
-    { log: [1, 1, 1], entries: entriesOf([1], 2), after: [1, 1, 1], why: 'late and shorter' },
+    { log: [1, 1, 1], entries: entriesOf([1], 2), after: [1, 1, 1], why: 'an old, shorter append' },
     { log: [1, 1, 1], entries: entriesOf([1, 1, 2], 2), after: [1, 1, 1, 2], why: 'overlap' },
-    { log: [1, 1, 1], entries: entriesOf([1, 2, 2], 2), after: [1, 1, 2, 2], why: 'partly' },
+    {
+      log: [1, 1, 1],
+      entries: entriesOf([1, 2, 2], 2),
+      after: [1, 1, 2, 2],
+      why: 'a match, then a conflict',
+    },
   ]
   for (const { log, entries, after, why } of rows) {
     const node = nodeWithLog(log, { term: 2 })
@@ -157,14 +164,16 @@ t.test('a compacted entry cannot have a later term than the compaction point', a
     node.compact(3)
     return node
   }
-  const sound = compactedNode()
+  const consistent = compactedNode()
   const entries = entriesOf([1, 2, 2, 3], 2)
-  sound.core.step(append({ from: 2, term: 3, previousIndex: 1, previousTerm: 1, entries }))
-  t.match(drain(sound), [{ accepted: true, matchIndex: 5 }])
-  const other = compactedNode()
-  const late = entriesOf([3, 3], 2)
-  other.core.step(append({ from: 2, term: 3, previousIndex: 1, previousTerm: 1, entries: late }))
-  t.same([drain(other), other.core.contradictedAt], [[], 2])
+  consistent.core.step(append({ from: 2, term: 3, previousIndex: 1, previousTerm: 1, entries }))
+  t.match(drain(consistent), [{ accepted: true, matchIndex: 5 }])
+  const contradicted = compactedNode()
+  const laterTermEntries = entriesOf([3, 3], 2)
+  contradicted.core.step(
+    append({ from: 2, term: 3, previousIndex: 1, previousTerm: 1, entries: laterTermEntries }),
+  )
+  t.same([drain(contradicted), contradicted.core.contradictedAt], [[], 2])
 })
 
 t.test('figure 7: a new leader repairs every kind of diverged log', async t => {
@@ -188,7 +197,7 @@ t.test('figure 7: a new leader repairs every kind of diverged log', async t => {
     cluster.tick(4)
     t.same(cluster.node(2).disk.entries, cluster.node(1).disk.entries, `follower ${name}`)
     const refusals = cluster.sent.filter(each => each.type === 'append-response' && !each.accepted)
-    t.ok(refusals.length <= 3, `follower ${name} was found in ${refusals.length} probes`)
+    t.ok(refusals.length <= 3, `follower ${name} refused ${refusals.length} probes`)
   }
 })
 
@@ -216,21 +225,24 @@ t.test('a probed follower is sent one append at a time', async t => {
   t.match(appendsTo(2, drain(node)), [{ previousIndex: 1, entries: { length: 1 } }])
 })
 
-t.test('a replicating follower is sent what comes, up to the window of messages', async t => {
-  const node = nodeWithLog([], { options: { inflightMessagesMax: 2 } })
-  electAlone(node, [2])
-  node.core.step(accepted(2, 1, 1))
-  drain(node)
-  const sends = ['a', 'b', 'c'].map(text => {
-    node.core.propose([bytesOf(text)], 0)
-    return appendsTo(2, drain(node)).length
-  })
-  t.same(sends, [1, 1, 0])
-  node.core.step(accepted(2, 1, 2))
-  t.match(appendsTo(2, drain(node)).at(-1), { previousIndex: 3, entries: { length: 1 } })
-})
+t.test(
+  'a replicating follower is sent new entries at once, up to the in-flight message limit',
+  async t => {
+    const node = nodeWithLog([], { options: { inflightMessagesMax: 2 } })
+    electAlone(node, [2])
+    node.core.step(accepted(2, 1, 1))
+    drain(node)
+    const sends = ['a', 'b', 'c'].map(text => {
+      node.core.propose([bytesOf(text)], 0)
+      return appendsTo(2, drain(node)).length
+    })
+    t.same(sends, [1, 1, 0])
+    node.core.step(accepted(2, 1, 2))
+    t.match(appendsTo(2, drain(node)).at(-1), { previousIndex: 3, entries: { length: 1 } })
+  },
+)
 
-t.test('the window is bounded in bytes, and one append too', async t => {
+t.test('the bytes in flight and the bytes of one append are both limited', async t => {
   const node = nodeWithLog([], { options: { appendBytesMax: 300, inflightBytesMax: 500 } })
   electAlone(node, [2])
   node.core.step(accepted(2, 1, 1))
@@ -248,7 +260,7 @@ t.test('the window is bounded in bytes, and one append too', async t => {
   t.match(appendsTo(2, drain(node)), [{ previousIndex: 5, entries: { length: 2 } }])
 })
 
-t.test('an entry larger than every bound still passes, alone', async t => {
+t.test('an entry larger than both byte limits is still sent, on its own', async t => {
   const node = nodeWithLog([], { options: { appendBytesMax: 10, inflightBytesMax: 10 } })
   electAlone(node, [2])
   node.core.step(accepted(2, 1, 1))
@@ -349,17 +361,24 @@ t.test(
     t.equal(node.core.propose([bytesOf('x')], 0), 'overloaded')
     drain(node)
     node.core.step(accepted(2, 1, 2))
-    t.equal(node.core.propose([new Uint8Array(60)], 0), 'accepted', 'committed bytes count no more')
+    t.equal(
+      node.core.propose([new Uint8Array(60)], 0),
+      'accepted',
+      'committed bytes no longer count',
+    )
     t.equal(node.core.propose([new Uint8Array(60)], 0), 'overloaded')
     t.equal(node.core.propose([new Uint8Array(40)], 0), 'accepted', 'up to the bound')
     t.equal(node.core.propose([new Uint8Array(0)], 0), 'accepted')
   },
 )
 
-t.test('a new leader counts what older leaders left uncommitted', async t => {
-  const node = nodeWithLog([1, 1, 1], { options: { uncommittedBytesMax: 5 } })
-  electAlone(node, [2])
-  t.equal(node.core.propose([bytesOf('x')], 0), 'overloaded')
-  node.core.step(accepted(2, 2, 4))
-  t.equal(node.core.propose([bytesOf('x')], 0), 'accepted')
-})
+t.test(
+  'uncommitted entries of earlier leaders count towards a new leader’s byte limit',
+  async t => {
+    const node = nodeWithLog([1, 1, 1], { options: { uncommittedBytesMax: 5 } })
+    electAlone(node, [2])
+    t.equal(node.core.propose([bytesOf('x')], 0), 'overloaded')
+    node.core.step(accepted(2, 2, 4))
+    t.equal(node.core.propose([bytesOf('x')], 0), 'accepted')
+  },
+)

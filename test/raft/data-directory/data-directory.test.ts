@@ -1,5 +1,6 @@
 // Tests the data directory and its identity file: created once, counting each start, and refused if it is damaged or
-// belongs to another node.
+// belongs to another node. In the file, a `vote` of 0 means none, `bootstrap` lists the cluster's initial members, and
+// `installing` is the last entry of a snapshot that is being installed.
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import t from 'tap'
@@ -13,7 +14,7 @@ const MEMBERS = [
   { nodeId: 2, raftAddress: '127.0.0.1:3', apiAddress: '127.0.0.1:4', dataUuid: 'b' },
 ]
 
-t.test('a new directory gets an identity, and each start counts', async t => {
+t.test('a new directory gets an identity, and each start is counted', async t => {
   const path = await temporaryDirectory(t)
   const first = await DataDirectory.open(path, { nodeId: 7 })
   const { dataUuid } = first.identity
@@ -55,7 +56,7 @@ t.test('what was recorded is there at the next start', async t => {
   await second.close()
 })
 
-t.test('concurrent records are all kept', async t => {
+t.test('concurrent updates are all kept', async t => {
   const path = await temporaryDirectory(t)
   const directory = await DataDirectory.open(path, { nodeId: 1 })
   await Promise.all([
@@ -90,7 +91,7 @@ t.test('updates that break Raft’s rules are refused and not written', async t 
   await directory.recordCluster('c-1')
   await directory.recordBootstrap(MEMBERS)
   const bug = { name: 'AssertionError' }
-  await t.rejects(directory.recordVote({ term: 4, vote: 2 }), bug, 'a falling term')
+  await t.rejects(directory.recordVote({ term: 4, vote: 2 }), bug, 'a lower term')
   await t.rejects(directory.recordVote({ term: 5, vote: 3 }), bug, 'a second vote')
   await t.rejects(directory.recordVote({ term: 5, vote: 0 }), bug, 'a vote taken back')
   await t.rejects(directory.recordBootstrap(MEMBERS.slice(1)), bug, 'a second bootstrap')
@@ -101,19 +102,22 @@ t.test('updates that break Raft’s rules are refused and not written', async t 
   t.match(await readIdentity(path), { term: 6, vote: 3, clusterUuid: 'c-1', bootstrap: MEMBERS })
 })
 
-t.test("another node's directory is refused with both ids, and not counted", async t => {
-  const path = await temporaryDirectory(t)
-  await (await DataDirectory.open(path, { nodeId: 1 })).close()
-  const expected = {
-    name: 'DataDirectoryError',
-    code: 'another-node',
-    message: /belongs to node 1, and this is node 2/,
-  }
-  await t.rejects(DataDirectory.open(path, { nodeId: 2 }), expected)
-  const again = await DataDirectory.open(path, { nodeId: 1 })
-  t.equal(again.identity.startCount, 2)
-  await again.close()
-})
+t.test(
+  "another node's directory is refused with both ids, and the start is not counted",
+  async t => {
+    const path = await temporaryDirectory(t)
+    await (await DataDirectory.open(path, { nodeId: 1 })).close()
+    const expected = {
+      name: 'DataDirectoryError',
+      code: 'another-node',
+      message: /belongs to node 1, and this is node 2/,
+    }
+    await t.rejects(DataDirectory.open(path, { nodeId: 2 }), expected)
+    const again = await DataDirectory.open(path, { nodeId: 1 })
+    t.equal(again.identity.startCount, 2)
+    await again.close()
+  },
+)
 
 t.test('a directory is locked while it is open', async t => {
   const path = await temporaryDirectory(t)
@@ -151,7 +155,7 @@ t.test('a damaged identity is refused, whichever byte it is', async t => {
     bytes[position] = (bytes[position] ?? 0) ^ 1
     const read = decodeIdentity(bytes.toString('utf8'))
     if (read === null || read === 'unknown-format') continue
-    t.same(read, identity, `byte ${position}: only white space may change unseen`)
+    t.same(read, identity, `byte ${position}: an undetected change leaves the identity the same`)
   }
   for (const [what, bytes] of [
     ['empty', Buffer.of()],
@@ -184,14 +188,17 @@ t.test('data without an identity is refused, and no new identity is made', async
   t.notOk((await readdir(path)).includes('identity.json'))
 })
 
-t.test('a first start that broke off before the identity was there begins again', async t => {
-  const path = await temporaryDirectory(t)
-  await mkdir(join(path, 'lock'), { recursive: true })
-  await writeFile(join(path, 'identity.json.new'), '{"form')
-  const directory = await DataDirectory.open(path, { nodeId: 1 })
-  t.equal(directory.identity.startCount, 1)
-  await directory.close()
-})
+t.test(
+  'a first start that was interrupted before the identity was written starts over',
+  async t => {
+    const path = await temporaryDirectory(t)
+    await mkdir(join(path, 'lock'), { recursive: true })
+    await writeFile(join(path, 'identity.json.new'), '{"form')
+    const directory = await DataDirectory.open(path, { nodeId: 1 })
+    t.equal(directory.identity.startCount, 1)
+    await directory.close()
+  },
+)
 
 t.test('after a failed write every later one is refused, and the old content remains', async t => {
   const path = await temporaryDirectory(t)

@@ -1,5 +1,6 @@
 // Tests the startup check of the log against the identity file (which has a copy of term and vote) and the applied
-// state: every way the log can have lost data, and the cases that are fine.
+// state: every way the log can have lost data, and the cases that are fine. In the identity file, a `vote` of 0 means
+// none, and `installing` is the last entry of a snapshot that is being installed.
 import t from 'tap'
 import type { Entry } from '../../../src/raft/core/index.js'
 import type { Identity } from '../../../src/raft/data-directory/identity.js'
@@ -22,7 +23,7 @@ const FRESH: Identity = {
   bootstrap: null,
   installing: null,
 }
-const KNOWN: Identity = { ...FRESH, clusterUuid: 'c-1', startCount: 5, term: 4, vote: 2 }
+const ESTABLISHED: Identity = { ...FRESH, clusterUuid: 'c-1', startCount: 5, term: 4, vote: 2 }
 
 function entry(index: number, term: number): Entry {
   return { index, term, kind: 'command', timeMs: index, data: new Uint8Array() }
@@ -42,7 +43,7 @@ const LOG: LoadedLog = {
 
 function startupState(change: Partial<StartupState>): StartupState {
   const applied = { index: 12, term: 2 }
-  return { loaded: LOG, identity: KNOWN, applied, clusterUuid: 'c-1', ...change }
+  return { loaded: LOG, identity: ESTABLISHED, applied, clusterUuid: 'c-1', ...change }
 }
 
 function withVote(term: number, vote: number): LoadedLog {
@@ -57,22 +58,25 @@ t.test('a fresh node may vote', async t => {
   )
 })
 
-t.test('a log that holds all it promised may vote', async t => {
+t.test('a node whose log has lost nothing may vote', async t => {
   const cases: [string, Partial<StartupState>][] = [
-    ['in the middle', {}],
-    ['at its end', { applied: { index: 14, term: 4 } }],
-    ['at the mark', { applied: { index: 10, term: 2 } }],
+    ['applied up to the middle of the log', {}],
+    ['applied up to the end of the log', { applied: { index: 14, term: 4 } }],
+    ['applied up to the compaction point', { applied: { index: 10, term: 2 } }],
     ['all compacted', { loaded: { ...LOG, entries: [] }, applied: { index: 10, term: 2 } }],
-    ['a term that the copy has not seen yet', { loaded: withVote(6, 3) }],
-    ['a vote that the copy has not seen yet', { identity: { ...KNOWN, vote: 0 } }],
-    ['a cluster that only the state knows yet', { identity: { ...KNOWN, clusterUuid: null } }],
-    ['a cluster that only the directory knows yet', { clusterUuid: null }],
+    ['a term that the identity file does not have yet', { loaded: withVote(6, 3) }],
+    ['a vote that the identity file does not have yet', { identity: { ...ESTABLISHED, vote: 0 } }],
     [
-      'an install that was never begun',
-      { identity: { ...KNOWN, installing: { index: 99, term: 4 } } },
+      'a cluster UUID that is only in the state so far',
+      { identity: { ...ESTABLISHED, clusterUuid: null } },
+    ],
+    ['a cluster UUID that is only in the identity file so far', { clusterUuid: null }],
+    [
+      'a snapshot install that was recorded but never begun',
+      { identity: { ...ESTABLISHED, installing: { index: 99, term: 4 } } },
     ],
     [
-      'a state that fell back to nothing, with the whole log there',
+      'an empty state, with a complete log to rebuild it from',
       {
         loaded: { ...LOG, compacted: EMPTY.compacted, entries: [entry(1, 2), entry(2, 4)] },
         applied: { index: 0, term: 0 },
@@ -83,45 +87,56 @@ t.test('a log that holds all it promised may vote', async t => {
     t.equal(verifyLogAtStartup(startupState(change)), 'sound', what)
 })
 
-t.test('a log that has forgotten something must not vote, and says what to do', async t => {
-  const cases: [string, RefusalCode, Partial<StartupState>][] = [
-    ['an empty log', 'term-behind', { loaded: EMPTY }],
-    ['a term below the copy', 'term-behind', { loaded: withVote(3, 2) }],
-    [
-      'a term below the last entry',
-      'term-behind',
-      { loaded: withVote(3, 2), identity: { ...KNOWN, term: 2 } },
-    ],
-    ['another vote', 'vote-differs', { loaded: withVote(4, 3) }],
-    ['a lost vote', 'vote-differs', { loaded: withVote(4, 0) }],
-    ['an end below the state', 'log-behind-state', { applied: { index: 15, term: 4 } }],
-    ['another term in the log', 'log-differs-from-state', { applied: { index: 12, term: 3 } }],
-    ['another term at the mark', 'log-differs-from-state', { applied: { index: 10, term: 1 } }],
-    ['a lost state', 'hole-below-log', { applied: { index: 0, term: 0 } }],
-    ['a state below the mark', 'hole-below-log', { applied: { index: 9, term: 2 } }],
-    ["another cluster's state", 'another-cluster', { clusterUuid: 'c-2' }],
-    [
-      'an install of another index',
-      'log-behind-state',
-      {
-        identity: { ...KNOWN, installing: { index: 29, term: 4 } },
-        applied: { index: 30, term: 4 },
-      },
-    ],
-  ]
-  for (const [what, code, change] of cases) {
-    let error: unknown = null
-    try {
-      verifyLogAtStartup(startupState(change))
-    } catch (thrown) {
-      error = thrown
+t.test(
+  'a node whose log has lost something must not vote, and the error says what to do',
+  async t => {
+    const cases: [string, RefusalCode, Partial<StartupState>][] = [
+      ['an empty log', 'term-behind', { loaded: EMPTY }],
+      ['a term below the identity file’s', 'term-behind', { loaded: withVote(3, 2) }],
+      [
+        'a term below the last entry',
+        'term-behind',
+        { loaded: withVote(3, 2), identity: { ...ESTABLISHED, term: 2 } },
+      ],
+      ['another vote', 'vote-differs', { loaded: withVote(4, 3) }],
+      ['a lost vote', 'vote-differs', { loaded: withVote(4, 0) }],
+      [
+        'a log that ends before the applied entry',
+        'log-behind-state',
+        { applied: { index: 15, term: 4 } },
+      ],
+      ['another term in the log', 'log-differs-from-state', { applied: { index: 12, term: 3 } }],
+      [
+        'another term at the compaction point',
+        'log-differs-from-state',
+        { applied: { index: 10, term: 1 } },
+      ],
+      ['a lost state', 'hole-below-log', { applied: { index: 0, term: 0 } }],
+      ['a state behind the compaction point', 'hole-below-log', { applied: { index: 9, term: 2 } }],
+      ["another cluster's state", 'another-cluster', { clusterUuid: 'c-2' }],
+      [
+        'an install of another index',
+        'log-behind-state',
+        {
+          identity: { ...ESTABLISHED, installing: { index: 29, term: 4 } },
+          applied: { index: 30, term: 4 },
+        },
+      ],
+    ]
+    for (const [what, code, change] of cases) {
+      let error: unknown = null
+      try {
+        verifyLogAtStartup(startupState(change))
+      } catch (thrown) {
+        error = thrown
+      }
+      t.ok(error instanceof RefusalToVote, what)
+      if (!(error instanceof RefusalToVote)) continue
+      t.equal(error.code, code, what)
+      t.match(error.message, /Remove this node from the cluster and add it again under a new id/)
     }
-    t.ok(error instanceof RefusalToVote, what)
-    if (!(error instanceof RefusalToVote)) continue
-    t.equal(error.code, code, what)
-    t.match(error.message, /Remove this node from the cluster and add it again under a new id/)
-  }
-})
+  },
+)
 
 t.test('a snapshot install that was interrupted before the log was cut is finished', async t => {
   const cases: [string, { index: number; term: number }][] = [
@@ -129,15 +144,16 @@ t.test('a snapshot install that was interrupted before the log was cut is finish
     ['where the log holds another entry', { index: 12, term: 4 }],
   ]
   for (const [what, applied] of cases) {
-    const change = { identity: { ...KNOWN, installing: applied }, applied }
+    const change = { identity: { ...ESTABLISHED, installing: applied }, applied }
     t.equal(verifyLogAtStartup(startupState(change)), 'finish-install', what)
+    // `loadedAbove` returns the log as it is after compaction up to that entry.
     const above = loadedAbove(LOG, { ...applied, timeMs: 77 })
     t.same(above.compacted, { ...applied, timeMs: 77 }, what)
     t.same(above.entries, [], what)
   }
-  const identity = { ...KNOWN, installing: { index: 12, term: 2 } }
+  const identity = { ...ESTABLISHED, installing: { index: 12, term: 2 } }
   t.equal(verifyLogAtStartup(startupState({ identity })), 'sound', 'a log that agrees')
-  const mark = { index: 12, term: 2, timeMs: 12 }
-  const expected = { ...LOG, compacted: mark, entries: LOG.entries.slice(2) }
-  t.same(loadedAbove(LOG, mark), expected, 'keeps what is above')
+  const compactionPoint = { index: 12, term: 2, timeMs: 12 }
+  const expected = { ...LOG, compacted: compactionPoint, entries: LOG.entries.slice(2) }
+  t.same(loadedAbove(LOG, compactionPoint), expected, 'later entries are kept')
 })

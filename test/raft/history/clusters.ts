@@ -20,9 +20,9 @@ export async function clusterOf(
 /** Proposes each text at the leader, and waits until every running node without a conflict has applied it. */
 export async function write(cluster: RaftCluster, ...texts: string[]): Promise<void> {
   for (const text of texts) {
-    const takes = (node: ClusterNode) =>
+    const proposeIfLeader = (node: ClusterNode) =>
       node.alive && node.driver.roleStatus().role === 'leader' && node.propose(text) === 'accepted'
-    await cluster.clock.runUntil(() => cluster.nodes.some(takes), 10_000)
+    await cluster.clock.runUntil(() => cluster.nodes.some(proposeIfLeader), 10_000)
     await cluster.clock.runUntil(() =>
       cluster.nodes.every(
         ({ alive, record, state }) =>

@@ -18,6 +18,7 @@ const backup = defineRoute({
   description:
     "A line of JSON (index, term, cluster, time, SHA-256), then an SQLite database, then checksums. By default it includes every write acknowledged before the request; level=none uses this node's local state. One backup at a time per node.",
   permission: 'admin',
+  // Clients on other machines need an admin token, even if anonymous access is allowed.
   guarded: true,
   reads: true,
   query: Type.Object({}),
@@ -41,6 +42,7 @@ const backup = defineRoute({
       )
     app.backupUnderWay = true
     try {
+      // Waits until this node's state is as recent as the requested read level demands.
       await call.awaitRead()
       await sendSnapshot(call)
     } finally {
@@ -89,10 +91,10 @@ async function takeSnapshot({ app, revision }: Call) {
 async function stream(call: Call, bytes: number, chunks: AsyncIterable<Uint8Array>): Promise<void> {
   const { app, response } = call
   if (response.destroyed) return
-  const head = headOf(call)
-  head.push('Content-Type', 'application/octet-stream', 'Content-Length', String(bytes))
-  head.push('Content-Disposition', 'attachment; filename="ipam.backup"')
-  response.writeHead(200, head)
+  const headers = headOf(call)
+  headers.push('Content-Type', 'application/octet-stream', 'Content-Length', String(bytes))
+  headers.push('Content-Disposition', 'attachment; filename="ipam.backup"')
+  response.writeHead(200, headers)
   for await (const chunk of chunks) {
     // HEAD is answered as GET, without the body.
     if (response.destroyed || call.request.method === 'HEAD') break

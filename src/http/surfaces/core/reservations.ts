@@ -24,6 +24,7 @@ const listReservations = defineRoute({
   summary: 'List active reservations, a page at a time',
   permission: 'read',
   reads: true,
+  // `endingParameters` sort and filter by expiry time.
   query: Type.Object({ ...endingParameters, ...pageParameters(PAGE_LIMIT_MAX) }),
   answers: { 200: { description: 'Reservations.', schema: listOf(Reservation.schema) } },
   handle: async (call, { query }) => {

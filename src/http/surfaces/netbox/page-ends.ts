@@ -1,5 +1,6 @@
 // Page cursors, which keep paging stable while rows are added or deleted. The `next` link carries the cursor, and the
-// node also caches it because pynetbox requests its second page by offset.
+// node also caches it because pynetbox requests its second page by offset. A cursor holds the next page's offset and
+// the `Position` of the last row sent: its sort values and id.
 import { createHash } from 'node:crypto'
 import { clientAddressOf } from '../../access/client-address.js'
 import type { App } from '../../app.js'
@@ -67,11 +68,11 @@ function parseCursor(cursor: string): Position {
 /** Cursors are per client, because each may have seen a different version of the list. */
 function cacheKeyOf(
   path: string,
-  { filters, ordering, part }: ListQuery,
+  { filters, ordering, part: selectedFields }: ListQuery,
   { call }: Context,
 ): string {
   const client = [call.caller?.user.id, clientAddressOf(call), call.header('user-agent')]
-  const list = [path, [...filters], ordering, part]
+  const list = [path, [...filters], ordering, selectedFields]
   return createHash('sha256')
     .update(JSON.stringify([client, list]))
     .digest('base64url')

@@ -15,6 +15,7 @@ const ROWS_PER_READ = 200
 
 const severity = nameIn(severities)
 
+/** Each field is [schema, function that gets its value from the alert]. */
 const AlertView = view<Alert, Call>('Alert', {
   id: [Type.Integer(), ({ id }) => id],
   type: [nameIn(alertKinds), ({ kind }) => kind],
@@ -89,6 +90,7 @@ const listAlerts = defineRoute({
 async function pageOf(call: Call, query: Filters) {
   const { reads } = call.app.store
   const { skip, limit } = windowOf(query)
+  // The store cannot count by severity, so with that filter all alerts are scanned to get the total.
   const knownTotal = query.severity === undefined ? countOf(reads, query) : null
   const alerts: Alert[] = []
   let seen = 0

@@ -23,11 +23,12 @@ const apiFieldNames: { readonly [field: string]: string } = {
 
 const TIME = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/
 
-const values = Type.Object(
+const valuesSchema = Type.Object(
   {},
   { additionalProperties: true, nullable: true, description: 'Keyed by field name.' },
 )
 
+/** Each field is [schema, function that gets its value from the change]. */
 export const AuditEntry = view<Change>('OfficeAuditEntry', {
   id: [Type.Integer(), changeId],
   user_id: [
@@ -41,8 +42,8 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
     Type.Union([Type.Integer(), Type.String()], { description: 'For a reservation, its UUID.' }),
     entityIdOf,
   ],
-  old_values: [values, ({ before }) => presentImage(before)],
-  new_values: [values, ({ after }) => presentImage(after)],
+  old_values: [valuesSchema, ({ before }) => presentImage(before)],
+  new_values: [valuesSchema, ({ after }) => presentImage(after)],
   ip_address: [
     Type.String({ nullable: true, description: 'Where the request came from.' }),
     ({ origin }) => origin.clientAddress,

@@ -72,6 +72,7 @@ const refresh = defineRoute({
   answers: { 200: { description: 'A token valid for an hour.', schema: AccessToken.schema } },
   handle: async call => {
     requireAccessToken(callerOf(call).principal.kind)
+    // A linearizable read, so that the new token is issued from the user's current record.
     await call.awaitNewest()
     const token = await issueToken(call, currentUserRecord(call))
     return { status: 200, body: AccessToken.toJson(token), headers: noStoreHeaders }

@@ -1,4 +1,6 @@
-// Request and response schemas for tags, custom fields and settings.
+// Request and response schemas for tags, custom fields and settings. `line(min, max)` constrains a string to one line
+// of that length, `nameIn` makes an enum, and `strict` rejects unknown fields. Each field of a `view` is [schema,
+// function that gets its value].
 import { Type } from '@sinclair/typebox'
 import {
   type CustomField as CustomFieldRow,
