@@ -17,6 +17,7 @@ const UNUSED_FEATURES = ['FTS3', 'FTS3_PARENTHESIS', 'FTS4', 'RTREE', 'GEOPOLY',
   .map(feature => `-USQLITE_ENABLE_${feature}`)
   .join(' ')
 
+/** @param steps the progress display: `steps.during(text, work)` shows the text while the work runs */
 export async function compileAddons(steps) {
   if (prebuilt.some(name => !loads(name))) {
     await steps.during('installing what is missing', () => installAgain(steps))
@@ -24,8 +25,8 @@ export async function compileAddons(steps) {
     if (missing !== undefined) throw new Error(`${missing} does not work on this machine.`)
   }
   for (const name of compiled) {
-    const what = name === 'better-sqlite3' ? 'compiling SQLite' : `compiling ${name}`
-    if (!loads(name)) await steps.during(what, () => compile(steps, name, what))
+    const label = name === 'better-sqlite3' ? 'compiling SQLite' : `compiling ${name}`
+    if (!loads(name)) await steps.during(label, () => compile(steps, name, label))
   }
 }
 
@@ -33,7 +34,7 @@ export async function compileAddons(steps) {
  * SQLite is a single source file, so -flto is used to let GCC parallelize most of the work, with a plain build as the
  * fallback. SQLite recommends -O2: it runs as fast as the package's -O3 and compiles sooner.
  */
-async function compile(steps, name, what) {
+async function compile(steps, name, label) {
   const jobs = String(availableParallelism())
   const build = flags => {
     const defaults = {
@@ -44,7 +45,7 @@ async function compile(steps, name, what) {
     }
     const environment = { ...defaults, ...process.env }
     const args = ['rebuild', name, '--ignore-scripts=false', '--foreground-scripts']
-    return runNpm(steps, args, { environment, what })
+    return runNpm(steps, args, { environment, what: label })
   }
   if (process.platform === 'linux' && jobs !== '1' && process.env.CFLAGS === undefined) {
     await build(`-O2 -flto=${jobs}`).catch(() => {})

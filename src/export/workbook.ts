@@ -27,6 +27,7 @@ export class Workbook {
   #count = 0
 
   add(entry: Entry): void {
+    // `entry.entry` is the entry's kind.
     const rows = this.#sheets.get(entry.entry) ?? []
     rows.push(cellsOf(entry, columnsOf([entry.entry])))
     this.#sheets.set(entry.entry, rows)

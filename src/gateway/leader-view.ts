@@ -5,6 +5,7 @@ import { isCount, isCounts, packr, unpackFrame } from './frame-fields.js'
 import { GatewayError, type LeaderView } from './types.js'
 
 export type LeaderViewsOptions = {
+  /** How many times this node has started. Responses echo it, so that those meant for an earlier run are ignored. */
   readonly sessionStart: number
   /** An unanswered request is resent after this long. */
   readonly resendMs: number
@@ -12,6 +13,7 @@ export type LeaderViewsOptions = {
 
 type PendingRequest = Deferred<LeaderView> & { readonly deadlineMs: number; resendAtMs: number }
 
+/** Frame types. */
 const VIEW_REQUEST = 3
 const VIEW_RESPONSE = 4
 /** Limit on pending requests. Only operators trigger them, so there are few. */
@@ -35,7 +37,7 @@ export class LeaderViews {
     this.#dependencies = dependencies
   }
 
-  /** @throws GatewayError no-leader, overloaded, stopping */
+  /** @throws GatewayError no-leader, overloaded or stopping, with the outcome 'known': the request had no effect */
   async ask(timeoutMs: number): Promise<LeaderView> {
     const localView = this.#localView()
     if (localView !== null) return localView
@@ -57,18 +59,19 @@ export class LeaderViews {
   onFrame(from: NodeId, bytes: Uint8Array): boolean {
     const frame = decodeFrame(bytes)
     if (frame === null) return false
-    const [type, start, id, body] = frame
+    const [type, sessionStart, id, body] = frame
     if (type === VIEW_REQUEST) {
       const localView = this.#localView()
+      // A request's body is the number of view fields that its sender understands.
       const fieldCount = isCount(body) ? body : LEGACY_FIELDS
       const response =
         localView === null
           ? null
-          : [VIEW_RESPONSE, start, id, encodeView(localView).slice(0, fieldCount)]
+          : [VIEW_RESPONSE, sessionStart, id, encodeView(localView).slice(0, fieldCount)]
       if (response !== null) this.#dependencies.raft.sendApplication(from, packr.pack(response))
       return true
     }
-    const request = start === this.#options.sessionStart ? this.#requests.get(id) : undefined
+    const request = sessionStart === this.#options.sessionStart ? this.#requests.get(id) : undefined
     const view = request === undefined ? null : decodeView(body)
     if (view !== null) {
       this.#requests.delete(id)
@@ -77,6 +80,7 @@ export class LeaderViews {
     return true
   }
 
+  /** Called periodically. Answers pending requests if this node has become leader, or else expires or resends them. */
   sweep(nowMs: number): void {
     for (const [id, request] of this.#requests) {
       const localView = this.#localView()
@@ -128,14 +132,14 @@ export class LeaderViews {
   }
 }
 
-type Frame = readonly [type: number, start: number, id: number, body: unknown]
+type Frame = readonly [type: number, sessionStart: number, id: number, body: unknown]
 
 function decodeFrame(bytes: Uint8Array): Frame | null {
   const fields = unpackFrame(bytes)
   if (fields === null) return null
-  const [type, start, id] = fields
+  const [type, sessionStart, id] = fields
   if (type !== VIEW_REQUEST && type !== VIEW_RESPONSE) return null
-  return isCount(start) && isCount(id) ? (fields as unknown as Frame) : null
+  return isCount(sessionStart) && isCount(id) ? (fields as unknown as Frame) : null
 }
 
 function encodeView({

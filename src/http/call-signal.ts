@@ -15,6 +15,7 @@ export async function withSignal<T>(
   const controller = new AbortController()
   const { signal } = controller
   const onDisconnect = () => controller.abort(new ClientGone('The client closed the connection.'))
+  // 'known' tells the client that the request had no effect.
   const onTimeout = () =>
     controller.abort(new GatewayError('timeout', 'known', 'this took too long'))
   const cancelTimer = call.app.clock.after(call.timeoutMs, onTimeout)

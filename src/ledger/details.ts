@@ -19,7 +19,10 @@ export const Details = record({
 })
 export type Details = RecordOf<typeof Details>
 
-/** The last field of a record that has details; null if none are set. */
+/**
+ * Declares a record's `details` field, which must be its last. It is null if no details are set, and in records written
+ * by releases that did not have the field.
+ */
 export const details = addedLater(maybe(part(Details)), () => null)
 
 /** The detail fields of an update command. Omitted fields are unchanged. */

@@ -30,10 +30,13 @@ import type { Opened, RunningMember } from './opened.js'
 import { SecretsToSeal } from './secret-to-seal.js'
 import { mailerFactory, webhookTransportFactory } from './ways-out.js'
 
-/** Keys and failed logins are kept this much longer than needed, as clocks and options may differ between nodes. */
+/** Old signing keys and failed logins are kept this much longer, as clocks and options may differ between nodes. */
 const SLACK_MS = 5 * 60_000
 
-/** @returns a promise that resolves once this node has become leader and checked the cluster time */
+/**
+ * @param opened what the node opened at startup. Its `closing` collects the cleanup steps to run on shutdown.
+ * @returns a promise that resolves once this node has become leader and checked the cluster time
+ */
 export function startJobs(opened: Opened, member: RunningMember): Promise<void> {
   const { closing } = opened
   closing.add('cluster identity', bindDirectory(opened))
@@ -60,7 +63,7 @@ export function startJobs(opened: Opened, member: RunningMember): Promise<void> 
   return clockJob.firstCheck
 }
 
-/** Binds the data directory to the cluster as soon as the state knows its UUID. */
+/** Once the state has the cluster's UUID, records it in the data directory and tells the connected peers. */
 function bindDirectory({ state, nodeLog: { directory }, joining, fail }: Opened): () => void {
   const { store } = state
   const bind = (): void => {
@@ -126,6 +129,7 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
       hasDataToTidy: before => store.reads.personal.hasRowsToTidy(before),
       kept: () => store.reads.retentionStats(),
       mayForgetByAge: () => mayForgetByAge(clusterTimeOf(opened), driver.entryTimeMs()),
+      // For deleting released or expired allocations whose history has been pruned.
       past: {
         // Command version 7 introduced the deletion of ended allocations.
         canDelete: () => (store.reads.cluster()?.commandVersion ?? 1) >= 7,
@@ -212,6 +216,7 @@ function startMailJob(opened: Opened, { gateway, driver, registry }: RunningMemb
       leadingTerm: () => leadingTerm(driver),
       effectsOff: () => effectsOff(opened),
       settings: () => store.reads.catalogue().settings(),
+      // Decrypts the stored password. `SMTP_PASSWORD` only labels what the secret is used for.
       openPassword: sealed => identity.sealer.open(sealed, SMTP_PASSWORD),
       clusterUuid: () => store.reads.cluster()?.clusterUuid ?? '',
       alertsToMail: limit => store.reads.alertsToMail(limit),
@@ -226,6 +231,7 @@ function startMailJob(opened: Opened, { gateway, driver, registry }: RunningMemb
   )
 }
 
+/** The current term if this node is the leader; otherwise null. */
 function leadingTerm(driver: RunningMember['driver']): number | null {
   const { role, term } = driver.roleStatus()
   return role === 'leader' ? term : null

@@ -22,8 +22,8 @@ export class LeaderContact {
     this.#nodeId = message.from
     this.#term = message.term
     this.#heardMs = nowMs
-    // A follower that needs a snapshot gets no commit index past its own log, so use the snapshot's index to show how
-    // far behind it is.
+    // A heartbeat's commit index never goes beyond the follower's log. For a follower that needs a snapshot, only the
+    // snapshot's index shows how far behind it is.
     const commit = message.type === 'snapshot' ? message.snapshot.index : message.commit
     this.#commit = Math.max(this.#commit, commit)
     this.#commitInTerm = Math.max(this.#commitInTerm, commit)

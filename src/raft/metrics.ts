@@ -4,7 +4,7 @@
 export type RaftMetrics = {
   /** From handing a batch to the log store until it was on disk. */
   readonly logWriteSeconds?: (seconds: number) => void
-  /** Entries in one batch: how well writes are grouped. */
+  /** The number of entries in one batch, which shows how well writes are grouped. */
   readonly logWriteEntries?: (entries: number) => void
   readonly applySeconds?: (seconds: number) => void
   readonly applyEntries?: (entries: number) => void

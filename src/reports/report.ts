@@ -38,7 +38,7 @@ export type ReportDocument = {
   readonly landscape: boolean
   /** Notes below the table, e.g. that rows were omitted. */
   readonly notes: readonly string[]
-  /** Shown if characters had to be replaced with question marks. */
+  /** A warning, shown if some characters are in no font and were drawn as question marks. */
   readonly lostText: string
   /** Creation time, in ms since 1970. */
   readonly madeMs: number

@@ -11,7 +11,7 @@ const ELLIPSIS = '…'
 const winAnsiExtras = new Set('–—‘’‚“”„†‡•…‰‹›€™ŒœŠšŽžŸƒˆ˜')
 /** Preferred line break points. */
 const breakAfter = new Set(' -/,;:._')
-/** Break points count only past this fraction of the line. If there is none, the line breaks mid-word. */
+/** A break point is used only if the line is more than this full by then. Without one, the line breaks mid-word. */
 const BREAK_FRACTION_MIN = 0.5
 const REPLACEMENT = '?'
 
@@ -44,6 +44,7 @@ export class Typesetter {
     }
   }
 
+  /** Draws a single line that ends at `x`. */
   drawRight(text: string, { x, baseline }: Position, style: Style): void {
     this.draw(text, { x: x - this.width(text, style), baseline }, style)
   }

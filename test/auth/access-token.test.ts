@@ -1,4 +1,7 @@
 // Access tokens (JWTs): what they contain, when they expire, and which ones verification rejects.
+// `trust` is what a token is verified against: the signing keys and the cluster's UUID. A result with a `code` is a
+// rejection. Tokens are for `anna`, whose user id is 7 and whose epoch is 3. A user's epoch is a counter that is raised
+// to invalidate all of their tokens.
 import { generateKeyPairSync } from 'node:crypto'
 import { decodeJwt, decodeProtectedHeader, SignJWT } from 'jose'
 import t from 'tap'
@@ -115,10 +118,10 @@ t.test('only the canonical base64url encoding of a signature is accepted', async
 })
 
 t.test('a token of another cluster is refused, even one with the same keys', async t => {
-  const restored = '00000000-0000-4000-8000-000000000000'
-  const { text } = await issueTestToken({ clusterUuid: restored })
+  const otherUuid = '00000000-0000-4000-8000-000000000000'
+  const { text } = await issueTestToken({ clusterUuid: otherUuid })
   t.strictSame(await verifyAccessToken(text, trust, NOW_MS), { code: 'other-cluster' })
-  const stranger = await issueTestToken({ clusterUuid: restored, key: signingKey('theirs') })
+  const stranger = await issueTestToken({ clusterUuid: otherUuid, key: signingKey('theirs') })
   t.strictSame(await verifyAccessToken(stranger.text, trust, NOW_MS), { code: 'unknown-key' })
 })
 
@@ -143,17 +146,17 @@ t.test('a key of the same id with another secret does not verify', async t => {
   t.strictSame(await verifyAccessToken(text, trust, NOW_MS), { code: 'bad-signature' })
 })
 
-t.test('the algorithm is not the token’s to choose', async t => {
+t.test('a token whose algorithm is not HS256 is refused', async t => {
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
   const none = unsigned({ alg: 'none', typ: 'JWT', kid: key.id }, { sub: '7' })
-  const long = Buffer.from(key.secret.repeat(2)).subarray(0, 64)
+  const longKey = Buffer.from(key.secret.repeat(2)).subarray(0, 64)
   const rows: readonly (readonly [string, string])[] = [
     [`${none}.`, 'none without a signature'],
-    [`${none}.${(await issueTestToken()).text.split('.')[2]}`, 'none with one'],
+    [`${none}.${(await issueTestToken()).text.split('.')[2]}`, 'none with a signature'],
     [await forged({}, { alg: 'RS256' }, privateKey), 'RS256'],
-    [await forged({}, { alg: 'HS512' }, long), 'HS512'],
+    [await forged({}, { alg: 'HS512' }, longKey), 'HS512'],
     [`${unsigned({ typ: 'JWT', kid: key.id }, {})}.x`, 'no algorithm'],
-    [`${unsigned({ alg: 'hs256', typ: 'JWT', kid: key.id }, {})}.x`, 'another case'],
+    [`${unsigned({ alg: 'hs256', typ: 'JWT', kid: key.id }, {})}.x`, 'the algorithm in lower case'],
   ]
   for (const [text, what] of rows) {
     t.strictSame(await verifyAccessToken(text, trust, NOW_MS), { code: 'wrong-algorithm' }, what)
@@ -179,12 +182,15 @@ t.test(
       ['x'.repeat(1_000_000), 'a megabyte'],
       [`${unsigned([], {})}.${signature}`, 'a header that is an array'],
       [await forged({}, { typ: 'at+jwt' }), 'another type of token'],
-      [`${unsigned({ alg: 'HS256', typ: 'JWT', kid: key.id, ...crit }, {})}.${signature}`, 'crit'],
-      [await forged({ sub: 'anna' }), 'a subject that is no id'],
+      [
+        `${unsigned({ alg: 'HS256', typ: 'JWT', kid: key.id, ...crit }, {})}.${signature}`,
+        'a crit header',
+      ],
+      [await forged({ sub: 'anna' }), 'a subject that is not an id'],
       [await forged({ sub: '07' }), 'an id with a zero in front'],
-      [await forged({ sub: 7 }), 'a subject that is no string'],
+      [await forged({ sub: 7 }), 'a subject that is not a string'],
       [await forged({ sub: '99999999999999999999' }), 'an id beyond exact integers'],
-      [await forged({ jti: undefined }), 'no id of the token'],
+      [await forged({ jti: undefined }), 'no token id'],
       [await forged({ epoch: undefined }), 'no epoch'],
       [await forged({ epoch: -1 }), 'a negative epoch'],
       [await forged({ exp: undefined }), 'no expiry'],
@@ -197,7 +203,7 @@ t.test(
     for (const [token, what] of rows) {
       t.strictSame(await verifyAccessToken(token, trust, NOW_MS), { code: 'malformed' }, what)
     }
-    t.notOk('code' in (await verifyAccessToken(await forged({}), trust, NOW_MS)), 'the good one')
+    t.notOk('code' in (await verifyAccessToken(await forged({}), trust, NOW_MS)), 'a valid token')
   },
 )
 

@@ -46,6 +46,7 @@ function readBack(
   return { header: reader.end(), state: Buffer.concat(state) }
 }
 
+/** The error from reading a damaged backup. Throws if it reads without one. */
 function damageOf(file: Uint8Array): BackupDamagedError {
   try {
     readBack(file)
@@ -56,13 +57,14 @@ function damageOf(file: Uint8Array): BackupDamagedError {
   throw new Error('the damage was not seen')
 }
 
-function stateOf(bytes: number): Buffer {
+/** Sample bytes that stand in for the state database. */
+function sampleState(bytes: number): Buffer {
   return Buffer.from(Uint8Array.from({ length: bytes }, (_, at) => (at * 7 + (at >> 8)) & 0xff))
 }
 
 t.test('a backup reads back unchanged, in chunks of any size', async t => {
   for (const bytes of [0, 1, MIB - 1, MIB, MIB + 1, 2 * MIB + 5]) {
-    const state = stateOf(bytes)
+    const state = sampleState(bytes)
     const file = await backupOf(state)
     t.equal(
       file.length,
@@ -77,11 +79,11 @@ t.test('a backup reads back unchanged, in chunks of any size', async t => {
       t.ok(stateRead.equals(state), `${bytes} bytes in pieces of ${piece}`)
     }
   }
-  t.ok(readBack(await backupOf(stateOf(300)), 1).state.equals(stateOf(300)), 'byte by byte')
+  t.ok(readBack(await backupOf(sampleState(300)), 1).state.equals(sampleState(300)), 'byte by byte')
 })
 
 t.test('any single changed byte is detected', async t => {
-  const file = await backupOf(stateOf(3000))
+  const file = await backupOf(sampleState(3000))
   fc.assert(
     fc.property(fc.nat(file.length - 1), fc.integer({ min: 1, max: 255 }), (at, mask) => {
       const damaged = Buffer.from(file)
@@ -94,7 +96,7 @@ t.test('any single changed byte is detected', async t => {
 })
 
 t.test('a truncated file is distinguished from a corrupt one', async t => {
-  const file = await backupOf(stateOf(3000))
+  const file = await backupOf(sampleState(3000))
   fc.assert(
     fc.property(fc.nat(file.length - 1), length => {
       const { code, message } = damageOf(file.subarray(0, length))
@@ -109,7 +111,7 @@ t.test('a truncated file is distinguished from a corrupt one', async t => {
 })
 
 t.test('the error locates the damage', async t => {
-  const file = await backupOf(stateOf(2 * MIB + 5))
+  const file = await backupOf(sampleState(2 * MIB + 5))
   const stateStart = file.indexOf(10) + 1
   const flip = (at: number) => {
     const damaged = Buffer.from(file)

@@ -1,4 +1,6 @@
 // Tests reads through the gateway of a simulated cluster: what each consistency level guarantees, and when it fails.
+// cluster.outcome() runs simulated time until a promise settles. In an error, `outcome: 'known'` means that the request
+// had no effect. watch(promise).ending is null while the promise is pending, and then its value or error.
 import t from 'tap'
 import type { ReadContext } from '../../src/gateway/index.js'
 import {
@@ -9,7 +11,7 @@ import {
   watch,
 } from '../support/gateway-cluster.js'
 
-async function begin(options: ConstructorParameters<typeof GatewayCluster>[0] = {}) {
+async function startCluster(options: ConstructorParameters<typeof GatewayCluster>[0] = {}) {
   const cluster = new GatewayCluster(options)
   const { networkId } = await cluster.begin()
   const leader = await cluster.leader()
@@ -24,7 +26,7 @@ async function begin(options: ConstructorParameters<typeof GatewayCluster>[0] = 
 }
 
 t.test('a linearizable read on any node sees what was acknowledged on any other', async t => {
-  const { cluster, networkId, hostnames } = await begin({ network: { delayMaxMs: 30 } })
+  const { cluster, networkId, hostnames } = await startCluster({ network: { delayMaxMs: 30 } })
   const acknowledged: string[] = []
   for (let round = 0; round < 4; round++)
     for (const writer of cluster.nodes)
@@ -37,34 +39,40 @@ t.test('a linearizable read on any node sees what was acknowledged on any other'
 })
 
 t.test('a linearizable read on an isolated leader fails', async t => {
-  const { cluster, networkId, leader, follower, hostnames } = await begin()
+  const { cluster, networkId, leader, follower, hostnames } = await startCluster()
   cluster.network.isolate(leader.nodeId)
-  const early = leader.read({ timeoutMs: 100 })
-  const late = leader.read({ timeoutMs: 20_000 })
-  const watched = watch(late)
-  await t.rejects(cluster.outcome(early), { code: 'timeout', outcome: 'known' })
+  const shortRead = leader.read({ timeoutMs: 100 })
+  const longRead = leader.read({ timeoutMs: 20_000 })
+  const watched = watch(longRead)
+  await t.rejects(cluster.outcome(shortRead), { code: 'timeout', outcome: 'known' })
   t.equal(leader.driver.status().role, 'leader', 'it still believes that it leads')
+  // Wait for the other nodes to elect a leader in a later term.
   await cluster.leader(leader.driver.status().term)
   allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'new'))))
   t.equal(watched.ending, null)
   t.strictSame(leader.allocations(), [], 'a read now would be stale')
-  await t.rejects(cluster.outcome(late), { code: 'no-leader', outcome: 'known' })
+  await t.rejects(cluster.outcome(longRead), { code: 'no-leader', outcome: 'known' })
   cluster.network.heal()
   t.strictSame(await hostnames(leader, { level: 'linearizable' }), ['new'])
 })
 
-t.test('a linearizable read that began before the cut is answered by the new state', async t => {
-  const { cluster, networkId, leader, follower } = await begin()
-  cluster.network.isolate(leader.nodeId)
-  const read = leader.read({ timeoutMs: 20_000 }).then(() => leader.allocationsNamed('new').length)
-  await cluster.leader(leader.driver.status().term)
-  await cluster.outcome(follower.submit(allocate(networkId, 'new')))
-  cluster.network.heal()
-  t.equal(await cluster.outcome(read), 1)
-})
+t.test(
+  'a linearizable read on an isolated leader sees newer writes once it reconnects',
+  async t => {
+    const { cluster, networkId, leader, follower } = await startCluster()
+    cluster.network.isolate(leader.nodeId)
+    const read = leader
+      .read({ timeoutMs: 20_000 })
+      .then(() => leader.allocationsNamed('new').length)
+    await cluster.leader(leader.driver.status().term)
+    await cluster.outcome(follower.submit(allocate(networkId, 'new')))
+    cluster.network.heal()
+    t.equal(await cluster.outcome(read), 1)
+  },
+)
 
 t.test('a weak read trusts a node that believes it is the leader', async t => {
-  const { cluster, networkId, leader, follower, hostnames } = await begin()
+  const { cluster, networkId, leader, follower, hostnames } = await startCluster()
   await cluster.outcome(leader.submit(allocate(networkId, 'old')))
   t.strictSame(await hostnames(follower, { level: 'weak' }), ['old'], 'a follower asks the leader')
   cluster.network.isolate(leader.nodeId)
@@ -76,7 +84,7 @@ t.test('a weak read trusts a node that believes it is the leader', async t => {
 })
 
 t.test('a read of level none contacts no other node', async t => {
-  const { cluster, networkId, leader, follower, other, hostnames } = await begin()
+  const { cluster, networkId, leader, follower, other, hostnames } = await startCluster()
   await cluster.outcome(follower.submit(allocate(networkId, 'old')))
   await leader.crash()
   await other.crash()
@@ -89,7 +97,7 @@ t.test('a read of level none contacts no other node', async t => {
 t.test(
   'a read with a freshness limit is refused if the leader has been silent for longer',
   async t => {
-    const { cluster, leader, follower } = await begin()
+    const { cluster, leader, follower } = await startCluster()
     const fresh = { level: 'none', freshnessMs: 1_000 } as const
     const stale = { code: 'too-stale', outcome: 'known' }
     for (const node of cluster.nodes) t.equal(await node.read(fresh), node.store.appliedIndex())
@@ -114,18 +122,20 @@ t.test(
     cluster.network.isolate(leader.nodeId)
     await leader.crash()
     await leader.start()
-    const alone = { code: 'no-leader', outcome: 'known' }
-    await t.rejects(cluster.outcome(leader.read({ ...fresh, timeoutMs: 500 })), alone)
+    const noLeader = { code: 'no-leader', outcome: 'known' }
+    await t.rejects(cluster.outcome(leader.read({ ...fresh, timeoutMs: 500 })), noLeader)
   },
 )
 
 t.test('min_revision waits until that revision is applied here', async t => {
-  const { cluster, networkId, leader, follower } = await begin({ core: { electionTicks: 1000 } })
+  const { cluster, networkId, leader, follower } = await startCluster({
+    core: { electionTicks: 1000 },
+  })
   cluster.network.cut(leader.nodeId, follower.nodeId)
   const { revision } = await cluster.outcome(leader.submit(allocate(networkId, 'new')))
   for (const level of ['none', 'weak'] as const) {
-    const early = follower.read({ level, minRevision: revision, timeoutMs: 300 })
-    await t.rejects(cluster.outcome(early), { code: 'timeout', outcome: 'known' }, level)
+    const shortRead = follower.read({ level, minRevision: revision, timeoutMs: 300 })
+    await t.rejects(cluster.outcome(shortRead), { code: 'timeout', outcome: 'known' }, level)
   }
   const read = follower.read({ level: 'none', minRevision: revision })
   const watched = watch(read)
@@ -138,8 +148,8 @@ t.test('min_revision waits until that revision is applied here', async t => {
   await t.rejects(cluster.outcome(future), { code: 'timeout', outcome: 'known' })
 })
 
-t.test('a node that stops answers the reads that wait', async t => {
-  const { cluster, follower } = await begin()
+t.test('a node that stops rejects its pending reads', async t => {
+  const { cluster, follower } = await startCluster()
   const reads = [
     follower.read({ level: 'none', minRevision: 1_000_000 }),
     follower.read({ level: 'linearizable' }),

@@ -53,17 +53,17 @@ t.test('a deeply nested value is also refused in free-form fields', async t => {
 /** Opens a raw connection. `text` is what has arrived so far; `ended` resolves when the server closes its side. */
 async function connectRaw(port: number) {
   const socket: Socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true })
-  const wire = {
+  const connection = {
     socket,
     text: '',
     ended: new Promise<void>(resolve => socket.once('end', resolve)),
   }
   socket.on('error', () => undefined)
   socket.on('data', data => {
-    wire.text += data.toString('latin1')
+    connection.text += data.toString('latin1')
   })
   await new Promise(resolve => socket.once('connect', resolve))
-  return wire
+  return connection
 }
 
 async function connectionCount(harness: Harness): Promise<number> {
@@ -74,41 +74,42 @@ async function connectionCount(harness: Harness): Promise<number> {
 t.test('a WebSocket upgrade on an ordinary path does not keep the connection open', async t => {
   const harness = await startHarness(t)
   const before = await connectionCount(harness)
-  const wire = await connectRaw(harness.port)
+  const connection = await connectRaw(harness.port)
   const upgrade = 'Connection: Upgrade\r\nUpgrade: websocket\r\n'
-  wire.socket.write(`GET /livez HTTP/1.1\r\nHost: x\r\n${upgrade}\r\n`)
-  await wire.ended
-  t.match(wire.text, /^HTTP\/1\.1 200 /)
+  connection.socket.write(`GET /livez HTTP/1.1\r\nHost: x\r\n${upgrade}\r\n`)
+  await connection.ended
+  t.match(connection.text, /^HTTP\/1\.1 200 /)
   // The client keeps its side open and sends nothing.
   await until('it is closed', async () => (await connectionCount(harness)) === before)
   t.equal(await connectionCount(harness), before)
-  wire.socket.destroy()
+  connection.socket.destroy()
 })
 
 t.test('repeated HTTP/2 upgrade offers on one connection leak no listeners', async t => {
   const harness = await startHarness(t)
   const warnings: string[] = []
-  const warned = ({ message }: Error) => warnings.push(message)
-  process.on('warning', warned)
-  t.teardown(() => process.off('warning', warned))
-  const wire = await connectRaw(harness.port)
+  const onWarning = ({ message }: Error) => warnings.push(message)
+  process.on('warning', onWarning)
+  t.teardown(() => process.off('warning', onWarning))
+  const connection = await connectRaw(harness.port)
   const offer = 'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AA\r\n'
   for (let at = 1; at <= 30; at += 1) {
-    wire.socket.write(`GET /livez HTTP/1.1\r\nHost: x\r\n${offer}\r\n`)
-    while (wire.text.split('HTTP/1.1 200').length <= at)
+    connection.socket.write(`GET /livez HTTP/1.1\r\nHost: x\r\n${offer}\r\n`)
+    while (connection.text.split('HTTP/1.1 200').length <= at)
       await new Promise(resolve => setTimeout(resolve, 5))
   }
   t.strictSame(warnings, [])
-  wire.socket.destroy()
+  connection.socket.destroy()
 })
 
 t.test('a client that reads none of its responses is disconnected', async t => {
+  // `stallMs` is the socket inactivity timeout.
   const harness = await startHarness(t, { stallMs: 300, keepAliveMs: 200 })
-  const wire = await connectRaw(harness.port)
-  wire.socket.pause()
+  const connection = await connectRaw(harness.port)
+  connection.socket.pause()
   for (let at = 0; at < 100; at += 1)
-    wire.socket.write('GET /openapi.json HTTP/1.1\r\nHost: x\r\n\r\n')
+    connection.socket.write('GET /openapi.json HTTP/1.1\r\nHost: x\r\n\r\n')
   await until('the connection is given up', async () => (await connectionCount(harness)) === 0)
   t.equal(await connectionCount(harness), 0)
-  wire.socket.destroy()
+  connection.socket.destroy()
 })

@@ -8,8 +8,11 @@ const DAY_MS = 86_400_000
 
 type World = { readonly ipam: Ipam; readonly regions: readonly number[] }
 
-/** Creates two regions in the US and one in GB, with hosts in each. The host "pool" is a range of three addresses. */
-async function begin(t: Test): Promise<World> {
+/**
+ * Creates two regions in the US (10.5.23.0/24, 10.5.24.0/24) and one in GB (10.72.0.0/24), with hosts in each. The host
+ * "pool" is a range of three addresses. The regions and the first three hosts are a day older than the other hosts.
+ */
+async function startWithRegions(t: Test): Promise<World> {
   const ipam = await startIpam(t)
   const { gateway } = ipam
   gateway.timeMs -= DAY_MS
@@ -18,14 +21,14 @@ async function begin(t: Test): Promise<World> {
     ipam.region(5, 24, 'Lab', ['environment=staging', 'wan']),
     ipam.region(72, 0, 'Pre-Production', ['environment=test']),
   ]
-  const [production = 0, lab = 0, pre = 0] = regions
+  const [production = 0, lab = 0, preProduction = 0] = regions
   ipam.hosts(production, 'web', 'web-1', 'db-web')
   gateway.timeMs += DAY_MS
   ipam.hosts(lab, 'web-2')
-  ipam.hosts(pre, 'db')
+  ipam.hosts(preProduction, 'db')
   gateway.apply({
     type: 'allocation.create',
-    networkId: pre,
+    networkId: preProduction,
     place: { count: 3 },
     hostname: 'pool',
     description: null,
@@ -52,9 +55,9 @@ type Hit = {
 const nameOf = ({ type, region_name, hostname }: Hit) => (type === 'host' ? hostname : region_name)
 
 const search = (ipam: Ipam, parameters: Record<string, string | number>) => {
-  const text = new URLSearchParams()
-  for (const [name, value] of Object.entries(parameters)) text.set(name, String(value))
-  return ipam.as('reader', 'GET', `/ipam/search?${text}`)
+  const query = new URLSearchParams()
+  for (const [name, value] of Object.entries(parameters)) query.set(name, String(value))
+  return ipam.as('reader', 'GET', `/ipam/search?${query}`)
 }
 const foundNames = async (ipam: Ipam, parameters: Record<string, string | number>) => {
   const { status, json, text } = await search(ipam, parameters)
@@ -75,13 +78,13 @@ const everything = [
 ]
 
 t.test('the response format of a search', async t => {
-  const { ipam, regions } = await begin(t)
+  const { ipam, regions } = await startWithRegions(t)
   const { json } = await search(ipam, { ip_range: '10.5.23.1-10.5.23.1' })
   const region = {
     region_name: 'Production Network',
     region_id: ipam.uuid('region', regions[0] ?? 0),
   }
-  const place = {
+  const sharedFields = {
     country: 'United States',
     country_code: 'US',
     utilization: 1.2,
@@ -91,8 +94,8 @@ t.test('the response format of a search', async t => {
   delete json.results[1].host_id
   t.strictSame(json, {
     results: [
-      { type: 'region', ...region, ...place, cidr: '10.5.23.0/24', status: 'Active' },
-      { type: 'host', ...region, ...place, ip_address: '10.5.23.1', hostname: 'web' },
+      { type: 'region', ...region, ...sharedFields, cidr: '10.5.23.0/24', status: 'Active' },
+      { type: 'host', ...region, ...sharedFields, ip_address: '10.5.23.1', hostname: 'web' },
     ],
     pagination: {
       page: 1,
@@ -106,14 +109,14 @@ t.test('the response format of a search', async t => {
 })
 
 t.test('without filters everything is returned: regions first, then by address', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   t.same(await foundNames(ipam, {}), everything)
   t.same(await foundNames(ipam, { resource_type: 'region' }), everything.slice(0, 3))
   t.same(await foundNames(ipam, { resource_type: 'host' }), everything.slice(3))
 })
 
 t.test('each filter selects the expected results, and filters combine with AND', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   const cases: [Record<string, string>, string[]][] = [
     [{ ip_address: '10.5.2' }, ['Production Network', 'Lab', 'web', 'web-1', 'db-web', 'web-2']],
     [{ ip_address: '10.5.23.2' }, ['web-1', 'Production Network']],
@@ -145,7 +148,7 @@ t.test('each filter selects the expected results, and filters combine with AND',
 })
 
 t.test('tags combine with AND or OR, and a key may appear twice', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   const tagged = (tags: string) => foundNames(ipam, { tags })
   t.same(
     await tagged('{"logic":"OR","tags":{"environment":"production","environment":"staging"}}'),
@@ -159,7 +162,7 @@ t.test('tags combine with AND or OR, and a key may appear twice', async t => {
 })
 
 t.test('an exact match ranks above a prefix match, and that above a substring match', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   const scores = async (filters: Record<string, string>) =>
     (await search(ipam, filters)).json.results.map((hit: Hit) => [nameOf(hit), hit.relevance_score])
   t.same(await scores({ hostname: 'web' }), [
@@ -184,9 +187,9 @@ t.test('an exact match ranks above a prefix match, and that above a substring ma
 })
 
 t.test(
-  'an address suffix finds hosts, and also the region if it includes the third octet',
+  'an address suffix finds hosts, and their region too if the suffix has the third octet',
   async t => {
-    const { ipam } = await begin(t)
+    const { ipam } = await startWithRegions(t)
     t.strictSame(await foundNames(ipam, { q: '.1' }), ['web', 'web-2', 'db'])
     t.strictSame(await foundNames(ipam, { q: '.23.2' }), ['web-1', 'Production Network'])
     t.strictSame(await foundNames(ipam, { q: '.5.24.1' }), ['web-2', 'Lab'])
@@ -195,15 +198,18 @@ t.test(
 )
 
 t.test('regions and hosts are sorted together by sort_by', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   const lab = ['Lab', 'web-2']
   const production = ['Production Network', 'web', 'web-1', 'db-web']
-  const pre = ['Pre-Production', 'db', 'pool']
+  const preProduction = ['Pre-Production', 'db', 'pool']
   const cases: [string, string[]][] = [
-    ['country:asc', [...pre, 'Production Network', 'Lab', 'web', 'web-1', 'db-web', 'web-2']],
-    ['utilization:desc', [...pre, ...production, ...lab]],
-    ['country:desc,utilization:asc', [...lab, ...production, ...pre]],
-    ['region_name', [...lab, ...pre, ...production]],
+    [
+      'country:asc',
+      [...preProduction, 'Production Network', 'Lab', 'web', 'web-1', 'db-web', 'web-2'],
+    ],
+    ['utilization:desc', [...preProduction, ...production, ...lab]],
+    ['country:desc,utilization:asc', [...lab, ...production, ...preProduction]],
+    ['region_name', [...lab, ...preProduction, ...production]],
     [
       'ip_address:desc',
       [
@@ -302,7 +308,7 @@ t.test('regions and hosts are sorted together by sort_by', async t => {
 })
 
 t.test('an invalid sort_by is refused', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   const refusalFor = async (sort_by: string, more = {}) =>
     statusAndCode(await search(ipam, { sort_by, ...more }))
   t.equal(await refusalFor('colour:asc'), '400 validation_error')
@@ -313,7 +319,7 @@ t.test('an invalid sort_by is refused', async t => {
 })
 
 t.test('pages of any size add up to the full list, in every sort order', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   const orders = [
     '',
     'country:asc',
@@ -329,7 +335,7 @@ t.test('pages of any size add up to the full list, in every sort order', async t
       for (let page = 1; page <= Math.ceil(9 / page_size); page++) {
         pages.push(...(await foundNames(ipam, { sort_by, page, page_size })))
       }
-      t.same(pages, whole, `${sort_by} by ${page_size}`)
+      t.same(pages, whole, `sorted by ${sort_by}, in pages of ${page_size}`)
     }
   }
   const { json } = await search(ipam, { page: 2, page_size: 4 })
@@ -345,7 +351,7 @@ t.test('pages of any size add up to the full list, in every sort order', async t
 })
 
 t.test('a cached search is invalidated by a write', async t => {
-  const { ipam, regions } = await begin(t)
+  const { ipam, regions } = await startWithRegions(t)
   t.same(await foundNames(ipam, { hostname: 'fresh' }), [])
   ipam.hosts(regions[0] ?? 0, 'fresh')
   t.same(await foundNames(ipam, { hostname: 'fresh' }), ['fresh'])
@@ -359,8 +365,8 @@ t.test('a cached search is invalidated by a write', async t => {
   t.same(await foundNames(ipam, { hostname: 'fresh' }), [], 'its region is gone')
 })
 
-t.test('values that make no sense are refused, and named', async t => {
-  const { ipam } = await begin(t)
+t.test('invalid filters and parameters are refused', async t => {
+  const { ipam } = await startWithRegions(t)
   const refused: Record<string, string>[] = [
     { ip_address: 'web' },
     { cidr: '10.5.0.0/33' },
@@ -385,7 +391,7 @@ t.test('values that make no sense are refused, and named', async t => {
 })
 
 t.test('while the search index is rebuilt, the answer is 503', async t => {
-  const { ipam } = await begin(t)
+  const { ipam } = await startWithRegions(t)
   ipam.gateway.store.finder.hosts = () => Promise.reject(new FinderBusyError(40))
   const { status, headers } = await search(ipam, { hostname: 'web' })
   t.equal(status, 503)

@@ -11,8 +11,8 @@ export const DAY_MS = 86_400_000
 export async function fill(office: Office): Promise<void> {
   const { gateway } = office.harness
   const subnet = { gateway: '192.168.1.1', vlanId: 100, location: null, customFields: {} }
-  const named = { vrf: 'default', cidr: '192.168.1.0/24', description: 'office', tags: [] }
-  apply(office, { type: 'subnet.create', ...named, subnet })
+  const network = { vrf: 'default', cidr: '192.168.1.0/24', description: 'office', tags: [] }
+  apply(office, { type: 'subnet.create', ...network, subnet })
   await office.harness.call('POST', '/api/v1/networks', { cidr: '2001:db8::/64' })
   await allocate(office, {
     hostname: 'server01',
@@ -26,14 +26,14 @@ export async function fill(office: Office): Promise<void> {
   })
   await allocate(office, { count: 4 })
   const manager = await office.token('manager')
-  const mine = { network_id: 'net-1', hostname: 'mine' }
-  await office.as(manager, 'POST', '/api/v1/allocations', mine)
+  const managersAllocation = { network_id: 'net-1', hostname: 'mine' }
+  await office.as(manager, 'POST', '/api/v1/allocations', managersAllocation)
   gateway.timeMs += DAY_MS
   await allocate(office, {})
   apply(office, { type: 'allocation.release', id: 3, ifRevision: null })
   const ip = '192.168.1.50'
-  const times = { reason: 'for later', expiresMs: null }
-  apply(office, { type: 'reservation.create', uid: 'uid-1', vrf: 'default', ip, ...times })
+  const fields = { reason: 'for later', expiresMs: null }
+  apply(office, { type: 'reservation.create', uid: 'uid-1', vrf: 'default', ip, ...fields })
 }
 
 export function apply({ harness }: Office, command: Command): void {

@@ -1,4 +1,4 @@
-// Ranges at a given place, reserved CIDRs and link-local gateways, over HTTP and from the command line.
+// Ranges with a given first and last address, reserved CIDRs and link-local gateways, over HTTP and the CLI.
 import t, { type Test } from 'tap'
 import { ipam } from '../support/command-line.js'
 import { startImports } from '../support/import-server.js'
@@ -44,27 +44,30 @@ t.test('a reserved CIDR is not allocated until the reservation is cancelled', as
 t.test('the command line lists reservations beyond the first page', async t => {
   const { harness, runCli } = await start(t)
   await runCli('network add 10.1.0.0/16')
-  for (let third = 0; third < 5; third++) {
+  for (let octet = 0; octet < 5; octet++) {
     const steps = Array.from({ length: 250 }, (_, n) => ({
-      reserve: { network_id: 'net-2', ip: `10.1.${third}.${n + 1}` },
+      reserve: { network_id: 'net-2', ip: `10.1.${octet}.${n + 1}` },
     }))
     await harness.call('POST', '/api/v1/allocations/bulk', { steps })
   }
   t.equal(JSON.parse((await runCli('reservation list -o json')).out).length, 1250)
 })
 
-t.test('fe80::1 is the gateway of any IPv6 network, and takes none of its addresses', async t => {
-  const { harness, runCli } = await start(t)
-  const gateway = 'fe80::1'
-  const setGateway = (id: string) => harness.call('PATCH', `/api/v1/networks/${id}`, { gateway })
-  t.equal((await setGateway('net-1')).status, 409, 'but not of an IPv4 network')
-  await runCli('network add 2001:db8::/63')
-  t.match(await setGateway('net-2'), { status: 200, json: { gateway } })
-  t.match(await runCli('network stats net-2'), { out: /allocated_ips: +0\n/ })
-  await harness.call('POST', '/api/v1/networks/net-2/split', { prefix_length: 64 })
-  t.match((await harness.call('GET', '/api/v1/networks')).json, [{}, { gateway }, { gateway }])
-  const merged = await harness.call('POST', '/api/v1/networks/net-2/merge', { with: ['net-3'] })
-  t.match(merged.json, { cidr: '2001:db8::/63', gateway })
-  const all = await harness.call('POST', '/api/v1/networks/net-2/resize', { cidr: '::/0' })
-  t.match(all, { status: 400, text: /fe80::1/ }, 'the network cannot grow to contain it')
-})
+t.test(
+  'fe80::1 can be the gateway of any IPv6 network, and takes none of its addresses',
+  async t => {
+    const { harness, runCli } = await start(t)
+    const gateway = 'fe80::1'
+    const setGateway = (id: string) => harness.call('PATCH', `/api/v1/networks/${id}`, { gateway })
+    t.equal((await setGateway('net-1')).status, 409, 'but not of an IPv4 network')
+    await runCli('network add 2001:db8::/63')
+    t.match(await setGateway('net-2'), { status: 200, json: { gateway } })
+    t.match(await runCli('network stats net-2'), { out: /allocated_ips: +0\n/ })
+    await harness.call('POST', '/api/v1/networks/net-2/split', { prefix_length: 64 })
+    t.match((await harness.call('GET', '/api/v1/networks')).json, [{}, { gateway }, { gateway }])
+    const merged = await harness.call('POST', '/api/v1/networks/net-2/merge', { with: ['net-3'] })
+    t.match(merged.json, { cidr: '2001:db8::/63', gateway })
+    const resized = await harness.call('POST', '/api/v1/networks/net-2/resize', { cidr: '::/0' })
+    t.match(resized, { status: 400, text: /fe80::1/ }, 'the network cannot grow to contain it')
+  },
+)

@@ -22,7 +22,7 @@ for (const [peer, forwarded, client, why] of [
   ['10.0.0.5', '[2001:db8:1::1]:4711', '2001:db8:1::1', 'IPv6 with a port'],
   ['2001:db8::5', '2001:db8:1::1', '2001:db8:1::1', 'IPv6'],
   ['10.0.0.5', 'unknown', '10.0.0.5', 'an entry that is not an address ends the list'],
-  ['10.0.0.5', '198.51.100.1, nonsense, 10.1.0.2', '10.1.0.2', 'also in the middle'],
+  ['10.0.0.5', '198.51.100.1, nonsense, 10.1.0.2', '10.1.0.2', 'also if it is in the middle'],
   ['10.0.0.5', '', '10.0.0.5', 'an empty header'],
   ['fe80::1%eth0', '198.51.100.1', 'fe80::1%eth0', 'a link-local peer'],
 ] as const)
@@ -39,12 +39,13 @@ t.test('history records the forwarded address only if the proxy is trusted', asy
     const token = await office.token('admin')
     const headers = { 'x-forwarded-for': '203.0.113.7, 198.51.100.1' }
     await office.as(token, 'POST', '/api/tags', { name: 'a' }, headers)
+    // `submitsAsked` lists the commands submitted to the gateway, newest last.
     const { context } = office.harness.gateway.submitsAsked.at(-1) ?? {}
     t.equal(context?.origin.clientAddress, clientAddress)
   }
 })
 
-t.test('a login that fails counts for the client, not for the proxy', async t => {
+t.test('failed logins lock out the client address, not the proxy', async t => {
   const office = await startOffice(t, { trustedProxies: ['127.0.0.1'] })
   const from = (address: string) => ({ 'x-forwarded-for': address })
   for (let n = 0; n < 5; n++) await office.login('admin', 'wrong', from('198.51.100.1'))

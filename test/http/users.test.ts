@@ -103,9 +103,9 @@ t.test('a new password or a deactivation invalidates existing tokens', async t =
   const office = await startOffice(t)
   const admin = await office.token('admin')
   const path = `${USERS}/3`
-  const before = await office.token('reader')
+  const oldToken = await office.token('reader')
   t.equal((await office.as(admin, 'PUT', path, { password: 'a new password' })).status, 200)
-  t.equal(statusAndCode(await office.as(before, 'GET', path)), '401 TOKEN_REVOKED')
+  t.equal(statusAndCode(await office.as(oldToken, 'GET', path)), '401 TOKEN_REVOKED')
   const { json } = await office.login('reader', 'a new password')
   t.equal((await office.as(admin, 'PUT', path, { is_active: false })).json.is_active, false)
   t.equal(statusAndCode(await office.as(json.access_token, 'GET', path)), '401 USER_INACTIVE')
@@ -155,11 +155,12 @@ t.test(
     const another = { ...newcomer, email: 'another@example.com' }
     const reused = await office.as(admin, 'POST', USERS, another, key)
     t.equal(statusAndCode(reused), '422 IDEMPOTENCY_KEY_REUSED')
+    // `submitsAsked` lists the commands submitted to the gateway; the last three are the requests above.
     const hashes = office.harness.gateway.submitsAsked
       .slice(-3)
       .map(({ context }) => context.idempotency?.requestHash)
-    const guessed = { ...newcomer, password: 'another password' }
-    await office.as(admin, 'POST', USERS, guessed, { 'idempotency-key': 'k-2' })
+    const withOtherPassword = { ...newcomer, password: 'another password' }
+    await office.as(admin, 'POST', USERS, withOtherPassword, { 'idempotency-key': 'k-2' })
     const { idempotency } = office.harness.gateway.submitsAsked.at(-1)?.context ?? {}
     t.equal(idempotency?.requestHash, hashes[0], 'it is the same whatever the password')
     t.not(hashes[2], hashes[0])
@@ -174,29 +175,30 @@ t.test('idempotency keys are scoped to the user', async t => {
     const answer = await office.as(token, 'PUT', '/api/auth/profile', { theme: 'dark' }, key)
     t.match(answer, { status: 200, json: { username: name } })
   }
-  const again = await office.token('admin')
-  const answer = await office.as(again, 'PUT', '/api/auth/profile', { theme: 'dark' }, key)
+  const secondToken = await office.token('admin')
+  const answer = await office.as(secondToken, 'PUT', '/api/auth/profile', { theme: 'dark' }, key)
   t.ok(answer.headers.get('ipam-original-revision'), 'also with another token of the same user')
 })
 
-t.test('no log, no history and no answer has a password, a token or a hash', async t => {
+t.test('passwords, tokens and hashes never appear in logs, history or responses', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
   const texts: string[] = []
-  const ask = async (token: string, method: string, path: string, body?: unknown) => {
+  const recordResponse = async (token: string, method: string, path: string, body?: unknown) => {
     texts.push((await office.as(token, method, path, body)).text)
   }
   const permanent = await office.permanentToken(admin, { description: 'x' })
   await office.login('admin', 'a wrong password')
-  await ask(admin, 'POST', USERS, newcomer)
-  await ask(admin, 'PUT', `${USERS}/4`, { password: 'a second password' })
-  await ask(admin, 'PUT', `${USERS}/4`, { password: 'short!' })
-  await ask(permanent.token, 'GET', '/api/auth/permanent-tokens')
-  await ask(`${permanent.token.slice(0, -1)}_`, 'GET', USERS)
-  await ask(admin, 'GET', USERS)
-  await ask(admin, 'GET', '/api/v1/audit')
+  await recordResponse(admin, 'POST', USERS, newcomer)
+  await recordResponse(admin, 'PUT', `${USERS}/4`, { password: 'a second password' })
+  await recordResponse(admin, 'PUT', `${USERS}/4`, { password: 'short!' })
+  await recordResponse(permanent.token, 'GET', '/api/auth/permanent-tokens')
+  await recordResponse(`${permanent.token.slice(0, -1)}_`, 'GET', USERS)
+  await recordResponse(admin, 'GET', USERS)
+  await recordResponse(admin, 'GET', '/api/v1/audit')
+  // From here on every read and write throws, so that the error log is checked too.
   office.harness.gateway.failure = new Error('broken')
-  await ask(admin, 'PUT', '/api/auth/password', {
+  await recordResponse(admin, 'PUT', '/api/auth/password', {
     old_password: PASSWORD,
     new_password: 'third one!',
   })

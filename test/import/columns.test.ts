@@ -2,6 +2,7 @@
 import t from 'tap'
 import { type Example, summaryOf } from './summary.js'
 
+/** Each example is a title, the text of a file, and the expected result: one summary line per item or skipped row. */
 const examples: readonly Example[] = [
   [
     'a second name column becomes the device name',
@@ -65,7 +66,7 @@ const examples: readonly Example[] = [
     ],
   ],
   [
-    'networks with the ends of their DHCP ranges',
+    'networks with the first and last address of their DHCP ranges',
     [
       'VLAN,Subnet,Gateway,DHCP Start,DHCP End,Description',
       '10,10.0.0.0/24,.1,.100,.200,LAN',

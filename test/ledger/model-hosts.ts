@@ -11,6 +11,7 @@ type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 /** The region that the network is, or lies in. */
 export function regionOf(space: ModelSpace, network: Network): Network | undefined {
   const { family, prefixLength } = network
+  // The larger networks that contain it in the default VRF (id 1), most specific first.
   const around = space.around(1, family, rangeOf(network), prefixLength)
   return [network, ...around].find(({ region }) => region !== null)
 }
@@ -25,6 +26,7 @@ export function checkMayAllocate(space: ModelSpace, network: Network): void {
 /** The live allocations in the region and its child networks, except blocks, in order of creation. */
 export function hostsIn(space: ModelSpace, region: Network): Allocation[] {
   return space.allocations.filter(claim => {
+    // The network that the allocation is directly in; undefined if it does not count as a host.
     const home =
       isLive(claim) && claim.kind !== 'block' ? space.network(claim.networkId) : undefined
     return home !== undefined && home.family === 4 && contains(rangeOf(region), rangeOf(home))
@@ -58,6 +60,7 @@ export function checkNamesFree(
 export class ModelHosts {
   constructor(
     private readonly claims: ModelClaims,
+    /** The revision, time and caller of the command being applied. */
     private readonly now: Now,
   ) {}
 
@@ -78,6 +81,7 @@ export class ModelHosts {
       const first = free[at] as bigint
       const place = { first, last: first, kind: 'address', prefixLength: null } as const
       const details = detailsAfter(noDetails(this.now.userId), facts)
+      // The new allocation's descriptive fields.
       const said = { hostname, description, owner, tags, ttlMs: null, details }
       return this.claims.claim(region, place, said)
     })
@@ -113,6 +117,7 @@ export class ModelHosts {
     return host ?? refuse({ code: 'host-not-found', id })
   }
 
+  /** Applies the update and returns the updated allocation. */
   private changed(command: Of<'allocation.update'>): Result {
     return { type: 'allocation', allocation: this.claims.update(command) }
   }

@@ -24,9 +24,11 @@ export class ModelPools {
 
   constructor(
     private readonly claims: ModelClaims,
+    /** The revision, time and caller of the command being applied. */
     private readonly now: Now,
   ) {}
 
+  /** Returns a function that restores the id counter, for rolling back a command. */
   save(): () => void {
     const { lastId } = this
     return () => {
@@ -48,8 +50,10 @@ export class ModelPools {
     if (name === '')
       refuse({ code: 'invalid', field: 'name', value: '', reason: 'must not be empty' })
     this.checkStrategy(strategy, cidr.family)
+    // The pool that already has this name, if any.
     const holder = space.networks.find(network => network.pool?.name === name)?.pool
     if (holder) refuse({ code: 'pool-exists', kind: 'ip', pool: name, id: holder.id })
+    // The network that already has this CIDR, if any.
     const there = space.networks.find(network => formatCidr(network) === formatCidr(cidr))
     if (there?.pool) {
       const at = { networkId: there.id, cidr: formatCidr(there) }
@@ -72,6 +76,7 @@ export class ModelPools {
     this.checkRevision(command.ifRevision, network.revision)
     const { strategy } = command.set
     if (strategy !== undefined) this.checkStrategy(strategy, network.family)
+    // `strategyRevision` is the revision at which the strategy last changed.
     const newly = strategy !== undefined && strategy !== pool.strategy
     const since = newly ? { strategyRevision: this.now.revision } : {}
     return this.answer(this.replace(network, { ...pool, ...command.set, ...since }))
@@ -85,6 +90,7 @@ export class ModelPools {
     const others = space.claims(network.id, rangeOf(network)).filter(isLive).length - blocks.length
     if (others > 0) refuse({ code: 'pool-in-use', pool: command.name, allocations: others })
     const reservations = space.reserved(network.id).length
+    // Whether the network is more than a pool, and so stays when the pool is deleted.
     const isMore = network.subnet !== null || network.region !== null
     if (reservations > 0 && !isMore) {
       refuse({ code: 'network-in-use', id: network.id, allocations: 0, reservations })
@@ -119,6 +125,7 @@ export class ModelPools {
       refuse({ code: 'invalid', field: 'prefix_length', value: `${prefixLength}`, reason })
     }
     checkMayAllocate(this.claims.space, network)
+    // `freeBlock` finds a free block; it does not release anything.
     const place = this.claims.freeBlock(network, prefixLength)
     if (place === null) {
       const free = String(this.figures(network).available)
@@ -156,6 +163,7 @@ export class ModelPools {
   }
 
   private replace(network: Network, pool: PoolFacet): Network {
+    // `edited` sets the new revision and update time, unless nothing changed.
     const after = edited(this.now, network, { ...network, pool })
     const { space } = this.claims
     space.networks = space.networks.map(old => (old.id === network.id ? after : old))

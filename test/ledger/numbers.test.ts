@@ -1,5 +1,7 @@
 // Allocating and releasing numbers (VLAN ids, route targets and so on) from number pools. Pools with the same kind and
-// administrator field share one number space.
+// administrator (the 65000 in 65000:7) share one number space.
+// numberPool() builds a create command, by default for the route targets 65000:0 to 65000:9.
+// number(pool, value, owner) builds an allocate command; world.number() runs it and returns the allocated number.
 // world.poolFigures() returns 'total allocated available'.
 import t from 'tap'
 import type { Command, Refusal } from '../../src/ledger/index.js'
@@ -11,7 +13,7 @@ t.test('a number is returned, stored and recorded in history with all fields', a
   const world = new World()
   world.result(numberPool('customers', { rangeStart: 1000, rangeEnd: 1999 }))
   const command = { ...number('customers', null, 'customer-abc'), description: 'ABC' }
-  const made = {
+  const allocated = {
     id: 1,
     poolId: 1,
     value: 1000,
@@ -25,8 +27,8 @@ t.test('a number is returned, stored and recorded in history with all fields', a
     details: null,
   }
   const pool = world.ledger.numberPool('customers')
-  t.strictSame(world.result(command), { type: 'number', number: made, pool })
-  t.strictSame(world.rows.numberClaim(1, 1000), made)
+  t.strictSame(world.result(command), { type: 'number', number: allocated, pool })
+  t.strictSame(world.rows.numberClaim(1, 1000), allocated)
   const image = {
     id: 1,
     pool_id: 1,
@@ -42,7 +44,7 @@ t.test('a number is returned, stored and recorded in history with all fields', a
   t.match(world.lastChanges(), [{ action: 'number.allocated', entity: 'number', entityId: 1 }])
   t.strictSame(world.lastChanges()[0]?.after, image)
   world.timeMs += HOUR_MS
-  const released = { ...made, status: 'released', releasedMs: world.timeMs, revision: 4 }
+  const released = { ...allocated, status: 'released', releasedMs: world.timeMs, revision: 4 }
   const result = world.result(releaseNumber('customers', '65000:1000', 3))
   t.strictSame(result, { type: 'number', number: released, pool })
   t.strictSame(world.rows.numbers(), [released])
@@ -66,7 +68,7 @@ t.test('the lowest free number is chosen, and a released one is chosen again', a
   t.equal(world.poolFigures('a'), '4 4 0')
 })
 
-t.test('a number is never handed out twice in pools of one space', async t => {
+t.test('a number is never handed out twice by pools that share a number space', async t => {
   const world = new World()
   world.result(numberPool('a'))
   world.result(numberPool('b', { rangeStart: 2, rangeEnd: 20 }))

@@ -6,7 +6,8 @@ import { nextRegion } from '../../src/ledger/regions/region-queries.js'
 /** Counts the networks visited and the method calls made while searching 10.1.0.0 to 10.31.255.255. */
 export function stepsToNextRegion(space: AddressSpace, rows: LedgerRows): number {
   let steps = 0
-  const counting = <Thing extends object>(thing: Thing): Thing =>
+  /** Wraps an object, and those reached through it, to count each method lookup and each array element read. */
+  const withStepCounter = <Thing extends object>(thing: Thing): Thing =>
     new Proxy(thing, {
       get(target, name) {
         const value: unknown = Reflect.get(target, name)
@@ -16,10 +17,11 @@ export function stepsToNextRegion(space: AddressSpace, rows: LedgerRows): number
         }
         if (typeof value !== 'object' || value === null) return value
         if (Array.isArray(target)) steps++
-        return counting(value)
+        return withStepCounter(value)
       },
     })
-  const roots: AddressSpace['roots'] = (vrfId, family) => counting(space.roots(vrfId, family))
+  const roots: AddressSpace['roots'] = (vrfId, family) =>
+    withStepCounter(space.roots(vrfId, family))
   nextRegion({ space: { roots } as AddressSpace, rows }, { xFirst: 1, xLast: 31 } as Country)
   return steps
 }

@@ -1,6 +1,8 @@
 // Transactions: steps of different kinds applied atomically. A step can refer to the result of an earlier one.
-// world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
-// available'.
+// allocate(), block(), network(), number(), pool() and the like only build commands, which `world` then runs.
+// A network id of 0 or an empty string is a placeholder, which the test replaces with a reference to a step.
+// world.figures() returns 'total allocated reserved available'.
+// world.poolFigures() returns 'total allocated available'.
 import t from 'tap'
 import type { Command, Refusal, Result, TransactionStep } from '../../src/ledger/index.js'
 import {
@@ -23,8 +25,9 @@ const transaction = (...steps: readonly object[]): Command => {
   return { type: 'transaction', steps: steps as TransactionStep[] }
 }
 const resultOfStep = (step: number) => ({ step })
+/** A template: each use replaces its `place`. */
 const createNetwork = network('0.0.0.0/0') as Creation
-const child = network('10.0.0.0/8')
+const plainNetwork = network('10.0.0.0/8')
 
 function results(world: World, command: Command): readonly Result[] {
   const result = world.result(command)
@@ -181,33 +184,33 @@ t.test('a refused step rolls back all earlier steps, of every kind', async t => 
 
 t.test('an invalid reference to another step is refused', async t => {
   const world = worldWithPools()
-  const wrong = (step: number, field: string, reason: string): Partial<Refusal> => {
+  const invalidReference = (step: number, field: string, reason: string): Partial<Refusal> => {
     const refusal = { code: 'invalid', field, value: `step ${step}`, reason } as const
     return { code: 'step-refused', step: 1, refusal }
   }
   const wrongKind = (step: number, field: string, what: string) =>
-    wrong(step, field, `that step does not give ${what}`)
+    invalidReference(step, field, `that step does not give ${what}`)
   const onlyEarlier = 'only an earlier step may be referred to'
   const cases: [object, object, Partial<Refusal>][] = [
     [
       allocate(1),
       { ...allocate(0), networkId: resultOfStep(1) },
-      wrong(1, 'network_id', onlyEarlier),
+      invalidReference(1, 'network_id', onlyEarlier),
     ],
     [
       allocate(1),
       { ...allocate(0), networkId: resultOfStep(2) },
-      wrong(2, 'network_id', onlyEarlier),
+      invalidReference(2, 'network_id', onlyEarlier),
     ],
     [
       allocate(1),
       { ...allocate(0), networkId: resultOfStep(-1) },
-      wrong(-1, 'network_id', onlyEarlier),
+      invalidReference(-1, 'network_id', onlyEarlier),
     ],
     [
       allocate(1),
       { ...allocate(0), networkId: resultOfStep(0.5) },
-      wrong(0.5, 'network_id', onlyEarlier),
+      invalidReference(0.5, 'network_id', onlyEarlier),
     ],
     [
       allocate(1),
@@ -229,7 +232,7 @@ t.test('an invalid reference to another step is refused', async t => {
       { ...pool('x', ''), cidr: resultOfStep(0) },
       wrongKind(0, 'cidr', 'a block or network'),
     ],
-    [child, { ...block('', 24), pool: resultOfStep(0) }, wrongKind(0, 'pool', 'a pool')],
+    [plainNetwork, { ...block('', 24), pool: resultOfStep(0) }, wrongKind(0, 'pool', 'a pool')],
     [numberPool('y'), { ...block('', 24), pool: resultOfStep(0) }, wrongKind(0, 'pool', 'a pool')],
     [
       pool('z', '10.9.0.0/24'),
@@ -265,6 +268,7 @@ t.test('a transaction has 1 to 400 steps and writes at most 1,000 history record
   const before = observe(world)
   const first = network('172.16.0.0/20')
   const second = network('10.0.0.0/19')
+  // One history record for each new network, and one for each of the 1,050 allocations that move into them.
   const refusal = world.refusal(transaction(first, second))
   t.strictSame(refusal, { code: 'too-many-rows', rows: 1052, rowsMax: 1000 })
   t.strictSame(observe(world), before)

@@ -3,14 +3,14 @@ import { World } from './world.js'
 
 export function worldOfUsers(): World {
   const world = new World()
-  const secret = { passwordHash: 'h' }
-  world.result({ type: 'user.bootstrap', username: 'root', email: 'r@x.y', ...secret })
+  const password = { passwordHash: 'h' }
+  world.result({ type: 'user.bootstrap', username: 'root', email: 'r@x.y', ...password })
   for (const [username, role] of [
     ['ann', 'manager'],
     ['ben', 'manager'],
     ['joe', 'user'],
   ] as const) {
-    const facts = { email: `${username}@x.y`, role, theme: 'light', ...secret } as const
+    const facts = { email: `${username}@x.y`, role, theme: 'light', ...password } as const
     world.result({ type: 'user.create', username, ...facts })
   }
   return world

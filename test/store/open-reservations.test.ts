@@ -15,6 +15,7 @@ t.test('each page continues after the previous one', async t => {
   for (const [at, expiresMs] of expiryTimes.entries())
     rows.insertReservation(reservationRow({ id: at + 1, first: BigInt(at), expiresMs }))
   const reservations = new OpenReservations(db)
+  // ending(untilMs, last row of the previous page, limit) lists reservations by expiry, soonest first.
   t.strictSame(ids(reservations.ending(100, null, 2)), [3, 4])
   t.strictSame(ids(reservations.ending(100, { expiresMs: 30, id: 4 }, 9)), [5, 1])
   t.strictSame(ids(reservations.ending(30, null, 9)), [3, 4, 5])

@@ -19,7 +19,7 @@ export type ApiExample = {
   readonly body: unknown
 }
 
-/** Every request body, group by group. */
+/** One entry for each operation that takes a request body, grouped by OpenAPI tag. */
 export function apiExamples({ tags, paths }: OpenApiDocument): ApiExample[] {
   const all = Object.entries(paths).flatMap(([path, operations]) =>
     Object.entries(operations).flatMap(([method, operation]) => {
@@ -32,7 +32,7 @@ export function apiExamples({ tags, paths }: OpenApiDocument): ApiExample[] {
   return tags.flatMap(({ name }) => all.filter(({ group }) => group === name))
 }
 
-/** A cluster of one node, so that members can be changed, too. */
+/** Starts a one-node cluster rather than a standalone node, so that the examples that change members work too. */
 export async function startNewSystem(t: Test): Promise<Daemon> {
   const [daemon] = await makeCluster({
     directory: temporaryDirectory(t),

@@ -160,6 +160,7 @@ t.test('the example configuration and the commands that the manual gives for it'
   writeFileSync(join(directory, 'cluster.yaml'), example.replaceAll(SECRET_PATH, secretFile))
   const block = bashBlocks('docs/cluster.md').find(text => text.includes('--check')) ?? ''
   const lines = block.replaceAll(SECRET_PATH, secretFile).split('\n')
+  // If the manual lacks a line, the shell command `false` takes its place and fails the test.
   const makeSecret = lines.find(line => line.includes('head -c 32')) ?? 'false'
   const check = lines.find(line => line.includes('--check')) ?? 'false'
   const checkResult = await runBash(`set -e; ${DEFINE_IPAM}; ${makeSecret}\n${check}`, {
@@ -185,7 +186,8 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
   const directory = temporaryDirectory(t)
   const ports = await freePorts(7)
   const proxyAddress = `127.0.0.1:${ports[6]}`
-  const host = (node: string, from: number) => `127.0.0.1:${ports[Number(node) - 1 + from]}`
+  // Ports 0 to 2 of the list are for Raft, and 3 to 5 for HTTP.
+  const host = (node: string, offset: number) => `127.0.0.1:${ports[Number(node) - 1 + offset]}`
   // Only paths and host names differ from the documentation.
   const localize = (text: string) =>
     text
@@ -199,9 +201,9 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
   const configFile = join(directory, 'cluster.yaml')
   writeFileSync(configFile, blockWith('docs/cluster.md', 'yaml', 'nodes:'))
   const [, makeSecret] = blockWith('docs/cluster.md', 'bash', 'head -c 32').split('\n')
-  const certificates = blockWith('docs/security.md', 'bash', 'openssl req')
-  const made = await runBash(`set -e; ${makeSecret}\n${certificates}`, { directory })
-  t.equal(made.exitCode, 0, made.errors)
+  const makeCertificates = blockWith('docs/security.md', 'bash', 'openssl req')
+  const setupResult = await runBash(`set -e; ${makeSecret}\n${makeCertificates}`, { directory })
+  t.equal(setupResult.exitCode, 0, setupResult.errors)
 
   const password = 'only for this test 1'
   const daemons = ['1', '2', '3'].map(
@@ -216,13 +218,13 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
   endWithTest(t, daemons)
   for (const daemon of daemons) daemon.start()
 
-  const balancer = blockWith('docs/deploy.md', 'bash', 'IPAM_FRONT=')
-  const hasBalancer = spawnSync('haproxy', ['-v']).status === 0
-  if (hasBalancer) {
-    const certificate =
-      balancer.split('\n').find(line => line.includes('cat server.pem')) ?? 'false'
-    t.match(await runBash(certificate, { directory }), { exitCode: 0 })
-    const variables = [...balancer.matchAll(/^(IPAM_\w+)=(.*)$/gm)].map(([, name, value]) => [
+  const balancerScript = blockWith('docs/deploy.md', 'bash', 'IPAM_FRONT=')
+  const hasHaproxy = spawnSync('haproxy', ['-v']).status === 0
+  if (hasHaproxy) {
+    const makeProxyCertificate =
+      balancerScript.split('\n').find(line => line.includes('cat server.pem')) ?? 'false'
+    t.match(await runBash(makeProxyCertificate, { directory }), { exitCode: 0 })
+    const variables = [...balancerScript.matchAll(/^(IPAM_\w+)=(.*)$/gm)].map(([, name, value]) => [
       name,
       value,
     ])
@@ -231,7 +233,7 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
     const haproxy = spawn('haproxy', ['-db', '-f', file], { env, stdio: 'ignore' })
     t.teardown(() => haproxy.kill())
   }
-  const server = hasBalancer ? `https://${proxyAddress}` : daemons[0]?.url
+  const server = hasHaproxy ? `https://${proxyAddress}` : daemons[0]?.url
   const ipam = (line: string) =>
     runBash(`${DEFINE_IPAM}; export HOME=${directory} IPAM_PASSWORD='${password}'; ${line}`)
   await until('the admin can sign in', async () => {

@@ -60,6 +60,7 @@ async function checkWithoutMajority(
   const shortTimeout = { headers: { 'request-timeout': '1' } }
   const read = await call(survivor.url, path, shortTimeout)
   t.equal(read.status, 503, 'a linearizable read is refused')
+  // The outcome 'known' means that the request had no effect; 'unknown', that it may still be applied.
   t.match(read.body, { code: 503, outcome: 'known' })
   t.ok(read.headers.get('retry-after'), 'with a Retry-After header')
 

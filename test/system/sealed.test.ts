@@ -80,6 +80,7 @@ t.test('no log, state or backup has a signing key or the mail password in plaint
     t.ok(bytes.includes(MAIL_USER), 'a non-secret value is found, so the search works')
   for (const daemon of daemons) {
     const { keys, mailPassword } = secretsOf(daemon)
+    // `open` decrypts. Its second argument is not a password, but a label for what the secret is used for.
     t.equal(sealer.open(mailPassword, SMTP_PASSWORD), MAIL_PASSWORD)
     t.ok(keys.length > 0)
     for (const { id, secret } of keys) {

@@ -16,6 +16,7 @@ const columns: readonly Column<Member>[] = [
   { title: 'NODE', value: member => member.node_id },
   { title: 'ADDRESS', value: member => member.addr },
   { title: 'ROLE', value: member => member.role },
+  // A match index of 0 means that the member has no log entries yet, so it lacks all of them.
   { title: 'LAG', value: ({ match_index, lag }) => (match_index === 0 ? 'all' : lag) },
   { title: 'PROGRAM', value: member => programOf(member), optional: true },
   {
@@ -59,17 +60,19 @@ function clockWarnings({ clock }: ClusterStatusAnswer): string[] {
   return isSkewed || clock.standstill_seconds > 0 ? [describeClock(clock)] : []
 }
 
-/** `1.2.0 (commands 2)` */
+/** The member's release and command version, such as `1.2.0 (commands 2)`. */
 function programOf({ program, command_version }: Member): string | null {
   return command_version == null ? null : `${program || '?'} (commands ${command_version})`
 }
 
-const conflicts = { forgot: 'disk put back', 'another-history': 'another history' } as const
+/** `forgot`: the disk was rolled back to an older copy. `another-history`: it has entries that this cluster lacks. */
+const conflictLabels = { forgot: 'disk put back', 'another-history': 'another history' } as const
 
+/** null for a healthy member. `held` is the reason why the member's promotion or removal has to wait. */
 function stateOf(member: Member): string | null {
   const { leaving, replaces, active, held, history_conflict: conflict } = member
   const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : null
-  if (state === null && conflict != null) return conflicts[conflict]
+  if (state === null && conflict != null) return conflictLabels[conflict]
   if (state === null && active === false) return 'silent'
   return held == null ? state : `${state ?? 'joins'} (held: ${held})`
 }

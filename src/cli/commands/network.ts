@@ -1,4 +1,4 @@
-// ipam network: add, list, show, stats, delete.
+// ipam network: add, list, show, stats, delete. `reshapeCommands` adds resize, split, merge and move.
 import { Command } from 'commander'
 import type { NetworkAnswer } from '../api.js'
 import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
@@ -8,6 +8,7 @@ import { commaSeparated, wholeNumber } from '../parse.js'
 import { namedNetwork, PATH, pathOf } from './named-network.js'
 import { reshapeCommands } from './network-forms.js'
 
+/** `wide`: shown only with `-o wide`. In a narrow terminal, `text` columns are cut and `optional` ones dropped. */
 const columns: readonly Column<NetworkAnswer>[] = [
   { title: 'ID', value: network => network.id },
   { title: 'CIDR', value: network => network.cidr },
@@ -27,6 +28,7 @@ export function networkCommand(io: ProcessIo): Command {
     ['show', '', 'show one network'],
     ['stats', '/stats', 'how full a network is'],
   ] as const) {
+    // `namedNetwork` adds the <id|cidr> argument and --vrf.
     const command = namedNetwork(clientOptions(new Command(name)).description(description))
     network.addCommand(
       command.action(async (name: string, { vrf }: { vrf?: string }) => {
@@ -54,15 +56,15 @@ function addCommand(io: ProcessIo): Command {
   return command.action(async (cidr: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
     const { parent, vrf } = options
-    const isByCidr = parent?.includes('/') === true
+    const isParentCidr = parent?.includes('/') === true
     const body = {
       cidr,
       parent: parent && (await networkId(client, parent, vrf)),
       prefix_length: options.prefixLength,
       description: options.description,
       tags: options.tags,
-      // A child is in the VRF of its parent.
-      vrf: isByCidr ? undefined : vrf,
+      // If the parent is given as a CIDR, --vrf only says where to look it up. The child gets its parent's VRF.
+      vrf: isParentCidr ? undefined : vrf,
       hold_hours: options.holdHours,
     }
     const answer = await client.call<NetworkAnswer>({ method: 'POST', path: PATH, body })

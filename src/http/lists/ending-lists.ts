@@ -9,6 +9,7 @@ import { nextUrl } from './lists.js'
 type ExpiryCursor = { readonly expiresMs: number; readonly id: number }
 type Expiring = { readonly id: number; readonly expiresMs: number | null }
 
+/** The query parameters for listing by expiry. */
 export const endingParameters = {
   sort: Type.Optional(
     Type.String({
@@ -30,17 +31,20 @@ export type EndingQuery = {
   readonly cursor?: string
 }
 
-/** @param page returns items expiring by `untilMs`, sorted by (expiresMs, id) @throws ApiError 400 */
+/**
+ * @param readPage returns items that expire at or before `untilMs`, sorted by (expiresMs, id)
+ * @throws ApiError 400
+ */
 export function answerByExpiry<Item extends Expiring>(
   call: Call,
   query: EndingQuery,
-  page: (untilMs: number, after: ExpiryCursor | null, limit: number) => readonly Item[],
+  readPage: (untilMs: number, after: ExpiryCursor | null, limit: number) => readonly Item[],
   render: (item: Item) => string,
 ): Answer {
   const { limit = call.app.options.pageLimit, cursor, expires_before: before } = query
   const untilMs =
     before === undefined ? Number.MAX_SAFE_INTEGER : beginOf('expires_before', before) - 1
-  const items = page(untilMs, cursor === undefined ? null : parseCursor(cursor), limit + 1)
+  const items = readPage(untilMs, cursor === undefined ? null : parseCursor(cursor), limit + 1)
   const pageItems = items.slice(0, limit)
   const last = pageItems.at(-1)
   const next =

@@ -2,7 +2,7 @@
 import type { Call } from '../call.js'
 import { visitInSlices } from './slices.js'
 
-/** Items sorted without yielding. */
+/** How many items are sorted in one go, without yielding. */
 const RUN_LENGTH = 64
 const MERGE_STEPS_PER_YIELD = 32
 

@@ -34,6 +34,7 @@ export function readLists(document: unknown, rows: Rows): void {
   )
 }
 
+/** Adds every list of records in `value` to `lists`. `key` is the name that `value` has in its parent. */
 function collect(key: string, value: unknown, depth: number, lists: Lists): void {
   // Ansible's `vars` name the servers that a group uses, not its members.
   if (typeof value !== 'object' || value === null || depth > DEPTH_MAX || key === 'vars') return
@@ -62,14 +63,16 @@ function recordsIn(value: unknown): JsonObject[] {
   if (Array.isArray(value)) return value.some(isRecord) ? value.filter(isObject) : []
   if (!isObject(value)) return []
   const entries = Object.entries(value)
-  const isByName =
-    entries.every(([, one]) => !one || isObject(one)) &&
-    entries.some(([name, one]) => isAddressText(name) || (name !== 'vars' && hasAddressKey(one)))
-  return isByName
-    ? entries.map(([name, one]) => ({
+  const isKeyedByName =
+    entries.every(([, child]) => !child || isObject(child)) &&
+    entries.some(
+      ([name, child]) => isAddressText(name) || (name !== 'vars' && hasAddressKey(child)),
+    )
+  return isKeyedByName
+    ? entries.map(([name, child]) => ({
         name,
         ...(isAddressText(name) ? { ip: name } : {}),
-        ...(one as object),
+        ...(child as object),
       }))
     : []
 }
@@ -82,26 +85,30 @@ function plainAddressesIn(key: string, value: object): JsonObject[] {
   if (key === '' && hasAddressKey(value)) return [value as JsonObject]
   if (meaning !== 'address' && meaning !== 'network' && key !== 'hosts') return []
   const entries = Object.entries(value)
-  if (hasAddressKey(value) || !entries.every(([, one]) => isAddressText(one))) return []
+  if (hasAddressKey(value) || !entries.every(([, child]) => isAddressText(child))) return []
   return entries.map(([name, ip]) => (Array.isArray(value) ? { ip } : { name, ip }))
 }
 
 const isAddressText = (value: unknown) => typeof value === 'string' && STARTS_AS_ADDRESS.test(value)
+/** Whether a column of this name identifies what a table lists, as "ip" or "network" does. */
 const isKeyColumn = (name: string) => keyMeanings.has(meaningOf(name) as Meaning)
 
+/** Whether the value is an object with an address under such a name. */
 function hasAddressKey(value: unknown): boolean {
   return (
     isObject(value) &&
-    Object.entries(value).some(([name, one]) => isAddressText(one) && isKeyColumn(name))
+    Object.entries(value).some(([name, child]) => isAddressText(child) && isKeyColumn(name))
   )
 }
 
+/** Whether the value can be a table row: an object with an address, or a key column that is not a list of objects. */
 function isRecord(value: unknown): boolean {
   return (
     isObject(value) &&
     Object.entries(value).some(
-      ([name, one]) =>
-        isAddressText(one) || (isKeyColumn(name) && !(Array.isArray(one) && one.some(isObject))),
+      ([name, child]) =>
+        isAddressText(child) ||
+        (isKeyColumn(name) && !(Array.isArray(child) && child.some(isObject))),
     )
   )
 }

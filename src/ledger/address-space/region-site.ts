@@ -31,7 +31,7 @@ function lowestAmong(
   searchGap: GapSearch,
 ): bigint | null {
   let from = first
-  let index = indexEndingFrom(siblings, from)
+  let index = indexEndingAtOrAfter(siblings, from)
   while (from <= last) {
     const next = siblings[index]
     const isBeyond = next === undefined || next.range.first > last
@@ -54,8 +54,9 @@ function lowestInside(node: NetworkNode, { first, last }: AddressRange): bigint 
     first: first < node.range.first ? node.range.first : first,
     last: last < node.range.last ? last : node.range.last,
   }
+  // A region may include its parent's first and last address (the edges), so they count as free during the search.
   return withEdgesFree(node, ({ children, space }) => {
-    // The node's lowest free /24 is in the first gap that extends that far; earlier gaps have none.
+    // Gaps are searched in address order, so the first one that reaches the end of the lowest free /24 contains it.
     const lowestFree = space.firstBlockFrom(within.first, SITE_SIZE_LOG2)
     const searchGap: GapSearch = gap =>
       lowestFree !== null && lowestFree + SITE_SIZE - 1n <= gap.last ? lowestFree : null
@@ -74,7 +75,7 @@ function lowestOutside(gap: AddressRange, nextTaken: NextTaken): bigint | null {
 }
 
 /** Index of the first sibling that ends at or after the address. */
-function indexEndingFrom(siblings: readonly NetworkNode[], address: bigint): number {
+function indexEndingAtOrAfter(siblings: readonly NetworkNode[], address: bigint): number {
   const after = indexAfter(siblings, address)
   const before = siblings[after - 1]
   return before !== undefined && before.range.last >= address ? after - 1 : after

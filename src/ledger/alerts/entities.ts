@@ -19,8 +19,8 @@ export const Alert = record({
   /** The network's CIDR, or the allocation's addresses as text. */
   subject: text,
   /**
-   * Depends on `kind`. utilization: hundredths of a percent; expiry: the time in ms since 1970; conflict: the MAC
-   * count.
+   * The measured value, by `kind`. utilization: hundredths of a percent; expiry: the expiry time in ms since 1970;
+   * conflict: the number of MACs.
    */
   figure: number,
   raisedMs: time,

@@ -55,7 +55,7 @@ export const Settings = record({
   smtpHost: maybe(text),
   smtpPort: number,
   smtpUser: maybe(text),
-  /** Encrypted if the cluster has a secret (`isSealed`), otherwise plaintext. */
+  /** Encrypted if the cluster has a secret, otherwise plaintext. `isSealed` tells which. */
   smtpPassword: secret(maybe(text)),
   /** Log index at which the password was set; null = there is none. */
   smtpPasswordRevision: maybe(number),

@@ -1,4 +1,5 @@
-// Creates placement strategies by name. Three of them are stateless and only query the free space.
+// Creates a pool's placement strategy, which chooses its next block. Three strategies are stateless and only query the
+// free space.
 import type { PlacementStrategy } from '../entities.js'
 import { BestFit } from './best-fit.js'
 import type { BlockChoice, MakeBlockChoice } from './block-choice.js'
@@ -14,6 +15,7 @@ const STATELESS: Record<StatelessStrategy, (space: FreeSpace, sizeLog2: number) 
 
 type StatelessStrategy = Exclude<PlacementStrategy, 'best' | 'least_recently_released'>
 
+/** @param ended the network's released or expired claims */
 export const makeBlockChoice: MakeBlockChoice = (space, strategy, ended) => {
   if (strategy === 'best') return new BestFit(space)
   if (strategy === 'least_recently_released') return new LeastRecentlyReleased(space, ended)
@@ -25,6 +27,7 @@ function statelessChoice(space: FreeSpace, strategy: StatelessStrategy): BlockCh
   return {
     strategy,
     choose: sizeLog2 => choose(space, sizeLog2),
+    // Released or expired claims are not recorded, so the undo function that `ended` returns does nothing.
     ended: () => () => {},
     remembers: () => false,
     close: () => {},

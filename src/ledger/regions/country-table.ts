@@ -27,7 +27,7 @@ export class CountryTable {
   load(countries: readonly Country[] | null): void {
     this.edited = countries !== null
     this.byId = new Map((countries ?? defaultCountries).map(country => [country.id, country]))
-    this.index()
+    this.rebuildByX()
   }
 
   /** In id order. */
@@ -35,7 +35,7 @@ export class CountryTable {
     return [...this.byId.values()].sort((a, b) => a.id - b.id)
   }
 
-  /** O(1). */
+  /** The country whose range includes this X. O(1). */
   ofX(x: number): Country | null {
     return this.byX[x] ?? null
   }
@@ -59,15 +59,15 @@ export class CountryTable {
   /** Adds or replaces a country. Its X range must not overlap another's. */
   put(country: Country): void {
     this.byId.set(country.id, country)
-    this.index()
+    this.rebuildByX()
   }
 
   delete(id: number): void {
     this.byId.delete(id)
-    this.index()
+    this.rebuildByX()
   }
 
-  private index(): void {
+  private rebuildByX(): void {
     this.byX = Array.from({ length: OCTET_VALUES }, () => null)
     for (const country of this.byId.values()) {
       this.byX.fill(country, country.xFirst, country.xLast + 1)

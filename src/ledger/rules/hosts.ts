@@ -21,6 +21,7 @@ const HOSTNAME_CHARACTERS_MAX = 253
 /** Labels between dots (RFC 1123, 2.1): letters, digits and hyphens, no hyphen first or last. */
 const HOSTNAME = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/
 
+/** A host and the region it is in. */
 export type HostPlace = { readonly allocation: Allocation; readonly region: NetworkNode }
 
 /** Lowercases the names and assigns them the lowest free addresses, in order. */
@@ -139,7 +140,7 @@ function readNames(hostnames: readonly string[]): readonly string[] | Decision {
   return names
 }
 
-/** Up to `count` addresses. */
+/** The network's lowest free addresses, at most `count` of them. */
 function lowestFree(node: NetworkNode, count: number): bigint[] {
   const addresses: bigint[] = []
   for (const { first, last } of freeAddresses(node, 0n, count)) {

@@ -35,20 +35,21 @@ export function splitNetwork(context: CommandContext, command: Command<'network.
   const { family, first, prefixLength, subnet } = network
   const refused = checkPrefixLength(command.prefixLength, addressBits(family))
   if (refused !== null) return refused
-  const bits = command.prefixLength - prefixLength
-  if (bits < 1 || 2 ** bits > SPLIT_PARTS_MAX)
+  const addedBits = command.prefixLength - prefixLength
+  if (addedBits < 1 || 2 ** addedBits > SPLIT_PARTS_MAX)
     return invalid(
       'prefix_length',
       command.prefixLength,
       `must make 2 to ${SPLIT_PARTS_MAX} parts of a /${prefixLength}`,
     )
   const size = 1n << BigInt(addressBits(family) - command.prefixLength)
-  // Every part keeps a link-local gateway.
+  // Only the part that contains the gateway keeps it. All parts keep a link-local one, for which `gatewayOf` is null.
   const gateway = gatewayOf(network)
-  const targets = Array.from({ length: 2 ** bits }, (_, index) => {
+  const targets = Array.from({ length: 2 ** addedBits }, (_, index) => {
     const cidr = { family, first: first + BigInt(index) * size, prefixLength: command.prefixLength }
     const hasGateway = gateway === null || containsAddress(cidr, gateway)
     const facet = subnet && { ...subnet, gateway: hasGateway ? subnet.gateway : null }
+    // The first part keeps the network's id; 0 marks a new network.
     return { ...network, ...cidr, subnet: facet, id: index === 0 ? network.id : 0 }
   })
   const networks = refit(context, [node], targets)
@@ -102,6 +103,7 @@ export function moveNetwork(context: CommandContext, command: Command<'network.m
   const vrf = context.vrfs.named(command.vrf)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: command.vrf })
   if (vrf.id === network.vrfId) return answer({ type: 'network', network })
+  // In the target VRF: a network with the same CIDR, and at most one network inside it. Either blocks the move.
   const { exact, inside } = surroundingsOf(context.space, vrf.id, network, 1)
   const obstacle = exact ?? inside[0]
   if (obstacle !== undefined) return networkInTheWay(network, obstacle)

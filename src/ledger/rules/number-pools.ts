@@ -72,7 +72,7 @@ export function updateNumberPool(
   return poolResult(context, pool)
 }
 
-/** Releases the pool's numbers. If there are too many, the rest stay taken until the `sweep` command releases them. */
+/** Releases up to `ENDED_AT_ONCE_MAX` of the pool's numbers. The rest stay taken until a later `sweep` command. */
 export function deleteNumberPool(
   context: CommandContext,
   command: Command<'number-pool.delete'>,
@@ -105,6 +105,7 @@ function poolResult(context: CommandContext, pool: NumberPool): Decision {
   })
 }
 
+/** The format is the type (0, 1 or 2) of a route target (RT) or route distinguisher (RD), as in RFC 4364. */
 function checkFormat({ kind, format }: Command<'number-pool.create'>): Decision | null {
   switch (kind) {
     case 'rt':
@@ -119,7 +120,10 @@ function checkFormat({ kind, format }: Command<'number-pool.create'>): Decision 
   }
 }
 
-/** Call after `checkFormat`. */
+/**
+ * The administrator is the AS number or IPv4 address before the colon of a route target or distinguisher. In a VLAN
+ * pool it is the optional name of the VLAN domain. Call after `checkFormat`.
+ */
 function checkAdministrator(command: Command<'number-pool.create'>): Decision | null {
   const { kind, format, administrator } = command
   const field = 'admin_value'

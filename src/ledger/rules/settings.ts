@@ -13,7 +13,7 @@ import { changesNothing } from './no-change.js'
 const PORT_MAX = 65_535
 const USER_CHARACTERS_MAX = 255
 const PASSWORD_CHARACTERS_MAX = 512
-/** Allows for four UTF-8 bytes per character. */
+/** The limit for an encrypted ("sealed") password. Allows for four UTF-8 bytes per character. */
 const SEALED_PASSWORD_CHARACTERS_MAX = sealedLength(4 * PASSWORD_CHARACTERS_MAX)
 /** Ten years. */
 const RETENTION_DAYS_MAX = 3650
@@ -28,13 +28,14 @@ export function updateSettings(
 ): Decision {
   const { catalogue, timeMs, revision } = context
   const old = catalogue.settings()
-  const before = catalogue.storedSettings()
+  // Unlike `old`, which falls back to the defaults, this is null if the settings were never changed.
+  const stored = catalogue.storedSettings()
   const settings = { ...applyChanges(old, command.set, revision), updatedMs: timeMs, revision }
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkSettings(settings)
   if (refused !== null) return refused
   if (changesNothing(context, old, settings)) return settingsResult(old)
   catalogue.saveSettings(settings)
-  const images = [before && imageOf(Settings, before), imageOf(Settings, settings)] as const
+  const images = [stored && imageOf(Settings, stored), imageOf(Settings, settings)] as const
   context.record('settings.updated', 'settings', SETTINGS_ID, ...images)
   return settingsResult(settings)
 }

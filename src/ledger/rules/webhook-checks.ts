@@ -1,4 +1,4 @@
-// Validates a webhook's fields. The URL's destination is checked on each delivery instead.
+// Validates a webhook's fields. Whether the URL's host is allowed is not checked here, but on each delivery.
 import { isSealed, sealedLength } from '../sealed.js'
 import { EVENTS_OF_WEBHOOK_MAX } from '../webhooks/commands.js'
 import { type Webhook, webhookEvents } from '../webhooks/entities.js'
@@ -9,7 +9,7 @@ import { type Decision, invalid } from './decision.js'
 const URL_CHARACTERS_MAX = 500
 const DESCRIPTION_CHARACTERS_MAX = 500
 const SECRET_CHARACTERS_MAX = 200
-/** Allows for four UTF-8 bytes per character. */
+/** The limit for an encrypted ("sealed") secret. Allows for four UTF-8 bytes per character. */
 const SEALED_SECRET_CHARACTERS_MAX = sealedLength(4 * SECRET_CHARACTERS_MAX)
 
 /** Scheme and authority, and what follows them (RFC 3986, 3). */

@@ -6,14 +6,14 @@ import type { HardState, Index, Term } from '../core/index.js'
 import { getUint64, putUint64, viewOf } from '../entry-codec.js'
 import type { LogPoint } from './group-codec.js'
 
-/** The last compacted entry and its chained CRC. */
+/** The last compacted entry. Its `crc` is chained: it covers all entries up to and including this one. */
 export type CompactionMark = LogPoint & { readonly timeMs: number }
 
 export type Head = {
   /** UUID of the data directory in which the log was created. */
   readonly dataUuid: string
   readonly hardState: HardState
-  /** The last entry, or the compaction mark if the log is empty. A scan that ends earlier reveals a lost tail. */
+  /** The last entry, or the compaction mark if the log is empty. If the stored log ends earlier, its tail was lost. */
   readonly last: LogPoint
   readonly compacted: CompactionMark
 }

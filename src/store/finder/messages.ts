@@ -13,8 +13,10 @@ import type {
   RegionDayQuery,
 } from '../reads.js'
 
+/** Asks for the number of allocations and releases per day. */
 export type DayQuery = {
   readonly networkId: number | null
+  /** Days since 1970-01-01, as is `toDay`. */
   readonly fromDay: number
   readonly toDay: number
 }
@@ -37,15 +39,18 @@ export type Answers = {
   regionDays: readonly RegionDay[]
 }
 
-/** `answer` is null if the index has not caught up yet. `isTidy` means no cleanup remains. */
 export type Reply = {
+  /** null if the index has not caught up yet, or if there was no question. */
   readonly answer: Answers[keyof Answers] | null
+  /** Whether the index has caught up with the state. */
   readonly isCurrent: boolean
+  /** Whether the index has no cleanup left to do. */
   readonly isTidy: boolean
+  /** Progress in building the index. */
   readonly percent: number
 }
 
-/** A null `question` only updates the index for one time slice. `cancelFlag[0]` is set to 1 to cancel the query. */
+/** With a null `question`, the finder only indexes for one time slice. Set `cancelFlag[0]` to 1 to cancel. */
 export type FinderRequest = {
   readonly question: FinderQuery | null
   readonly cancelFlag: Int32Array
@@ -55,7 +60,7 @@ export type FinderRequest = {
 export interface FinderPort {
   /** The caller must first commit the state's open transaction. */
   call(request: FinderRequest): Promise<Reply>
-  /** Resolves once the state is no longer in use. */
+  /** Resolves once the finder no longer uses the state's database. */
   close(): Promise<void>
 }
 
@@ -65,6 +70,7 @@ export type FinderPaths = {
   readonly finderPath: string
 }
 
+/** Messages to and from the worker thread. The number `call` pairs a reply with its request. */
 export type ToFinder =
   | { readonly type: 'call'; readonly call: number; readonly request: FinderRequest }
   | { readonly type: 'stop' }

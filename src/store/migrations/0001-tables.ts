@@ -22,6 +22,10 @@ const allocationColumns = `
   held_until_ms INTEGER,
   revision INTEGER NOT NULL`
 
+/**
+ * In `sessions`, `start` counts the runs of a node, and `awaited_from` is the lowest sequence number of a command whose
+ * outcome the node still awaits. In `changes`, n numbers the changes made by one command, from 0.
+ */
 export const tables0001 = `
 PRAGMA application_id = ${APPLICATION_ID};
 

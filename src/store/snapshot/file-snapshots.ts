@@ -34,13 +34,16 @@ export type FileSnapshotsDependencies = {
   readonly room: DiskSpace
 }
 
+/** `PointStep` covers the steps of updating CURRENT. 'change-over' comes last, before the new state is put to use. */
 export type InstallStep = 'make-folder' | 'move-file' | 'open' | PointStep | 'change-over'
 
 export class FileSnapshots {
   readonly #directory: string
   readonly #dependencies: FileSnapshotsDependencies
   readonly #closing = new AbortController()
+  /** The cached snapshot for sending, which may still be being copied. */
   #taken: Promise<TakenSnapshot> | null = null
+  /** The snapshot being received. */
   #sink: FileSink | null = null
   #cancelDrop: () => void = () => {}
 
@@ -98,7 +101,7 @@ export class FileSnapshots {
     }
   }
 
-  /** @returns the path of the verified file in its folder */
+  /** Moves the received, verified file into a new state folder. @returns its new path */
   async #move(mark: SnapshotMark): Promise<string> {
     const sink = this.#sink
     assert(sink?.isVerified === true, 'a snapshot is verified before it is installed')

@@ -10,6 +10,7 @@ import type { Branch } from '../networks/tree'
 /** There may be thousands of siblings, so only the nearest are listed. */
 const SHOWN_MAX = 50
 
+/** `branch` is the current network, as a node in the tree of networks. */
 type Props = { readonly branch: Branch }
 
 /** A menu of sibling networks. `[` and `]` go to the previous and next network. */

@@ -28,6 +28,7 @@ export function usePages(branch: Branch): Pages {
   const { data: scan = emptyScan } = useQuery({
     queryKey: ['addresses', network.id, 'pages'],
     queryFn: ({ signal }) => findPages(network, signal),
+    // Only a network larger than one page is split into pages.
     enabled: isPaged(network),
     structuralSharing: false,
   })
@@ -58,6 +59,7 @@ async function findPages(network: Network, signal: AbortSignal): Promise<PageSca
     const count = remaining < CHUNK_SIZE ? remaining : CHUNK_SIZE
     const path: string = `api/v1/networks/${id}/addresses?from=${formatAddress(version, from)}&count=${count}`
     const chunk: NetworkAddresses = await call<NetworkAddresses>('GET', path, undefined, { signal })
+    // For a network of up to 65,536 addresses, the response already has the free count of every page.
     if (chunk.pages) return { filled: nonEmptyPages(network, chunk.pages), free: chunk.pages }
     for (const { ip } of chunk.taken) filled.add(pageOf(network, parseAddress(ip)?.value ?? from))
     const next: bigint | undefined =

@@ -14,8 +14,9 @@ export type User = {
   readonly last_login: string | null
 }
 
-/** Translation keys for each role's name and, below, for what it may do. */
+/** Translation keys for each role's name. */
 export const roleNames = { admin: 'roleAdmin', manager: 'roleManager', user: 'roleUser' } as const
+/** Translation keys for what each role may do. */
 export const roleMeanings = {
   admin: 'mayAll',
   manager: 'mayChange',
@@ -26,6 +27,7 @@ const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: ['user
 
 export type NewUser = Pick<User, 'username' | 'email' | 'role'> & { readonly password: string }
 
+/** Creates the user. */
 export async function invite(user: NewUser): Promise<void> {
   await call('POST', 'api/users', user)
   await refresh()

@@ -1,4 +1,6 @@
 // Tests which peers a node accepts, given the founding members and the current member list (the "address book").
+// The founders are nodes 1, 2 and 3. An `emptyPeer` has an empty log; a `begunPeer` has already bootstrapped.
+// `dataUuid` identifies a node's data directory, and `dataOf` gives the one it is expected to have.
 import t from 'tap'
 import { judgePeer } from '../../../src/raft/beginning/cluster-policy.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
@@ -7,12 +9,14 @@ import { begunPeer, dataOf, emptyPeer, membersOf } from './beginning-support.js'
 
 type Row = {
   readonly title: string
+  /** Whether our node has bootstrapped. Default: true. */
   readonly begun?: boolean
   readonly book?: readonly { nodeId: NodeId; dataUuid: string | null }[]
   readonly removed?: NodeId
   /** The command version that the cluster's state has reached. */
   readonly version?: number
   readonly peer: NodeIdentity
+  /** The expected refusal; null if the peer is accepted. */
   readonly code: string | null
 }
 
@@ -20,7 +24,7 @@ const BOOK = [1, 2, 4].map(nodeId => ({ nodeId, dataUuid: dataOf(nodeId) }))
 
 const ROWS: readonly Row[] = [
   { title: 'before bootstrap any peer is accepted', begun: false, peer: emptyPeer(9), code: null },
-  { title: 'a founder with its data is known', peer: emptyPeer(2), code: null },
+  { title: 'a founder with its data is accepted', peer: emptyPeer(2), code: null },
   {
     title: 'a founder with a new disk is refused',
     peer: emptyPeer(2, { dataUuid: 'new-disk' }),
@@ -33,19 +37,19 @@ const ROWS: readonly Row[] = [
     code: 'unknown-node',
   },
   {
-    title: 'the member list overrides the founding members: a node added since is accepted',
+    title: 'the member list overrides the founding members: a node added later is accepted',
     book: BOOK,
     peer: begunPeer(4),
     code: null,
   },
   {
-    title: 'a node added since with a new disk is refused',
+    title: 'a node that was added later is refused if it has a new disk',
     book: BOOK,
     peer: begunPeer(4, { dataUuid: 'new-disk' }),
     code: 'other-data',
   },
   {
-    title: 'a node that was added and never met may show any data directory',
+    title: 'a node that was added but has never connected may have any data directory',
     book: [...BOOK, { nodeId: 5, dataUuid: null }],
     peer: emptyPeer(5, { dataUuid: 'whatever' }),
     code: null,
@@ -64,14 +68,14 @@ const ROWS: readonly Row[] = [
     code: null,
   },
   {
-    title: 'a program that cannot apply what the state holds is refused, member or not',
+    title: "a peer with an older command version than the state's is refused, even a member",
     book: BOOK,
     peer: { ...begunPeer(2), commandVersion: 1 },
     version: 2,
     code: 'program-too-old',
   },
   {
-    title: 'a program that can apply what the state holds is accepted',
+    title: "a peer with the state's command version is accepted",
     book: BOOK,
     peer: { ...begunPeer(2), commandVersion: 2 },
     version: 2,
@@ -87,11 +91,11 @@ const ROWS: readonly Row[] = [
 
 for (const row of ROWS)
   t.test(row.title, async t => {
-    const begun = row.begun === false ? null : membersOf([1, 2, 3])
+    const founders = row.begun === false ? null : membersOf([1, 2, 3])
     const addressBook = {
       members: () => row.book ?? null,
       isRemoved: (nodeId: NodeId) => nodeId === row.removed,
       commandVersion: () => row.version ?? 1,
     }
-    t.equal(judgePeer(begun, addressBook, row.peer)?.code ?? null, row.code)
+    t.equal(judgePeer(founders, addressBook, row.peer)?.code ?? null, row.code)
   })

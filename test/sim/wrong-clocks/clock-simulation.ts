@@ -11,14 +11,14 @@ const ROUNDS = 8
 /** Long enough for a new leader to be elected and for the cluster's time to follow clocks that stay wrong. */
 const SETTLED_MS = 3 * MINUTE_MS
 const LEASE_MIN_MS = 10 * MINUTE_MS
-const leaps = [MINUTE_MS, 9 * MINUTE_MS, 3 * HOUR_MS, 30 * DAY_MS] as const
+const JUMP_SIZES_MS = [MINUTE_MS, 9 * MINUTE_MS, 3 * HOUR_MS, 30 * DAY_MS] as const
 
 export class ClockSimulation {
   readonly #seed: number
   readonly #random: () => number
-  readonly #counts: Record<string, number> = {}
+  readonly #faultCounts: Record<string, number> = {}
   readonly #trace: WorldTrace
-  #atMostOneWasWrong = true
+  #atMostOneClockWasWrong = true
   #world!: ClockWorld
   #leases!: LeaseWatch
 
@@ -49,35 +49,37 @@ export class ClockSimulation {
       trace: this.#trace.lines,
       events: {},
       checks: { 'leases timed': this.#leases?.count ?? 0 },
-      faults: this.#counts,
+      faults: this.#faultCounts,
     }
   }
 
   async #round(): Promise<void> {
     const leaseMs = LEASE_MIN_MS * (1 + Math.floor(this.#random() * 3))
+    // Create a lease and watch when it ends.
     await this.#leases.give(leaseMs)
-    if (this.#random() < 0.5) this.#leap()
+    if (this.#random() < 0.5) this.#jumpClocks()
     else await this.#freezeNodes()
     await this.#leases.run(SETTLED_MS)
     await this.#checkClusterTime()
   }
 
-  /** A single wrong clock must not move the cluster's time. */
+  /** As long as no two clocks have been wrong at once, the cluster's time must be within `ERROR_MS` of true time. */
   async #checkClusterTime(): Promise<void> {
     const { nodes } = this.#world.cluster
-    this.#atMostOneWasWrong &&= nodes.filter(({ wallOffsetMs }) => wallOffsetMs !== 0).length <= 1
+    this.#atMostOneClockWasWrong &&=
+      nodes.filter(({ wallOffsetMs }) => wallOffsetMs !== 0).length <= 1
     const errorMs = await this.#world.errorMs()
-    if (this.#atMostOneWasWrong && Math.abs(errorMs) > ERROR_MS)
+    if (this.#atMostOneClockWasWrong && Math.abs(errorMs) > ERROR_MS)
       this.#leases.findings.push(`time is ${errorMs / MINUTE_MS} min off, and one clock is`)
   }
 
-  #leap(): void {
+  #jumpClocks(): void {
     const nodes = this.#pickNodes()
-    const size = leaps[Math.floor(this.#random() * leaps.length)] ?? 0
-    const leapMs = this.#random() < 0.5 ? size : -size
+    const size = JUMP_SIZES_MS[Math.floor(this.#random() * JUMP_SIZES_MS.length)] ?? 0
+    const jumpMs = this.#random() < 0.5 ? size : -size
     const ids = nodes.map(({ nodeId }) => nodeId)
-    this.#world.setClocks(leapMs, ids)
-    this.#count(`clocks off on ${ids.length} nodes`, `${ids}: ${leapMs / MINUTE_MS} min`)
+    this.#world.setClocks(jumpMs, ids)
+    this.#recordFault(`clocks off on ${ids.length} nodes`, `${ids}: ${jumpMs / MINUTE_MS} min`)
   }
 
   async #freezeNodes(): Promise<void> {
@@ -86,7 +88,7 @@ export class ClockSimulation {
     const ids = nodes.map(({ nodeId }) => nodeId)
     const forMs = Math.ceil(this.#random() * 20) * MINUTE_MS
     const what = isSuspended ? 'machines suspended' : 'processes stopped'
-    this.#count(`${what}: ${ids.length}`, `${ids} for ${forMs / MINUTE_MS} min`)
+    this.#recordFault(`${what}: ${ids.length}`, `${ids} for ${forMs / MINUTE_MS} min`)
     await this.#leases.standStill(nodes, forMs, isSuspended)
   }
 
@@ -98,8 +100,8 @@ export class ClockSimulation {
     return nodes.filter((_, at) => (at - first + nodes.length) % nodes.length < count)
   }
 
-  #count(what: string, how: string): void {
-    this.#counts[what] = (this.#counts[what] ?? 0) + 1
-    this.#trace.add('world', `${what}: ${how}`)
+  #recordFault(what: string, detail: string): void {
+    this.#faultCounts[what] = (this.#faultCounts[what] ?? 0) + 1
+    this.#trace.add('world', `${what}: ${detail}`)
   }
 }

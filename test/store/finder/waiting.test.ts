@@ -6,18 +6,19 @@ import { FinderBusyError } from '../../../src/store/index.js'
 import { SimClock } from '../../support/sim-clock.js'
 
 const answer = { rows: [], total: 7, isMinimum: false }
-const quiet = () => undefined
+const noop = () => undefined
 
 /** A finder with a fake worker, whose index is incomplete until the test calls `finishIndex`. */
 function finderBeingBuilt() {
   const clock = new SimClock()
-  const node = clock.node()
+  const nodeClock = clock.node()
   let isBuilt = false
   const port = {
     call: async ({ question }: { question: unknown }) => {
       // Each batch of indexing takes 40 ms.
-      if (!isBuilt) await new Promise<void>(resolve => node.after(40, resolve))
+      if (!isBuilt) await new Promise<void>(resolve => nodeClock.after(40, resolve))
       const found = question !== null && isBuilt ? answer : null
+      // `isCurrent`: the index has caught up. `isTidy`: it has no cleanup left to do.
       return { answer: found, isCurrent: isBuilt, isTidy: isBuilt, percent: 30 } as unknown as Reply
     },
     close: async () => undefined,
@@ -26,8 +27,8 @@ function finderBeingBuilt() {
     port,
     whileReading: work => work(),
     appliedIndex: () => 1,
-    clock: node,
-    log: { debug: quiet, info: quiet, warn: quiet, error: quiet },
+    clock: nodeClock,
+    log: { debug: noop, info: noop, warn: noop, error: noop },
   })
   const finishIndex = () => {
     isBuilt = true

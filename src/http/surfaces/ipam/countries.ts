@@ -18,6 +18,7 @@ import { regionTotals } from './totals.js'
 const tag = 'Countries'
 const itemPaths = ipamPaths('/countries/:country')
 
+/** The JSON serializer for the list. */
 const writeCountries = jsonWriter(schemas.Countries)
 
 const listCountries = defineRoute({
@@ -112,8 +113,8 @@ const createCountry = defineRoute({
       xFirst: body.x_start,
       xLast: body.x_end,
     } as const
-    const decided = await submitCountry(call, command, body)
-    return countryAnswer(call, decided, `${IPAM_PATH}/countries/${command.code}`)
+    const submitted = await submitCountry(call, command, body)
+    return countryAnswer(call, submitted, `${IPAM_PATH}/countries/${command.code}`)
   },
 })
 
@@ -159,13 +160,14 @@ const deleteCountry = defineRoute({
   handle: async call => {
     const ifRevision = ifMatchRevision(call)
     const code = await codeOf(call)
-    const decided = await submit(call, { type: 'country.delete', code, ifRevision }, undefined)
-    return { status: 204, body: null, headers: decided.headers }
+    const submitted = await submit(call, { type: 'country.delete', code, ifRevision }, undefined)
+    return { status: 204, body: null, headers: submitted.headers }
   },
 })
 
 /** Resolves the country in the path to its code. An unknown name is passed on for the state machine to handle. */
 async function codeOf(call: Call): Promise<string> {
+  // A linearizable read, so that a country that was just added or renamed is found.
   await call.awaitNewest()
   const nameOrCode = call.param('country')
   return countryNamed(call, nameOrCode)?.code ?? nameOrCode
@@ -192,10 +194,10 @@ async function submitCountry(
   }
 }
 
-function countryAnswer(call: Call, decided: CommandResult, location?: string) {
-  const { country } = resultOf(decided.result, 'country')
+function countryAnswer(call: Call, submitted: CommandResult, location?: string) {
+  const { country } = resultOf(submitted.result, 'country')
   return writeAnswer(
-    decided,
+    submitted,
     country,
     schemas.Country.toJson(country, regionTotals(call)),
     location,

@@ -32,6 +32,7 @@ import { uuidOf } from './uuids.js'
 const tag = 'Regions'
 const itemPaths = ipamPaths('/regions/:id')
 
+// JSON serializers for the response bodies.
 const writePage = jsonWriter(schemas.RegionPage)
 const writeNext = jsonWriter(schemas.NextRegion)
 const writeUtilization = jsonWriter(schemas.RegionUtilization)
@@ -88,6 +89,7 @@ type PlaceInput = {
 async function requireSameCountry(call: Call, body: PlaceInput): Promise<void> {
   const { country, country_code: code } = body
   if (country === undefined || code === undefined) return
+  // A linearizable read, so that a country that was just added is found.
   await call.awaitNewest()
   if (findCountry(call, country).code !== findCountry(call, code).code)
     throw invalid('country_code', code, 'it must name the same country as `country`')
@@ -96,12 +98,12 @@ async function requireSameCountry(call: Call, body: PlaceInput): Promise<void> {
 /** @throws ApiError 400 */
 function placeOf(body: PlaceInput): Command<'region.create'>['place'] {
   const { country = body.country_code, cidr, x_octet: x, y_octet: y } = body
-  const octets = x === undefined && y === undefined ? undefined : cidrOfOctets(x, y)
-  const places = [country, cidr, octets].filter(place => place !== undefined)
+  const cidrFromOctets = x === undefined && y === undefined ? undefined : cidrOfOctets(x, y)
+  const places = [country, cidr, cidrFromOctets].filter(place => place !== undefined)
   if (places.length !== 1)
     throw invalid('country', country ?? null, 'give exactly one of country, cidr, or both octets')
   if (country !== undefined) return { country: normalizeCountry(country) }
-  return cidr === undefined ? { cidr: octets ?? '' } : { cidr: canonicalCidr(cidr) }
+  return cidr === undefined ? { cidr: cidrFromOctets ?? '' } : { cidr: canonicalCidr(cidr) }
 }
 
 /** Uppercases a two-letter country code and leaves a name unchanged. */
@@ -177,6 +179,7 @@ const readRegion = defineRoute({
   permission: 'read',
   exampleId: uuid => uuid('region', 6),
   reads: true,
+  // The API documentation does not list If-None-Match and 304 for this route.
   tagged: false,
   answers: { 200: { description: 'The region.', schema: regionSchema } },
   handle: async call => {
@@ -320,13 +323,13 @@ const createComment = defineRoute({
   },
 })
 
-function regionAnswer(call: Call, decided: CommandResult, status: 200 | 201): Answer {
-  const network = expectNetwork(decided.result)
+function regionAnswer(call: Call, submitted: CommandResult, status: 200 | 201): Answer {
+  const network = expectNetwork(submitted.result)
   if (!isRegion(network))
     throw new Error('The ledger created or updated a region, but the result is not a region.')
   const location = `${IPAM_PATH}/regions/${uuidOf(call, 'region', network.id)}`
   return writeAnswer(
-    decided,
+    submitted,
     network,
     regionText(call, network),
     status === 201 ? location : undefined,

@@ -1,5 +1,4 @@
-// Parses the conditions of an /ipam search, which are ANDed together. It finds regions (10.X.Y.0/24 networks) and
-// hosts.
+// Parses the conditions of an /ipam search for regions (10.X.Y.0/24 networks) and hosts. All conditions must match.
 
 import {
   type AddressRange,
@@ -32,6 +31,7 @@ export type SearchQuery = {
   readonly status: RegionStatus | null
   readonly owner: string | null
   readonly tags: TagQuery
+  /** The creation time must be in [fromMs, beforeMs). */
   readonly fromMs: number | null
   readonly beforeMs: number | null
   readonly type: 'region' | 'host' | null
@@ -69,6 +69,7 @@ function searchTerm(text: string | undefined): string | null {
   return term === '' ? null : term
 }
 
+/** Refuses `q` together with a parameter that `q` stands in for. */
 function checkNoOverlapWithQ(params: AskedSearch, isAddress: boolean): void {
   const others = isAddress ? (['ip_address'] as const) : (['hostname', 'region_name'] as const)
   const other = others.find(name => searchTerm(params[name]) !== null)

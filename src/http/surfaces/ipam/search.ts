@@ -75,6 +75,7 @@ const search = defineRoute({
 async function searchJson(call: Call, params: schemas.AskedSearch): Promise<string> {
   const query = readSearch(call, params)
   const order = readOrder(params.sort_by, query)
+  // The requested page, as an offset and a limit.
   const window = windowOf(params)
   const regions = await searchRegions(call, { query, order }, window.skip + window.limit)
   const hostCount = await knownHostCount(call, query, regions)
@@ -119,6 +120,7 @@ async function pageOf(search: Search, window: Window): Promise<Found<Hit>> {
 
 async function findHosts(search: Search, window: Window): Promise<Found<Allocation>> {
   const { call, query, regions } = search
+  // `hostRegions` lists the regions to search for hosts; null means all of them.
   const matchesNothing = query.type === 'region' || regions.hostRegions?.keys.length === 0
   if (matchesNothing || hasEmptyRange(query)) return { rows: [], total: 0, totalIsExact: true }
   const finderQuery = hostQuery(search, window)
@@ -131,9 +133,11 @@ function hasEmptyRange({ range }: SearchQuery): boolean {
 }
 
 function hostQuery({ query, order, regions, hostCount }: Search, window: Window): HostQuery {
+  // `order.column` sorts the hosts within a region.
   const { field, descending } = order.column ?? byAddress
   return {
     ranges: query.range === null ? [] : [query.range],
+    // Matched as a text prefix of the address.
     beginning: query.address,
     hostname: query.hostname,
     deviceType: null,
@@ -159,6 +163,7 @@ async function knownHostCount(
   if (type === 'region') return 0
   const conditions = [address, range, hostname, owner, fromMs, beforeMs]
   if (tags.tags.length > 0 || conditions.some(condition => condition !== null)) return null
+  // `hostScope` lists the regions whose hosts match; null means all of them.
   if (hostScope === null) return sum(regionTotals(call).hosts)
   let count = 0
   await visitInSlices(call, hostScope, ({ hosts }) => {
@@ -192,18 +197,23 @@ function hostHit({ call, query }: Search, host: Allocation): HostHit[] {
 }
 
 function presentHit(call: Call, hit: Hit) {
-  const { region, country, countryCode, allocated } = hit.type === 'region' ? hit : hit.regionHit
+  const {
+    region: network,
+    country,
+    countryCode,
+    allocated,
+  } = hit.type === 'region' ? hit : hit.regionHit
   const shared = {
-    region_name: region.region.name,
-    region_id: uuidOf(call, 'region', region.id),
+    region_name: network.region.name,
+    region_id: uuidOf(call, 'region', network.id),
     country,
     country_code: countryCode,
     utilization: percentTenths(BigInt(allocated), BigInt(HOSTS_OF_REGION)),
     relevance_score: hit.relevance,
   }
   if (hit.type === 'region') {
-    const { status } = region.region
-    return { type: hit.type, ...shared, cidr: formatCidr(region), status }
+    const { status } = network.region
+    return { type: hit.type, ...shared, cidr: formatCidr(network), status }
   }
   const { id, first, hostname } = hit.host
   const address = { ip_address: formatAddress(4, first), hostname }

@@ -14,12 +14,16 @@ export type ListOrder = {
   readonly isDefault: boolean
 }
 
-/** @throws ApiError 400 */
+/**
+ * @param kind the NetBox object type; it can be sorted by any field that it can be filtered by
+ * @param ordering field names, with a leading `-` for descending order
+ * @throws ApiError 400
+ */
 export function listOrder(kind: AnyKind, ordering: readonly string[], context: Context): ListOrder {
-  const table = filtersOf(kind)
+  const filters = filtersOf(kind)
   const requested = ordering.map(text => {
     const name = text.replace(/^-/, '')
-    const filter = Object.hasOwn(table, name) ? table[name] : undefined
+    const filter = Object.hasOwn(filters, name) ? filters[name] : undefined
     if (filter === undefined) throw invalidBody({ ordering: [`Cannot order by ${name}.`] })
     return filter.read
   })

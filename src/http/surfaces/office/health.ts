@@ -49,6 +49,7 @@ const health = defineRoute({
   tag: 'Health',
   summary: 'Whether this node should get requests, and the load of its machine',
   permission: 'open',
+  // Exempt from rate limits.
   unlimited: true,
   answers: {
     200: { description: 'Ready.', schema: OfficeHealth },
@@ -67,6 +68,7 @@ const health = defineRoute({
   }),
   handle: ({ app }) => {
     const { clock } = app
+    // Each check has a `why`: the reason it failed, or null if it passed.
     const checks = app.readiness()
     const failed = checks.find(({ why }) => why !== null)
     const databaseProblem = checks.find(({ name }) => name === DATABASE_CHECK)?.why ?? null
