@@ -1,5 +1,5 @@
-// Loads one part of the bundle (prepare/bundle.mjs) using V8's code cache from an earlier run. Compilation is a third
-// of startup time, and Node 20 has no built-in compile cache.
+// Loads one part of the bundle (see bin/prepare/bundle.mjs) using V8's code cache from an earlier run. Compilation
+// takes a third of startup time, and Node 20 has no built-in compile cache.
 import {
   closeSync,
   fsyncSync,
@@ -18,7 +18,7 @@ const SAVE_AFTER_MS = 2000
 
 /** @param file a script consisting of one wrapper function @returns its exports */
 export function loadPart(file: URL): unknown {
-  const cache = cacheOf(file)
+  const cache = cacheUrlOf(file)
   const source = readFileSync(file, 'utf8')
   const cachedData = readCache(cache)
   const script = new Script(source, { filename: file.href, ...(cachedData && { cachedData }) })
@@ -28,8 +28,11 @@ export function loadPart(file: URL): unknown {
   return module.exports
 }
 
-/** The name includes the ctime and architecture: V8 checks only the source's length, and not the CPU type. */
-function cacheOf(file: URL): URL {
+/**
+ * The cache file's URL. It includes the script's ctime and the architecture, because V8 would accept a cache made for
+ * another source of the same length, or for another CPU type.
+ */
+function cacheUrlOf(file: URL): URL {
   const { ctimeMs } = statSync(file)
   return new URL(`${file.href}.${process.version}-${process.arch}-${ctimeMs}.cache`)
 }

@@ -1,5 +1,5 @@
 // Finds networks and allocations whose alerts are out of date. Only these "subjects" are submitted for review, so a
-// quiet cluster writes nothing to its Raft log. A claim is an allocation that occupies addresses.
+// quiet cluster writes nothing to its Raft log. A "condition" is something that calls for an alert right now.
 import {
   type Alert,
   type AlertCondition,
@@ -67,7 +67,7 @@ export function* subjectsToReview(
     yield openAlerts.firstMissing(conditionsOfClaim(claim, window.nowMs))
 }
 
-/** Ids of everything with an open alert; only numbers, as there may be very many. */
+/** The subjects that have an open alert, by kind of alert. Keeps only their ids, as there may be very many. */
 class OpenAlerts {
   readonly #ids: Readonly<Record<AlertKind, Set<number>>> = {
     utilization: new Set(),

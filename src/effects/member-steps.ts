@@ -16,11 +16,13 @@ export type ConnectedNode = {
   readonly named: boolean
 }
 
+/** What the leader knows about the members. */
 export type MembersView = {
-  /** The leader. */
+  /** This node, which is the leader. */
   readonly nodeId: number
   readonly addressBook: readonly Member[]
   readonly voters: readonly number[]
+  /** The old voters during a joint membership change; otherwise empty. */
   readonly votersOutgoing: readonly number[]
   readonly learners: readonly number[]
   /** Heard from within about an election timeout; the leader is among them. */
@@ -50,7 +52,7 @@ export type MemberStep =
   /** The removal is on hold, because it would leave no majority of live voters. */
   | { readonly type: 'hold'; readonly nodeId: number; readonly risk: QuorumRisk }
 
-/** After this many tries the leader is removed without a successor: it steps down as the change is applied. */
+/** After this many leadership transfers have failed, the leader removes itself anyway and steps down. */
 export const TRANSFERS_MAX = 5
 
 /** null when there is nothing to do now. */
@@ -112,7 +114,7 @@ function addLearnerStep({ addressBook, voters, learners }: MembersView): MemberS
   return { type: 'change', changes: [{ type: 'learner', nodeId: added.nodeId }] }
 }
 
-/** A replacement adds and removes a voter in one joint step. */
+/** Promotes a learner that has caught up. If it replaces a member, the same joint change removes that member. */
 function promotionStep(view: MembersView): MemberStep | null {
   const { addressBook, voters, learners, active, ready, connected } = view
   for (const { nodeId, leaving, dataUuid, replaces } of addressBook) {
@@ -133,6 +135,7 @@ function promotionStep(view: MembersView): MemberStep | null {
 
 function removalStep(view: MembersView): MemberStep | null {
   const { addressBook, voters, learners, active, nodeId: self } = view
+  // A member that is being replaced stays until its replacement is a voter.
   const leaving = addressBook.find(
     ({ nodeId, leaving }) =>
       leaving === true &&

@@ -9,6 +9,7 @@ import type { Command, IdempotencyKey, Origin, Outcome, Principal } from '../led
 export type ReadLevel = 'linearizable' | 'weak' | 'none'
 
 export type SubmitContext = {
+  /** The caller, as recorded in history. */
   readonly origin: Origin
   /** The signed-in caller, checked again when the command is applied. */
   readonly principal?: Principal | null
@@ -46,9 +47,12 @@ export class GatewayError extends Error {
       /** This node's disk is stalled and it is not the leader. */
       | 'disk-stalled'
       | 'stopping'
+      /** The last contact with a leader is older than the read's `freshnessMs`. */
       | 'too-stale'
+      /** This node has not been added to a cluster yet. */
       | 'waiting'
       | 'removed'
+      /** This node's state differs from the majority's. */
       | 'diverged',
     readonly outcome: 'known' | 'unknown',
     message: string,
@@ -77,7 +81,7 @@ export type LeaderView = {
     /** Heard from within about an election timeout. */
     readonly active: boolean
   }[]
-  /** The voters' clocks minus the cluster's time; null while a majority of them is unknown. */
+  /** How far the voters' clocks are ahead of the cluster's time; null until a majority of their clocks is known. */
   readonly clocksAheadMs: number | null
 }
 
@@ -103,7 +107,7 @@ export interface GatewayView {
    */
   read(context: ReadContext): Promise<number>
   /**
-   * The result is at most one round trip old.
+   * Asks the leader what it knows of the members. The result is at most one round trip old.
    * @throws GatewayError no-leader, overloaded, stopping
    */
   leaderView(timeoutMs: number): Promise<LeaderView>

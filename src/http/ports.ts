@@ -14,7 +14,7 @@ export type HttpLog = {
 export type HttpClock = {
   /** Monotonic milliseconds. */
   monotonicMs(): number
-  /** Milliseconds since 1970 by this machine's clock; for everything else use the cluster's time. */
+  /** Milliseconds since 1970 by this machine's clock, which may differ from the cluster's time (`timeMs`). */
   wallMs(): number
   /** Calls once after about `delayMs`; returns a function that cancels. */
   after(delayMs: number, callback: () => void): () => void
@@ -45,6 +45,7 @@ export type RaftStatusView = {
   }[]
   /** Time since this node last heard from a leader; null if it has not yet. */
   readonly leaderHeardMs: number | null
+  /** The highest commit index heard from the leader. */
   readonly leaderCommit: number
   /** Peers whose log conflicts with ours. `forgot`: its disk lost writes. `another-history`: its log has diverged. */
   readonly conflicts?: ReadonlyMap<number, 'forgot' | 'another-history'> | undefined
@@ -88,6 +89,7 @@ export type ReadinessCheck = {
 
 /** What sign-in needs. */
 export type IdentityTools = {
+  /** A cache of tokens that have already been verified. */
   readonly verified: VerifiedTokens
   readonly keys: KeyRing
   /** Encrypts secrets before they become part of a command. */

@@ -1,4 +1,6 @@
 // Decides what each column holds: its header proposes a meaning, and its cells must not contradict it.
+// That meaning is the column's "use"; `first` and `last` are the ends of a range. A header's "label" says which of a
+// host's addresses it is about: "ilo" in "iLO IP". `isAboutOtherHost` matches headers such as "Gateway" or "DNS".
 import { readAddresses, readMask } from './address-cell.js'
 import type { ColumnUse } from './choices.js'
 import { addressLabelOf, isAboutOtherHost, macLabelOf } from './header-labels.js'
@@ -11,7 +13,7 @@ export type Column = { readonly use: ColumnUse | null; readonly title: string }
 /** The user's column mappings, keyed by column title. */
 export type ChosenUses = { readonly [title: string]: ColumnUse }
 
-/** `values` are the column's first non-empty cells. */
+/** A column being classified. `isChosen`: the user mapped it. `values` are its first non-empty cells. */
 type Candidate = {
   use: ColumnUse | null
   readonly title: string
@@ -80,6 +82,7 @@ const isMask = (text: string) => isDottedMask(text) || /^\/\d{1,3}$/.test(text)
 /** Corrects headers that have several meanings, such as "Subnet" above masks or "DNS" above name servers. */
 function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | null {
   const { use, title, values } = column
+  // Whether another column has one of these uses and contains addresses.
   const hasOther = (...uses: ColumnUse[]) =>
     all.some(
       other =>
@@ -127,14 +130,14 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
   }
 }
 
-/** Recognizes "iLO IP" and "iLO MAC". A column whose addresses repeat names a shared device, and is skipped. */
+/** Recognizes "iLO IP" and "iLO MAC". An extra column whose addresses repeat is about a shared device; skip it. */
 function useFromLabel(column: Candidate, all: readonly Candidate[]): Meaning | null {
   const { title, values } = column
   const has = (meaning: Meaning) => all.some(({ use }) => use === meaning)
   if (macLabelOf(title) !== null) return hasMatchingAddressColumn(title, all) ? 'mac' : null
   if (!isHostAddressHeader(title)) return null
   if (!values.some(looksLikeAddress) || values.some(isDottedMask)) return null
-  // A list of networks names the network first, and then addresses such as its firewall's.
+  // In a list of networks, an address column after the network column is not a host: it may be the firewall's address.
   const followsNetwork = all.slice(0, all.indexOf(column)).some(({ use }) => use === 'network')
   if (followsNetwork && !has('address') && !has('mac')) return null
   return has('address') && (isRepetitive(values) || has('clientId')) ? null : 'address'
@@ -150,7 +153,8 @@ function hasMatchingAddressColumn(macTitle: string, all: readonly Candidate[]): 
 }
 
 /**
- * Of several columns with one meaning, the first with values wins. A second host name column becomes the device name.
+ * Of several columns with one use, only the highest ranked keeps it; a second host name column becomes the device name.
+ * These may repeat: address columns, the MAC columns that go with them, and IPv6 columns in a list of networks.
  */
 function dropRepeatedUses(columns: readonly Candidate[]): void {
   // Priority: has values, then mapped by the user, then a DNS name over other names.

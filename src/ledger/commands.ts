@@ -1,6 +1,7 @@
-// The ledger's commands, as stored in the log. What a (type, version) does never changes: new behaviour needs a new
-// version. Values are JSON-like (numbers, strings, arrays, null). Addresses and CIDRs are canonical text, validated by
-// the API layer and parsed again by the rule.
+// The ledger's commands, as stored in the log. What a command does at a given command version never changes: new
+// behaviour needs a new version. Values are JSON-like (numbers, strings, arrays, null). Addresses and CIDRs are
+// canonical text, validated by the API layer and parsed again when the command is applied.
+// `ifRevision`, unless null, refuses the command if the entity is at another revision. "The entry" is the log entry.
 // A "claim" is an allocation of addresses or of a number.
 
 import { alertCommands } from './alerts/commands.js'
@@ -54,7 +55,7 @@ export type SwitchEffectsCommand = { readonly type: 'effects.switch'; readonly o
 export type CreateAllocationCommand = {
   readonly type: 'allocation.create'
   readonly networkId: number
-  readonly place: /** The lowest free address, or run of that many. */
+  readonly place: /** The lowest `count` consecutive free addresses. */
     | { readonly count: number }
     /** A specific address. */
     | { readonly ip: string }
@@ -164,6 +165,7 @@ export type PastRange = {
   readonly beforeRevision: number
 }
 
+/** `command` takes the command's code in the log, the version that introduced it, and the types of its fields. */
 const generalCommands = {
   /** The new TTL counts from the entry's time; null = never expires. */
   'allocation.renew': command(9, 1, {
@@ -236,14 +238,15 @@ export type IdempotencyKey = { readonly scopeHash: string; readonly requestHash:
  * permanently. `awaitedFrom` is the session's lowest sequence still awaiting a response (Raft thesis, 6.3).
  */
 export type Request = {
-  /** At least `commandVersionOf` its command and principal. */
+  /** The command version; at least what `commandVersionOf` requires for this command and principal. */
   readonly version: number
   /** The node's id, and how many times its process has started. */
   readonly session: { readonly nodeId: number; readonly start: number }
   readonly sequence: number
   readonly awaitedFrom: number
+  /** The caller, as recorded in history. */
   readonly origin: Origin
-  /** null for anonymous requests and for commands that the cluster issues itself. */
+  /** The signed-in caller; null for anonymous requests and for commands that the cluster issues itself. */
   readonly principal: Principal | null
   readonly idempotency: IdempotencyKey | null
   readonly command: Command

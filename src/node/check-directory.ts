@@ -33,7 +33,8 @@ export async function checkDirectory(directory: string): Promise<DirectoryReport
     const state = checkState(directory)
     const findings = fault === null ? findingsOf(identity, log, state) : [fault]
     const ok = log.state === 'sound' && state.ok && findings.length === 0
-    // A divergence with a stated reason is a conflict of Raft histories rather than damage, so it is only a note.
+    // `diverged` marks a node that stopped because it disagreed with the cluster. With a `why`, its data is intact and
+    // only conflicts with what it had told the others, so that is a note rather than a finding.
     const reason = identity?.diverged?.why
     return { ok, findings, notes: reason === undefined ? [] : [reason], log, state }
   } finally {
@@ -80,6 +81,7 @@ function inconsistencies(identity: Identity | null, log: LogReport, state: Check
     })
     return []
   } catch (error) {
+    // RefusalToVote: the log has lost something that the node had persisted.
     if (!(error instanceof RefusalToVote)) throw error
     return [error.message]
   }

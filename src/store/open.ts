@@ -9,7 +9,7 @@ export type Statement<
 
 /** "IPAM" in the file header, so that another program's database is never mistaken for ours. */
 export const APPLICATION_ID = 0x4950414d
-/** How long a statement waits for a lock: the worker holds one for two fsyncs when it resets the write-ahead log. */
+/** How long a statement waits for a lock. The checkpoint worker holds one for two fsyncs when it resets the WAL. */
 const BUSY_TIMEOUT_MS = 5000
 
 export type OpenOptions = {

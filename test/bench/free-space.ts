@@ -1,5 +1,5 @@
 // Measures the free-space structure with 0 to 10^6 allocations (microseconds per operation, bytes per interval), then a
-// pool's placement strategies. BENCH_CLAIMS lists the fill levels.
+// pool's placement strategies. BENCH_CLAIMS lists the numbers of allocations ("fill levels") to measure with.
 // Takes about a minute of CPU: node --import tsx test/bench/free-space.ts
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
@@ -14,14 +14,14 @@ const NETWORKS = ['10.0.0.0/8', '2001:db8::/32']
 /** Operations per round, and rounds. The fastest round counts, as it was disturbed least. */
 const OPERATIONS = 512
 const ROUNDS = 25
-const RUN = 4n
+const RUN_LENGTH = 4n
 const BLOCK_LOG2 = 4
 const LEAST_RECENT = 'least_recently_released'
 
 type Range = { readonly first: bigint; readonly last: bigint }
 type Row = { readonly [column: string]: string | number }
 
-/** Claims one after the other, every other address, or of 1 to 8 addresses with gaps of 1 to 8. */
+/** Layouts of the claims: consecutive addresses; every other address; or 1 to 8 addresses with gaps of 1 to 8. */
 const PATTERNS: Record<string, (base: bigint, claims: number) => Generator<Range>> = {
   *contiguous(base, claims) {
     for (let i = 0n; i < claims; i++) yield { first: base + i, last: base + i }
@@ -53,15 +53,15 @@ function usedBytes(): number {
   return heapUsed + arrayBuffers
 }
 
-/** Microseconds a call, over OPERATIONS calls. */
+/** Microseconds per call, averaged over OPERATIONS calls. */
 function time(run: (i: number) => void): number {
   const start = performance.now()
   for (let i = 0; i < OPERATIONS; i++) run(i)
   return ((performance.now() - start) * 1000) / OPERATIONS
 }
 
-/** Times allocating what `choose` returns, then releasing it in the same order, so that the fill level stays. */
-function timeChoice(
+/** Times allocating what `choose` returns, then releasing it in the same order, so that the fill level is unchanged. */
+function timeAllocateAndRelease(
   space: FreeSpace,
   size: bigint,
   choose: () => bigint | null,
@@ -93,14 +93,14 @@ function timeChoice(
 }
 
 /** Times taking and releasing single addresses, scattered over allocations and gaps by a prime stride. */
-function timePlaces(space: FreeSpace, claims: number): number {
+function timeScatteredAddresses(space: FreeSpace, claims: number): number {
   const rounds = Array.from({ length: ROUNDS }, () =>
     time(i => {
       const at = space.range.first + BigInt((i * 7919 * 7919) % (2 * claims + OPERATIONS))
-      const release = space.isTaken(at, at)
-      if (release) space.release(at, at)
+      const wasTaken = space.isTaken(at, at)
+      if (wasTaken) space.release(at, at)
       else space.take(at, at)
-      if (release) space.take(at, at)
+      if (wasTaken) space.take(at, at)
       else space.release(at, at)
     }),
   )
@@ -117,9 +117,11 @@ function measure(cidr: string, pattern: string, claims: number): Row {
   const space = FreeSpace.fromTaken(range, make(range.first, claims))
   const buildMs = performance.now() - start
   const bytes = usedBytes() - before
-  const address = timeChoice(space, 1n, () => space.first())
-  const run = timeChoice(space, RUN, () => space.firstRun(RUN))
-  const block = timeChoice(space, 1n << BigInt(BLOCK_LOG2), () => space.firstBlock(BLOCK_LOG2))
+  const address = timeAllocateAndRelease(space, 1n, () => space.first())
+  const run = timeAllocateAndRelease(space, RUN_LENGTH, () => space.firstRun(RUN_LENGTH))
+  const block = timeAllocateAndRelease(space, 1n << BigInt(BLOCK_LOG2), () =>
+    space.firstBlock(BLOCK_LOG2),
+  )
   return {
     network: cidr,
     pattern,
@@ -129,7 +131,7 @@ function measure(cidr: string, pattern: string, claims: number): Row {
     'run of 4 µs': run.choose.toFixed(2),
     'block of 16 µs': block.choose.toFixed(2),
     'release µs': address.release.toFixed(2),
-    'anywhere µs': timePlaces(space, claims).toFixed(2),
+    'anywhere µs': timeScatteredAddresses(space, claims).toFixed(2),
     'build ms': buildMs.toFixed(0),
     'bytes/interval': space.intervalCount > 1 ? (bytes / space.intervalCount).toFixed(1) : '',
   }
@@ -165,6 +167,7 @@ function measurePool({ cidr, sizeLog2, strategy, released, claims }: PoolCase): 
   const taken = places.filter(i => !RELEASED[released](i)).map(blockAt)
   // Take the rest too: in an old pool, all free space has been used and released before.
   taken.push({ first: blockAt(claims).first, last: range.last })
+  // Multiplying by a prime shuffles the order in which the blocks were released.
   const ended = places
     .map(i => (i * 7919) % claims)
     .filter(RELEASED[released])
@@ -177,14 +180,14 @@ function measurePool({ cidr, sizeLog2, strategy, released, claims }: PoolCase): 
   const bytes = usedBytes() - before
   let revision = claims
   const timeOf = (exponent: number) =>
-    timeChoice(
+    timeAllocateAndRelease(
       space,
       1n << BigInt(exponent),
       () => choice.choose(exponent),
       block => choice.ended({ id: ++revision, revision, ...block }),
     )
   const block = timeOf(sizeLog2)
-  const double = timeOf(sizeLog2 + 1)
+  const doubleSize = timeOf(sizeLog2 + 1)
   return {
     network: cidr,
     strategy,
@@ -192,8 +195,8 @@ function measurePool({ cidr, sizeLog2, strategy, released, claims }: PoolCase): 
     claims,
     'block µs': block.choose.toFixed(1),
     'its release µs': block.release.toFixed(1),
-    'double µs': double.choose.toFixed(1),
-    'its release': double.release.toFixed(1),
+    'double µs': doubleSize.choose.toFixed(1),
+    'its release': doubleSize.release.toFixed(1),
     'build ms': buildMs.toFixed(0),
     'bytes/claim': claims > 0 ? (bytes / claims).toFixed(1) : '',
   }
@@ -209,7 +212,7 @@ function poolCases(fills: readonly number[]): PoolCase[] {
   )
 }
 
-// Warm up the JIT for every key width, so that the first row is no slower than the last.
+// Warm up the JIT for both address families, so that the first row is no slower than the last.
 for (const cidr of NETWORKS) for (const pattern in PATTERNS) measure(cidr, pattern, 10_000)
 const rows = NETWORKS.flatMap(cidr =>
   Object.keys(PATTERNS).flatMap((pattern, i) =>

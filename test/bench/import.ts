@@ -12,6 +12,7 @@ import { describe, reportFailures, SteadyLoad } from './steady-load.js'
 
 const ROWS = Number(process.env.IMPORT_ROWS ?? 100_000)
 const CLIENTS = Number(process.env.IMPORT_CLIENTS ?? 8)
+/** How long the clients run before the import starts, as a baseline. */
 const QUIET_MS = Number(process.env.IMPORT_QUIET_SECONDS ?? 10) * 1000
 const HOSTS_PER_NETWORK = 250
 const POLL_MS = 50
@@ -28,12 +29,12 @@ try {
   else rmSync(directory, { recursive: true })
 }
 
-async function run([url = '', other = url]: readonly string[]): Promise<void> {
+async function run([url = '', loadUrl = url]: readonly string[]): Promise<void> {
   print(`${ROWS} addresses in one CSV, ${CLIENTS} clients beside`)
   print(`memory fresh  ${peaksOf(daemons)}`)
-  const { id: network } = await createNetwork(other, '11.0.0.0/8')
+  const { id: network } = await createNetwork(loadUrl, '11.0.0.0/8')
   const body = { network_id: network, hostname: 'beside' }
-  const load = new SteadyLoad({ url: new URL(other), clients: CLIENTS, body })
+  const load = new SteadyLoad({ url: new URL(loadUrl), clients: CLIENTS, body })
   try {
     await importUnderLoad(load, url)
   } finally {

@@ -15,7 +15,7 @@ import { describe, reportFailures, SteadyLoad } from './steady-load.js'
 const ROUNDS = Number(process.env.RESTART_ROUNDS ?? 5)
 const CLIENTS = Number(process.env.RESTART_CLIENTS ?? 16)
 const WARM_UP_MS = 10_000
-const BEFORE_MS = 5_000
+const BASELINE_MS = 5_000
 /** The pause after each restart, so that the new process can warm up. */
 const REST_MS = 1_000
 
@@ -36,10 +36,11 @@ async function run(url: string): Promise<void> {
   const body = { network_id: network.id, hostname: 'bench' }
   const load = new SteadyLoad({ url: new URL(url), clients: CLIENTS, body })
   await sleep(WARM_UP_MS)
-  const beforeMs = performance.now()
-  await sleep(BEFORE_MS)
-  const before = load.figures(beforeMs, performance.now())
-  print(`${CLIENTS} clients through HAProxy: ${describe(before)}`)
+  const baselineStartMs = performance.now()
+  await sleep(BASELINE_MS)
+  const baseline = load.figures(baselineStartMs, performance.now())
+  print(`${CLIENTS} clients through HAProxy: ${describe(baseline)}`)
+  // For each restart, the longest time in which no write was accepted.
   const pauses = { leader: [] as number[], follower: [] as number[] }
   for (let round = 0; round < ROUNDS; round++) {
     for (const daemon of daemons) {
@@ -59,6 +60,7 @@ async function run(url: string): Promise<void> {
   }
   await load.stop()
   for (const [role, times] of Object.entries(pauses)) {
+    // `at` returns a percentile of the sorted values.
     const sorted = times.toSorted((a, b) => a - b)
     print(
       `${times.length} restarts of a ${role}: pause median ${milliseconds(at(sorted, 0.5))}, longest ${milliseconds(at(sorted, 1))}`,

@@ -12,7 +12,7 @@ export type Frame = {
 
 const maps = new Map<string, SourceMap | null>()
 
-/** `src/store/state.ts:12`, `node_modules/express/…`; null for what is Node's own or native. */
+/** Returns a place such as `src/store/state.ts:12`; null for code without a source map, such as Node's own. */
 export function sourcePlace({ url, lineNumber, columnNumber }: Frame): string | null {
   if (!url.startsWith('file:')) return null
   let map = maps.get(url)

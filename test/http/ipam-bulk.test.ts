@@ -1,4 +1,5 @@
 // Bulk tagging of regions (/24 networks) and hosts under `/ipam`: done at once, or as a background job.
+// `ipam.region(x, y)` creates the region 10.x.y.0/24, and `ipam.hosts` creates hosts in one. Both return ids.
 import t from 'tap'
 import { type Ipam, startIpam, statusAndCode } from './ipam.js'
 
@@ -39,7 +40,7 @@ t.test('up to a hundred resources are tagged at once, each with its own result',
   t.strictSame(tagsOf(ipam, id), ['a=1', 'b'])
 })
 
-t.test('hosts are tagged as regions are', async t => {
+t.test('hosts can be tagged like regions', async t => {
   const ipam = await startIpam(t)
   const [host = 0] = ipam.hosts(ipam.region(5, 1), 'db-1')
   const done = await bulk(ipam, [ipam.uuid('host', host)], { resource_type: 'host' })
@@ -47,7 +48,7 @@ t.test('hosts are tagged as regions are', async t => {
   t.strictSame(ipam.gateway.store.reads.allocation(host)?.tags, ['environment=production'])
 })
 
-t.test('more than a hundred become a job', async t => {
+t.test('more than a hundred resources are tagged by a background job', async t => {
   const ipam = await startIpam(t)
   const id = ipam.region(5, 1)
   const ids = [ipam.uuid('region', id), ...unknownRegionIds(ipam, 119)]

@@ -12,7 +12,7 @@ const request = {
 
 const createWebhook = (ipam: Ipam, more = {}, headers = {}) =>
   ipam.as('manager', 'POST', PATH, { ...request, ...more }, headers)
-const listed = async (ipam: Ipam, name = 'manager') =>
+const listWebhooks = async (ipam: Ipam, name = 'manager') =>
   (await ipam.as(name, 'GET', PATH)).json.webhooks
 
 t.test('the secret is returned only on creation, and stored encrypted', async t => {
@@ -35,24 +35,24 @@ t.test('the secret is returned only on creation, and stored encrypted', async t 
   t.notMatch(command.secret, created.json.secret_key)
   t.equal(sealer.open(command.secret, WEBHOOK_SECRET), created.json.secret_key)
   const { secret_key: _, ...withoutSecret } = created.json
-  t.strictSame(await listed(ipam), [withoutSecret])
-  t.strictSame(await listed(ipam, 'reader'), [])
+  t.strictSame(await listWebhooks(ipam), [withoutSecret])
+  t.strictSame(await listWebhooks(ipam, 'reader'), [])
   t.not((await createWebhook(ipam)).json.secret_key, created.json.secret_key)
 })
 
-t.test('with the same Idempotency-Key it is the same webhook with its secret', async t => {
+t.test('a retry with the same Idempotency-Key returns the same webhook and secret', async t => {
   const ipam = await startIpam(t)
   const key = { 'idempotency-key': 'once' }
   const first = await createWebhook(ipam, {}, key)
   const again = await createWebhook(ipam, {}, key)
   t.equal(again.status, 201)
   t.strictSame(again.json, first.json)
-  t.equal((await listed(ipam)).length, 1)
+  t.equal((await listWebhooks(ipam)).length, 1)
   await ipam.as('manager', 'DELETE', `${PATH}/${first.json.webhook_id}`)
   t.equal(
     statusAndCode(await createWebhook(ipam, {}, key)),
     '409 conflict',
-    'it is gone, and its secret with it',
+    'once the webhook is deleted, a retry cannot return its secret',
   )
 })
 
@@ -99,9 +99,9 @@ t.test('a webhook can be partly updated, and switched off and on', async t => {
   t.equal(statusAndCode(await change({ webhook_url: 'gopher://x' })), '400 validation_error')
   t.equal(statusAndCode(await change({ is_active: false }, 'reader')), '403 forbidden')
   t.equal((await change({ is_active: false }, 'admin')).status, 200)
-  const nowhere = `${PATH}/${ipam.uuid('webhook', 99)}`
+  const unknownPath = `${PATH}/${ipam.uuid('webhook', 99)}`
   t.equal(
-    statusAndCode(await ipam.as('manager', 'PATCH', nowhere, { is_active: true })),
+    statusAndCode(await ipam.as('manager', 'PATCH', unknownPath, { is_active: true })),
     '404 not_found',
   )
 })
@@ -109,6 +109,7 @@ t.test('a webhook can be partly updated, and switched off and on', async t => {
 t.test('delivery attempts are listed newest first, for the owner and admins', async t => {
   const ipam = await startIpam(t)
   const { json } = await createWebhook(ipam)
+  // Creating a region raises the event. Its position in history is the log index and the change's number `n` in it.
   ipam.region(5, 1)
   const position = { revision: ipam.gateway.store.appliedIndex(), n: 0 }
   const attempt = { position, event: 'region.created', responseMs: 145, retryMs: 2000 } as const
@@ -118,6 +119,7 @@ t.test('delivery attempts are listed newest first, for the owner and admins', as
     ipam.gateway.timeMs += 1000
     ipam.gateway.apply({
       type: 'deliveries.record',
+      // `seen`: every event up to this position has been attempted.
       reports: [{ webhookId: 1, seen: position, attempts: [reported] }],
     })
   }
@@ -134,15 +136,15 @@ t.test('delivery attempts are listed newest first, for the owner and admins', as
     },
     { status_code: 500, attempt_number: 1, error_message: 'HTTP 500' },
   ])
-  const [{ delivery_id: id }, { delivery_id: same }] = page.deliveries
+  const [{ delivery_id: id }, { delivery_id: otherId }] = page.deliveries
   t.match(id, /^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/)
-  t.equal(id, same, 'attempts of one event share an id')
+  t.equal(id, otherId, 'attempts of one event share an id')
   t.match(page.pagination, { total_count: 2, total_pages: 1 })
   t.match((await ipam.as('admin', 'GET', `${path}?page=2&page_size=1`)).json, {
     deliveries: [{ attempt_number: 1 }],
     pagination: { page: 2, has_prev: true },
   })
-  t.match(await listed(ipam), [{ last_delivery: '2025-11-12T10:00:02Z', failure_count: 0 }])
+  t.match(await listWebhooks(ipam), [{ last_delivery: '2025-11-12T10:00:02Z', failure_count: 0 }])
   t.equal(
     statusAndCode(await ipam.as('reader', 'GET', path)),
     '404 not_found',
@@ -158,10 +160,10 @@ t.test('a deleted webhook is gone', async t => {
   t.equal((await ipam.as('manager', 'DELETE', path)).status, 204)
   t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '404 not_found')
   t.equal(statusAndCode(await ipam.as('manager', 'GET', `${path}/deliveries`)), '404 not_found')
-  t.strictSame(await listed(ipam), [])
+  t.strictSame(await listWebhooks(ipam), [])
 })
 
-t.test('an admin sees the webhooks of everybody, by pages and without their secrets', async t => {
+t.test('an admin can page through all webhooks, without their secrets', async t => {
   const ipam = await startIpam(t)
   const { secret_key: _, ...first } = (await createWebhook(ipam)).json
   ipam.gateway.timeMs += 1000
@@ -172,7 +174,7 @@ t.test('an admin sees the webhooks of everybody, by pages and without their secr
   t.equal(first.created_by, 'manager')
   t.match(json.pagination, { page: 2, page_size: 1, total_count: 2, has_next: false })
   t.strictSame(
-    (await listed(ipam, 'admin')).map(({ webhook_id }: { webhook_id: string }) => webhook_id),
+    (await listWebhooks(ipam, 'admin')).map(({ webhook_id }: { webhook_id: string }) => webhook_id),
     [own.json.webhook_id],
   )
   t.equal(statusAndCode(await ipam.as('manager', 'GET', path)), '403 forbidden')

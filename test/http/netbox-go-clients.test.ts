@@ -33,10 +33,10 @@ const INT32_MAX = 2 ** 31 - 1
 function missingIn(object: Reply['json'], fields: readonly string[]): string[] {
   const missing = fields.filter(name => object[name] === undefined || object[name] === '')
   const links = Object.entries(object).filter(([, value]) => (value as Reply['json'])?.url)
-  const within = links.flatMap(([name, link]) =>
+  const missingInLinks = links.flatMap(([name, link]) =>
     missingIn(link, COMMON_FIELDS).map(field => `${name}.${field}`),
   )
-  return [...missing, ...within]
+  return [...missing, ...missingInLinks]
 }
 
 t.test('every object has the fields that Go programs require', async t => {
@@ -49,13 +49,13 @@ t.test('every object has the fields that Go programs require', async t => {
       t.ok(object.id <= INT32_MAX)
     }
     t.same(Object.keys(list), ['count', 'next', 'previous', 'results'])
-    // Clients fetch this URL when a field is missing from the brief form.
+    // Clients fetch this URL when a field is missing from the short form that is nested in other objects.
     const { status } = await netbox.ask('GET', created.url.replace(`${netbox.url}/api/`, ''))
     t.equal(status, 200, created.url)
   }
-  const free = 'ipam/prefixes/1/available-'
-  const [ip] = (await netbox.ask('GET', `${free}ips/`)).json
-  const [block] = (await netbox.ask('GET', `${free}prefixes/`)).json
+  const pathStart = 'ipam/prefixes/1/available-'
+  const [ip] = (await netbox.ask('GET', `${pathStart}ips/`)).json
+  const [block] = (await netbox.ask('GET', `${pathStart}prefixes/`)).json
   t.same(missingIn(ip, ['family', 'address']), [])
   t.same(missingIn(block, ['family', 'prefix']), [])
 })

@@ -20,8 +20,8 @@ t.test('pages, assets and the OpenAPI server URL include the prefix', async t =>
     t.ok(links.length >= minLinks, `${page} has links`)
     for (const link of links) {
       t.ok(link.startsWith(`${PREFIX}/`), `${page} links to ${link}`)
-      const inside = link.slice(PREFIX.length)
-      t.equal((await harness.call('GET', inside)).status, 200, `${inside} is there`)
+      const strippedPath = link.slice(PREFIX.length)
+      t.equal((await harness.call('GET', strippedPath)).status, 200, `${strippedPath} is there`)
     }
   }
   const browser = { accept: 'text/html' }
@@ -45,7 +45,7 @@ t.test('Location and the link to the next page include the prefix', async t => {
   t.match(headers.get('link'), new RegExp(`^<${PREFIX}/api/v1/networks\\?limit=1&cursor=`))
 })
 
-t.test('without a path everything begins at the root', async t => {
+t.test('if the public URL has no path, links have no prefix', async t => {
   const harness = await start(t, { publicUrl: 'https://ipam.example.com' })
   const { servers } = (await harness.call('GET', '/openapi.json')).json as OpenApiDocument
   t.same(servers, [{ url: '/' }])

@@ -8,9 +8,10 @@ import { harnessStarter } from './harness.js'
 
 const start = harnessStarter('10.0.0.0/29')
 
-t.test('bad input is 400 and names field and value', async t => {
+t.test('bad input gets a 400 that names the field and its value', async t => {
   const harness = await start(t)
   const net = { network_id: 'net-1' }
+  // Method, path, body, the field that the error must name, and text that its message must contain.
   const rows: readonly [string, string, object, string, string][] = [
     ['POST', '/networks', { cidr: '300.1.1.1/8' }, 'cidr', '300.1.1.1/8'],
     ['POST', '/networks', { cidr: '10.0.0.0/33' }, 'cidr', '10.0.0.0/33'],
@@ -116,7 +117,7 @@ t.test('bad input is 400 and names field and value', async t => {
   }
 })
 
-t.test('what does not exist is 404 and named, however malformed its id', async t => {
+t.test('an unknown id gets a 404 that names it, even if it is malformed', async t => {
   const harness = await start(t)
   for (const id of [
     'net-99',
@@ -345,6 +346,7 @@ const officeOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
 
 t.test('every refusal has a status, a full sentence and a reason code', async t => {
   const harness = await start(t)
+  // `documented` validates each response against the OpenAPI document; null turns that off.
   const { documented } = harness
   for (const refusal of Object.values(samples)) {
     const message = messageOf(refusal, formatId)

@@ -1,5 +1,5 @@
-// Tests `ipam import --from-netbox`. This project's NetBox-compatible API plays the NetBox; features that only a real
-// NetBox has are tested with canned responses.
+// Tests `ipam import --from-netbox`. This project's NetBox-compatible API stands in for NetBox; features that only a
+// real NetBox has are tested with canned responses.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -22,11 +22,11 @@ t.test("NetBox's data is imported, and a second import changes nothing", async t
   await netbox.create('ipam/vlans/', { vid: 30, name: 'web' })
 
   const { harness } = await startImports(t)
-  const read = (...more: string[]) => {
+  const runImport = (...more: string[]) => {
     const from = ['--from-netbox', `${netbox.url}/api/`, '--token', netbox.token]
     return ipam(['import', ...from, '--server', harness.url, ...more])
   }
-  const first = await read('--yes')
+  const first = await runImport('--yes')
   t.equal(first.code, 0, first.err)
   const exported = await fetch(`${harness.url}/api/v1/export?format=json`)
   const { entries } = (await exported.json()) as { readonly entries: readonly object[] }
@@ -41,12 +41,12 @@ t.test("NetBox's data is imported, and a second import changes nothing", async t
       { entry: 'number', kind: 'vlan', number: '30', name: 'web' },
     ]),
   )
-  const again = await read('-o', 'json', '--dry-run')
+  const again = await runImport('-o', 'json', '--dry-run')
   const { summary } = JSON.parse(again.out)
   t.match(summary, { add: 0, change: 0, refused: 0 })
   t.ok(summary.same > 0)
 
-  const wrong = await ipam([
+  const withWrongToken = await ipam([
     'import',
     '--from-netbox',
     netbox.url,
@@ -55,10 +55,13 @@ t.test("NetBox's data is imported, and a second import changes nothing", async t
     '--server',
     harness.url,
   ])
-  t.match(wrong, { code: 1, err: /refused ipam\/vrfs: .*not contain a token from this server/ })
+  t.match(withWrongToken, {
+    code: 1,
+    err: /refused ipam\/vrfs: .*not contain a token from this server/,
+  })
 })
 
-t.test('sites, devices and VLANs of NetBox', t => {
+t.test("NetBox's sites, devices and VLANs become locations, tags and fields", t => {
   const site = { name: 'HQ', slug: 'hq' }
   const lists = {
     'ipam/prefixes': [

@@ -39,6 +39,7 @@ export class ModelClaims {
   /** The last id of each sequence. */
   private ids = { network: 0, allocation: 0, block: 0, reservation: 0 }
 
+  /** @param now the command being applied: its log index, time and caller */
   constructor(readonly now: Now) {}
 
   /** @returns a function that rolls back to the current state. */
@@ -55,6 +56,7 @@ export class ModelClaims {
     }
   }
 
+  /** @param converting the reservation that is being turned into this network, if any */
   createNetwork(
     command: Command<'network.create'>,
     subnet: SubnetFacet | null = null,
@@ -72,6 +74,7 @@ export class ModelClaims {
       refuse({ code: 'network-exists', id: exact.id, cidr: formatCidr(exact) })
     const range = { first: cidr.first, last: lastAddress(cidr) }
     const parent = space.around(1, cidr.family, range, cidr.prefixLength)[0]
+    // `around` is the parent's gateway; `moves` says whether it lies in the new network.
     const around = parent?.subnet?.gateway ?? null
     const moves = around !== null && contains(range, { first: around, last: around })
     if (parent !== undefined && moves && around !== subnet?.gateway) {
@@ -79,6 +82,7 @@ export class ModelClaims {
       refuse({ code: 'gateway-in-the-way', ...at, gateway: formatAddress(cidr.family, around) })
     }
     const claims = parent === undefined ? [] : space.claims(parent.id, range)
+    // A network inside a live block takes over no claims; otherwise all claims in its range move to it.
     const block = claims.find(
       claim => claim.kind === 'block' && isLive(claim) && contains(claim, range),
     )
@@ -87,6 +91,7 @@ export class ModelClaims {
       const fits = contains(usableRange(cidr), claim) && !(claim.kind === 'block' && isLive(claim))
       if (!fits) refuse(this.inTheWay(formatCidr(cidr), claim))
     }
+    // Reservations in its range move too, from the parent or, if there is none, from outside all networks (`waiting`).
     const reserved = parent === undefined ? space.waiting(cidr.family) : space.reserved(parent.id)
     const movedToo = reserved
       .filter(one => one.id !== converting?.id)
@@ -168,6 +173,7 @@ export class ModelClaims {
     return claim.kind === 'run' ? `${first}-${formatAddress(claim.family, claim.last)}` : first
   }
 
+  /** Finds the lowest free CIDR of that prefix length in the parent. */
   private freeChild(place: { parentId: number; prefixLength: number }) {
     const { parentId, prefixLength } = place
     const parent = this.findNetwork(parentId)
@@ -230,6 +236,7 @@ export class ModelClaims {
     checkMayAllocate(this.space, network)
     const place = this.choose(network, command.place)
     const { hostname, description, tags, ttlMs } = command
+    // `said`: the optional fields that the command sets, such as the owner or MAC address.
     const said = command.facts ?? null
     const details = said && detailsAfter(noDetails(this.now.userId), said)
     const owner = said?.owner ?? null
@@ -309,7 +316,7 @@ export class ModelClaims {
     return this.freeBlock(network, prefixLength) ?? this.noBlock(network, wanted)
   }
 
-  /** The free aligned block that the pool's strategy picks, or the lowest one if the network has no pool. */
+  /** Finds the free aligned block that the pool's strategy picks, or the lowest one if the network has no pool. */
   freeBlock(network: Network, prefixLength: number): Place | null {
     const size = 1n << BigInt(addressBits(network.family) - prefixLength)
     const first = chooseBlock(this.space, network, size)
@@ -321,6 +328,7 @@ export class ModelClaims {
     return refuse({ code: 'no-space', networkId: network.id, wanted, free })
   }
 
+  /** An explicitly requested range: all of its addresses must be free. */
   private range(network: Network, place: { first: string; last: string }): Place {
     const first = this.own(network, place.first).value
     const last = this.own(network, place.last).value
@@ -389,6 +397,7 @@ export class ModelClaims {
 
   update(command: Of<'allocation.update'>): Allocation {
     const found = this.findLive(command)
+    // `said`: the remaining fields, which are stored in `details`.
     const { hostname, description, tags, owner, ...said } = command.set
     const after = {
       ...found,
@@ -415,6 +424,7 @@ export class ModelClaims {
     return this.end({ ...found, details }, 'released')
   }
 
+  /** Ends the claim, and starts its hold if the network has a hold period. */
   end(claim: Allocation, status: 'released' | 'expired'): Allocation {
     const { holdHours } = this.findNetwork(claim.networkId)
     const heldUntilMs = holdHours > 0 ? this.now.timeMs + holdHours * HOUR_MS : null

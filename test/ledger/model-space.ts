@@ -14,7 +14,7 @@ import {
 
 type Range = { readonly first: bigint; readonly last: bigint }
 
-/** The state of one address that belongs directly to a network. */
+/** The state of one address of a network, outside the network's children. */
 export type Cell = {
   readonly address: bigint
   readonly usable: boolean
@@ -38,6 +38,7 @@ export const rangeOf = (network: Network): Range => {
   return { first: network.first, last: lastAddress(network) }
 }
 
+/** Whether the ranges overlap. */
 export const touches = (one: Range, other: Range) =>
   one.first <= other.last && other.first <= one.last
 
@@ -102,7 +103,7 @@ export class ModelSpace {
       .sort((a, b) => (a.first < b.first ? -1 : 1))
   }
 
-  /** Live and held claims directly in the network that touch the range, in address order. */
+  /** Live and held claims directly in the network that overlap the range, in address order. */
   claims(networkId: number, range: Range): Allocation[] {
     return this.allocations
       .filter(claim => claim.networkId === networkId && (isLive(claim) || isHeld(claim)))
@@ -123,6 +124,7 @@ export class ModelSpace {
       const covers = (other: Range) => other.first <= address && address <= other.last
       if (inside.some(covers)) continue
       const claim = claims.find(covers) ?? null
+      // The reservations that cover this address, outermost first.
       const kept = reserved.filter((_, at) => covers(reservedRanges[at] as Range))
       cells.push({
         address,
@@ -150,7 +152,7 @@ export class ModelSpace {
       .map(cell => cell.address)
   }
 
-  /** The lowest start, a multiple of `align`, of `size` addresses that are all among `addresses`. */
+  /** Finds the first run of `size` consecutive values in `addresses` that starts at a multiple of `align`. */
   lowest(addresses: readonly bigint[], size: bigint, align: bigint): bigint | null {
     const set = new Set(addresses)
     for (const start of addresses) {

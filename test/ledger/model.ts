@@ -23,6 +23,7 @@ type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
 export class Model {
   readonly members = new ModelMembers()
+  /** The command being applied: its log index, time and caller. Shared with all parts of the model. */
   private readonly now: Now = { revision: 0, timeMs: 0, actor: '', userId: null, isAdmin: false }
   private readonly claims = new ModelClaims(this.now)
   readonly pools = new ModelPools(this.claims, this.now)
@@ -37,7 +38,9 @@ export class Model {
   readonly tags = new ModelTags(this.claims, this, this.now)
   /** Every outcome so far, by node id, process start and sequence number. */
   private readonly answers = new Map<string, Outcome>()
+  /** By node id: its latest process start, and the lowest sequence number that still awaits a response. */
   private readonly sessions = new Map<number, { start: number; awaitedFrom: number }>()
+  /** The idempotency keys seen so far. */
   private readonly keys = new Map<string, { requestHash: string; outcome: Outcome }>()
 
   get space(): ModelSpace {
@@ -64,6 +67,7 @@ export class Model {
     if (session !== undefined && start < session.start)
       return this.refused({ code: 'stale-request' })
     const newer = session === undefined || start > session.start
+    // Requests below `mark` were answered already, so they are stale. A restarted node begins again at 0.
     const mark = newer ? 0 : session.awaitedFrom
     if (request.sequence < mark) return this.refused({ code: 'stale-request' })
     const known = this.answers.get(name)
@@ -112,6 +116,7 @@ export class Model {
     const { claims } = this
     switch (command.type) {
       case 'genesis':
+        // Founds the cluster with these members.
         this.members.found(command.members)
         return { type: 'none' }
       case 'member.add':
@@ -159,6 +164,7 @@ export class Model {
       case 'expire':
         return expire(claims, command)
       case 'sweep':
+        // The model leaves no claims of deleted pools behind, so this batch of cleanup (`slice`) is always empty.
         return { type: 'slice', rows: 0, more: false }
       default:
         return this.decidePools(command)
@@ -251,6 +257,7 @@ export class Model {
     const goBack = [this.claims.save(), this.numbers.save(), this.pools.save()]
     const results: Result[] = []
     for (const [step, one] of steps.entries()) {
+      // `resolved` replaces references to earlier steps with their results.
       const outcome = this.outcome(() => this.decide(resolved(one, results)))
       if (!outcome.ok) {
         for (const restore of goBack) restore()

@@ -1,10 +1,11 @@
-// When the SMTP password may be sent only over TLS. By default one stored before command version 7 needs no TLS, so
-// that an upgrade does not break mail; one set later does.
+// Tests whether sending the SMTP password requires TLS. By default (`auto`) it does, unless the password was stored
+// before command version 7, so that an upgrade does not break mail. `required` always needs TLS, `offered` never does.
 import t from 'tap'
 import { passwordNeedsTls } from '../../src/node/mail-password.js'
 import { FakeGateway } from '../support/fake-gateway.js'
 
 t.test('an upgrade keeps mail working, and a new password requires TLS', async t => {
+  // A cluster at command version 6.
   const gateway = new FakeGateway(6)
   const setPassword = () =>
     gateway.apply({ type: 'settings.update', set: { smtpPassword: 'x' }, ifRevision: null })

@@ -29,38 +29,40 @@ t.test('a follower whose disk fails acknowledges nothing, and the others go on',
     broken.fatal.map(error => error.message),
     ['no space left on device'],
   )
+  // `lines` are the node's log messages.
   t.equal(broken.lines.filter(line => line.level === 'error').length, 1)
   sent.length = 0
   await cluster.clock.run(2_000)
   t.same(sent, [], 'it has fallen silent')
 })
 
-t.test(
-  'a leader whose disk fails steps down, and the others decide its pending entries',
-  async t => {
-    const cluster = await new RaftCluster().start()
-    const broken = await cluster.leader()
-    broken.propose('before')
-    await cluster.applied('before')
-    const statuses: string[] = []
-    broken.driver.onStatus(({ role, leaderId }) => statuses.push(`${role} of ${leaderId}`))
-    broken.disk.failWith(new Error('input/output error'))
-    const waiting = broken.driver.waitApplied(1_000, 1_000_000)
-    t.equal(broken.propose('never synced here'), 'accepted')
-    await t.rejects(cluster.outcome(waiting), { code: 'stopped' })
-    await t.rejects(broken.readIndex(1_000), { code: 'stopped' })
-    t.equal(broken.propose('after'), 'not-leader')
-    t.equal(broken.driver.status().role, 'follower')
-    t.same(statuses, ['follower of 0'])
-    const next = await cluster.leader(broken.driver.status().term)
-    next.propose('goes on')
-    await cluster.applied('goes on', cluster.followersOf(broken))
-    t.notOk(broken.state.texts.includes('never synced here'), 'not applied without its own sync')
-    t.equal(broken.fatal.length, 1)
-    await cluster.outcome(broken.driver.stop())
-    t.equal(broken.fatal.length, 1, 'closing the broken store reports no second error')
-  },
-)
+t.test('a leader whose disk fails steps down, and the others go on without it', async t => {
+  const cluster = await new RaftCluster().start()
+  const broken = await cluster.leader()
+  broken.propose('before')
+  await cluster.applied('before')
+  const statuses: string[] = []
+  broken.driver.onStatus(({ role, leaderId }) => statuses.push(`${role} of ${leaderId}`))
+  broken.disk.failWith(new Error('input/output error'))
+  const waiting = broken.driver.waitApplied(1_000, 1_000_000)
+  t.equal(broken.propose('never synced here'), 'accepted')
+  await t.rejects(cluster.outcome(waiting), { code: 'stopped' })
+  await t.rejects(broken.readIndex(1_000), { code: 'stopped' })
+  t.equal(broken.propose('after'), 'not-leader')
+  t.equal(broken.driver.status().role, 'follower')
+  // Leader id 0 means that no leader is known.
+  t.same(statuses, ['follower of 0'])
+  const next = await cluster.leader(broken.driver.status().term)
+  next.propose('goes on')
+  await cluster.applied('goes on', cluster.followersOf(broken))
+  t.notOk(
+    broken.state.texts.includes('never synced here'),
+    'it does not apply an entry that it could not write to disk',
+  )
+  t.equal(broken.fatal.length, 1)
+  await cluster.outcome(broken.driver.stop())
+  t.equal(broken.fatal.length, 1, 'closing the broken store reports no second error')
+})
 
 t.test('a state machine that throws stops its node before it can diverge', async t => {
   const cluster = await new RaftCluster().start()
@@ -79,7 +81,7 @@ t.test('a state machine that throws stops its node before it can diverge', async
 })
 
 t.test(
-  'an assertion of the core stops the node: committed entries are not overwritten',
+  'a commit index beyond the log fails an assertion in the core and stops the node',
   async t => {
     const cluster = await new RaftCluster().start()
     const leader = await cluster.leader()
@@ -88,8 +90,10 @@ t.test(
     leader.propose('before')
     await cluster.applied('before')
     const { term } = leader.driver.status()
-    const lost = { type: 'heartbeat', from: leader.nodeId, to: victim.nodeId, term } as const
-    leader.transport.send(victim.nodeId, [{ ...lost, commit: 1_000, round: 0, compactable: 0 }])
+    const heartbeat = { type: 'heartbeat', from: leader.nodeId, to: victim.nodeId, term } as const
+    leader.transport.send(victim.nodeId, [
+      { ...heartbeat, commit: 1_000, round: 0, compactable: 0 },
+    ])
     await cluster.clock.run(100)
     t.equal(victim.fatal.length, 1)
     t.match(victim.fatal[0]?.message, /commit 1000/)

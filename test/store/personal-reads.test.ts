@@ -47,8 +47,8 @@ t.test('notifications are filtered and paged, with a total count', async t => {
     )
   }
   rows.personal.notifications.save(notificationRow({ id: 7, userId: 2 }))
-  const page = (set: object, skip = 0, limit = 10) => {
-    const filter = { userId: 1, isRead: null, severity: null, ...set }
+  const page = (overrides: object, skip = 0, limit = 10) => {
+    const filter = { userId: 1, isRead: null, severity: null, ...overrides }
     const { rows, total } = reads.notificationPage(filter, { skip, limit })
     return [ids(rows), total]
   }
@@ -104,8 +104,8 @@ t.test('hasRowsToTidy is true exactly when there are old or orphaned rows to del
   ]) {
     addStaleRow()
     t.ok(reads.hasRowsToTidy(cutoffs), String(addStaleRow))
-    const ms = { notificationsMs: 10, sharesMs: 10, deliveriesMs: 10, jobsMs: 10 }
-    t.equal(rows.personal.tidyPersonal(ms, 100), 1)
+    const tidyCutoffs = { notificationsMs: 10, sharesMs: 10, deliveriesMs: 10, jobsMs: 10 }
+    t.equal(rows.personal.tidyPersonal(tidyCutoffs, 100), 1)
     t.notOk(reads.hasRowsToTidy(cutoffs))
   }
 })

@@ -1,6 +1,6 @@
-// Generates the entries of a golden log from a seed: commands as three nodes would append them, with retries,
-// idempotency keys and restarts. Also writes the fixture: its entries never change, and its expected result changes
-// only with the schema.
+// Generates a golden log (a recorded Raft log that must always replay to the same result) from a seed: commands as
+// three nodes would append them, with retries, idempotency keys and restarts. Also writes the fixture: its entries
+// never change, and its expected result changes only with the schema.
 import { existsSync, writeFileSync } from 'node:fs'
 import { type Command, commandVersionOf } from '../../src/ledger/index.js'
 import type { ApplyEntry, Membership } from '../../src/raft/index.js'
@@ -33,7 +33,9 @@ export class GoldenRecorder {
   /** The timestamp of the last entry. */
   timeMs = START_MS
   readonly #random: () => number
+  /** The last request sequence number of each node. */
   readonly #sequences = new Map<number, number>()
+  /** How many times the nodes have started; also used as the term. */
   #starts = 1
 
   constructor(seed: number) {
@@ -49,6 +51,7 @@ export class GoldenRecorder {
     return items[this.below(items.length)] as T
   }
 
+  /** Returns `value` one time in three, otherwise null. */
   maybe<T>(value: T): T | null {
     return this.below(3) === 0 ? value : null
   }
@@ -59,6 +62,7 @@ export class GoldenRecorder {
     this.add(foundingCommand)
   }
 
+  /** Appends the command as a request from a random node. @param key its idempotency key */
   add(command: Command, key: string | null = null): void {
     const nodeId = 1 + this.below(3)
     // One request in fifty is a retry of an old one.
@@ -69,6 +73,7 @@ export class GoldenRecorder {
       version: commandVersionOf(command),
       session: { nodeId, start: this.#starts },
       sequence,
+      // The lowest sequence number for which the node still awaits a response.
       awaitedFrom: Math.max(0, next - 20),
       origin: {
         actor: this.pick(['alice', 'bob', 'system']),

@@ -16,7 +16,10 @@ export function hasHaproxy(): boolean {
   return spawnSync('haproxy', ['-v']).status === 0
 }
 
-/** @param urls three to five nodes. @returns once it lets requests through. @throws when it does not */
+/**
+ * Resolves once HAProxy forwards requests, and throws if that takes too long.
+ * @param urls the three to five nodes behind it
+ */
 export async function startHaproxy(urls: readonly string[]): Promise<Haproxy> {
   const [port] = await freePorts(1)
   const nodes = urls.map((url, n) => [`IPAM_NODE_${n + 1}`, new URL(url).host])

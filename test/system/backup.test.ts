@@ -12,7 +12,7 @@ import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const CLIENTS = 8
-const ACKNOWLEDGED_BEFORE = 500
+const ALLOCATIONS_BEFORE_BACKUP = 500
 
 /** The same node configuration with another data directory. */
 function withDataDirectory({ options }: Daemon, directory: string): Daemon {
@@ -25,7 +25,7 @@ function withDataDirectory({ options }: Daemon, directory: string): Daemon {
 t.test('a backup taken under load can be checked and restored', async t => {
   const { directory, daemons, urls } = await startCluster(t)
   const network = await createNetwork(urls[0] as string, '10.0.0.0/12')
-  const before = await writeUntilAcknowledged()
+  const earlierAllocations = await writeUntilAcknowledged()
   const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
   t.teardown(() => writers.stop())
   const file = join(directory, 'under-load.backup')
@@ -68,10 +68,11 @@ t.test('a backup taken under load can be checked and restored', async t => {
   endWithTest(t, [restoredNode, joining])
   restoredNode.start()
   await restoredNode.ready()
-  await checkNothingLost(t, [restoredNode.url], before)
+  await checkNothingLost(t, [restoredNode.url], earlierAllocations)
+  // The leader's background jobs ("effects") are off after a restore.
   t.match((await call(restoredNode.url, '/api/v1/effects')).body, { enabled: false })
-  const after = await allocate(restoredNode.url, { network_id: network.id })
-  t.notOk(before.some(({ ip }) => ip === after.ip))
+  const newAllocation = await allocate(restoredNode.url, { network_id: network.id })
+  t.notOk(earlierAllocations.some(({ ip }) => ip === newAllocation.ip))
 
   // A node of the old cluster comes back, with the same secret and peer addresses.
   third.start()
@@ -83,7 +84,7 @@ t.test('a backup taken under load can be checked and restored', async t => {
   const peer = raftAddressOf(second)
   t.match(await runIpam('cluster', 'add', '2', peer, '--server', restoredNode.url), { code: 0 })
   await joining.ready()
-  await checkNothingLost(t, [restoredNode.url, joining.url], [...before, after])
+  await checkNothingLost(t, [restoredNode.url, joining.url], [...earlierAllocations, newAllocation])
   t.equal(new Set(await stateHashes([restoredNode.url, joining.url])).size, 1)
   for (const daemon of [restoredNode, joining]) await daemon.end('SIGTERM')
   for (const daemon of [restoredNode, joining, third]) {
@@ -92,12 +93,12 @@ t.test('a backup taken under load can be checked and restored', async t => {
   }
 
   async function writeUntilAcknowledged() {
-    const first = startWriters({ urls, networkId: network.id, clients: CLIENTS })
+    const earlyWriters = startWriters({ urls, networkId: network.id, clients: CLIENTS })
     await until('enough allocations are acknowledged', async () => {
       const { body } = await call(urls[0] as string, `/api/v1/networks/${network.id}/stats`)
-      return (body as { allocated_ips: number }).allocated_ips >= ACKNOWLEDGED_BEFORE
+      return (body as { allocated_ips: number }).allocated_ips >= ALLOCATIONS_BEFORE_BACKUP
     })
-    return (await first.stop()).flatMap(report => report.allocations)
+    return (await earlyWriters.stop()).flatMap(report => report.allocations)
   }
 
   function raftAddressOf(daemon: Daemon): string {

@@ -30,8 +30,8 @@ t.test('a node with a full disk exits with a clear message and loses no write', 
 
   const fillerFile = join(disk, 'ballast')
   fillDisk(disk, fillerFile, LEFT_BYTES)
-  const stillRunning = await allocateUntilRefused(url, network.id, acknowledged)
-  t.notOk(stillRunning, `the disk was full after ${acknowledged.size} allocations`)
+  const neverFilledUp = await allocateUntilRefused(url, network.id, acknowledged)
+  t.notOk(neverFilledUp, `the disk was full after ${acknowledged.size} allocations`)
   t.equal(await daemon.exited(), 1, 'the daemon ends with exit code 1')
   const stopMessage = await until('the daemon logs why it stopped', () =>
     /this node has stopped: (.*)\n/.exec(logOf(daemon)),
@@ -68,6 +68,7 @@ t.test('an import interrupted by a full disk resumes where it stopped', async t 
   const { daemon, url, disk } = started
   const names = Array.from({ length: IMPORT_ROWS }, (_, at) => `host-${at}`)
   const lines = names.map((name, at) => `10.0.${at >> 8}.${at & 255},${name},${'x'.repeat(500)}`)
+  // The first line names the network ("Netz" is German). Row 0 is left out, as 10.0.0.0 is the network address.
   const file = ['Netz 10.0.0.0/15', 'IP,Hostname,Description', ...lines.slice(1)].join('\n')
   const { id } = (await (
     await fetch(`${url}/api/v1/imports`, { method: 'POST', body: file })

@@ -113,7 +113,10 @@ function requestOf(format: string, options: Options): ApiRequest {
 /** A written file's revision and content hash. */
 type WrittenFile = { readonly revision: number; readonly hash: string }
 
-/** The revision in a JSON export or a zone file's SOA record. Not hashed: it can change while the content does not. */
+/**
+ * Matches the revision in a JSON export or in a zone file's SOA record. It is left out of the hash, because it can
+ * change while the content does not.
+ */
 const REVISION = /^\{"revision":\d+|^@\tIN SOA.*$/m
 
 /** Writes a temporary file and renames it, so readers never see a partial export. */
@@ -166,21 +169,21 @@ async function keepUpdated(
   const runHook = () => (run === undefined ? undefined : runShell(run, io))
   await runHook()
 
-  let newest = written.revision
+  let newestRevision = written.revision
   let wake = deferred<void>()
   const stream = new ChangeStream(client, written.revision + 1, async ({ revision }) => {
-    newest = Math.max(newest, revision)
+    newestRevision = Math.max(newestRevision, revision)
     wake.resolve()
   })
   const following = stream.follow(() => io.stderr('connection lost; trying again\n'))
   for (;;) {
-    if (newest <= written.revision) await Promise.race([wake.promise, following])
+    if (newestRevision <= written.revision) await Promise.race([wake.promise, following])
     wake = deferred()
     // Wait briefly, so a burst of changes causes only one export.
     await sleep(PAUSE_MS)
     const next = await tryWrite(
       client,
-      { ...request, query: { ...request.query, min_revision: newest } },
+      { ...request, query: { ...request.query, min_revision: newestRevision } },
       path,
       io,
     )

@@ -1,6 +1,7 @@
-// One webhook's event queue and running attempts. Everything except unrecorded attempts can be rebuilt from the
-// replicated state. Events come from the change history, where a position is (revision, n): the log index, and the
-// change's number within that entry.
+// One webhook's event queue and running attempts. Events come from the change history, where a position is
+// (revision, n): the log index, and the change's number within that entry.
+// A finished attempt is "recorded" in the replicated state, along with the cursor `seen`, up to which every event has
+// been attempted. Everything except unrecorded attempts can be rebuilt from that state.
 import {
   comparePositions,
   endOfEntry,
@@ -35,7 +36,7 @@ export class WebhookQueue {
   reportedAtMs: number | null = null
   /** The last attempt failed or was slow, so this webhook may use only half of the delivery slots. */
   isThrottled = false
-  /** Applied index at which all history had been read. */
+  /** The applied index when reading last reached the end of history; -1 if it has not yet. */
   readAllAtIndex = -1
   /** The round-robin turn in which history was last read for this webhook. */
   lastReadTurn = 0
@@ -67,6 +68,7 @@ export class WebhookQueue {
     return this.#readTo
   }
 
+  /** The revision of the webhook as it was last loaded. */
   get revision(): number {
     return this.#webhook.revision
   }
@@ -136,7 +138,7 @@ export class WebhookQueue {
   }
 
   /**
-   * Queues the next change if the webhook subscribes to one of the `events` that it raises.
+   * Queues the change at `position` if the webhook subscribes to one of `events`, the events that this change raises.
    * @returns false if the change cannot be accepted yet
    */
   offer(position: HistoryPosition, events: readonly WebhookPayload[]): boolean {

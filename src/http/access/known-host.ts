@@ -1,4 +1,4 @@
-// Checks the host name of requests without a token.
+// Checks the Host header of requests that carry no token.
 import { isIP } from 'node:net'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'

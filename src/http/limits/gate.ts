@@ -7,6 +7,7 @@ import type { LimitQueues } from './limit-queues.js'
 import type { LimitRule, RefusalWords } from './rule.js'
 import type { LimitStatus } from './windows.js'
 
+/** A rate limit with its runtime state. The rule allows `points` requests per window. */
 export type LimitInForce = {
   readonly rule: LimitRule
   readonly queues: LimitQueues
@@ -21,7 +22,7 @@ export class Gate {
   ) {}
 
   /**
-   * Authenticates, then applies the limits. Failed authentication counts too, by address.
+   * Authenticates, then applies the limits. A failed authentication counts too, against the client's address.
    * @param signIn identifies the caller
    * @throws whatever `signIn` throws; ApiError 429; ClientGone
    */

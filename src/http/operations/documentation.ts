@@ -1,4 +1,4 @@
-// /openapi.json, /docs (Swagger UI) and /redoc (a plain reference page); everything comes from this server.
+// /openapi.json, /docs (Swagger UI) and /redoc (a plain reference page); they load nothing from other servers.
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'

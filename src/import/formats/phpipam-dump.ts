@@ -1,4 +1,5 @@
 // phpIPAM's SQL dump. It also holds users and passwords: only the tables named here are read.
+// A `Record` is one table row, and its `row` is its line number in the dump.
 import { formatAddress } from '../../ledger/index.js'
 import { cidrOf } from '../cidr-cell.js'
 import type { Rows } from '../rows.js'
@@ -17,7 +18,7 @@ const wantedTables = [
   'locations',
 ]
 /** phpIPAM's built-in address states by id, for dumps without an `ipTags` table. */
-const tags: { readonly [id: string]: string } = {
+const builtInStates: { readonly [id: string]: string } = {
   1: 'offline',
   2: 'used',
   3: 'reserved',
@@ -31,21 +32,21 @@ export const phpipamDump: TextFormat = {
     const tables = tablesOf(text, wantedTables)
     const indexBy = (table: string, key: string) =>
       new Map((tables.get(table) ?? []).map(record => [record.get(key) ?? '', record]))
-    const names = {
+    const lookups = {
       vlans: indexBy('vlans', 'vlanId'),
       vrfs: indexBy('vrf', 'vrfId'),
       sections: indexBy('sections', 'id'),
     }
     const locations = indexBy('locations', 'id')
     const subnets = indexBy('subnets', 'id')
-    for (const vrf of names.vrfs.values())
+    for (const vrf of lookups.vrfs.values())
       rows.add(vrf.row, {
         type: 'vrf',
         name: vrf.get('name') ?? '',
         description: vrf.get('description'),
       })
     const vrfOf = (subnet?: Record) =>
-      names.vrfs.get(subnet?.get('vrfId') ?? '')?.get('name') ?? null
+      lookups.vrfs.get(subnet?.get('vrfId') ?? '')?.get('name') ?? null
     for (const subnet of subnets.values()) {
       const description = subnet.get('description')
       const cidr = cidrOf(
@@ -55,8 +56,8 @@ export const phpipamDump: TextFormat = {
         rows.leaveOut(subnet.row, 'network', description ?? '', 'a folder has no addresses')
         continue
       }
-      const section = names.sections.get(subnet.get('sectionId') ?? '')?.get('name')
-      const vlan = names.vlans.get(subnet.get('vlanId') ?? '')?.get('number')
+      const section = lookups.sections.get(subnet.get('sectionId') ?? '')?.get('name')
+      const vlan = lookups.vlans.get(subnet.get('vlanId') ?? '')?.get('number')
       rows.network(subnet.row, {
         vrf: vrfOf(subnet),
         cidr,
@@ -71,7 +72,7 @@ export const phpipamDump: TextFormat = {
     for (const address of tables.get('ipaddresses') ?? []) {
       const subnet = subnets.get(address.get('subnetId') ?? '')
       const state = address.get('state') ?? '2'
-      const statusText = states.get(state)?.get('type') ?? tags[state] ?? 'used'
+      const statusText = states.get(state)?.get('type') ?? builtInStates[state] ?? 'used'
       readAddressRecord(address, { vrf: vrfOf(subnet), word: statusText, devices, subnet }, rows)
     }
   },
@@ -79,6 +80,7 @@ export const phpipamDump: TextFormat = {
 
 type AddressContext = {
   readonly vrf: string | null
+  /** phpIPAM's name for the address's state, such as "reserved". */
   readonly word: string
   readonly devices: ReadonlyMap<string, Record>
   readonly subnet: Record | undefined

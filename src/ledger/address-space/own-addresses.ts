@@ -21,8 +21,8 @@ function* ownRanges(node: NetworkNode): Generator<AddressRange> {
   const { range, usable, children } = node
   let { first } = range
   for (const child of children) {
-    const own = first < child.range.first ? { first, last: child.range.first - 1n } : null
-    const gap = own === null ? null : clip(own, usable)
+    const beforeChild = first < child.range.first ? { first, last: child.range.first - 1n } : null
+    const gap = beforeChild === null ? null : clip(beforeChild, usable)
     if (gap !== null) yield gap
     first = child.range.last + 1n
   }
@@ -35,9 +35,9 @@ function* freeIntervals(node: NetworkNode): Generator<AddressRange> {
   for (;;) {
     const intervals = usableIntervals(node, from, INTERVALS_PER_BATCH)
     yield* intervals
-    const last = intervals.at(-1)
-    if (last === undefined) return
-    from = last.last + 1n
+    const lastInterval = intervals.at(-1)
+    if (lastInterval === undefined) return
+    from = lastInterval.last + 1n
   }
 }
 

@@ -1,5 +1,7 @@
 // Disjoint integer intervals in a B+-tree whose branches track the longest run and largest aligned block below them.
 // It only maintains order and maxima; FreeSpace decides what is free and merges adjacent intervals.
+// A run is a sequence of consecutive integers, and a slot is an index into a node's entries. The functions named
+// `...Below` work on a node's subtree, and take their arguments from the buffers `key` and `entry`.
 import { splitWords } from '../address/words.js'
 import { encodeEntry, entryWords, type Interval, KEY_WORDS_MAX } from './entry.js'
 import { ENTRIES_MAX, ENTRIES_MIN, IntervalNode } from './interval-node.js'
@@ -23,7 +25,7 @@ export class IntervalTree {
     return this.root.count === 0 ? null : this.root.firstAt(0)
   }
 
-  /** The lowest interval with a run of at least `size`, 1 <= size <= 2^(32 width). */
+  /** The lowest interval that holds at least `size` integers, where 1 <= size <= 2^(32 * width). */
   lowestWithRun(size: bigint): Interval | null {
     splitWords(size - 1n, key, 0, this.width)
     return this.#descend(node => node.slotWithRun(key))
@@ -56,7 +58,7 @@ export class IntervalTree {
     return this.#descend(node => node.slotAtOrBefore(key))
   }
 
-  /** The lowest `first` above `at`, or null. */
+  /** The start of the lowest interval that begins above `at`, or null. */
   firstAfter(at: bigint): bigint | null {
     splitWords(at, key, 0, this.width)
     let nextNode: IntervalNode | null = null
@@ -88,7 +90,7 @@ export class IntervalTree {
     this.count++
   }
 
-  /** Cuts the interval at `first` down to a part of itself. */
+  /** Replaces the interval that starts at `first` with `part`, which must lie inside it. */
   shrink(first: bigint, part: Interval): void {
     splitWords(first, key, 0, this.width)
     encodeEntry(entry, part, this.width)
@@ -102,7 +104,7 @@ export class IntervalTree {
     replaceBelow(this.root, true)
   }
 
-  /** Takes the interval at `first` out. */
+  /** Removes the interval that starts at `first`. */
   remove(first: bigint): void {
     splitWords(first, key, 0, this.width)
     removeBelow(this.root)
@@ -122,6 +124,7 @@ export class IntervalTree {
     }
   }
 
+  /** Adds a level: a new root above the old one and the `sibling` that was split off it. */
   #grow(sibling: IntervalNode): void {
     const root = new IntervalNode(this.width, [])
     root.adopt(0, this.root)
@@ -134,6 +137,7 @@ export class IntervalTree {
 function insertBelow(node: IntervalNode): IntervalNode | null {
   const slot = node.slotAtOrBefore(entry)
   if (node.children === null) {
+    // `open` makes room for an entry, and `close` removes one.
     node.open(slot + 1)
     node.write(slot + 1, entry)
   } else {

@@ -1,5 +1,7 @@
 // The limits, administrator field and text form of each kind of number (RFC 4364, 4.2 and RFC 4360: route
 // distinguishers and targets; RFC 5668: four-octet ASNs; 802.1Q: VLANs).
+// A route target (RT) or distinguisher (RD) is written `administrator:number`. Its format says what the administrator
+// is: 0 a two-octet ASN, 1 an IPv4 address, 2 a four-octet ASN.
 import { formatAddress, parseAddress } from '../address/address-text.js'
 import type { NumberPool, RouteFormat } from '../entities.js'
 
@@ -51,11 +53,11 @@ export function formatNumber({ kind, administrator }: NumberSpaceId, number: num
 }
 
 /** Accepts only the exact spelling that `formatNumber` produces; otherwise returns null. */
-export function parseNumber(format: NumberSpaceId, text: string): number | null {
+export function parseNumber(space: NumberSpaceId, text: string): number | null {
   const number = Number(text.slice(text.lastIndexOf(':') + 1))
-  const { first, last } = numberLimits(format)
+  const { first, last } = numberLimits(space)
   const inside = Number.isInteger(number) && number >= first && number <= last
-  return inside && formatNumber(format, number) === text ? number : null
+  return inside && formatNumber(space, number) === text ? number : null
 }
 
 /** A clause saying why the administrator is invalid for this RT or RD format; null if it is valid. */

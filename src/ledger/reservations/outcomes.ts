@@ -10,7 +10,7 @@ export type ReservationRefusal =
       readonly id: number
       readonly status: Exclude<ReservationStatus, 'active'>
     }
-  /** An active reservation must be cancelled, not dismissed. */
+  /** An active reservation must be cancelled; only one that has ended can be dismissed. */
   | { readonly code: 'reservation-active'; readonly id: number }
   /** The caller is neither the holder nor an admin. */
   | { readonly code: 'reservation-not-yours'; readonly id: number; readonly holder: string }
@@ -47,6 +47,7 @@ export type ReservationRefusal =
       readonly cidr: string
     }
 
+/** The result of converting a reservation into a network or an allocation. */
 export type ReservationResult = {
   readonly type: 'conversion'
   readonly reservation: Reservation

@@ -44,8 +44,8 @@ export function createNetwork(
 }
 
 /**
- * Checks that a network with this gateway can be created at the site; writes nothing. Call it before creating one.
- * @param converting the reservation of this exact CIDR being converted; free it before creating the network
+ * Checks that a network with this gateway can be created at the site; writes nothing. Pass the plan to `makeNetwork`.
+ * @param converting the reservation that is being turned into this network; free its addresses before `makeNetwork`
  */
 export function planNetwork(
   context: CommandContext,
@@ -136,7 +136,7 @@ export function networkInUse(id: number, allocations: number, reservations: numb
   return refuse(reservations === 0 ? inUse : { ...inUse, reservations })
 }
 
-/** Deletes a network without checking for claims. Its pool is deleted first. */
+/** Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. */
 export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   const { network } = node
   const { id } = network
@@ -170,6 +170,7 @@ export function enclosureOf(context: CommandContext, node: NetworkNode): 'none' 
   return claim.status === 'allocated' ? 'live' : 'held'
 }
 
+/** The site that a VRF name and a CIDR's text specify, or a refusal. */
 export function namedSite(context: CommandContext, vrfName: string, text: string): Site | Decision {
   const vrf = context.vrfs.named(vrfName)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })

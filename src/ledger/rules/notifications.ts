@@ -8,6 +8,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done } from './decision.js'
 import { findAsOwnerOrAdmin, findOwn } from './ownership.js'
 
+/** Marks a notification as read or unread. */
 export function readNotification(
   context: CommandContext,
   { id, isRead }: Command<'notification.read'>,

@@ -26,7 +26,7 @@ const CLAIMS_MAX = 65_536
 /** A network's desired state; `id` is 0 for a new one. */
 export type Target = Network
 /** One target with what it takes over from its parent (`adoption`) and from the sources. */
-type Part = {
+type TargetPlan = {
   readonly target: Target
   readonly adoption: Adoption
   readonly claims: Allocation[]
@@ -40,30 +40,32 @@ type Content = {
 /**
  * @param sources the networks to replace; each is deleted unless a target has its id
  * @param targets largest first
- * @returns the resulting networks, in the order of the targets
+ * @returns the resulting networks, in the order of the targets, or a refusal
  */
 export function refit(
   context: CommandContext,
   sources: readonly NetworkNode[],
   targets: readonly Target[],
 ): readonly Network[] | Decision {
-  const fixed = sources.find(({ network }) => network.pool !== null || network.region !== null)
-  if (fixed !== undefined) return networkFixed(fixed.network)
+  const poolOrRegion = sources.find(
+    ({ network }) => network.pool !== null || network.region !== null,
+  )
+  if (poolOrRegion !== undefined) return networkFixed(poolOrRegion.network)
   const obstacle = checkNoNetworkBetween(sources, targets) ?? checkLinkLocal(sources, targets)
   if (obstacle !== null) return obstacle
   const content = contentOf(context, sources)
   if ('ok' in content) return content
-  const parts: Part[] = []
+  const plans: TargetPlan[] = []
   const vrfIds = new Set(sources.map(({ network }) => network.vrfId))
   for (const target of targets) {
     const adoption = adoptionOf(context, sources, targets, target)
     if ('ok' in adoption) return adoption
     const taken = vrfIds.has(target.vrfId) ? null : checkTargetFree(target, adoption)
     if (taken !== null) return taken
-    parts.push({ target, adoption, claims: [], reservations: [] })
+    plans.push({ target, adoption, claims: [], reservations: [] })
   }
-  const refused = distribute(sources, content, parts)
-  return refused ?? applyParts(context, sources, parts)
+  const refused = distribute(sources, content, plans)
+  return refused ?? applyPlans(context, sources, plans)
 }
 
 /**
@@ -96,6 +98,7 @@ function checkNoNetworkBetween(
   return null
 }
 
+/** The refusal for a pool or region, whose CIDR and VRF cannot change. */
 function networkFixed({ id, pool, ...network }: Network): Decision {
   const facet = pool === null ? 'region' : 'pool'
   return refuse({ code: 'network-fixed', id, cidr: formatCidr(network), facet })
@@ -138,6 +141,7 @@ function adoptionOf(
   const outer = targets.find(other => other !== target && contains(other, target))
   if (outer !== undefined) {
     const node = sources.find(({ network }) => network.id === target.id)
+    // The enclosure is `live` if the network lies inside a block that is allocated in its parent.
     const isInBlock = node !== undefined && enclosureOf(context, node) === 'live'
     return { moved: [], reservations: [], enclosure: isInBlock ? 'live' : 'none' }
   }
@@ -170,44 +174,44 @@ export function networkInTheWay(target: Network, network: Network): Decision {
 function distribute(
   sources: readonly NetworkNode[],
   { claims, reservations }: Content,
-  parts: readonly Part[],
+  plans: readonly TargetPlan[],
 ): Decision | null {
-  const cidr = parts.map(({ target }) => formatCidr(target)).join(', ')
+  const cidr = plans.map(({ target }) => formatCidr(target)).join(', ')
   const leftOutside = (what: string, holder: ClaimHolder) =>
     refuse({ code: 'left-outside', cidr, what, holder })
-  const partsById = new Map(parts.map(part => [part.target.id, part]))
-  const partFor = (networkId: number | null, fits: (target: Target) => boolean) => {
-    const part = partsById.get(networkId ?? 0)
-    return part !== undefined && fits(part.target) ? part : parts.find(other => fits(other.target))
+  const plansById = new Map(plans.map(plan => [plan.target.id, plan]))
+  const planFor = (networkId: number | null, fits: (target: Target) => boolean) => {
+    const plan = plansById.get(networkId ?? 0)
+    return plan !== undefined && fits(plan.target) ? plan : plans.find(other => fits(other.target))
   }
-  let moved = 0
+  let moveCount = 0
   for (const claim of claims) {
-    const part = partFor(claim.networkId, target => rangeContains(usableRange(target), claim))
-    if (part === undefined) return leftOutside(claimText(claim), holderOf(claim))
-    part.claims.push(claim)
-    if (mustMove(part, claim)) moved++
+    const plan = planFor(claim.networkId, target => rangeContains(usableRange(target), claim))
+    if (plan === undefined) return leftOutside(claimText(claim), holderOf(claim))
+    plan.claims.push(claim)
+    if (mustMove(plan, claim)) moveCount++
   }
   for (const reservation of reservations) {
-    const part = partFor(reservation.networkId, target => mayReserve(target, reservation))
-    if (part === undefined)
+    const plan = planFor(reservation.networkId, target => mayReserve(target, reservation))
+    if (plan === undefined)
       return leftOutside(reservationText(reservation), reserverOf(reservation))
-    part.reservations.push(reservation)
-    if (mustMove(part, reservation)) moved++
+    plan.reservations.push(reservation)
+    if (mustMove(plan, reservation)) moveCount++
   }
-  const overlapping = parts.map(checkNoOverlap).find(refused => refused !== null)
+  const overlapping = plans.map(checkNoOverlap).find(refused => refused !== null)
   if (overlapping) return overlapping
-  const losesGateway = sources.find(({ network }) => !keepsGateway(network, parts))?.network
-  if (losesGateway !== undefined)
+  const networkLosingGateway = sources.find(({ network }) => !keepsGateway(network, plans))?.network
+  if (networkLosingGateway !== undefined)
     return leftOutside(
-      formatAddress(losesGateway.family, gatewayOf(losesGateway) ?? 0n),
-      gatewayHolder(losesGateway),
+      formatAddress(networkLosingGateway.family, gatewayOf(networkLosingGateway) ?? 0n),
+      gatewayHolder(networkLosingGateway),
     )
-  if (moved <= COMMAND_ROWS_MAX) return null
-  return refuse({ code: 'too-many-rows', rows: moved, rowsMax: COMMAND_ROWS_MAX })
+  if (moveCount <= COMMAND_ROWS_MAX) return null
+  return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: COMMAND_ROWS_MAX })
 }
 
 /** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
-function checkNoOverlap({ target, claims }: Part): Decision | null {
+function checkNoOverlap({ target, claims }: TargetPlan): Decision | null {
   const sorted = [...claims].sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
   const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
   const claim = sorted[index]
@@ -225,18 +229,18 @@ function mayReserve(target: Target, reservation: Reservation): boolean {
 }
 
 function mustMove(
-  { target }: Part,
+  { target }: TargetPlan,
   item: { readonly networkId: number | null; readonly vrfId: number },
 ): boolean {
   return target.id !== item.networkId || target.vrfId !== item.vrfId
 }
 
 /** Whether the network's gateway, if any, is still the gateway and a usable address of some target. */
-function keepsGateway(network: Network, parts: readonly Part[]): boolean {
+function keepsGateway(network: Network, plans: readonly TargetPlan[]): boolean {
   const gateway = gatewayOf(network)
   return (
     gateway === null ||
-    parts.some(
+    plans.some(
       ({ target }) =>
         gatewayOf(target) === gateway &&
         rangeContains(usableRange(target), { first: gateway, last: gateway }),
@@ -244,28 +248,28 @@ function keepsGateway(network: Network, parts: readonly Part[]): boolean {
   )
 }
 
-function applyParts(
+function applyPlans(
   context: CommandContext,
   sources: readonly NetworkNode[],
-  parts: readonly Part[],
+  plans: readonly TargetPlan[],
 ): readonly Network[] {
   const { rows, space } = context
   const before = new Map(sources.map(({ network }) => [network.id, network]))
-  // Remove the most specific first, so each returns its range to its parent.
   const enclosures = sources.map(node => enclosureOf(context, node))
+  // Remove the most specific first, so each returns its range to its parent.
   for (const [index, node] of [...sources.entries()].reverse())
     space.removeNetwork(node, enclosures[index] ?? 'none')
-  const keptIds = new Set(parts.map(({ target }) => target.id))
+  const keptIds = new Set(plans.map(({ target }) => target.id))
   for (const network of before.values()) {
     if (keptIds.has(network.id)) continue
     rows.networks.delete(network.id)
     context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
   }
-  return parts.map(part => {
-    const old = before.get(part.target.id) ?? null
+  return plans.map(plan => {
+    const old = before.get(plan.target.id) ?? null
     const { timeMs, revision } = context
     const network = {
-      ...part.target,
+      ...plan.target,
       ...(old === null ? { id: rows.nextId('network'), createdMs: timeMs } : {}),
       updatedMs: timeMs,
       revision,
@@ -276,25 +280,25 @@ function applyParts(
         ? (['network.created', null] as const)
         : (['network.updated', imageOf(Network, old)] as const)
     context.record(action, 'network', network.id, image, imageOf(Network, network))
-    adopt(context, network, part.adoption, part)
-    moveContents(context, network, part)
+    adopt(context, network, plan.adoption, plan)
+    moveContents(context, network, plan)
     return network
   })
 }
 
 /** Updates the claims and reservations that changed network or VRF. */
-function moveContents(context: CommandContext, network: Network, part: Part): void {
+function moveContents(context: CommandContext, network: Network, plan: TargetPlan): void {
   const { revision } = context
   const location = { networkId: network.id, vrfId: network.vrfId, revision }
-  const savedPart = { ...part, target: network }
-  for (const claim of part.claims) {
-    if (!mustMove(savedPart, claim)) continue
+  const savedPlan = { ...plan, target: network }
+  for (const claim of plan.claims) {
+    if (!mustMove(savedPlan, claim)) continue
     const after = { ...claim, ...location }
     context.rows.updateAllocation(after)
     recordAllocation(context, 'allocation.moved', claim, after)
   }
-  for (const reservation of part.reservations)
-    if (mustMove(savedPart, reservation))
+  for (const reservation of plan.reservations)
+    if (mustMove(savedPlan, reservation))
       replaceReservation(context, 'reservation.moved', reservation, { ...reservation, ...location })
 }
 

@@ -5,8 +5,8 @@ import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, refuse } from './decision.js'
 
 /**
- * Each step sees the steps before it, and their results. A refusal names the first step that was refused, counted
- * from 0. @returns the results in order, or why nothing was done.
+ * Each step sees the effects and results of earlier ones. A refusal names the first refused step, counted from 0.
+ * @returns the results in order, or why nothing was done.
  */
 export function decideSteps<Step>(
   context: CommandContext,

@@ -1,4 +1,5 @@
-// Writes the identity and log that "refound" a cluster: start a new one from an existing state, as after a restore.
+// Writes the identity file and log that "refound" a cluster: start a new one from an existing state, such as a
+// backup.
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import type { SnapshotMark } from '../core/index.js'
@@ -7,7 +8,8 @@ import { replaceFile } from './durable-file.js'
 import { encodeIdentity, type Identity, identityFile } from './identity.js'
 
 /**
- * Writes the log first and the identity last. After a crash in between no daemon starts, and the command can be rerun.
+ * Starts an empty log after the state's last entry, then writes the identity file. After a crash between the two, the
+ * node refuses to start, and the restore or recovery can be run again.
  * @param identity the new identity, without term and vote
  */
 export async function refoundLog(
@@ -48,7 +50,7 @@ export function freshIdentity(
   }
 }
 
-/** The bootstrap record of a single-node cluster. Addresses are filled in once the node runs. */
+/** The initial member list of a single-node cluster. Addresses are filled in once the node runs. */
 export function singleNodeBootstrap(nodeId: number, dataUuid: string): Identity['bootstrap'] {
   return [{ nodeId, raftAddress: '', apiAddress: '', dataUuid }]
 }

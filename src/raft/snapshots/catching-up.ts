@@ -1,5 +1,5 @@
-// Tracks followers that have installed a snapshot but not yet reached the log's retained tail. Compaction waits for
-// them; under load they would otherwise fall behind again and need another snapshot.
+// Tracks followers that have installed a snapshot but not yet reached the recent entries that compaction always
+// keeps. Compaction waits for them; under load they would otherwise fall behind again and need another snapshot.
 import type { Index, NodeId, PeerProgress } from '../core/index.js'
 
 export class CatchingUp {
@@ -14,7 +14,8 @@ export class CatchingUp {
   }
 
   /**
-   * The lowest match index among these followers; null if there are none.
+   * Forgets the followers that have caught up, gone quiet or left, and returns the lowest match index among the rest;
+   * null if there are none.
    * @param tailStart the index at which a follower counts as caught up
    */
   lowestMatch(progress: readonly PeerProgress[], tailStart: Index): Index | null {

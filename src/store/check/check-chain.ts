@@ -54,6 +54,7 @@ export function formatPosition(position: number): string {
   return `${revisionOf(position)}.${changeNumberOf(position)}`
 }
 
+/** Checks that the change's text (`line`) can be parsed, and names the position that it is stored at. */
 function checkLine(row: ChangeRaw, findings: Findings): void {
   try {
     if (positionOf(parseChangeLine(row.line)) === row.position) return

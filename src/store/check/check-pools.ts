@@ -1,5 +1,6 @@
 // Checks pools: names and ids are unique, numbers are in range and allocated once, and no pending deletion refers to a
-// live pool. In the SQL, kind 2 is a block and status 0 is live.
+// live pool. A deletion is pending while a deleted pool's claims are still being released.
+// In the SQL, kind 2 is a block and status 0 is live. Messages call a block's `block_id` its "number".
 import { DEFAULT_VRF_ID, type Deletion, type Network, type NumberPool } from '../../ledger/index.js'
 import { readAll } from '../image.js'
 import type { Database } from '../open.js'

@@ -68,7 +68,7 @@ export function checkState(directory: string): CheckReport {
   return checkStateFile(path)
 }
 
-/** The same check for a state at any path. @throws a readable error if its version is newer or older */
+/** The same check for a state at any path. @throws a readable error if its schema is not the current one */
 export function checkStateFile(path: string): CheckReport {
   const findings = new Findings()
   let db: Database
@@ -107,6 +107,7 @@ function checkIntegrity(db: Database, findings: Findings): boolean {
 function checkContent(db: Database, findings: Findings): CheckReport {
   const state = readState(db)
   const changes = checkChain(db, state, findings)
+  // The anchor is the last pruned change, so its position is above 0 once history has been pruned.
   checkHistory(db, state.anchorPosition > 0, findings)
   const liveClaims = checkClaims(db, findings)
   checkPools(db, findings)
@@ -125,7 +126,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
     appliedTerm: state.appliedTerm,
     clusterUuid: state.cluster?.clusterUuid ?? null,
     backupsKeptDays: (readSettings(db) ?? defaultSettings).backupRetentionDays,
-    stateHash: hashNow(db),
+    stateHash: computeStateHash(db),
     chainHead: {
       revision: revisionOf(headPosition),
       n: changeNumberOf(headPosition),
@@ -154,7 +155,7 @@ function countOf(db: Database, table: string): number {
 
 type Column = readonly [table: string, column: string]
 
-/** The columns that hold each sequence's ids, unless they are in the table named after it. */
+/** The columns that hold the ids of each sequence (id counter). The default is `id` in the table named after it. */
 const idColumns: { readonly [Name in Sequence]?: readonly Column[] } = {
   allocation: [
     ['claims', 'id'],
@@ -233,7 +234,7 @@ function checkRowCounts(db: Database, state: State, findings: Findings): void {
   }
 }
 
-function hashNow(db: Database): string {
+function computeStateHash(db: Database): string {
   const hashing = hashState(db)
   for (;;) {
     const step = hashing.next()

@@ -1,5 +1,7 @@
 // Schema 4: users, their tokens, the keys that sign access tokens, revoked tokens and failed logins. Codes: role
 // 0 admin, 1 manager, 2 user; theme 0 light, 1 dark.
+// Raising a user's `epoch` ends all their sessions. A token's `hint` is its first characters. The `key` of a login
+// failure is a hash of the user name and client address.
 
 export const identity0004 = `
 ALTER TABLE state ADD COLUMN last_user_id INTEGER NOT NULL DEFAULT 0;

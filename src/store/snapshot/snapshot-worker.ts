@@ -1,4 +1,5 @@
-// A worker that creates or verifies one snapshot file, then exits.
+// A worker that creates or verifies one snapshot file, then exits. A snapshot's "mark" is the last log entry that it
+// covers, with the membership at that entry.
 import { createHash } from 'node:crypto'
 import { createReadStream, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -15,7 +16,7 @@ const READ_BYTES = 1 << 20
 
 async function run(job: SnapshotJob): Promise<SnapshotHeader> {
   if (job.type === 'copy') copy(job.databasePath, job.path)
-  const header = await describe(job.path)
+  const header = await computeHeader(job.path)
   if (job.type === 'verify') {
     assertSameBytes(header, job.header)
     assertSameMark(header.mark, job.header.mark)
@@ -25,7 +26,7 @@ async function run(job: SnapshotJob): Promise<SnapshotHeader> {
   return header
 }
 
-/** One read transaction sees one applied index, however much is committed meanwhile. */
+/** Copies in one read transaction, so the copy is consistent even if entries are applied meanwhile. */
 function copy(databasePath: string, path: string): void {
   rmSync(path, { force: true })
   const db = openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES })
@@ -36,17 +37,17 @@ function copy(databasePath: string, path: string): void {
   }
 }
 
-async function describe(path: string): Promise<SnapshotHeader> {
+async function computeHeader(path: string): Promise<SnapshotHeader> {
   const sha = createHash('sha256')
   let bytes = 0
   for await (const chunk of createReadStream(path, { highWaterMark: READ_BYTES })) {
     sha.update(chunk as Buffer)
     bytes += (chunk as Buffer).length
   }
-  return { mark: markIn(path), bytes, sha256: sha.digest('hex') }
+  return { mark: readMarkOfFile(path), bytes, sha256: sha.digest('hex') }
 }
 
-function markIn(path: string): SnapshotMark {
+function readMarkOfFile(path: string): SnapshotMark {
   const db = openDatabase(path, { mode: 'read', cacheBytes: CACHE_BYTES })
   try {
     return readMark(db)

@@ -6,7 +6,9 @@ import { rangeOf } from './actions'
 import { endsSoon } from './taken'
 
 type Props = {
+  /** The address's entry in its network's list of taken addresses. */
   readonly record: TakenAddress | undefined
+  /** The full allocation, if the address has one. */
   readonly allocation: Allocation | undefined
 }
 
@@ -36,6 +38,7 @@ export function AddressFacts({ record, allocation }: Props): ReactNode {
       <Fact name={t('mac')} isMono>
         {record?.mac_address}
       </Fact>
+      {/* Other MAC addresses that this address has had, which suggest a conflict. */}
       <Fact name={t('also')} isMono isError>
         {formerMacs}
       </Fact>

@@ -7,6 +7,7 @@ const MINUTE_MS = 60_000
 
 /** A predicate for addresses that have this state and all these words; undefined if there is no filter. */
 export function filterPredicate(state: State | undefined, filter: string) {
+  // `fold` normalizes case and Unicode form.
   const words = fold(filter).split(/\s+/).filter(Boolean)
   if (state === undefined && words.length === 0) return undefined
   return (holder: Holder | undefined): boolean => {
@@ -30,7 +31,7 @@ export function filterPredicate(state: State | undefined, filter: string) {
   }
 }
 
-/** The same filter as export parameters; null for free and held (recently released) addresses, which exports omit. */
+/** Converts the filter to export parameters; null for free and held addresses, which exports omit. */
 export function exportFilterOf(state: State | undefined, filter: string) {
   if (state === 'free' || state === 'held') return null
   const params = { q: filter.trim(), entries: 'address,range,block,reservation' }

@@ -26,15 +26,15 @@ for (const event of ['pointerdown', 'keydown'])
 
 /** Set while a request waits for sign-in. Call it when the user signs in or cancels. */
 export const pendingSignIn = makeStore<((isSignedIn: boolean) => void) | null>(null)
-let signIn: Promise<boolean> | null = null
+let signInResult: Promise<boolean> | null = null
 
 /** @returns whether the user signed in */
 export function askForSignIn(): Promise<boolean> {
-  signIn ??= new Promise<boolean>(resolve => pendingSignIn.set(resolve)).finally(() => {
-    signIn = null
+  signInResult ??= new Promise<boolean>(resolve => pendingSignIn.set(resolve)).finally(() => {
+    signInResult = null
     pendingSignIn.set(null)
   })
-  return signIn
+  return signInResult
 }
 
 /** An error response from the node, with its message. */
@@ -53,7 +53,7 @@ export class Refusal extends Error {
 
 type Options = {
   readonly signal?: AbortSignal
-  /** For session requests: a 401 goes to the caller instead of prompting for sign-in. */
+  /** For requests that manage the session itself: a 401 goes to the caller instead of prompting for sign-in. */
   readonly isSessionRequest?: boolean
   /** Apply only if the resource is still at this revision. */
   readonly ifMatch?: number

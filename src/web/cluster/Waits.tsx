@@ -1,4 +1,5 @@
-// Lets an admin resume lease expiry, which is paused for all leases after a restore and for some after an outage.
+// Lets an admin resume lease expiry. It is paused for all leases after a restore, and after an outage for those that
+// ran out while the cluster was down.
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { client } from '../api/client'

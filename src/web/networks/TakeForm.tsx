@@ -13,8 +13,8 @@ type Props = { readonly gap: Gap; readonly onClose: () => void }
 export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
   const { parent, start, end } = gap
   const isPhone = useScreen('phone')
-  const [length, setLength] = useState(gap.length)
-  const cidr = blockIn(parent.version, start, end, length)
+  const [prefixLength, setPrefixLength] = useState(gap.length)
+  const cidr = blockIn(parent.version, start, end, prefixLength)
   const {
     refusal: error,
     isBusy,
@@ -36,8 +36,8 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
       <b className="mono">{cidr.split('/')[0]}</b>
       <select
         aria-label={t('size')}
-        value={length}
-        onChange={event => setLength(Number(event.currentTarget.value))}
+        value={prefixLength}
+        onChange={event => setPrefixLength(Number(event.currentTarget.value))}
       >
         {lengthsIn(parent.version, start, end).map(choice => (
           <option key={choice} value={choice}>
@@ -47,7 +47,7 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
       </select>
       <TextInput name="name" aria-label={t('name')} placeholder={t('name')} autoFocus />
       <FormButtons
-        action={t('take', { length: String(length) })}
+        action={t('take', { length: String(prefixLength) })}
         isBusy={isBusy}
         onCancel={onClose}
         isCompact={isPhone}

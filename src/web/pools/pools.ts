@@ -1,4 +1,5 @@
 // IP pools allocate blocks. Number pools allocate VLAN ids, AS numbers, route targets and route distinguishers.
+// The function passed to `showNotice` is the action of the notice's Undo button.
 import { call } from '../api/call'
 import { client } from '../api/client'
 import type { Allocation } from '../api/types'
@@ -62,6 +63,7 @@ export const strategiesFor = (type: IpPool['pool_type']) =>
     .filter(([strategy]) => strategy !== 'sparse' || type === 'ipv6')
     .map(([strategy, name]) => [strategy, t(name)] as const)
 
+/** Translation keys for the kinds of number pool. */
 export const kindNames = { vlan: 'vlanIds', asn: 'asNumbers', rt: 'rts', rd: 'rds' } as const
 
 export const poolsKey = liveQueryKey('pools')

@@ -34,6 +34,11 @@ const ranges: Range[] = [
 
 const EXPONENTS = [0, 1, 2, 3, 4, 5, 6, 7]
 
+/**
+ * `choose` takes the block that the strategy picks. `toggle` takes a free range or frees a taken one. `end` does the
+ * same, but also reports a freed range to the strategy as an ended claim. `end free` only reports one, and changes no
+ * addresses. `at` is the range's offset in the pool.
+ */
 type Step = {
   kind: 'choose' | 'toggle' | 'end' | 'undo' | 'end free'
   at: number
@@ -67,7 +72,7 @@ class Pool {
   readonly choice: BlockChoice
   ended: readonly EndedClaim[] = []
   /** Counts releases. Four share each revision, so that their order within a revision is tested too. */
-  #id = 0
+  #releases = 0
   readonly #undo: (() => void)[] = []
 
   constructor(
@@ -81,8 +86,8 @@ class Pool {
 
   run(step: Step): void {
     if (step.kind === 'undo') this.#undo.pop()?.()
-    else if (step.kind === 'choose') this.#choose(step.sizeLog2)
-    else this.#act(step)
+    else if (step.kind === 'choose') this.#takeChosenBlock(step.sizeLog2)
+    else this.#changeRange(step)
   }
 
   /** Describes the first choice, incremental or rebuilt from scratch, that differs from the model's; null if none. */
@@ -100,38 +105,38 @@ class Pool {
     return null
   }
 
-  #choose(sizeLog2: number): void {
+  #takeChosenBlock(sizeLog2: number): void {
     const first = this.choice.choose(sizeLog2)
-    if (first !== null) this.#set({ first, last: first + (1n << BigInt(sizeLog2)) - 1n }, false)
+    if (first !== null) this.#setFree({ first, last: first + (1n << BigInt(sizeLog2)) - 1n }, false)
   }
 
-  #act({ kind, at, size }: Step): void {
+  #changeRange({ kind, at, size }: Step): void {
     const first = this.range.first + (BigInt(at) % (this.range.last - this.range.first + 1n))
     const last = first + BigInt(size) - 1n
     if (last > this.range.last) return
     const place = { first, last }
-    if (kind === 'end free') this.#end(place)
+    if (kind === 'end free') this.#reportEnded(place)
     else if (this.model.isTaken(first, last)) {
-      if (kind === 'end') this.#end(place)
-      this.#set(place, true)
-    } else if (this.model.isFree(first, last)) this.#set(place, false)
+      if (kind === 'end') this.#reportEnded(place)
+      this.#setFree(place, true)
+    } else if (this.model.isFree(first, last)) this.#setFree(place, false)
   }
 
-  #set({ first, last }: Range, free: boolean): void {
-    const change = (to: boolean) => {
-      if (to) this.space.release(first, last)
+  #setFree({ first, last }: Range, free: boolean): void {
+    const change = (isFree: boolean) => {
+      if (isFree) this.space.release(first, last)
       else this.space.take(first, last)
-      this.model.set(first, last, to)
+      this.model.set(first, last, isFree)
     }
     change(free)
     this.#undo.push(() => change(!free))
   }
 
-  #end({ first, last }: Range): void {
-    this.#id++
+  #reportEnded({ first, last }: Range): void {
+    this.#releases++
     // Ids descend within a revision, because one log entry may release allocations in any order.
-    const revision = Math.ceil(this.#id / 4)
-    const claim = { id: 1000 - this.#id, revision, first, last }
+    const revision = Math.ceil(this.#releases / 4)
+    const claim = { id: 1000 - this.#releases, revision, first, last }
     const before = this.ended
     const undo = this.choice.ended(claim)
     this.ended = [...before, claim]
@@ -202,7 +207,7 @@ t.test('all of IPv6 is one block, and strategies are exact at both ends', async 
   }
 })
 
-t.test('a released block is reused only when no older one is free', async t => {
+t.test('least_recently_released picks the block that has been free the longest', async t => {
   const range: Range = { first: 0n, last: 15n }
   const space = new FreeSpace(range)
   const choice = makeBlockChoice(space, 'least_recently_released', [])
@@ -221,16 +226,19 @@ t.test('a released block is reused only when no older one is free', async t => {
   t.equal(choice.choose(3), 0n, '8 is now more recently released than 4')
 })
 
-t.test('a free space has one observing strategy at a time, until that is closed', async t => {
-  for (const strategy of ['best', 'least_recently_released'] as const) {
-    const space = new FreeSpace({ first: 0n, last: 15n })
-    const choice = makeBlockChoice(space, strategy, [])
-    t.throws(() => makeBlockChoice(space, 'best', []), /one observer at a time/)
-    t.throws(() => space.clear(), /not cleared/)
-    t.throws(() => choice.choose(-1), /at least one address/)
-    choice.close()
-    const next = makeBlockChoice(space, strategy, [])
-    space.take(0n, 7n)
-    t.equal(next.choose(3), 8n)
-  }
-})
+t.test(
+  'only one strategy at a time can observe a FreeSpace; closing it allows another',
+  async t => {
+    for (const strategy of ['best', 'least_recently_released'] as const) {
+      const space = new FreeSpace({ first: 0n, last: 15n })
+      const choice = makeBlockChoice(space, strategy, [])
+      t.throws(() => makeBlockChoice(space, 'best', []), /one observer at a time/)
+      t.throws(() => space.clear(), /not cleared/)
+      t.throws(() => choice.choose(-1), /at least one address/)
+      choice.close()
+      const next = makeBlockChoice(space, strategy, [])
+      space.take(0n, 7n)
+      t.equal(next.choose(3), 8n)
+    }
+  },
+)

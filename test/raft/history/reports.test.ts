@@ -1,5 +1,5 @@
-// Tests the history reports that nodes exchange: what they detect besides restored disks, and that they raise no false
-// alarms.
+// Nodes exchange reports about their Raft logs and state, and a node stops if it finds a conflict: it has lost writes
+// (`forgot`) or diverged (`another-history`). Tests causes other than a restored disk, and that no alarm is false.
 import t from 'tap'
 import type { ClusterNode } from '../../support/raft-cluster.js'
 import { clusterOf, conflictsOf, REPORT_WAIT_MS, write } from './clusters.js'
@@ -9,17 +9,18 @@ t.test('a reconnected link starts with reports, even without a restart', async t
   const { transport, nodeId } = cluster.followersOf(await cluster.leader())[0] as ClusterNode
   await transport.close()
   await cluster.clock.run(100)
-  const first = new Map<string, string>()
+  const firstSentByLink = new Map<string, string>()
   const note = (from: number, to: number, what: string) => {
     const link = `${from}>${to}`
-    if ((from === nodeId || to === nodeId) && !first.has(link)) first.set(link, what)
+    if ((from === nodeId || to === nodeId) && !firstSentByLink.has(link))
+      firstSentByLink.set(link, what)
   }
   cluster.network.onSend = (from, to) => transport.running && note(from, to, 'messages')
   cluster.network.onSendReport = (from, to) => note(from, to, 'a report')
   await transport.start()
   await cluster.clock.run(REPORT_WAIT_MS)
-  t.equal(first.size, 4)
-  t.same([...new Set(first.values())], ['a report'])
+  t.equal(firstSentByLink.size, 4)
+  t.same([...new Set(firstSentByLink.values())], ['a report'])
   await write(cluster, 'on')
   t.same(conflictsOf(cluster), {})
 })
@@ -30,10 +31,10 @@ t.test('a machine restored from a snapshot that includes memory stops', async t 
     await write(cluster, 'a')
     const leader = await cluster.leader()
     const node = role === 'leader' ? leader : (cluster.followersOf(leader)[0] as ClusterNode)
-    const putBack = await node.snapshot()
+    const rollBack = await node.snapshot()
     await write(cluster, 'b', 'c')
     await cluster.clock.run(REPORT_WAIT_MS)
-    await putBack()
+    await rollBack()
     await cluster.clock.run(REPORT_WAIT_MS)
     t.match(conflictsOf(cluster), { [node.nodeId]: [{ type: 'forgot' }] }, role)
     t.same(node.state.texts, ['a'])
@@ -42,41 +43,38 @@ t.test('a machine restored from a snapshot that includes memory stops', async t 
   }
 })
 
-t.test(
-  'partitions, slow nodes, learners and another leader are no reason for suspicion',
-  async t => {
-    const cluster = await clusterOf(3, { spareIds: [4] })
-    const leader = await cluster.leader()
-    const [slow, away] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
-    leader.propose('first')
-    await cluster.applied('first', [leader])
-    const learner = {
-      changes: [{ type: 'learner', nodeId: 4 }],
-      context: new Uint8Array(),
-    } as const
-    const deadlineMs = leader.process.monotonicMs() + 5_000
-    await cluster.outcome(
-      leader.driver.changeMembership({ transition: 'auto', ...learner }, deadlineMs),
-    )
-    await write(cluster, 'a')
-    slow.process.pause()
-    leader.propose('without the slow one')
-    await cluster.clock.run(2 * REPORT_WAIT_MS)
-    slow.process.resume()
-    cluster.network.isolate(away.nodeId)
-    leader.propose('without the other')
-    await cluster.clock.run(2 * REPORT_WAIT_MS)
-    cluster.network.heal()
-    await write(cluster, 'b')
-    const { term } = leader.driver.status()
-    leader.driver.transferLeadership(slow.nodeId)
-    await cluster.leader(term)
-    await write(cluster, 'c')
-    await cluster.clock.run(REPORT_WAIT_MS)
-    t.same(conflictsOf(cluster), {})
-    t.equal(cluster.node(4).state.texts.length, 6)
-  },
-)
+t.test('partitions, slow nodes, learners and a change of leader raise no false alarm', async t => {
+  const cluster = await clusterOf(3, { spareIds: [4] })
+  const leader = await cluster.leader()
+  const [slow, isolated] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
+  leader.propose('first')
+  await cluster.applied('first', [leader])
+  const learner = {
+    changes: [{ type: 'learner', nodeId: 4 }],
+    context: new Uint8Array(),
+  } as const
+  const deadlineMs = leader.process.monotonicMs() + 5_000
+  await cluster.outcome(
+    leader.driver.changeMembership({ transition: 'auto', ...learner }, deadlineMs),
+  )
+  await write(cluster, 'a')
+  slow.process.pause()
+  leader.propose('without the slow one')
+  await cluster.clock.run(2 * REPORT_WAIT_MS)
+  slow.process.resume()
+  cluster.network.isolate(isolated.nodeId)
+  leader.propose('without the other')
+  await cluster.clock.run(2 * REPORT_WAIT_MS)
+  cluster.network.heal()
+  await write(cluster, 'b')
+  const { term } = leader.driver.status()
+  leader.driver.transferLeadership(slow.nodeId)
+  await cluster.leader(term)
+  await write(cluster, 'c')
+  await cluster.clock.run(REPORT_WAIT_MS)
+  t.same(conflictsOf(cluster), {})
+  t.equal(cluster.node(4).state.texts.length, 6)
+})
 
 t.test('a corrupted state stops its node within seconds', async t => {
   const cluster = await clusterOf(3)
@@ -93,9 +91,9 @@ t.test('a single node cannot detect that its disk was rolled back', async t => {
   const cluster = await clusterOf(1)
   await write(cluster, 'a')
   const [node] = cluster.nodes as [ClusterNode]
-  const putBack = node.copy()
+  const rollBack = node.copy()
   await write(cluster, 'b')
-  putBack()
+  rollBack()
   await node.start()
   await write(cluster, 'c')
   t.same(node.state.texts, ['a', 'c'])

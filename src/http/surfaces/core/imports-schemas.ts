@@ -17,6 +17,7 @@ const columnMeaning = Type.String({
   description: 'field: a custom field of that name; none: left out.',
 })
 
+/** `line(min, max)` allows a single line of text of that length. */
 const importOptions = {
   vrf: Type.Optional(
     Type.String({ ...line(1, 100), description: 'VRF for rows without one; default: `default`.' }),

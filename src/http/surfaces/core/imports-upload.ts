@@ -14,6 +14,7 @@ import { ImportChoices, type ImportQuery } from './imports-schemas.js'
 export type Upload = {
   readonly name: string | null
   readonly bytes: Buffer
+  /** How to read the file: encoding, date order, column mappings and corrected cells. */
   readonly choices: Choices
   readonly options: PlanOptions
 }
@@ -36,6 +37,7 @@ export async function readUpload(
   const bytesMax = IMPORT_BYTES_MAX + (isForm ? FORM_BYTES_MAX : 0)
   // Reject up front: receiving gigabytes would take longer than the request timeout.
   if (Number(call.header('content-length')) > bytesMax) throw bodyTooLarge(bytesMax, [])
+  // `withTimeForFile` gives the upload more time than an ordinary request has.
   const body = await withTimeForFile(call, () => readBytes(call.request, bytesMax))
   if (!isForm) return uploadOf(call, body, name ?? null, requestOptions)
   const form = await readForm(body, type)

@@ -20,7 +20,8 @@ import { presentTaken, TakenAddress } from './taken-address.js'
 /** The size of an IPv4 /20. */
 const COUNT_MAX = 4096
 /**
- * The response's `pages` counts the free addresses in each block of this size, in networks up to `PAGED_ADDRESSES_MAX`.
+ * A "page" is a block of this many addresses. The response counts the free addresses in each page, unless the network
+ * has more than `PAGED_ADDRESSES_MAX` addresses.
  */
 const PAGE_ADDRESSES = 256n
 const PAGED_ADDRESSES_MAX = 65_536n
@@ -69,9 +70,9 @@ export const networkAddresses = defineRoute({
   answers: { 200: { description: 'Used addresses, in order.', schema: NetworkAddresses } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const text = call.param('id')
+    const idText = call.param('id')
     const { reads } = call.app.store
-    const network = reads.network(requireId('Network', text)) ?? notFound('Network', text)
+    const network = reads.network(requireId('Network', idText)) ?? notFound('Network', idText)
     const first = query.from === undefined ? network.first : requireAddressIn(network, query.from)
     const requestedLast = first + BigInt(query.count ?? 256) - 1n
     const last = requestedLast < lastAddress(network) ? requestedLast : lastAddress(network)
@@ -122,9 +123,9 @@ function* freeRangesOf(reads: Reads, network: Network): Iterable<AddressRange> {
   for (;;) {
     const ranges = reads.freeRanges(network.id, from, RANGES_PER_READ)
     yield* ranges
-    const last = ranges.at(-1)
-    if (last === undefined || ranges.length < RANGES_PER_READ) return
-    from = last.last + 1n
+    const lastRange = ranges.at(-1)
+    if (lastRange === undefined || ranges.length < RANGES_PER_READ) return
+    from = lastRange.last + 1n
   }
 }
 

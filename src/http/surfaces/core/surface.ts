@@ -59,7 +59,9 @@ export const coreSurface: Surface = {
     ...watchRoutes,
   ],
   idFormat: formatId,
+  // The option `auth.core` decides whether callers must sign in.
   signIn: 'as-configured',
+  // Messages are always in English, and refusals have their default HTTP statuses.
   speaksLanguages: false,
   statuses: {},
   errorSchema: ErrorBody,

@@ -22,7 +22,9 @@ type AvailableEndpoint = {
   readonly field: string
   /** Builds the response item for a free number. */
   readonly present: (number: number, pool: NumberPool, context: Context) => object
+  /** The schema of that item. */
   readonly schema: TSchema
+  /** An example POST body. */
   readonly example: object
 }
 
@@ -31,6 +33,7 @@ function routesOf(available: AvailableEndpoint): readonly Route[] {
   const base = {
     paths: [`/api/${pools.path}/:id/${name}/`],
     tag: pools.nouns,
+    // Passes the query string to the handler unparsed, apart from the read consistency parameters.
     reader,
     bodyOptional: false,
   } as const

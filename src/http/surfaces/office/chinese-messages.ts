@@ -1,5 +1,5 @@
-// Chinese error messages, by error code. Errors from the state machine, tokens and the cluster have theirs in their own
-// tables; the rest are listed here.
+// Chinese error messages, by error code. The tables of ledger refusals, token errors and gateway errors hold their own
+// translations; the rest are listed here.
 import { tokenErrors } from '../../access/token-errors.js'
 import { gatewayErrors } from '../../answer/gateway-errors.js'
 import { refusals } from '../../refusals/refusals.js'

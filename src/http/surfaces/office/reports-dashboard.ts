@@ -12,7 +12,7 @@ const ACTIVITIES_MAX = 10
 /** Batch size and overall limit when scanning history for recent activity. */
 const CHANGES_PER_READ = 100
 const CHANGES_MAX = 1000
-/** Subnets between checks of whether to yield to other requests. */
+/** After every this many subnets, check whether it is time to yield to other requests. */
 const SUBNETS_PER_CHECK = 64
 
 const writeDashboard = jsonWriter(Dashboard)
