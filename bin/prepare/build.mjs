@@ -16,23 +16,28 @@ import { root } from './steps.mjs'
 
 const dist = join(root, 'dist')
 /** tsc's incremental state. tsc emits only what changed, so nothing else may write to dist/ once this exists. */
-const typeChecked = join(dist, '.tsbuildinfo')
-const bundled = join(dist, '.bundled')
-/** Built by web.mjs. */
-const pages = join('src', 'web')
+const tscBuildInfo = join(dist, '.tsbuildinfo')
+/** An empty file whose mtime is when the last successful bundling began. */
+const bundleStamp = join(dist, '.bundled')
+/** Not a source of this build: web.mjs builds the console. */
+const webFolder = join('src', 'web')
 const COMMIT_LENGTH = 12
 
+/**
+ * @param steps runs commands and shows their progress
+ * @param purpose what the build is for: 'tests', 'program' or 'package'
+ */
 export async function build(steps, purpose) {
-  if (purpose === 'tests' && isOlder(typeChecked, ['src', 'bin', 'test', 'tsconfig.json'])) {
-    // tsc writes files to dist/bin, too.
-    rmSync(bundled, { force: true })
+  if (purpose === 'tests' && isOlder(tscBuildInfo, ['src', 'bin', 'test', 'tsconfig.json'])) {
+    // tsc overwrites the bundle's files in dist/bin, so the bundle must be rebuilt.
+    rmSync(bundleStamp, { force: true })
     await steps.during('building the tests', () => checkAndBuild(steps))
   }
-  if (isOlder(bundled, ['src', 'bin', 'tsconfig.json', 'package-lock.json'])) {
+  if (isOlder(bundleStamp, ['src', 'bin', 'tsconfig.json', 'package-lock.json'])) {
     const startedAt = new Date()
     await steps.during('building', bundle)
-    writeFileSync(bundled, '')
-    utimesSync(bundled, startedAt, startedAt)
+    writeFileSync(bundleStamp, '')
+    utimesSync(bundleStamp, startedAt, startedAt)
   }
   writeCommit()
 }
@@ -40,11 +45,11 @@ export async function build(steps, purpose) {
 async function checkAndBuild(steps) {
   const tsc = join(root, 'node_modules', 'typescript-7', 'bin', 'tsc')
   try {
-    const incremental = ['--incremental', '--tsBuildInfoFile', typeChecked]
+    const incremental = ['--incremental', '--tsBuildInfoFile', tscBuildInfo]
     await steps.run(process.execPath, [tsc, ...incremental], { what: 'building' })
   } catch (error) {
     // tsc writes its build info even on errors, which would cause the next build to be skipped.
-    if (existsSync(typeChecked)) utimesSync(typeChecked, 0, 0)
+    if (existsSync(tscBuildInfo)) utimesSync(tscBuildInfo, 0, 0)
     throw error
   }
 }
@@ -81,7 +86,7 @@ function isOlder(file, sources) {
 function newest(paths) {
   let latest = 0
   for (const path of paths) {
-    if (path === join(root, pages)) continue
+    if (path === join(root, webFolder)) continue
     const stat = statSync(path)
     if (stat.isDirectory())
       latest = Math.max(latest, newest(readdirSync(path).map(name => join(path, name))))

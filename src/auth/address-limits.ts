@@ -15,8 +15,8 @@ export function isAddressAllowed(limits: readonly string[], clientAddress: strin
   if (limits.length === 0) return true
   const address = clientAddress === null ? null : parseAddress(withoutZone(clientAddress))
   if (address === null) return false
-  const plain = unmapAddress(address)
-  return limits.some(limit => limitContains(limit, plain))
+  const unmapped = unmapAddress(address)
+  return limits.some(limit => limitContains(limit, unmapped))
 }
 
 /** An unparsable limit matches nothing. */

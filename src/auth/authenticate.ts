@@ -1,4 +1,5 @@
-// Identifies the caller from `Authorization: Bearer` (RFC 6750).
+// Identifies the caller from `Authorization: Bearer` (RFC 6750). It holds either an access token, which is a JWT issued
+// at sign-in, or a long-lived API token. "Claims" here are those of the JWT.
 import type { ApiToken, Principal, SigningKey, User } from '../ledger/index.js'
 import { unreachable } from '../lib/index.js'
 import type { AccessClaims, AccessFailure } from './access-claims.js'
@@ -71,12 +72,15 @@ export async function authenticate(
   const { state, verified } = dependencies
   if (bearer.text.length > BEARER_CHARS_MAX) return { code: 'token-malformed' }
   if (bearer.text.startsWith(API_TOKEN_PREFIX)) return authenticateApiToken(bearer, state, nowMs)
-  const trust = { keys: state.signingKeys(), clusterUuid: state.clusterUuid }
-  const claims = await verified.verify(bearer.text, trust, nowMs)
+  const issuer = { keys: state.signingKeys(), clusterUuid: state.clusterUuid }
+  const claims = await verified.verify(bearer.text, issuer, nowMs)
   return 'code' in claims ? accessFailure(claims) : authenticateClaims(claims, state)
 }
 
-/** A token counts as revoked after a password change or if its user was deleted. Deactivation has its own code. */
+/**
+ * A token counts as revoked after a logout, if its user was deleted, or if the user's `epoch` has changed. That counter
+ * is raised to end all of a user's sessions, as on a password change.
+ */
 function authenticateClaims(
   claims: AccessClaims,
   state: IdentityView,

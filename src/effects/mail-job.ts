@@ -63,10 +63,12 @@ const UNUSABLE_PASSWORD =
 export class MailJob {
   readonly #options: MailJobOptions
   readonly #dependencies: MailJobDependencies
+  /** Runs `#sendPending` repeatedly. */
   readonly #rounds: Rounds
   readonly #backoff: MailBackoff
   readonly #gracePeriod: LeaderGracePeriod
   readonly #abort = new AbortController()
+  /** The open connection. `key` identifies the settings that it was opened with. */
   #mailer: { readonly key: string; readonly mailer: Mailer } | null = null
   /** Accepted by the server but not yet recorded. No other mail is sent until it is. */
   #unrecorded: SentMail | null = null
@@ -104,7 +106,7 @@ export class MailJob {
     }
   }
 
-  /** The mail to send now; null when there is none. */
+  /** The alert to mail now, with the server and recipient (its "route"); null when there is none. */
   #nextMail(): { readonly alert: Alert; readonly route: MailRoute } | null {
     const { effectsOff, settings, openPassword, alertsToMail, clock, log } = this.#dependencies
     if (this.#rounds.isClosed || effectsOff() || this.#gracePeriod.term === null) return null
@@ -116,7 +118,7 @@ export class MailJob {
     }
     this.#resetIfChanged(route)
     if (route === null) return null
-    // Fetch one more than the number of mails that may be in backoff.
+    // Mails that the server refused may still be in backoff, so fetch one more than there are of those.
     const waiting = alertsToMail(this.#backoff.refusedCount + 1)
     const alert = this.#backoff.choose(waiting, clock.monotonicMs())
     return alert === null ? null : { alert, route }
@@ -144,6 +146,7 @@ export class MailJob {
       return
     }
     metrics.sent()
+    // `alert.mails` counts the mails due for this alert, and `alert.mailed` those recorded as sent.
     this.#unrecorded = { id: alert.id, number: alert.mails }
     this.#backoff.accepted(alert)
     this.#logOnce('', () =>
@@ -180,10 +183,10 @@ export class MailJob {
     )
   }
 
-  /** Logs a change of the server's state, once. */
-  #logOnce(state: string, writeLog: () => void): void {
-    if (this.#lastLogged === state) return
-    this.#lastLogged = state
+  /** Logs only if `problem` differs from the last one logged. An empty string means that there is no problem. */
+  #logOnce(problem: string, writeLog: () => void): void {
+    if (this.#lastLogged === problem) return
+    this.#lastLogged = problem
     writeLog()
   }
 

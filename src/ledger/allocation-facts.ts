@@ -3,7 +3,10 @@ import { customFieldChanges, maybe, text } from './records/field.js'
 import { changes, type ValueOf } from './records/record.js'
 import { hostFacts } from './regions/entities.js'
 
-/** For a new allocation, omitted values default to null and custom fields to empty. */
+/**
+ * `changes` makes every field optional. For a new allocation, omitted values default to null and custom fields to
+ * empty.
+ */
 export const allocationFacts = changes({
   mac: maybe(text),
   deviceType: maybe(text),

@@ -1,5 +1,5 @@
-// Proposes `genesis`, the first command, which creates the cluster's identity. It is proposed again once all members
-// are upgraded, and then only raises the command version, which determines the commands that the log may contain.
+// Proposes `genesis`, the first command, which creates the cluster's identity. Once all members are upgraded it is
+// proposed again. That only raises the command version, which determines the commands that the log may contain.
 import { randomUUID } from 'node:crypto'
 import type { Gateway } from '../gateway/index.js'
 import { type ClusterMember, COMMAND_VERSION } from '../ledger/index.js'

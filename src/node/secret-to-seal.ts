@@ -1,4 +1,5 @@
-// Finds stored secrets that are unencrypted, or still encrypted with the secret this node used while standalone.
+// Finds stored secrets (signing keys, webhook secrets, the mail password) that need encrypting with the cluster secret.
+// They are either unencrypted, or still encrypted with the secret that this node used while standalone.
 
 import { type Sealer, SMTP_PASSWORD, signingKeyPurpose, WEBHOOK_SECRET } from '../auth/index.js'
 import type { Command } from '../ledger/index.js'

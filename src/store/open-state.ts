@@ -1,4 +1,5 @@
 // Opens or creates the current state, migrates it to the latest schema and empties its write-ahead log.
+// The file CURRENT names the database in use; `pointAt` writes it. An "image" here is a serialized SQLite database.
 import { currentState, makeFreshState, pointAt } from './layout.js'
 import { migrate } from './migrations/index.js'
 import { type Database, openDatabase, openImage } from './open.js'
@@ -35,17 +36,17 @@ async function openStateFile(directory: string, cacheBytes: number): Promise<Dat
     removeLeftovers(directory, path)
     return openStateAt(path, cacheBytes)
   }
-  const fresh = makeFreshState(directory)
-  const db = prepare(openDatabase(fresh, { mode: 'create', cacheBytes }))
+  const freshPath = makeFreshState(directory)
+  const db = migrateAndCheckpoint(openDatabase(freshPath, { mode: 'create', cacheBytes }))
   const applied = db.prepare('SELECT applied_index FROM state').pluck().get()
   if (applied !== 0) {
     db.close()
     throw new Error(
-      `${directory}/CURRENT is missing, and ${fresh} has applied entries up to ${applied}: restore the file from a backup, or remove the node and add it under a new id.`,
+      `${directory}/CURRENT is missing, and ${freshPath} has applied entries up to ${applied}: restore the file from a backup, or remove the node and add it under a new id.`,
     )
   }
   try {
-    await pointAt(directory, fresh)
+    await pointAt(directory, freshPath)
     return db
   } catch (error) {
     db.close()
@@ -55,7 +56,7 @@ async function openStateFile(directory: string, cacheBytes: number): Promise<Dat
 
 /** @throws a readable error if the file is damaged, from a newer version, or not ours */
 export function openStateAt(path: string, cacheBytes: number): Database {
-  return prepare(openDatabase(path, { mode: 'write', cacheBytes }))
+  return migrateAndCheckpoint(openDatabase(path, { mode: 'write', cacheBytes }))
 }
 
 /** Migrates a state file that is not in use. @throws the same errors as `openStateAt` */
@@ -64,7 +65,7 @@ export function migrateStateFile(path: string): void {
 }
 
 /** The checkpoint makes a previous process's unsynced commits durable. */
-function prepare(db: Database): Database {
+function migrateAndCheckpoint(db: Database): Database {
   try {
     migrate(db)
     db.pragma('wal_checkpoint(TRUNCATE)')

@@ -1,6 +1,6 @@
 // Indexed keyset pagination in id order. Used for single pages on the main thread, and by scans. The `claims` table
-// holds live and held allocations. In the SQL, status 0 is live, kind 2 is a block, and a deletion of kind 0 is a
-// network's.
+// holds allocations that are live or on hold, and `past_allocations` the others. In the SQL, status 0 is live, a claim
+// of kind 2 is a block, and a row of kind 0 in `deletions` is a deleted network.
 import {
   type Allocation,
   type Network,
@@ -21,10 +21,12 @@ import { liveNumberOf, NUMBER_COLUMNS, type NumberRaw } from './tables/number-ro
 const statuses = [0, 1, 2]
 /** Route targets, route distinguishers, VLAN ids and AS numbers. */
 const NUMBER_KIND_COUNT = 4
-/** Placeholder that matches no kind. */
+/** The number pool query always takes one parameter per kind. This fills the unused ones and matches nothing. */
 const NO_KIND = -1
+const POOL_ID_COLUMN = 1
 
 export class Pages {
+  /** The deleted networks and number pools whose claims have not been cleaned up yet. */
   readonly #deleted: () => DeletedPools
   readonly #networks: Selection<[number, number, number], Network>
   readonly #pools: Selection<[number, number], Network>
@@ -44,12 +46,12 @@ export class Pages {
   constructor(db: Database) {
     const prepare = <P extends unknown[], Row>(sql: string) =>
       db.prepare<P, Row>(sql).raw() as Statement<P, Row>
-    const prepareCount = (rows: string) =>
-      db.prepare<[number], number>(`SELECT count(*) FROM ${rows}`).pluck() as Statement<
+    const prepareCount = (fromClause: string) =>
+      db.prepare<[number], number>(`SELECT count(*) FROM ${fromClause}`).pluck() as Statement<
         [number],
         number
       >
-    const claims = <P extends unknown[]>(sql: string) => prepare<P, AllocationRaw>(sql)
+    const prepareAllocations = <P extends unknown[]>(sql: string) => prepare<P, AllocationRaw>(sql)
     const select = `SELECT ${ALLOCATION_COLUMNS} FROM`
     this.#deleted = deletedPoolsReader(db)
     const networks = new RecordReader(db, stored.networks)
@@ -59,16 +61,18 @@ export class Pages {
     this.#pools = networks.select(
       'INDEXED BY networks_by_pool WHERE pool_id > ? ORDER BY pool_id LIMIT ?',
     )
-    this.#live = claims(`${select} claims WHERE status = 0 AND id > ? ORDER BY id LIMIT ?`)
-    this.#liveNotDeleted = claims(
+    this.#live = prepareAllocations(
+      `${select} claims WHERE status = 0 AND id > ? ORDER BY id LIMIT ?`,
+    )
+    this.#liveNotDeleted = prepareAllocations(
       `${select} claims WHERE status = 0 AND id > ?
          AND network_id NOT IN (SELECT id FROM deletions WHERE kind = 0) ORDER BY id LIMIT ?`,
     )
-    this.#liveInNetwork = claims(
+    this.#liveInNetwork = prepareAllocations(
       `${select} claims INDEXED BY claims_by_network
        WHERE network_id = ? AND status = 0 AND id > ? ORDER BY id LIMIT ?`,
     )
-    this.#all = claims(
+    this.#all = prepareAllocations(
       `${select} claims WHERE id > ?
        UNION ALL ${select} past_allocations WHERE id > ? ORDER BY id LIMIT ?`,
     )
@@ -79,8 +83,8 @@ export class Pages {
     )
     selects.push(`${select} past_allocations INDEXED BY past_allocations_by_network
       WHERE network_id = ? AND id > ?`)
-    this.#allInNetwork = claims(`${selects.join(' UNION ALL ')} ORDER BY id LIMIT ?`)
-    this.#blocks = claims(
+    this.#allInNetwork = prepareAllocations(`${selects.join(' UNION ALL ')} ORDER BY id LIMIT ?`)
+    this.#blocks = prepareAllocations(
       `${select} claims INDEXED BY claims_by_block
        WHERE network_id = ? AND kind = 2 AND status = 0 AND block_id > ? ORDER BY block_id LIMIT ?`,
     )
@@ -164,7 +168,7 @@ export class Pages {
   }
 
   #unlessPoolDeleted(raw: NumberRaw | undefined): NumberClaim | null {
-    if (raw === undefined || this.#deleted().numberPools.has(raw[1])) return null
+    if (raw === undefined || this.#deleted().numberPools.has(raw[POOL_ID_COLUMN])) return null
     return liveNumberOf(raw)
   }
 

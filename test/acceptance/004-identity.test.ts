@@ -15,8 +15,9 @@ const USERS = '/api/users'
 t.test('every response has the documented fields', async t => {
   const office = await startOffice(t)
   const token = await office.token('admin')
-  const user = 'id username email role is_active last_login created_at'
-  const profile = 'id username email role theme created_at updated_at'
+  const userFields = 'id username email role is_active last_login created_at'
+  const profileFields = 'id username email role theme created_at updated_at'
+  // Gets id 4, after admin, manager and reader.
   const newcomer = {
     username: 'newuser',
     email: 'newuser@example.com',
@@ -35,12 +36,18 @@ t.test('every response has the documented fields', async t => {
   })
   t.match(health.json.timestamp, /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z$/)
   for (const [method, path, body, status, fields] of [
-    ['GET', `${AUTH}/profile`, undefined, 200, profile],
-    ['PUT', `${AUTH}/profile`, { email: 'newemail@example.com', theme: 'dark' }, 200, profile],
+    ['GET', `${AUTH}/profile`, undefined, 200, profileFields],
+    [
+      'PUT',
+      `${AUTH}/profile`,
+      { email: 'newemail@example.com', theme: 'dark' },
+      200,
+      profileFields,
+    ],
     ['POST', `${AUTH}/refresh`, undefined, 200, 'access_token token_type expires_in'],
-    ['POST', USERS, newcomer, 201, user],
-    ['PUT', `${USERS}/4/role`, { role: 'manager' }, 200, user],
-    ['GET', `${USERS}/4`, undefined, 200, `${user} theme updated_at`],
+    ['POST', USERS, newcomer, 201, userFields],
+    ['PUT', `${USERS}/4/role`, { role: 'manager' }, 200, userFields],
+    ['GET', `${USERS}/4`, undefined, 200, `${userFields} theme updated_at`],
     ['DELETE', `${USERS}/4`, undefined, 200, 'message'],
     ['POST', `${AUTH}/logout`, undefined, 200, 'message'],
   ] as const) {
@@ -140,21 +147,31 @@ t.test('the permissions endpoint returns the documented matrix', async t => {
   }
 })
 
-const programs = readFileSync(join(projectRoot(), 'test/fixtures/document-004-clients.md'), 'utf8')
+/** The specification's example clients, as Markdown code blocks. */
+const clientsMarkdown = readFileSync(
+  join(projectRoot(), 'test/fixtures/document-004-clients.md'),
+  'utf8',
+)
 
-function program(language: string): string {
-  const [, code = ''] = new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\`$`, 'ms').exec(programs) ?? []
+function clientCode(language: string): string {
+  const [, code = ''] =
+    new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\`$`, 'ms').exec(clientsMarkdown) ?? []
   return code
 }
 
 t.test('the JavaScript client signs in, and logs a failed sign-in', async t => {
   const office = await startOffice(t)
-  const code = program('javascript').replace('https://your-domain.com', office.harness.url)
+  const code = clientCode('javascript').replace('https://your-domain.com', office.harness.url)
   const storage = fakeStorage()
   const loggedErrors: unknown[] = []
-  const make = new Function('axios', 'localStorage', 'console', `${code}; return { login, api }`)
+  const loadClient = new Function(
+    'axios',
+    'localStorage',
+    'console',
+    `${code}; return { login, api }`,
+  )
   const console = { error: (...words: unknown[]) => loggedErrors.push(words) }
-  const { login, api } = make(fakeAxios, storage, console)
+  const { login, api } = loadClient(fakeAxios, storage, console)
   const answer = await login('admin', PASSWORD)
   t.equal(answer.user.role, 'admin')
   t.equal(storage.getItem('access_token'), answer.access_token)
@@ -175,9 +192,9 @@ t.test('the Python client signs in', async t => {
     return
   }
   const office = await startOffice(t)
-  // Cut off the program's own usage example, which follows this comment.
-  const [classes = ''] = program('python').split('# 使用示例')
-  const use = `
+  // Cut off the client's own usage example, which starts at a Chinese comment that says "usage example".
+  const [classes = ''] = clientCode('python').split('# 使用示例')
+  const script = `
 client = IPAMClient("${office.harness.url}/api", "admin", "${PASSWORD}")
 print(client.session.get(f"{client.base_url}/auth/profile").json()["username"])
 try:
@@ -185,6 +202,6 @@ try:
 except requests.HTTPError as error:
     print(error.response.status_code)
 `
-  const { stdout } = await run('python3', ['-c', classes + use])
+  const { stdout } = await run('python3', ['-c', classes + script])
   t.equal(stdout, 'admin\n401\n')
 })

@@ -23,6 +23,7 @@ const FILL_BATCH = 4096
 
 const silent = { debug() {}, info() {}, warn() {}, error() {} }
 
+/** Applies commands directly to a store, as log entries, without Raft. */
 class Feeder {
   #index = 0
   readonly store: Store
@@ -45,6 +46,7 @@ class Feeder {
     this.#index += 1
     const data = encodeRequest({
       version: commandVersionOf(command),
+      // All requests come from the first run of node 1, and no earlier one is still awaiting its response.
       session: { nodeId: 1, start: 1 },
       sequence: this.#index,
       awaitedFrom: this.#index,
@@ -80,7 +82,9 @@ type Case = { readonly cidr: string; readonly claims: number; readonly fragmente
 /** What the space is filled with, and what is measured in it. */
 type Kind = {
   readonly title: string
+  /** Creates the network or pool. */
   space(cidr: string): Command
+  /** One of the allocations that fill it. */
   claim(cidr: string): Command
   measured(cidr: string): readonly Command[]
 }
@@ -104,7 +108,10 @@ const addresses: Kind = {
   ],
 }
 
-/** Small blocks fill the pool, so 10^6 take a quarter of an IPv4 /8. The largest measured block fits in no gap. */
+/**
+ * The pool is filled with small blocks, so that a million of them take only a quarter of an IPv4 /8. The largest
+ * measured block fits in none of the gaps of a fragmented pool.
+ */
 const blocks: Kind = {
   title:
     'pool | live blocks | free space | µs full / empty = ratio: small block (/30, /64) | twice that | 16 times that',
@@ -115,11 +122,11 @@ const blocks: Kind = {
     description: null,
     strategy: 'first',
   }),
-  claim: cidr => block(smallBlock(cidr)),
-  measured: cidr => [0, 1, 4].map(bits => block(smallBlock(cidr) - bits)),
+  claim: cidr => block(smallPrefixLength(cidr)),
+  measured: cidr => [0, 1, 4].map(bits => block(smallPrefixLength(cidr) - bits)),
 }
 
-function smallBlock(cidr: string): number {
+function smallPrefixLength(cidr: string): number {
   return cidr.includes(':') ? 64 : 30
 }
 
@@ -147,14 +154,17 @@ function fill(feeder: Feeder, kind: Kind, { cidr, claims, fragmented }: Case): v
     { type: 'genesis', clusterId: 1, clusterUuid: 'bench', members: [] },
     kind.space(cidr),
   ])
-  const made = fragmented ? claims * 2 : claims
-  for (let done = 0; done < made; done += FILL_BATCH) {
-    const count = Math.min(FILL_BATCH, made - done)
+  const allocationCount = fragmented ? claims * 2 : claims
+  for (let done = 0; done < allocationCount; done += FILL_BATCH) {
+    const count = Math.min(FILL_BATCH, allocationCount - done)
     feeder.apply(Array.from({ length: count }, () => kind.claim(cidr)))
   }
   if (!fragmented) return
-  for (let id = 1; id <= made; id += 2 * FILL_BATCH) {
-    const ids = Array.from({ length: FILL_BATCH }, (_, n) => id + 2 * n).filter(n => n <= made)
+  // Release every second allocation.
+  for (let id = 1; id <= allocationCount; id += 2 * FILL_BATCH) {
+    const ids = Array.from({ length: FILL_BATCH }, (_, n) => id + 2 * n).filter(
+      n => n <= allocationCount,
+    )
     feeder.apply(ids.map(n => ({ type: 'allocation.release', id: n, ifRevision: null }) as const))
   }
 }
@@ -170,7 +180,7 @@ function compare(full: Feeder, empty: Feeder, command: Command): string {
     median(turns.map(turn => turn[0])),
     median(turns.map(turn => turn[1])),
   ]
-  const ratio = median(turns.map(([one, other]) => one / other))
+  const ratio = median(turns.map(([whenFull, whenEmpty]) => whenFull / whenEmpty))
   return `${fullMicros.toFixed(1)} / ${emptyMicros.toFixed(1)} = ${ratio.toFixed(2)}`
 }
 

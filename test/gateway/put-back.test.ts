@@ -1,5 +1,6 @@
-// Tests nodes whose disk was restored from an older backup ("put back"). Such a node reuses a session number and would
-// get old outcomes for new commands, so it must detect the rollback from its own commands in the log.
+// Tests nodes whose disk was restored from an older backup ("put back"). A node tags its commands with a session
+// number, which counts its starts. A restored node reuses a number and would get old outcomes for new commands, so it
+// must detect the rollback from its own commands in the log. It then records a conflict of type 'forgot'.
 import t from 'tap'
 import { readinessChecks } from '../../src/node/readiness.js'
 import {
@@ -44,7 +45,7 @@ t.test('a node also detects a rollback from a snapshot that covers such commands
   const driver = { compactEntries: 20, tailEntries: 0 }
   const node = await putBackUnseen(new GatewayCluster({ snapshots: true, driver }), 60)
   t.match(node.record.conflicts, [{ type: 'forgot', forgot: { what: 'start', start: 2 } }])
-  t.ok(node.driver.status().firstIndex > 20, 'the log restarts after the snapshot')
+  t.ok(node.driver.status().firstIndex > 20, 'the log now begins after the snapshot')
 })
 
 t.test('ordinary restarts are not mistaken for a rollback', async t => {
@@ -53,6 +54,7 @@ t.test('ordinary restarts are not mistaken for a rollback', async t => {
   const node = cluster.node(3)
   for (let start = 0; start < 3; start++) {
     allocationOf(await cluster.outcome(node.submit(allocate(networkId, `start-${start}`))))
+    // With 'log', only the log survives the crash; with 'state', the state file does too.
     await node.crash(start === 1 ? 'log' : 'state')
     await node.start()
   }
@@ -70,13 +72,21 @@ t.test('pruned history is not mistaken for a conflict', async t => {
   for (let count = 0; count < 5; count++)
     allocationOf(await cluster.outcome(node.submit(allocate(networkId, `${count}`))))
   const { index } = node.store.applied
-  const whole = node.store.historyAt(index)
+  const hashBeforePruning = node.store.historyAt(index)
   const limits = { changesBeforeMs: 0, idempotencyBeforeMs: 0, idempotencyMax: null, rowsMax: 100 }
   await cluster.outcome(node.submit({ type: 'prune', changesMax: 2, ...limits }))
   await cluster.waitUntilCaughtUp()
-  t.equal(node.store.historyAt(2), null, 'not known any more')
-  t.same(node.store.historyAt(index), whole, 'the hash chain still covers the pruned part')
-  t.equal(node.store.historyAt(node.store.appliedIndex() + 1), null, 'not known yet')
+  t.equal(node.store.historyAt(2), null, 'the hash at a pruned index is gone')
+  t.same(
+    node.store.historyAt(index),
+    hashBeforePruning,
+    'the hash chain still covers the pruned part',
+  )
+  t.equal(
+    node.store.historyAt(node.store.appliedIndex() + 1),
+    null,
+    'there is no hash beyond the applied index',
+  )
   await cluster.clock.run(3_000)
   t.same(
     cluster.nodes.flatMap(({ record }) => record.conflicts),
@@ -98,7 +108,7 @@ t.test('if a majority was rolled back, the intact node reports how to recover', 
   for (const putBack of olderCopies) await putBack()
   for (const node of cluster.followersOf(intact)) await node.start()
   await cluster.clock.run(5_000)
-  t.match(faults(), [], 'an election may last a while')
+  t.match(faults(), [], 'no fault is reported yet, as an election may take a while')
   await cluster.clock.run(10_000)
   const ids = cluster.followersOf(intact).map(({ nodeId }) => nodeId)
   const expectedMessage = `^no leader: disks were rolled back .* nodes ${ids.join(', ')}[.] Start.*ipam cluster recover`
@@ -106,6 +116,7 @@ t.test('if a majority was rolled back, the intact node reports how to recover', 
 })
 
 t.test('a node restored to the middle of a snapshot install detects the rollback', async t => {
+  // The steps of an install: note it on disk, replace the state, compact the log, clear the note.
   for (const step of ['note', 'state', 'log', 'forget'] as const) {
     const driver = { compactEntries: 20, tailEntries: 0 }
     const cluster = new GatewayCluster({ snapshots: true, driver })
@@ -124,7 +135,7 @@ t.test('a node restored to the middle of a snapshot install detects the rollback
     await cluster.waitUntilCaughtUp()
     await write('with-it')
     await cluster.clock.run(2_000)
-    t.same(node.record.conflicts, [], 'an install is no reason for suspicion')
+    t.same(node.record.conflicts, [], 'an ordinary install causes no conflict')
     node.onInstallStep = () => Promise.resolve()
     t.equal(copies.length, 1, step)
     await copies[0]?.()

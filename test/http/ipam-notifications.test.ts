@@ -25,14 +25,14 @@ async function begin(t: Test, count: number) {
       severity: n === 0 ? 'critical' : 'warning',
     })
     ipam.gateway.timeMs += 1000
-    review(ipam, n + 1, regionId)
+    reportCrossing(ipam, n + 1, regionId)
     t.ok(json.rule_id)
   }
   return { ipam, regions }
 }
 
-/** Submits the review that the leader would propose, which raises the notification. */
-function review({ gateway }: Ipam, ruleId: number, resourceId: number) {
+/** Reports that the region crossed the rule's threshold, as the leader would. This raises the notification. */
+function reportCrossing({ gateway }: Ipam, ruleId: number, resourceId: number) {
   gateway.apply({
     type: 'rules.review',
     crossings: [{ ruleId, resourceType: 'region', resourceId }],
@@ -103,7 +103,11 @@ t.test('a notification can be marked as read, and as unread again', async t => {
   t.strictSame((await mark(false)).json, { success: true, read_at: null })
   t.equal((await unread()).unread_count, 2)
   t.equal(statusAndCode(await mark('yes')), '400 validation_error')
-  t.equal(statusAndCode(await mark(true, 'other')), '404 not_found', "another user's")
+  t.equal(
+    statusAndCode(await mark(true, 'other')),
+    '404 not_found',
+    "it is another user's notification",
+  )
 })
 
 t.test('the unread summary shows the newest ten', async t => {
@@ -120,7 +124,7 @@ t.test('a dismissed notification is gone', async t => {
   t.equal(
     statusAndCode(await ipam.as('other', 'DELETE', `${PATH}/${id}`)),
     '404 not_found',
-    "another user's",
+    "it is another user's notification",
   )
   t.equal((await ipam.as('reader', 'DELETE', `${PATH}/${id}`)).status, 204)
   t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${PATH}/${id}`)), '404 not_found')

@@ -10,7 +10,10 @@ const LAST_DAY_MS = FIRST_DAY_MS + 9 * DAY_MS
 const NOW = '2025-11-12T10:00:00Z'
 const NOW_MS = Date.parse(NOW)
 
-/** Two regions on the first day, and two hosts a day in the first one from then on, for ten days. */
+/**
+ * Creates two regions on the first day: `busy` (10.5.23.0/24, US) and `quiet` (10.72.0.0/24, GB). Then adds two hosts a
+ * day to `busy` for ten days.
+ */
 async function begin(t: Test) {
   const ipam = await startIpam(t)
   const { gateway } = ipam
@@ -25,8 +28,8 @@ async function begin(t: Test) {
   return { ipam, busy, quiet, hosts }
 }
 
-const read = (ipam: Ipam, path: string, name = 'reader') =>
-  ipam.as(name, 'GET', `/ipam/statistics/${path}`)
+const read = (ipam: Ipam, path: string, username = 'reader') =>
+  ipam.as(username, 'GET', `/ipam/statistics/${path}`)
 
 /** Moves the clock to `timeMs` and signs in again before reading, since a token issued in the future is refused. */
 async function readOn(ipam: Ipam, timeMs: number, path: string) {
@@ -84,7 +87,11 @@ t.test('the dashboard is cached per user until the next write', async t => {
   const { ipam, quiet } = await begin(t)
   const { json: first } = await read(ipam, 'dashboard')
   ipam.gateway.timeMs += 60_000
-  t.strictSame((await read(ipam, 'dashboard')).json, first, 'generated_at stays')
+  t.strictSame(
+    (await read(ipam, 'dashboard')).json,
+    first,
+    'the cached response keeps its generated_at',
+  )
   const other = await read(ipam, 'dashboard', 'other')
   t.equal(
     other.json.generated_at,
@@ -124,7 +131,7 @@ t.test('a country is forecast over all of its addresses, by its code or name', a
       daily_allocation_rate: 2,
       current_utilization: 0.1,
     })
-    t.notOk('days_until_exhaustion' in json, 'more than a hundred years')
+    t.notOk('days_until_exhaustion' in json, 'omitted, as it is more than a hundred years away')
     t.notOk('estimated_exhaustion_date' in json)
   }
 })
@@ -145,7 +152,7 @@ t.test('a host, or a resource with too little history, gets no forecast', async 
   t.match((await read(ipam, 'forecast/country/AU')).json, insufficient(0))
 })
 
-t.test('there is no forecast of what does not exist', async t => {
+t.test('a forecast for an unknown resource or resource type is refused', async t => {
   const { ipam, busy, hosts } = await begin(t)
   const forecast = (path: string) => read(ipam, `forecast/${path}`)
   t.equal(statusAndCode(await forecast('country/XX')), '404 not_found')
@@ -189,7 +196,7 @@ t.test('trends have every day of the period, both ends included', async t => {
   })
 })
 
-t.test('trends by weeks and months begin with the first day of each', async t => {
+t.test('weekly and monthly buckets are dated by the first day of the week or month', async t => {
   const { ipam } = await begin(t)
   const series = async (query: string) =>
     (
@@ -217,7 +224,7 @@ t.test('trends can be filtered by resource type and country', async t => {
   t.equal(await total(''), 23)
   t.equal(await total('resource_type=region'), 3)
   t.equal(await total('resource_type=host'), 20)
-  t.equal(await total('resource_type=country'), 22)
+  t.equal(await total('resource_type=country'), 22, 'all but the region that is in no country')
   t.equal(await total('country_code=US'), 21)
   t.equal(await total('country_code=gb&resource_type=host'), 0)
 })

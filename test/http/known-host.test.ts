@@ -26,7 +26,7 @@ function getWithHost(
   })
 }
 
-t.test('an open server answers to its own names only', async t => {
+t.test('a server that needs no token accepts only its own host names', async t => {
   const office = await startOffice(t, {
     hosts: ['ipam.internal.example.com'],
     publicUrl: 'https://tools.example.com/ipam',
@@ -46,13 +46,13 @@ t.test('an open server answers to its own names only', async t => {
   t.equal(
     (await getWithHost(harness, foreign, '/readyz')).status,
     200,
-    'probes may use any host name',
+    'health probes may use any host name',
   )
   const authorization = `Bearer ${await office.token('reader')}`
   t.equal(
     (await getWithHost(harness, foreign, undefined, { authorization })).status,
     200,
-    'so may requests with a token',
+    'requests with a token may use any host name',
   )
 })
 

@@ -1,4 +1,5 @@
 // Reports as CSV and PDF files: their contents, file names and fonts.
+// `fill` creates the sample networks, allocations and reservation, and leaves the clock at 2024-01-16.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -60,12 +61,12 @@ t.test(
       network_id: 'net-1',
       description: 'Zürich',
     })
-    const more = (await download(office, reader, path)).bytes
-    t.equal(more.subarray(0, 3).toString('hex'), 'efbbbf')
+    const withUmlaut = (await download(office, reader, path)).bytes
+    t.equal(withUmlaut.subarray(0, 3).toString('hex'), 'efbbbf')
   },
 )
 
-t.test('an export is a file to be saved, in each format of each report', async t => {
+t.test('an export is sent as an attachment, for every report and format', async t => {
   const office = await startOffice(t)
   await fill(office)
   const manager = await office.token('manager')
@@ -131,5 +132,5 @@ t.test('PDFs beyond the concurrency limit are refused', async t => {
   const path = `${INVENTORY}?format=pdf`
   const answers = await Promise.all([1, 2, 3].map(() => download(office, reader, path)))
   t.strictSame(answers.map(({ status }) => status).sort(), [200, 503, 503])
-  t.equal((await download(office, reader, path)).status, 200, 'and the next one is made')
+  t.equal((await download(office, reader, path)).status, 200, 'a later request succeeds')
 })

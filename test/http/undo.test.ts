@@ -6,7 +6,7 @@ import { type Harness, harnessStarter } from './harness.js'
 const start = harnessStarter()
 const PATH = '/api/v1/allocations'
 
-async function withNetwork(harness: Harness, hold_hours = 24): Promise<void> {
+async function createNetwork(harness: Harness, hold_hours = 24): Promise<void> {
   t.equal(
     (await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', hold_hours })).status,
     201,
@@ -15,7 +15,7 @@ async function withNetwork(harness: Harness, hold_hours = 24): Promise<void> {
 
 t.test('a released allocation is restored with all its fields', async t => {
   const harness = await start(t)
-  await withNetwork(harness)
+  await createNetwork(harness)
   const fields = { hostname: 'web-1', tags: ['a'], ttl_hours: 5, mac_address: '02:00:00:00:00:01' }
   const created = await harness.call('POST', PATH, { network_id: 'net-1', count: 2, ...fields })
   await harness.call('POST', `${PATH}/alloc-1/release`)
@@ -24,19 +24,23 @@ t.test('a released allocation is restored with all its fields', async t => {
   const { revision } = restored.json
   t.equal(restored.headers.get('etag'), `"${revision}"`)
   t.strictSame(restored.json, { ...created.json, revision })
-  t.strictSame((await harness.call('POST', `${PATH}/alloc-1/restore`)).json, restored.json, 'twice')
+  t.strictSame(
+    (await harness.call('POST', `${PATH}/alloc-1/restore`)).json,
+    restored.json,
+    'restoring again changes nothing',
+  )
   const audit = await harness.call('GET', '/api/v1/audit?limit=1')
   t.match(audit.text, /"ip_restored".*Gave 10\.0\.0\.1-10\.0\.0\.2 back to web-1/)
 })
 
 t.test('a restore is refused if the address is taken again, and names the holder', async t => {
   const harness = await start(t)
-  await withNetwork(harness, 0)
+  await createNetwork(harness, 0)
   await harness.call('POST', PATH, { network_id: 'net-1' })
   await harness.call('POST', `${PATH}/alloc-1/release`)
   await harness.call('POST', PATH, { network_id: 'net-1', hostname: 'db-1' })
-  const late = await harness.call('POST', `${PATH}/alloc-1/restore`, {})
-  t.match(late, {
+  const refused = await harness.call('POST', `${PATH}/alloc-1/restore`, {})
+  t.match(refused, {
     status: 409,
     json: { reason: 'address-taken', holder: { id: 'alloc-2', hostname: 'db-1' } },
   })
@@ -45,7 +49,7 @@ t.test('a restore is refused if the address is taken again, and names the holder
 
 t.test('restoring an expired lease needs a new ttl_hours', async t => {
   const harness = await start(t)
-  await withNetwork(harness, 0)
+  await createNetwork(harness, 0)
   await harness.call('POST', PATH, { network_id: 'net-1', ttl_hours: 1 })
   harness.gateway.timeMs += 3_600_000
   harness.gateway.apply({ type: 'expire', rowsMax: 9 })
@@ -59,7 +63,7 @@ t.test('restoring an expired lease needs a new ttl_hours', async t => {
 
 t.test('hold: false frees the address at once, only for a new, unedited allocation', async t => {
   const harness = await start(t)
-  await withNetwork(harness)
+  await createNetwork(harness)
   await harness.call('POST', PATH, { network_id: 'net-1' })
   t.equal((await harness.call('POST', `${PATH}/alloc-1/release`, { hold: false })).status, 204)
   t.match((await harness.call('POST', PATH, { network_id: 'net-1' })).json, { ip: '10.0.0.1' })
@@ -73,7 +77,7 @@ t.test('hold: false frees the address at once, only for a new, unedited allocati
 
 t.test('several allocations are restored, or released without hold, in one request', async t => {
   const harness = await start(t)
-  await withNetwork(harness)
+  await createNetwork(harness)
   const bulk = (steps: object[]) => harness.call('POST', `${PATH}/bulk`, { steps })
   const ids = ['alloc-1', 'alloc-2', 'alloc-3']
   await bulk(ids.map(() => ({ allocate: { network_id: 'net-1' } })))
@@ -84,13 +88,13 @@ t.test('several allocations are restored, or released without hold, in one reque
   const steps = ids.map(id => ({ restore: { id } }))
   t.equal((await harness.call('POST', '/api/v1/transactions', { steps })).status, 201)
   await bulk([{ allocate: { network_id: 'net-1' } }, { allocate: { network_id: 'net-1' } }])
-  const gone = await bulk(['alloc-4', 'alloc-5'].map(id => ({ release: { id, hold: false } })))
-  t.match(gone.json.allocations, [{ held_until: null }, { held_until: null }])
+  const released = await bulk(['alloc-4', 'alloc-5'].map(id => ({ release: { id, hold: false } })))
+  t.match(released.json.allocations, [{ held_until: null }, { held_until: null }])
 })
 
 t.test('several leases are renewed in one request; with an unknown id, none is', async t => {
   const harness = await start(t)
-  await withNetwork(harness)
+  await createNetwork(harness)
   const bulk = (steps: object[]) => harness.call('POST', `${PATH}/bulk`, { steps })
   const ids = ['alloc-1', 'alloc-2']
   await bulk(ids.map(() => ({ allocate: { network_id: 'net-1', ttl_hours: 1 } })))
@@ -106,7 +110,7 @@ t.test('several leases are renewed in one request; with an unknown id, none is',
 
 t.test('many addresses are reserved in one request, and freed in one', async t => {
   const harness = await start(t)
-  await withNetwork(harness)
+  await createNetwork(harness)
   const bulk = (steps: object[]) => harness.call('POST', `${PATH}/bulk`, { steps })
   const addresses = Array.from({ length: 40 }, (_, at) => `10.0.0.${at + 10}`)
   const fields = { network_id: 'net-1', reason: 'New rack', until: '2030-01-31T12:00:00Z' }
@@ -133,8 +137,8 @@ t.test('many addresses are reserved in one request, and freed in one', async t =
   const freed = await bulk(addresses.map(ip => ({ unreserve: { network_id: 'net-1', ip } })))
   t.match(freed.json, { allocations: [], reservations: addresses.map(ip => ({ ip })) })
   t.equal(await reservedNow(), 0)
-  const late = { network_id: 'net-1', ip: '10.0.0.9', until: '2020-01-01T00:00:00Z' }
-  t.match(await bulk([{ reserve: late }]), {
+  const endsInThePast = { network_id: 'net-1', ip: '10.0.0.9', until: '2020-01-01T00:00:00Z' }
+  t.match(await bulk([{ reserve: endsInThePast }]), {
     status: 400,
     json: { field: 'steps[0].reserve.until' },
   })
@@ -153,7 +157,7 @@ t.test('many addresses are reserved in one request, and freed in one', async t =
 
 t.test('many addresses and networks are edited together, or none', async t => {
   const harness = await start(t)
-  await withNetwork(harness)
+  await createNetwork(harness)
   const bulk = (steps: object[]) => harness.call('POST', `${PATH}/bulk`, { steps })
   const ids = ['alloc-1', 'alloc-2']
   await bulk(ids.map(() => ({ allocate: { network_id: 'net-1', hostname: 'web' } })))

@@ -34,6 +34,7 @@ t.test('a value must have the type defined for its field', async t => {
     define('boolean', { fieldType: 'boolean' }),
     define('select', { fieldType: 'select', fieldOptions: ['a', '1'] }),
   )
+  // Each field is named after its type. The fields 'undefined' and 'constructor' have no definition.
   const good: readonly (readonly [string, CustomFields[string]])[] = [
     ['text', ''],
     ['text', '多行\n文本'],
@@ -107,6 +108,7 @@ t.test('at most 50 fields, with single-line names of 1 to 100 characters', async
 })
 
 t.test('required fields are enforced only when custom fields are given', async t => {
+  // 'late' sorts after 'early' but is defined first, so it is the first to be reported as missing.
   const world = worldWith(
     define('late', { isRequired: true }),
     define('early', { isRequired: true, fieldType: 'number' }),
@@ -181,6 +183,7 @@ t.test('unchanged fields are accepted even if a newly required one is missing', 
 })
 
 t.test('before command version 7 an update replaced all custom fields', async t => {
+  // A new cluster at command version 6.
   const world = new World(true, 6)
   world.network('10.0.0.0/24')
   world.allocation(allocateWith({ a: 1, b: 2 }))

@@ -5,11 +5,11 @@ import { asUser } from './office.js'
 import { ADMIN, ANNA, BEN, refusalFor, resultFor, worldOfUsers } from './personal.js'
 import { START_MS, type World } from './world.js'
 
-const filter = (set: Partial<Command<'filter.create'>> = {}): Command<'filter.create'> => ({
+const createFilter = (set: Partial<Command<'filter.create'>> = {}): Command<'filter.create'> => ({
   ...{ type: 'filter.create', name: 'full', criteria: '{ "utilization_min": 80 }' },
   ...set,
 })
-const deletion = (id: number): Command => ({ type: 'filter.delete', id })
+const deleteFilter = (id: number): Command => ({ type: 'filter.delete', id })
 
 function remainingIds(world: World, userId: number): number[] {
   return world.rows.personal.filters.oldest(userId, 100).map(({ id }) => id)
@@ -17,7 +17,7 @@ function remainingIds(world: World, userId: number): number[] {
 
 t.test('a filter is saved with its name; its criteria stay out of history', async t => {
   const world = worldOfUsers()
-  const made = resultFor(world, ANNA, filter({ name: 'x'.repeat(100) }), 'filter').filter
+  const made = resultFor(world, ANNA, createFilter({ name: 'x'.repeat(100) }), 'filter').filter
   t.strictSame(made, {
     id: 1,
     userId: ANNA,
@@ -34,10 +34,10 @@ t.test('a filter is saved with its name; its criteria stay out of history', asyn
 
 t.test("saving beyond the limit deletes the user's oldest filter", async t => {
   const world = worldOfUsers()
-  resultFor(world, BEN, filter(), 'filter')
-  for (let n = 0; n < SAVED_FILTERS_MAX; n += 1) resultFor(world, ANNA, filter(), 'filter')
+  resultFor(world, BEN, createFilter(), 'filter')
+  for (let n = 0; n < SAVED_FILTERS_MAX; n += 1) resultFor(world, ANNA, createFilter(), 'filter')
   t.equal(world.lastChanges().length, 1)
-  resultFor(world, ANNA, filter(), 'filter')
+  resultFor(world, ANNA, createFilter(), 'filter')
   t.match(world.lastChanges(), [
     { action: 'filter.deleted', entityId: 2, after: null },
     { action: 'filter.created', entityId: SAVED_FILTERS_MAX + 2 },
@@ -62,22 +62,26 @@ t.test('names and criteria out of bounds are refused', async t => {
     // A lone surrogate is short enough as input, but too long once stored as a six-byte JSON escape.
     ['criteria', { criteria: `{"a":"${'x'.repeat(textBytesMax - 3)}\ud800"}` }],
   ] as const) {
-    t.match(refusalFor(world, ANNA, filter(set)), { code: 'invalid', field }, JSON.stringify(set))
+    t.match(
+      refusalFor(world, ANNA, createFilter(set)),
+      { code: 'invalid', field },
+      JSON.stringify(set),
+    )
   }
-  t.strictSame(world.refusal(filter()), { code: 'not-signed-in' })
+  t.strictSame(world.refusal(createFilter()), { code: 'not-signed-in' })
   t.strictSame(remainingIds(world, ANNA), [])
-  resultFor(world, ANNA, filter(criteria('x'.repeat(textBytesMax))), 'filter')
+  resultFor(world, ANNA, createFilter(criteria('x'.repeat(textBytesMax))), 'filter')
 })
 
 t.test('only its owner or an admin can delete a filter; others get not-found', async t => {
   const world = worldOfUsers()
-  for (let n = 0; n < 2; n += 1) resultFor(world, ANNA, filter(), 'filter')
+  for (let n = 0; n < 2; n += 1) resultFor(world, ANNA, createFilter(), 'filter')
   const notFound = { code: 'personal-not-found', noun: 'filter', id: 1 }
-  t.strictSame(refusalFor(world, BEN, deletion(1)), notFound)
-  t.strictSame(world.refusal(deletion(1)), { code: 'not-signed-in' })
-  t.ok(asUser(world, ANNA, deletion(1)).ok)
+  t.strictSame(refusalFor(world, BEN, deleteFilter(1)), notFound)
+  t.strictSame(world.refusal(deleteFilter(1)), { code: 'not-signed-in' })
+  t.ok(asUser(world, ANNA, deleteFilter(1)).ok)
   t.match(world.lastChanges(), [{ action: 'filter.deleted', before: { id: 1 }, after: null }])
-  t.strictSame(refusalFor(world, ANNA, deletion(1)), notFound)
-  t.ok(asUser(world, ADMIN, deletion(2)).ok)
+  t.strictSame(refusalFor(world, ANNA, deleteFilter(1)), notFound)
+  t.ok(asUser(world, ADMIN, deleteFilter(2)).ok)
   t.strictSame(remainingIds(world, ANNA), [])
 })

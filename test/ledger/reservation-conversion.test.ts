@@ -1,5 +1,6 @@
 // Converting a reservation into a region (a 10.X.Y.0/24 network) or a host, and dismissing ended reservations.
-// world.figures() returns 'total allocated reserved available'.
+// world.figures() returns 'total allocated reserved available', and world.reopened() is the ledger after a restart.
+// toRegion, toHost, cancel and dismiss take a reservation id. The region is named 'north' by default, the host 'web'.
 import t from 'tap'
 import {
   asActor,
@@ -112,8 +113,8 @@ t.test('an address becomes a host of the network that contains it', async t => {
     ['reservation.converted', 1],
   ])
   t.equal(world.figures(1), '254 1 0 253')
-  const over = { code: 'reservation-ended', id: 1, status: 'converted' }
-  t.strictSame(refusalOf(asUser(world, 2, toHost(1))), over, 'it cannot be converted twice')
+  const ended = { code: 'reservation-ended', id: 1, status: 'converted' }
+  t.strictSame(refusalOf(asUser(world, 2, toHost(1))), ended, 'it cannot be converted twice')
 })
 
 t.test('a refused conversion to a host says what must be done first', async t => {
@@ -189,7 +190,7 @@ t.test('converting to the wrong kind is refused with the field name', async t =>
   t.strictSame(world.lastChanges(), [])
 })
 
-t.test('only its holder converts it, once', async t => {
+t.test('only its holder can convert a reservation, and only while it is active', async t => {
   const world = withUsers()
   world.network('10.0.0.0/24')
   t.ok(asUser(world, 2, reserveCidr('10.0.0.7/32')).ok)
@@ -201,8 +202,8 @@ t.test('only its holder converts it, once', async t => {
   const stale = { ...toHost(1), ifRevision: 1 }
   t.match(refusalOf(asUser(world, 2, stale)), { code: 'revision-mismatch', expected: 1 })
   t.ok(asUser(world, 2, cancel(1)).ok)
-  const over = { code: 'reservation-ended', id: 1, status: 'cancelled' }
-  t.strictSame(refusalOf(asUser(world, 2, toHost(1))), over)
+  const ended = { code: 'reservation-ended', id: 1, status: 'cancelled' }
+  t.strictSame(refusalOf(asUser(world, 2, toHost(1))), ended)
 })
 
 t.test('dismissing hides an ended reservation and keeps what it was converted to', async t => {
@@ -224,11 +225,15 @@ t.test('dismissing hides an ended reservation and keeps what it was converted to
   t.strictSame(actions(world), [['reservation.dismissed', 1]])
   t.match(world.lastChanges()[0]?.after, { hidden: true, status: 'converted' })
   t.match(world.rows.allocation(1), { status: 'allocated' })
-  t.match(asUser(world, 1, dismiss(2)), { ok: true }, 'the admin')
+  t.match(asUser(world, 1, dismiss(2)), { ok: true }, 'an admin may dismiss it too')
   for (const id of [1, 3]) {
     const before = world.rows.reservation(id)
     t.match(asUser(world, 2, dismiss(id)), { ok: true })
-    t.strictSame(world.lastChanges(), [], 'nothing is left to hide')
+    t.strictSame(
+      world.lastChanges(),
+      [],
+      'dismissing a dismissed or cancelled reservation changes nothing',
+    )
     t.strictSame(world.rows.reservation(id), before)
   }
 })
@@ -257,9 +262,9 @@ t.test('allocating a reserved address converts it, unless a reserved CIDR covers
   world.network(network('10.5.1.0/24'))
   world.result(reserveCidr('10.5.1.5/32'))
   world.result(reserveCidr('10.5.1.0/25'))
-  const named = allocate(1, { ip: '10.5.1.5' })
-  t.match(world.refusal(named), { code: 'reservation-covered', id: 1, coveringId: 2 })
+  const allocateReserved = allocate(1, { ip: '10.5.1.5' })
+  t.match(world.refusal(allocateReserved), { code: 'reservation-covered', id: 1, coveringId: 2 })
   world.result(cancel(2))
-  t.match(world.allocation(named), { id: 1 })
+  t.match(world.allocation(allocateReserved), { id: 1 })
   t.match(world.rows.reservation(1), { status: 'converted', allocationId: 1 })
 })

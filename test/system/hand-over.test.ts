@@ -8,7 +8,7 @@ import { checkNothingLost, startWriters } from './writers.js'
 const CLIENTS = 16
 const RESTARTS = 3
 
-t.test('a leader that is told to stop hands over, and no request is lost', async t => {
+t.test('a leader that is told to stop hands over leadership, and no request is lost', async t => {
   const { daemons, urls } = await startCluster(t)
   const network = await createNetwork(urls[0] as string, '10.0.0.0/16')
   const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })
@@ -39,6 +39,7 @@ t.test('a leader that is told to stop hands over, and no request is lost', async
   )
 })
 
+/** Whether this is a 503 from a node that was told to stop. `"outcome":"known"` means that nothing was written. */
 function isRefusalWhileStopping(failure: string, stopped: ReadonlySet<string>): boolean {
   const fromStopped = [...stopped].some(url => failure.startsWith(`${url}: 503 `))
   return fromStopped && failure.includes('"outcome":"known"')

@@ -16,6 +16,7 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
   )
   t.equal(packed.exitCode, 0, packed.errors)
   const name = packed.printed.trim().split('\n').at(-1) ?? ''
+  // `git status` ran last, so the file name is the last line only if it printed nothing.
   t.match(name, /^ipam-\d+\.\d+\.\d+\.tgz$/, 'packing changes no file in the clone')
 
   const file = join(directory, name)
@@ -27,7 +28,7 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
   t.same(
     listed.filter(path => /\.map$|\.test\.|\/test\/|\.ts$/.test(path)),
     [],
-    'without tests, maps and sources',
+    'it contains no tests, source maps or TypeScript sources',
   )
   await installsAndRuns(t, directory, `${ALLOW_SCRIPTS} '${file}'`)
 })

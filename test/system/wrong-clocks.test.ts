@@ -20,19 +20,20 @@ type Node = { readonly daemon: Daemon; readonly clock: MovingClock; readonly dir
 async function startNode(t: Test, shiftMs = 0): Promise<Node> {
   const directory = temporaryDirectory(t)
   const clock = movingClock(join(directory, 'clock'), shiftMs)
-  const daemon = clock.on(await daemonOn(directory, 'data'))
+  // `clock.on` makes the daemon use this adjustable clock.
+  const daemon = clock.on(await newDaemon(directory, 'data'))
   endWithTest(t, [daemon])
   daemon.start()
   await daemon.ready()
   return { daemon, clock, directory }
 }
 
-async function daemonOn(directory: string, data: string): Promise<Daemon> {
+async function newDaemon(directory: string, dataFolder: string): Promise<Daemon> {
   const [port] = await freePorts(1)
   return new Daemon({
     url: `http://127.0.0.1:${port}`,
-    logFile: join(directory, `${data}.log`),
-    args: ['--data-dir', join(directory, data), '--listen', `127.0.0.1:${port}`],
+    logFile: join(directory, `${dataFolder}.log`),
+    args: ['--data-dir', join(directory, dataFolder), '--listen', `127.0.0.1:${port}`],
   })
 }
 
@@ -63,8 +64,8 @@ t.test('a clock that is briefly ten years ahead expires no lease', async t => {
   await until('the wrong clock is logged', () =>
     /the clocks say .* 3650 d ahead of this/.test(logOf(daemon)),
   )
-  const meanwhile = await allocate(daemon.url, { network_id: id, ttl_hours: ONE_SECOND_IN_HOURS })
-  await waitForExpiry(daemon, meanwhile)
+  const shortLease = await allocate(daemon.url, { network_id: id, ttl_hours: ONE_SECOND_IN_HOURS })
+  await waitForExpiry(daemon, shortLease)
   clock.shift(0)
   t.equal(await statusOf(daemon, lease), 'allocated')
   t.not((await allocate(daemon.url, { network_id: id })).ip, lease.ip)
@@ -91,7 +92,7 @@ t.test(
 
     const file = join(directory, 'taken.backup')
     t.match(await runIpam('backup', file, '--server', daemon.url), { code: 0 })
-    const restored = await daemonOn(directory, 'restored')
+    const restored = await newDaemon(directory, 'restored')
     const dataDirectory = join(directory, 'restored')
     t.match(await runIpam('restore', file, '--data-dir', dataDirectory), { code: 0 })
     endWithTest(t, [restored])
@@ -103,6 +104,7 @@ t.test(
   },
 )
 
+// `ipam clock count` counts the downtime against the leases: those that expired meanwhile are released now.
 t.test('leases that expired while the node was down are released by ipam clock count', async t => {
   const { daemon, clock } = await startNode(t)
   const { id } = await createNetwork(daemon.url, '10.0.0.0/24')

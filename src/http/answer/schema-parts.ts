@@ -1,4 +1,5 @@
 // JSON Schema fragments shared by all APIs: strings, times, revisions, names.
+// `ERROR_CLAUSE` is our own schema keyword: the explanation that the client gets when a value does not match.
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NameCodes } from '../../ledger/index.js'
 import { ERROR_CLAUSE } from '../request/validation.js'
@@ -13,7 +14,7 @@ const HOSTNAME_CHARS_MAX = 255
 const LABEL = '[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?'
 const DESCRIPTION_CHARS_MAX = 4096
 const HOLDER_CHARS_MAX = 255
-/** The largest 32-bit number; individual formats allow less. */
+/** The upper limit for a number pool's range: the largest 32-bit number. Some kinds of pool allow less. */
 const NUMBER_MAX = 4_294_967_295
 /** About a hundred years. */
 const HOURS_MAX = 24 * 366 * 100
@@ -91,6 +92,7 @@ export const formatType = Type.Integer({
   enum: [0, 1, 2],
   description: '0: two-octet ASN; 1: IPv4 address; 2: four-octet ASN.',
 })
+/** The administrator: the part of a route target or distinguisher before the colon. */
 export const adminValue = Type.String({
   minLength: 1,
   maxLength: 100,

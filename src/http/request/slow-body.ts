@@ -2,25 +2,26 @@
 import type { Socket } from 'node:net'
 import type { Call } from '../call.js'
 
-const FILE_MS_MAX = 15 * 60_000
+const UPLOAD_MS_MAX = 15 * 60_000
 
-const sendingFiles = new WeakSet<Socket>()
+const uploadingSockets = new WeakSet<Socket>()
 
 export function isSendingFile(socket: Socket): boolean {
-  return sendingFiles.has(socket)
+  return uploadingSockets.has(socket)
 }
 
+/** Runs `read`, which reads the request body, under the longer time limit for uploads. */
 export async function withTimeForFile<T>(
   { app, request }: Call,
   read: () => Promise<T>,
 ): Promise<T> {
   const { socket } = request
-  sendingFiles.add(socket)
-  const cancel = app.clock.after(FILE_MS_MAX, () => socket.destroy())
+  uploadingSockets.add(socket)
+  const cancel = app.clock.after(UPLOAD_MS_MAX, () => socket.destroy())
   try {
     return await read()
   } finally {
     cancel()
-    sendingFiles.delete(socket)
+    uploadingSockets.delete(socket)
   }
 }

@@ -1,5 +1,6 @@
 // Commands that correct cluster time, the replicated clock by which leases expire.
 // The leader proposes them; an operator may also request `clock.settle`.
+// The two numbers passed to `command` are its code in the log and the command version that introduced it.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { flag, number, oneOf } from '../records/field.js'
 import { clockReasons } from '../records/names.js'
@@ -12,7 +13,7 @@ export const clockCommands = {
   'clock.set': command(150, 7, {
     how: oneOf(clockReasons),
     byMs: number,
-    /** The number of earlier corrections; the command is refused if it does not match. */
+    /** How many corrections the proposer has seen. The command is refused if the cluster's count differs. */
     corrections: number,
   }),
   /** Shifts up to `rowsMax` expiry times after a correction. */

@@ -18,7 +18,7 @@ import { listOf, type RecordOf, record } from '../records/record.js'
 
 export type TagOperation = NameOf<typeof tagOperations>
 
-/** A resource's client-supplied `key` and its ledger id, which is 0 if the key is invalid. */
+/** A resource to tag. `key` is the identifier that the client sent; `id` is its ledger id, or 0 if `key` is invalid. */
 export const TagItem = record({ key: text, id: count })
 export type TagItem = RecordOf<typeof TagItem>
 
@@ -28,6 +28,7 @@ export type TagOutcome = RecordOf<typeof TagOutcome>
 
 /** The tag operation and the resource type it applies to. */
 export const tagOperationFields = {
+  /** Region or host: the same types that can have comments. */
   resourceType: oneOf(commentedTypes),
   operation: oneOf(tagOperations),
   /** `key` or `key=value`; `remove` matches on the key only. */
@@ -41,6 +42,7 @@ export const TagJob = record({
   id: count,
   userId: count,
   ...tagOperationFields,
+  /** History shows only their number, as `total`. */
   items: historyAs('total', listOf(TagItem), items => items.length),
   /** For each item processed so far, its error message, or null on success. */
   outcomes: historyFields(textsOrNulls, {

@@ -1,9 +1,11 @@
 // Commands for reservations, which set an address or CIDR aside so that only their holder can allocate it.
+// The two numbers passed to `command` are its code in the log and the command version that introduced it.
 import type { AllocationFacts } from '../allocation-facts.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, field, maybe, number, text } from '../records/field.js'
 import type { RegionFacts } from '../regions/commands.js'
 
+/** Names a reservation. With `ifRevision`, the command is refused unless the reservation is at that revision. */
 const target = { id: count, ifRevision: maybe(number) }
 
 /** What a reservation is converted into. */
@@ -49,15 +51,15 @@ export const reservationCommands = {
     vrf: text,
     cidr: text,
     reason: maybe(text),
-    /** Counts from the entry's time; null = never expires. */
+    /** Counts from the log entry's time; null = never expires. */
     ttlMs: maybe(number),
   }),
   /**
-   * Holder only. A /24 of 10.0.0.0/8 in the default VRF becomes a region; an address becomes an allocation in its most
-   * specific network.
+   * Only the holder may convert. A /24 of 10.0.0.0/8 in the default VRF becomes a region; an address becomes an
+   * allocation in its most specific network.
    */
   'reservation.convert': command(75, 6, { ...target, to: field<Conversion>('conversion') }),
-  /** Allowed for the holder and admins. */
+  /** Cancels a reservation by id. Allowed for its holder and admins. */
   'reservation.cancel': command(73, 5, { ...target, reason: maybe(text) }),
   /**
    * Hides an expired or converted reservation, without affecting the allocation or network it was converted to.

@@ -8,6 +8,7 @@ import { answer, type Decision, refuse } from './decision.js'
 import { replaceUser } from './users.js'
 
 export function recordLogin(context: CommandContext, command: Command<'login.record'>): Decision {
+  // `renewedHash` is the same password hashed with the current parameters, or null to keep the stored hash.
   const { userId, failuresKey, renewedHash } = command
   const user = context.identities.user(userId)
   if (user === null) return refuse({ code: 'user-not-found', id: userId })
@@ -35,7 +36,7 @@ export function recordLoginFailure(
   return answer({ type: 'login', failures, lockedUntilMs })
 }
 
-/** @returns failures in the window */
+/** `failuresKey` identifies the (username, client address) pair. @returns its failures in the current window */
 function countFailure(
   { identities, timeMs }: CommandContext,
   { failuresKey: key, windowMs }: Command<'login.fail'>,

@@ -28,7 +28,7 @@ export function restoreAllocation(
   if (stale !== null) return stale
   if (found.status === 'allocated') return answer({ type: 'allocation', allocation: found })
   const expiry = restoredExpiry(context, found, command.ttlMs)
-  if ('ok' in expiry) return expiry
+  if ('ok' in expiry) return expiry // a refusal
   const isHeld = found.heldUntilMs !== null
   const refused = checkMayAllocate(node) ?? (isHeld ? null : checkFree(context, node, found))
   if (refused !== null) return refused
@@ -49,6 +49,7 @@ export function restoreAllocation(
   return answer({ type: 'allocation', allocation })
 }
 
+/** With `ttlMs` undefined, the old expiry time is kept, and the restore is refused if that has passed. */
 function restoredExpiry(
   { timeMs, expiryCutoffMs }: CommandContext,
   { id, expiresMs }: Allocation,
@@ -77,9 +78,9 @@ function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation
       holder === undefined || !isInOwnNetwork ? checkOwnAddress(context, network, address) : null
     return refused ?? addressTaken(context, node, value)
   }
-  // A `least_recently_released` pool rebuilds its release history from the network's rows at startup. A restored
-  // address could later move to another network (a block cannot), and restarted nodes would then disagree with the
-  // others.
+  // Refuse an address whose release still affects which block a `least_recently_released` pool chooses. Such a pool
+  // rebuilds its release history from the network's rows at startup. A restored address could later move to another
+  // network (a block cannot), and restarted nodes would then choose differently from the others.
   const isRememberedByPool = claim.kind !== 'block' && node.choice?.remembers(claim) === true
   if (!isRememberedByPool) return null
   return refuse({ code: 'allocation-rests', id: claim.id, pool: network.pool?.name ?? '' })

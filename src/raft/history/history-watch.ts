@@ -18,7 +18,7 @@ export type HistoryWatchDependencies = {
   readonly reports: (nodeId: NodeId) => boolean
   /** Highest commit index that this node heard from that leader in that term. */
   readonly commitHeardFrom: (nodeId: NodeId, term: Term) => number
-  /** Runs work that changes the core. */
+  /** Runs work that changes the Raft core, unless the node has stopped. An exception is fatal to the node. */
   readonly guard: (work: () => void) => void
   /** Called when this node must stop participating, and send and answer nothing more. */
   readonly onConflict: (conflict: HistoryConflict) => void
@@ -30,6 +30,7 @@ type Peer = {
   reports: boolean
   /** Whether a report has arrived since the link last broke. */
   hasReported: boolean
+  /** When we last asked the peer for a report. */
   requestedMs: number
   /** The highest term and applied entry the peer has reported. */
   term: Term
@@ -40,7 +41,6 @@ type Peer = {
   differs: boolean
   /** The histories differ, whichever side found out: neither accepts the other's messages. */
   hasConflict: boolean
-  /** Whether the conflict has been logged. */
   isConflictLogged: boolean
 }
 
@@ -136,6 +136,7 @@ export class HistoryWatch {
     }
     const peer = this.#peer(from)
     const finding = this.#checkReport(from, report)
+    // An object means that the peer remembers progress of ours that we no longer have.
     if (typeof finding === 'object') {
       this.forgot(finding.forgot)
       return
@@ -145,6 +146,7 @@ export class HistoryWatch {
     if (report.applied.index > peer.applied.index) peer.applied = report.applied
     const isNewConflict = finding === 'another-history' && !peer.differs
     peer.differs = finding === 'another-history'
+    // `contradicts`: the peer found that our histories differ. `leads`: it is a leader backed by a majority.
     if (peer.differs || report.contradicts) {
       if (report.leads && !this.#dependencies.core.leadsMajority) {
         this.#yieldToLeader(from)
@@ -247,7 +249,7 @@ export class HistoryWatch {
     this.#send(nodeId, peer, true)
   }
 
-  #send(to: NodeId, peer: Peer, asks = false): void {
+  #send(to: NodeId, peer: Peer, asksForReport = false): void {
     if (this.#closed || !peer.reports) return
     const { core, stateMachine, transport } = this.#dependencies
     const { index, term } = stateMachine.applied
@@ -265,7 +267,7 @@ export class HistoryWatch {
       acknowledged: { index: match, term: core.termAt(match) ?? 0 },
       contradicts: peer.differs || this.#stopReason === 'another-history',
       forgot: this.#stopReason === 'forgot',
-      asks,
+      asks: asksForReport,
     }
     transport.sendApplication(to, encodeReport(report))
   }

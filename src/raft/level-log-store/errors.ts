@@ -2,6 +2,7 @@
 import type { Index } from '../core/index.js'
 import { rejoinRemedy } from '../data-directory/remedy.js'
 
+/** A group is a run of entries stored as one value. The head is the record that holds the log's metadata. */
 export type LogDamageCode =
   | 'database-corrupt'
   | 'format-unknown'

@@ -3,7 +3,10 @@ import type { Index } from '../core/index.js'
 import type { LogPoint } from './group-codec.js'
 import type { GroupRef } from './log-walk.js'
 
-/** A group is a run of entries stored as one LevelDB value. Sorted by first index; each ends where the next begins. */
+/**
+ * A group is a run of entries stored as one LevelDB value. The groups are sorted by their first log index, and each
+ * ends where the next begins. A "position" is a group's place in this list.
+ */
 export class GroupIndex {
   readonly #refs: GroupRef[]
 
@@ -37,6 +40,7 @@ export class GroupIndex {
     return ref && { index: ref.first - 1, term: ref.previousTerm, crc: ref.previousCrc }
   }
 
+  /** The first log index of each group from `position` onward. */
   firstsFrom(position: number): Index[] {
     return this.#refs.slice(position).map(ref => ref.first)
   }

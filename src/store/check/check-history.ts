@@ -70,28 +70,29 @@ function checkRows(
   { pruned, readAfter, newest }: HistoryContext & { readonly newest: LatestPositions },
   findings: Findings,
 ): void {
-  for (const [entity, kind] of Object.entries(rowSources(db))) {
+  for (const [entity, source] of Object.entries(rowSources(db))) {
     let rowsWithHistory = 0
     for (const [id, position] of newest.get(entity) ?? []) {
       const after = readAfter(position)
-      const row = kind.image(id)
+      const row = source.image(id)
       if (row !== null) rowsWithHistory += 1
-      else if (after !== null && kind.mayBeMissing?.(JSON.parse(after)) === true) continue
-      checkRow({ position, entity, id, after }, { kind, row }, findings)
+      else if (after !== null && source.mayBeMissing?.(JSON.parse(after)) === true) continue
+      checkRow({ position, entity, id, after }, { source, row }, findings)
     }
-    const rowsWithoutHistory = pruned ? 0 : kind.count() - rowsWithHistory
+    const rowsWithoutHistory = pruned ? 0 : source.count() - rowsWithHistory
     if (rowsWithoutHistory > 0)
       findings.add('history', `${rowsWithoutHistory} rows of kind ${entity} have no history.`)
   }
 }
 
 type CurrentRow = {
-  readonly kind: RowSource
+  /** Reads the rows of this kind of entity. */
+  readonly source: RowSource
   /** null if the row does not exist. */
   readonly row: RowImage | null
 }
 
-function checkRow(newest: LatestChange, { kind, row }: CurrentRow, findings: Findings): void {
+function checkRow(newest: LatestChange, { source, row }: CurrentRow, findings: Findings): void {
   const { position, entity, id, after } = newest
   const change = `Change ${formatPosition(position)}`
   if (after === null) {
@@ -101,7 +102,9 @@ function checkRow(newest: LatestChange, { kind, row }: CurrentRow, findings: Fin
     findings.add('history', `${entity} ${id} is missing; ${change} left it.`)
   } else {
     const image = parseImage(entity, after)
-    const field = comparedFields(kind, row, image).find(name => !sameValue(row[name], image[name]))
+    const field = comparedFields(source, row, image).find(
+      name => !sameValue(row[name], image[name]),
+    )
     if (field === undefined) return
     findings.add(
       'history',
@@ -113,6 +116,7 @@ function checkRow(newest: LatestChange, { kind, row }: CurrentRow, findings: Fin
 /** Times are not compared, because a clock correction shifts them without a history entry. */
 const TIME_FIELD = /(?:_at|_until|^last_login)$/
 
+/** `untrackedFields` change without a history entry. `isPartial` means that `row` has only some of the fields. */
 function comparedFields(
   { untrackedFields = [], isPartial }: RowSource,
   row: RowImage,

@@ -1,6 +1,7 @@
 // Writes the default VRF's occupants (allocations, holds, reservations and gateways) to the search index. Each is
 // replaced whole, keyed by its kind and `ref`, its id in the replicated state. Its "facts" are its tags, device type
-// and owner, stored as numeric codes.
+// and owner, stored as numeric codes. Its "words" are its searchable text. An occupant that covers several addresses
+// also has a row in `spans`, so that it can be found by any address in its range.
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, FactCodes, factsText } from './fact-codes.js'
@@ -27,26 +28,26 @@ export class AddressTable {
   readonly #insert: Statement
   readonly #update: Statement
   readonly #delete: Statement<[number]>
-  readonly #isTaken: Statement<[number], number>
+  readonly #rowCountWithId: Statement<[number], number>
   readonly #insertWords: Statement
   readonly #deleteWords: Statement<[number]>
   readonly #insertFacts: Statement<[number, string]>
   readonly #deleteFacts: Statement<[number]>
   readonly #insertSpan: Statement
   readonly #deleteSpan: Statement<[number]>
-  readonly #count: Statement<[number, number, number]>
+  readonly #addToCount: Statement<[number, number, number]>
   readonly #page: Statement<
     [number, number],
     Words & { readonly id: number; readonly facts: string }
   >
   readonly #db: Database
-  readonly #facts: FactCodes
+  readonly #factCodes: FactCodes
   #byRef: Statement<[number, number], Row> | null = null
   #ofNetwork: Statement<[number, number], [number, number]> | null = null
 
   constructor(db: Database) {
     this.#db = db
-    this.#facts = new FactCodes(db)
+    this.#factCodes = new FactCodes(db)
     this.#insert = db.prepare(
       'INSERT INTO occupants VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
     )
@@ -55,10 +56,9 @@ export class AddressTable {
          taken_ms = ?, host = ?, facts = ?, revision = ?, taken_by = ? WHERE id = ?`,
     )
     this.#delete = db.prepare('DELETE FROM occupants WHERE id = ?')
-    this.#isTaken = db.prepare('SELECT count(*) FROM occupants WHERE id = ?').pluck() as Statement<
-      [number],
-      number
-    >
+    this.#rowCountWithId = db
+      .prepare('SELECT count(*) FROM occupants WHERE id = ?')
+      .pluck() as Statement<[number], number>
     this.#insertWords = db.prepare('INSERT INTO words (rowid, text) VALUES (?, ?)')
     this.#deleteWords = db.prepare('DELETE FROM words WHERE rowid = ?')
     this.#insertFacts = db.prepare('INSERT INTO facts_of (rowid, facts) VALUES (?, ?)')
@@ -68,7 +68,7 @@ export class AddressTable {
     this.#page = db.prepare(
       'SELECT id, hostname, description, mac, facts FROM occupants WHERE id > ? ORDER BY id LIMIT ?',
     )
-    this.#count = db.prepare(
+    this.#addToCount = db.prepare(
       `INSERT INTO counts VALUES (?, ?, ?)
        ON CONFLICT DO UPDATE SET count = count + excluded.count`,
     )
@@ -76,7 +76,7 @@ export class AddressTable {
 
   /** Inserts a new occupant without indexing its words and facts. Call `addWords` after the last one. */
   add(occupant: IndexedOccupant): void {
-    this.#insertRow(this.#freeId(occupant), occupant)
+    this.#insertRow(this.#findFreeId(occupant), occupant)
   }
 
   /** Indexes the words and facts of up to `limit` occupants after `afterId`. @returns the last id, or null if none */
@@ -95,7 +95,7 @@ export class AddressTable {
     if (occupant === null) {
       if (old !== null) this.#remove(old)
     } else if (old === null) {
-      const id = this.#freeId(occupant)
+      const id = this.#findFreeId(occupant)
       this.#writeFacts(id, this.#insertRow(id, occupant))
       this.#writeWords(id, wordsOf(occupant))
     } else if (this.#idMatches(old.id, occupant)) {
@@ -132,15 +132,15 @@ export class AddressTable {
   }
 
   /**
-   * An IPv4 row id is the address plus a small code. Nested blocks can have the same range and code; the later block
-   * then takes the first free spare code.
+   * An IPv4 row id combines the address with a small code, which orders the occupants that start at that address.
+   * Nested blocks can have the same range and code; the later block then takes the first free code from CODE_SPARE up.
    */
-  #freeId({ family, first, code, kind, ref }: IndexedOccupant): number {
+  #findFreeId({ family, first, code, kind, ref }: IndexedOccupant): number {
     if (family === 6) return ipv6Id(kind, ref)
     let id = ipv4Id(first, code)
-    if (this.#isTaken.get(id) === 0) return id
+    if (this.#rowCountWithId.get(id) === 0) return id
     id = ipv4Id(first, CODE_SPARE)
-    while (this.#isTaken.get(id) !== 0) id++
+    while (this.#rowCountWithId.get(id) !== 0) id++
     assert(id <= lastIdOf(first), 'an address has few occupants')
     return id
   }
@@ -153,8 +153,8 @@ export class AddressTable {
     const identity = [id, kind, ref, networkId, status, address]
     const facts = this.#factsOf(occupant)
     const words = [hostname, description, mac]
-    const change = [occupant.revision, occupant.takenBy]
-    this.#insert.run(...identity, ...words, takenMs, hostFlag(occupant), facts, ...change)
+    const revisionAndUser = [occupant.revision, occupant.takenBy]
+    this.#insert.run(...identity, ...words, takenMs, hostFlag(occupant), facts, ...revisionAndUser)
     this.#adjustCounts(networkId, status, 1)
     if (first !== last) {
       const bounds = [addressKey(family, first), addressKey(family, last)]
@@ -200,16 +200,18 @@ export class AddressTable {
   }
 
   #factsOf({ deviceType, owner, tags }: IndexedOccupant): string {
-    const codes = searchTags(tags).map(tag => this.#facts.codeOf(FACT_TAG, tag.normalize('NFC')))
-    if (deviceType !== null) codes.push(this.#facts.codeOf(FACT_DEVICE, deviceType))
-    if (owner !== null) codes.push(this.#facts.codeOf(FACT_OWNER, owner))
+    const codes = searchTags(tags).map(tag =>
+      this.#factCodes.codeOf(FACT_TAG, tag.normalize('NFC')),
+    )
+    if (deviceType !== null) codes.push(this.#factCodes.codeOf(FACT_DEVICE, deviceType))
+    if (owner !== null) codes.push(this.#factCodes.codeOf(FACT_OWNER, owner))
     return factsText(codes)
   }
 
   /** Network id 0 holds the totals over all networks. */
   #adjustCounts(networkId: number, status: number, delta: number): void {
-    this.#count.run(networkId, status, delta)
-    this.#count.run(0, status, delta)
+    this.#addToCount.run(networkId, status, delta)
+    this.#addToCount.run(0, status, delta)
   }
 }
 

@@ -1,6 +1,7 @@
 // Encodes a record from its description (its list of fields): as a packed array for outcomes and commands, and as a
-// table row. A nested record is packed inline (`spread`) or as its own array (`part`). `field.later` marks a field
-// added in a later release, and gives its default.
+// table row. A nested record is packed inline (`spread`) or as its own array (`part`). `field.addedLater` marks a
+// field added in a later release, and gives its default. A field's "form" is its type: `field.form` names it, and a
+// `StoredForm` encodes it. `Fields` reads the values of a packed array one by one.
 import {
   type Field,
   type RecordDescription,
@@ -74,10 +75,11 @@ export class StoredRecord<Value, PublicValue = Value> {
         continue
       }
       if (field.form === 'constant') continue
-      const isSet =
+      // A field that was added later is stored only if it differs from its default.
+      const isStored =
         field.addedLater === null || item !== field.addedLater.defaultValue(value as never)
-      trailingNulls = isSet ? 0 : trailingNulls + 1
-      if (!isSet) packed.push(null)
+      trailingNulls = isStored ? 0 : trailingNulls + 1
+      if (!isStored) packed.push(null)
       else if (packer === null) packed.push(form.toPacked(item as never))
       else packed.push(...packer.pack(item as never))
     }
@@ -170,13 +172,13 @@ function columnsOf({ name, field, parts }: StoredField): string[] {
 }
 
 function storedField(name: string, field: Field<unknown>, special?: SpecialForms): StoredField {
-  const { form, of, isNullable } = field
+  const { form, of: nestedDescription, isNullable } = field
   const packer = special?.[form as SpecialForm] ?? null
   const plain = { name, field, parts: null, packer }
-  if (packer !== null || form === 'constant' || of === null)
+  if (packer !== null || form === 'constant' || nestedDescription === null)
     return { ...plain, form: packer === null ? storedForm(field) : noForm }
   if (form === 'changes') return { ...plain, form: changesForm(field) }
-  const record = new StoredRecord(of)
+  const record = new StoredRecord(nestedDescription)
   if (form === 'spread') return { ...plain, form: noForm, parts: record, packer: record }
   if (form === 'list') return { ...plain, form: listForm(record) }
   const nested = partForm(record)

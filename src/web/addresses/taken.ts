@@ -34,6 +34,7 @@ export function readHolder(record: TakenAddress): Holder {
 export class TakenIndex {
   readonly holders: readonly Holder[]
 
+  /** Takes a network with its child networks (a `Branch`), and the holders fetched from the API. */
   constructor({ network, children }: Branch, fetched: readonly Holder[]) {
     const all = [...edgesOf(network), ...fetched, ...children.map(holderOf)]
     // Deduplicate, because a range that spans two fetched chunks is in both.
@@ -52,13 +53,13 @@ export class TakenIndex {
 
   /** Holders that overlap [first, last]. */
   between(first: bigint, last: bigint): readonly Holder[] {
-    const fetched: Holder[] = []
+    const overlapping: Holder[] = []
     for (let index = Math.max(0, this.#indexBefore(first)); index < this.holders.length; index++) {
       const holder = this.holders[index] as Holder
       if (holder.first > last) break
-      if (holder.last >= first) fetched.push(holder)
+      if (holder.last >= first) overlapping.push(holder)
     }
-    return fetched
+    return overlapping
   }
 
   /** The first free address in [from, end). */

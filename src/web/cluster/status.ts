@@ -8,11 +8,13 @@ export type Member = {
   readonly addr: string
   readonly api_addr: string
   readonly role: 'leader' | 'follower' | 'learner'
+  /** The last log index that the node is known to have; `lag` is how many entries it is behind. */
   readonly match_index: number | null
   readonly lag: number | null
   /** Whether the node is responding; null if unknown. */
   readonly active: boolean | null
   readonly leaving: boolean
+  /** The id of the member that this node is replacing. */
   readonly replaces: number | null
   /** The node's software version. */
   readonly program: string | null
@@ -45,6 +47,7 @@ export type Status = {
   } | null
 }
 
+/** The status is polled faster while a member is joining or leaving. */
 const IDLE_POLL_MS = 5_000
 const CHANGING_POLL_MS = 700
 

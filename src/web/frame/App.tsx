@@ -29,6 +29,7 @@ export function App(): ReactNode {
         <SharedPage key={language} token={token} />
       </Suspense>
     )
+  // The session is still loading. `Trouble` shows a banner if the node or the cluster does not respond.
   if (!session)
     return (
       <div className="whole">
@@ -57,6 +58,7 @@ function Page(): ReactNode {
   const rest = otherSegments.join('/')
   const isNetwork = firstSegment === 'networks' && rest !== ''
   const { Page } = isNetwork ? { Page: NetworkPage } : routeOf(path)
+  // `Failure` is the error boundary.
   return (
     <Failure key={firstSegment} path={path}>
       <Suspense fallback={<div className="loading" />}>

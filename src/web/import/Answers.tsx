@@ -1,4 +1,5 @@
-// The import options, such as date format and encoding. Changing one recomputes the preview.
+// The import options: what to do with existing entries, whether to import DHCP leases, the date format and the
+// encoding. Changing one recomputes the preview.
 import type { ReactNode } from 'react'
 import { t } from '../look/words'
 import { Choice } from '../parts/Form'
@@ -16,6 +17,7 @@ const leaseFileKinds = new Set([
 type Props = { readonly importJob: Import; readonly choices: Choices }
 
 export function Answers({ importJob, choices: savedChoices }: Props): ReactNode {
+  // Pending choices are those that the user has changed and the preview does not reflect yet.
   const choices = { ...savedChoices, ...usePendingChoices() }
   const mappedFields = importJob.columns.map(({ use }) => use)
   const hasLeases =

@@ -25,6 +25,7 @@ const POLL_MS = 400
 
 /** An import's preview, or its result once applied. */
 export function ImportDetails({ id }: { readonly id: string }): ReactNode {
+  // A result is what the import does with a row, such as add, change or refuse it.
   const [resultFilter, setResultFilter] = useState<Result | null>(null)
   const { data: importJob, isError } = useQuery({
     queryKey: ['import', id],
@@ -109,6 +110,7 @@ function headlineOf({
 
 function Progress({ importJob }: { readonly importJob: Import }): ReactNode {
   const { state, steps, done, made: changeCount } = importJob
+  // An undo counts `made` down, so its first value is kept as the total.
   const [total] = useState(state === 'undoing' ? changeCount : steps)
   const completed = state === 'undoing' ? total - changeCount : done
   return <progress aria-label={t('underWay')} max={total} value={completed} />
@@ -116,6 +118,7 @@ function Progress({ importJob }: { readonly importJob: Import }): ReactNode {
 
 function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
   const { id, state, steps, made: changeCount, summary } = importJob
+  // True while the preview is being recomputed after an option was changed.
   const isPlanning = useIsPlanning()
   return (
     <>

@@ -7,6 +7,7 @@ import { NetworkTree } from './NetworkTree'
 import { SampleData } from './SampleData'
 
 export function NetworksPage(): ReactNode {
+  // The network trees of all VRFs; undefined while loading.
   const forest = useForest()
   return (
     <>

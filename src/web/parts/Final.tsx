@@ -16,6 +16,7 @@ type Props = {
 }
 
 export function ConfirmByName({ name, button, send, children }: Props): ReactNode {
+  // undefined at first; false only after a cancellation.
   const [isConfirming, setConfirming] = useState<boolean>()
   if (!isConfirming)
     return (

@@ -25,6 +25,7 @@ const FieldErrorContext = createContext<{
 
 export function Form({ send, button, onCancel, className, others, children }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null)
+  // Only `run` is used, which takes its own task, so the hook's default task is empty.
   const { refusal, isBusy, run } = useSubmit(async () => {})
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()

@@ -17,14 +17,15 @@ const defaultRanges: { readonly [kind in NumberKind]: readonly [first: string, l
 export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [kind, setKind] = useState<NumberKind | 'ip'>('ip')
   const [cidr, setCidr] = useState('')
-  const type = cidr.includes(':') ? 'ipv6' : 'ipv4'
-  // Route targets and distinguishers are `administrator:number`.
+  const poolType = cidr.includes(':') ? 'ipv6' : 'ipv4'
+  // Route targets and distinguishers are `administrator:number`. The field `admin_value` holds that administrator or,
+  // for VLANs, an optional layer-2 domain.
   const hasAdministrator = kind === 'rt' || kind === 'rd'
   const create = async (readField: FieldReader): Promise<void> => {
     const common = { name: readField('name'), description: readField('description') || null }
     if (kind === 'ip') {
       const strategy = readField('strategy')
-      await createPool('ip', { ...common, cidr: readField('cidr'), pool_type: type, strategy })
+      await createPool('ip', { ...common, cidr: readField('cidr'), pool_type: poolType, strategy })
     } else {
       const adminValue = readField('admin_value')
       const body = {
@@ -62,7 +63,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
               onChange={event => setCidr(event.currentTarget.value)}
               classNames={{ input: 'mono' }}
             />
-            <Choice name="strategy" label={t('whichFree')} options={strategiesFor(type)} />
+            <Choice name="strategy" label={t('whichFree')} options={strategiesFor(poolType)} />
           </>
         ) : (
           <>

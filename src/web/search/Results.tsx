@@ -6,6 +6,7 @@ import type { Result } from './find'
 
 type Props = {
   readonly results: readonly Result[]
+  /** The highlighted result. */
   readonly activeIndex: number
   readonly onActivate: (index: number) => void
   readonly onChoose: (result: Result) => void

@@ -1,5 +1,7 @@
 // Table tests for the bootstrap decision: when a node founds or joins a cluster ("begins"), and when it must wait. A
 // decision of 'gathering' waits for the listed nodes; 'record' writes the founding member list to disk.
+// Unless a row says otherwise, the deciding node is node 1, it is empty, and its configuration lists nodes 1, 2 and 3.
+// A node's `beginning` is the founding list it has recorded, which names each member with its data directory's UUID.
 import t from 'tap'
 import {
   type BootstrapConfig,
@@ -20,6 +22,7 @@ type Row = {
   readonly nodeId?: NodeId
   readonly config?: Partial<BootstrapConfig>
   readonly own?: Partial<OwnData>
+  /** The peers that the node has been in contact with. */
   readonly met?: readonly KnownPeer[]
   readonly type: Decision['type']
   /** Further checks on the decision. */
@@ -30,6 +33,7 @@ function accepted(peer: NodeIdentity): KnownPeer {
   return { peer, present: true, refusal: null }
 }
 
+/** A peer that was connected and no longer is. */
 function lost(peer: NodeIdentity): KnownPeer {
   return { peer, present: false, refusal: null }
 }
@@ -43,7 +47,7 @@ function records(...expected: Parameters<typeof membersOf>): Check {
     t.same(decision, { type: 'record', members: membersOf(...expected) }, message)
 }
 
-function misses(...missing: readonly NodeId[]): Check {
+function waitsFor(...missing: readonly NodeId[]): Check {
   return (decision, message) =>
     t.same(decision, { type: 'gathering', missing, problems: [] }, message)
 }
@@ -64,16 +68,16 @@ const ROWS: readonly Row[] = [
   {
     title: 'a node that has met no peer waits for all listed nodes',
     type: 'gathering',
-    check: misses(2, 3),
+    check: waitsFor(2, 3),
   },
   {
     title: 'a majority of the listed nodes is not enough',
     met: [accepted(emptyPeer(2))],
     type: 'gathering',
-    check: misses(3),
+    check: waitsFor(3),
   },
   {
-    title: 'all empty with the same list: the lowest id binds every node to its data',
+    title: 'all empty with the same list: the lowest id records each node with its data UUID',
     met: [accepted(emptyPeer(2)), accepted(emptyPeer(3, { dataUuid: 'other-3' }))],
     type: 'record',
     check: records([1, 2, 3], { 3: 'other-3' }),
@@ -83,19 +87,19 @@ const ROWS: readonly Row[] = [
     nodeId: 2,
     met: [accepted(emptyPeer(1)), accepted(emptyPeer(3))],
     type: 'gathering',
-    check: misses(),
+    check: waitsFor(),
   },
   {
-    title: 'a listed node that was met and lost again is missing',
+    title: 'a listed node that has disconnected is missing',
     met: [accepted(emptyPeer(2)), lost(emptyPeer(3))],
     type: 'gathering',
-    check: misses(3),
+    check: waitsFor(3),
   },
   {
     title: 'a listed node that refuses us is missing',
     met: [accepted(emptyPeer(2)), refused(emptyPeer(3), 'them', 'unknown-node')],
     type: 'gathering',
-    check: misses(3),
+    check: waitsFor(3),
   },
   {
     title: 'a node that lists only itself begins at once',
@@ -124,7 +128,7 @@ const ROWS: readonly Row[] = [
     check: records([1, 2, 3]),
   },
   {
-    title: 'a list that the configuration no longer matches is taken over all the same',
+    title: 'a founding list is adopted even if the configuration no longer matches it',
     nodeId: 3,
     config: { listed: listOf(1, 3) },
     met: [accepted(begunPeer(1))],
@@ -132,7 +136,7 @@ const ROWS: readonly Row[] = [
     check: records([1, 2, 3]),
   },
   {
-    title: 'a wiped disk is told the remedy and waits',
+    title: 'a node with a wiped disk waits, and reports why the member refused it',
     nodeId: 3,
     own: { dataUuid: 'new-disk' },
     met: [refused(begunPeer(1), 'them', 'other-data')],
@@ -140,7 +144,7 @@ const ROWS: readonly Row[] = [
     check: says(/told so: other-data/),
   },
   {
-    title: 'a wiped disk never stands in for the old one, though it is accepted by mistake',
+    title: 'a node with a wiped disk waits even if a member accepts it by mistake',
     nodeId: 3,
     own: { dataUuid: 'new-disk' },
     met: [accepted(begunPeer(1)), accepted(emptyPeer(2))],
@@ -148,7 +152,7 @@ const ROWS: readonly Row[] = [
     check: says(/another data directory.*under a new id/),
   },
   {
-    title: 'the lowest id with a wiped disk does not begin anew beside a begun peer',
+    title: 'the lowest id with a wiped disk founds no new cluster if a peer already has one',
     own: { dataUuid: 'new-disk' },
     met: [accepted(emptyPeer(2)), accepted(begunPeer(3))],
     type: 'waiting',
@@ -175,14 +179,14 @@ const ROWS: readonly Row[] = [
     check: says(/node 1 has data.*ipam cluster add/),
   },
   {
-    title: 'a removed node waits, whoever else would have it',
+    title: 'a removed node waits even if another member accepts it',
     nodeId: 3,
     met: [accepted(begunPeer(1)), refused(begunPeer(2), 'them', 'removed')],
     type: 'waiting',
     check: says(/told so: removed/),
   },
   {
-    title: 'two begun peers that disagree are not believed',
+    title: 'a node waits if two peers have different founding lists',
     nodeId: 3,
     met: [
       accepted(begunPeer(1)),
@@ -199,7 +203,7 @@ const ROWS: readonly Row[] = [
     check: says(/--join/),
   },
   {
-    title: 'a node that joins waits beside empty nodes, too',
+    title: 'a joining node also waits if its peers are empty',
     nodeId: 4,
     config: { listed: [], join: true },
     met: [1, 2, 3].map(nodeId => accepted(emptyPeer(nodeId))),
@@ -232,7 +236,7 @@ const ROWS: readonly Row[] = [
     type: 'member',
   },
   {
-    title: 'a log without the record of a beginning is not trusted',
+    title: 'a node with a log but no founding list waits',
     own: { logEmpty: false },
     met: [accepted(emptyPeer(2)), accepted(emptyPeer(3))],
     type: 'waiting',
@@ -278,7 +282,7 @@ const ROWS: readonly Row[] = [
     check: says(/nodes 2 and 3 have the same data directory/),
   },
   {
-    title: 'an empty stranger with another list keeps the cluster from beginning',
+    title: 'an empty, unlisted node with a different list prevents bootstrap',
     met: [
       accepted(emptyPeer(2)),
       accepted(emptyPeer(3)),

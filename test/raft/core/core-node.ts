@@ -52,12 +52,12 @@ export function emptyDisk(membership: Membership): Disk {
 
 export class CoreNode {
   core: RaftNode
-  /** The Write taken and not yet on disk. */
+  /** The write that the core has handed out and that is not on disk yet. */
   write: Write | null = null
   /** Every entry applied since the last start. */
   applied: Entry[] = []
   readStates: ReadState[] = []
-  /** State as of now; ahead of `disk.applied`. */
+  /** The state machine's current position, which may be ahead of `disk.applied`. */
   state: SnapshotMark
 
   constructor(
@@ -70,6 +70,7 @@ export class CoreNode {
     this.state = disk.applied
   }
 
+  /** The index of the last log entry on disk. */
   get lastDurable(): number {
     return this.disk.compacted.index + this.disk.entries.length
   }
@@ -86,7 +87,7 @@ export class CoreNode {
     return ready
   }
 
-  /** As `take`, but what is committed is left to the caller to apply, in order. */
+  /** Like `take`, but the caller must apply the committed entries, in order. */
   takeUnapplied(want = { write: true, apply: true }): Ready {
     const ready = this.core.ready({ write: want.write && this.write === null, apply: want.apply })
     this.write ??= ready.write

@@ -39,12 +39,12 @@ export function parseDirectives(name: string, text: string): Directive[] {
     if (line.trim() === '' || line.startsWith('#')) continue
     const place = `${name}:${at}`
     const [command = '', ...rest] = line.split(' ')
-    const text = rest.join(' ')
+    const argumentText = rest.join(' ')
     directives.push({
       place,
       command,
       words: rest.filter(word => word !== '' && !/[=,)]/.test(word)),
-      args: parseArgs(text),
+      args: parseArgs(argumentText),
       input: takeUntil('----'),
       expected: takeUntil(''),
     })

@@ -13,7 +13,7 @@ import { World, type WorldNode } from './interaction-world.js'
 /** The result of a case, with the deliberate differences from etcd that it ran into. */
 export type InteractionResult = CaseResult & { readonly onPurpose: readonly string[] }
 
-/** etcd's later cases are kept apart, as its earlier versions do not pass them. */
+/** The cases that etcd added later are a separate suite, because earlier versions of etcd do not pass them. */
 export const interactionSuites = ['interaction', 'interaction-later'] as const
 
 /** One result per file, listing each difference with its line. Empty if the folder has no cases. */
@@ -57,12 +57,13 @@ export function runInteraction(directives: readonly Directive[]): {
       if (printed !== null && !silent) {
         compare(place, printed.join('\n'), printedByEtcd(directive))
       }
+      // `stabilize` runs the named nodes (or all) until they are idle. With etcd's output off, nothing can be compared.
       if (command !== 'stabilize' || silent) continue
       for (const node of scopeOf(world, words)) {
-        const knowsMore = compareNode(node, expected.of(node.nodeId), (what, actual, wanted) =>
+        const isCommitAhead = compareNode(node, expected.of(node.nodeId), (what, actual, wanted) =>
           compare(`${place} node ${node.nodeId} ${what}`, actual, wanted),
         )
-        if (knowsMore) world.onPurpose.note('learned-commit')
+        if (isCommitAhead) world.onPurpose.note('learned-commit')
       }
     } catch (error) {
       differences.push(`${place}: ${error instanceof Error ? error.message : error}`)
@@ -85,12 +86,12 @@ function printedByEtcd({ command, expected }: Directive): string {
 
 /** @returns whether our node's commit index is ahead of etcd's, because a vote response told it more */
 function compareNode(
-  world: WorldNode,
+  worldNode: WorldNode,
   expected: ExpectedNode,
   compare: (what: string, actual: unknown, wanted: unknown) => void,
 ): boolean {
-  const { node, learned } = world
-  const { role, term, vote, leaderId, commit, membership } = world.status()
+  const { node, learned: commitFromVotes } = worldNode
+  const { role, term, vote, leaderId, commit, membership } = worldNode.status()
   const facts = {
     role: roleNames[role],
     term,
@@ -108,8 +109,8 @@ function compareNode(
     }
   }
   if (expected.commit === undefined) return false
-  const known = Math.max(expected.commit, Math.min(commit, learned))
-  compare('commit', commit, known)
-  compare('applied', node.state.index, known)
-  return known > expected.commit
+  const expectedCommit = Math.max(expected.commit, Math.min(commit, commitFromVotes))
+  compare('commit', commit, expectedCommit)
+  compare('applied', node.state.index, expectedCommit)
+  return expectedCommit > expected.commit
 }

@@ -1,4 +1,5 @@
 // Property tests of membership changes, modeled on etcd-io/raft's, and tests of their encoding in the log.
+// `simple` applies changes directly, without a joint configuration; it allows at most one voter to change.
 import fc from 'fast-check'
 import t from 'tap'
 import {
@@ -53,7 +54,7 @@ t.test(
 )
 
 t.test(
-  'every membership is sound, has a voter, and shares one majority with the one before it',
+  'a joint configuration is valid, has a voter, and keeps the previous voters as outgoing',
   async () => {
     fc.assert(
       fc.property(membershipArb, changesArb, (membership, changes) => {
@@ -82,7 +83,7 @@ t.test('a change never mutates the membership passed in', async () => {
 })
 
 t.test(
-  'auto uses a simple change for one voter and any learners, and a joint one for more',
+  'the auto transition uses a joint configuration only if more than one voter changes',
   async t => {
     const voter = (nodeId: number): MemberChange => ({ type: 'voter', nodeId })
     const learner = (nodeId: number): MemberChange => ({ type: 'learner', nodeId })
@@ -102,8 +103,9 @@ t.test(
         membership: { votersOutgoing: outgoing, autoLeave: outgoing.length > 0 },
       })
     }
-    const nothing = { transition: 'explicit', changes: [], context } as const
-    t.match(changeMembership(membershipOf([1]), nothing), {
+    // An empty list of changes means "leave the joint configuration".
+    const noChanges = { transition: 'explicit', changes: [], context } as const
+    t.match(changeMembership(membershipOf([1]), noChanges), {
       error: "can't leave a non-joint config",
     })
   },
@@ -125,8 +127,8 @@ t.test('members, voters and joint configurations are told apart', async t => {
   t.notOk(isJoint(emptyMembership))
 })
 
-t.test('a change comes out of the log as it went in', async () => {
-  const changeOfLog = fc.record({
+t.test('a change is the same after encoding and decoding', async () => {
+  const encodableChangeArb = fc.record({
     transition: fc.constantFrom('auto', 'implicit', 'explicit'),
     changes: fc.array(
       fc.record({
@@ -138,7 +140,7 @@ t.test('a change comes out of the log as it went in', async () => {
     context: fc.uint8Array({ maxLength: 50 }),
   })
   fc.assert(
-    fc.property(changeOfLog, change => {
+    fc.property(encodableChangeArb, change => {
       const decoded = decodeMembershipChange(encodeMembershipChange(change))
       const text = (each: typeof decoded): string =>
         JSON.stringify([each.transition, each.changes, [...each.context]])

@@ -25,21 +25,22 @@ const membership = {
   learnersNext: [],
   autoLeave: false,
 }
+/** The snapshot's position in the log. The values are arbitrary. */
 const mark = { index: 40, term: 3, timeMs: 7, membership }
 const message: SnapshotMessage = { type: 'snapshot', from: 1, to: 2, term: 3, snapshot: mark }
 
 function sourceOf(bytes: Uint8Array) {
   const header = { mark, bytes: bytes.length, sha256: hashOf(bytes) }
-  const reads: number[] = []
+  const readOffsets: number[] = []
   const source: SnapshotSource = {
     header,
     read: async (offset, count) => {
-      reads.push(offset)
+      readOffsets.push(offset)
       return bytes.slice(offset, offset + count)
     },
     release: () => {},
   }
-  return { source, reads }
+  return { source, readOffsets }
 }
 
 function hashOf(bytes: Uint8Array): string {
@@ -88,29 +89,30 @@ class MemoryReceiver implements Pick<SnapshotStore, 'receive'> {
 
 async function streamsOf(t: Test) {
   const [one, two] = await startPair(t)
-  const from = new WsSnapshotStreams(one.transport, systemClock)
-  const to = new WsSnapshotStreams(two.transport, systemClock)
+  const senderStreams = new WsSnapshotStreams(one.transport, systemClock)
+  const receiverStreams = new WsSnapshotStreams(two.transport, systemClock)
   const receiver = new MemoryReceiver()
-  const ends: Promise<unknown>[] = []
+  // One promise per incoming stream. It resolves when the receiver is done, with its error if it failed.
+  const receiverResults: Promise<unknown>[] = []
   let accepted: PeerStream | null = null
-  to.onStream = (nodeId, stream) => {
+  receiverStreams.onStream = (nodeId, stream) => {
     t.equal(nodeId, 1)
     accepted = stream
-    ends.push(
+    receiverResults.push(
       receiver
         .run(stream)
         .catch(error => error)
         .finally(() => stream.close()),
     )
   }
-  return { from, receiver, ends, breakStream: () => accepted?.close() }
+  return { senderStreams, receiver, receiverResults, breakStream: () => accepted?.close() }
 }
 
 const PAYLOAD = new Uint8Array(10 * CHUNK_BYTES + 77).map((_, at) => at % 251)
 
 t.test('a snapshot arrives complete, and the send resolves once it is delivered', async t => {
-  const { from, receiver } = await streamsOf(t)
-  const stream = await from.open(2)
+  const { senderStreams, receiver } = await streamsOf(t)
+  const stream = await senderStreams.open(2)
   await sendSnapshot(stream, sourceOf(PAYLOAD).source, message)
   t.equal(hashOf(receiver.bytes), hashOf(PAYLOAD))
   t.equal(receiver.delivered, 1)
@@ -118,55 +120,61 @@ t.test('a snapshot arrives complete, and the send resolves once it is delivered'
 })
 
 t.test('a slow receiver makes the sender wait instead of buffering', async t => {
-  const { from, receiver } = await streamsOf(t)
-  const { source, reads } = sourceOf(PAYLOAD)
-  let ahead = 0
+  const { senderStreams, receiver } = await streamsOf(t)
+  const { source, readOffsets } = sourceOf(PAYLOAD)
+  let chunksAheadMax = 0
   receiver.beforeWrite = async () => {
     await new Promise(resolve => setTimeout(resolve, 5))
-    ahead = Math.max(ahead, reads.length - Math.ceil(receiver.bytes.length / CHUNK_BYTES))
+    chunksAheadMax = Math.max(
+      chunksAheadMax,
+      readOffsets.length - Math.ceil(receiver.bytes.length / CHUNK_BYTES),
+    )
   }
-  const stream = await from.open(2)
+  const stream = await senderStreams.open(2)
   await sendSnapshot(stream, source, message)
-  t.ok(ahead <= WINDOW_CHUNKS + 1, `at most the window was ahead (${ahead})`)
+  t.ok(
+    chunksAheadMax <= WINDOW_CHUNKS + 1,
+    `the sender read at most a window ahead (${chunksAheadMax} chunks)`,
+  )
   t.equal(hashOf(receiver.bytes), hashOf(PAYLOAD))
   stream.close()
 })
 
 t.test('a broken transfer resumes where it stopped', async t => {
-  const { from, receiver, ends, breakStream } = await streamsOf(t)
+  const { senderStreams, receiver, receiverResults, breakStream } = await streamsOf(t)
   receiver.beforeWrite = async () => {
     if (receiver.bytes.length === 3 * CHUNK_BYTES) breakStream()
   }
-  const first = await from.open(2)
+  const first = await senderStreams.open(2)
   await t.rejects(sendSnapshot(first, sourceOf(PAYLOAD).source, message))
-  await Promise.all(ends)
+  await Promise.all(receiverResults)
   const receivedBytes = receiver.bytes.length
   t.ok(receivedBytes >= 3 * CHUNK_BYTES && receivedBytes < PAYLOAD.length)
   receiver.beforeWrite = () => Promise.resolve()
-  const { source, reads } = sourceOf(PAYLOAD)
-  const second = await from.open(2)
+  const { source, readOffsets } = sourceOf(PAYLOAD)
+  const second = await senderStreams.open(2)
   await sendSnapshot(second, source, message)
-  t.equal(reads[0], receivedBytes)
+  t.equal(readOffsets[0], receivedBytes)
   t.equal(hashOf(receiver.bytes), hashOf(PAYLOAD))
   second.close()
 })
 
 t.test('a snapshot that the receiver does not need is not transferred', async t => {
-  const { from, receiver } = await streamsOf(t)
+  const { senderStreams, receiver } = await streamsOf(t)
   receiver.isNeeded = false
-  const { source, reads } = sourceOf(PAYLOAD)
-  const stream = await from.open(2)
+  const { source, readOffsets } = sourceOf(PAYLOAD)
+  const stream = await senderStreams.open(2)
   await sendSnapshot(stream, source, message)
-  t.same(reads, [])
+  t.same(readOffsets, [])
   t.equal(receiver.delivered, 1, 'the core still gets the snapshot message')
   stream.close()
 })
 
 t.test('a snapshot that is not what was offered is refused, and the sender is told', async t => {
-  const { from, receiver } = await streamsOf(t)
+  const { senderStreams, receiver } = await streamsOf(t)
   const { source } = sourceOf(PAYLOAD)
   const header = { ...source.header, sha256: '0'.repeat(64) }
-  const stream = await from.open(2)
+  const stream = await senderStreams.open(2)
   await t.rejects(sendSnapshot(stream, { ...source, header }, message), /refused it: it is damaged/)
   t.equal(receiver.delivered, 0)
   stream.close()
@@ -183,7 +191,10 @@ const malformed: readonly { readonly what: string; readonly frames: readonly Uin
     what: 'a chunk out of place',
     frames: [encodeOffer(message, headerOf()), encodeChunk(5, chunk)],
   },
-  { what: 'an answer', frames: [encodeOffer(message, headerOf()), encodeAnswer({ type: 'done' })] },
+  {
+    what: 'a reply, which only the receiver may send',
+    frames: [encodeOffer(message, headerOf()), encodeAnswer({ type: 'done' })],
+  },
 ]
 
 function headerOf(): SnapshotHeader {
@@ -192,18 +203,18 @@ function headerOf(): SnapshotHeader {
 
 t.test('a malformed or unexpected frame ends the stream', async t => {
   for (const { what, frames } of malformed) {
-    const { from, receiver, ends } = await streamsOf(t)
-    const stream = await from.open(2)
+    const { senderStreams, receiver, receiverResults } = await streamsOf(t)
+    const stream = await senderStreams.open(2)
     for (const frame of frames) stream.send(frame)
     for (let at = 0; at < frames.length; at++) await stream.receive(5000)
     await t.rejects(stream.receive(5000), /closed/, what)
-    t.type(await ends[0], Error)
+    t.type(await receiverResults[0], Error)
     t.equal(receiver.finished, 0)
   }
 })
 
 t.test('a receive times out on a silent stream', async t => {
-  const { from } = await streamsOf(t)
-  const stream = await from.open(2)
+  const { senderStreams } = await streamsOf(t)
+  const stream = await senderStreams.open(2)
   await t.rejects(stream.receive(20), /nothing was received for 20 ms/)
 })

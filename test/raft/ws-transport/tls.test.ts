@@ -1,4 +1,5 @@
 // Tests the peer link over mutual TLS: both sides need a certificate from the same authority.
+// `one.meet(two)` makes node one dial node two. A node's `events` are its peers' connects and disconnects.
 import t from 'tap'
 import { newAuthority } from '../../support/certificates.js'
 import { commits, heartbeat, isConnected, startNode, startPair, until } from './link-support.js'
@@ -6,7 +7,7 @@ import { commits, heartbeat, isConnected, startNode, startPair, until } from './
 const issue = newAuthority('the authority of this cluster')
 const issueElsewhere = newAuthority('another authority')
 
-t.test('nodes with certificates of one authority talk', async t => {
+t.test('nodes with certificates from the same authority exchange messages', async t => {
   const one = await startNode(t, { nodeId: 1, tls: issue() })
   const two = await startNode(t, { nodeId: 2, tls: issue() })
   one.meet(two)
@@ -15,7 +16,7 @@ t.test('nodes with certificates of one authority talk', async t => {
   one.transport.send(2, [heartbeat(1, 2, 1)])
   one.transport.sendApplication(2, new Uint8Array(300_000))
   await until(() => two.frames.length === 1)
-  t.same(commits(two), [1])
+  t.same(commits(two), [1], 'the heartbeat arrived, with its commit index')
   await two.transport.close()
   await until(() => !isConnected(one, 2))
 })
@@ -34,7 +35,7 @@ t.test('another authority’s certificate is refused, even with the right secret
   t.same(new Set(one.accepted.map(peer => peer.nodeId)), new Set([3]))
 })
 
-t.test('a node without TLS and one with it do not talk', async t => {
+t.test('a node without TLS cannot connect to one with TLS', async t => {
   const one = await startNode(t, { nodeId: 1, tls: issue() })
   const plain = await startNode(t, { nodeId: 2 })
   const three = await startNode(t, { nodeId: 3, tls: issue() })
@@ -46,17 +47,17 @@ t.test('a node without TLS and one with it do not talk', async t => {
   t.same(plain.accepted, [])
 })
 
-t.test('a silent TLS connection times out too', async t => {
+t.test('a TLS connection that sends nothing is closed after the handshake timeout', async t => {
   const { connect } = await import('node:tls')
   const one = await startNode(t, { nodeId: 1, tls: issue(), limits: { handshakeMs: 1_000 } })
   const { cert, key, ca } = issue()
   const socket = connect({ host: '127.0.0.1', port: one.port(), cert, key, ca })
   socket.on('error', () => {})
   await new Promise(resolve => socket.once('close', resolve))
-  t.equal(one.transport.counters.strangersClosed, 1)
+  t.equal(one.transport.counters.strangersClosed, 1, 'counted as an unauthenticated connection')
 })
 
-t.test('the same secret without TLS still works', async t => {
+t.test('without TLS, nodes that share the secret connect', async t => {
   const [one, two] = await startPair(t)
   t.ok(isConnected(one, 2) && isConnected(two, 1))
 })

@@ -1,5 +1,5 @@
-// A simulation in which some or all disks are restored from older backups ("put back") while clients write. Data that
-// no disk has any more cannot be saved; judge.ts checks what must hold regardless.
+// A simulation in which some or all disks are restored from older backups ("put back") while clients write. Writes
+// that are no longer on any disk are lost for good; judge.ts checks the guarantees that must hold even so.
 import {
   allocate,
   GatewayCluster,
@@ -12,11 +12,13 @@ import { WorldTrace } from '../watch/trace.js'
 import { judge } from './judge.js'
 
 /**
- * Which disks are restored: none, fewer than half, or any. The last two kinds restore all disks at the end, from
- * backups taken one after another. The nodes then start together, or the newest starts after the others have moved on.
+ * Which disks are restored while the clients write: none, fewer than half, or any. 'all-at-once' and 'newest-last'
+ * instead restore all disks at the end, from backups taken one after another. With 'newest-last', the node with the
+ * newest backup starts only after the others have accepted more writes.
  */
 export type Kind = 'nobody' | 'minority' | 'anybody' | 'all-at-once' | 'newest-last'
 
+/** A backup of a node's disk, with what the node had applied and allocated at that time. */
 export type Copy = {
   readonly node: GatewayNode
   readonly putBack: () => Promise<void>
@@ -28,9 +30,9 @@ const kinds: readonly Kind[] = [
   ...(['nobody', 'minority', 'anybody', 'all-at-once'] as const),
   ...(['newest-last', 'minority', 'anybody', 'all-at-once'] as const),
 ]
-const FAULTY_MS = 6_000
+const FAULT_PHASE_MS = 6_000
 const STEP_MS = 40
-const SETTLED_MS = 8_000
+const SETTLE_MS = 8_000
 /** How many backups are kept. The oldest is dropped first. */
 const COPIES_MAX = 4
 
@@ -45,12 +47,12 @@ export class PutBackSimulation {
   /** The backups from which all nodes were restored together; otherwise empty. */
   together: readonly Copy[] = []
   readonly #seed: number
-  readonly #counts: Record<string, number> = {}
+  readonly #faultCounts: Record<string, number> = {}
   readonly #copies: Copy[] = []
   /** How many conflicts a node had at its last restore. A restore also erases the on-disk note that it stopped. */
   readonly #conflictsAtRestore = new Map<GatewayNode, number>()
   #networkId = 0
-  #written = 0
+  #nextHostNumber = 0
 
   constructor(seed: number) {
     this.#seed = seed
@@ -76,7 +78,7 @@ export class PutBackSimulation {
     let findings: readonly string[]
     try {
       this.#networkId = (await this.cluster.begin()).networkId
-      await this.#underFaults()
+      await this.#writeUnderFaults()
       if (this.kind === 'all-at-once' || this.kind === 'newest-last') await this.#putAllBack()
       await this.#settle()
       findings = judge(this, await this.#takesWrites())
@@ -91,7 +93,7 @@ export class PutBackSimulation {
       trace: this.trace.lines,
       events: this.#events(),
       checks: { 'acknowledged under disks put back': this.acknowledged.length },
-      faults: this.#counts,
+      faults: this.#faultCounts,
     }
   }
 
@@ -105,9 +107,9 @@ export class PutBackSimulation {
     }
   }
 
-  async #underFaults(): Promise<void> {
+  async #writeUnderFaults(): Promise<void> {
     const { clock, random } = this.cluster
-    for (let passedMs = 0; passedMs < FAULTY_MS; passedMs += STEP_MS) {
+    for (let passedMs = 0; passedMs < FAULT_PHASE_MS; passedMs += STEP_MS) {
       if (random() < 0.2) await this.#injectFault()
       if (random() < 0.5) this.#write()
       await clock.run(STEP_MS)
@@ -121,10 +123,10 @@ export class PutBackSimulation {
     if (!node.alive) {
       if (dice < 0.5) await this.#start(node)
     } else if (dice < 0.2) {
-      this.#count('crash', node)
+      this.#countFault('crash', node)
       await node.crash()
     } else if (dice < 0.3) {
-      this.#count('isolate', node)
+      this.#countFault('isolate', node)
       network.isolate(node.nodeId)
     } else if (dice < 0.5) network.heal()
     else if (dice < 0.8) this.#copy(node)
@@ -149,7 +151,7 @@ export class PutBackSimulation {
   }
 
   async #restore({ node, putBack }: Copy): Promise<void> {
-    this.#count('disk put back', node)
+    this.#countFault('disk put back', node)
     this.putBack.add(node)
     await putBack()
     this.#conflictsAtRestore.set(node, node.record.conflicts.length)
@@ -157,8 +159,8 @@ export class PutBackSimulation {
 
   #mayPutBack(node: GatewayNode): boolean {
     if (this.kind === 'anybody' || this.putBack.has(node)) return true
-    const most = (this.cluster.nodes.length - 1) / 2
-    return this.kind === 'minority' && this.putBack.size < most
+    const minorityMax = (this.cluster.nodes.length - 1) / 2
+    return this.kind === 'minority' && this.putBack.size < minorityMax
   }
 
   /** Backs up the nodes one after another, as nightly backups do, then restores and starts them all. */
@@ -186,8 +188,8 @@ export class PutBackSimulation {
 
   async #changeLeader(): Promise<void> {
     const leader = await this.cluster.leader()
-    const [heir] = this.cluster.followersOf(leader)
-    leader.driver.transferLeadership(heir?.nodeId ?? 0)
+    const [successor] = this.cluster.followersOf(leader)
+    leader.driver.transferLeadership(successor?.nodeId ?? 0)
     await this.cluster.leader(leader.driver.status().term)
   }
 
@@ -204,7 +206,7 @@ export class PutBackSimulation {
     this.trace.add('world', 'heals')
     network.heal()
     for (const node of nodes) if (!node.alive) await this.#start(node)
-    await clock.run(SETTLED_MS)
+    await clock.run(SETTLE_MS)
   }
 
   /** Tries a write through a node that believes it is the leader. */
@@ -212,16 +214,19 @@ export class PutBackSimulation {
     const { clock, nodes } = this.cluster
     const leader = nodes.find(({ driver }) => driver.roleStatus().role === 'leader')
     if (leader === undefined) return false
-    const last = watch(leader.submit(allocate(this.#networkId, 'the-last'), { timeoutMs: 2_000 }))
+    const finalWrite = watch(
+      leader.submit(allocate(this.#networkId, 'the-last'), { timeoutMs: 2_000 }),
+    )
     await clock.run(3_000)
-    return last.ending !== null && 'value' in last.ending
+    return finalWrite.ending !== null && 'value' in finalWrite.ending
   }
 
   #write(): void {
     const node = this.#pick(this.cluster.nodes.filter(({ alive }) => alive))
     if (node === undefined) return
-    const hostname = `host-${this.#written++}`
+    const hostname = `host-${this.#nextHostNumber++}`
     const command = allocate(this.#networkId, hostname)
+    // `watch` swallows the gateway errors that faults cause.
     const answer: Watched<void> = watch(
       node.submit(command, { timeoutMs: 2_000 }).then(outcome => {
         if (outcome.ok) this.acknowledged.push(hostname)
@@ -236,8 +241,8 @@ export class PutBackSimulation {
     await node.start()
   }
 
-  #count(what: string, node: GatewayNode): void {
-    this.#counts[what] = (this.#counts[what] ?? 0) + 1
+  #countFault(what: string, node: GatewayNode): void {
+    this.#faultCounts[what] = (this.#faultCounts[what] ?? 0) + 1
     this.trace.add(node.nodeId, `fault: ${what}`)
   }
 

@@ -5,25 +5,32 @@ import { check } from '../../raft/core/invariants.js'
 export class History {
   /** The highest revision returned to any client so far. Requests that begin now must not see an older one. */
   highestSeen = 0
+  /** Completed writes, reads by consistency level, and failed requests. */
   readonly counts = { writes: 0, linearizable: 0, weak: 0, none: 0, failed: 0 }
 
-  /** @param began the value of `shown` when the request began @throws unless the write's revision is higher */
-  written(began: number, revision: number): void {
+  /** @param seenAtStart `highestSeen` when the request began @throws unless the write's revision is higher */
+  written(seenAtStart: number, revision: number): void {
     this.counts.writes += 1
-    check(revision > began, `a write was decided at ${revision}, behind ${began}, which had ended`)
+    check(
+      revision > seenAtStart,
+      `a write was decided at ${revision}, behind ${seenAtStart}, which had ended`,
+    )
     this.highestSeen = Math.max(this.highestSeen, revision)
   }
 
-  /** @param at `shown` when the read began, and the minimum revision it requested @throws if the read is too old */
+  /**
+   * @param bounds `began` is `highestSeen` when the read began; `least` is the minimum revision that it requested
+   * @throws if the read is too old
+   */
   read(
     level: 'linearizable' | 'weak' | 'none',
-    at: { readonly began: number; readonly least: number },
+    bounds: { readonly began: number; readonly least: number },
     revision: number,
   ): void {
     this.counts[level] += 1
-    check(revision >= at.least, `a read that asked for ${at.least} got ${revision}`)
+    check(revision >= bounds.least, `a read that asked for ${bounds.least} got ${revision}`)
     if (level !== 'linearizable') return
-    check(revision >= at.began, `a linearizable read saw ${revision}, behind ${at.began}`)
+    check(revision >= bounds.began, `a linearizable read saw ${revision}, behind ${bounds.began}`)
     this.highestSeen = Math.max(this.highestSeen, revision)
   }
 

@@ -27,6 +27,7 @@ export class ObservedCore extends RaftNode {
 }
 
 export class NodeView implements ObservedNode {
+  /** The write that the core has handed out and that is not on disk yet. */
   write: Write | null = null
   readonly #dependencies: NodeViewDependencies
 
@@ -61,11 +62,13 @@ export class NodeView implements ObservedNode {
     return this.write?.entries[index - first.index]?.term
   }
 
+  /** Called when the driver takes a Ready from the core. */
   took(ready: Ready): void {
     this.write = ready.write ?? this.write
     this.#dependencies.onReady(this, ready)
   }
 
+  /** Called when the pending write has reached the disk. */
   wrote(): void {
     this.write = null
   }

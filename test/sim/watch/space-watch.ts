@@ -16,9 +16,10 @@ import { type Occupant, type Reads, rangeOfOccupant } from '../../../src/store/i
 import type { ModelSpace } from '../../ledger/model-space.js'
 import { check } from '../../raft/core/invariants.js'
 
-type Taken = {
+type TakenRange = {
   readonly first: bigint
   readonly last: bigint
+  /** The occupant, in words. */
   readonly by: string
   readonly isBlock: boolean
 }
@@ -27,10 +28,10 @@ type Taken = {
 export function spaceLines(space: ModelSpace): readonly string[] {
   return [...space.networks].sort(byId).map(network => {
     const cells = space.cells(network)
-    const kept = cells.flatMap(({ address, reservation, gateway }) =>
-      reservation !== null || gateway ? [keptText(address, reservation)] : [],
+    const setAside = cells.flatMap(({ address, reservation, gateway }) =>
+      reservation !== null || gateway ? [setAsideText(address, reservation)] : [],
     )
-    return lineOf(network, space.statistics(network), kept)
+    return lineOf(network, space.statistics(network), setAside)
   })
 }
 
@@ -39,7 +40,7 @@ export function spaceOf(reads: Reads): readonly string[] {
   const networks = [...reads.networksInTreeOrder(DEFAULT_VRF_ID)].sort(byId)
   const occupants = networks.map(network => occupantsOf(reads, network))
   const taken = occupants.map(ofNetwork =>
-    ofNetwork.filter(one => !isNested(one, ofNetwork)).map(takenBy),
+    ofNetwork.filter(one => !isNested(one, ofNetwork)).map(takenRangeOf),
   )
   for (const ofNetwork of taken) checkTakenOnce(ofNetwork)
   // Only blocks may overlap across networks: a network inside a block hands out its addresses again.
@@ -47,33 +48,36 @@ export function spaceOf(reads: Reads): readonly string[] {
   return networks.map((network, at) => {
     const statistics = reads.statistics(network.id)
     if (statistics === null) throw new Error(`network ${network.id} has no figures`)
-    const kept = new Map((occupants[at] ?? []).flatMap(reservedAddresses))
-    const inOrder = [...kept].sort(([one], [other]) => (one < other ? -1 : 1))
+    const setAside = new Map((occupants[at] ?? []).flatMap(reservedAddresses))
+    const inOrder = [...setAside].sort(([one], [other]) => (one < other ? -1 : 1))
     return lineOf(
       network,
       statistics,
-      inOrder.map(([address, by]) => keptText(address, by)),
+      inOrder.map(([address, by]) => setAsideText(address, by)),
     )
   })
 }
 
 /**
- * Every converted reservation, and no other, became a region or one allocation of that address at that time. @throws
- * otherwise
+ * Checks that exactly the converted reservations point to an allocation or a network. Such an allocation must have the
+ * reserved address, and must have been created when the reservation ended.
  */
 export function checkConversions(
   reservations: readonly Reservation[],
   allocations: readonly Allocation[],
 ): void {
-  const known = new Set<number>()
+  const seenAllocationIds = new Set<number>()
   for (const { id, status, allocationId, madeNetworkId, first, endedMs } of reservations) {
     check(
       (status === 'converted') === (allocationId !== null || madeNetworkId !== null),
       `reservation ${id} is half converted`,
     )
     if (allocationId === null) continue
-    check(!known.has(allocationId), `allocation ${allocationId} comes from two reservations`)
-    known.add(allocationId)
+    check(
+      !seenAllocationIds.has(allocationId),
+      `allocation ${allocationId} comes from two reservations`,
+    )
+    seenAllocationIds.add(allocationId)
     const found = allocations.find(each => each.id === allocationId)
     const isMatch = found?.first === first && found.last === first && found.allocatedMs === endedMs
     check(
@@ -102,7 +106,10 @@ function isNested(occupant: Occupant, others: readonly Occupant[]): boolean {
   })
 }
 
-/** The addresses of a gateway or reservation. CIDRs come first, so a nested single address overrides its entry. */
+/**
+ * The addresses of a gateway or reservation, each with its reservation (null for a gateway). A reserved CIDR is listed
+ * before a reserved address inside it, so in a Map built from these pairs the single address wins.
+ */
 function reservedAddresses(occupant: Occupant): readonly (readonly [bigint, Reservation | null])[] {
   if (occupant.kind === 'gateway') return [[occupant.address, null]]
   if (occupant.kind !== 'reservation') return []
@@ -113,7 +120,7 @@ function reservedAddresses(occupant: Occupant): readonly (readonly [bigint, Rese
   )
 }
 
-function takenBy(occupant: Occupant): Taken {
+function takenRangeOf(occupant: Occupant): TakenRange {
   if (occupant.kind === 'gateway') {
     const { address, network } = occupant
     return { first: address, last: address, by: `the gateway of ${network.id}`, isBlock: false }
@@ -126,22 +133,23 @@ function takenBy(occupant: Occupant): Taken {
   return { first, last, by: `${occupant.kind} ${id}`, isBlock: kind === 'block' }
 }
 
-function checkTakenOnce(taken: readonly Taken[]): void {
+function checkTakenOnce(taken: readonly TakenRange[]): void {
   const inOrder = [...taken].sort((a, b) => (a.first < b.first ? -1 : 1))
   for (const [at, { first, by }] of inOrder.entries()) {
     const before = inOrder[at - 1]
-    const isTwice = before !== undefined && before.last >= first
-    check(!isTwice, `${formatAddress(4, first)} is live twice: ${before?.by}, ${by}`)
+    const overlaps = before !== undefined && before.last >= first
+    check(!overlaps, `${formatAddress(4, first)} is live twice: ${before?.by}, ${by}`)
   }
 }
 
-function keptText(address: bigint, reservation: Reservation | null): string {
+/** Describes an address that is set aside: by a reservation or, if that is null, as the gateway. */
+function setAsideText(address: bigint, reservation: Reservation | null): string {
   const by = reservation === null ? 'gateway' : `${reservation.id}:${reservation.holder}`
   return `${formatAddress(4, address)}=${by}`
 }
 
-function lineOf(network: Network, figures: NetworkStatistics, kept: readonly string[]): string {
+function lineOf(network: Network, figures: NetworkStatistics, setAside: readonly string[]): string {
   const { total, allocated, reserved, available, firstAvailable, lastAllocated } = figures
   const counts = `${total}=${allocated}+${reserved}+${available}`
-  return `${network.id} ${formatCidr(network)} ${counts} ${firstAvailable} ${lastAllocated} ${kept.join(' ')}`
+  return `${network.id} ${formatCidr(network)} ${counts} ${firstAvailable} ${lastAllocated} ${setAside.join(' ')}`
 }

@@ -1,5 +1,6 @@
-// Golden log commands for clock corrections (command version 7): expiry times shift with the cluster's time, even while
-// leases are renewed, edited and released. Also covers leases that expired while all nodes were off.
+// The part of the golden log (a fixed command sequence that tests replay) that covers clock corrections: expiry times
+// shift with the cluster's time, even while leases are renewed, edited and released. Also covers leases that expired
+// while all nodes were off ('standstill'). Needs command version 7.
 import type { Command } from '../../../src/ledger/index.js'
 import { share, TOKEN } from '../../ledger/personal.js'
 import { region } from '../../ledger/regions-world.js'
@@ -10,6 +11,7 @@ import type { ScriptUsers } from './identities.js'
 const DAY_MS = 24 * HOUR_MS
 const YEAR_MS = 365 * DAY_MS
 const moveExpiries = (rowsMax = 250): Command => ({ type: 'clock.move', rowsMax })
+/** Ends the wait after downtime. `keep` extends the leases by the downtime; otherwise those that ran out expire. */
 const settle = (keep: boolean): Command => ({ type: 'clock.settle', keep })
 
 export function clock(script: GoldenScript, { manager, reader }: ScriptUsers): void {
@@ -24,14 +26,15 @@ export function clock(script: GoldenScript, { manager, reader }: ScriptUsers): v
     ...[number, number, number],
     ...[number, number, number],
   ]
-  const mona = script.signedIn(manager, 'update')
-  const regionId = script.runForId(region('10.54.0.0/24', { name: 'Madrid' }), mona)
-  script.run(createShare(regionId, '1'), mona)
+  const asManager = script.signedIn(manager, 'update')
+  const regionId = script.runForId(region('10.54.0.0/24', { name: 'Madrid' }), asManager)
+  script.run(createShare(regionId, '1'), asManager)
   script.run({ type: 'user.update', id: reader, ifRevision: null, set: { theme: 'dark' } })
   script.run(failedLogin(reader))
 
   // Ten years forward, then back. Expiry times set in between are relative to the clock of that moment.
   script.run(setClock('clocks', 10 * YEAR_MS))
+  // Refused: first because the count of corrections is stale, then because expiry times are still being shifted.
   script.expectRefusal('invalid', { type: 'clock.set', how: 'clocks', byMs: 1, corrections: 0 })
   script.expectRefusal('invalid', { type: 'clock.set', how: 'clocks', byMs: 1, corrections })
   script.run(expire())
@@ -44,7 +47,7 @@ export function clock(script: GoldenScript, { manager, reader }: ScriptUsers): v
   script.run(moveExpiries(1))
   script.run(moveExpiries())
   script.run(moveExpiries())
-  script.run(createShare(regionId, '2'), mona)
+  script.run(createShare(regionId, '2'), asManager)
   lease(HOUR_MS)
   script.restart()
   script.run(setClock('clocks', -10 * YEAR_MS))
@@ -77,8 +80,8 @@ export function clock(script: GoldenScript, { manager, reader }: ScriptUsers): v
   script.expectRefusal('allocation-ended', renew(short, HOUR_MS))
 }
 
-function createShare(resourceId: number, n: string): Command {
-  return share({ resourceId, token: `${TOKEN.slice(0, -1)}${n}`, ttlMs: DAY_MS })
+function createShare(resourceId: number, tokenSuffix: string): Command {
+  return share({ resourceId, token: `${TOKEN.slice(0, -1)}${tokenSuffix}`, ttlMs: DAY_MS })
 }
 
 function failedLogin(userId: number): Command {

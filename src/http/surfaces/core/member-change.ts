@@ -7,6 +7,7 @@ import { timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 
+/** The history actions that start a membership change. */
 const REQUEST_ACTIONS: readonly ChangeAction[] = ['member.added', 'member.leaving']
 /** Timeout, so that the status endpoint responds even if history search is unavailable. */
 const SEARCH_TIMEOUT_MS = 500
@@ -24,6 +25,7 @@ type PendingChange = {
   readonly leader: LeaderView | null
 }
 
+/** The response object. Each field is a pair: its schema, and a function that computes its value. */
 export const MemberChange = view<PendingChange>(
   'MemberChange',
   {

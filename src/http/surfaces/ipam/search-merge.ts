@@ -23,11 +23,11 @@ export async function mergedPage<Region, Host>(
   while (page.length < limit) {
     const [nextRegion, nextHost] = [regions[regionIndex], hosts[hostIndex]]
     if (nextRegion === undefined && nextHost === undefined) break
-    const isRegion =
+    const isRegionNext =
       nextHost === undefined || (nextRegion !== undefined && compare(nextRegion, nextHost) < 0)
-    if (isRegion) regionIndex += 1
+    if (isRegionNext) regionIndex += 1
     else hostIndex += 1
-    page.push((isRegion ? nextRegion : nextHost) as Region | Host)
+    page.push((isRegionNext ? nextRegion : nextHost) as Region | Host)
   }
   return page
 }

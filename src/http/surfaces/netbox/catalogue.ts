@@ -1,6 +1,7 @@
 // /api/extras/tags/, /api/tenancy/tenants/, /api/dcim/sites/, /api/ipam/roles/ and /api/ipam/rirs/. All are stored as
 // tags (`tenant=acme`). In each definition, `storedFields` lists the fields kept as custom fields, with their defaults,
-// and `show` builds the other response fields.
+// and `show` builds the other response fields. `key` is the part of the tag before `=`, and `usesOf` counts the objects
+// that have the tag.
 import { Type } from '@sinclair/typebox'
 import type { Route } from '../../route.js'
 import { catalogueKind, usesOf } from './catalogue-kind.js'

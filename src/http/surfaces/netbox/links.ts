@@ -1,5 +1,6 @@
 // References ("links") to tenants, sites, roles and tags. They are nested objects in responses, and are stored as tags
-// such as `tenant=acme`.
+// such as `tenant=acme`. An `Entry` is the tenant, site, role or plain tag that a stored tag stands for. "Shown" means
+// as it appears in a response.
 import { Type } from '@sinclair/typebox'
 import { type Context, urlOf } from './context.js'
 import {
@@ -73,7 +74,7 @@ export function shownLink(
   return { id, url, display: name, name, slug, description: description ?? '' }
 }
 
-/** The nested response objects for the plain tags, which are those that hold no reference or field. */
+/** The nested response objects for the plain tags: those that store neither a reference nor a field like `status`. */
 export function shownTags(tags: readonly string[], context: Context): readonly object[] {
   return tags.filter(isPlain).map(tag => {
     const { id, name, slug, color } = entryNamed(tag, context)
@@ -135,12 +136,13 @@ export function changedTags(
   list: readonly string[] | undefined,
   values: { readonly [key: string]: string | null | undefined },
 ): readonly string[] {
-  const input = Object.entries(values).filter(([, value]) => value !== undefined)
+  const givenValues = Object.entries(values).filter(([, value]) => value !== undefined)
   const remaining = old.filter(
     tag =>
-      !(list !== undefined && isPlain(tag)) && !input.some(([key]) => tag.startsWith(`${key}=`)),
+      !(list !== undefined && isPlain(tag)) &&
+      !givenValues.some(([key]) => tag.startsWith(`${key}=`)),
   )
-  const added = input.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
+  const added = givenValues.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
   const wanted = new Set([...remaining, ...(list ?? []), ...added])
   // Keep the order of existing tags, because the ledger treats reordering as a change.
   return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]

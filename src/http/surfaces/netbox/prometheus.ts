@@ -30,6 +30,7 @@ export const prometheusRoutes: readonly Route[] = [
     tag: 'Prometheus',
     summary: 'List addresses with a host name as targets for Prometheus',
     description: `Takes the address filters, e.g. \`status=active\`; at most ${TARGETS_MAX} targets.`,
+    // Passes the raw query string on to the handler, where `searchOf` parses it.
     reader,
     permission: 'read',
     reads: true,

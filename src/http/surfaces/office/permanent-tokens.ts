@@ -41,7 +41,9 @@ const createToken = defineRoute({
   answers: { 201: { description: 'The token.', schema: MadePermanentToken.schema } },
   handle: async (call, { body }) => {
     const { user, principal } = callerOf(call)
+    // The caller must have signed in with a password; a permanent token cannot create another.
     requireAccessToken(principal.kind)
+    // `text` is the token itself, and `hint` its first characters.
     const { text, hash, hint } = makeApiToken(call.app.identity.random)
     const { result, headers } = await submit(
       call,
@@ -109,7 +111,7 @@ const revokeToken = defineRoute({
   },
 })
 
-/** Admins may name any user's token. @throws ApiError 404 */
+/** The numeric id of the caller's token; an admin may also ask for another user's. @throws ApiError 404 */
 async function findToken(call: Call, text: string): Promise<number> {
   const { user } = callerOf(call)
   await call.awaitNewest()

@@ -1,4 +1,5 @@
 // /api/v1/rtrd-pools/{name}/allocate, release, allocations: the route targets or route distinguishers of a pool.
+// `rtrdNameToWrite` reads the pool's name from the path, and refuses a pool of another kind.
 import { Type } from '@sinclair/typebox'
 import { formatNumber } from '../../../ledger/index.js'
 import { allocateNumber } from '../../commands/number-commands.js'
@@ -68,6 +69,7 @@ const list = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const pool = findRtrdPool(call)
+    // The response is an object with the list inside it. `head` is its JSON text up to the start of that list.
     const head = (total: number) => allocationsHead(pool.name, total)
     return answerInnerList(call, query, { ...valuesOf(call, pool), head }, [])
   },
