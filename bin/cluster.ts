@@ -10,15 +10,15 @@ import { parseArgs } from 'node:util'
 import { formatHostPort, type HostPort, parseHostPort } from '../src/config/index.js'
 
 const NODES = [1, 2, 3] as const
-const STANDARD_PORT = 8081
-const STANDARD_PEER_PORT = 5001
+const DEFAULT_PORT = 8081
+const DEFAULT_RAFT_PORT = 5001
 const POLL_MS = 200
 const CLUSTER_ID_MAX = 2 ** 31
 
 const first = firstAddress()
-const http = NODES.map(id => ({ host: first.host, port: first.port + id - 1 }))
-const peers = await peerAddresses()
-await refuseTakenPorts()
+const apiAddresses = NODES.map(id => ({ host: first.host, port: first.port + id - 1 }))
+const raftAddresses = await chooseRaftAddresses()
+await exitIfPortsTaken()
 
 /** Random, to distinguish this cluster from another one listening on the same port. */
 const clusterId = randomInt(1, CLUSTER_ID_MAX)
@@ -31,9 +31,10 @@ writeFileSync(
     `secret_file: ${join(directory, 'secret')}`,
     'log: { level: warn }',
     'nodes:',
-    ...NODES.map(
-      id => `  - { node_id: ${id}, raft_addr: "${of(peers, id)}", api_addr: "${of(http, id)}" }`,
-    ),
+    ...NODES.map(id => {
+      const [raft, api] = [addressOf(raftAddresses, id), addressOf(apiAddresses, id)]
+      return `  - { node_id: ${id}, raft_addr: "${raft}", api_addr: "${api}" }`
+    }),
   ].join('\n'),
 )
 
@@ -52,10 +53,10 @@ for (const id of NODES) {
     { stdio: ['ignore', 'ignore', 'inherit'], env: environment },
   )
   children.set(id, child)
-  say(`node ${id}: http://${of(http, id)}, process ${child.pid}`)
+  printLine(`node ${id}: http://${addressOf(apiAddresses, id)}, process ${child.pid}`)
   child.once('exit', code => {
     children.delete(id)
-    if (!stopping) say(`node ${id} ended (${code ?? 'killed'}); the others go on`)
+    if (!stopping) printLine(`node ${id} ended (${code ?? 'killed'}); the others go on`)
     if (children.size === 0) {
       rmSync(directory, { recursive: true, force: true })
       process.exit(stopping ? 0 : 1)
@@ -69,20 +70,20 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) {
   })
 }
 
-if (!process.env.IPAM_ADMIN_PASSWORD) say(`sign in as admin with the password ${password}`)
+if (!process.env.IPAM_ADMIN_PASSWORD) printLine(`sign in as admin with the password ${password}`)
 
-let announced = 0
+let announcedLeaderId = 0
 setInterval(() => void announceLeader(), POLL_MS).unref()
 
 async function announceLeader(): Promise<void> {
   for (const id of children.keys()) {
     try {
-      const response = await fetch(`http://${of(http, id)}/api/v1/cluster/status`)
+      const response = await fetch(`http://${addressOf(apiAddresses, id)}/api/v1/cluster/status`)
       const status = (await response.json()) as { cluster_id: number; leader_id: number | null }
       if (status.cluster_id !== clusterId) continue
-      if (!status.leader_id || status.leader_id === announced) return
-      announced = status.leader_id
-      say(`node ${announced} leads`)
+      if (!status.leader_id || status.leader_id === announcedLeaderId) return
+      announcedLeaderId = status.leader_id
+      printLine(`node ${announcedLeaderId} leads`)
       return
     } catch {
       // Not up yet, or just killed; try the next node.
@@ -95,33 +96,33 @@ function firstAddress(): HostPort {
   const options = { listen: { type: 'string' }, port: { type: 'string' } } as const
   try {
     const { listen, port } = parseArgs({ options }).values
-    const wanted = listen ?? `127.0.0.1:${port ?? (process.env.PORT || STANDARD_PORT)}`
+    const wanted = listen ?? `127.0.0.1:${port ?? (process.env.PORT || DEFAULT_PORT)}`
     const address = parseHostPort(wanted)
     if (address !== null && address.port > 0 && address.port <= 65_533) return address
-    return refuse(
+    return exitWithError(
       `${wanted} is not an address with three usable ports; try --listen 127.0.0.1:8090`,
     )
   } catch (error) {
-    return refuse(
+    return exitWithError(
       `${(error as Error).message}\nnpm run cluster takes --listen HOST:PORT and --port PORT`,
     )
   }
 }
 
 /** Only the nodes use these ports, so any free ones will do if the defaults are taken. */
-async function peerAddresses(): Promise<HostPort[]> {
-  const standard = NODES.map(id => ({ host: '127.0.0.1', port: STANDARD_PEER_PORT + id - 1 }))
-  const free = await Promise.all(standard.map(listenOnce))
-  if (!free.includes(null)) return standard
+async function chooseRaftAddresses(): Promise<HostPort[]> {
+  const defaults = NODES.map(id => ({ host: '127.0.0.1', port: DEFAULT_RAFT_PORT + id - 1 }))
+  const free = await Promise.all(defaults.map(listenOnce))
+  if (!free.includes(null)) return defaults
   const chosen = await Promise.all(NODES.map(() => listenOnce({ host: '127.0.0.1', port: 0 })))
   return chosen.map(port => ({ host: '127.0.0.1', port: port ?? 0 }))
 }
 
-async function refuseTakenPorts(): Promise<void> {
-  for (const address of http) {
+async function exitIfPortsTaken(): Promise<void> {
+  for (const address of apiAddresses) {
     if ((await listenOnce(address)) !== null) continue
     const other = formatHostPort({ host: first.host, port: first.port === 8090 ? 8100 : 8090 })
-    refuse(
+    exitWithError(
       `${formatHostPort(address)} is taken, perhaps by another cluster. Choose three other ports: npm run cluster -- --listen ${other}`,
     )
   }
@@ -134,7 +135,7 @@ function listenOnce({ host, port }: HostPort): Promise<number | null> {
     server.once('error', ({ code, message }: NodeJS.ErrnoException) =>
       code === 'EADDRINUSE'
         ? resolve(null)
-        : refuse(`${message}. Choose another: npm run cluster -- --listen 127.0.0.1:8090`),
+        : exitWithError(`${message}. Choose another: npm run cluster -- --listen 127.0.0.1:8090`),
     )
     server.listen({ host, port }, () => {
       const address = server.address()
@@ -143,15 +144,15 @@ function listenOnce({ host, port }: HostPort): Promise<number | null> {
   })
 }
 
-function of(addresses: readonly HostPort[], id: number): string {
+function addressOf(addresses: readonly HostPort[], id: number): string {
   return formatHostPort(addresses[id - 1] as HostPort)
 }
 
-function refuse(reason: string): never {
+function exitWithError(reason: string): never {
   process.stderr.write(`${reason}\n`)
   process.exit(1)
 }
 
-function say(line: string): void {
+function printLine(line: string): void {
   process.stdout.write(`${line}\n`)
 }

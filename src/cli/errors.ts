@@ -5,6 +5,7 @@ export const exitCodes = {
   refused: 1,
   usage: 2,
   unreachable: 3,
+  /** An accepted operation did not complete: a membership change timed out, or an import stopped partway. */
   unfinished: 4,
   interrupted: 130,
 } as const

@@ -10,7 +10,7 @@ export type Column<Row> = {
   readonly value: (row: Row) => unknown
   /** Only with `-o wide`. */
   readonly wide?: boolean
-  /** Long text, cut first in a narrow terminal. */
+  /** Marks a column of long text, which is truncated first in a narrow terminal. */
   readonly text?: boolean
   /** Dropped if the terminal is too narrow, rightmost first. */
   readonly optional?: boolean
@@ -24,6 +24,7 @@ export type Output = {
   readonly sort: string | null
   /** Terminal width; null = not a terminal, so nothing is truncated. */
   readonly columns: number | null
+  /** Functions that colour text, or leave it unchanged if colours are off. */
   readonly paint: Paint
 }
 
@@ -94,6 +95,7 @@ function bigintReplacer(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? value.toString() : value
 }
 
+/** JSON and YAML show the whole response; CSV shows only `rows`. */
 async function machineText(
   format: Format,
   answer: unknown,

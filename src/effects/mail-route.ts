@@ -11,18 +11,18 @@ export type MailRoute = {
 }
 
 /**
- * @param openPassword decrypts the password; returns null if it was encrypted with another secret
+ * @param decryptPassword returns null if the password was encrypted with another cluster secret
  * @returns null if no server or recipient is configured
  */
 export function routeOf(
   settings: Settings,
-  openPassword: (sealed: string) => string | null,
+  decryptPassword: (encrypted: string) => string | null,
 ): MailRoute | 'unusable-password' | null {
-  const { smtpHost: host, smtpPort: port, smtpUser: user, smtpPassword: sealed } = settings
+  const { smtpHost: host, smtpPort: port, smtpUser: user, smtpPassword: encrypted } = settings
   const { smtpFrom, smtpPasswordRevision, alertEmail } = settings
   if (host === null || alertEmail === null) return null
-  const password = sealed === null ? null : openPassword(sealed)
-  if (sealed !== null && password === null) return 'unusable-password'
+  const password = encrypted === null ? null : decryptPassword(encrypted)
+  if (encrypted !== null && password === null) return 'unusable-password'
   return {
     key: JSON.stringify([host, port, user, smtpPasswordRevision, smtpFrom, alertEmail]),
     server: { host, port, user, password },

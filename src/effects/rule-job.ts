@@ -1,5 +1,6 @@
-// Checks notification rules on the leader. The job submits the utilization thresholds that appear to be crossed, and
-// the state machine decides whom to notify. It works in batches, as rules may watch tens of thousands of networks.
+// Checks notification rules on the leader. Each check ("review") submits the "crossings": pairs of a rule and a
+// resource whose utilization appears to have crossed the rule's threshold. The state machine decides whom to notify.
+// The job works in batches, as rules may watch tens of thousands of networks.
 import type { GatewayView } from '../gateway/index.js'
 import { CROSSINGS_OF_REVIEW_MAX } from '../ledger/index.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
@@ -40,11 +41,11 @@ export class RuleJob {
     const { gateway, reads, hasUser, appliedIndex } = this.#dependencies
     const index = appliedIndex()
     if (!this.#work.isActive || index === this.#idleAtIndex) return
-    const proposed = await this.#work.submitInBatches(
+    const submittedCount = await this.#work.submitInBatches(
       crossingsToReview(reads, hasUser),
       CROSSINGS_OF_REVIEW_MAX,
       crossings => submitStep(gateway, { type: 'rules.review', crossings }),
     )
-    if (proposed === 0) this.#idleAtIndex = index
+    if (submittedCount === 0) this.#idleAtIndex = index
   }
 }

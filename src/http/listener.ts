@@ -18,10 +18,10 @@ const CONNECTION_CHECK_MS = 1000
 const SWEEP_MS = 50
 /** During shutdown: how long a connection has to send its first request. */
 const FIRST_REQUEST_GRACE_MS = 500
-/** A turn of the event loop shorter than this counts as quiet. */
+/** During shutdown: an event loop turn shorter than this counts as quiet. See `#closeBetweenConnections`. */
 const QUIET_TURN_MS = 0.5
 /** How long to wait for a quiet turn before closing anyway, which may reset some connections. */
-const QUIET_WITHIN_MS = 3000
+const QUIET_WAIT_MAX_MS = 3000
 const RETRY_PAUSE_MS = 1
 
 /** Answers a request. `prepare` may add to the call before it is routed. */
@@ -65,7 +65,7 @@ export class Listener {
     return bound
   }
 
-  /** For new connections; open ones keep the old certificate. */
+  /** Uses the current certificate in the options for new connections; open ones keep the old one. */
   renewCertificate(): void {
     const { tls } = this.options
     if (tls === null) return
@@ -73,7 +73,7 @@ export class Listener {
       if (server instanceof TlsServer) server.setSecureContext(secureContextOf(tls))
   }
 
-  /** Stops accepting connections. Requests that arrive meanwhile are held, and served afterwards. */
+  /** Stops accepting connections. Requests that arrive while this runs are queued, and served when it is done. */
   async stopAccepting(): Promise<void> {
     this.draining = true
     const { handler } = this
@@ -98,13 +98,13 @@ export class Listener {
       setImmediate(destroyUnused),
     )
     const stopSweeping = this.#sweepIdle()
-    const cancel = clock.after(closeTimeoutMs, () => {
+    const cancelTimeout = clock.after(closeTimeoutMs, () => {
       log.warn({ waitedMs: closeTimeoutMs }, 'requests still running were aborted')
       // Includes upgraded sockets, which Node's server no longer tracks.
       for (const socket of this.#sockets) socket.destroy()
     })
     await Promise.all(this.#closing)
-    cancel()
+    cancelTimeout()
     cancelDestroyUnused()
     stopSweeping()
   }
@@ -115,16 +115,16 @@ export class Listener {
    */
   #closeBetweenConnections(): Promise<void> {
     const { clock } = this.dependencies
-    const untilMs = clock.monotonicMs() + QUIET_WITHIN_MS
+    const deadlineMs = clock.monotonicMs() + QUIET_WAIT_MAX_MS
     const resetPriority = raisePriority()
     return new Promise(resolve => {
       const attempt = () => {
-        const fromMs = clock.monotonicMs()
+        const turnStartMs = clock.monotonicMs()
         const acceptedBefore = this.#acceptedCount
         setImmediate(() => {
           const nowMs = clock.monotonicMs()
-          const isQuietTurn = nowMs - fromMs < QUIET_TURN_MS
-          if ((isQuietTurn && acceptedBefore === this.#acceptedCount) || nowMs >= untilMs) {
+          const isQuietTurn = nowMs - turnStartMs < QUIET_TURN_MS
+          if ((isQuietTurn && acceptedBefore === this.#acceptedCount) || nowMs >= deadlineMs) {
             this.#closing = this.#servers.map(closeServer)
             resetPriority()
             resolve()
@@ -149,7 +149,7 @@ export class Listener {
       keepAliveTimeout: options.keepAliveMs,
       headersTimeout: options.headersTimeoutMs,
       requestTimeout: options.requestTimeoutMs,
-      // Node would silently drop a second Authorization or Host; joined, they are invalid.
+      // Node would silently drop a second Authorization or Host header. Joining them gives a value that we reject.
       joinDuplicateHeaders: true,
       // We handle a missing Host header ourselves.
       requireHostHeader: false,
@@ -203,7 +203,7 @@ export class Listener {
     })
   }
 
-  /** Closes connections as they become idle. */
+  /** Closes connections as they become idle. @returns a function that stops this */
   #sweepIdle(): () => void {
     let cancel: () => void = () => undefined
     let isStopped = false

@@ -1,5 +1,5 @@
-// Holds requests while the node is listening but still starting. Each waits up to its own timeout; probes are answered
-// immediately.
+// Holds requests while the node is listening but still starting. Each waits up to its own timeout; health probes are
+// answered immediately.
 import type { ServerResponse } from 'node:http'
 import { corsOf } from './access/cors.js'
 import { ApiError } from './answer/api-error.js'
@@ -21,6 +21,7 @@ const JSON_TYPE = 'application/json; charset=utf-8'
 type HeldRequest = {
   readonly request: RoutedRequest
   readonly response: ServerResponse
+  /** Passed on to the handler, which runs it on the call before routing. */
   readonly prepare: ((call: Call) => void) | undefined
   readonly remove: () => void
 }
@@ -45,6 +46,7 @@ export class WaitingRoom {
 
   readonly hold: Handler = (request, response, prepare) => {
     const { clock, waitsFor } = this.listenDependencies
+    // `originForm` is the request's path and query.
     const earlyAnswer = this.surfaces.whileStarting(request.method ?? '', originForm(request))
     if (earlyAnswer) {
       this.#answer(request, response, earlyAnswer(this.#starting()))
@@ -69,6 +71,7 @@ export class WaitingRoom {
     response.once('close', remove)
   }
 
+  /** What a probe is told about the starting node. `waitsFor` says why it is not serving yet. */
   #starting(): Starting {
     const { clock, node, version, waitsFor } = this.listenDependencies
     const uptimeMs = clock.monotonicMs() - this.#startedMs
@@ -116,12 +119,12 @@ export class WaitingRoom {
     response: ServerResponse,
     { status, body, type = JSON_TYPE }: EarlyAnswer,
   ): void {
-    const head = [...this.nodeHeaders(), ...this.#fixedHeaders, 'Cache-Control', 'no-cache']
-    head.push('X-Request-Id', requestIdOf(headers['x-request-id']))
-    head.push(...(this.#cors?.headersFor(headers.origin) ?? []))
-    if (status === 503) head.push('Retry-After', '1')
-    head.push('Content-Type', type, 'Content-Length', String(Buffer.byteLength(body)))
-    response.writeHead(status, head)
+    const headerList = [...this.nodeHeaders(), ...this.#fixedHeaders, 'Cache-Control', 'no-cache']
+    headerList.push('X-Request-Id', requestIdOf(headers['x-request-id']))
+    headerList.push(...(this.#cors?.headersFor(headers.origin) ?? []))
+    if (status === 503) headerList.push('Retry-After', '1')
+    headerList.push('Content-Type', type, 'Content-Length', String(Buffer.byteLength(body)))
+    response.writeHead(status, headerList)
     response.end(body)
   }
 }

@@ -16,7 +16,7 @@ const HOSTNAME = new RegExp(`^${LABEL}(?:\\.${LABEL})*\\.?$`)
 /** Short ASCII words with single spaces between them, which need no cleaning. */
 const CLEAN = /^[!-~]{1,100}(?: [!-~]{1,100}){0,30}$/
 
-/** For the name of a VRF or a number. */
+/** The longest VRF name, title or name of an allocated number (such as a VLAN's). */
 const NAME_MAX = 100
 const FIELD_NAME_MAX = 100
 const FIELD_VALUE_MAX = 1000
@@ -41,13 +41,13 @@ export function fitToStoredFields<ItemType extends Item>(
 ): { readonly item: ItemType; readonly notes: string[] } {
   const notes: string[] = []
   const input = item as TextFields
-  const fit: { -readonly [Name in keyof TextFields]: TextFields[Name] } = {}
+  const fitted: { -readonly [Name in keyof TextFields]: TextFields[Name] } = {}
   let description = cleanMultiline(input.description ?? null)
   if (typeof input.hostname === 'string') {
     const hostname = input.hostname.trim()
-    if (hostname.length <= HOSTNAME_MAX && HOSTNAME.test(hostname)) fit.hostname = hostname
+    if (hostname.length <= HOSTNAME_MAX && HOSTNAME.test(hostname)) fitted.hostname = hostname
     else {
-      fit.hostname = null
+      fitted.hostname = null
       if (hostname !== '') {
         description = joined(hostname, description)
         notes.push(
@@ -57,24 +57,24 @@ export function fitToStoredFields<ItemType extends Item>(
     }
   }
   if (input.description !== undefined || description !== null)
-    fit.description = truncate('description', description, DESCRIPTION_MAX, notes)
+    fitted.description = truncate('description', description, DESCRIPTION_MAX, notes)
   if (input.owner !== undefined)
-    fit.owner = truncate('owner', cleanLine(input.owner), OWNER_MAX, notes)
+    fitted.owner = truncate('owner', cleanLine(input.owner), OWNER_MAX, notes)
   if (input.location !== undefined)
-    fit.location = truncate('location', cleanLine(input.location), LOCATION_MAX, notes)
+    fitted.location = truncate('location', cleanLine(input.location), LOCATION_MAX, notes)
   if (input.deviceType !== undefined)
-    fit.deviceType = truncate('device type', cleanLine(input.deviceType), DEVICE_TYPE_MAX, notes)
-  if (input.tags !== undefined) fit.tags = fitTags(input.tags)
-  if (input.customFields !== undefined) fit.customFields = fitFields(input.customFields, notes)
+    fitted.deviceType = truncate('device type', cleanLine(input.deviceType), DEVICE_TYPE_MAX, notes)
+  if (input.tags !== undefined) fitted.tags = fitTags(input.tags)
+  if (input.customFields !== undefined) fitted.customFields = fitFields(input.customFields, notes)
   if (typeof input.vrf === 'string')
-    fit.vrf = truncate('VRF', cleanLine(input.vrf), NAME_MAX, notes)
+    fitted.vrf = truncate('VRF', cleanLine(input.vrf), NAME_MAX, notes)
   if (typeof input.holder === 'string')
-    fit.holder = truncate('owner', cleanLine(input.holder), OWNER_MAX, notes)
+    fitted.holder = truncate('owner', cleanLine(input.holder), OWNER_MAX, notes)
   if (typeof input.title === 'string')
-    fit.title = truncate('title', cleanLine(input.title), NAME_MAX, notes)
+    fitted.title = truncate('title', cleanLine(input.title), NAME_MAX, notes)
   if (typeof input.name === 'string')
-    fit.name = truncate('name', cleanLine(input.name), NAME_MAX, notes) ?? ''
-  return { item: { ...item, ...fit }, notes }
+    fitted.name = truncate('name', cleanLine(input.name), NAME_MAX, notes) ?? ''
+  return { item: { ...item, ...fitted }, notes }
 }
 
 function fitTags(tags: readonly string[]): string[] {
@@ -89,15 +89,15 @@ function fitFields(fields: Fields, notes: string[]): Fields {
   const entries = Object.entries(fields)
   if (entries.length === 0) return fields
   if (entries.length > FIELDS_MAX) notes.push(`custom fields beyond ${FIELDS_MAX} are left out`)
-  const fit = entries.slice(0, FIELDS_MAX).map(([name, value]) => {
+  const fitted = entries.slice(0, FIELDS_MAX).map(([name, value]) => {
     const shortName = (cleanLine(name) ?? 'field').slice(0, FIELD_NAME_MAX)
     if (typeof value !== 'string') return [shortName, value] as const
     return [shortName, truncate(shortName, cleanLine(value), FIELD_VALUE_MAX, notes) ?? ''] as const
   })
-  return Object.fromEntries(fit.filter(([, value]) => value !== ''))
+  return Object.fromEntries(fitted.filter(([, value]) => value !== ''))
 }
 
-/** Joins two texts with a newline, skipping a null or duplicate. */
+/** Joins two texts with a newline. If one is null or both are equal, returns just one. */
 export function joined(first: string | null, second: string | null): string | null {
   if (first === null || second === null || first === second) return first ?? second
   return `${first}\n${second}`

@@ -20,11 +20,12 @@ export type ComparisonDependencies = {
   readonly directory: Pick<DataDirectory, 'recordDiverged'>
   readonly registry: ReturnType<typeof createRegistry>
   readonly log: Log
+  /** Reports a fatal error. */
   readonly fail: (error: Error) => void
 }
 
 export type Comparison = {
-  /** Handles a peer's frame. Returns false if it is for another module. */
+  /** Handles a message from a peer. Returns false if it is for another module. */
   onFrame(from: number, frame: Uint8Array): boolean
   /** Why this node's state has diverged, for messages; null if no divergence is known. */
   diverged(): string | null
@@ -74,7 +75,7 @@ export function startComparison(config: Config, dependencies: ComparisonDependen
         reason = divergedReason(index)
         gateway.setAvailability('diverged')
         directory.recordDiverged(index).catch(fail)
-        // Stay a follower from now on, so that the bad state cannot spread. Its log still counts toward the quorum.
+        // Stay a follower from now on, so that the bad state cannot spread. The node's log still counts for quorum.
         void handOver(config, { raft, clock: systemClock }).then(() => raft.retire())
       },
     },

@@ -23,7 +23,8 @@ export class ApplyLoop {
   readonly #entriesMax: number
   readonly #dependencies: ApplyLoopDependencies
   #entries: readonly Entry[] = []
-  #next = 0
+  /** How many of `#entries` have been applied. */
+  #appliedCount = 0
   /** How many entries the next slice has, 1 to `entriesMax`. */
   #sliceEntries: number
 
@@ -34,24 +35,24 @@ export class ApplyLoop {
   }
 
   get idle(): boolean {
-    return this.#next === this.#entries.length
+    return this.#appliedCount === this.#entries.length
   }
 
   /** Takes the next committed entries, at least one; only while idle. The first slice is applied at once. */
   take(entries: readonly Entry[]): void {
     assert(this.idle, 'one apply is in flight at a time')
     this.#entries = entries
-    this.#next = 0
+    this.#appliedCount = 0
     this.#applySlice()
   }
 
   #applySlice(): void {
     const { core, stateMachine, clock, metrics, guard, onEntry, onApplied } = this.#dependencies
     const startedMs = clock.monotonicMs()
-    const entries = this.#entries.slice(this.#next, this.#next + this.#sliceEntries)
+    const entries = this.#entries.slice(this.#appliedCount, this.#appliedCount + this.#sliceEntries)
     const slice = entries.map(entry => this.#withMembership(entry))
     stateMachine.apply(slice)
-    this.#next += slice.length
+    this.#appliedCount += slice.length
     const index = slice.at(-1)?.index ?? 0
     core.applied(index)
     const tookMs = clock.monotonicMs() - startedMs

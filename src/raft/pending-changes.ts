@@ -1,4 +1,4 @@
-// Membership changes proposed here, until they are applied or known to be lost.
+// Membership changes proposed on this node, until they are applied or known to be lost.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Index, Term } from './core/index.js'
 import { Deadlines } from './deadlines.js'
@@ -27,7 +27,10 @@ export class PendingChanges {
     return change.promise
   }
 
-  /** A change completes once its entry is applied and any auto-leave joint configuration has been left. */
+  /**
+   * Call for every applied entry. A change completes once its own entry is applied. If it enters a joint configuration
+   * that the leader leaves automatically (`autoLeave`), it completes only when that has happened.
+   */
   applied(entry: ApplyEntry): void {
     if (this.#changes.length === 0) return
     this.#changes = this.#changes.filter(change => {

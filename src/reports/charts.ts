@@ -5,9 +5,11 @@ import type { Typesetter } from './typesetter.js'
 
 const HEADING_HEIGHT = 20
 const BAR_HEIGHT = 9
+/** From the top of one bar to the top of the next. */
 const BAR_STEP = 16
 const AXIS_HEIGHT = 14
 const LABEL_WIDTH = 130
+/** Room for the numbers printed to the right of a bar. */
 const FIGURES_WIDTH = 120
 const GAP = 8
 const PLOT_HEIGHT = 90

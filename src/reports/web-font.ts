@@ -1,4 +1,5 @@
-// Makes a subset of a variable web font (WOFF2) embeddable in a PDF. fontkit reads its outlines but cannot write them.
+// Patches fontkit so that a subset of a variable web font (WOFF2) can be embedded in a PDF. Unpatched, fontkit reads
+// such a font's outlines but cannot write them.
 import { type Font, openSync } from 'fontkit'
 
 type Command = { readonly command: string; readonly args: readonly number[] }
@@ -7,7 +8,10 @@ type Glyph = {
   readonly advanceWidth: number
   _getMetrics(): { readonly leftBearing: number }
 }
-/** fontkit's internal state while it encodes a subset. */
+/**
+ * fontkit's internal state while it encodes a subset. `glyf`, `loca` and `hmtx` are TrueType's tables of outlines, of
+ * their offsets, and of horizontal metrics.
+ */
 type Subset = {
   readonly font: { getGlyph(id: number): Glyph }
   readonly glyf: Uint8Array[]
@@ -36,7 +40,7 @@ export function openWebFont(path: string, weight: number): Font {
   const font = openSync(path) as unknown as VariableFont
   // fontkit fails if a weight is set while it decodes the outlines.
   Object.defineProperty(font, '_variationProcessor', { value: null, configurable: true })
-  // Look up every character first; otherwise composite glyphs leave some glyphs without their code points.
+  // Look up every character first; a glyph first loaded as part of a composite glyph would lack its code points.
   for (const code of font.characterSet) font.glyphForCodePoint(code)
   // Makes fontkit decode the outlines now.
   font.getGlyph(0)
@@ -102,10 +106,10 @@ function encodeOutline(commands: readonly Command[]): Uint8Array {
   }
   for (const value of [contours.length, Math.min(...xs), Math.min(...ys)]) write(value)
   for (const value of [Math.max(...xs), Math.max(...ys)]) write(value)
-  let end = -1
+  let lastPointIndex = -1
   for (const contour of contours) {
-    end += contour.length
-    write(end)
+    lastPointIndex += contour.length
+    write(lastPointIndex)
   }
   // The length of the hinting instructions: there are none.
   write(0)

@@ -86,8 +86,8 @@ t.test('what one endpoint group writes, the others read', async t => {
   t.match(pool, { allocated_count: 4, available_count: 252 })
 
   await request(200, 'PUT', '/api/ips/10.1.0.9/reserve', { reason: 'for the printer' })
-  const taken = { network_id: network.id, ip: '10.1.0.9' }
-  const refused = await ask(urls[0] ?? '', null, 'POST', '/api/v1/allocations', taken)
+  const reservedAddress = { network_id: network.id, ip: '10.1.0.9' }
+  const refused = await ask(urls[0] ?? '', null, 'POST', '/api/v1/allocations', reservedAddress)
   t.equal(refused.status, 409, 'an address reserved through /api is refused by /api/v1')
 
   await request(200, 'PUT', `/api/ips/${byCore.ip}/release`, { reason: 'gone' })
@@ -105,9 +105,9 @@ type CheckedRequest = (
 async function checkOffice(
   t: Test,
   request: CheckedRequest,
-  facts: { readonly subnetId: number; readonly byCore: Body; readonly byPools: Body },
+  created: { readonly subnetId: number; readonly byCore: Body; readonly byPools: Body },
 ): Promise<void> {
-  const { subnetId, byCore } = facts
+  const { subnetId, byCore } = created
   const ips = await request(200, 'GET', '/api/ips')
   t.same(
     (ips.data as readonly Body[]).map(({ ip_address, status }) => [ip_address, status]),
@@ -119,8 +119,8 @@ async function checkOffice(
     ],
     '/api lists the allocations of all three groups, and the gateway',
   )
-  const one = await request(200, 'GET', `/api/ips/${byCore.ip}`)
-  t.match(one, { hostname: 'core-host', subnet_id: subnetId, status: 'allocated' })
+  const coreHost = await request(200, 'GET', `/api/ips/${byCore.ip}`)
+  t.match(coreHost, { hostname: 'core-host', subnet_id: subnetId, status: 'allocated' })
   const inBlock = await request(200, 'GET', '/api/ips/10.3.0.2')
   t.match(inBlock, { status: 'allocated' }, 'an address inside a block counts as allocated')
   const history = await request(200, 'GET', `/api/ips/${byCore.ip}/history`)

@@ -22,7 +22,7 @@ const CHANGES = 200_000
 const NETWORKS = 16
 const ROUNDS = 30
 const START_MS = 1_800_000_000_000
-const KINDS = ['web', 'db', 'mail', 'cache', 'printer', 'phone', '数据库']
+const HOSTNAME_PREFIXES = ['web', 'db', 'mail', 'cache', 'printer', 'phone', '数据库']
 const CACHE_BYTES = 64 << 20
 const MEBIBYTE = 1 << 20
 
@@ -42,7 +42,7 @@ async function fill(directory: string): Promise<void> {
   }
   await store.close()
   const db = openDatabase(currentState(directory) ?? '', { mode: 'write', cacheBytes: CACHE_BYTES })
-  const claim = db.prepare(
+  const insertClaim = db.prepare(
     `INSERT INTO claims (id, network_id, vrf_id, family, first, last, kind, hostname, description,
        tags, status, allocated_ms, held_until_ms, released_ms, revision, mac, details)
      VALUES (?, ?, 1, 4, ?, ?, 0, ?, ?, ?, ?, ?, ?, ?, 1, ?, ?)`,
@@ -57,20 +57,29 @@ async function fill(directory: string): Promise<void> {
   db.transaction(() => {
     for (let at = 0; at < CLAIMS; at++) {
       const network = at % NETWORKS
-      const place = 1 + Math.floor(at / NETWORKS)
-      const address = addressToBytes(BigInt(0x0a000000 + network * 0x100000 + place))
-      const isHeld = at % 1000 === 7
-      const kind = KINDS[at % KINDS.length]
-      const name = [`${kind}-${at}.example.com`, `rack ${at % 97}, floor ${at % 7}`]
+      const offset = 1 + Math.floor(at / NETWORKS)
+      const address = addressToBytes(BigInt(0x0a000000 + network * 0x100000 + offset))
+      const isOnHold = at % 1000 === 7
+      const prefix = HOSTNAME_PREFIXES[at % HOSTNAME_PREFIXES.length]
+      const nameAndDescription = [`${prefix}-${at}.example.com`, `rack ${at % 97}, floor ${at % 7}`]
       const tags = JSON.stringify(at % 2 === 0 ? ['prod', `row=${at % 5000}`] : [])
-      const ended = isHeld ? START_MS + at : null
-      const times = [START_MS + at, isHeld ? START_MS * 2 : null, ended]
-      claim.run(
-        ...[at + 1, network + 1, address, address, ...name, tags, isHeld ? 1 : 0, ...times],
+      const releasedMs = isOnHold ? START_MS + at : null
+      const times = [START_MS + at, isOnHold ? START_MS * 2 : null, releasedMs]
+      insertClaim.run(
+        ...[
+          at + 1,
+          network + 1,
+          address,
+          address,
+          ...nameAndDescription,
+          tags,
+          isOnHold ? 1 : 0,
+          ...times,
+        ],
         ...[macOf(at), details],
       )
     }
-    const change = db.prepare('INSERT INTO changes VALUES (?, ?, ?)')
+    const insertChange = db.prepare('INSERT INTO changes VALUES (?, ?, ?)')
     const hash = new Uint8Array(32)
     for (let at = 0; at < CHANGES; at++) {
       const [revision, userId, id] = [100 + at, 1 + (at % 500), 1 + at]
@@ -79,7 +88,7 @@ async function fill(directory: string): Promise<void> {
       const what = { action: 'allocation.created', entity: 'allocation', entityId: id } as const
       const timeMs = START_MS + at * 1000
       const row = { revision, n: 0, timeMs, origin, ...what, before: null, after: image }
-      change.run(positionOf(row), lineOf(row), hash)
+      insertChange.run(positionOf(row), lineOf(row), hash)
     }
     db.prepare(
       `UPDATE state SET last_allocation_id = ?, head_position = ?, head_hash = ?,
@@ -100,7 +109,8 @@ const defaultQuery: AddressQuery = {
   skip: 0,
   limit: 20,
 }
-const lists: Readonly<Record<string, Partial<AddressQuery>>> = {
+/** Keyed by the printed label. "Of every second" or "in all" says how many of the allocations match. */
+const addressQueries: Readonly<Record<string, Partial<AddressQuery>>> = {
   all: {},
   'all, from the end': { descending: true },
   'all by hostname': { order: 'hostname' },
@@ -131,7 +141,7 @@ const lists: Readonly<Record<string, Partial<AddressQuery>>> = {
   'a MAC': { text: macText() },
   'a beginning of MACs': { text: '02:0' },
 }
-const histories: Readonly<Record<string, Partial<ChangeQuery>>> = {
+const historyQueries: Readonly<Record<string, Partial<ChangeQuery>>> = {
   history: {},
   'history of a user': { userId: 7 },
   'history of an action': { actions: ['allocation.created'] },
@@ -140,6 +150,7 @@ const histories: Readonly<Record<string, Partial<ChangeQuery>>> = {
   'history of a user on a day': { userId: 7, fromMs: START_MS, beforeMs: START_MS + 86_400_000 },
 }
 
+/** The MAC of the second allocation, written with hyphens. */
 function macText(): string {
   return (2 ** 41 + 2_654_435_761).toString(16).padStart(12, '0').replace(/..\B/g, '$&-')
 }
@@ -167,8 +178,9 @@ async function measure(
     times.push(performance.now() - started)
   }
   times.sort((a, b) => a - b)
-  const at = (part: number) => (times[Math.floor(part * (ROUNDS - 1))] ?? 0).toFixed(1).padStart(7)
-  const [p50, p99] = [at(0.5), at(0.99)]
+  const percentile = (fraction: number) =>
+    (times[Math.floor(fraction * (ROUNDS - 1))] ?? 0).toFixed(1).padStart(7)
+  const [p50, p99] = [percentile(0.5), percentile(0.99)]
   console.log(`${name.padEnd(40)} p50 ${p50} ms  p99 ${p99} ms  total ${found.total}`)
 }
 
@@ -188,12 +200,12 @@ try {
   console.log(
     `made of ${CLAIMS} claims and ${CHANGES} Changes in ${seconds} s; ${file} MiB on disk, ${memory} MiB of memory`,
   )
-  for (const [name, overrides] of Object.entries(lists)) {
+  for (const [name, overrides] of Object.entries(addressQueries)) {
     await measure(name, () => finder.addresses({ ...defaultQuery, ...overrides }, signal))
   }
   const all = { userId: null, actions: null, entities: null, address: null }
   const history: ChangeQuery = { ...all, fromMs: null, beforeMs: null, skip: 0, limit: 20 }
-  for (const [name, overrides] of Object.entries(histories)) {
+  for (const [name, overrides] of Object.entries(historyQueries)) {
     await measure(name, () => finder.changes({ ...history, ...overrides }, signal))
   }
   await store.close()

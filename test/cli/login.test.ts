@@ -1,4 +1,5 @@
 // Tests `ipam login`: profiles are readable only by their owner, and a token is sent only to its own servers.
+// `startOffice` starts a test server with the users admin, manager and reader. `pt_1` is the id of the first API token.
 import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -74,7 +75,11 @@ t.test('a login to another cluster revokes no token there', async t => {
   const { cli } = temporaryHome(t)
   await cli(['login', '--server', server.harness.url, '-u', 'admin'])
   t.match(await cli(['login', '--server', other.harness.url, '-u', 'admin']), { code: 0 })
-  t.match(await cli(['token', 'list']), { code: 0, out: /pt_1 / }, 'not even one with the same id')
+  t.match(
+    await cli(['token', 'list']),
+    { code: 0, out: /pt_1 / },
+    'the token with the same id as the old one is not revoked',
+  )
   t.match(await cli(['token', 'create']), { code: 1, err: /token create --user NAME/ })
 })
 

@@ -76,6 +76,7 @@ t.test('addresses, ranges and blocks are found in any notation', async t => {
   const cli = await startCli(t)
   await cli('network', 'add', '2001:db8::/64')
   await cli('network', 'add', '10.0.0.0/24')
+  // The options of `allocate` (-k is the number of addresses), and the notation given to `release`.
   const cases: readonly [readonly string[], string][] = [
     [['--ip', '2001:db8::a'], '2001:0DB8:0:0:0:0:0:000A'],
     [['--ip', '2001:db8::a'], '2001:DB8::A/128'],
@@ -97,15 +98,15 @@ t.test('addresses, ranges and blocks are found in any notation', async t => {
 t.test('a write whose response is lost is not applied again on the next server', async t => {
   const { url } = await startHarness(t)
   // A proxy that forwards the request and drops the connection when the response arrives.
-  const dying = createServer(client => {
+  const lossyProxy = createServer(client => {
     const node = connect(Number(new URL(url).port), '127.0.0.1')
     client.pipe(node).once('data', () => [client, node].map(socket => socket.destroy()))
   })
-  await once(dying.listen(0, '127.0.0.1'), 'listening')
-  t.teardown(() => dying.close())
+  await once(lossyProxy.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => lossyProxy.close())
   await ipam(['network', 'add', '10.1.0.0/24'], { IPAM_SERVER: url })
-  const both = `http://127.0.0.1:${(dying.address() as AddressInfo).port},${url}`
-  const { out } = await ipam(['allocate', '-n', 'net-1'], { IPAM_SERVER: both })
+  const servers = `http://127.0.0.1:${(lossyProxy.address() as AddressInfo).port},${url}`
+  const { out } = await ipam(['allocate', '-n', 'net-1'], { IPAM_SERVER: servers })
   t.equal(out, '10.1.0.1 allocated as alloc-1.\n')
 })
 
@@ -121,13 +122,14 @@ t.test('a server that hangs is skipped', async t => {
 
 t.test('--expires-before lists leases in one network or in all', async t => {
   const cli = await startCli(t)
-  for (const [cidr = '', ...more] of [
+  // -T makes the allocation a lease of that many hours.
+  for (const [cidr = '', ...leaseArgs] of [
     ['10.1.0.0/24', '-T', '1'],
     ['10.2.0.0/24', '-T', '2'],
     ['10.3.0.0/24'],
   ]) {
     await cli('network', 'add', cidr)
-    await cli('allocate', '-n', cidr, ...more)
+    await cli('allocate', '-n', cidr, ...leaseArgs)
   }
   const listed = async (...args: string[]) =>
     (await cli('list', ...args)).out.match(/10\.\d\.0\.1/g)

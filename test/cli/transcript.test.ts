@@ -16,27 +16,31 @@ function wordsOf(line: string): string[] {
 
 /** Replaces the values that differ from run to run. */
 function normalize(text: string): string {
-  return text
-    .replace(/ipam_\w{49}/g, 'TOKEN')
-    .replace(/ipam_\w{4}/g, 'HINT')
-    .replace(/127\.0\.0\.1:\d+/g, 'SERVER')
-    .replace(/^(ipam|server) \d+\.\d+\.\d+( \([\w-]+\))?$/gm, '$1 VERSION')
-    .replace(/("?(?:revision|applied_index|command_version)"?: +)\d+/g, '$10')
-    .replace(/("leader_heard_ms": )(?:null|\d+)/, '$10')
+  return (
+    text
+      .replace(/ipam_\w{49}/g, 'TOKEN')
+      .replace(/ipam_\w{4}/g, 'HINT')
+      .replace(/127\.0\.0\.1:\d+/g, 'SERVER')
+      .replace(/^(ipam|server) \d+\.\d+\.\d+( \([\w-]+\))?$/gm, '$1 VERSION')
+      // '$10' is group 1 followed by the digit 0.
+      .replace(/("?(?:revision|applied_index|command_version)"?: +)\d+/g, '$10')
+      .replace(/("leader_heard_ms": )(?:null|\d+)/, '$10')
+  )
 }
 
 /** Whether every recorded line still appears, in order. New lines are allowed. */
-function containsAllLines(before: string, actual: string): boolean {
+function containsAllLines(recorded: string, actual: string): boolean {
   const lines = actual.split('\n')
   let at = 0
-  return before.split('\n').every(line => {
-    // The last field of an object has a comma when another follows.
+  return recorded.split('\n').every(line => {
+    // The last line of a JSON object gains a comma when a new field is added after it.
     while (at < lines.length && lines[at] !== line && lines[at] !== `${line},`) at++
     return at++ < lines.length
   })
 }
 
 t.test('every command prints what it printed in the first release', async t => {
+  // A test server with the users admin, manager and reader.
   const server = await startOffice(t)
   const environment = {
     IPAM_SERVER: server.harness.url,

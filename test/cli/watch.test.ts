@@ -6,6 +6,7 @@ import { createProgram, runProgram } from '../../src/cli/index.js'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 
+/** Thrown from stdout to end the command, which would otherwise run forever. */
 class Stop extends Error {}
 
 /** Runs `ipam watch` until it has printed this many lines. */
@@ -60,6 +61,7 @@ t.test('each line names the action, the address and the host', async t => {
   t.match(out, /ip_updated .* Updated 10\.0\.0\.1 \(hostname: web-1 → web-2\)\n/)
   t.match(out, /ip_released .* Released 10\.0\.0\.1 from web-2\n/)
   const json = await watch(harness.url, ['--from', '0', '--json'], 1)
+  // `n` numbers the changes within one revision.
   t.match(JSON.parse(json.out), { n: 0, before: null })
 })
 

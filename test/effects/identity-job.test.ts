@@ -11,6 +11,7 @@ const SECOND_MS = 1000
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 const CHECK_MS = identityJobDefaults.everyMs
+/** How long a replaced signing key still verifies tokens: their lifetime plus a minute. */
 const KEEP_MS = HOUR_MS + 60 * SECOND_MS
 const FAILURES_KEPT_MS = 600_000
 const PLAINTEXT = 'c2VjcmV0'
@@ -26,15 +27,20 @@ const LOGIN_FAILURE = {
   lockMs: 1,
 } as const
 
+/** One node that runs the job, with fake dependencies that a test can change. */
 class Node {
   readonly clock = new SimClock()
   readonly logged: { readonly level: string; readonly fields: object; readonly message: string }[] =
     []
   readonly printed: string[] = []
   isLeader = false
+  /** Whether the cluster is initialized. Until then there is no state to read. */
   isFounded = true
   passwordSource: { password?: string; warning?: string; error?: string } = {}
-  /** A fake key ring, by key secret: that of new keys, those it can decrypt, and those that still need sealing. */
+  /**
+   * A fake key ring. `made` is the secret that new keys get, `opens` lists the secrets that it can decrypt, and `bare`
+   * lists those that still need sealing.
+   */
   keys: { made: string; opens: readonly string[]; bare: readonly string[] } = {
     made: PLAINTEXT,
     opens: [PLAINTEXT],
@@ -88,8 +94,8 @@ class Node {
   #secretToSeal() {
     const { smtpPassword, smtpPasswordRevision } = this.gateway.store.reads.catalogue().settings()
     if (smtpPassword !== PLAINTEXT) return null
-    const what = { type: 'secret.seal', what: 'smtp-password' } as const
-    return { ...what, id: `${smtpPasswordRevision}`, sealed: SEALED }
+    const command = { type: 'secret.seal', what: 'smtp-password' } as const
+    return { ...command, id: `${smtpPasswordRevision}`, sealed: SEALED }
   }
 
   /** Makes this node the leader and lets the job react. */
@@ -112,7 +118,7 @@ class Node {
   }
 }
 
-function types(gateway: FakeGateway): readonly Command['type'][] {
+function submittedTypes(gateway: FakeGateway): readonly Command['type'][] {
   return gateway.submitsAsked.map(({ command }) => command.type)
 }
 
@@ -132,10 +138,10 @@ t.test(
     const gateway = new FakeGateway()
     const node = new Node(t, gateway)
     await node.clock.run(3 * CHECK_MS)
-    t.strictSame(types(gateway), [], 'a follower proposes nothing')
+    t.strictSame(submittedTypes(gateway), [], 'a follower proposes nothing')
     await node.lead()
     await node.clock.run(1)
-    t.strictSame(types(gateway), ['signing-key.rotate', 'user.bootstrap'])
+    t.strictSame(submittedTypes(gateway), ['signing-key.rotate', 'user.bootstrap'])
     t.match(gateway.submitsAsked[0]?.command, { ...ROTATE, id: 'key-1-1', onlyFirst: true })
     t.equal(gateway.readsAsked[0]?.level, 'linearizable', 'it first caught up with the log')
     const identities = gateway.store.reads.identities()
@@ -180,11 +186,12 @@ t.test(
   async t => {
     const gateway = new FakeGateway()
     const [first, second] = [new Node(t, gateway, 1), new Node(t, gateway, 2)]
+    // The second argument says whether it is known if the command took effect.
     gateway.failure = new GatewayError('timeout', 'unknown', 'no outcome in time')
     gateway.read = async () => 1
     await first.lead()
     await first.clock.run(2 * CHECK_MS)
-    t.equal(first.hashCount, 0, 'no key, no admin yet')
+    t.equal(first.hashCount, 0, 'no password is hashed before the key exists')
     gateway.failure = null
     await first.clock.run(CHECK_MS)
     await second.lead()
@@ -199,7 +206,7 @@ t.test(
 )
 
 t.test(
-  'if the outcome is lost, the node finds its admin in the state and prints, even as follower',
+  'if the outcome is lost, the node finds its admin in the state and prints the password, even as a follower',
   async t => {
     const gateway = new FakeGateway()
     const node = new Node(t, gateway)
@@ -257,7 +264,7 @@ t.test('the leader of a cluster that is not initialized yet checks again soon', 
   node.isFounded = false
   await node.lead()
   await node.clock.run(SECOND_MS)
-  t.strictSame(types(node.gateway), [])
+  t.strictSame(submittedTypes(node.gateway), [])
   node.isFounded = true
   await node.clock.run(identityJobDefaults.bootstrapPollMs)
   t.equal(node.printed.length, 1)
@@ -268,7 +275,7 @@ t.test('an unusable password is logged once, and the key is still created', asyn
   node.passwordSource = { error: 'The file /x cannot be read (ENOENT).' }
   await node.lead()
   await node.clock.run(5 * CHECK_MS)
-  t.strictSame(types(node.gateway), ['signing-key.rotate'])
+  t.strictSame(submittedTypes(node.gateway), ['signing-key.rotate'])
   t.match(node.logged, [{ level: 'error', fields: { reason: /cannot be read/ } }])
   node.passwordSource = { password: 'correct horse' }
   await node.clock.run(CHECK_MS)
@@ -276,13 +283,13 @@ t.test('an unusable password is logged once, and the key is still created', asyn
 })
 
 t.test(
-  'a key signs until it is rotated, then verifies a little longer than a token lives',
+  'a key signs until it is rotated, then still verifies until its tokens have expired',
   async t => {
     const node = await bootstrappedLeader(t)
     const { gateway, clock } = node
     gateway.timeMs += 30 * DAY_MS - 1
     await clock.run(2 * CHECK_MS)
-    t.strictSame(types(gateway), [])
+    t.strictSame(submittedTypes(gateway), [])
     gateway.timeMs += 1
     await clock.run(2 * CHECK_MS)
     t.match(gateway.submitsAsked, [{ command: { ...ROTATE, id: 'key-1-2', onlyFirst: false } }])
@@ -293,7 +300,7 @@ t.test(
     ])
     gateway.timeMs += KEEP_MS
     await clock.run(2 * CHECK_MS)
-    t.strictSame(types(gateway), ['signing-key.rotate', 'identity.tidy'])
+    t.strictSame(submittedTypes(gateway), ['signing-key.rotate', 'identity.tidy'])
     t.match(gateway.store.reads.identities().signingKeys(), [{ id: 'key-1-2' }])
   },
 )
@@ -312,7 +319,7 @@ t.test('a plaintext key is replaced once when there is a secret to seal it with'
   t.ok(node.logged.every(({ level }) => level === 'info'))
 })
 
-t.test('a key that the secret does not open is replaced once, with a warning', async t => {
+t.test('a key that the cluster secret cannot decrypt is replaced once, with a warning', async t => {
   const node = await bootstrappedLeader(t)
   const { gateway, clock } = node
   node.keys = { made: SEALED, opens: [SEALED], bare: [] }
@@ -328,9 +335,10 @@ t.test(
     const node = await bootstrappedLeader(t)
     const { gateway, clock } = node
     const submit = gateway.submit.bind(gateway)
-    let isOld = true
+    let hasOldMember = true
     gateway.submit = async (command, context) => {
-      if (isOld && commandVersionOf(command) > 4)
+      // The old member knows command versions up to 4, which have no sealed keys.
+      if (hasOldMember && commandVersionOf(command) > 4)
         throw new GatewayError('version-gate', 'known', 'not now')
       return submit(command, context)
     }
@@ -338,10 +346,10 @@ t.test(
     gateway.apply(LOGIN_FAILURE)
     gateway.timeMs += FAILURES_KEPT_MS + 1
     await clock.run(2 * CHECK_MS)
-    t.strictSame(types(gateway), ['identity.tidy'])
-    isOld = false
+    t.strictSame(submittedTypes(gateway), ['identity.tidy'])
+    hasOldMember = false
     await clock.run(2 * CHECK_MS)
-    t.strictSame(types(gateway), ['identity.tidy', 'signing-key.rotate'])
+    t.strictSame(submittedTypes(gateway), ['identity.tidy', 'signing-key.rotate'])
     t.ok(node.logged.every(({ level }) => level === 'info'))
   },
 )
@@ -355,7 +363,7 @@ t.test(
     gateway.apply({ type: 'access-token.revoke', tokenId: 'j', expiresMs: timeMs + HOUR_MS })
     gateway.apply(LOGIN_FAILURE)
     await clock.run(2 * CHECK_MS)
-    t.strictSame(types(gateway), [])
+    t.strictSame(submittedTypes(gateway), [])
 
     gateway.timeMs = timeMs + FAILURES_KEPT_MS + 1
     await clock.run(2 * CHECK_MS)
@@ -387,7 +395,7 @@ t.test('many expired records are deleted in batches, one per check', async t => 
     gateway.apply({ type: 'access-token.revoke', tokenId: `j${at}`, expiresMs: gateway.timeMs + 1 })
   gateway.timeMs += 1
   await clock.run(5 * CHECK_MS)
-  t.strictSame(types(gateway), ['identity.tidy', 'identity.tidy', 'identity.tidy'])
+  t.strictSame(submittedTypes(gateway), ['identity.tidy', 'identity.tidy', 'identity.tidy'])
 })
 
 t.test('a plaintext mail password is sealed, once', async t => {
@@ -396,7 +404,7 @@ t.test('a plaintext mail password is sealed, once', async t => {
   const node = new Node(t, gateway)
   await node.lead()
   t.equal(gateway.store.reads.catalogue().settings().smtpPassword, SEALED)
-  const { length } = gateway.submitsAsked
+  const submitCount = gateway.submitsAsked.length
   await node.clock.run(3 * CHECK_MS)
-  t.equal(gateway.submitsAsked.length, length)
+  t.equal(gateway.submitsAsked.length, submitCount)
 })

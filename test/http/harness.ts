@@ -48,6 +48,7 @@ export type TestGateway = GatewayView &
 
 export class Harness<Gateway extends TestGateway = FakeGateway> {
   readonly gateway: Gateway
+  /** Readiness checks that a test may add. */
   readonly checks: ReadinessCheck[] = []
   /** The test deliveries requested so far: a webhook's URL, or 'mail'. */
   readonly testDeliveries: string[] = []
@@ -75,9 +76,9 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   after = afterTimeout
   /** How many times a password was verified against a hash. */
   verifications = 0
-  /** The OpenAPI document that `call` validates every response against. */
+  /** Validates every response of `call` against the OpenAPI document. */
   documented: OpenApiValidator | null = null
-  /** The options that the OpenAPI document depends on; its cache key. */
+  /** The options that the OpenAPI document depends on, as the key under which it is cached. */
   #documentOptions = ''
   #onStatus: (status: { leaderId: number }) => void = () => undefined
 
@@ -92,8 +93,8 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
 
   /** Listens like a node that is still starting: requests wait until `serve` is called. */
   async listen(options: Partial<HttpOptions> = {}): Promise<this> {
-    const level = (name: string) => (fields: object, message: string) => {
-      this.logged.push({ level: name, fields, message })
+    const logAt = (level: string) => (fields: object, message: string) => {
+      this.logged.push({ level, fields, message })
     }
     const hasher = await PasswordHasher.open(
       { ...passwordHasherDefaults, parameters: cheapParameters },
@@ -112,10 +113,10 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
         node: { nodeId: 1, mode: this.mode },
         waitsFor: () => this.waitsFor,
         log: {
-          debug: level('debug'),
-          info: level('info'),
-          warn: level('warn'),
-          error: level('error'),
+          debug: logAt('debug'),
+          info: logAt('info'),
+          warn: logAt('warn'),
+          error: logAt('error'),
         },
         clock: {
           monotonicMs: () => performance.now(),
@@ -152,6 +153,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
         nodeId: 1,
         clusterId: 100,
         programOf: nodeId => this.programs.get(nodeId) ?? null,
+        // Milliseconds since a peer was last heard from.
         heardMs: () => 61,
         removed: () => this.removed,
         addressBook: () => [
@@ -223,9 +225,9 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     const type = response.headers.get('content-type')
     // Use the path as it was sent, with `.` and `..` segments resolved.
     const sent = url.pathname + url.search
-    const objection =
+    const mismatch =
       this.documented?.findMismatch(method, sent, response.status, type, text) ?? null
-    if (objection !== null) throw new Error(objection)
+    if (mismatch !== null) throw new Error(mismatch)
     return { status: response.status, headers: response.headers, text, json: parseJsonOrNull(text) }
   }
 }

@@ -13,7 +13,9 @@ async function startWithAddresses(t: Parameters<typeof startNetBox>[0]) {
     await netbox.create('ipam/prefixes/', { prefix })
     await netbox.create('ipam/prefixes/', { prefix, vrf })
   }
-  const ipv4 = [0, 1, 2, 3, 9].flatMap(third => [5, 70, 71, 200].map(n => `10.0.${third}.${n}/32`))
+  const ipv4 = [0, 1, 2, 3, 9].flatMap(thirdOctet =>
+    [5, 70, 71, 200].map(n => `10.0.${thirdOctet}.${n}/32`),
+  )
   const all = [...ipv4, '2001:db8::1/128', '2001:db8::2/128']
   const bodies = all.map((address, n) => ({ address, dns_name: `host-${n}`, status: statusOf(n) }))
   await netbox.create(IPS, [...bodies].reverse())
@@ -33,22 +35,26 @@ type Page = {
 }
 const addressesOf = ({ results }: Page) => results.map(({ address }) => address)
 
-/** Follows the links, as clients do. */
-async function walk(netbox: NetBox, query: string, between = async () => {}): Promise<Page[]> {
+/** Fetches all pages by following the `next` links, as clients do. @param afterPage runs after each page */
+async function fetchPages(
+  netbox: NetBox,
+  query: string,
+  afterPage = async () => {},
+): Promise<Page[]> {
   const pages: Page[] = []
   let path: string | null = `${IPS}?${query}`
   while (path !== null) {
     const page: Page = (await netbox.ask('GET', path)).json
     pages.push(page)
     path = page.next?.replace(`${netbox.url}/api/`, '') ?? null
-    await between()
+    await afterPage()
   }
   return pages
 }
 
 t.test('by links, by offset or by id, each address is returned once', async t => {
   const { netbox, all, vrf } = await startWithAddresses(t)
-  const pages = await walk(netbox, 'limit=7')
+  const pages = await fetchPages(netbox, 'limit=7')
   t.same(pages.flatMap(addressesOf), all)
   t.ok(pages.every(({ count }) => count === all.length))
   for (let offset = 0; offset <= all.length; offset += 5) {
@@ -58,18 +64,18 @@ t.test('by links, by offset or by id, each address is returned once', async t =>
     const { json } = await netbox.ask('GET', path, undefined, headers)
     t.same(addressesOf(json), all.slice(offset, offset + 5), `from ${offset} on`)
   }
-  const byId = (await walk(netbox, 'start=1&limit=9')).flatMap(({ results }) => results)
+  const byId = (await fetchPages(netbox, 'start=1&limit=9')).flatMap(({ results }) => results)
   t.same(
     byId.map(({ id }) => id),
     all.map((_, n) => n + 1),
   )
-  t.same((await walk(netbox, `vrf_id=${vrf}&limit=20`)).flatMap(addressesOf), all.slice(22))
+  t.same((await fetchPages(netbox, `vrf_id=${vrf}&limit=20`)).flatMap(addressesOf), all.slice(22))
   for (const [parent, expected] of [
     ['10.0.0.0/8', all.slice(0, 20)],
     ['10.0.1.0/24', all.slice(4, 8)],
     ['10.0.0.0/23', all.slice(0, 8)],
   ] as const) {
-    const found = await walk(netbox, `parent=${parent}&vrf_id=null&limit=3`)
+    const found = await fetchPages(netbox, `parent=${parent}&vrf_id=null&limit=3`)
     t.same(found.flatMap(addressesOf), expected, parent)
     t.equal(found[0]?.count, expected.length, parent)
   }
@@ -78,7 +84,7 @@ t.test('by links, by offset or by id, each address is returned once', async t =>
 t.test('paging misses no existing address while others are added', async t => {
   const { netbox, all } = await startWithAddresses(t)
   let n = 9
-  const pages = await walk(netbox, 'limit=7', async () => {
+  const pages = await fetchPages(netbox, 'limit=7', async () => {
     n += 1
     await netbox.create(IPS, { address: `10.0.0.${n}/32` })
   })
@@ -92,9 +98,10 @@ t.test('paging misses no existing address while others are added', async t => {
 
 t.test('filters served by the search index agree with the stored rows', async t => {
   const { netbox, all } = await startWithAddresses(t)
-  const found = async (query: string) => (await walk(netbox, query)).flatMap(addressesOf)
+  const found = async (query: string) => (await fetchPages(netbox, query)).flatMap(addressesOf)
   const reserved = all.filter((_, n) => statusOf(n % 22) === 'reserved')
   t.same(await found('status=reserved&limit=5'), reserved)
+  // NetBox's filter suffixes: `__n` means "not equal", and `__ic` means "contains, ignoring case".
   t.same(await found('status__n=active&limit=5'), reserved)
   t.same(await found('dns_name=host-3'), [all[3], all[3]])
   t.same(await found('dns_name__ic=OST-21'), [all[21], all[21]])
@@ -158,6 +165,6 @@ t.test('a question mark in a value does not cut the link to the next page', asyn
     status: n === 2 ? 'reserved' : 'active',
   }))
   await netbox.create(IPS, bodies)
-  const pages = await walk(netbox, 'description=whose?&status=active&limit=1')
+  const pages = await fetchPages(netbox, 'description=whose?&status=active&limit=1')
   t.same(pages.flatMap(addressesOf), ['10.0.0.1/24', '10.0.0.3/24', '10.0.0.4/24'])
 })

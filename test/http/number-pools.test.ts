@@ -28,9 +28,10 @@ t.test('VLAN ids: allocating a specific one or the lowest free one, and releasin
     updated_at: '2024-01-15T10:30:00Z',
     revision: 2,
   })
-  const named = { value: '101', description: 'printers', allocated_to: 'it' }
-  const second = await harness.call('POST', `${POOLS}/office/allocate`, named)
-  t.same(second.json, {
+  // 'it' is the IT department.
+  const specificId = { value: '101', description: 'printers', allocated_to: 'it' }
+  const allocated = await harness.call('POST', `${POOLS}/office/allocate`, specificId)
+  t.same(allocated.json, {
     id: 'num-1',
     value: '101',
     pool_name: 'office',
@@ -43,13 +44,13 @@ t.test('VLAN ids: allocating a specific one or the lowest free one, and releasin
     released_at: null,
     revision: 3,
   })
-  t.equal(second.status, 201)
-  const next = async () => (await harness.call('GET', `${POOLS}/office`)).json.next_free
-  t.equal(await next(), '100')
+  t.equal(allocated.status, 201)
+  const nextFree = async () => (await harness.call('GET', `${POOLS}/office`)).json.next_free
+  t.equal(await nextFree(), '100')
   t.equal((await harness.call('POST', `${POOLS}/office/allocate`)).json.value, '100')
-  t.equal(await next(), '102', 'the explicitly allocated id is skipped')
+  t.equal(await nextFree(), '102', 'the explicitly allocated id is skipped')
   t.equal((await harness.call('POST', `${POOLS}/office/allocate`, {})).json.value, '102')
-  t.equal(await next(), null)
+  t.equal(await nextFree(), null)
   t.match(await harness.call('POST', `${POOLS}/office/allocate`), {
     status: 409,
     json: { code: 409, reason: 'pool-exhausted', error: /'office'/ },
@@ -78,12 +79,13 @@ t.test('VLAN ids: allocating a specific one or the lowest free one, and releasin
 
 t.test('pools of all kinds are listed, or filtered by kind', async t => {
   const harness = await start(t)
-  const route = { format_type: 0, admin_value: '65000', range_start: 1, range_end: 9 }
+  // Route targets and distinguishers of type 0 have the form <AS number>:<n>.
+  const routeFormat = { format_type: 0, admin_value: '65000', range_start: 1, range_end: 9 }
   for (const body of [
     vlan,
     { name: 'as', kind: 'asn', range_start: 4200000000, range_end: 4294967294 },
-    { name: 'rt', kind: 'rt', ...route },
-    { name: 'rd', kind: 'rd', ...route },
+    { name: 'rt', kind: 'rt', ...routeFormat },
+    { name: 'rd', kind: 'rd', ...routeFormat },
   ])
     t.equal((await harness.call('POST', POOLS, body)).status, 201, body.name)
   const namesOf = async (path: string) =>
@@ -100,7 +102,7 @@ t.test('pools of all kinds are listed, or filtered by kind', async t => {
   t.match(await harness.call('GET', `${POOLS}/as`), { status: 404, json: { code: 404 } })
 })
 
-t.test('bad input is 400 and names field and value', async t => {
+t.test('bad input gets a 400 that names the field and its value', async t => {
   const harness = await start(t)
   await harness.call('POST', POOLS, vlan)
   const asn = { name: 'q', kind: 'asn', range_start: 1, range_end: 9 }
@@ -138,6 +140,7 @@ t.test('the audit log and the watch stream report number changes', async t => {
     (entry: { action: string; resource: string; details: string }) =>
       `${entry.action} ${entry.resource} ${entry.details}`,
   )
+  // The two oldest entries come from setting up the cluster.
   t.same(lines.reverse().slice(2), [
     'number_pool_created numpool-1 Created number pool office',
     'number_pool_updated numpool-1 Updated number pool office',
@@ -145,6 +148,7 @@ t.test('the audit log and the watch stream report number changes', async t => {
     'number_released num-1 Released 100 of office from it',
     'number_pool_deleted numpool-1 Deleted number pool office',
   ])
+  // The first change after the PATCH, which has revision 3.
   const changes = harness.gateway.store.reads.changesAfter({ revision: 3, n: 0 }, 1)
   t.match(
     changes.map(change => JSON.parse(watchEvent(change)?.json ?? '')),

@@ -1,4 +1,5 @@
 // `/api/system/config`: the settings are for admins only, and the SMTP password is never revealed.
+// `office` is a test server with the users admin, manager and reader; `office.as(token, ...)` sends a request to it.
 import t from 'tap'
 import { Sealer, SMTP_PASSWORD, systemRandom } from '../../src/auth/index.js'
 import { Harness } from './harness.js'
@@ -28,35 +29,46 @@ t.test('settings have defaults, can be partly updated, and are reset by null', a
   const admin = await office.token('admin')
   const fresh = await office.as(admin, 'GET', PATH)
   t.strictSame([fresh.status, fresh.json], [200, defaults])
-  const match = { 'if-match': String(fresh.headers.get('etag')) }
-  const changed = await office.as(admin, 'PUT', PATH, example, match)
+  const ifMatch = { 'if-match': String(fresh.headers.get('etag')) }
+  const changed = await office.as(admin, 'PUT', PATH, example, ifMatch)
   t.strictSame([changed.status, changed.json], [200, { ...defaults, ...example }])
   t.equal(
-    statusAndCode(await office.as(admin, 'PUT', PATH, example, match)),
+    statusAndCode(await office.as(admin, 'PUT', PATH, example, ifMatch)),
     '412 REVISION_MISMATCH',
   )
-  const more = await office.as(admin, 'PUT', PATH, { backup_retention_days: 7, smtp_host: null })
-  t.strictSame(more.json, { ...defaults, ...example, backup_retention_days: 7, smtp_host: null })
+  const changedAgain = await office.as(admin, 'PUT', PATH, {
+    backup_retention_days: 7,
+    smtp_host: null,
+  })
+  t.strictSame(changedAgain.json, {
+    ...defaults,
+    ...example,
+    backup_retention_days: 7,
+    smtp_host: null,
+  })
   const read = await office.as(admin, 'GET', PATH)
-  t.strictSame(read.json, more.json)
-  t.equal(read.headers.get('etag'), more.headers.get('etag'))
+  t.strictSame(read.json, changedAgain.json)
+  t.equal(read.headers.get('etag'), changedAgain.headers.get('etag'))
   const ifNoneMatch = { 'if-none-match': String(read.headers.get('etag')) }
   t.equal((await office.as(admin, 'GET', PATH, undefined, ifNoneMatch)).status, 304)
 })
 
-t.test('what was read may be sent back: the mask of a password changes nothing', async t => {
-  const office = await startOffice(t)
-  const admin = await office.token('admin')
-  await office.as(admin, 'PUT', PATH, { smtp_user: 'ipam', smtp_password: 'hunter2' })
-  const { json } = await office.as(admin, 'GET', PATH)
-  t.match(json, { smtp_user: 'ipam', smtp_password: '********' })
-  t.strictSame((await office.as(admin, 'PUT', PATH, json)).json, json)
-  const settings = () => office.harness.gateway.ledger.catalogue().settings()
-  t.equal(settings().smtpPassword, 'hunter2')
-  const cleared = await office.as(admin, 'PUT', PATH, { smtp_password: null })
-  t.equal(cleared.json.smtp_password, null)
-  t.equal(settings().smtpPassword, null)
-})
+t.test(
+  'the settings can be sent back as they were read: the masked password changes nothing',
+  async t => {
+    const office = await startOffice(t)
+    const admin = await office.token('admin')
+    await office.as(admin, 'PUT', PATH, { smtp_user: 'ipam', smtp_password: 'hunter2' })
+    const { json } = await office.as(admin, 'GET', PATH)
+    t.match(json, { smtp_user: 'ipam', smtp_password: '********' })
+    t.strictSame((await office.as(admin, 'PUT', PATH, json)).json, json)
+    const settings = () => office.harness.gateway.ledger.catalogue().settings()
+    t.equal(settings().smtpPassword, 'hunter2')
+    const cleared = await office.as(admin, 'PUT', PATH, { smtp_password: null })
+    t.equal(cleared.json.smtp_password, null)
+    t.equal(settings().smtpPassword, null)
+  },
+)
 
 t.test(
   'with a cluster secret no command holds the password in plaintext, however long it is',
@@ -85,6 +97,7 @@ t.test(
         password,
         'the mask changes nothing',
       )
+      // Go back to the first password for the next round.
       gateway.apply({ ...UPDATE, set: { smtpPassword: stored } })
     }
     t.notMatch(JSON.stringify(gateway.submitsAsked), 'hunter2')

@@ -1,25 +1,32 @@
 // The replicated list of cluster members: adding, removing and replacing nodes, one change at a time. `member.remove`
 // marks a node as leaving, `member.keep` cancels that, and the leader's `member.forget` completes the removal.
+// A `World` is an in-memory ledger whose cluster starts with node 1 as its only member.
 import t from 'tap'
 import { COMMAND_VERSION, type Command, MEMBERS_MAX } from '../../src/ledger/index.js'
 import { World } from './world.js'
 
-const add = (nodeId: number, replaces: number | null = null, at = `n${nodeId}:5001`): Command => ({
+const add = (
+  nodeId: number,
+  replaces: number | null = null,
+  raftAddress = `n${nodeId}:5001`,
+): Command => ({
   type: 'member.add',
   nodeId,
-  raftAddress: at,
+  raftAddress,
   apiAddress: '',
   replaces,
 })
 const remove = (nodeId: number): Command => ({ type: 'member.remove', nodeId })
 const keep = (nodeId: number): Command => ({ type: 'member.keep', nodeId })
 const forget = (nodeId: number): Command => ({ type: 'member.forget', nodeId })
+/** Reports the UUID of the node's data directory. */
 const bind = (nodeId: number, dataUuid: string): Command => ({
   type: 'member.update',
   nodeId,
   set: { dataUuid },
 })
 
+/** One string per member: '2', '2 leaving', or '3 for 2' if node 3 is replacing node 2. */
 const memberList = (world: World) =>
   (world.ledger.cluster()?.members ?? []).map(({ nodeId, leaving, replaces }) =>
     [nodeId, leaving && 'leaving', replaces && `for ${replaces}`].filter(Boolean).join(' '),
@@ -89,7 +96,7 @@ t.test('a replacement is one change, and removing the new node cancels it', asyn
   t.match(
     world.refusal(forget(2)),
     { code: 'member-not-leaving' },
-    'a delayed command from the leader',
+    'a delayed member.forget from the leader is refused',
   )
   world.result(forget(3))
 
@@ -103,13 +110,17 @@ t.test('only the replacement of a node may take over its address', async t => {
   const world = new World()
   world.result(add(2))
   world.result(add(3))
-  const at = (nodeId: number, replaces: number | null, address: string): Command => {
+  // `inPlace` asks to reuse the address of the replaced node.
+  const addInPlace = (nodeId: number, replaces: number | null, address: string): Command => {
     return { ...add(nodeId, replaces, address), inPlace: true } as Command
   }
   t.match(world.refusal(add(4, 2, 'n2:5001')), { code: 'member-address-taken', nodeId: 2 })
-  t.match(world.refusal(at(4, 2, 'n3:5001')), { code: 'member-address-taken', nodeId: 3 })
-  t.match(world.refusal(at(4, null, 'n2:5001')), { code: 'member-address-taken', nodeId: 2 })
-  world.result(at(4, 2, 'n2:5001'))
+  t.match(world.refusal(addInPlace(4, 2, 'n3:5001')), { code: 'member-address-taken', nodeId: 3 })
+  t.match(world.refusal(addInPlace(4, null, 'n2:5001')), {
+    code: 'member-address-taken',
+    nodeId: 2,
+  })
+  world.result(addInPlace(4, 2, 'n2:5001'))
   t.equal(world.ledger.cluster()?.commandVersion, COMMAND_VERSION)
   const move = (raftAddress: string): Command => {
     return { type: 'member.update', nodeId: 4, set: { raftAddress } }
@@ -120,7 +131,7 @@ t.test('only the replacement of a node may take over its address', async t => {
   world.result(remove(4))
   t.strictSame(memberList(world), ['1', '2', '3', '4 leaving'], 'cancelled, so the old node stays')
   world.result(forget(4))
-  world.result(at(5, 2, 'n2:5001'))
+  world.result(addInPlace(5, 2, 'n2:5001'))
   world.result(forget(2))
   t.strictSame(memberList(world), ['1', '3', '5'])
   t.strictSame(world.reopened().cluster(), world.ledger.cluster())
@@ -138,7 +149,7 @@ t.test('a removal can be cancelled until it is completed', async t => {
   t.match(
     world.refusal(forget(2)),
     { code: 'member-not-leaving' },
-    'a delayed command from the leader',
+    'a delayed member.forget from the leader is refused',
   )
   world.result(add(3, 2))
   world.result(keep(2))
@@ -148,7 +159,7 @@ t.test('a removal can be cancelled until it is completed', async t => {
   t.strictSame(world.reopened().cluster(), world.ledger.cluster())
 })
 
-t.test('a removal may be forced at once, or later', async t => {
+t.test('a removal under way can be changed to a forced one', async t => {
   const world = new World()
   world.result(add(2))
   world.result(remove(2))
@@ -171,6 +182,7 @@ t.test('a removal may be forced at once, or later', async t => {
 })
 
 t.test('the state records the highest command version applied', async t => {
+  // The cluster is founded at command version 1. `member.keep` needs version 2.
   const world = new World(true, 1)
   world.result(add(2))
   world.result(remove(2))

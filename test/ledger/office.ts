@@ -1,4 +1,5 @@
 // Builders for subnet and reservation commands, and helpers that run a command as a given user.
+// A `World` is an in-memory ledger under test.
 import type {
   Command,
   Outcome,
@@ -43,6 +44,7 @@ export function reserveCidr(
   return { type: 'reservation.place', cidr, ...facts, ...set }
 }
 
+/** Converts the reservation with this id to a region. */
 export function toRegion(
   id: number,
   set: Partial<RegionFacts> = {},
@@ -52,6 +54,7 @@ export function toRegion(
   return { type: 'reservation.convert', id, ifRevision, to: { region } }
 }
 
+/** Converts the reservation with this id to a host. */
 export function toHost(
   id: number,
   hostname = 'web',
@@ -61,6 +64,7 @@ export function toHost(
   return { type: 'reservation.convert', id, ifRevision: null, to: { host } }
 }
 
+/** Hides an expired or converted reservation from its holder. */
 export function dismiss(id: number, ifRevision: number | null = null): Command {
   return { type: 'reservation.dismiss', id, ifRevision }
 }
@@ -73,6 +77,7 @@ export function cancel(
   return { type: 'reservation.cancel', id, ifRevision, reason }
 }
 
+/** Runs the command and returns the reservation in its result. */
 export function reservation(world: World, command: Command): Reservation {
   const result = world.result(command)
   if (result.type !== 'reservation') throw new Error(`a ${result.type} is no reservation`)
@@ -87,6 +92,7 @@ export function asActor(world: World, actor: string, command: Command): Outcome 
 
 /** Runs the command as a signed-in user. */
 export function asUser(world: World, userId: number, command: Command): Outcome {
+  // A token is valid only while it carries the user's current epoch, which a password change raises.
   const { username: actor = '', epoch = 0 } = world.ledger.identities().user(userId) ?? {}
   const origin = { actor, clientAddress: null, userAgent: null }
   const token = { kind: 'access', tokenId: 't', epoch } as const

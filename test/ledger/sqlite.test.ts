@@ -1,4 +1,5 @@
-// Runs random command sequences on SQLite rows and on in-memory rows, and compares them.
+// Runs random command sequences (`histories`) on two ledgers, one stored in SQLite and one in memory (`World`), and
+// compares the results.
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import t from 'tap'
@@ -16,14 +17,16 @@ t.test('on SQLite the ledger gives the same results and history as in memory', a
       const sqlite = onSqlite()
       let ledger = new Ledger(sqlite.rows)
       const send = (request: Request) => {
-        const wanted = world.apply(request)
+        const expected = world.apply(request)
+        // Simulate a restart: load a new ledger from the database. `load` is a generator that must be run to its end.
         if (entries % 5 === 0) {
           ledger = new Ledger(sqlite.rows)
           for (const _slice of ledger.load(sqlite.image())) void _slice
         }
         entries += 1
-        const found = ledger.execute(request, { revision: world.revision, timeMs: world.timeMs })
-        if (!isDeepStrictEqual(found, wanted)) t.strictSame(found, wanted, request.command.type)
+        const actual = ledger.execute(request, { revision: world.revision, timeMs: world.timeMs })
+        if (!isDeepStrictEqual(actual, expected))
+          t.strictSame(actual, expected, request.command.type)
       }
       send(world.request(GENESIS))
       new History(world, send).play(steps)

@@ -23,7 +23,7 @@ import { projectRoot } from '../support/processes.js'
 
 const ENTRIES = 60
 const HOUR_MS = 3_600_000
-const surroundings = {
+const nodeDependencies = {
   abort: new AbortController().signal,
   environment: { IPAM_ADMIN_PASSWORD: 'correct horse' },
   print: () => {},
@@ -47,18 +47,19 @@ async function makeBackup(t: Test, damage = (_path: string) => {}): Promise<stri
   await store.close()
   const path = join(directory, 'state', '0-0', 'state.db')
   damage(path)
-  const again = await openStore(t, directory)
-  const source = await again.take(ENTRIES)
+  const reopened = await openStore(t, directory)
+  const snapshot = await reopened.take(ENTRIES)
   const file = join(directory, 'the.backup')
-  const { mark, bytes, sha256 } = source.header
-  const facts = { clusterId: 100, clusterUuid: 'c-old', nodeId: 1, version: '1.0.0' }
+  // `mark` identifies the last log entry that the snapshot contains.
+  const { mark, bytes, sha256 } = snapshot.header
+  const origin = { clusterId: 100, clusterUuid: 'c-old', nodeId: 1, version: '1.0.0' }
   const position = { index: mark.index, term: mark.term, timeMs: mark.timeMs }
   const state = { stateBytes: bytes, stateSha256: sha256 }
   const pieces: Uint8Array[] = []
-  for await (const piece of writeBackup({ ...facts, ...position, ...state }, source))
+  for await (const piece of writeBackup({ ...origin, ...position, ...state }, snapshot))
     pieces.push(piece)
-  source.release()
-  await again.close()
+  snapshot.release()
+  await reopened.close()
   writeFileSync(file, Buffer.concat(pieces))
   return file
 }
@@ -72,7 +73,7 @@ async function serve(t: Test, directory: string, nodeId: number) {
   }
   const node = await openNode(
     loadConfig({ file: null, environment: {}, flags }).config,
-    surroundings,
+    nodeDependencies,
   )
   t.teardown(() => node.close('stopping'))
   const { host, port } = node.httpAddress
@@ -89,13 +90,14 @@ async function serve(t: Test, directory: string, nodeId: number) {
 }
 
 t.test(
-  'a restored node serves what was backed up, as another cluster, and goes on from there',
+  'a restored node forms a new cluster that serves the backed-up data and accepts writes',
   async t => {
     const file = await makeBackup(t)
     const report = await checkBackup(file)
     t.match(report, { header: { index: ENTRIES }, state: { ok: true, verified: { networks: 1 } } })
     const directory = join(temporaryDirectory(t), 'made', 'here')
     const restored = await restoreDirectory({ file, directory, nodeId: 4 })
+    // The log index jumps ahead, so that the new cluster reuses no revision of the old one.
     t.match(restored, { header: { clusterUuid: 'c-old' }, index: ENTRIES + REVISIONS_SKIPPED })
     t.match(await checkDirectory(directory), { ok: true, state: { appliedIndex: restored.index } })
     t.match(readOfflineState(directory), {
@@ -105,6 +107,7 @@ t.test(
         clusterUuid: restored.clusterUuid,
         members: [{ nodeId: 4 }],
         removed: undefined,
+        // "Effects" are the leader's background jobs.
         effects: 'off',
       },
     })
@@ -119,8 +122,8 @@ t.test(
     t.match(created, { status: 201, json: { id: `alloc-${ENTRIES - 1}` } })
     t.ok(Number(created.headers.get('ipam-revision')) > restored.index)
     const history = (await call('/audit')).json as { action: string; revision: number }[]
-    const restoring = history.find(({ action }) => action === 'cluster_restored')
-    t.equal(restoring?.revision, restored.index)
+    const restoreEntry = history.find(({ action }) => action === 'cluster_restored')
+    t.equal(restoreEntry?.revision, restored.index)
     await node.close('stopping')
     t.match(await checkDirectory(directory), { ok: true })
   },
@@ -130,12 +133,12 @@ t.test('after a restore no lease expires until background jobs are switched on',
   const directory = temporaryDirectory(t)
   await restoreDirectory({ file: await makeBackup(t), directory, nodeId: 1 })
   const { call } = await serve(t, directory, 1)
-  const lease = async () => (await call('/allocations/alloc-1')).json.status
+  const leaseStatus = async () => (await call('/allocations/alloc-1')).json.status
   // Longer than the interval of the leader's expiry check.
   await new Promise(resolve => setTimeout(resolve, 1500))
-  t.equal(await lease(), 'allocated')
+  t.equal(await leaseStatus(), 'allocated')
   t.match(await call('/effects', { enabled: true }), { status: 200, json: { enabled: true } })
-  while ((await lease()) !== 'expired') await new Promise(resolve => setTimeout(resolve, 50))
+  while ((await leaseStatus()) !== 'expired') await new Promise(resolve => setTimeout(resolve, 50))
   const entries = (await call('/audit?limit=5')).json as { action: string }[]
   t.ok(entries.some(({ action }) => action === 'effects_switched'))
 })
@@ -165,6 +168,7 @@ t.test(
 
     const edited = await makeBackup(t, path => {
       const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
+      // Tampers with the history from revision 10 on, which breaks its hash chain.
       db.exec("UPDATE changes SET line = replace(line, 'alice', 'mallory') WHERE position > 40000")
       db.close()
     })
@@ -195,6 +199,7 @@ t.test(
       t.equal(json.status, 'allocated')
       return json.expires_at && Math.round((Date.parse(json.expires_at) - Date.now()) / HOUR_MS)
     }
+    // `ends_moving` is true while the expiry times are being shifted to the corrected clock.
     while ((await call('/cluster/clock')).json.ends_moving) await sleep(20)
     t.strictSame(
       [await hoursLeft('alloc-1'), await hoursLeft('alloc-2'), await hoursLeft('alloc-3')],

@@ -15,6 +15,7 @@ import {
   temporaryDirectory,
 } from './support.js'
 
+/** Where a new store keeps its database. The file CURRENT names this folder. */
 const FOLDER = join('state', '0-0')
 
 function sampleEntries(count: number): ApplyEntry[] {
@@ -35,7 +36,7 @@ t.test('what is applied becomes durable with a checkpoint, and not before', asyn
   store.apply(entries.slice(20))
   t.equal(store.durableIndex(), 20)
   const running = store.checkpoint()
-  t.equal(store.durableIndex(), 20, 'only when the worker has answered')
+  t.equal(store.durableIndex(), 20, 'it advances only when the checkpoint has finished')
   await running
   t.equal(store.durableIndex(), 40)
 })
@@ -84,8 +85,8 @@ t.test('a scan that blocks the WAL checkpoint does not block the durable index',
   await store.checkpoint()
   t.equal(store.durableIndex(), 700)
   cpSync(directory, copy, { recursive: true })
-  const again = await openStore(t, copy)
-  t.equal(again.appliedIndex(), 700, 'database file and write-ahead log together have it')
+  const reopened = await openStore(t, copy)
+  t.equal(reopened.appliedIndex(), 700, 'database file and write-ahead log together have it')
   await scan.return?.()
 })
 
@@ -119,24 +120,24 @@ t.test('scans that waited for the reset of a large WAL resume', async t => {
   store.apply(entries.slice(600))
   await store.checkpoint()
   let isHashDone = false
-  const waiting = store.scans.stateHash(neverAborted).then(() => {
+  const hashing = store.scans.stateHash(neverAborted).then(() => {
     isHashDone = true
   })
   await store.checkpoint()
   t.equal(isHashDone, false, 'new scans wait while an old one blocks the reset')
   await scan.return?.()
-  while (!isHashDone) await Promise.race([waiting, store.checkpoint()])
+  while (!isHashDone) await Promise.race([hashing, store.checkpoint()])
   t.equal(store.durableIndex(), 700)
 })
 
-t.test('closing leaves one file, and everything in it', async t => {
+t.test('closing leaves a single file that holds everything', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   store.apply(sampleEntries(30))
   await store.close()
   await store.close()
   t.strictSame(readdirSync(join(directory, FOLDER)), ['state.db'])
-  const again = await openStore(t, directory)
-  t.equal(again.appliedIndex(), 30)
-  t.equal(again.durableIndex(), 30, 'the state found at opening is made durable')
+  const reopened = await openStore(t, directory)
+  t.equal(reopened.appliedIndex(), 30)
+  t.equal(reopened.durableIndex(), 30, 'the state found at opening is made durable')
 })

@@ -1,10 +1,12 @@
 // The stored encoding of tag, custom field and settings commands and results. It must never change.
+// Each is an array that starts with the numeric code of its type.
 import t from 'tap'
 import { type Command, defaultSettings, type Request, type Result } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { outcomeFields } from '../../src/store/codec/outcome-codec.js'
 import { encodeRequest } from '../../src/store/index.js'
 
+/** A valid request. Tests replace only its command; the other fields do not matter here. */
 const sample: Request = {
   version: 4,
   session: { nodeId: 1, start: 1 },
@@ -66,7 +68,7 @@ t.test('a request that other nodes could not decode is refused before it is logg
     ['no name', { type: 'tag.create', color: null, description: null }],
     ['a null name', update('tag.update', { name: null })],
     ['options that are not strings', update('custom-field.update', { fieldOptions: [1] })],
-    ['another entity type', update('custom-field.update', { entityType: 'ip' })],
+    ['a change of the entity type', update('custom-field.update', { entityType: 'ip' })],
     ['an unknown setting', settings({ smtpTls: true })],
     ['a read-only setting', settings({ smtpPasswordRevision: 5 })],
     ['a port that is text', settings({ smtpPort: '25' })],
@@ -75,13 +77,14 @@ t.test('a request that other nodes could not decode is refused before it is logg
 })
 
 t.test('results keep their stored encoding, which omits the password', async t => {
-  const at = { createdMs: 1, updatedMs: 2, revision: 3 }
+  const stamps = { createdMs: 1, updatedMs: 2, revision: 3 }
+  // An outcome is encoded as [revision, original revision, ok, result].
   const resultFieldsOf = (result: unknown) =>
     outcomeFields({ revision: 3, originalRevision: 3, ok: true, result: result as Result })[3]
   t.strictSame(
     resultFieldsOf({
       type: 'tag',
-      tag: { id: 5, name: 'a', color: null, description: 'd', details: null, ...at },
+      tag: { id: 5, name: 'a', color: null, description: 'd', details: null, ...stamps },
     }),
     [20, 5, 'a', null, 'd', 1, 2, 3],
   )
@@ -90,7 +93,7 @@ t.test('results keep their stored encoding, which omits the password', async t =
     isRequired: false,
     fieldOptions: null,
     details: null,
-    ...at,
+    ...stamps,
   }
   t.strictSame(
     resultFieldsOf({

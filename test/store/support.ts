@@ -38,7 +38,7 @@ export function temporaryDirectory(t: Test): string {
 export async function openStore(
   t: Test,
   directory: string,
-  set: Partial<OpenStoreOptions> = {},
+  overrides: Partial<OpenStoreOptions> = {},
   dependencies: Partial<StoreDependencies> = {},
 ): Promise<Store> {
   const store = await Store.open(
@@ -47,7 +47,7 @@ export async function openStore(
       cachePagesBytes: 4 << 20,
       initialMembership: membership,
       checkpointMs: 1 << 30,
-      ...set,
+      ...overrides,
     },
     { log: silentLog, ...dependencies },
   )
@@ -57,20 +57,26 @@ export async function openStore(
 
 const ORIGIN = { actor: 'alice', clientAddress: '192.0.2.7', userAgent: 'test' }
 
+/** Optional overrides for an entry and the request in it. */
 export type EntrySet = {
   readonly timeMs?: number
   readonly nodeId?: number
+  /** The lowest sequence number that the sender still awaits a response for. Older outcomes are discarded. */
   readonly awaitedFrom?: number
   readonly idempotency?: IdempotencyKey
   /** The signed-in user, whose password must be unchanged since creation. */
   readonly userId?: number
 }
 
+/** Epoch 1 is that of a new user. A password change or deactivation raises it, which invalidates the token. */
 function signedIn(userId: number): Principal {
   return { kind: 'access', userId, permission: 'read', tokenId: 't', epoch: 1 }
 }
 
-/** Builds consecutive log entries. `start` numbers the sending node's process start: raise it after a reopen. */
+/**
+ * Builds consecutive log entries. `start` counts how often the sending node's process has started: pass a higher one
+ * after reopening the store.
+ */
 export class EntryMaker {
   #index: number
   #sequence = 0
@@ -82,20 +88,20 @@ export class EntryMaker {
     this.#index = afterIndex
   }
 
-  command(command: Command, set: EntrySet = {}): ApplyEntry {
+  command(command: Command, overrides: EntrySet = {}): ApplyEntry {
     const sequence = ++this.#sequence
-    const principal = set.userId === undefined ? null : signedIn(set.userId)
+    const principal = overrides.userId === undefined ? null : signedIn(overrides.userId)
     const data = encodeRequest({
       version: commandVersionOf(command, principal),
-      session: { nodeId: set.nodeId ?? 1, start: this.start },
+      session: { nodeId: overrides.nodeId ?? 1, start: this.start },
       sequence,
-      awaitedFrom: set.awaitedFrom ?? Math.max(0, sequence - 100),
+      awaitedFrom: overrides.awaitedFrom ?? Math.max(0, sequence - 100),
       origin: ORIGIN,
       principal,
-      idempotency: set.idempotency ?? null,
+      idempotency: overrides.idempotency ?? null,
       command,
     })
-    return this.#entry('command', data, set.timeMs)
+    return this.#entry('command', data, overrides.timeMs)
   }
 
   empty(): ApplyEntry {
@@ -112,6 +118,7 @@ export class EntryMaker {
   }
 }
 
+/** The command that founds a cluster, the first one in every log. */
 export const genesis: Command = {
   type: 'genesis',
   clusterId: 100,
@@ -133,7 +140,7 @@ export function createNetwork(cidr: string, holdHours = 0): Command {
 
 export function createAllocation(
   networkId: number,
-  set: Partial<Extract<Command, { type: 'allocation.create' }>> = {},
+  overrides: Partial<Extract<Command, { type: 'allocation.create' }>> = {},
 ): Command {
   return {
     type: 'allocation.create',
@@ -143,7 +150,7 @@ export function createAllocation(
     description: null,
     tags: [],
     ttlMs: null,
-    ...set,
+    ...overrides,
   }
 }
 
@@ -156,19 +163,26 @@ export const neverAborted = new AbortController().signal
 
 export function createPool(
   cidr: string,
-  set: Partial<Extract<Command, { type: 'pool.create' }>> = {},
+  overrides: Partial<Extract<Command, { type: 'pool.create' }>> = {},
 ): Command {
-  return { type: 'pool.create', name: cidr, cidr, description: null, strategy: 'first', ...set }
+  return {
+    type: 'pool.create',
+    name: cidr,
+    cidr,
+    description: null,
+    strategy: 'first',
+    ...overrides,
+  }
 }
 
 export function allocateBlock(pool: string, prefixLength: number, owner = 'router-1'): Command {
   return { type: 'block.allocate', pool, prefixLength, description: null, owner, ttlMs: null }
 }
 
-/** AS numbers unless `set` says otherwise. */
+/** AS numbers unless `overrides` says otherwise. */
 export function createNumberPool(
   name: string,
-  set: Partial<Extract<Command, { type: 'number-pool.create' }>> = {},
+  overrides: Partial<Extract<Command, { type: 'number-pool.create' }>> = {},
 ): Command {
   return {
     type: 'number-pool.create',
@@ -179,7 +193,7 @@ export function createNumberPool(
     administrator: null,
     rangeStart: 1,
     rangeEnd: 100_000,
-    ...set,
+    ...overrides,
   }
 }
 

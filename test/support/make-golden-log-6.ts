@@ -1,4 +1,6 @@
-// Makes test/fixtures/golden-log-6.jsonl: details (title, tags, custom fields) of VRFs, tags, numbers and number pools.
+// Makes test/fixtures/golden-log-6.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. This
+// one covers the details (title, tags, custom fields) of VRFs, tags, numbers and number pools. Each "chapter" function
+// appends the commands for one topic to the script.
 // Until command version 8 is released, record the log again whenever that version changes:
 // RECORD=1 node --import tsx test/support/make-golden-log-6.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
@@ -14,16 +16,16 @@ import { GoldenScript } from './golden-script.js'
 function record(): readonly ApplyEntry[] {
   const script = new GoldenScript()
   script.begin()
-  const cast = identities(script)
+  const users = identities(script)
   details(script)
   script.restart()
   // Chapters of earlier logs, run again under this version's rules.
-  version7Options(script, cast)
-  regions(script, cast)
-  webhooks(script, cast)
-  tagging(script, cast)
+  version7Options(script, users)
+  regions(script, users)
+  webhooks(script, users)
+  tagging(script, users)
   script.restart()
-  imports(script, cast)
+  imports(script, users)
   networkForms(script)
   namedNumbers(script)
   importedPrefixes(script)

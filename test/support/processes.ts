@@ -1,4 +1,4 @@
-// Real daemons on loopback: started, killed and restarted by id, each with its own data directory.
+// Starts, kills and restarts real daemon processes on loopback, each with its own data directory.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { createWriteStream, existsSync, mkdirSync, writeFileSync } from 'node:fs'
@@ -83,23 +83,23 @@ export class Daemon {
     return this.options.url
   }
 
-  /** @param extra more arguments for node itself, this time only */
-  start(extra: readonly string[] = []): void {
+  /** @param extraNodeArgs more arguments for the `node` executable, for this start only */
+  start(extraNodeArgs: readonly string[] = []): void {
     const { nodeArgs = [], args, logFile, outputFile, environment } = this.options
     const { program = ipamProgram() } = this.options
-    // The test runner puts its loaders into NODE_OPTIONS of every child; the daemon runs as it is shipped.
+    // The test runner puts its loaders into every child's NODE_OPTIONS. `env -u` unsets it, as in production.
     const command = [
       '-u',
       'NODE_OPTIONS',
       process.execPath,
       ...nodeArgs,
-      ...extra,
+      ...extraNodeArgs,
       program,
       'serve',
     ]
     const child = spawn('env', [...command, ...args], {
       stdio: ['ignore', outputFile === undefined ? 'ignore' : 'pipe', 'pipe'],
-      // Node reads extra certificates before anything else, which can take as long as the rest of a start.
+      // Loading extra CA certificates can double the startup time.
       env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...environment },
     })
     if (outputFile !== undefined) child.stdout?.pipe(createWriteStream(outputFile, { flags: 'a' }))
@@ -127,22 +127,22 @@ export class Daemon {
   /** Waits until /readyz says 200. @throws after `timeoutMs`, or when the process has ended. */
   async ready(timeoutMs = 120_000): Promise<void> {
     const deadline = Date.now() + timeoutMs
-    let last = 'nothing answered'
+    let lastAnswer = 'nothing answered'
     while (Date.now() < deadline) {
       const code = this.#child?.exitCode ?? this.#child?.signalCode ?? null
       if (code !== null)
         throw new Error(`${this.url} has ended with ${code}; see ${this.options.logFile}`)
       try {
         const response = await fetch(`${this.url}/readyz`, { signal: AbortSignal.timeout(10_000) })
-        last = await response.text()
+        lastAnswer = await response.text()
         if (response.ok) return
       } catch (error) {
-        last = String(error)
+        lastAnswer = String(error)
       }
       await sleep(25)
     }
     throw new Error(
-      `${this.url} was not ready in ${timeoutMs} ms: ${last}; see ${this.options.logFile}`,
+      `${this.url} was not ready in ${timeoutMs} ms: ${lastAnswer}; see ${this.options.logFile}`,
     )
   }
 }

@@ -26,8 +26,8 @@ async function peersInMetrics(url: string): Promise<readonly number[]> {
   return [...found].map(([, id]) => Number(id)).sort()
 }
 
-function nodeIdsExcept(daemons: readonly Daemon[], one: Daemon): readonly number[] {
-  return daemons.flatMap((daemon, at) => (daemon === one ? [] : [at + 1]))
+function nodeIdsExcept(daemons: readonly Daemon[], excluded: Daemon): readonly number[] {
+  return daemons.flatMap((daemon, at) => (daemon === excluded ? [] : [at + 1]))
 }
 
 t.test(
@@ -55,10 +55,10 @@ t.test(
     const followers = daemons.filter(daemon => daemon !== leader)
     const [first, second] = followers as [Daemon, Daemon]
     const body = { node_id: 4, addr: peerAddress }
-    const nodes = '/api/v1/cluster/nodes'
-    t.equal((await call(first.url, nodes, { method: 'POST', body })).status, 204)
+    const nodesPath = '/api/v1/cluster/nodes'
+    t.equal((await call(first.url, nodesPath, { method: 'POST', body })).status, 204)
     t.equal(
-      (await call(second.url, nodes, { method: 'POST', body })).status,
+      (await call(second.url, nodesPath, { method: 'POST', body })).status,
       409,
       'adding it twice is refused',
     )
@@ -82,14 +82,14 @@ t.test(
     const leaderId =
       (await leaderAmong([...daemons, joiner])) === leader ? daemons.indexOf(leader) + 1 : 0
     t.not(leaderId, 0, 'the leader has not changed')
-    const url = `${nodes}/${leaderId}?force=true`
+    const url = `${nodesPath}/${leaderId}?force=true`
     const removed = await call(second.url, url, { method: 'DELETE' })
     t.equal(removed.status, 204, JSON.stringify(removed.body))
     const remaining = [first, second, joiner]
-    const versionAt = async (url: string): Promise<unknown> =>
+    const commandVersionAt = async (url: string): Promise<unknown> =>
       Reflect.get((await call(url, '/api/v1/cluster/status')).body as object, 'command_version')
-    t.ok(Number(await versionAt(joiner.url)) >= FORCED_REMOVAL_VERSION)
-    t.equal(await versionAt(joiner.url), await versionAt(second.url))
+    t.ok(Number(await commandVersionAt(joiner.url)) >= FORCED_REMOVAL_VERSION)
+    t.equal(await commandVersionAt(joiner.url), await commandVersionAt(second.url))
     await leaderAmong(remaining)
     t.same(
       (await membersOf(joiner.url)).map(({ node_id }) => node_id),
@@ -112,8 +112,8 @@ t.test(
       const { status, body } = await call(leader.url, '/readyz')
       return status === 503 && String(body).includes('removed')
     })
-    const again = { node_id: leaderId, addr: '127.0.0.1:1' }
-    t.match(await call(first.url, nodes, { method: 'POST', body: again }), {
+    const removedMember = { node_id: leaderId, addr: '127.0.0.1:1' }
+    t.match(await call(first.url, nodesPath, { method: 'POST', body: removedMember }), {
       status: 409,
       body: { reason: 'member-id-used' },
     })

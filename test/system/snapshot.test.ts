@@ -18,20 +18,20 @@ t.test(`a node that missed ${WRITES} writes catches up while writes go on`, asyn
   const lagging = daemons.find(daemon => daemon !== leader) as Daemon
   await lagging.end('SIGKILL')
   const runningUrls = daemons.filter(daemon => daemon !== lagging).map(daemon => daemon.url)
-  const before = await appliedIndexOf(leader.url)
+  const indexBefore = await appliedIndexOf(leader.url)
   const writers = startWriters({ urls: runningUrls, networkId: network.id, clients: CLIENTS })
   t.teardown(() => writers.stop())
   // No deadline here: the machine may be busy, and the test has its own timeout.
-  while ((await appliedIndexOf(leader.url)) < before + WRITES) await sleep(250)
+  while ((await appliedIndexOf(leader.url)) < indexBefore + WRITES) await sleep(250)
   lagging.start()
   await lagging.ready()
   await until(
     'the node has installed a snapshot',
     async () => (await metricOf(lagging.url, 'raft_snapshots_installed_total')) > 0,
   )
-  const caughtUp = await appliedIndexOf(leader.url)
+  const leaderIndexAfterInstall = await appliedIndexOf(leader.url)
   await until('the node keeps up with the others', async () =>
-    (await appliedIndexOf(lagging.url)) > caughtUp + 1000 ? true : null,
+    (await appliedIndexOf(lagging.url)) > leaderIndexAfterInstall + 1000 ? true : null,
   )
   t.equal(
     await metricOf(lagging.url, 'raft_snapshots_installed_total'),

@@ -11,8 +11,8 @@ import { movingClock } from './shifted-clock.js'
 import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
-const { IPAM_OLDER_PROGRAM: older } = process.env
-const skip = older === undefined ? 'IPAM_OLDER_PROGRAM names no older program' : false
+const { IPAM_OLDER_PROGRAM: olderProgram } = process.env
+const skip = olderProgram === undefined ? 'IPAM_OLDER_PROGRAM names no older program' : false
 const HOUR_MS = 3_600_000
 const YEAR_MS = 365 * 24 * HOUR_MS
 const TOLERANCE_MS = 10 * 60_000
@@ -20,7 +20,10 @@ const CLIENTS = 6
 
 /** The same daemon, running the older version. */
 function withOlderVersion({ options }: Daemon): Daemon {
-  return new Daemon({ ...options, ...(older === undefined ? {} : { program: older }) })
+  return new Daemon({
+    ...options,
+    ...(olderProgram === undefined ? {} : { program: olderProgram }),
+  })
 }
 
 function withCurrentVersion({ options: { program: _, ...options } }: Daemon): Daemon {
@@ -29,6 +32,7 @@ function withCurrentVersion({ options: { program: _, ...options } }: Daemon): Da
 
 t.test('three nodes are upgraded one by one while clients write', { skip }, async t => {
   const directory = temporaryDirectory(t)
+  // A fake wall clock: `on` gives it to a daemon, and `shift` sets its offset from the real time.
   const clock = movingClock(join(directory, 'clock'))
   const { daemons, urls } = await startCluster(t, daemon => withOlderVersion(clock.on(daemon)))
   const { id } = await createNetwork(urls[0] as string, '10.0.0.0/12')
@@ -59,6 +63,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   for (const daemon of upgraded) await daemon.ready()
   await until('the 10 hours of downtime are detected', async () => {
     const { body } = await call(urls[0] as string, '/api/v1/cluster/clock')
+    // `standstill_seconds` is the downtime. `waiting` counts the leases that ran out meanwhile and await release.
     const { standstill_seconds, waiting } = body as Record<string, number>
     return Math.abs((standstill_seconds ?? 0) - 36_000) < 600 && waiting === 1
   })
@@ -66,7 +71,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
 })
 
 t.test(
-  'the time of a state that an older version wrote with a wrong clock is corrected',
+  'times are corrected in data that an older version wrote while its clock was wrong',
   { skip },
   async t => {
     for (const shiftMs of [0, 10 * YEAR_MS]) {
@@ -79,7 +84,13 @@ t.test(
       const { id } = await createNetwork(oldDaemon.url, '10.0.0.0/24')
       const lease = await allocate(oldDaemon.url, { network_id: id, ttl_hours: 24 })
       const file = join(directory, 'taken.backup')
-      execFileSync(process.execPath, [older ?? '', 'backup', file, '--server', oldDaemon.url])
+      execFileSync(process.execPath, [
+        olderProgram ?? '',
+        'backup',
+        file,
+        '--server',
+        oldDaemon.url,
+      ])
       await oldDaemon.end('SIGTERM')
       clock.shift(0)
       const restoredDirectory = join(directory, 'restored')
@@ -99,12 +110,12 @@ t.test(
   },
 )
 
-async function standalone(directory: string, data: string): Promise<Daemon> {
+async function standalone(directory: string, name: string): Promise<Daemon> {
   const [port] = await freePorts(1)
   return new Daemon({
     url: `http://127.0.0.1:${port}`,
-    logFile: join(directory, `${data}.log`),
-    args: ['--data-dir', join(directory, data), '--listen', `127.0.0.1:${port}`],
+    logFile: join(directory, `${name}.log`),
+    args: ['--data-dir', join(directory, name), '--listen', `127.0.0.1:${port}`],
   })
 }
 
@@ -115,8 +126,8 @@ async function checkTimeCorrected(
 ): Promise<void> {
   const next = await allocate(url, { network_id: networkId })
   t.not(next.ip, lease.ip)
-  const offMs = Date.parse(next.allocated_at) - Date.now()
-  t.ok(Math.abs(offMs) < TOLERANCE_MS, `allocated about now: ${next.allocated_at}`)
+  const clockErrorMs = Date.parse(next.allocated_at) - Date.now()
+  t.ok(Math.abs(clockErrorMs) < TOLERANCE_MS, `allocated about now: ${next.allocated_at}`)
   await until('the lease has kept its remaining time', async () => {
     const { body } = await call(url, `/api/v1/allocations/${lease.id}`)
     const { status, expires_at } = body as Allocation

@@ -1,7 +1,10 @@
 // Finds controls that cannot be reached with the Tab key, or that have no visible focus indicator.
 import type { Page } from 'playwright-core'
 
-/** A browser expression for all visible, enabled tab stops. Grid and tree are one stop each; arrows move inside. */
+/**
+ * A browser expression for all visible, enabled tab stops. A grid or a tree is a single stop, as the arrow keys move
+ * the focus inside it.
+ */
 const TAB_STOPS = `[...document.querySelectorAll('a[href], button, input, select, [tabindex="0"]')].filter(
   element => !element.disabled && element.tabIndex >= 0 && element.checkVisibility({ visibilityProperty: true }))`
 

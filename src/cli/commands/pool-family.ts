@@ -18,7 +18,7 @@ export type PoolFamily<Pool, Item> = {
   readonly itemColumns: readonly Column<Item>[]
   /** The range a pool allocates from, e.g. `65000:{1000-1999}`. */
   rangeOf(pool: Pool): string
-  /** The value that identifies the item to `release`. */
+  /** The text that identifies an item, as printed by `allocate` and passed to `release`. */
   valueOf(item: Item): string
   /** Each of these three adds arguments and options to its subcommand and returns the builder of the request body. */
   creation(command: Command): BodyBuilder
@@ -33,15 +33,17 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   io: ProcessIo,
 ): Command {
   const group = new Command(family.command)
-  const add = (name: string, description: string): Command => {
-    const options = name === 'list' ? listOptions : clientOptions
-    const command = options(new Command(name)).description(description)
+  const addSubcommand = (name: string, description: string): Command => {
+    const addOptions = name === 'list' ? listOptions : clientOptions
+    const command = addOptions(new Command(name)).description(description)
     group.addCommand(command)
     return command
   }
   const { path, items } = family
 
-  const create = add('create', `make a pool of ${family.pools}`).addArgument(nameArgument())
+  const create = addSubcommand('create', `make a pool of ${family.pools}`).addArgument(
+    nameArgument(),
+  )
   const bodyOf = family.creation(create)
   create.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(create, io)
@@ -50,9 +52,9 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
     await show(output, answer, pool => `Pool ${name} created: ${family.rangeOf(pool)}.`)
   })
 
-  addList(add('list', `list all pools, or the ${items} of one`), family, io)
+  addList(addSubcommand('list', `list all pools, or the ${items} of one`), family, io)
 
-  const showOne = add('show', 'show one pool').addArgument(nameArgument())
+  const showOne = addSubcommand('show', 'show one pool').addArgument(nameArgument())
   showOne.action(async (name: string) => {
     const { client, output } = contextOf(showOne, io)
     const answer = await client.call<PoolWithItems<Pool, Item>>({
@@ -64,15 +66,15 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
     )
   })
 
-  const remove = add('delete', `delete a pool and release all of its ${items}`)
+  const remove = addSubcommand('delete', `delete a pool and release all of its ${items}`)
   remove.addArgument(nameArgument()).action(async (name: string) => {
     const { client, output } = contextOf(remove, io)
     await client.call({ method: 'DELETE', path: pathOf(family, name) })
     await show(output, { deleted: name }, () => `Pool ${name} deleted.`)
   })
 
-  addAllocate(add('allocate', 'take a free one'), family, io)
-  addRelease(add('release', 'give one back'), family, io)
+  addAllocate(addSubcommand('allocate', 'take a free one'), family, io)
+  addRelease(addSubcommand('release', 'give one back'), family, io)
   return group
 }
 

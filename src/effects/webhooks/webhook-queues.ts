@@ -1,4 +1,4 @@
-// The queues of all active webhooks. Webhooks at the same position share one read of history.
+// The queues of all active webhooks. Webhooks at the same position in history share one read of it.
 import {
   type Change,
   comparePositions,
@@ -27,8 +27,9 @@ export class WebhookQueues {
   readonly #reads: () => WebhookQueueReads
   readonly #nowMs: () => number
   readonly #queues = new Map<number, WebhookQueue>()
+  /** Counts the pages of history read, to tell which queue has waited longest for one. */
   #turn = 0
-  /** Id of the webhook whose turn it is. */
+  /** The next round-robin order starts at the first webhook with this id or a higher one. */
   #nextId = 0
 
   /** @param nowMs the monotonic clock */
@@ -37,7 +38,7 @@ export class WebhookQueues {
     this.#nowMs = nowMs
   }
 
-  /** This term's webhooks in round-robin order, starting after the one that was first last time. */
+  /** This Raft term's queues in round-robin order, starting after the one that was first last time. */
   roundRobin(term: number): readonly WebhookQueue[] {
     const queues = this.ofTerm(term)
     const start = queues.findIndex(({ id }) => id >= this.#nextId)
@@ -46,6 +47,7 @@ export class WebhookQueues {
     return rotated
   }
 
+  /** The queues that were loaded from the state in this Raft term. */
   ofTerm(term: number): readonly WebhookQueue[] {
     return [...this.#queues.values()].filter(queue => queue.term === term)
   }
@@ -88,7 +90,7 @@ export class WebhookQueues {
     return queue
   }
 
-  /** Reloads the webhook from the state, for example after an attempt has ended. */
+  /** Reloads the webhook from the state, for example after a delivery attempt has ended. */
   refresh(id: number): void {
     this.#reload(id, 'refresh')
   }
@@ -120,13 +122,14 @@ export class WebhookQueues {
    * @returns false if there was nothing to read
    */
   readPage(term: number, appliedIndex: number): boolean {
+    // `readAllAtIndex` is the applied index at which the queue last reached the end of history.
     const waiting = this.ofTerm(term).filter(
       queue => queue.wantsMore && queue.readAllAtIndex !== appliedIndex,
     )
-    const [first] = waiting.sort(byTurnAndPosition)
-    if (first === undefined) return false
+    const [longestWaiting] = waiting.sort(byTurnAndPosition)
+    if (longestWaiting === undefined) return false
     this.#turn += 1
-    const from = first.readTo
+    const from = longestWaiting.readTo
     const changes = this.#reads().changesAfter(from, PAGE_ROWS)
     const served = this.ofTerm(term).filter(({ readTo }) => comparePositions(readTo, from) >= 0)
     const stopped = offerChanges(served, changes)
@@ -135,7 +138,7 @@ export class WebhookQueues {
       queue.lastReadTurn = this.#turn
       if (changes.length < PAGE_ROWS) queue.readAllAtIndex = appliedIndex
     }
-    first.lastReadTurn = this.#turn
+    longestWaiting.lastReadTurn = this.#turn
     return true
   }
 }
@@ -148,6 +151,7 @@ function offerChanges(
   const stopped = new Set<WebhookQueue>()
   for (const change of changes) {
     const events = webhookEventsOf(change)
+    // `n` numbers the changes within one revision.
     const position = { revision: change.revision, n: change.n }
     for (const queue of queues)
       if (!stopped.has(queue) && !queue.offer(position, events)) stopped.add(queue)

@@ -1,5 +1,5 @@
-// Password sign-in. Concurrent checks are limited, unknown names take the same work as known ones, and failures are
-// counted cluster-wide.
+// Password sign-in. Concurrent password checks are limited, an unknown name takes as long to check as a known one, and
+// failures are counted cluster-wide.
 import { createHash } from 'node:crypto'
 import { type IssuedToken, issueAccessToken, newestKey } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
@@ -19,6 +19,7 @@ export async function signIn(
   call: Call,
   { username, password }: { readonly username: string; readonly password: string },
 ): Promise<{ readonly user: User; readonly token: IssuedToken }> {
+  // A linearizable read, so that a recent password change or lockout is seen.
   await call.awaitNewest()
   await awaitBootstrap(call)
   requireSigningKey(call)
@@ -81,7 +82,7 @@ function requireBelowLimits(call: Call, { username, user }: Attempt): void {
     user === null
       ? isOverLimit(nameKey(username), lockAfter, lockMs)
       : (identities.user(user.id)?.lockedUntilMs ?? 0) > nowMs
-  if (isLocked || isOverLimit(addressKey(call, username), failuresMax, windowMs))
+  if (isLocked || isOverLimit(nameAndAddressKey(call, username), failuresMax, windowMs))
     throw tooManyAttempts(call)
 }
 
@@ -89,7 +90,7 @@ function requireBelowLimits(call: Call, { username, user }: Attempt): void {
 async function countFailure(call: Call, { username, user }: Attempt): Promise<number> {
   const { windowMs, lockAfter, lockMs } = call.app.options.login
   const command = { type: 'login.fail', lockAfter, lockMs } as const
-  const failuresKey = addressKey(call, username)
+  const failuresKey = nameAndAddressKey(call, username)
   const [outcome] = await Promise.all([
     submitInternal(call, { ...command, userId: user?.id ?? null, failuresKey, windowMs }),
     user === null &&
@@ -112,7 +113,7 @@ async function recordLogin(call: Call, user: User, password: string): Promise<Us
   const { id: userId, username, passwordHash, epoch } = user
   const { hasher } = call.app.identity
   const renewedHash = hasher.needsRehash(passwordHash) ? await hasher.hash(password) : null
-  const failuresKey = addressKey(call, username)
+  const failuresKey = nameAndAddressKey(call, username)
   const command = { type: 'login.record', userId, failuresKey, renewedHash } as const
   try {
     const { user: updated } = resultOf(
@@ -161,6 +162,7 @@ function requireSigningKey({ app }: Call): SigningKey {
     503,
     'no-users-yet',
     'Nobody can sign in yet, as the cluster has no user or no key for it; try again in a moment.',
+    // Tells the client that the request had no effect.
     { outcome: 'known' },
     ['Retry-After', '1'],
   )
@@ -181,10 +183,11 @@ function tooManyAttempts({ app }: Call): ApiError {
 }
 
 /** The key that counts failures for this name from this address. Hashed, so that mistyped names are not stored. */
-function addressKey(call: Call, username: string): string {
+function nameAndAddressKey(call: Call, username: string): string {
   return hashed(`${lowerCase(username)}\n${rateLimitAddress(clientAddressOf(call))}`)
 }
 
+/** The key that counts failures for an unknown name, from any address. */
 function nameKey(username: string): string {
   return hashed(lowerCase(username))
 }

@@ -5,7 +5,7 @@ import type { Reads } from '../../store/index.js'
 import type { Call } from '../call.js'
 import { ClientGone } from '../request/body.js'
 
-/** Longest slice. */
+/** How long to work before yielding to other requests. */
 const SLICE_MS = 4
 /** Items between clock checks; a single item can take 50 µs. */
 const ITEMS_PER_CHECK = 16
@@ -29,7 +29,7 @@ export async function visitInSlices<T>(
   }
 }
 
-/** One flat iteration, so that time slicing also works across many small VRFs. */
+/** Yields the networks of all the VRFs in one sequence, so that time slicing also works across many small VRFs. */
 export function* networksOf(
   reads: Reads,
   vrfs: readonly Vrf[],

@@ -1,5 +1,5 @@
-// The routes that belong to no API: probes, metrics, version, documentation and the web console. Also handles unknown
-// paths.
+// The routes that belong to no API: health probes, metrics, version, documentation and the web console. Also handles
+// unknown paths.
 import type { HttpOptions } from '../options.js'
 import type { Surface } from '../surface.js'
 import { coreSurface } from '../surfaces/core/surface.js'
@@ -20,7 +20,7 @@ export function operationsSurface(
     tags: [],
     routes: probeRoutes,
   }
-  const all = [...documented, operations]
-  const pages = [...documentationRoutes(all, version, options), ...consoleRoutes]
+  const allDocumented = [...documented, operations]
+  const pages = [...documentationRoutes(allDocumented, version, options), ...consoleRoutes]
   return { ...operations, routes: [...probeRoutes, ...pages] }
 }

@@ -17,6 +17,7 @@ export class WatchHub {
     readonly app: App,
     render: RenderChange,
   ) {
+    // `requireKept` throws a 410 if the changes after a position have been pruned from history.
     this.#feed = new ChangeFeed(app.store, render, position => requireKept(app, position))
   }
 
@@ -32,6 +33,7 @@ export class WatchHub {
     open: (position: ChangePosition) => WatchSink | null,
     isAuthorized: () => boolean,
   ): () => void {
+    // The outcome 'known', here and below, tells the client that the request had no effect.
     if (this.#isClosed) throw new GatewayError('stopping', 'known', 'this node is stopping')
     this.#requireCapacity()
     const position = startPosition(this.app, start)

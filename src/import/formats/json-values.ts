@@ -3,7 +3,10 @@ import { FileRefused } from '../refusal.js'
 
 export type JsonObject = { readonly [name: string]: unknown }
 
-/** Strings are matched too, so that their contents are left alone. Strings and comments may be unterminated. */
+/**
+ * The two patterns after this one match strings too, so that a comment marker or comma inside a string is left alone.
+ * Strings and comments may be unterminated.
+ */
 const STRING = /"(?:[^"\\\n]|\\.)*"?/.source
 const STRING_OR_COMMENT = new RegExp(`(${STRING})|(?://|#)[^\\n]*|/\\*[^]*?(?:\\*/|$)`, 'g')
 const STRING_OR_TRAILING_COMMA = new RegExp(`(${STRING})|,(?=\\s*[}\\]])`, 'g')

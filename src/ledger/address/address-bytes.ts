@@ -4,10 +4,11 @@ import { joinWords, splitWords } from './words.js'
 
 export const ADDRESS_BYTES = 16
 
+/** Scratch space for an address as four 32-bit words. */
 const words = new Uint32Array(4)
 
 /**
- * Big-endian, both families in 16 bytes: IPv4 10.0.0.1 is twelve zeros, then 0a 00 00 01.
+ * Big-endian, both families in 16 bytes: IPv4 10.0.0.1 is twelve zero bytes, then 0a 00 00 01.
  * @param value 0 to 2^128-1.
  */
 export function addressToBytes(

@@ -1,4 +1,6 @@
 // Users, their tokens and the access token signing keys. All are cached in memory, as every request needs them.
+// `record` declares an entity by its field types: `count` is a non-negative integer, `maybe` allows null, `historyAs`
+// gives a field another name in history, and `secret` keeps it out of history and results.
 
 import {
   count,
@@ -51,7 +53,7 @@ export const User = record({
 })
 export type User = RecordOf<typeof User>
 
-/** A permanent token. Its text is shown once and not kept. */
+/** A long-lived token. Its text is shown once and not kept. */
 export const ApiToken = record({
   id: count,
   userId: count,
@@ -70,9 +72,9 @@ export type ApiToken = RecordOf<typeof ApiToken>
 
 /** Signs access tokens (HS256, RFC 7515). The newest one signs; older ones still verify until they are dropped. */
 export const SigningKey = record({
-  /** `kid` of the tokens that it signed. */
+  /** The key id (`kid`) in the header of each JWT that it signed. */
   id: text,
-  /** 32 bytes, base64url; encrypted if the cluster has a secret (`isSealed`). */
+  /** 32 bytes, base64url; encrypted if the cluster has a secret. */
   secret: secret(text),
   createdMs: time,
   /** When it stops verifying tokens; null for the newest key. */
@@ -80,7 +82,7 @@ export const SigningKey = record({
 })
 export type SigningKey = RecordOf<typeof SigningKey>
 
-/** A logged-out access token: its `jti` and original expiry. */
+/** A logged-out access token: its JWT id (`jti`) and original expiry. */
 export const Revocation = record({ tokenId: text, expiresMs: time })
 export type Revocation = RecordOf<typeof Revocation>
 

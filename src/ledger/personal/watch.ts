@@ -1,7 +1,8 @@
-// Decides when a notification rule fires. Shared by the ledger and the code that proposes checks to it.
+// Decides when a notification rule fires. Used both by the ledger and by the leader's job that looks for crossed
+// thresholds, so that the two agree.
 import type { Crossing, NotificationRule } from './entities.js'
 
-/** Whether the rule applies to the resource. Always false for a disabled rule. */
+/** Whether the rule applies to the resource. A null type or an empty id list matches any. False if disabled. */
 export function watches(
   {
     isActive,
@@ -11,8 +12,8 @@ export function watches(
   type: Crossing['resourceType'],
   id: number,
 ): boolean {
-  const isOfKind = resourceType === null || resourceType === type
-  return isActive && isOfKind && (resourceIds.length === 0 || resourceIds.includes(id))
+  const matchesType = resourceType === null || resourceType === type
+  return isActive && matchesType && (resourceIds.length === 0 || resourceIds.includes(id))
 }
 
 /** @param utilization in hundredths of a percent, rounded down so that a rule never fires early */

@@ -35,6 +35,7 @@ const HOUR_MS = 3_600_000
 /** A `block-in-use` refusal lists at most this many networks, lowest first. */
 const BLOCK_NETWORKS_SHOWN_MAX = 100
 
+/** The fields of a new allocation other than its addresses. */
 type ClaimFacts = Pick<Allocation, 'hostname' | 'description' | 'owner' | 'tags' | 'details'> & {
   /** null = never expires. */
   readonly ttlMs: number | null
@@ -63,6 +64,7 @@ export function allocateAt(
   const parsed = command.facts === undefined ? null : readFacts(context, command.facts)
   if (parsed !== null && 'refused' in parsed) return parsed.refused
   const chosen = choose(context, node, command.place)
+  // Only a `Decision` has `ok`; here and below, it is a refusal.
   if ('ok' in chosen) return chosen
 
   const { hostname, description } = command
@@ -78,7 +80,10 @@ export function allocateAt(
   return answer({ type: 'allocation', allocation })
 }
 
-/** A block allocated in a pool's network belongs to the pool, whichever command requested it. */
+/**
+ * Creates an allocation of the chosen addresses. A block allocated in a pool's network belongs to the pool, whichever
+ * command requested it.
+ */
 export function claimPlace(
   context: CommandContext,
   node: NetworkNode,
@@ -111,6 +116,7 @@ export function claimPlace(
   }
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
+  // A clock correction in progress must know of every new or changed expiry time ("end").
   noteEnd(
     context,
     { kind: 'claim', id: allocation.id },
@@ -183,17 +189,19 @@ export function releaseAllocation(
   context: CommandContext,
   command: ReleaseAllocationCommand,
 ): Decision {
-  const { reason, hold } = command
+  const { reason } = command
+  // `hold: false` skips the hold. `checkJustMade` allows that only to the caller who has just created the allocation.
+  const keepsHold = command.hold === undefined
   const existing = liveAllocation(context, command)
   if ('ok' in existing) return existing
   const { holdHours } = networkOf(context, existing).network
   const refused =
     (reason === undefined ? null : checkReason(reason)) ??
-    (hold === undefined ? null : checkJustMade(context, existing, holdHours))
+    (keepsHold ? null : checkJustMade(context, existing, holdHours))
   if (refused !== null) return refused
   const details =
     reason === undefined ? existing.details : releasedDetails(existing.details, reason)
-  return releaseClaim(context, existing, details, hold === undefined ? holdHours : 0)
+  return releaseClaim(context, existing, details, keepsHold ? holdHours : 0)
 }
 
 /** Refuses if the claim is a block that contains networks. @param details the details to store on release */
@@ -222,11 +230,11 @@ export function endAllocation(
 ): Allocation {
   const node = networkOf(context, allocation)
   const { timeMs, revision } = context
-  const held = holdHours > 0
-  const heldUntilMs = held ? Math.min(timeMs + holdHours * HOUR_MS, TIME_MS_MAX) : null
+  const isOnHold = holdHours > 0
+  const heldUntilMs = isOnHold ? Math.min(timeMs + holdHours * HOUR_MS, TIME_MS_MAX) : null
   const after = { ...allocation, details, status, releasedMs: timeMs, heldUntilMs, revision }
-  context.space.endClaim(node, after, held)
-  if (!held) context.noteEnded(after)
+  context.space.endClaim(node, after, isOnHold)
+  if (!isOnHold) context.noteEnded(after)
   return replaceAllocation(context, `allocation.${status}`, allocation, after)
 }
 
@@ -261,7 +269,7 @@ function networkOf(context: CommandContext, allocation: Allocation): NetworkNode
   return node
 }
 
-/** @returns `after` */
+/** Stores the changed allocation and records the change in history. @returns `after` */
 export function replaceAllocation(
   context: CommandContext,
   action: ChangeAction,
@@ -269,8 +277,8 @@ export function replaceAllocation(
   after: Allocation,
 ): Allocation {
   context.rows.updateAllocation(after)
-  const ends = { before: endOf(before), after: endOf(after) }
-  noteEnd(context, { kind: 'claim', id: after.id }, ends)
+  const expiryTimes = { before: endOf(before), after: endOf(after) }
+  noteEnd(context, { kind: 'claim', id: after.id }, expiryTimes)
   recordAllocation(context, action, before, after)
   return after
 }

@@ -1,11 +1,11 @@
-// Exponential backoff for failed snapshots, so that a follower with a full disk is not retried constantly.
+// Exponential backoff for failed snapshot transfers, so that a follower with a full disk is not retried constantly.
 import type { NodeId } from '../core/index.js'
 import { RETRY_MAX_MS, RETRY_MIN_MS } from './limits.js'
 
 export class Retries {
   readonly #byPeer = new Map<NodeId, { readonly atMs: number; readonly delayMs: number }>()
 
-  /** @returns how long to wait, ms */
+  /** Records a failed transfer. @returns how long to wait before the next attempt, ms */
   failed(peer: NodeId, nowMs: number): number {
     const previousDelayMs = this.#byPeer.get(peer)?.delayMs
     const delayMs = Math.min(

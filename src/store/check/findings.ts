@@ -1,7 +1,10 @@
-// Collects a check's findings, up to a limit, as a corrupt file could produce millions.
+// Collects the problems that an integrity check of the state finds, up to a limit, as a corrupt file could produce
+// millions.
 
 export type CheckArea =
+  // Whether the database file opens and passes SQLite's integrity check.
   | 'file'
+  // Whether JSON columns are valid, and related columns are set together.
   | 'columns'
   // The hashes that link each history entry to the one before it.
   | 'chain'
@@ -11,6 +14,7 @@ export type CheckArea =
   // Whether each address or number lies in the right network or pool.
   | 'placement'
   | 'pools'
+  // Whether the stored counters agree with the rows.
   | 'counters'
 
 export type CheckFinding = { readonly area: CheckArea; readonly message: string }

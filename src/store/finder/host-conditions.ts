@@ -6,7 +6,10 @@ import { factsCheck, factsQuery, joined, type Sql, sql } from './conditions.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, type FactCodes } from './fact-codes.js'
 import { pairQuery, wordQuery } from './words.js'
 
-/** Where the text must occur in the hostname. `behind` means that it first occurs after the start. */
+/**
+ * Where the search text must occur in the hostname. `beginning`: the hostname starts with it and is longer. `behind`:
+ * the hostname contains it but does not start with it.
+ */
 export type NameMatch = 'anywhere' | 'equal' | 'beginning' | 'behind'
 
 export type HostCondition = {
@@ -19,10 +22,10 @@ export type HostCondition = {
 
 /** Appended to a prefix to get the upper bound of a prefix search. */
 export const MAX_CODE_POINT = '\u{10ffff}'
-/** If more trigrams than this start with a two-letter search text, the word index is not used. */
+/** If more trigrams than this start with a two-letter search text, the full-text index is not used. */
 const TRIGRAMS_MAX = 500
 
-/** Lookups needed to translate a query. `terms` lists the word index's terms with a given prefix. */
+/** Lookups needed to translate a query. `terms` lists the full-text index's trigrams that have a given prefix. */
 export type Vocabulary = {
   readonly facts: FactCodes
   readonly terms: (prefix: string) => readonly string[]
@@ -41,7 +44,7 @@ export function hostConditions(
     if (source === null) return null
     conditions.push({ check: factsCheck('h', codeGroups), source, isInOrder: true })
   }
-  // A NUL would truncate the full-text query.
+  // `fold` lowercases and normalizes Unicode. A NUL would truncate the full-text query.
   const hostname = fold(query.hostname ?? '').replaceAll('\0', '')
   if (hostname !== '') conditions.push(nameCondition(hostname, match, terms))
   if (query.fromMs !== null || query.beforeMs !== null) conditions.push(timeCondition(query))
@@ -64,7 +67,7 @@ function requiredFactCodes(query: HostQuery, facts: FactCodes): number[][] {
 const BY_NAME = 'SELECT id FROM occupants INDEXED BY occupants_by_hostname WHERE'
 
 function nameCondition(name: string, match: NameMatch, terms: Vocabulary['terms']): HostCondition {
-  const inWords = { source: wordSource(name, terms), isInOrder: true }
+  const fullTextSource = { source: wordSource(name, terms), isInOrder: true }
   switch (match) {
     case 'equal': {
       const check = sql('h.hostname = ?', name)
@@ -77,12 +80,13 @@ function nameCondition(name: string, match: NameMatch, terms: Vocabulary['terms'
       return { check, source, isInOrder: false }
     }
     case 'behind':
-      return { check: sql('instr(h.hostname, ?) > 1', name), ...inWords }
+      return { check: sql('instr(h.hostname, ?) > 1', name), ...fullTextSource }
     case 'anywhere':
-      return { check: sql('instr(h.hostname, ?) > 0', name), ...inWords }
+      return { check: sql('instr(h.hostname, ?) > 0', name), ...fullTextSource }
   }
 }
 
+/** Candidates from the full-text index. Two letters are too short for it, so they match the trigrams they begin. */
 function wordSource(name: string, terms: Vocabulary['terms']): Sql | null {
   const select = 'SELECT rowid AS id FROM words WHERE words MATCH ?'
   const query = wordQuery(name)
@@ -93,6 +97,7 @@ function wordSource(name: string, terms: Vocabulary['terms']): Sql | null {
   return trigrams.length === 0 ? sql('SELECT 0 AS id WHERE 0') : sql(select, pairQuery(trigrams))
 }
 
+/** Filters by `taken_ms`, the time at which the address was allocated. */
 function timeCondition({ fromMs, beforeMs }: HostQuery): HostCondition {
   const parts: Sql[] = []
   if (fromMs !== null) parts.push(sql('taken_ms >= ?', fromMs))
@@ -106,6 +111,7 @@ function timeCondition({ fromMs, beforeMs }: HostQuery): HostCondition {
   }
 }
 
+/** Combines the checks with AND, and excludes deleted networks whose rows are still in the index. */
 export function allOf(
   conditions: readonly HostCondition[],
   deletedNetworks: readonly number[],

@@ -1,6 +1,6 @@
 // Updates the search index in time slices: first by scanning the state's rows, then by following its history. Values
-// always come from the current rows, so reordered or repeated changes do no harm. An occupant is an allocation or hold
-// (together, claims), a reservation or a gateway. The history's anchor is its last pruned change.
+// always come from the current rows, so reordered or repeated changes do no harm. The history is a hash chain
+// (`Chain`). Its "anchor" is the last change that was pruned, and its "head" is the latest change.
 import type { Change, Network } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { parseChangeLine } from '../tables/change-line.js'
@@ -23,7 +23,7 @@ import { RegionBits, regionKeyOf } from './region-bits.js'
 /** Time limit per slice, because an open read transaction blocks WAL resets. */
 const SLICE_MS = 40
 const PAGE_ROWS = 500
-/** Maximum changes per slice. The rows they touched are re-read outside the time limit. */
+/** Maximum changes per slice. This bounds the re-reading of the rows they touched, which `SLICE_MS` does not cover. */
 const SLICE_CHANGES = 1000
 const PRUNE_BATCH_ROWS = 2000
 const PURGE_BATCH_ROWS = 500
@@ -53,8 +53,9 @@ export class IndexUpdater {
   readonly #chain: Chain
   readonly #addresses: AddressTable
   readonly #changes: ChangeTable
-  readonly #elsewhere: OtherVrfIndex
-  readonly #regions: RegionBits
+  readonly #otherVrfs: OtherVrfIndex
+  /** A bitmap of which 10.X.Y.0/24 networks are regions. */
+  readonly #regionBits: RegionBits
   readonly #progressRow: ProgressRow
   readonly #deletedNetworks: {
     readonly add: (id: number) => void
@@ -68,8 +69,8 @@ export class IndexUpdater {
     this.#chain = new Chain(state)
     this.#addresses = new AddressTable(db)
     this.#changes = new ChangeTable(db, rows)
-    this.#elsewhere = elsewhere
-    this.#regions = new RegionBits(db)
+    this.#otherVrfs = elsewhere
+    this.#regionBits = new RegionBits(db)
     this.#progressRow = new ProgressRow(db)
     this.#progress = this.#progressRow.read()
     const add = db.prepare<[number]>('INSERT OR IGNORE INTO gone VALUES (?)')
@@ -147,7 +148,7 @@ export class IndexUpdater {
       case 'words':
         return this.#paged(progress, after => this.#addresses.addWords(after, PAGE_ROWS))
       case 'indexes':
-        return this.#paged(progress, after => this.#addIndex(after))
+        return this.#paged(progress, createdCount => this.#createSqlIndex(createdCount))
       case 'changes':
         return this.#indexChanges(progress)
     }
@@ -170,15 +171,16 @@ export class IndexUpdater {
     return { ...progress, cursor }
   }
 
+  /** @returns the last occupant's allocation or reservation id (`ref`); null if there are none */
   #addAll(occupants: readonly IndexedOccupant[]): number | null {
     for (const occupant of occupants)
-      (occupant.vrfId === DEFAULT_VRF ? this.#addresses : this.#elsewhere).add(occupant)
+      (occupant.vrfId === DEFAULT_VRF ? this.#addresses : this.#otherVrfs).add(occupant)
     return occupants.at(-1)?.ref ?? null
   }
 
   #addNetworks(afterId: number): number | null {
     const networks = this.#rows.networks(afterId, PAGE_ROWS)
-    this.#regions.write(new Map(networks.flatMap(regionEntry)))
+    this.#regionBits.write(new Map(networks.flatMap(regionEntry)))
     for (const network of networks) {
       const gateway = this.#rows.gateway(network)
       if (gateway !== null) this.#addresses.add(gateway)
@@ -186,11 +188,11 @@ export class IndexUpdater {
     return networks.at(-1)?.id ?? null
   }
 
-  #addIndex(after: number): number | null {
-    const index = OCCUPANT_INDEXES[after]
+  #createSqlIndex(createdCount: number): number | null {
+    const index = OCCUPANT_INDEXES[createdCount]
     if (index === undefined) return null
     this.#db.exec(index)
-    return after + 1
+    return createdCount + 1
   }
 
   #indexChanges(progress: Progress): Progress {
@@ -216,7 +218,7 @@ export class IndexUpdater {
     }
     const claims = [...allocations].map(id => ({ id, claim: this.#rows.claim(id) }))
     for (const { claim } of claims) if (claim !== null) networks.add(claim.networkId)
-    // The word index batches ascending ids; a smaller id makes it start a new segment.
+    // Sort by address, which is the order of the full-text index's row ids. SQLite batches rows only while ids ascend.
     claims.sort((a, b) => compare(a.claim?.first ?? -1n, b.claim?.first ?? -1n))
     for (const { id, claim } of claims) this.#replace(KIND_ALLOCATION, id, claim)
     for (const id of networks) {
@@ -231,13 +233,13 @@ export class IndexUpdater {
     for (const network of currentNetworks) {
       for (const [key] of network === null ? [] : regionEntry(network)) regions.set(key, true)
     }
-    this.#regions.write(regions)
+    this.#regionBits.write(regions)
   }
 
   #replace(kind: number, id: number, occupant: IndexedOccupant | null): void {
     const isInDefaultVrf = occupant?.vrfId === DEFAULT_VRF
     this.#addresses.replace(kind, id, isInDefaultVrf ? occupant : null)
-    this.#elsewhere.replace(kind, id, isInDefaultVrf ? null : occupant)
+    this.#otherVrfs.replace(kind, id, isInDefaultVrf ? null : occupant)
   }
 
   /** @returns whether all changes pruned from history are now gone from the index too */
@@ -250,7 +252,7 @@ export class IndexUpdater {
     return true
   }
 
-  /** @returns whether there is more */
+  /** Removes one batch of a deleted network's occupants from the index. @returns whether more may remain */
   #purgeDeletedNetwork(): boolean {
     const [id] = this.#deletedNetworks.list()
     if (id === undefined) return false
@@ -285,16 +287,17 @@ class TouchedEntities {
   readonly reservations = new Set<number>()
   readonly networks = new Set<number>()
   readonly deleted = new Set<number>()
-  /** Region keys by network id, for networks whose CIDR could be a region. */
+  /** `RegionBits` keys by network id, for networks whose CIDR could be a region. */
   readonly regionKeys = new Map<number, number>()
-  readonly #rowsFrom: number
+  /** The history's position when the row scan began. */
+  readonly #scanStartPosition: number
 
-  constructor(rowsFrom: number) {
-    this.#rowsFrom = rowsFrom
+  constructor(scanStartPosition: number) {
+    this.#scanStartPosition = scanStartPosition
   }
 
   add(position: number, { action, entity, entityId, before, after }: Change): void {
-    if (position <= this.#rowsFrom) return
+    if (position <= this.#scanStartPosition) return
     if (entity === 'network') {
       this.networks.add(entityId)
       const key = regionKeyOf(after ?? before)

@@ -1,4 +1,5 @@
-// Queries for comment counts and host names. In the SQL, status 0 is a live allocation and kind 2 is a block.
+// The queries that the ledger's rules for regions and hosts need: a resource's comment count and a network's hostnames.
+// In the SQL, status 0 is a live allocation and kind 2 is a block.
 import { type Comment, type HostName, type RegionRows, resourceTypes } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordReader } from '../records/record-table.js'

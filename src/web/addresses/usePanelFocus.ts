@@ -1,11 +1,11 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react'
 
 /**
- * Focuses the panel when it is opened from the grid by keyboard, and refocuses the cell when it closes.
+ * Focuses the address panel when it is opened by keyboard from a grid cell, and refocuses that cell when it closes.
  * The panel also takes focus when a focused button disappears because the allocation or edit mode changed.
  */
 export function usePanelFocus(
-  allocation: string | undefined,
+  allocationId: string | undefined,
   isEditing: boolean,
 ): RefObject<HTMLElement | null> {
   const panelRef = useRef<HTMLElement>(null)
@@ -23,6 +23,6 @@ export function usePanelFocus(
     if (!isFirstRender.current && document.activeElement === document.body)
       panelRef.current?.focus({ preventScroll: true })
     isFirstRender.current = false
-  }, [allocation, isEditing])
+  }, [allocationId, isEditing])
   return panelRef
 }

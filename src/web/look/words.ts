@@ -106,11 +106,11 @@ const RELATIVE_DAYS_MAX = 14
 export function formatRelativeTime(time: string): string {
   const offsetMs = Date.parse(time) - now()
   // Use the largest unit that fits at least one and a half times.
-  const [unit, size] = units.find(([, length]) => Math.abs(offsetMs) >= 1.5 * length) ?? units[2]
-  if (unit === 'day' && Math.abs(offsetMs) > RELATIVE_DAYS_MAX * size)
+  const [unit, unitMs] = units.find(([, length]) => Math.abs(offsetMs) >= 1.5 * length) ?? units[2]
+  if (unit === 'day' && Math.abs(offsetMs) > RELATIVE_DAYS_MAX * unitMs)
     return formatDay(new Date(time))
   const format = new Intl.RelativeTimeFormat(locale(), { style: 'short', numeric: 'auto' })
-  const amount = Math.round(offsetMs / size)
+  const amount = Math.round(offsetMs / unitMs)
   // Zero seconds reads "now"; zero minutes would read "this minute".
   return format.format(amount, amount === 0 ? 'second' : unit)
 }

@@ -17,7 +17,10 @@ export const clearSelection = (): void => selection.set(emptySelection)
 /** The last row toggled, which is where a Shift-click range starts. */
 let lastToggled: string | undefined
 
-/** @param order all row ids, passed only for a Shift-click */
+/**
+ * Toggles one row or, for a Shift-click, selects all rows from the last one toggled.
+ * @param order all row ids in display order, passed only for a Shift-click
+ */
 export function toggle(kind: Kind, id: string, order?: readonly string[]): void {
   const before = selection.get()
   const ids = new Set(before.kind === kind ? before.ids : [])

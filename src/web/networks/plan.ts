@@ -1,4 +1,5 @@
-// Lays out child networks to scale on a 16×16 grid.
+// Lays out child networks to scale on a 16×16 grid, like a floor plan. A `Branch` is a network with its children, and
+// a `Gap` is a free range between them. Every `end` is exclusive.
 import { blockAt, formatAddress, sizeOf, type Version } from './cidr'
 import { type Branch, type Gap, gapsOf } from './tree'
 
@@ -12,7 +13,7 @@ type Area = {
   readonly rows: number
   readonly columns: number
 }
-/** One rectangle of the map. */
+/** One rectangle of the plan. */
 export type Part = Area &
   (
     | { readonly kind: 'network'; readonly branch: Branch }
@@ -38,16 +39,16 @@ export function planOf(branch: Branch): Part[] {
     return { key: `${first} ${length}`, ...position, rows, columns }
   }
   for (const child of branch.children) {
-    const { start: first, end: last } = child.network
-    if (last - first >= addressesPerCell)
-      parts.push({ kind: 'network', branch: child, ...areaOf(first, last - first) })
+    const { start: childStart, end: childEnd } = child.network
+    if (childEnd - childStart >= addressesPerCell)
+      parts.push({ kind: 'network', branch: child, ...areaOf(childStart, childEnd - childStart) })
     else {
-      const cell = first - ((first - start) % addressesPerCell)
-      smallNetworksByCell.set(cell, [...(smallNetworksByCell.get(cell) ?? []), child])
+      const cellStart = childStart - ((childStart - start) % addressesPerCell)
+      smallNetworksByCell.set(cellStart, [...(smallNetworksByCell.get(cellStart) ?? []), child])
     }
   }
-  for (const [cell, branches] of smallNetworksByCell)
-    parts.push({ kind: 'several', branches, ...areaOf(cell, addressesPerCell) })
+  for (const [cellStart, branches] of smallNetworksByCell)
+    parts.push({ kind: 'several', branches, ...areaOf(cellStart, addressesPerCell) })
   for (const gap of gapsOf(branch))
     for (const block of blocksIn(version, gap))
       if (block.end - block.start >= addressesPerCell)
@@ -58,9 +59,11 @@ export function planOf(branch: Branch): Part[] {
 /** Splits a free range into the largest possible aligned blocks. */
 function* blocksIn(version: Version, gap: Gap): Iterable<Gap> {
   for (let start = gap.start; start < gap.end; ) {
+    // The prefix length of the largest aligned block that begins at `start` and fits in the gap.
     const length = blockAt(version, start, gap.end)
     const end = start + sizeOf(version, length)
     const block = `${formatAddress(version, start)}/${length}`
+    // `fits` is how many blocks of this length fit in the range.
     yield { ...gap, start, end, length, block, fits: 1n }
     start = end
   }

@@ -1,4 +1,4 @@
-// The layout of the non-network pages: a summary sentence, a list, and a panel for the selected item.
+// The layout of the pages other than the network view: a headline, a list, and a panel for the selected item.
 import './parts.css'
 import { ActionIcon } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
@@ -14,12 +14,12 @@ type Props = {
   readonly children: ReactNode
 }
 
-export function SummaryPage({ title, headline: sentence, panel, children }: Props): ReactNode {
+export function SummaryPage({ title, headline, panel, children }: Props): ReactNode {
   return (
     <div className="sentence-page">
       <title>{`${title} · ipam`}</title>
       <div className="sentence-main">
-        <h1>{sentence}</h1>
+        <h1>{headline}</h1>
         {children}
       </div>
       {panel}

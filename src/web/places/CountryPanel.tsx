@@ -30,10 +30,10 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
   const { country_code: code, country: name, allocated_regions: regionCount } = country
   const [mayCreate, isAdmin] = [useMay('update'), useMay('admin')]
   const [isEditing, setEditing] = useState(false)
-  const key = [...countriesKey, code]
-  const regions = useData<Regions>(key, `ipam/regions?country_code=${code}&page_size=100`)
+  const queryKey = [...countriesKey, code]
+  const regions = useData<Regions>(queryKey, `ipam/regions?country_code=${code}&page_size=100`)
   const lastMonth = useData<Trends>(
-    [...key, 'month'],
+    [...queryKey, 'month'],
     `ipam/statistics/trends?country_code=${code}&resource_type=host`,
     regionCount > 0,
   )?.summary
@@ -81,26 +81,26 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
 
 /** Creates or reserves the next free region. */
 function NextRegion({ code }: { readonly code: string }): ReactNode {
-  const name = useRef<HTMLInputElement>(null)
-  const next = useData<Next>(
+  const nameInput = useRef<HTMLInputElement>(null)
+  const nextRegion = useData<Next>(
     [...countriesKey, code, 'next'],
     `ipam/regions/preview-next?country=${code}`,
   )
-  if (!next) return null
+  if (!nextRegion) return null
   const reserve = async (): Promise<void> => {
-    await reserveRegion(next, name.current?.value.trim() ?? '')
-    if (name.current) name.current.value = ''
+    await reserveRegion(nextRegion, nameInput.current?.value.trim() ?? '')
+    if (nameInput.current) nameInput.current.value = ''
   }
   return (
     <Form
-      button={t('takeValue', { value: next.cidr })}
+      button={t('takeValue', { value: nextRegion.cidr })}
       others={<ActionButton work={reserve}>{t('reserveIt')}</ActionButton>}
       send={async (readField, form) => {
         await createRegion(code, readField('region_name'))
         form.reset()
       }}
     >
-      <Field name="region_name" ref={name} label={t('newRegion')} required />
+      <Field name="region_name" ref={nameInput} label={t('newRegion')} required />
     </Form>
   )
 }

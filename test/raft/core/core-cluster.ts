@@ -40,6 +40,8 @@ export class CoreCluster {
       for (const node of this.nodes.values()) {
         if (!node.core.hasReady({ write: true, apply: true }) && node.write === null) continue
         quiet = false
+        // `take` applies committed entries and yields the messages to send now; `persist` finishes the pending disk
+        // write and yields the messages that waited for it.
         this.send(node.take().messages)
         this.send(node.persist())
       }

@@ -1,4 +1,7 @@
-// The commands of etcd-io/raft's interaction cases, carried out on our cores.
+// Runs the commands of etcd-io/raft's interaction tests ("cases") on our Raft cores. A `Directive` is one command of a
+// case: `words` are its positional arguments, `args` its key=value arguments, and `expected` is etcd's output.
+// `world.touched(node)` collects the messages that the node wants to send, and must follow every input to a core.
+// `world.onPurpose` records the deliberate differences from etcd that a case runs into.
 import type { MembershipChange, Message } from '../../../src/raft/core/index.js'
 import { bytesOf } from './core-cluster.js'
 import type { Directive } from './datadriven.js'
@@ -6,11 +9,14 @@ import { parseChange } from './etcd-cases.js'
 import { describeEntry, describeProgress, describeState } from './interaction-text.js'
 import { ELECTION_TICKS, type World, type WorldNode } from './interaction-world.js'
 
-/** A command's output to compare with etcd's; null if only its effects are compared. */
+/**
+ * A command's output to compare with etcd's; null if only its effects are compared. A command whose result disagrees
+ * with etcd's returns a line that says so, which fails the comparison.
+ */
 export type Printed = readonly string[] | null
 type Command = (world: World, directive: Directive) => Printed
 
-/** etcd's names of the messages that cases pick out. */
+/** Our message types by etcd's names, for `deliver-msgs type=...`. */
 const messageTypes: { readonly [name: string]: Message['type'] | undefined } = {
   MsgApp: 'append',
   MsgAppResp: 'append-response',
@@ -128,21 +134,21 @@ function ticks(world: World, words: readonly string[], count: number): null {
 function addNodes(world: World, { words, args }: Directive): null {
   const known = ['voters', 'learners', 'index', 'inflight', 'prevote', 'checkquorum']
   for (const key of args.keys()) {
-    const plain = words.includes(key) || key === 'async-storage-writes'
+    const isAllowed = words.includes(key) || key === 'async-storage-writes'
     if (key === 'step-down-on-removal') continue
-    if (!plain && !known.includes(key)) throw new Error(`add-nodes ${key} is not known here`)
+    if (!isAllowed && !known.includes(key)) throw new Error(`add-nodes ${key} is not known here`)
   }
   const numbers = (key: string): number[] => (args.get(key) ?? []).map(Number)
-  const on = (key: string): boolean => args.get(key)?.[0] === 'true'
+  const isOn = (key: string): boolean => args.get(key)?.[0] === 'true'
   const start = {
     index: numbers('index')[0] ?? 0,
     voters: numbers('voters'),
     learners: numbers('learners'),
   }
   world.add(Number(words[0]), start, {
-    preVote: on('prevote'),
-    checkQuorum: on('checkquorum'),
-    async: on('async-storage-writes'),
+    preVote: isOn('prevote'),
+    checkQuorum: isOn('checkquorum'),
+    async: isOn('async-storage-writes'),
     inflight: numbers('inflight')[0],
   })
   return null
@@ -179,15 +185,15 @@ function proposeConfChange(world: World, { words, args, input, expected }: Direc
 function forgetLeader(world: World, { words, expected }: Directive): Printed {
   const node = firstNode(world, words)
   const { role, leaderId } = node.status()
-  const forgets = role === 'follower' && leaderId !== 0
-  if (forgets) {
+  const weForget = role === 'follower' && leaderId !== 0
+  if (weForget) {
     node.forgottenLeader = leaderId
     world.onPurpose.note('forget-leader')
   }
-  const forgot = expected.some(line => line.includes('forgetting leader'))
-  return forgets === forgot
+  const etcdForgets = expected.some(line => line.includes('forgetting leader'))
+  return weForget === etcdForgets
     ? null
-    : [forgets ? 'a leader was forgotten' : 'no leader was forgotten']
+    : [weForget ? 'a leader was forgotten' : 'no leader was forgotten']
 }
 
 function transitionOf(word = 'auto'): MembershipChange['transition'] {

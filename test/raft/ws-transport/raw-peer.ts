@@ -10,6 +10,7 @@ import type { PeerPolicy } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
 import { HOST, identityOf, SECRET, type TestNode } from './link-support.js'
 
+/** What a handshake needs: the shared key, and a policy that accepts every peer (`judge` finds no objection). */
 function contextOf(nodeId: number) {
   const policy: PeerPolicy = {
     self: () => identityOf(nodeId),
@@ -21,7 +22,7 @@ function contextOf(nodeId: number) {
   return { key: deriveLinkKey(SECRET), policy }
 }
 
-function run(socket: WebSocket, handshake: Handshake): Promise<void> {
+function runHandshake(socket: WebSocket, handshake: Handshake): Promise<void> {
   return new Promise((resolve, reject) => {
     socket.on('error', reject)
     socket.on('message', (data: Buffer) => {
@@ -35,12 +36,12 @@ function run(socket: WebSocket, handshake: Handshake): Promise<void> {
   })
 }
 
-/** Dials `node` as node `nodeId` and comes back with the authenticated socket. */
+/** Dials `node` as node `nodeId` and returns the authenticated socket. */
 export async function dialRaw(t: Test, node: TestNode, nodeId: number): Promise<WebSocket> {
   const socket = new WebSocket(`ws://${HOST}:${node.port()}/`, { perMessageDeflate: false })
   t.teardown(() => socket.terminate())
   const target = { expected: node.nodeId, channel: 'messages' }
-  await run(socket, new DialerHandshake(contextOf(nodeId), target))
+  await runHandshake(socket, new DialerHandshake(contextOf(nodeId), target))
   return socket
 }
 
@@ -58,7 +59,7 @@ export async function listenRaw(
   server.on('connection', socket => {
     const handshake = new AcceptorHandshake(contextOf(nodeId))
     socket.send(handshake.challenge)
-    run(socket, handshake).then(
+    runHandshake(socket, handshake).then(
       () => onPeer(socket),
       () => socket.terminate(),
     )

@@ -6,8 +6,9 @@ import type { World } from '../world/world.js'
 
 export type Caller = Required<Pick<SubmitContext, 'origin' | 'principal'>>
 
+/** For commands that anyone may send, the fraction of callers that are signed in. */
 const SIGNED_IN_RATE = 0.35
-/** The fraction of anonymous callers for commands that require a user. */
+/** For commands that require a user, the fraction of callers that are anonymous anyway. */
 const ANONYMOUS_RATE = 0.1
 /** For users who were signed out at some point, the fraction of requests that still use the old token. */
 const STALE_RATE = 0.3
@@ -16,6 +17,7 @@ export function drawCaller({ random, pick, observer }: World, command: Command):
   const rate = requiresUser(command) ? 1 - ANONYMOUS_RATE : SIGNED_IN_RATE
   const user = random() < rate ? pick(observer.ledger.users) : undefined
   if (user === undefined) return anonymous(random() < 0.8 ? 'alice' : 'bob')
+  // A user's epoch starts at 1 and rises whenever all their sessions are ended. A token of an earlier epoch is invalid.
   const isStale = user.epoch > 1 && random() < STALE_RATE
   return signedIn(user, isStale ? user.epoch - 1 : user.epoch, permissionFor(command))
 }

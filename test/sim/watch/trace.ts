@@ -1,4 +1,4 @@
-// What happened in one simulated world, in words, in the order of virtual time.
+// A human-readable log of what happened in one simulated cluster (a "world"), ordered by virtual time.
 
 export type Trace = {
   /** @param who a node id, or the name of another actor */

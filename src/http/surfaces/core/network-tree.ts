@@ -16,6 +16,7 @@ const noUsage: Figures = { total: 0n, allocated: 0n, reserved: 0n, available: 0n
 
 type TreeContext = { readonly reads: Reads; readonly vrf: string; readonly figures: Figures }
 
+/** Each field is a pair: its schema, and a function that computes its value. */
 const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
   id: [networkId, ({ id }) => formatId.network(id)],
   cidr: [networkCidr, formatCidr],
@@ -63,8 +64,9 @@ export const networkTree = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { reads } = call.app.store
-    const { vrf: name } = query
-    const vrfs = name === undefined ? reads.vrfs() : [reads.vrfNamed(name) ?? notFound('VRF', name)]
+    const { vrf: vrfName } = query
+    const vrfs =
+      vrfName === undefined ? reads.vrfs() : [reads.vrfNamed(vrfName) ?? notFound('VRF', vrfName)]
     const rendered: string[] = []
     await visitInSlices(call, networksOf(reads, vrfs), ([vrf, network]) => {
       const figures = reads.figures(network.id) ?? noUsage

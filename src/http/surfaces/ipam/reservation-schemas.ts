@@ -20,6 +20,7 @@ const resourceType = Type.String({ enum: ['region', 'host'] })
 const status = Type.String({ enum: ['active', 'expired', 'converted'] })
 const zOctet = Type.Integer({ ...between(0, 255), nullable: true })
 
+/** A reservation in responses. Each field is a pair: its schema, and a function that computes its value. */
 export const Reservation = view<Row, Call>('IpamReservation', {
   reservation_id: [id, ({ uid }) => uid],
   user_id: [stringOrNull, ({ holderId }) => userIdText(holderId)],
@@ -96,6 +97,7 @@ export const Conversion = Type.Object(
   strict,
 )
 
+/** The response to a conversion, with the new region or host. */
 export const Converted = Type.Object(
   {
     resource_id: id,

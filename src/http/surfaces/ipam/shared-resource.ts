@@ -38,7 +38,10 @@ export const SharedData = Type.Object(
   { title: 'SharedData', additionalProperties: false },
 )
 
-/** Call `awaitRead` first. @returns null if the resource no longer exists */
+/**
+ * The public view of the shared resource. It reads local state, so call `call.awaitRead()` first.
+ * @returns null if the resource no longer exists
+ */
 export function presentShared(call: Call, { resourceType, resourceId }: Share): object | null {
   switch (resourceType) {
     case 'country':
@@ -55,6 +58,7 @@ function sharedCountry(call: Call, id: number): object | null {
   if (country === null) return null
   const { code, name, continent, xFirst, xLast } = country
   const totals = regionTotals(call)
+  // The totals are indexed by the X of 10.X.Y.0/24, and a country owns the range from `xFirst` to `xLast`.
   const sum = (countsByX: readonly number[]) =>
     countsByX.slice(xFirst, xLast + 1).reduce((left, right) => left + right, 0)
   const regions = sum(totals.regions)

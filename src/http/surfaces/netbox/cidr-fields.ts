@@ -41,6 +41,7 @@ export const interfaceField: Field<Interface> = {
   },
 }
 
+/** The read-only ("derived") field for the address family. */
 export const familyField = derived(
   Type.Object({ value: Type.Integer(), label: Type.String() }, { additionalProperties: false }),
 )
@@ -106,7 +107,10 @@ export function inTreeOrder(cidrs: readonly Cidr[]): readonly Cidr[] {
   return [...bySortKey.keys()].sort().map(key => bySortKey.get(key) as Cidr)
 }
 
-/** Compares parsed CIDRs, so notation does not matter. As in NetBox, invalid input or set host bits match nothing. */
+/**
+ * Compares parsed CIDRs, so notation does not matter. As in NetBox, a CIDR that is invalid or has host bits set matches
+ * nothing.
+ */
 export const prefixFilter: Filter<Network> = byPredicate(
   wanted => {
     const cidr = parseCidr(wanted)

@@ -2,7 +2,7 @@
 import type { CustomFieldChanges, CustomFields } from '../../../ledger/index.js'
 import { changedTags, tagValue } from './links.js'
 
-/** Tag values by key; null removes the tag, undefined leaves it unchanged. */
+/** The values of `key=value` tags, by key; null removes the tag, undefined leaves it unchanged. */
 type TagChanges = { readonly [key: string]: string | null | undefined }
 
 type TagInput = {
@@ -43,9 +43,9 @@ export function mergeBuiltInFields(
   customFields: CustomFieldChanges | undefined,
   values: { readonly [name: string]: CustomFields[string] | null | undefined },
 ): CustomFieldChanges | undefined {
-  const input = Object.entries(values).flatMap(([name, value]) =>
+  const builtInChanges = Object.entries(values).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, value === '' || value === false ? null : value]],
   )
-  if (customFields === undefined && input.length === 0) return undefined
-  return { ...customFields, ...Object.fromEntries(input) }
+  if (customFields === undefined && builtInChanges.length === 0) return undefined
+  return { ...customFields, ...Object.fromEntries(builtInChanges) }
 }

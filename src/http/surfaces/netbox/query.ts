@@ -28,6 +28,7 @@ export type ListQuery = {
 }
 
 export type FieldSelection = {
+  /** Whether to use NetBox's short form of each object. */
   readonly isBrief: boolean
   /** The fields to include; null for all. */
   readonly only: readonly string[] | null
@@ -72,10 +73,10 @@ const readConsistency = compileQuery(Type.Object(readParameters, { additionalPro
 export const reader: Reader = {
   query: search => {
     const parameters = [...new URLSearchParams(search)]
-    const levels = parameters.filter(([name]) => Object.hasOwn(readParameters, name))
-    return { ...readConsistency(String(new URLSearchParams(levels))), search }
+    const consistency = parameters.filter(([name]) => Object.hasOwn(readParameters, name))
+    return { ...readConsistency(String(new URLSearchParams(consistency))), search }
   },
-  body: sent => sent,
+  body: body => body,
 }
 
 /** Parses the raw query string that `reader` passed on. */
@@ -102,6 +103,7 @@ export function readList(parameters: URLSearchParams): ListQuery {
   }
 }
 
+/** Parses which fields the response should include. */
 export function readPart(parameters: URLSearchParams): FieldSelection {
   const only = lastValue(parameters, 'fields')
   return {
@@ -140,9 +142,10 @@ function wholeNumber(parameters: URLSearchParams, name: string): number | null {
   throw invalidBody({ [name]: ['A valid integer is required.'] })
 }
 
-/** For the OpenAPI document. */
+/** The query parameters of a list, for the OpenAPI document. */
 export function describedQuery(filters: TProperties) {
   return Type.Object({ ...listParameters, ...filters })
 }
 
+/** The field selection parameters, for the OpenAPI document. */
 export const describedPart = Type.Object(selectionParameters)

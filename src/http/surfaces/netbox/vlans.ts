@@ -1,5 +1,7 @@
 // /api/ipam/vlan-groups/ and /api/ipam/vlans/: pools of VLAN ids and their allocations ("claims"). VLANs without a
 // group go into a pool that this API does not list, one per site.
+// A "VID" is a VLAN's number, 1 to 4094, as opposed to its object id. A `link` field refers to another object, a
+// `derived` field is read-only, and the `shown…` functions render a value for responses.
 
 import { Type } from '@sinclair/typebox'
 import type { NumberClaim, NumberPool, SubnetFacet } from '../../../ledger/index.js'
@@ -40,7 +42,7 @@ const GROUPS_PATH = 'ipam/vlan-groups'
 const VLANS_PATH = 'ipam/vlans'
 
 /** A list of ranges, such as `[[1, 4094]]`. Only one range is supported. */
-const ranges: Field<readonly [number, number]> = {
+const vidRangesField: Field<readonly [number, number]> = {
   responseSchema: Type.Array(Type.Array(Type.Integer())),
   requestSchema: Type.Array(Type.Array(Type.Integer())),
   isRequired: false,
@@ -53,6 +55,7 @@ const ranges: Field<readonly [number, number]> = {
   },
 }
 
+/** Describes VLAN groups as a kind of NetBox object, from which `objectRoutes` makes the endpoints. */
 export const vlanGroupKind = poolObjects({
   kind: 'vlan',
   path: GROUPS_PATH,
@@ -61,7 +64,7 @@ export const vlanGroupKind = poolObjects({
   fields: {
     ...scopeFields,
     tenant: link('tenant'),
-    vid_ranges: ranges,
+    vid_ranges: vidRangesField,
     // Clients for NetBox before 4.2 send these instead of `vid_ranges`.
     min_vid: wholeNumber({ minimum: 1, maximum: VID_MAX }),
     max_vid: wholeNumber({ minimum: 1, maximum: VID_MAX }),
@@ -76,6 +79,7 @@ export const vlanGroupKind = poolObjects({
     scope_id: byNumber(({ details }, context) => shownScope(details?.tags ?? [], context).scope_id),
   },
   defaultRange: [1, VID_MAX],
+  // The first and last VID that the request asks for.
   rangeIn: input => {
     const { vid_ranges: range, min_vid: first, max_vid: last } = input
     if (range !== undefined) return range as [number, number]
@@ -157,6 +161,7 @@ export const vlanKind = numberObjects({
       l2vpn_termination: null,
     }
   },
+  // Picks the pool for a new VLAN: its group, or else the hidden pool of its site.
   placeOf: input => {
     const { vid, group: pool, site } = input
     const value = String(vid)
@@ -184,7 +189,10 @@ export function shownGroup(pool: NumberPool, context: Context) {
   return { id: pool.id, url, display: name, name, slug: slugOfPool(pool), description }
 }
 
-/** A prefix's VLAN. A network's own field holds only the VID, so the VLAN's object id goes in a custom field. */
+/**
+ * The `vlan` field of a prefix. It parses to the VLAN's claim and pool (`Numbered`). A network stores only the VID
+ * (`vlanId`), so the VLAN's object id goes in a custom field.
+ */
 export const vlanField: Field<Numbered | null> = {
   responseSchema: shownLinkSchema,
   requestSchema: linkRequestSchema,
@@ -211,12 +219,12 @@ export function shownVlan(subnet: SubnetFacet | null, context: Context) {
   const linked = numberWithId(Number(customFields.vlan ?? 0), 'vlan', context)
   if (linked?.claim.value === vlanId) return briefVlan(linked, context)
   const { reads } = context
-  const all = [...poolsOf('vlan', context)].flatMap(pool => {
+  const withSameVid = [...poolsOf('vlan', context)].flatMap(pool => {
     const claim = reads.numberAt(pool.id, vlanId)
     return claim === null ? [] : [numbered(claim, pool)]
   })
-  const [only] = all
-  return only === undefined || all.length > 1 ? null : briefVlan(only, context)
+  const [only] = withSameVid
+  return only === undefined || withSameVid.length > 1 ? null : briefVlan(only, context)
 }
 
 function briefVlan({ id, claim }: Numbered, context: Context) {

@@ -6,6 +6,7 @@ import { poolNameOf, poolNotFound } from '../../request/pool-names.js'
 import { RtrdValue } from './rtrd-schemas.js'
 
 export const RTRD_POOLS = '/api/v1/rtrd-pools'
+/** The OpenAPI tag of these routes. */
 export const RTRD_TAG = 'RT/RD pools'
 /** Pools of other kinds do not exist for `/rtrd-pools`. */
 export const RTRD_KINDS: readonly NumberKind[] = ['rt', 'rd']
@@ -19,8 +20,8 @@ export function findRtrdPool(call: Call): NumberPool {
 }
 
 /**
- * The pool name for a write. An unknown name is passed on to the state machine, as the request may be an idempotent
- * retry.
+ * The name of the pool that a write request targets. An unknown name is not refused here: the request may be an
+ * idempotent retry from before the pool was deleted, which the state machine answers with the original result.
  * @throws Refused if the pool is of another kind
  */
 export async function rtrdNameToWrite(call: Call): Promise<string> {
@@ -36,6 +37,7 @@ export async function rtrdNameToWrite(call: Call): Promise<string> {
   return name
 }
 
+/** The pool's allocated values, for a list inside a JSON object. The caller adds `head`, the JSON before the list. */
 export function valuesOf(call: Call, pool: NumberPool): Omit<InnerListSource<NumberClaim>, 'head'> {
   const { reads, scans } = call.app.store
   return {
