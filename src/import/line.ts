@@ -5,7 +5,7 @@ import type { Fields } from './rows.js'
 import { type Cell, type SheetRow, textOf } from './sheet.js'
 import { type Status, statusUnder } from './status-words.js'
 import { readVlan, type Vlan } from './vlan-cell.js'
-import { wordOf } from './words.js'
+import { normalizeWord } from './words.js'
 
 /** Other programs' names for the default VRF. */
 const defaultVrfNames: ReadonlySet<string> = new Set(['global', 'default'])
@@ -29,7 +29,7 @@ const mergeableMeanings: ReadonlySet<Meaning> = new Set([
 
 /** @returns null for the default VRF */
 export function vrfOf(name: string): string | null {
-  return name === '' || defaultVrfNames.has(wordOf(name)) ? null : name
+  return name === '' || defaultVrfNames.has(normalizeWord(name)) ? null : name
 }
 
 export class Columns {
@@ -114,7 +114,7 @@ export class Line {
 
   /** Whether the cell says yes, in any known language. */
   saysYes(meaning: Meaning): boolean {
-    return this.columns.has(meaning) && yesWords.has(wordOf(this.text(meaning)))
+    return this.columns.has(meaning) && yesWords.has(normalizeWord(this.text(meaning)))
   }
 
   /** The header matters: "yes" means free in a column titled "Free". */
@@ -138,16 +138,16 @@ export class Line {
   }
 }
 
-const htmlEntities: { readonly [name: string]: string } = {
-  amp: '&',
-  lt: '<',
-  gt: '>',
-  quot: '"',
-  '#039': "'",
-  '#39': "'",
-}
+const htmlEntities = new Map([
+  ['amp', '&'],
+  ['lt', '<'],
+  ['gt', '>'],
+  ['quot', '"'],
+  ['#039', "'"],
+  ['#39', "'"],
+])
 
 /** Decodes the HTML entities that phpIPAM writes. */
 export function unescaped(text: string): string {
-  return text.replace(/&(#?\w+);/g, (whole, name: string) => htmlEntities[name] ?? whole)
+  return text.replace(/&(#?\w+);/g, (whole, name: string) => htmlEntities.get(name) ?? whole)
 }

@@ -1,5 +1,6 @@
 // Tests importing the configurations, command output and inventories of other programs.
 import t from 'tap'
+import { unescaped } from '../../src/import/line.js'
 import { readFile } from './read.js'
 import { type Example, summaryOf } from './summary.js'
 
@@ -386,4 +387,10 @@ t.test('damaged YAML is refused with the cause', async t => {
     message: /YAML cannot be read.*line 3/,
   })
   t.throws(() => summaryOf('a: &a\n  b: *a'), { message: /YAML cannot be read/ })
+})
+
+t.test('a word that is also a property of every JavaScript object is plain text', async t => {
+  const file = 'header-network,address*,netmask*\nnetwork,10.1.0.0,255.255.255.0\n__proto__,a,b\n'
+  t.same(summaryOf(file)[0], 'network 10.1.0.0/24')
+  t.equal(unescaped('&constructor; &amp;'), '&constructor; &')
 })

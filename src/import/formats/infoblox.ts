@@ -6,8 +6,8 @@ import { readMac } from '../mac-cell.js'
 import type { Rows } from '../rows.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { readVlan } from '../vlan-cell.js'
-import { isTotal, wordOf } from '../words.js'
-import { headOf, type TableFormat } from './format.js'
+import { isTotal, normalizeWord } from '../words.js'
+import { findHeaderRow, type TableFormat } from './format.js'
 
 type Fields = ReadonlyMap<string, string>
 type Reader = (fields: Fields, row: number, rows: Rows) => void
@@ -16,23 +16,23 @@ const isHeaderRow = ({ cells }: SheetRow) => /^header[-_ ]/i.test(textOf(cells[0
 
 export const infoblox: TableFormat = {
   kind: 'infoblox',
-  recognizes: lines => headOf(lines, isHeaderRow) !== null,
+  recognizes: lines => findHeaderRow(lines, isHeaderRow) !== null,
   read(lines, rows) {
-    const firstHeaderRow = headOf(lines, isHeaderRow)?.row ?? 0
+    const firstHeaderRow = findHeaderRow(lines, isHeaderRow)?.row ?? 0
     const columnsByKind = new Map<string, string[]>()
     const unknownKindCounts = new Map<string, number>()
     for (const { row, cells } of lines) {
       if (row < firstHeaderRow) continue
       const [word = '', ...texts] = cells.map(textOf)
-      const kind = wordOf(word).replace(/^header[_ ]/, 'header-')
+      const kind = normalizeWord(word).replace(/^header[_ ]/, 'header-')
       if (kind.startsWith('header-')) {
         columnsByKind.set(
           kind.slice('header-'.length),
-          texts.map(text => wordOf(text).replace(/\*$/, '').replaceAll(' ', '_')),
+          texts.map(text => normalizeWord(text).replace(/\*$/, '').replaceAll(' ', '_')),
         )
         continue
       }
-      const read = readers[kind]
+      const read = Object.hasOwn(readers, kind) ? readers[kind] : undefined
       if (read === undefined) {
         if (kind !== '' && !isTotal(kind))
           unknownKindCounts.set(kind, (unknownKindCounts.get(kind) ?? 0) + 1)
