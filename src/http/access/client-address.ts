@@ -17,5 +17,5 @@ export function comesThroughProxy({ app, request }: Call): boolean {
 
 /** ::ffff:10.0.0.1 becomes 10.0.0.1 (RFC 4291, 2.5.5.2). */
 function unmapped(address: string | null): string | null {
-  return address?.startsWith('::ffff:') ? address.slice('::ffff:'.length) : address
+  return address?.replace(/^::ffff:(?=\d+\.)/, '') ?? null
 }
