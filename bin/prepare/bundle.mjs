@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, dirname, join, relative, sep } from 'node:path'
-import { translator } from './packages.mjs'
+import { esbuildPackage } from './packages.mjs'
 import { root } from './steps.mjs'
 
 const require = createRequire(join(root, 'package.json'))
@@ -94,8 +94,8 @@ export async function bundle() {
     { ...parts, entryPoints: { node: 'src/node/index.ts' }, plugins: [expressRouterOnly] },
     { ...modules, entryPoints: ['bin/cluster.ts', ...workerSources('src')], splitting: true },
   ]
-  // `translator()` returns the package name under which esbuild is installed.
-  const results = await Promise.all(builds.map(options => require(translator()).build(options)))
+  // `esbuildPackage()` returns the package name under which esbuild is installed.
+  const results = await Promise.all(builds.map(options => require(esbuildPackage()).build(options)))
   const files = which => results.flatMap(({ metafile }) => Object.keys(metafile[which]))
   const written = new Set(files('outputs').map(path => join(root, path)))
   for (const folder of [bin, target])

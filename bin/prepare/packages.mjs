@@ -9,7 +9,7 @@ import { root } from './steps.mjs'
 const ESBUILD_ALIAS = 'ipam-translator'
 
 /** The name under which esbuild is installed, or null if it is missing. */
-export function translator() {
+export function esbuildPackage() {
   return (
     [ESBUILD_ALIAS, 'esbuild'].find(name => existsSync(join(root, 'node_modules', name))) ?? null
   )
@@ -28,9 +28,10 @@ export async function installPackages(steps, purpose) {
   const isLockCurrent =
     isDeepStrictEqual(manifest.dependencies, lock?.packages[''].dependencies) &&
     isDeepStrictEqual(manifest.devDependencies, lock?.packages[''].devDependencies)
-  if (isLockCurrent && translator() !== null && isComplete(lock, installed, forDevelopers)) return
+  if (isLockCurrent && esbuildPackage() !== null && isComplete(lock, installed, forDevelopers))
+    return
   // Called from `npm install`, which has just installed the packages.
-  if (purpose === 'package' && translator() !== null) return
+  if (purpose === 'package' && esbuildPackage() !== null) return
 
   const installArgs = packageSelection(forDevelopers)
   await steps.during('installing packages', () => npmInstall(steps, isLockCurrent, installArgs))

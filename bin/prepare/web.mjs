@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, relative } from 'node:path'
-import { runNpm, translator } from './packages.mjs'
+import { esbuildPackage, runNpm } from './packages.mjs'
 import { root } from './steps.mjs'
 
 const require = createRequire(join(root, 'package.json'))
@@ -76,8 +76,8 @@ function isCurrent() {
 async function bundle() {
   const startedAt = Date.now()
   rmSync(stagingDirectory, { recursive: true, force: true })
-  // `translator()` is the package name under which esbuild is installed.
-  const { metafile } = await require(translator()).build({
+  // `esbuildPackage()` is the package name under which esbuild is installed.
+  const { metafile } = await require(esbuildPackage()).build({
     absWorkingDir: source,
     entryPoints: ['main.tsx'],
     outdir: stagingDirectory,

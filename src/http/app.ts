@@ -19,7 +19,7 @@ import type {
   ListenDependencies,
   RaftView,
   ReadinessCheck,
-  TrialsView,
+  TestSender,
 } from './ports.js'
 import type { RenderChange } from './watch/change-feed.js'
 import { WatchHub } from './watch/watch-hub.js'
@@ -37,7 +37,7 @@ export class App {
   readonly cluster: ClusterFacts
   readonly checks: readonly ReadinessCheck[]
   /** Sends test webhooks and test mails. */
-  readonly testSender: TrialsView
+  readonly testSender: TestSender
   readonly log: HttpLog
   readonly clock: HttpClock
   readonly identity: IdentityTools
@@ -66,7 +66,7 @@ export class App {
   /** Remembers the pages sent to each client, so that paging stays stable while a list changes. */
   readonly pageWalks = new PageWalks()
   /** Number of import files being parsed right now. */
-  importsRead = 0
+  importsBeingParsed = 0
   /** Number of lists being streamed. */
   lists = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */

@@ -1,18 +1,18 @@
-// HTTP metrics. A `Tally` is one series of a histogram: the counts for one set of labels. Each route caches its series,
+// HTTP metrics. A `HistogramSeries` is one series of a histogram: the counts for one set of labels. Each route caches its series,
 // which avoids a label lookup per request.
 import { Counter, Gauge, type Metric, type Registry } from 'prom-client'
-import { type Tally, TallyHistogram } from '../lib/index.js'
+import { type HistogramSeries, TallyHistogram } from '../lib/index.js'
 
 const SECONDS_BUCKETS = [
   0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
 ]
 
 /** The histogram series of one route, by HTTP status. */
-export type RouteMetrics = Map<number, Tally>
+export type RouteMetrics = Map<number, HistogramSeries>
 
 export class HttpMetrics {
   readonly #requestSeconds: TallyHistogram
-  readonly #unrouted = new Map<string, Tally>()
+  readonly #unrouted = new Map<string, HistogramSeries>()
   readonly connections: Gauge
   readonly connectionsDropped: Counter
   readonly watchers: Gauge

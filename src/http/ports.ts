@@ -111,7 +111,7 @@ export type ListenDependencies = {
 }
 
 /** Sends a test webhook or email and reports the result. */
-export type TrialsView = {
+export type TestSender = {
   /**
    * @param webhook its `secret` is encrypted
    * @returns the outcome; `error` is null if the receiver accepted the event
@@ -137,7 +137,7 @@ export type HttpDependencies = {
   readonly store: StoreView
   readonly raft: RaftView
   readonly cluster: ClusterFacts
-  readonly testSender: TrialsView
+  readonly testSender: TestSender
   /** Readiness checks. The first one that fails is reported as the reason. */
   readonly checks: readonly ReadinessCheck[]
   readonly identity: IdentityTools

@@ -1,6 +1,6 @@
 // Parses dates and times as written by people, spreadsheets and DHCP servers.
 import { type Cell, textOf } from './sheet.js'
-import { wordOf } from './words.js'
+import { normalizeWord } from './words.js'
 
 /** Whether `5/4/2026` is 5 April or 4 May. */
 export const dayOrders = ['day-first', 'month-first'] as const
@@ -31,7 +31,7 @@ export function readMoment(cell: Cell | undefined, order: DayOrder | null): Mome
   if (cell instanceof Date) return { ms: cell.getTime() + (isMidnight(cell) ? DAY_MS : 0) }
   // Chinese and Japanese dates, such as 2026年4月5日.
   const text = textOf(cell).replace(/年|月/g, '-').replace(/日/g, '')
-  if (NEVER.test(wordOf(text))) return { ms: null }
+  if (NEVER.test(normalizeWord(text))) return { ms: null }
   const fault = { fault: `'${text.slice(0, 60)}' is not a date` }
   const withMonthName = DATE_WITH_MONTH_NAME.exec(text)
   if (withMonthName !== null) {
@@ -114,7 +114,7 @@ function momentOf({ year, month, day }: Day, timeMs: number): Moment | null {
 }
 
 function monthOf(name: string): number {
-  const word = wordOf(name)
+  const word = normalizeWord(name)
   return months.findIndex(names => names.some(start => word.startsWith(start))) + 1
 }
 

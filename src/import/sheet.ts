@@ -1,5 +1,5 @@
 // The sheet and cell model shared by all tabular formats.
-import { wordOf } from './words.js'
+import { normalizeWord } from './words.js'
 
 /** Numbers and dates come from workbooks. In an address column they mean the spreadsheet mangled the value. */
 export type Cell = string | number | Date | null
@@ -16,7 +16,7 @@ export type SheetRow = {
   readonly above?: ReadonlyMap<number, Cell> | null
 }
 
-/** Placeholders that mean "empty", in several languages, as `wordOf` normalizes them: lower case, no final dot. */
+/** Placeholders that mean "empty", in several languages, as `normalizeWord` normalizes them: lower case, no final dot. */
 const placeholders: ReadonlySet<string> = new Set(
   ' na n/a n.a #n/a [n/a] [n/s] none null nil undefined <empty> k.a n.v kein keine aucun aucune ninguno ninguna nessuno 无 ?'.split(
     ' ',
@@ -28,7 +28,7 @@ const PLACEHOLDER_CHARACTERS_MAX = 12
 /** Whether the text is a placeholder for "empty", such as `-` or `n/a`. */
 export function isNothing(text: string): boolean {
   if (text.length > PLACEHOLDER_CHARACTERS_MAX) return false
-  return /^[-–—_=:]*$/.test(text) || placeholders.has(wordOf(text))
+  return /^[-–—_=:]*$/.test(text) || placeholders.has(normalizeWord(text))
 }
 
 /** Non-breaking and zero-width spaces. */

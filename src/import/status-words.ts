@@ -1,5 +1,5 @@
-// Known words for an address's status; add new synonyms here. `wordOf` normalizes a cell's text: `Free.` → `free`.
-import { wordOf } from './words.js'
+// Known words for an address's status; add new synonyms here. `normalizeWord` normalizes a cell's text: `Free.` → `free`.
+import { normalizeWord } from './words.js'
 
 export type Status =
   | 'used'
@@ -43,7 +43,7 @@ const DECORATED_WORD = /^[-–*<([ ]{0,5}(\p{L}[\p{L} ]{0,14}?)[-–*>)\].! ]{0,
 export function placeholderOf(text: string): 'free' | 'reserved' | null {
   const word = DECORATED_WORD.exec(text)?.[1]
   const status =
-    word === undefined || yesNoWords.has(wordOf(word)) || wordOf(word) === 'open'
+    word === undefined || yesNoWords.has(normalizeWord(word)) || normalizeWord(word) === 'open'
       ? null
       : statusOf(word)
   return status === 'free' || status === 'reserved' ? status : null
@@ -52,12 +52,13 @@ export function placeholderOf(text: string): 'free' | 'reserved' | null {
 /** The status of a cell in the column with this header. Under a header such as "Free", yes means free and no used. */
 export function statusUnder(header: string, text: string): Status | null {
   const status = statusOf(text)
-  if (!yesNoWords.has(wordOf(text)) || statusOf(header.replace('?', '')) !== 'free') return status
+  if (!yesNoWords.has(normalizeWord(text)) || statusOf(header.replace('?', '')) !== 'free')
+    return status
   return status === 'free' ? 'used' : 'free'
 }
 
 /** @returns null for an unrecognized word */
 export function statusOf(text: string): Status | null {
-  const word = wordOf(text)
+  const word = normalizeWord(text)
   return statuses.get(word) ?? statuses.get(word.replace(/[-_]/g, ' ')) ?? null
 }

@@ -5,7 +5,7 @@ const DOT = 46
 const EXCLAMATION_MARK = 33
 
 /** `Free.`, `FREE` and `ｆｒｅｅ` all become `free`. */
-export function wordOf(text: string): string {
+export function normalizeWord(text: string): string {
   const word = (ASCII.test(text) ? text : text.normalize('NFKC')).trim().toLowerCase()
   const last = word.charCodeAt(word.length - 1)
   return last === DOT || last === EXCLAMATION_MARK ? word.replace(/[.!]+$/, '') : word
@@ -19,5 +19,5 @@ const totals: ReadonlySet<string> = new Set(
 )
 
 export function isTotal(text: string): boolean {
-  return totals.has(wordOf(text).replace(/\s*:$/, ''))
+  return totals.has(normalizeWord(text).replace(/\s*:$/, ''))
 }

@@ -45,7 +45,7 @@ import { RegionView } from './regions/region-view.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
 import { decide } from './rules/decide.js'
 import { type PastSearch, searchPast } from './rules/past.js'
-import { freeBlock } from './rules/placement.js'
+import { findFreeBlock } from './rules/placement.js'
 import { refusePrincipal } from './rules/principal.js'
 import { Sessions } from './sessions.js'
 import { UndoList } from './undo-list.js'
@@ -309,7 +309,7 @@ export class Ledger {
     const node = this.state.space.node(networkId)
     if (node === null || prefixLength < node.network.prefixLength) return null
     if (prefixLength > addressBits(node.network.family)) return null
-    const block = freeBlock(node, prefixLength) // Finds a free block; changes nothing.
+    const block = findFreeBlock(node, prefixLength) // Finds a free block; changes nothing.
     return block && { family: node.network.family, first: block.first, prefixLength }
   }
 

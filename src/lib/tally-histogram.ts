@@ -10,7 +10,7 @@ type Sample = {
 }
 
 /** One series of a histogram: the bucket counts, sum and count for one set of labels. */
-export class Tally {
+export class HistogramSeries {
   readonly labels: Labels
   readonly #bounds: readonly number[]
   /** One count per bound, plus a final overflow bucket. */
@@ -58,7 +58,7 @@ export class TallyHistogram {
   readonly type = 'histogram'
   readonly aggregator = 'sum'
   readonly #bounds: readonly number[]
-  readonly #tallies: Tally[] = []
+  readonly #tallies: HistogramSeries[] = []
 
   /** @param bounds upper bounds of the buckets, ascending */
   constructor(options: {
@@ -71,13 +71,13 @@ export class TallyHistogram {
     this.#bounds = options.bounds
   }
 
-  get tallies(): readonly Tally[] {
+  get tallies(): readonly HistogramSeries[] {
     return this.#tallies
   }
 
   /** Adds a series. It does not look for one with the same labels, so call it once and keep the result. */
-  add(labels: Labels): Tally {
-    const tally = new Tally(labels, this.#bounds)
+  add(labels: Labels): HistogramSeries {
+    const tally = new HistogramSeries(labels, this.#bounds)
     this.#tallies.push(tally)
     return tally
   }

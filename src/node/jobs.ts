@@ -24,11 +24,11 @@ import {
 import { type ClusterTime, UNCORRECTED_TIME } from '../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../raft/index.js'
 import { watchForReset } from './admin-reset.js'
+import { mailerFactory, webhookTransportFactory } from './delivery-transports.js'
 import { firstPasswordOf } from './identity.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from './node-metrics.js'
 import type { Opened, RunningMember } from './opened.js'
 import { SecretsToSeal } from './secret-to-seal.js'
-import { mailerFactory, webhookTransportFactory } from './ways-out.js'
 
 /** Old signing keys and failed logins are kept this much longer, as clocks and options may differ between nodes. */
 const SLACK_MS = 5 * 60_000

@@ -6,6 +6,7 @@ import { createLogger, createRegistry } from '../observe/index.js'
 import { type BootstrapMember, type Log, systemClock, WsTransport } from '../raft/index.js'
 import { NodeCertificates } from './certificate-files.js'
 import { Closing } from './closing.js'
+import { createTestDeliveries } from './delivery-transports.js'
 import { handOver } from './hand-over.js'
 import { checkFirstPassword, firstPasswordOf, openIdentity } from './identity.js'
 import { startJobs } from './jobs.js'
@@ -22,7 +23,6 @@ import type { NodeEnvironment, Opened, RunningMember } from './opened.js'
 import { httpOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
 import { startMember } from './running-member.js'
-import { createTestDeliveries } from './ways-out.js'
 
 export type IpamNode = {
   /** The first HTTP address, with the port that the system chose. */

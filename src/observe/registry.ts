@@ -1,6 +1,6 @@
 // The process's prom-client registry. It starts with Node's default metrics, and each module adds its own.
 import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from 'prom-client'
-import { type Tally, TallyHistogram } from '../lib/index.js'
+import { type HistogramSeries, TallyHistogram } from '../lib/index.js'
 
 /** Bucket bounds in seconds for things that take from 50 µs to seconds. */
 export const secondsBuckets = [
@@ -71,13 +71,13 @@ export function addLabelledCounter(
   })
 }
 
-/** Adds a histogram without labels. Returns its only series (a `Tally`), on which to observe values. */
+/** Adds a histogram without labels. Returns its only series (a `HistogramSeries`), on which to observe values. */
 export function addHistogram(
   registry: Registry,
   name: string,
   help: string,
   bounds: readonly number[],
-): Tally {
+): HistogramSeries {
   const histogram = new TallyHistogram({ name, help, bounds })
   registry.registerMetric(histogram as unknown as Metric)
   return histogram.add({})

@@ -74,7 +74,7 @@ export function formatHistory({ networks, operations }: History): string {
 /** @throws if the text is not an IP address */
 export function addressOf(text: string): bigint {
   const parsed = parseAddress(text)
-  if (parsed === null) throw new Error(`${text} is not a valid URL`)
+  if (parsed === null) throw new Error(`${text} is not an IP address`)
   return parsed.value
 }
 

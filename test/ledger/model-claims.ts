@@ -313,11 +313,11 @@ export class ModelClaims {
     if (prefixLength < network.prefixLength) {
       refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
     }
-    return this.freeBlock(network, prefixLength) ?? this.noBlock(network, wanted)
+    return this.findFreeBlock(network, prefixLength) ?? this.noBlock(network, wanted)
   }
 
   /** Finds the free aligned block that the pool's strategy picks, or the lowest one if the network has no pool. */
-  freeBlock(network: Network, prefixLength: number): Place | null {
+  findFreeBlock(network: Network, prefixLength: number): Place | null {
     const size = 1n << BigInt(addressBits(network.family) - prefixLength)
     const first = chooseBlock(this.space, network, size)
     return first === null ? null : { first, last: first + size - 1n, kind: 'block', prefixLength }

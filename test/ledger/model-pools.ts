@@ -125,8 +125,8 @@ export class ModelPools {
       refuse({ code: 'invalid', field: 'prefix_length', value: `${prefixLength}`, reason })
     }
     checkMayAllocate(this.claims.space, network)
-    // `freeBlock` finds a free block; it does not release anything.
-    const place = this.claims.freeBlock(network, prefixLength)
+    // `findFreeBlock` finds a free block; it does not release anything.
+    const place = this.claims.findFreeBlock(network, prefixLength)
     if (place === null) {
       const free = String(this.figures(network).available)
       const wanted = `/${prefixLength}`

@@ -48,8 +48,8 @@ t.test('clients do not get stuck on nodes that are not members', async t => {
   await world.begin()
   const nonMember = world.node(4)
   await nonMember.start()
-  // `pickAsked` picks a random node for a client's next request.
-  const pickedIds = () => new Set(Array.from({ length: 100 }, () => world.pickAsked()?.nodeId))
+  // `pickNode` picks a random node for a client's next request.
+  const pickedIds = () => new Set(Array.from({ length: 100 }, () => world.pickNode()?.nodeId))
   await t.rejects(
     nonMember.submit(createNetwork('10.2.0.0/24')),
     { code: 'waiting', outcome: 'known' },

@@ -177,7 +177,7 @@ export class Simulation {
           return world.networkId
         },
         random: world.random,
-        pick: world.pickAsked,
+        pick: world.pickNode,
         report: world.findings.report,
         claims: this.#claims,
         onBegin: world.claims.begins,

@@ -6,7 +6,7 @@ type Paths = { readonly [path: string]: { readonly [method: string]: unknown } }
 /** The console's own files, which are not part of the API. */
 const CONSOLE_FILES = /^\/ui\//
 
-export class AskedEndpoints {
+export class CalledEndpoints {
   readonly #requested = new Set<string>()
 
   /** Records the requests that this browser context makes from now on. */

@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core'
 import t from 'tap'
 import { findingsOf } from './axe.js'
-import { AskedEndpoints } from './endpoints.js'
+import { CalledEndpoints } from './endpoints.js'
 import { unreachedIn } from './keys.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
@@ -45,7 +45,7 @@ t.test('all pages other than the network pages', { skip: noBrowser }, async t =>
   const { share_token } = await world.post('ipam/shares', share)
   const allPaths = [...paths, `places/DE/${region_id}`, `shared/${share_token}`]
   // Records the endpoints that the pages call.
-  const endpoints = new AskedEndpoints()
+  const endpoints = new CalledEndpoints()
   for (const colorScheme of ['light', 'dark']) {
     await t.test(`axe finds no serious violations, ${colorScheme}`, async t => {
       const page = await world.openAs(t, 'admin', 'pools', { colorScheme })

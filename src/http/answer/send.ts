@@ -23,7 +23,7 @@ export function sendText(
 ): void {
   const { response } = call
   if (response.headersSent || response.destroyed) return
-  const allHeaders = headOf(
+  const allHeaders = commonHeaders(
     call,
     fixedHeaders,
     headers?.includes('Cache-Control') ? null : 'no-cache',
@@ -39,7 +39,7 @@ export function sendText(
 }
 
 /** Headers common to all responses, as a flat name/value list. @param cacheControl null if the caller sets it itself */
-export function headOf(
+export function commonHeaders(
   call: Call,
   fixedHeaders = call.app.fixedHeaders,
   cacheControl: string | null = 'no-cache',

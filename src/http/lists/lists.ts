@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox'
 import type { CountedSlice } from '../../store/index.js'
 import { ApiError, invalid } from '../answer/api-error.js'
 import { writeAtPace } from '../answer/client-pace.js'
-import { countAnswer, headOf } from '../answer/send.js'
+import { commonHeaders, countAnswer } from '../answer/send.js'
 import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
 import { readAhead } from './read-ahead.js'
@@ -221,7 +221,7 @@ export async function stream(
 }
 
 function startList(call: Call, headers: readonly string[], type: string): void {
-  const allHeaders = headOf(call)
+  const allHeaders = commonHeaders(call)
   allHeaders.push(...headers, 'Content-Type', type)
   call.response.writeHead(200, allHeaders)
 }

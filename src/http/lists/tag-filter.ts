@@ -9,7 +9,7 @@ export const tagsParameter = Type.String({
 })
 
 /** The tags to match: each comma-separated part, plus the whole text, because a tag may contain commas. */
-export function tagsAsked(text: string | undefined): string[] {
+export function requestedTags(text: string | undefined): string[] {
   const tags = splitCommaList(text)
   const requested = tags.length > 1 && text !== undefined ? [...tags, text.trim()] : tags
   return requested.map(withoutEmptyValue)
@@ -30,7 +30,7 @@ function withoutEmptyValue(tag: string): string {
 
 /** @returns a test for having any requested tag; if none was requested, everything matches */
 export function tagMatcher(text: string | undefined): (tags: readonly string[]) => boolean {
-  const requested = tagsAsked(text).map(tag => tag.normalize('NFC'))
+  const requested = requestedTags(text).map(tag => tag.normalize('NFC'))
   const isRequested = (tag: string) =>
     requested.some(wanted => tag === wanted || tag.startsWith(`${wanted}=`))
   return tags => requested.length === 0 || tags.some(tag => isRequested(tag.normalize('NFC')))

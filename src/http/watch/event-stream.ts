@@ -1,7 +1,7 @@
 // Sends the change stream as server-sent events (WHATWG HTML, 9.2). An event id is `revision.n`, the n-th change of a
 // revision, so browsers resume automatically.
 import type { ChangePosition } from '../../store/index.js'
-import { headOf } from '../answer/send.js'
+import { commonHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
 import type { WatchEvent } from './change-feed.js'
 import { positionId } from './position.js'
@@ -15,7 +15,7 @@ export const WATCH_CLOSE_GRACE_MS = 1000
 /** Sends the position first, so that a client can resume before its first event. */
 export function openEventStream(call: Call, position: ChangePosition): WatchSink {
   const { response } = call
-  const headers = headOf(call)
+  const headers = commonHeaders(call)
   // Proxies that buffer responses would hold events back.
   headers.push('Content-Type', EVENT_STREAM, 'X-Accel-Buffering', 'no')
   response.writeHead(200, headers)

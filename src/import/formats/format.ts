@@ -23,7 +23,7 @@ export type TableFormat = {
 const HEADER_SEARCH_ROWS_MAX = 20
 
 /** The first header row near the start of the file, or null. */
-export function headOf(
+export function findHeaderRow(
   lines: readonly SheetRow[],
   isHeader: (line: SheetRow) => boolean,
 ): SheetRow | null {

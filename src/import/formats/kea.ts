@@ -3,8 +3,8 @@ import { readAddress } from '../address-cell.js'
 import { normalizeHeader } from '../header-words.js'
 import { readMac } from '../mac-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
-import { isTotal, wordOf } from '../words.js'
-import { headOf, type TableFormat } from './format.js'
+import { isTotal, normalizeWord } from '../words.js'
+import { findHeaderRow, type TableFormat } from './format.js'
 
 const isHeaderRow = ({ cells }: SheetRow) => {
   const words = cells.map(cell => normalizeHeader(textOf(cell)))
@@ -15,9 +15,9 @@ const IN_USE = /^(?:0(?:\.0)?|default|)$/
 
 export const keaLeases: TableFormat = {
   kind: 'kea-leases',
-  recognizes: lines => headOf(lines, isHeaderRow) !== null,
+  recognizes: lines => findHeaderRow(lines, isHeaderRow) !== null,
   read(lines, rows) {
-    const header = headOf(lines, isHeaderRow)
+    const header = findHeaderRow(lines, isHeaderRow)
     const names = header?.cells.map(cell => normalizeHeader(textOf(cell))) ?? []
     const lastRowByAddress = new Map<string, SheetRow>()
     for (const line of lines) {
@@ -32,7 +32,7 @@ export const keaLeases: TableFormat = {
       if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
       else if (field('validlifetime') === '0')
         rows.leaveOut(row, 'address', ip, 'its lease was released')
-      else if (!IN_USE.test(wordOf(field('state'))))
+      else if (!IN_USE.test(normalizeWord(field('state'))))
         rows.leaveOut(row, 'address', ip, 'it was declined, or its lease has expired')
       else
         rows.lease(row, {

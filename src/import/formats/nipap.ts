@@ -3,23 +3,23 @@
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
-import { wordOf } from '../words.js'
-import { headOf, type TableFormat } from './format.js'
+import { normalizeWord } from '../words.js'
+import { findHeaderRow, type TableFormat } from './format.js'
 
 const types: ReadonlySet<string> = new Set(['reservation', 'assignment', 'host'])
 const isDataRow = ({ cells }: SheetRow) =>
-  types.has(wordOf(textOf(cells[2]))) && cidrOf(textOf(cells[1])) !== null
+  types.has(normalizeWord(textOf(cells[2]))) && cidrOf(textOf(cells[1])) !== null
 
 export const nipap: TableFormat = {
   kind: 'nipap',
-  // `headOf` finds the first matching row near the start of the file.
-  recognizes: lines => headOf(lines, isDataRow) !== null,
+  // `findHeaderRow` finds the first matching row near the start of the file.
+  recognizes: lines => findHeaderRow(lines, isDataRow) !== null,
   read(lines, rows) {
-    const firstDataRow = headOf(lines, isDataRow)?.row ?? 0
+    const firstDataRow = findHeaderRow(lines, isDataRow)?.row ?? 0
     for (const { row, cells } of lines) {
       const [vrf, prefix = '', typeText = '', node, order, customer, description] =
         cells.map(textOf)
-      const type = wordOf(typeText)
+      const type = normalizeWord(typeText)
       const cidr = cidrOf(prefix)
       if (cidr === null || !types.has(type)) {
         if (prefix !== '' && row > firstDataRow)

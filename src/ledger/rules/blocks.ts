@@ -10,7 +10,7 @@ import { claimPlace, releaseClaim } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
-import { freeBlock } from './placement.js'
+import { findFreeBlock } from './placement.js'
 import { findPool } from './pools.js'
 import { checkMayAllocate } from './region-checks.js'
 
@@ -28,7 +28,7 @@ export function allocateBlock(
     checkLength(network, prefixLength) ?? checkTtl(ttlMs, context.timeMs) ?? checkMayAllocate(node)
   if (refused !== null) return refused
   // Finds a free block; `claimPlace` below allocates it.
-  const chosen = freeBlock(node, prefixLength)
+  const chosen = findFreeBlock(node, prefixLength)
   if (chosen === null) {
     const figures = { wanted: `/${prefixLength}`, free: String(node.space.freeCount) }
     return refuse({ code: 'pool-exhausted', kind: 'ip', pool: name, ...figures })

@@ -72,11 +72,13 @@ function chooseBlock(node: NetworkNode, prefixLength: number): Chosen | Decision
     const figures = { wanted: `/${prefixLength}`, size: `/${networkLength}` }
     return refuse({ code: 'larger-than-network', ...figures })
   }
-  return freeBlock(node, prefixLength) ?? noSpace(node, `/${prefixLength}`, node.space.freeCount)
+  return (
+    findFreeBlock(node, prefixLength) ?? noSpace(node, `/${prefixLength}`, node.space.freeCount)
+  )
 }
 
 /** Finds a free block: by the pool's strategy (`choice`), or the lowest if there is no pool. null if there is none. */
-export function freeBlock(node: NetworkNode, prefixLength: number): Chosen | null {
+export function findFreeBlock(node: NetworkNode, prefixLength: number): Chosen | null {
   const { choice, network, space } = node
   const sizeLog2 = hostBits(network.family, prefixLength)
   const first = choice === null ? space.firstBlock(sizeLog2) : choice.choose(sizeLog2)

@@ -15,7 +15,7 @@ import { type PointStep, pointAt, statePath } from '../layout.js'
 import { FileSink } from './file-sink.js'
 import { asNoRoomError, assertRoomForCopy, type DiskSpace } from './no-room-error.js'
 import { isSameHeader } from './same-snapshot.js'
-import { makeFolder, stateFolderName, takenFolder } from './snapshot-files.js'
+import { makeFolder, outgoingFolder, stateFolderName } from './snapshot-files.js'
 import { runSnapshotJob } from './snapshot-job.js'
 import { TakenSnapshot } from './taken-snapshot.js'
 
@@ -135,7 +135,7 @@ export class FileSnapshots {
 
   /** Copies under a temporary name, because the last index and term are known only afterwards. */
   async #copy(): Promise<TakenSnapshot> {
-    const folder = takenFolder(this.#directory)
+    const folder = outgoingFolder(this.#directory)
     await makeFolder(folder)
     const temporary = join(folder, 'making.db')
     try {

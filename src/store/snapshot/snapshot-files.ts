@@ -9,7 +9,7 @@ const OUTGOING_FOLDER = 'snapshots'
 const RECEIVING_FOLDER = 'receiving'
 
 /** Where this node keeps the snapshots that it takes to send to others. */
-export function takenFolder(directory: string): string {
+export function outgoingFolder(directory: string): string {
   return join(directory, OUTGOING_FOLDER)
 }
 
@@ -28,7 +28,7 @@ export function stateFolderName({ index, term }: Pick<SnapshotMark, 'index' | 't
 
 /** Deletes all snapshots, and every state database but the current one. Call at startup, while none is in use. */
 export function removeLeftovers(directory: string, databasePath: string): void {
-  rmSync(takenFolder(directory), { recursive: true, force: true })
+  rmSync(outgoingFolder(directory), { recursive: true, force: true })
   rmSync(receivingFolder(directory), { recursive: true, force: true })
   const current = dirname(databasePath)
   const states = dirname(current)

@@ -3,7 +3,7 @@ import type { JobRows, TagJob } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable } from '../records/record-table.js'
 import { stored } from '../records/stored.js'
-import { deletedOwners } from './gone-owners.js'
+import { deletedOwners } from './deleted-owners.js'
 
 export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
   readonly openCount: (userId: number) => number

@@ -2,7 +2,7 @@
 import type { PersonalRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { storedLinks } from '../records/stored.js'
-import { deletedOwners } from './gone-owners.js'
+import { deletedOwners } from './deleted-owners.js'
 import type { SqliteJobRows } from './job-rows.js'
 import type { SqliteWebhookRows } from './webhook-rows.js'
 

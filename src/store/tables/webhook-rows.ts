@@ -11,7 +11,7 @@ import type { Database, Statement } from '../open.js'
 import { RecordReader, RecordTable, type Selection } from '../records/record-table.js'
 import { stored, storedLinks } from '../records/stored.js'
 import { positionOf } from './change-line.js'
-import { deletedOwners } from './gone-owners.js'
+import { deletedOwners } from './deleted-owners.js'
 
 export class SqliteWebhookRows implements WebhookRows {
   readonly #webhooks: RecordTable<Webhook>

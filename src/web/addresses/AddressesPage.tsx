@@ -26,7 +26,7 @@ import { SeveralBar } from './SeveralBar'
 import { exportFilterOf, filterPredicate } from './shown'
 import { useAddressSearch } from './useAddressSearch'
 import { usePages } from './usePages'
-import { useViewParams, withViewParams } from './useShown'
+import { useViewParams, withViewParams } from './useViewParams'
 import { ViewSwitch } from './ViewSwitch'
 
 const GRID_ROWS = 16

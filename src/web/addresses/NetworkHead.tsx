@@ -6,8 +6,8 @@ import { Link } from '../look/Link'
 import { navigate } from '../look/route'
 import { t } from '../look/words'
 import { EditNetwork } from '../networks/EditNetwork'
-import { useCustomValues } from '../networks/ownValues'
 import { ancestorsOf, type Branch } from '../networks/tree'
+import { useCustomValues } from '../networks/useCustomValues'
 import { Neighbours } from './Neighbours'
 
 /** Navigates to the parent network, or to the network tree if there is none. */

@@ -33,7 +33,6 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
     const node: NewNode = {
       node_id: Number(readField('node_id')),
       addr: readField('addr'),
-      ...(readField('api_addr') && { api_addr: readField('api_addr') }),
     }
     await (replaces ? replace(replaces.node_id, node) : add(node))
     navigate('cluster')

@@ -13,10 +13,10 @@ import { SummaryPage } from '../parts/Page'
 import { AddNode } from './AddNode'
 import { BackupDays } from './BackupDays'
 import { columnsFor } from './columns'
+import { MembershipProgress } from './MembershipProgress'
 import { NodePanel } from './NodePanel'
+import { PausedExpiry } from './PausedExpiry'
 import { sentenceOf, useStatus, worstProblemOf } from './status'
-import { MembershipProgress } from './UnderWay'
-import { PausedExpiry } from './Waits'
 
 export function ClusterPage({ subpath }: PageProps): ReactNode {
   const status = useStatus()

@@ -32,7 +32,6 @@ async function requestChange(
 export type NewNode = {
   readonly node_id: number
   readonly addr: string
-  readonly api_addr?: string
 }
 
 export const add = (node: NewNode) => requestChange('POST', NODES, node)

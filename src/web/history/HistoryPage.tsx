@@ -9,8 +9,8 @@ import { exactTime, formatRelativeTime, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { SignedIn } from '../parts/SignedIn'
-import { useIsInView } from '../parts/useIsSeen'
-import { ChangePanel } from './DeedPanel'
+import { useIsInView } from '../parts/useIsInView'
+import { ChangePanel } from './ChangePanel'
 import { Differences } from './Differences'
 import {
   actionLabelOf,

@@ -2,8 +2,8 @@
 import './import.css'
 import type { ReactNode } from 'react'
 import type { PageProps } from '../look/route'
-import { ImportStart } from './Begin'
-import { ImportDetails } from './OneImport'
+import { ImportDetails } from './ImportDetails'
+import { ImportStart } from './ImportStart'
 
 export function ImportPage({ subpath: importId }: PageProps): ReactNode {
   return importId === '' ? <ImportStart /> : <ImportDetails id={importId} />

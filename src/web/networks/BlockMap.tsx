@@ -3,9 +3,9 @@ import { useMay } from '../api/session'
 import { Floating } from '../look/Floating'
 import { Link } from '../look/Link'
 import { t } from '../look/words'
+import { CreateInGapForm } from './CreateInGapForm'
 import { type Part, planOf } from './plan'
 import { gradientOf } from './strip'
-import { CreateInGapForm } from './TakeForm'
 import type { Branch, Gap, Network } from './tree'
 
 /** The fewest grid columns that fit a full CIDR label. */

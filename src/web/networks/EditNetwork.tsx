@@ -11,8 +11,8 @@ import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { changeNetwork, deleteNetwork } from './actions'
 import { changedAttributes, isShownAtField, NetworkFields } from './NetworkFields'
-import { useCustomValues } from './ownValues'
 import type { Network } from './tree'
+import { useCustomValues } from './useCustomValues'
 
 /** The form that resizes, splits, merges or moves the network. */
 const Refit = lazy(async () => ({ default: (await import('./Refit')).Refit }))

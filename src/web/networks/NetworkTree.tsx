@@ -16,10 +16,10 @@ import { SelectionBar } from '../many/SelectBox'
 import { parseAddress } from './cidr'
 import { type Column, columns, rememberColumns, rememberedColumns, templateOf } from './columns'
 import { useCollapsed } from './folding'
-import { NoMatches } from './Nothing'
+import { NoMatches } from './NoMatches'
 import { TreeBar } from './TreeBar'
+import { TreeBreadcrumbs } from './TreeBreadcrumbs'
 import { ExpandToggle, TreeRow } from './TreeRow'
-import { TreeBreadcrumbs } from './TreeWay'
 import { type Forest, foldable, type Row, rowsOf } from './tree'
 
 /** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */

@@ -5,10 +5,10 @@ import { Icon } from '../look/Icon'
 import { Link } from '../look/Link'
 import { formatCount, t } from '../look/words'
 import { SelectBox } from '../many/SelectBox'
+import { CreateInGapForm } from './CreateInGapForm'
 import { formatAddress, sizeOf } from './cidr'
 import { type Column, columns as columnSpecs } from './columns'
 import { Fullness } from './Fullness'
-import { CreateInGapForm } from './TakeForm'
 import { type Branch, type Gap, gapsOf, type Row } from './tree'
 
 const INDENT = { phone: 12, wide: 18 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { Allocation } from '../api/types'
 import { Link } from '../look/Link'
 import { t } from '../look/words'
-import { useTruncated } from './useShort'
+import { useTruncated } from './useTruncated'
 
 const SHOWN_MAX = 6
 

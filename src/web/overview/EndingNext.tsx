@@ -9,7 +9,7 @@ import type { Allocation } from '../api/types'
 import { Link } from '../look/Link'
 import { exactTime, formatRelativeTime, t } from '../look/words'
 import type { Ending } from './figures'
-import { useTruncated } from './useShort'
+import { useTruncated } from './useTruncated'
 
 const SHOWN_MAX = 9
 

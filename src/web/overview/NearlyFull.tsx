@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Link } from '../look/Link'
 import { t } from '../look/words'
 import type { Filling } from './figures'
-import { useTruncated } from './useShort'
+import { useTruncated } from './useTruncated'
 
 const SHOWN_MAX = 12
 /** A network forecast to be full within this many days is highlighted. */

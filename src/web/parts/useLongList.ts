@@ -2,7 +2,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect } from 'react'
 import { callPage } from '../api/call'
-import { useIsInView } from './useIsSeen'
+import { useIsInView } from './useIsInView'
 
 const PAGE_SIZE = 200
 

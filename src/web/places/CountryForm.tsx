@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { navigate } from '../look/route'
 import { t } from '../look/words'
-import { ActionButton } from '../parts/Act'
+import { ActionButton } from '../parts/ActionButton'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { type CountryFields, changeCountry, createCountry, deleteCountry } from './countries'

@@ -1,7 +1,7 @@
 import './for-you.css'
 import type { ReactNode } from 'react'
 import { exactTime, formatRelativeTime, t } from '../look/words'
-import { ActionButton } from '../parts/Act'
+import { ActionButton } from '../parts/ActionButton'
 import { markRead, useUnreadNotifications } from './notices'
 
 /** The user's unread notifications. `told` is the text key of the section's label, "For you". */

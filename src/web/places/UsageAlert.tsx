@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { t } from '../look/words'
-import { ActionButton } from '../parts/Act'
+import { ActionButton } from '../parts/ActionButton'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
 import {

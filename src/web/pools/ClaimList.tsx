@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { exactTime, formatRelativeTime, t } from '../look/words'
-import { ActionButton } from '../parts/Act'
+import { ActionButton } from '../parts/ActionButton'
 import { type Column, List } from '../parts/List'
 import { type PoolRef, release } from './pools'
 import { type FreeRange, isFree, type Row } from './stretches'

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { navigate } from '../look/route'
 import { t } from '../look/words'
-import { ConfirmByName } from '../parts/Final'
+import { ConfirmByName } from '../parts/ConfirmByName'
 import { Choice, Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import {

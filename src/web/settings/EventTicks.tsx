@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/words'
 import { Tick } from '../parts/Form'
-import { events } from './hooks'
+import { events } from './webhook-api'
 
 /** One checkbox for each event that a webhook can subscribe to. */
 export function EventTicks({ chosen }: { readonly chosen: readonly string[] }): ReactNode {

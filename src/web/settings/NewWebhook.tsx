@@ -7,7 +7,7 @@ import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { EventTicks } from './EventTicks'
-import { refreshWebhooks, type Webhook } from './hooks'
+import { refreshWebhooks, type Webhook } from './webhook-api'
 
 type CreatedWebhook = Webhook & { readonly secret_key: string }
 

@@ -4,13 +4,19 @@ import { useMay } from '../api/session'
 import { showError, showNotice } from '../look/Notice'
 import { navigate } from '../look/route'
 import { exactTime, formatRelativeTime, t } from '../look/words'
-import { ActionButton } from '../parts/Act'
-import { ConfirmByName } from '../parts/Final'
+import { ActionButton } from '../parts/ActionButton'
+import { ConfirmByName } from '../parts/ConfirmByName'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { EventTicks } from './EventTicks'
-import { changeWebhook, type Delivery, deleteWebhook, type Webhook, webhooksKey } from './hooks'
+import {
+  changeWebhook,
+  type Delivery,
+  deleteWebhook,
+  type Webhook,
+  webhooksKey,
+} from './webhook-api'
 
 type Props = { readonly hook: Webhook; readonly onClose: () => void }
 type TestResult = Pick<Delivery, 'status_code' | 'response_time_ms' | 'error_message'>

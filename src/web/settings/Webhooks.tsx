@@ -9,10 +9,10 @@ import { exactTime, formatRelativeTime, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useAllPages } from '../parts/useAllPages'
-import { type Webhook, webhooksKey } from './hooks'
 import { NewWebhook } from './NewWebhook'
 import type { SectionProps } from './SettingsPage'
 import { WebhookPanel } from './WebhookPanel'
+import { type Webhook, webhooksKey } from './webhook-api'
 
 export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
   const [isAdmin, mayCreate] = [useMay('admin'), useMay('update')]

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { formatRelativeTime, t } from '../look/words'
-import { ActionButton } from '../parts/Act'
+import { ActionButton } from '../parts/ActionButton'
 import { Snippet } from '../parts/Snippet'
 import { createLink, type PublicLink, pageOf, type Shared } from './links'
 

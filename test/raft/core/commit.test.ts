@@ -1,6 +1,6 @@
 // Tests when an entry counts as committed, and what must be on disk before a message is sent. Numbers in titles are
 // sections of the Raft paper (with §) or of Ongaro's thesis.
-// `nodeWithLog(terms)` is node 1, by default of three, with one entry per listed term; `electAlone(node, voters)` makes
+// `nodeWithLog(terms)` is node 1, by default of three, with one entry per listed term; `electWithFakeVotes(node, voters)` makes
 // it the leader. `accepted(from, term, matchIndex)` is a follower's acknowledgment. `node.take()` returns the core's
 // pending output, `node.persist()` completes its disk write, and `drain(node)` repeats both until nothing is left.
 import t from 'tap'
@@ -10,7 +10,7 @@ import {
   accepted,
   append,
   drain,
-  electAlone,
+  electWithFakeVotes,
   entriesOf,
   heartbeat,
   nodeWithLog,
@@ -20,7 +20,7 @@ import {
 
 t.test('§5.4.2: a new leader appends an empty entry at once', async t => {
   const node = nodeWithLog([1, 1])
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   t.match(node.disk.entries.at(-1), { index: 3, term: 2, kind: 'empty', data: { length: 0 } })
 })
 
@@ -28,7 +28,7 @@ t.test(
   '§5.4.2, figure 8: an entry of an older term is not committed by counting replicas',
   async t => {
     const node = nodeWithLog([1, 2], { term: 3, voters: [1, 2, 3] })
-    electAlone(node, [2])
+    electWithFakeVotes(node, [2])
     t.match(node.core.status(), { term: 4, lastIndex: 3 })
     node.core.step(accepted(2, 4, 2))
     t.equal(node.core.status().commit, 0, 'a majority holds entry 2, of term 2')
@@ -44,7 +44,7 @@ t.test(
     const node = nodeWithLog([])
     Object.assign(node.disk, disk)
     node.crash()
-    electAlone(node, [2, 3])
+    electWithFakeVotes(node, [2, 3])
     for (const from of [6, 7, 2]) node.core.step(accepted(from, 1, 1))
     t.equal(node.core.status().commit, 0)
     node.core.step(accepted(3, 1, 1))
@@ -76,7 +76,7 @@ t.test(
   '10.2.1: the leader sends entries before they are on its disk, but counts itself only once they are',
   async t => {
     const node = nodeWithLog([])
-    electAlone(node, [2])
+    electWithFakeVotes(node, [2])
     node.core.step(accepted(2, 1, 1))
     drain(node)
     node.core.propose([bytesOf('a')], 0)
@@ -92,7 +92,7 @@ t.test(
 
 t.test('an acknowledgement of an older term counts for nothing', async t => {
   const node = nodeWithLog([1, 1], { commit: 1 })
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.step(accepted(2, 1, 3))
   t.match(node.core.status(), { commit: 1, progress: [{}, { nodeId: 2, match: 0 }, {}] })
 })
@@ -101,7 +101,7 @@ t.test(
   'an entry is handed out to apply only when it is committed and on the local disk',
   async t => {
     const node = nodeWithLog([])
-    electAlone(node, [2, 3])
+    electWithFakeVotes(node, [2, 3])
     const firstWrite = node.write
     t.equal(firstWrite, null)
     node.core.propose([bytesOf('a')], 0)

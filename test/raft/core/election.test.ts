@@ -4,7 +4,7 @@
 import t from 'tap'
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
-import { append, drain, electAlone, nodeWithLog, vote, voteResponse } from './messages.js'
+import { append, drain, electWithFakeVotes, nodeWithLog, vote, voteResponse } from './messages.js'
 
 const granted = (messages: readonly object[]): unknown =>
   (messages.at(-1) as { granted: unknown }).granted
@@ -120,7 +120,7 @@ t.test('a duplicate vote counts once, and a non-member’s vote not at all', asy
 t.test('§5.1: any higher term makes a leader a follower', async t => {
   const node = nodeWithLog([])
   // Makes it leader with the vote of node 2.
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   t.equal(node.core.status().role, 'leader')
   node.core.step({
     type: 'heartbeat-response',

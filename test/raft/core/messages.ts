@@ -65,7 +65,7 @@ export function drain(node: CoreNode): Message[] {
 }
 
 /** Makes node 1 the leader without a cluster, by faking the votes of `voters`. @returns its first append messages */
-export function electAlone(node: CoreNode, voters: readonly number[]): Message[] {
+export function electWithFakeVotes(node: CoreNode, voters: readonly number[]): Message[] {
   node.core.campaign()
   drain(node)
   for (const pre of [true, false]) {

@@ -5,7 +5,14 @@ import t from 'tap'
 import { encodeMembershipChange } from '../../../src/raft/core/membership-codec.js'
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
-import { drain, electAlone, heartbeat, nodeWithLog, vote, voteResponse } from './messages.js'
+import {
+  drain,
+  electWithFakeVotes,
+  heartbeat,
+  nodeWithLog,
+  vote,
+  voteResponse,
+} from './messages.js'
 
 t.test('9.6: a pre-vote changes neither term nor vote of anyone', async t => {
   const node = nodeWithLog([])
@@ -117,7 +124,7 @@ t.test('6.2: a leader that hears no majority for an election timeout steps down'
 t.test('6.2: a leader that hears only from learners steps down', async t => {
   const node = nodeWithLog([])
   // Node 1 becomes leader with the vote of node 2.
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   const change = { type: 'learner', nodeId: 4 } as const
   node.core.step({
     type: 'append-response',

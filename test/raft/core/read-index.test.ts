@@ -4,12 +4,12 @@
 import t from 'tap'
 import type { Message } from '../../../src/raft/core/index.js'
 import { CoreCluster } from './core-cluster.js'
-import { accepted, drain, electAlone, heartbeat, nodeWithLog } from './messages.js'
+import { accepted, drain, electWithFakeVotes, heartbeat, nodeWithLog } from './messages.js'
 
 /** Node 1 leads nodes 2 and 3, and has committed its empty entry at index 1. */
 function leader(options = {}): ReturnType<typeof nodeWithLog> {
   const node = nodeWithLog([], { options })
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   // Node 2 acknowledges, in term 1, the entries up to index 1.
   node.core.step(accepted(2, 1, 1))
   drain(node)
@@ -84,7 +84,7 @@ t.test('responses from non-members or for other rounds do not make a majority', 
 
 t.test('a new leader answers no read before it has committed an entry of its term', async t => {
   const node = nodeWithLog([1, 1], { commit: 1 })
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.readIndex(1, true)
   t.same(roundsOf(drain(node)), [])
   node.core.step(accepted(2, 2, 3))

@@ -5,7 +5,7 @@ import type { MemberChange, MembershipChange } from '../../../src/raft/core/inde
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
 import { parseChange } from './etcd-cases.js'
-import { accepted, drain, electAlone, entriesOf, nodeWithLog } from './messages.js'
+import { accepted, drain, electWithFakeVotes, entriesOf, nodeWithLog } from './messages.js'
 
 function changeOf(
   words: string,
@@ -126,7 +126,7 @@ t.test('a learner is added while one of three voters is down', async t => {
 t.test('no change before the leader has committed an entry of its term (Ongaro, 2015)', async t => {
   const node = nodeWithLog([1, 1])
   // Node 1 becomes leader with a faked vote from node 2.
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   t.equal(node.core.proposeChange(changeOf('v4'), 0), 'term-not-committed')
   node.core.step(accepted(2, 2, 3))
   t.equal(
@@ -140,7 +140,7 @@ t.test('no change before the leader has committed an entry of its term (Ongaro, 
 
 t.test('a change is refused until the previous one is applied', async t => {
   const node = nodeWithLog([])
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.step(accepted(2, 1, 1))
   drain(node)
   t.equal(node.core.proposeChange(changeOf('v4'), 0), 'accepted')

@@ -1,11 +1,11 @@
 // Tests log replication (Raft paper, §5.3), with pipelining and in-flight windows as in etcd-io/raft. A "quiet" append
 // is one that needs no response if it is accepted. A log is written as the list of its entries' terms.
-// `electAlone(node, voters)` makes node 1 the leader by faking those votes, `accepted(from, term, matchIndex)` is a
+// `electWithFakeVotes(node, voters)` makes node 1 the leader by faking those votes, `accepted(from, term, matchIndex)` is a
 // follower's response, and `drain(node)` finishes the node's pending work and returns the messages it sent.
 import t from 'tap'
 import type { Message } from '../../../src/raft/core/index.js'
 import { bytesOf, CoreCluster, commandsOf } from './core-cluster.js'
-import { accepted, append, drain, electAlone, entriesOf, nodeWithLog } from './messages.js'
+import { accepted, append, drain, electWithFakeVotes, entriesOf, nodeWithLog } from './messages.js'
 
 const termsOf = (node: ReturnType<typeof nodeWithLog>): number[] =>
   node.disk.entries.map(entry => entry.term)
@@ -31,7 +31,7 @@ t.test('only the leader takes commands', async t => {
 
 t.test('entries proposed together are sent in one append, with the commit index', async t => {
   const node = nodeWithLog([])
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.step(accepted(2, 1, 1))
   drain(node)
   for (const text of ['a', 'b', 'c']) node.core.propose([bytesOf(text)], 0)
@@ -41,14 +41,14 @@ t.test('entries proposed together are sent in one append, with the commit index'
 
 t.test('a new commit index is sent at once, in an empty quiet append', async t => {
   const node = nodeWithLog([])
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.step(accepted(2, 1, 1))
   t.match(appendsTo(2, drain(node)), [{ commit: 1, entries: { length: 0 }, quiet: true }])
 })
 
 t.test('a probe is not quiet', async t => {
   const node = nodeWithLog([1, 1], { voters: [1, 2] })
-  const probes = appendsTo(2, electAlone(node, [2]))
+  const probes = appendsTo(2, electWithFakeVotes(node, [2]))
   t.match(probes, [{ quiet: false }])
   node.core.step(accepted(2, 2, 3))
   drain(node)
@@ -218,7 +218,7 @@ t.test('a diverged log of thousands of entries takes one probe per term', async 
 
 t.test('a probed follower is sent one append at a time', async t => {
   const node = nodeWithLog([])
-  t.equal(appendsTo(2, electAlone(node, [2])).length, 1)
+  t.equal(appendsTo(2, electWithFakeVotes(node, [2])).length, 1)
   node.core.propose([bytesOf('a')], 0)
   t.same(appendsTo(2, drain(node)), [], 'until it answers')
   node.core.step(accepted(2, 1, 1))
@@ -229,7 +229,7 @@ t.test(
   'a replicating follower is sent new entries at once, up to the in-flight message limit',
   async t => {
     const node = nodeWithLog([], { options: { inflightMessagesMax: 2 } })
-    electAlone(node, [2])
+    electWithFakeVotes(node, [2])
     node.core.step(accepted(2, 1, 1))
     drain(node)
     const sends = ['a', 'b', 'c'].map(text => {
@@ -244,7 +244,7 @@ t.test(
 
 t.test('the bytes in flight and the bytes of one append are both limited', async t => {
   const node = nodeWithLog([], { options: { appendBytesMax: 300, inflightBytesMax: 500 } })
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.step(accepted(2, 1, 1))
   drain(node)
   node.core.propose(
@@ -262,7 +262,7 @@ t.test('the bytes in flight and the bytes of one append are both limited', async
 
 t.test('an entry larger than both byte limits is still sent, on its own', async t => {
   const node = nodeWithLog([], { options: { appendBytesMax: 10, inflightBytesMax: 10 } })
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.step(accepted(2, 1, 1))
   drain(node)
   node.core.propose([new Uint8Array(1000), new Uint8Array(1)], 0)
@@ -318,7 +318,7 @@ t.test('up-to-date followers are sent the same array of entries', async t => {
 
 t.test('nothing that a peer could send makes a node throw', async t => {
   const node = nodeWithLog([])
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   const { role, term, commit, lastIndex } = node.core.status()
   const strange = [
     accepted(2, 1, 99),
@@ -342,7 +342,7 @@ t.test('nothing that a peer could send makes a node throw', async t => {
 
 t.test('entry times never fall behind the entry before', async t => {
   const node = nodeWithLog([])
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   for (const timeMs of [50, 20, 70]) node.core.propose([bytesOf('x')], timeMs)
   drain(node)
   t.same(
@@ -355,7 +355,7 @@ t.test(
   'uncommitted bytes are bounded, but a leader with nothing uncommitted takes anything',
   async t => {
     const node = nodeWithLog([], { options: { uncommittedBytesMax: 100 } })
-    electAlone(node, [2])
+    electWithFakeVotes(node, [2])
     const big = new Uint8Array(150)
     t.equal(node.core.propose([big], 0), 'accepted')
     t.equal(node.core.propose([bytesOf('x')], 0), 'overloaded')
@@ -376,7 +376,7 @@ t.test(
   'uncommitted entries of earlier leaders count towards a new leader’s byte limit',
   async t => {
     const node = nodeWithLog([1, 1, 1], { options: { uncommittedBytesMax: 5 } })
-    electAlone(node, [2])
+    electWithFakeVotes(node, [2])
     t.equal(node.core.propose([bytesOf('x')], 0), 'overloaded')
     node.core.step(accepted(2, 2, 4))
     t.equal(node.core.propose([bytesOf('x')], 0), 'accepted')

@@ -5,7 +5,15 @@ import t from 'tap'
 import type { Message, SnapshotMark } from '../../../src/raft/core/index.js'
 import { CoreCluster, commandsOf } from './core-cluster.js'
 import { membershipOf } from './core-node.js'
-import { accepted, append, drain, electAlone, entriesOf, nodeWithLog, vote } from './messages.js'
+import {
+  accepted,
+  append,
+  drain,
+  electWithFakeVotes,
+  entriesOf,
+  nodeWithLog,
+  vote,
+} from './messages.js'
 
 const markAt = (index: number, term: number, voters = [1, 2, 3]): SnapshotMark => ({
   index,
@@ -51,7 +59,7 @@ t.test('nothing is sent to a follower while a snapshot is on its way to it', asy
   node.checkpoint()
   node.compact(2)
   // Node 1 becomes leader with the vote of node 2.
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   for (const from of [2, 3]) {
     const heartbeatResponse = {
       type: 'heartbeat-response',

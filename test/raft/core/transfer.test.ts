@@ -1,9 +1,9 @@
 // Tests leadership transfer (Ongaro's thesis, 3.10).
-// `nodeWithLog` creates node 1 of three, and `electAlone(node, voters)` makes it leader by faking those nodes' votes.
+// `nodeWithLog` creates node 1 of three, and `electWithFakeVotes(node, voters)` makes it leader by faking those nodes' votes.
 // `accepted(from, term, matchIndex)` is a follower's reply to an append; `drain` returns a node's outgoing messages.
 import t from 'tap'
 import { CoreCluster } from './core-cluster.js'
-import { accepted, drain, electAlone, nodeWithLog } from './messages.js'
+import { accepted, drain, electWithFakeVotes, nodeWithLog } from './messages.js'
 
 t.test('leadership passes to an up-to-date follower at once, in one election', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
@@ -33,7 +33,7 @@ t.test('a target that is behind is caught up first', async t => {
 
 t.test('proposals are refused during a transfer, so that the target can catch up', async t => {
   const node = nodeWithLog([])
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.step(accepted(2, 1, 1))
   node.core.transferLeadership(3)
   const change = { type: 'learner', nodeId: 4 } as const
@@ -83,7 +83,7 @@ t.test('the target does not campaign while it has an unapplied membership change
   // This node only produces the log entries that the target receives below.
   const node = nodeWithLog([])
   const change = { transition: 'auto', changes: [{ type: 'learner', nodeId: 4 }] } as const
-  electAlone(node, [2])
+  electWithFakeVotes(node, [2])
   node.core.step(accepted(2, 1, 1))
   drain(node)
   node.core.proposeChange({ ...change, context: new Uint8Array() }, 0)

@@ -5,7 +5,7 @@ import t from 'tap'
 import type { Entry } from '../../../src/raft/core/index.js'
 import type { Identity } from '../../../src/raft/data-directory/identity.js'
 import {
-  loadedAbove,
+  logAfterMark,
   type RefusalCode,
   RefusalToVote,
   type StartupState,
@@ -146,8 +146,8 @@ t.test('a snapshot install that was interrupted before the log was cut is finish
   for (const [what, applied] of cases) {
     const change = { identity: { ...ESTABLISHED, installing: applied }, applied }
     t.equal(verifyLogAtStartup(startupState(change)), 'finish-install', what)
-    // `loadedAbove` returns the log as it is after compaction up to that entry.
-    const above = loadedAbove(LOG, { ...applied, timeMs: 77 })
+    // `logAfterMark` returns the log as it is after compaction up to that entry.
+    const above = logAfterMark(LOG, { ...applied, timeMs: 77 })
     t.same(above.compacted, { ...applied, timeMs: 77 }, what)
     t.same(above.entries, [], what)
   }
@@ -155,5 +155,5 @@ t.test('a snapshot install that was interrupted before the log was cut is finish
   t.equal(verifyLogAtStartup(startupState({ identity })), 'sound', 'a log that agrees')
   const compactionPoint = { index: 12, term: 2, timeMs: 12 }
   const expected = { ...LOG, compacted: compactionPoint, entries: LOG.entries.slice(2) }
-  t.same(loadedAbove(LOG, compactionPoint), expected, 'later entries are kept')
+  t.same(logAfterMark(LOG, compactionPoint), expected, 'later entries are kept')
 })

@@ -4,7 +4,7 @@ import { type GatewayNode, type Watched, watch } from '../../support/gateway-clu
 import type { Caller } from './callers.js'
 
 /** What a RetriedRequest needs from the simulation. */
-export type ErrandDependencies = {
+export type RequestDependencies = {
   readonly random: () => number
   /** A node that can be reached; undefined when all are dead. */
   readonly pick: () => GatewayNode | undefined
@@ -29,7 +29,7 @@ const TIMEOUTS_MS = [100, 400, 1_500, 6_000]
 export class RetriedRequest {
   /** Whether a failed attempt may have taken effect, or still may. */
   mayHaveApplied = false
-  readonly #dependencies: ErrandDependencies
+  readonly #dependencies: RequestDependencies
   #attempt: Attempt | null = null
 
   /**
@@ -39,7 +39,7 @@ export class RetriedRequest {
   constructor(
     readonly wish: ClientRequest,
     readonly key: string | null,
-    dependencies: ErrandDependencies,
+    dependencies: RequestDependencies,
   ) {
     this.#dependencies = dependencies
   }

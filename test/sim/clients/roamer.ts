@@ -81,9 +81,9 @@ export class Roamer {
   }
 
   #send(request: ClientRequest, key: string | null): void {
-    // `pickAsked` picks a random running node to send to.
-    const { random, pickAsked } = this.#world
-    this.#current = new RetriedRequest(request, key, { random, pick: pickAsked })
+    // `pickNode` picks a random running node to send to.
+    const { random, pickNode } = this.#world
+    this.#current = new RetriedRequest(request, key, { random, pick: pickNode })
   }
 
   #failed(request: RetriedRequest): void {

@@ -23,7 +23,7 @@ const REMOVAL_EVERY_MS = 100
 /** What a node's jobs need to know about the rest of the cluster. */
 export type ClusterContext = {
   /** Whether the leader changes the Raft membership to match the replicated member list (the "book"). */
-  readonly followsBook: boolean
+  readonly followsMemberList: boolean
   readonly nodes: () => readonly SimulatedNode[]
   readonly onRetired: (node: SimulatedNode) => void
 }
@@ -54,7 +54,7 @@ export function startJobs(node: SimulatedNode, context: ClusterContext): void {
   })
   startOfficeJobs(node)
   startWebhookJob(node)
-  if (!context.followsBook) return
+  if (!context.followsMemberList) return
   new MemberJob(memberJobOptions, {
     gateway,
     raft: driver,

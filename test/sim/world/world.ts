@@ -61,7 +61,7 @@ export class World extends SimCluster<SimulatedNode> {
     const meddled = new Map<Meddling, number>()
     const onMeddle = (what: Meddling) => void meddled.set(what, (meddled.get(what) ?? 0) + 1)
     const clusterContext: ClusterContext = {
-      followsBook: plan.members === 'book',
+      followsMemberList: plan.members === 'book',
       nodes: () => this.nodes,
       onRetired: ({ nodeId }) => {
         trace.add(nodeId, 'knows that it was removed')
@@ -129,7 +129,7 @@ export class World extends SimCluster<SimulatedNode> {
   }
 
   /** A random running node for a client's next request; undefined if all are down. */
-  readonly pickAsked = (): SimulatedNode | undefined => {
+  readonly pickNode = (): SimulatedNode | undefined => {
     const nodes = this.asksMembersOnly ? this.members() : this.nodes
     return this.pick(nodes.filter(({ alive }) => alive))
   }

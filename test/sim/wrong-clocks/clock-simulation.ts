@@ -70,7 +70,9 @@ export class ClockSimulation {
       nodes.filter(({ wallOffsetMs }) => wallOffsetMs !== 0).length <= 1
     const errorMs = await this.#world.errorMs()
     if (this.#atMostOneClockWasWrong && Math.abs(errorMs) > ERROR_MS)
-      this.#leases.findings.push(`time is ${errorMs / MINUTE_MS} min off, and one clock is`)
+      this.#leases.findings.push(
+        `time is ${errorMs / MINUTE_MS} min off, although only one clock was wrong`,
+      )
   }
 
   #jumpClocks(): void {

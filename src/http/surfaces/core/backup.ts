@@ -4,7 +4,7 @@ import { backupBytes, writeBackup } from '../../../backup/index.js'
 import { NoRoomError } from '../../../store/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { writeAtPace } from '../../answer/client-pace.js'
-import { countAnswer, headOf } from '../../answer/send.js'
+import { commonHeaders, countAnswer } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { ErrorBody } from './schemas.js'
@@ -91,7 +91,7 @@ async function takeSnapshot({ app, revision }: Call) {
 async function stream(call: Call, bytes: number, chunks: AsyncIterable<Uint8Array>): Promise<void> {
   const { app, response } = call
   if (response.destroyed) return
-  const headers = headOf(call)
+  const headers = commonHeaders(call)
   headers.push('Content-Type', 'application/octet-stream', 'Content-Length', String(bytes))
   headers.push('Content-Disposition', 'attachment; filename="ipam.backup"')
   response.writeHead(200, headers)

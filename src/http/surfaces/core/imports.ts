@@ -171,9 +171,9 @@ async function applyOrUndo(call: Call, type: 'import.apply' | 'import.undo'): Pr
   return importAnswer(findImport(call), 202)
 }
 
-/** Limits concurrent parsing; `app.importsRead` counts the files being parsed now. @throws ApiError 422, 429 */
+/** Limits concurrent parsing; `app.importsBeingParsed` counts the files being parsed now. @throws ApiError 422, 429 */
 async function withParseSlot(app: App, work: () => Promise<string>): Promise<string> {
-  if (app.importsRead >= CONCURRENT_PARSES_MAX)
+  if (app.importsBeingParsed >= CONCURRENT_PARSES_MAX)
     throw new ApiError(
       429,
       'import-under-way',
@@ -181,14 +181,14 @@ async function withParseSlot(app: App, work: () => Promise<string>): Promise<str
       {},
       ['Retry-After', '2'],
     )
-  app.importsRead++
+  app.importsBeingParsed++
   try {
     return await work()
   } catch (error) {
     if (error instanceof FileRefused) throw new ApiError(422, error.reason, error.message)
     throw error
   } finally {
-    app.importsRead--
+    app.importsBeingParsed--
   }
 }
 

@@ -16,7 +16,7 @@ import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { networksOf, visitInSlices } from '../../lists/slices.js'
-import { tagsAsked } from '../../lists/tag-filter.js'
+import { requestedTags } from '../../lists/tag-filter.js'
 import { formatId, requireId } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
 import { addressIn, isCidr, networkMatcher, searchText } from './search-text.js'
@@ -144,7 +144,7 @@ async function matchingOccupants(
   const order = { order: 'ip_address', descending: false, skip: 0 } as const
   const { rows: textMatches } = await finder.addresses({ ...query, ...filters, ...order }, signal)
   // If there is room for more results, also try the text as a list of tags.
-  const tags = textMatches.length >= limit ? [] : tagsAsked(text)
+  const tags = textMatches.length >= limit ? [] : requestedTags(text)
   const tagMatches =
     tags.length === 0
       ? []

@@ -5,7 +5,7 @@ import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { callerIdOf } from './ownership.js'
-import { type PageAsked, Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
+import { type PageRequest, Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
 import { newestFirst, TopK } from './top-k.js'
 
 export const ownOrAll = Type.Object({
@@ -16,7 +16,7 @@ export const ownOrAll = Type.Object({
 /** Response field that accompanies the list when `all=true`. */
 export const pagedIfAll = { pagination: Type.Optional(Pagination) }
 
-type ListQuery = PageAsked & { readonly all?: boolean }
+type ListQuery = PageRequest & { readonly all?: boolean }
 type Created = { readonly id: number; readonly createdMs: number }
 type ListResult<Item> = {
   readonly items: readonly Item[]

@@ -4,7 +4,7 @@ import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { resultOf, submit } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
-import { type PageAsked, paginationOf, windowOf } from './pages.js'
+import { type PageRequest, paginationOf, windowOf } from './pages.js'
 import * as schemas from './region-schemas.js'
 
 const writePage = jsonWriter(schemas.CommentPage)
@@ -12,7 +12,7 @@ const writePage = jsonWriter(schemas.CommentPage)
 type CommentTarget = Pick<Comment, 'resourceType' | 'resourceId'>
 
 /** Responds with one page of the target's comments. Call `awaitRead` first. */
-export function commentsAnswer(call: Call, target: CommentTarget, query: PageAsked): Answer {
+export function commentsAnswer(call: Call, target: CommentTarget, query: PageRequest): Answer {
   const { rows, total } = call.app.store.reads.regions.commentPage(target, windowOf(query))
   const results = rows.map(comment => schemas.Comment.toObject(comment, call))
   return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }

@@ -29,7 +29,7 @@ const listCountries = defineRoute({
   summary: 'List countries',
   permission: 'read',
   reads: true,
-  query: schemas.Listed,
+  query: schemas.ListQuery,
   answers: { 200: { description: 'All countries.', schema: schemas.Countries } },
   handle: async (call, { query }) => {
     await call.awaitRead()

@@ -81,7 +81,7 @@ export const CountryUtilization = view<CountryRow, RegionTotals>('IpamCountryUti
 })
 
 /** The query of the country list. */
-export const Listed = Type.Object({
+export const ListQuery = Type.Object({
   continent: Type.Optional(Type.String({ maxLength: 100, description: 'Case is ignored.' })),
 })
 

@@ -38,7 +38,7 @@ export const HostPage = Type.Object(
 )
 
 /** Query parameters of the host list. */
-export const Listed = Type.Object({
+export const ListQuery = Type.Object({
   region_id: Type.Optional(id),
   status: Type.Optional(
     Type.String({ enum: hostStatuses, description: 'Hosts are always Active.' }),
@@ -99,7 +99,7 @@ export const NewHosts = Type.Object(
   strict,
 )
 /** The response to `NewHosts`. */
-export const MadeHosts = Type.Object(
+export const CreatedHosts = Type.Object(
   { hosts: Type.Array(hostSchema), count: Type.Integer() },
   { title: 'IpamHostBatch', ...strict },
 )

@@ -61,7 +61,7 @@ const listHosts = defineRoute({
   description: 'Newest first. All filters must match.',
   permission: 'read',
   reads: true,
-  query: schemas.Listed,
+  query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.HostPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()

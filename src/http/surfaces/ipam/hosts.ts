@@ -28,7 +28,7 @@ import { idOf, uuidOf } from './uuids.js'
 const tag = HOSTS_TAG
 const itemPaths = ipamPaths('/hosts/:id')
 
-const writeCreated = jsonWriter(schemas.MadeHosts)
+const writeCreated = jsonWriter(schemas.CreatedHosts)
 const writeReleased = jsonWriter(schemas.Released)
 const writeBulkReleased = jsonWriter(schemas.BulkReleased)
 
@@ -64,7 +64,7 @@ const createHosts = defineRoute({
   permission: 'allocate',
   body: schemas.NewHosts,
   example: uuid => ({ region_id: uuid('region', 6), count: 3, hostname_prefix: 'worker' }),
-  answers: { 201: { description: 'The hosts.', schema: schemas.MadeHosts } },
+  answers: { 201: { description: 'The hosts.', schema: schemas.CreatedHosts } },
   handle: async (call, { body }) => {
     const names = Array.from(
       { length: body.count },

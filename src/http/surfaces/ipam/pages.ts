@@ -22,9 +22,9 @@ export const pageQuery = {
 }
 
 /** The pagination parameters of a request. */
-export type PageAsked = { readonly page?: number; readonly page_size?: number }
+export type PageRequest = { readonly page?: number; readonly page_size?: number }
 
-export function windowOf({ page = 1, page_size: size = PAGE_SIZE_DEFAULT }: PageAsked): Window {
+export function windowOf({ page = 1, page_size: size = PAGE_SIZE_DEFAULT }: PageRequest): Window {
   return { skip: (page - 1) * size, limit: size }
 }
 
@@ -40,7 +40,7 @@ export const Pagination = Type.Object(
   { title: 'IpamPagination', ...strict },
 )
 
-export function paginationOf(query: PageAsked, total: number) {
+export function paginationOf(query: PageRequest, total: number) {
   const { page = 1, page_size: size = PAGE_SIZE_DEFAULT } = query
   const pages = Math.ceil(total / size)
   return {

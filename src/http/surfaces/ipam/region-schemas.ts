@@ -24,7 +24,7 @@ import { userIdText, uuidOf } from './uuids.js'
 export const RegionPage = pageOf(regionSchema, 'IpamRegionPage')
 
 /** Query parameters of the region list. `countryNamed` is the schema of a country's code or name. */
-export const Listed = Type.Object({
+export const ListQuery = Type.Object({
   country: Type.Optional({
     ...countryNamed,
     description: 'Its name or code; case is ignored.',
@@ -88,7 +88,7 @@ export const Retired = Type.Object(
 )
 
 /** Query parameters for previewing a country's next region. */
-export const OfCountry = Type.Object({ country: countryNamed })
+export const CountryParam = Type.Object({ country: countryNamed })
 
 export const NextRegion = Type.Object(
   {

@@ -6,12 +6,12 @@ import { fold } from '../../../lib/index.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { countryNamed, isRegion, type Region } from './lookup.js'
-import { type PageAsked, windowOf } from './pages.js'
+import { type PageRequest, windowOf } from './pages.js'
 import { octetsOf } from './region-view.js'
 import { newestFirst, TopK } from './top-k.js'
 
 /** The query parameters. */
-export type AskedRegions = PageAsked & {
+export type RegionListQuery = PageRequest & {
   readonly country?: string
   readonly country_code?: string
   readonly status?: string
@@ -22,7 +22,7 @@ export type AskedRegions = PageAsked & {
 /** Call `awaitRead` first. @returns the requested page, newest first */
 export async function findRegions(
   call: Call,
-  query: AskedRegions,
+  query: RegionListQuery,
 ): Promise<{ readonly page: readonly Region[]; readonly total: number }> {
   const { skip, limit } = windowOf(query)
   const matches = filterOf(call, query)
@@ -37,7 +37,7 @@ export async function findRegions(
   return { page: newest.take(skip), total: newest.count }
 }
 
-function filterOf(call: Call, query: AskedRegions): (network: Region) => boolean {
+function filterOf(call: Call, query: RegionListQuery): (network: Region) => boolean {
   const { status, country, country_code } = query
   // `fold` normalizes text for comparing without regard to case.
   const [name, owner] = [fold(query.region_name ?? ''), fold(query.owner ?? '')]

@@ -47,7 +47,7 @@ const listRegions = defineRoute({
   description: 'Newest first. All filters must match.',
   permission: 'read',
   reads: true,
-  query: schemas.Listed,
+  query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.RegionPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
@@ -149,7 +149,7 @@ const previewNext = defineRoute({
   summary: "Preview a country's next region",
   permission: 'read',
   reads: true,
-  query: schemas.OfCountry,
+  query: schemas.CountryParam,
   answers: {
     200: { description: 'Its range. It is not reserved.', schema: schemas.NextRegion },
     409: { description: 'The country has no free range.', schema: ErrorBody },

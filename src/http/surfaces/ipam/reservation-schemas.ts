@@ -54,7 +54,7 @@ function uuidOrNull(call: Call, kind: 'region' | 'host', id: number | null): str
 export const ReservationPage = pageOf(Reservation.schema, 'IpamReservationPage')
 
 /** Query parameters of the reservation list. */
-export const Listed = Type.Object({
+export const ListQuery = Type.Object({
   status: Type.Optional(status),
   resource_type: Type.Optional(resourceType),
   all: Type.Optional(Type.Boolean({ description: 'List for all users; admins only.' })),

@@ -92,7 +92,7 @@ const listReservations = defineRoute({
   description: 'Newest first. All filters must match.',
   permission: 'read',
   reads: true,
-  query: schemas.Listed,
+  query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.ReservationPage } },
   handle: async (call, { query }) => {
     if (query.all === true) await requirePermission(call, 'admin')

@@ -13,7 +13,7 @@ import { invalid } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { beginOf } from '../../request/dates.js'
 import { countryNamed } from './lookup.js'
-import type { AskedSearch } from './search-schemas.js'
+import type { SearchParams } from './search-schemas.js'
 import { readTagQuery, type TagQuery } from './tag-query.js'
 
 export type SearchQuery = {
@@ -41,7 +41,7 @@ const ADDRESS_PREFIX = /^[\d.]+$/
 const RANGE = /^\s*([\d.]+)\s*-\s*([\d.]+)\s*$/
 
 /** Call `awaitRead` first. @throws ApiError 400 */
-export function readSearch(call: Call, params: AskedSearch): SearchQuery {
+export function readSearch(call: Call, params: SearchParams): SearchQuery {
   const { q, tags, created_after: after, created_before: before } = params
   const isAddress = ADDRESS_PREFIX.test(q?.trim() ?? '')
   if (searchTerm(q) !== null) checkNoOverlapWithQ(params, isAddress)
@@ -70,7 +70,7 @@ function searchTerm(text: string | undefined): string | null {
 }
 
 /** Refuses `q` together with a parameter that `q` stands in for. */
-function checkNoOverlapWithQ(params: AskedSearch, isAddress: boolean): void {
+function checkNoOverlapWithQ(params: SearchParams, isAddress: boolean): void {
   const others = isAddress ? (['ip_address'] as const) : (['hostname', 'region_name'] as const)
   const other = others.find(name => searchTerm(params[name]) !== null)
   if (other !== undefined) throw invalid('q', params.q, `it cannot be combined with ${other}`)
@@ -83,7 +83,7 @@ function addressOf(text: string | undefined, field: string): string | null {
 }
 
 /** The intersection of `cidr` and `ip_range`; `first` is above `last` if they do not overlap. */
-function rangeOf({ cidr, ip_range: range }: AskedSearch): AddressRange | null {
+function rangeOf({ cidr, ip_range: range }: SearchParams): AddressRange | null {
   const ranges = [readCidr(cidr), readRange(range)].filter(parsed => parsed !== null)
   const [left = null, right = left] = ranges
   if (left === null || right === null) return null
@@ -111,7 +111,7 @@ function readRange(text: string | undefined): AddressRange | null {
   return { first: first.value, last: last.value }
 }
 
-function countriesOf(call: Call, { country, continent }: AskedSearch): readonly Country[] | null {
+function countriesOf(call: Call, { country, continent }: SearchParams): readonly Country[] | null {
   const [name, continentName] = [searchTerm(country), searchTerm(continent)]
   if (name === null && continentName === null) return null
   const namedCountry = name === null ? null : countryNamed(call, name)

@@ -18,7 +18,7 @@ const text = (description: string, example?: string) =>
     }),
   )
 
-export const AskedSearch = Type.Object({
+export const SearchParams = Type.Object({
   q: text('The beginning of an address, or a part of a host name or region name.'),
   ip_address: text('An address, or its beginning.', '10.5.23'),
   cidr: text('Hosts in this range, and regions that overlap it.', '10.5.0.0/16'),
@@ -52,7 +52,7 @@ export const AskedSearch = Type.Object({
   ),
   ...pageQuery,
 })
-export type AskedSearch = Static<typeof AskedSearch>
+export type SearchParams = Static<typeof SearchParams>
 
 const commonFields = {
   region_name: Type.String(),

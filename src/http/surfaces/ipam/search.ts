@@ -63,7 +63,7 @@ const search = defineRoute({
     'All filters must match. Exact matches come first, then prefix, then substring matches; within each, regions before hosts, by address. Cached for five minutes or until the next write.',
   permission: 'read',
   reads: true,
-  query: schemas.AskedSearch,
+  query: schemas.SearchParams,
   answers: { 200: { description: 'A page of results.', schema: schemas.SearchPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
@@ -72,7 +72,7 @@ const search = defineRoute({
   },
 })
 
-async function searchJson(call: Call, params: schemas.AskedSearch): Promise<string> {
+async function searchJson(call: Call, params: schemas.SearchParams): Promise<string> {
   const query = readSearch(call, params)
   const order = readOrder(params.sort_by, query)
   // The requested page, as an offset and a limit.

@@ -73,7 +73,7 @@ export const Forecast = Type.Object(
 )
 
 /** The query parameters of a request for trends. `momentText` is a date or a time; `countryNamed` a code or a name. */
-export const AskedTrends = Type.Object({
+export const TrendParams = Type.Object({
   group_by: Type.Optional(
     Type.String({
       enum: ['day', 'week', 'month'],

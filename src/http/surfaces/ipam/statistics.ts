@@ -172,7 +172,7 @@ const readTrends = defineRoute({
     'Default: the last 30 days; at most 3,660. Both days are included. Several addresses allocated as one count once; expired ones count as released.',
   permission: 'read',
   reads: true,
-  query: schemas.AskedTrends,
+  query: schemas.TrendParams,
   answers: {
     200: { description: 'Includes empty days, weeks and months.', schema: schemas.Trends },
   },

@@ -21,7 +21,7 @@ const FIRST_MONDAY = 4
 const DAYS_PER_WEEK = 7
 
 /** The request's query parameters. */
-export type TrendsAsked = Static<typeof schemas.AskedTrends>
+export type TrendQuery = Static<typeof schemas.TrendParams>
 /** An inclusive range of days since 1970-01-01. */
 export type Period = { readonly from: number; readonly to: number }
 /** An inclusive range of the X in 10.X.Y.0/24. */
@@ -30,7 +30,7 @@ type XRange = { readonly xFirst: number; readonly xLast: number }
 const writeTrends = jsonWriter(schemas.Trends)
 
 /** The requested days; by default the last 30. @param today in days since 1970-01-01 @throws ApiError 400 */
-export function periodOf({ start_date: start, end_date: end }: TrendsAsked, today: number): Period {
+export function periodOf({ start_date: start, end_date: end }: TrendQuery, today: number): Period {
   const dayOf = (field: string, text: string) => Math.floor(beginOf(field, text) / DAY_MS)
   const to = end === undefined ? null : dayOf('end_date', end)
   const from = start === undefined ? (to ?? today) - DAYS_DEFAULT + 1 : dayOf('start_date', start)
@@ -42,7 +42,7 @@ export function periodOf({ start_date: start, end_date: end }: TrendsAsked, toda
 }
 
 /** The response body as JSON. Await `call.awaitRead()` first, for a consistent read. @throws ApiError 404 */
-export async function trendsText(call: Call, params: TrendsAsked, period: Period): Promise<string> {
+export async function trendsText(call: Call, params: TrendQuery, period: Period): Promise<string> {
   const series = seriesOf(period, params.group_by ?? 'day')
   const countsOf = counterFor(params.resource_type)
   for (const range of xRangesOf(call, params)) {
@@ -76,7 +76,7 @@ function withNetGrowth({ allocations, releases }: Counts) {
 }
 
 /** Returns a function that counts a day's regions, its hosts, or both. */
-function counterFor(type: TrendsAsked['resource_type']): (day: RegionDay) => Counts {
+function counterFor(type: TrendQuery['resource_type']): (day: RegionDay) => Counts {
   const [regionWeight, hostWeight] = [type === 'host' ? 0 : 1, type === 'region' ? 0 : 1]
   return day => ({
     allocations: regionWeight * day.regionsCreated + hostWeight * day.hostsAllocated,
@@ -85,7 +85,7 @@ function counterFor(type: TrendsAsked['resource_type']): (day: RegionDay) => Cou
 }
 
 /** Where to count: in one country, in all countries, or also in ranges that no country owns. */
-function xRangesOf(call: Call, { country_code: code, resource_type: type }: TrendsAsked): XRange[] {
+function xRangesOf(call: Call, { country_code: code, resource_type: type }: TrendQuery): XRange[] {
   if (code !== undefined)
     return [findCountry(call, code)].map(({ xFirst, xLast }) => ({ xFirst, xLast }))
   return type === 'country'

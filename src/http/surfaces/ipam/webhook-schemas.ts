@@ -10,7 +10,7 @@ import {
 import { description, strict, stringOrNull } from '../../answer/schema-parts.js'
 import { time, timeOrNull, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import type { TrialsView } from '../../ports.js'
+import type { TestSender } from '../../ports.js'
 import { pagedIfAll } from './admin-lists.js'
 import { Pagination } from './pages.js'
 import { deliveryOf, uuidOf } from './uuids.js'
@@ -108,8 +108,8 @@ export const Delivery = view<DeliveryAttempt, Call>('Delivery', {
   error_message: [errorMessage, attempt => attempt.error],
 })
 
-/** `TrialsView` is the interface for sending test webhooks and test mail. */
-type TestResult = Awaited<ReturnType<TrialsView['webhook']>>
+/** `TestSender` is the interface for sending test webhooks and test mail. */
+type TestResult = Awaited<ReturnType<TestSender['webhook']>>
 
 /** The result of sending a test event. */
 export const TriedWebhook = view<TestResult>('TriedWebhook', {

@@ -10,7 +10,7 @@ import { resultOf, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, ownOrAll } from './admin-lists.js'
 import { noStoreHeaders, requireOwn, requirePathId } from './ownership.js'
-import { type PageAsked, pageQuery, paginationOf, windowOf } from './pages.js'
+import { type PageRequest, pageQuery, paginationOf, windowOf } from './pages.js'
 import { ipamPaths } from './paths.js'
 import * as schemas from './webhook-schemas.js'
 
@@ -199,7 +199,7 @@ function secretOf({ app }: Call, id: number): string {
   )
 }
 
-function deliveryPage(call: Call, id: number, query: PageAsked) {
+function deliveryPage(call: Call, id: number, query: PageRequest) {
   const { rows, total } = call.app.store.reads.webhooks.attemptPage(id, windowOf(query))
   const deliveries = rows.map(attempt => schemas.Delivery.toObject(attempt, call))
   return { deliveries, pagination: paginationOf(query, total) }

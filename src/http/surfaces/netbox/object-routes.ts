@@ -11,7 +11,7 @@ import { notFound } from './errors.js'
 import { type FieldTable, labelOf } from './fields.js'
 import { answerList, shownPart } from './lists.js'
 import type { AnyKind } from './object-kind.js'
-import { describedPart, describedQuery, reader, readList, readPart, searchOf } from './query.js'
+import { describedQuery, reader, readList, readPart, searchOf, selectionSchema } from './query.js'
 import { create, remove, requireObject, update, type WriteRequest } from './writes.js'
 
 export type Handle = (
@@ -41,7 +41,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
     // Passes the raw query string on to the handler, which parses it with `searchOf`.
     reader,
     // The schema of `brief`, `fields` and `omit`, which select the "part" of an object that is returned.
-    query: describedPart,
+    query: selectionSchema,
     body: null,
     bodyOptional: false,
     permission: 'update' as const,

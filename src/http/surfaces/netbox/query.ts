@@ -148,4 +148,4 @@ export function describedQuery(filters: TProperties) {
 }
 
 /** The field selection parameters, for the OpenAPI document. */
-export const describedPart = Type.Object(selectionParameters)
+export const selectionSchema = Type.Object(selectionParameters)

@@ -29,7 +29,7 @@ import type { Status } from './ips-schemas.js'
 import type { Window } from './numbered-pages.js'
 
 /** A request for one page of addresses. `Window` is the page's `skip` and `limit`. */
-export type AskedAddresses = Window & {
+export type AddressListQuery = Window & {
   /** null means all subnets. */
   readonly subnet: Network | null
   readonly status: Status | null
@@ -55,7 +55,10 @@ const CONFLICTS_MAX = 10_000
 const CONFLICTS_PAGE = 500
 
 /** Call `awaitRead` first. @throws ApiError 422 */
-export async function findAddresses(call: Call, request: AskedAddresses): Promise<FoundAddresses> {
+export async function findAddresses(
+  call: Call,
+  request: AddressListQuery,
+): Promise<FoundAddresses> {
   const { subnet, status, order } = request
   const isSearch = request.text !== null || request.tags.length > 0
   if (isSearch && (status === 'available' || status === 'conflict')) {
@@ -79,7 +82,7 @@ export async function findAddresses(call: Call, request: AskedAddresses): Promis
 /** One entry for each allocation, reservation or hold. */
 async function takenAddresses(
   call: Call,
-  request: AskedAddresses,
+  request: AddressListQuery,
   status: 'allocated' | 'reserved' | null,
 ): Promise<FoundAddresses & { readonly total: number }> {
   const { subnet, text, fields, tags, order, descending, skip, limit } = request
@@ -96,7 +99,7 @@ async function takenAddresses(
 async function takenThenFree(
   call: Call,
   subnet: Network,
-  request: AskedAddresses,
+  request: AddressListQuery,
 ): Promise<FoundAddresses> {
   const found = await takenAddresses(call, request, null)
   const { reads } = call.app.store
@@ -113,7 +116,7 @@ async function takenThenFree(
 }
 
 /** All addresses of a subnet, free or taken, except those of subnets inside it. */
-function allAddresses({ app }: Call, subnet: Network, request: AskedAddresses): FoundAddresses {
+function allAddresses({ app }: Call, subnet: Network, request: AddressListQuery): FoundAddresses {
   const { reads } = app.store
   const total = reads.figures(subnet.id)?.total ?? 0n
   const { skip, limit } = ascendingWindow(request, total)
@@ -136,7 +139,7 @@ function presentRange(reads: Reads, subnet: Network, range: AddressRange): Shown
   })
 }
 
-function freeInSubnet({ app }: Call, subnet: Network, request: AskedAddresses): FoundAddresses {
+function freeInSubnet({ app }: Call, subnet: Network, request: AddressListQuery): FoundAddresses {
   const { reads } = app.store
   const total = reads.figures(subnet.id)?.available ?? 0n
   const { skip, limit } = ascendingWindow(request, total)
@@ -146,7 +149,7 @@ function freeInSubnet({ app }: Call, subnet: Network, request: AskedAddresses): 
 }
 
 /** Free addresses of all subnets, in order. */
-async function freeInAllSubnets(call: Call, request: AskedAddresses): Promise<FoundAddresses> {
+async function freeInAllSubnets(call: Call, request: AddressListQuery): Promise<FoundAddresses> {
   const { reads } = call.app.store
   const subnets: { readonly subnet: Network; readonly available: bigint }[] = []
   let total = 0n
@@ -169,7 +172,7 @@ async function freeInAllSubnets(call: Call, request: AskedAddresses): Promise<Fo
   return { shown: entries, total, totalIsExact: true }
 }
 
-function conflicts({ app }: Call, request: AskedAddresses): FoundAddresses {
+function conflicts({ app }: Call, request: AddressListQuery): FoundAddresses {
   const { reads } = app.store
   const allConflicts = readConflicts(reads)
   const found = allConflicts.filter(
@@ -201,7 +204,7 @@ function inAddressOrder(left: Allocation, right: Allocation): number {
 }
 
 /** Converts the page window to an offset from the lowest address, whatever the sort direction. */
-function ascendingWindow({ skip, limit, descending }: AskedAddresses, total: bigint) {
+function ascendingWindow({ skip, limit, descending }: AddressListQuery, total: bigint) {
   if (!descending) return { skip: BigInt(skip), limit }
   const end = total - BigInt(skip)
   const begin = end - BigInt(limit)

@@ -112,7 +112,7 @@ export const listedInSubnet = {
 }
 
 /** Query parameters of the address list. */
-export const Listed = Type.Object({ subnet_id: Type.Optional(subnetId), ...listedInSubnet })
+export const ListQuery = Type.Object({ subnet_id: Type.Optional(subnetId), ...listedInSubnet })
 
 /** Query parameters of the address search. */
 export const Searched = Type.Object({
@@ -130,7 +130,7 @@ export const Searched = Type.Object({
   ...numberedPage,
 })
 
-export type ListedQuery = Static<typeof Listed>
+export type ListedQuery = Static<typeof ListQuery>
 export type SearchedQuery = Static<typeof Searched>
 
 export const NewIp = Type.Object(

@@ -8,16 +8,16 @@ import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { changesOfAddress } from '../../lists/address-changes.js'
-import { splitCommaList, tagsAsked } from '../../lists/tag-filter.js'
+import { requestedTags, splitCommaList } from '../../lists/tag-filter.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { presentFree, presentTaken, revisionOf } from './address-presenter.js'
 import { findSubnet, subnetAt } from './address-subnets.js'
 import { addressOf, canonicalAddress } from './address-text.js'
 import { readAnswer } from './answers.js'
 import { HistoryEntry } from './ips-history.js'
-import { type AskedAddresses, findAddresses } from './ips-list.js'
+import { type AddressListQuery, findAddresses } from './ips-list.js'
 import * as schemas from './ips-schemas.js'
-import { numberedPage, type PageAsked, paginationOf, windowOf } from './numbered-pages.js'
+import { numberedPage, type PageRequest, paginationOf, windowOf } from './numbered-pages.js'
 
 export const IPS_TAG = 'IP addresses'
 export const IPS_PATH = '/api/ips'
@@ -38,7 +38,7 @@ const listIps = defineRoute({
     'Allocations, gateways, reservations and held addresses; several addresses allocated as one are one entry. With a `subnet_id` and neither `status` nor `search`, every address of the subnet; free ones come last unless sorted by address. With the status `available`, free addresses, subnet by subnet. `allocated` includes conflicts.',
   permission: 'read',
   reads: true,
-  query: schemas.Listed,
+  query: schemas.ListQuery,
   answers: pageAnswers,
   handle: async (call, { query }) => {
     await call.awaitRead()
@@ -66,7 +66,11 @@ export function listAnswer(
   })
 }
 
-async function answerPage(call: Call, page: PageAsked, request: AskedAddresses): Promise<Answer> {
+async function answerPage(
+  call: Call,
+  page: PageRequest,
+  request: AddressListQuery,
+): Promise<Answer> {
   const { shown: entries, total, totalIsExact } = await findAddresses(call, request)
   const body = writePage({ data: entries, ...paginationOf(page, total, totalIsExact) })
   return { status: 200, body }
@@ -95,7 +99,7 @@ const searchIps = defineRoute({
       text: wordsOf(query.q),
       textName: 'q',
       fields,
-      tags: tagsAsked(query.tags),
+      tags: requestedTags(query.tags),
       order: 'ip_address',
       descending: false,
     })

@@ -18,10 +18,10 @@ export const numberedPage = {
   ),
 }
 
-export type PageAsked = { readonly page?: number; readonly size?: number }
+export type PageRequest = { readonly page?: number; readonly size?: number }
 export type Window = { readonly skip: number; readonly limit: number }
 
-export function windowOf({ page = 1, size = SIZE_DEFAULT }: PageAsked): Window {
+export function windowOf({ page = 1, size = SIZE_DEFAULT }: PageRequest): Window {
   return { skip: (page - 1) * size, limit: size }
 }
 
@@ -44,7 +44,7 @@ export const pageFields = {
 }
 
 /** @param total bigint where there may be more than 2^53 rows */
-export function paginationOf(query: PageAsked, total: number | bigint, totalIsExact = true) {
+export function paginationOf(query: PageRequest, total: number | bigint, totalIsExact = true) {
   const { page = 1, size = SIZE_DEFAULT } = query
   const pages = (BigInt(total) + BigInt(size) - 1n) / BigInt(size)
   return {

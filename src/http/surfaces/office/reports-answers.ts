@@ -14,7 +14,7 @@ import {
 } from './reports-documents.js'
 import { Fullest, subnetsOf } from './reports-figures.js'
 import {
-  type InventoryAsked,
+  type InventoryFilters,
   type InventoryRow,
   inventoryCells,
   inventoryColumns,
@@ -26,7 +26,7 @@ import type { Format } from './reports-schemas.js'
 import {
   detailCells,
   Utilization,
-  type UtilizationAsked,
+  type UtilizationParams,
   utilizationColumns,
   utilizationJson,
 } from './reports-utilization.js'
@@ -45,7 +45,7 @@ type Chunks = AsyncIterable<string | Uint8Array>
 
 export function sendUtilization(
   call: Call,
-  params: UtilizationAsked,
+  params: UtilizationParams,
   output: ReportOutput,
 ): Promise<null> {
   return sendReport(call, 'utilization', output, async function* (signal) {
@@ -84,7 +84,7 @@ async function utilizationPdfContent(call: Call, report: Utilization) {
 /** @throws ApiError 404 */
 export function sendInventory(
   call: Call,
-  params: InventoryAsked,
+  params: InventoryFilters,
   output: ReportOutput,
 ): Promise<null> {
   // Throw for an unknown subnet before the response starts.
@@ -105,7 +105,7 @@ export function sendInventory(
 
 async function inventoryPdfContent(
   call: Call,
-  params: InventoryAsked,
+  params: InventoryFilters,
   batches: AsyncIterable<readonly InventoryRow[]>,
 ) {
   const labels = wordsIn(call.language)

@@ -21,7 +21,7 @@ const ROWS_PER_BATCH = 64
 const SUBNETS_PER_CHECK = 64
 
 /** The request's filters; null means all. */
-export type InventoryAsked = {
+export type InventoryFilters = {
   readonly subnetId: number | null
   readonly status: InventoryStatus | null
 }
@@ -41,7 +41,7 @@ export type InventoryRow = {
  */
 export async function* inventoryRows(
   call: Call,
-  params: InventoryAsked,
+  params: InventoryFilters,
   slicer: TimeSlicer,
 ): AsyncGenerator<readonly InventoryRow[], void, void> {
   let rows: InventoryRow[] = []

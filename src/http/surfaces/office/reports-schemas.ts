@@ -143,7 +143,7 @@ export const InventoryReport = Type.Object(
 export type Format = 'json' | 'csv' | 'pdf'
 const format = Type.Unsafe<Format>(Type.String({ enum: ['json', 'csv', 'pdf'] }))
 /** The `format` query parameter. */
-export const formatAsked = Type.Optional(
+export const formatParam = Type.Optional(
   Type.Unsafe<Format>({ ...format, description: 'Default: json.' }),
 )
 

@@ -18,7 +18,7 @@ const writeSummary = jsonWriter(UtilizationSummary)
 const writeTrend = jsonWriter(Trend)
 
 /** The report's parameters. A null `subnetId` means all subnets. */
-export type UtilizationAsked = { readonly subnetId: number | null; readonly period: Period }
+export type UtilizationParams = { readonly subnetId: number | null; readonly period: Period }
 export type DetailRow = {
   readonly network: Network
   readonly figures: Figures
@@ -33,7 +33,7 @@ export class Utilization {
 
   constructor(
     readonly call: Call,
-    readonly params: UtilizationAsked,
+    readonly params: UtilizationParams,
     /** Pauses the work every few milliseconds, so that it does not block the event loop. */
     readonly slicer: TimeSlicer,
   ) {}

@@ -37,7 +37,7 @@ const utilization = defineRoute({
     'Subnets in address order. CSV has all of them, PDF the first 10,000. A Chinese CSV begins with a byte order mark.',
   permission: 'read',
   reads: true,
-  query: Type.Object({ ...schemas.utilizationFilters, format: schemas.formatAsked }),
+  query: Type.Object({ ...schemas.utilizationFilters, format: schemas.formatParam }),
   answers: {
     200: {
       description: 'The report, streamed.',
@@ -62,7 +62,7 @@ const inventory = defineRoute({
     'A range or block is one entry; free addresses are omitted. Read subnet by subnet, not as a snapshot. CSV has all entries, PDF the first 10,000.',
   permission: 'read',
   reads: true,
-  query: Type.Object({ ...schemas.inventoryFilters, format: schemas.formatAsked }),
+  query: Type.Object({ ...schemas.inventoryFilters, format: schemas.formatParam }),
   answers: {
     200: {
       description: 'The report, streamed.',

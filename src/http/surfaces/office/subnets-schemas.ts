@@ -116,7 +116,7 @@ export const SubnetChange = Type.Object(
 )
 
 /** Query parameters of the subnet list. */
-export const Listed = Type.Object({
+export const ListQuery = Type.Object({
   ...numberedPage,
   search: Type.Optional(
     Type.String({
@@ -168,4 +168,4 @@ export const Verdict = Type.Object(
 )
 
 export type SubnetInput = Omit<Static<typeof SubnetChange>, 'network'>
-export type ListedQuery = Static<typeof Listed>
+export type ListedQuery = Static<typeof ListQuery>

@@ -42,7 +42,7 @@ const listSubnets = defineRoute({
   description: 'In address order, parents before children.',
   permission: 'read',
   reads: true,
-  query: schemas.Listed,
+  query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.SubnetPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()

@@ -24,7 +24,7 @@ export function findRtrdPool(call: Call): NumberPool {
  * idempotent retry from before the pool was deleted, which the state machine answers with the original result.
  * @throws Refused if the pool is of another kind
  */
-export async function rtrdNameToWrite(call: Call): Promise<string> {
+export async function rtrdPoolNameForWrite(call: Call): Promise<string> {
   const name = poolNameOf(call, 'number')
   const { reads } = call.app.store
   // This node may be behind, so catch up before concluding that the pool is unknown.

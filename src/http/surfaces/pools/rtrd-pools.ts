@@ -13,7 +13,7 @@ import {
   RTRD_KINDS,
   RTRD_POOLS,
   RTRD_TAG,
-  rtrdNameToWrite,
+  rtrdPoolNameForWrite,
   valuesOf,
 } from './found-rtrd-pool.js'
 import * as schemas from './rtrd-schemas.js'
@@ -114,7 +114,7 @@ const updateRtrdPool = defineRoute({
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.RtrdPool.schema } },
   handle: async (call, { body }) => {
-    const name = await rtrdNameToWrite(call)
+    const name = await rtrdPoolNameForWrite(call)
     const ifRevision = ifMatchRevision(call)
     const set = { description: body.description }
     const command = { type: 'number-pool.update' as const, name, ifRevision, set }
@@ -133,7 +133,7 @@ const deleteRtrdPool = defineRoute({
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
-    const name = await rtrdNameToWrite(call)
+    const name = await rtrdPoolNameForWrite(call)
     const ifRevision = ifMatchRevision(call)
     const { headers } = await submit(call, { type: 'number-pool.delete', name, ifRevision }, null)
     return { status: 204, body: null, headers }

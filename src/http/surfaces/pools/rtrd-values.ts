@@ -1,5 +1,5 @@
 // /api/v1/rtrd-pools/{name}/allocate, release, allocations: the route targets or route distinguishers of a pool.
-// `rtrdNameToWrite` reads the pool's name from the path, and refuses a pool of another kind.
+// `rtrdPoolNameForWrite` reads the pool's name from the path, and refuses a pool of another kind.
 import { Type } from '@sinclair/typebox'
 import { formatNumber } from '../../../ledger/index.js'
 import { allocateNumber } from '../../commands/number-commands.js'
@@ -8,7 +8,13 @@ import { answerInnerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { findRtrdPool, RTRD_POOLS, RTRD_TAG, rtrdNameToWrite, valuesOf } from './found-rtrd-pool.js'
+import {
+  findRtrdPool,
+  RTRD_POOLS,
+  RTRD_TAG,
+  rtrdPoolNameForWrite,
+  valuesOf,
+} from './found-rtrd-pool.js'
 import * as schemas from './rtrd-schemas.js'
 import { allocationsHead, presentReleased, Released } from './schemas.js'
 
@@ -25,7 +31,7 @@ const allocate = defineRoute({
   example: { allocated_to: 'Customer A' },
   answers: { 200: { description: 'The value.', schema: schemas.RtrdValue.schema } },
   handle: async (call, { body }) => {
-    const command = allocateNumber(await rtrdNameToWrite(call), body)
+    const command = allocateNumber(await rtrdPoolNameForWrite(call), body)
     const { result, headers } = await submit(call, command, body)
     const { number, pool } = resultOf(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
@@ -46,7 +52,7 @@ const release = defineRoute({
   answers: { 200: { description: 'It is free again.', schema: Released } },
   handle: async (call, { body }) => {
     const { value } = body
-    const pool = await rtrdNameToWrite(call)
+    const pool = await rtrdPoolNameForWrite(call)
     const ifRevision = ifMatchRevision(call)
     const command = { type: 'number.release' as const, pool, value, ifRevision }
     const { result, headers } = await submit(call, command, body)

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { useMay } from '../api/session'
 import { t } from '../look/words'
-import { ActionButton } from '../parts/Act'
+import { ActionButton } from '../parts/ActionButton'
 import { keep, remove } from './change'
 import { isJoiningOrLeaving, type Member, type Status, toleratedFailures, votersOf } from './status'
 

@@ -6,7 +6,7 @@ import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate } from '../look/route'
 import { formatCount, t } from '../look/words'
-import { ActionButton } from '../parts/Act'
+import { ActionButton } from '../parts/ActionButton'
 import { SummaryPage } from '../parts/Page'
 import { Answers } from './Answers'
 import {

@@ -16,7 +16,7 @@ import {
   nameOf,
   pathOf,
 } from './entry'
-import { canUndoGroup, undoGroup } from './takeBack'
+import { canUndoGroup, undoGroup } from './undo'
 
 const SHOWN_MAX = 50
 

@@ -6,7 +6,7 @@ import { client } from '../api/client'
 import { useMay } from '../api/session'
 import { showNotice } from '../look/Notice'
 import { t } from '../look/words'
-import { ActionButton } from '../parts/Act'
+import { ActionButton } from '../parts/ActionButton'
 import { useData } from '../parts/useData'
 
 /** "Effects" are the leader's background tasks, such as lease expiry and webhooks. They are off after a restore. */
