@@ -28,7 +28,7 @@ export function AddressFacts({ record, allocation }: Props): ReactNode {
         {record?.end_ip && rangeOf(record)}
       </Fact>
       <Fact name={t('since')}>{allocatedAt && <Time time={allocatedAt} />}</Fact>
-      <Fact name={t('untilHead')}>
+      <Fact name={t('until')}>
         {endsAt ? (
           <Time time={endsAt} />
         ) : (
@@ -42,10 +42,10 @@ export function AddressFacts({ record, allocation }: Props): ReactNode {
       <Fact name={t('also')} isMono isError>
         {formerMacs}
       </Fact>
-      <Fact name={t('kind')}>{deviceType}</Fact>
-      <Fact name={t('whose')}>{record?.owner}</Fact>
+      <Fact name={t('type')}>{deviceType}</Fact>
+      <Fact name={t('owner')}>{record?.owner}</Fact>
       <Fact name={t('place')}>{location}</Fact>
-      <Fact name={t('about')}>{record?.hostname && record.description}</Fact>
+      <Fact name={t('description')}>{record?.hostname && record.description}</Fact>
       <Fact name={t('tags')}>{record?.tags?.join(', ')}</Fact>
       {Object.entries(customFields ?? {}).map(([name, value]) => (
         <Fact key={name} name={name}>

@@ -12,31 +12,31 @@ import { undoOf } from './undo'
 
 const LINES_MAX = 50
 const actionLabels: { readonly [action: string]: TextKey } = {
-  ip_allocated: 'didAllocate',
-  ip_updated: 'didUpdate',
-  ip_renewed: 'didRenew',
-  ip_moved: 'didMove',
-  ip_released: 'didRelease',
-  ip_restored: 'didRestore',
-  ip_expired: 'didExpire',
-  ip_hold_ended: 'didFree',
-  reservation_created: 'didReserve',
-  reservation_renewed: 'didRenew',
-  reservation_moved: 'didMove',
-  reservation_expired: 'didExpire',
-  reservation_cancelled: 'didRelease',
-  reservation_converted: 'didConvert',
+  ip_allocated: 'allocatedIt',
+  ip_updated: 'changedIt',
+  ip_renewed: 'renewedIt',
+  ip_moved: 'movedIt',
+  ip_released: 'releasedIt',
+  ip_restored: 'restoredIt',
+  ip_expired: 'endedItsLease',
+  ip_hold_ended: 'freedItAfterHold',
+  reservation_created: 'reservedIt',
+  reservation_renewed: 'renewedIt',
+  reservation_moved: 'movedIt',
+  reservation_expired: 'endedItsLease',
+  reservation_cancelled: 'releasedIt',
+  reservation_converted: 'allocatedReservation',
 }
 /** The fields to show, and the translation keys of their labels. The hostname needs no label. */
 const fields: { readonly [field: string]: TextKey | null } = {
   hostname: null,
   mac_address: 'mac',
-  expires_at: 'untilHead',
-  allocated_to: 'whose',
-  device_type: 'kind',
+  expires_at: 'until',
+  allocated_to: 'owner',
+  device_type: 'type',
   location: 'place',
-  description: 'about',
-  reason: 'about',
+  description: 'description',
+  reason: 'description',
   tags: 'tags',
 }
 
@@ -61,7 +61,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
         {changes.map((change, index) => (
           <li key={`${change.revision} ${change.n}`}>
             {/* The only actions without a label are changes of the gateway. */}
-            <b>{change.user}</b> {t(actionLabels[change.action] ?? 'didGateway')}
+            <b>{change.user}</b> {t(actionLabels[change.action] ?? 'madeItGateway')}
             {index === 0 && <UndoButton change={change} />}
             <time className="quiet small" dateTime={change.time} title={exactTime(change.time)}>
               {formatRelativeTime(change.time)}

@@ -58,7 +58,7 @@ export function AddressList(props: Props): ReactNode {
   return (
     <section className={`list${isCompact ? ' brief' : ''}`} aria-label={t('addresses')}>
       <div className="list-row list-head">
-        {(['address', 'name', 'mac', 'untilHead'] as const).map(name => (
+        {(['address', 'name', 'mac', 'until'] as const).map(name => (
           <span key={name}>
             {name === 'address' && (
               <SelectAllBox kind="address" ids={allocationIds} name={t('addresses')} />
@@ -87,9 +87,9 @@ export function AddressList(props: Props): ReactNode {
           })}
         </ul>
         {found?.isComplete === false && (
-          <p className="nothing">{t('firstOnes', { n: items.length })}</p>
+          <p className="nothing">{t('firstNShown', { n: items.length })}</p>
         )}
-        {items.length === 0 && <p className="nothing">{t('noneHere')}</p>}
+        {items.length === 0 && <p className="nothing">{t('noMatchingAddresses')}</p>}
       </div>
       <SelectionBar kind="address" />
     </section>

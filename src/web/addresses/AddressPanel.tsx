@@ -47,7 +47,7 @@ export function AddressPanel(props: Props): ReactNode {
   const state = holder?.state ?? 'free'
   const name = holder?.record?.hostname ?? holder?.record?.description
   const copyAddress = async (): Promise<void> => {
-    if (await copy(ip)) showNotice(t('isCopied', { ip }))
+    if (await copy(ip)) showNotice(t('addressCopied', { ip }))
   }
   return (
     <aside ref={panelRef} className="panel" aria-label={ip} tabIndex={-1}>
@@ -70,7 +70,7 @@ export function AddressPanel(props: Props): ReactNode {
             <dd>
               <Swatch state={state} /> {t(stateNames[state])}
               {state === 'conflict' && endsSoon(holder?.record?.ends_at ?? null) && (
-                <span className="soon-word"> · {t('soon')}</span>
+                <span className="soon-word"> · {t('endsSoon')}</span>
               )}
             </dd>
             <AddressFacts record={holder?.record} allocation={allocation} />

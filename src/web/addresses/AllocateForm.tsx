@@ -14,8 +14,8 @@ import type { TakenIndex } from './taken'
 
 const extraFields = [
   { name: 'mac_address', label: 'mac' },
-  { name: 'assigned_to', label: 'whose' },
-  { name: 'description', label: 'about' },
+  { name: 'assigned_to', label: 'owner' },
+  { name: 'description', label: 'description' },
 ] as const satisfies readonly { name: string; label: TextKey }[]
 
 type Props = {
@@ -87,7 +87,7 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
             />
           ))}
           <label>
-            {t('untilHead')}
+            {t('until')}
             <select
               value={String(hours)}
               onChange={({ currentTarget: { value } }) =>
@@ -104,7 +104,9 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
         </>
       )}
       <FormButtons
-        action={fallbackAddress === undefined ? t('allocate') : t('insteadGive', { ip: target.ip })}
+        action={
+          fallbackAddress === undefined ? t('allocate') : t('allocateInstead', { ip: target.ip })
+        }
         icon={<Icon name="enter" size={13} />}
         isBusy={isBusy}
       >

@@ -10,10 +10,10 @@ import { change } from './actions'
 const textFields = [
   { name: 'hostname', label: 'hostName' },
   { name: 'mac_address', label: 'mac' },
-  { name: 'assigned_to', label: 'whose' },
-  { name: 'device_type', label: 'kind' },
+  { name: 'assigned_to', label: 'owner' },
+  { name: 'device_type', label: 'type' },
   { name: 'location', label: 'place' },
-  { name: 'description', label: 'about' },
+  { name: 'description', label: 'description' },
 ] as const satisfies readonly { name: keyof Allocation; label: TextKey }[]
 
 type Props = { readonly allocation: Allocation; readonly onClose: () => void }

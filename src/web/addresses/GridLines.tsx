@@ -58,7 +58,7 @@ export function GapLine({ network, loaded, line, style, onOpen }: GapProps): Rea
     <div className="grid-gap" style={style}>
       <button type="button" onClick={() => onOpen(line.at)}>
         <span className="mono">{formatAddress(network.version, line.at)}</span>{' '}
-        {free === 0n ? t('andOnNetworks') : t('andOnFree', { free: formatCount(free) })}
+        {free === 0n ? t('onwardNetworks') : t('onwardFree', { free: formatCount(free) })}
       </button>
     </div>
   )

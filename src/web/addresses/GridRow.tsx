@@ -93,7 +93,7 @@ function ariaLabel({ version }: Network, address: bigint, holder: Holder | undef
   const state = holder?.state ?? 'free'
   const name = holder?.record?.hostname ?? holder?.record?.description
   const words = [t(stateNames[state === 'soon' ? 'used' : state]).toLowerCase(), name]
-  if (state === 'soon') words.push(t('soon').toLowerCase())
+  if (state === 'soon') words.push(t('endsSoon').toLowerCase())
   return `${formatAddress(version, address)} ${words.filter(Boolean).join(', ')}`
 }
 

@@ -22,7 +22,9 @@ export function HoverDetails({ network, taken, mayAllocate }: Props): ReactNode 
   const address = useHovered()
   const isPhone = useScreen('phone')
   if (address === undefined || address < network.start || address >= network.end)
-    return <p className="hot quiet">{mayAllocate && t(isPhone ? 'howToTap' : 'howToGive')}</p>
+    return (
+      <p className="hot quiet">{mayAllocate && t(isPhone ? 'tapToAllocate' : 'clickToAllocate')}</p>
+    )
   const holder = taken.at(address)
   // The state `soon` means in use, but about to expire.
   const state = holder?.state ?? 'free'
@@ -36,7 +38,7 @@ export function HoverDetails({ network, taken, mayAllocate }: Props): ReactNode 
       {mac && <span className="mono quiet">{mac}</span>}
       {endsAt && (
         <span className={state === 'soon' ? 'soon-word' : 'quiet'} title={exactTime(endsAt)}>
-          {t('until', { when: formatRelativeTime(endsAt) })}
+          {t('endsWhen', { when: formatRelativeTime(endsAt) })}
         </span>
       )}
     </p>

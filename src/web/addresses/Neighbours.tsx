@@ -31,7 +31,7 @@ export function Neighbours({ branch }: Props): ReactNode {
   return (
     <Menu position="bottom-start" shadow="var(--shade)" transitionProps={{ duration: 0 }}>
       <Menu.Target>
-        <ActionIcon aria-label={t('neighbours')} title={`${t('neighbours')}  [  ]`}>
+        <ActionIcon aria-label={t('siblingNetworks')} title={`${t('siblingNetworks')}  [  ]`}>
           <Icon name="down" />
         </ActionIcon>
       </Menu.Target>

@@ -30,7 +30,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
   const customValues = useCustomValues(branch.network.id) ?? {}
   return (
     <header className="network-head">
-      <nav aria-label={t('way')}>
+      <nav aria-label={t('breadcrumbs')}>
         <Link to="">{vrf}</Link>
         {ancestorsOf(branch).map(({ network }) => (
           <Link key={network.id} to={`networks/${network.id}`} className="cut">

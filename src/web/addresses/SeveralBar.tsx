@@ -69,7 +69,7 @@ export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode 
         {formatAddress(version, range.first)}–
         {formatAddress(version, range.last).split(/[.:]/).at(-1)}
       </b>
-      {isTooMany && <span className="quiet">{t('tooMany', { n: STEPS_MAX })}</span>}
+      {isTooMany && <span className="quiet">{t('selectAtMost', { n: STEPS_MAX })}</span>}
       {mayAllocate && freeIps.length > 0 && (
         <>
           <TextInput

@@ -2,20 +2,17 @@ import type { ReactNode } from 'react'
 import type { TextKey } from '../look/words'
 import type { State } from './taken'
 
-/**
- * The translation key for each state of an address. `soon`: expires soon. `held`: released, but not yet reusable.
- * `edge`: the network or broadcast address.
- */
+/** The translation key for each state of an address. `held`: released, but not yet reusable. */
 export const stateNames: { readonly [state in State]: TextKey } = {
   free: 'free',
   used: 'used',
-  soon: 'soon',
+  soon: 'endsSoon',
   conflict: 'conflict',
   reserved: 'reserved',
   block: 'block',
   held: 'held',
   gateway: 'gateway',
-  edge: 'edge',
+  edge: 'notUsable',
 }
 
 /** A miniature grid cell for the legend and lists. */

@@ -31,7 +31,7 @@ export async function allocate(target: Target, fields: AllocationFields): Promis
   const allocation = await call<Allocation>('POST', 'api/v1/allocations', { ...target, ...fields })
   const isCopied = await copy(allocation.ip)
   const name = allocation.hostname ?? ''
-  const message = t(name ? 'belongsTo' : 'isYours', { ip: allocation.ip, name })
+  const message = t(name ? 'belongsTo' : 'addressAllocated', { ip: allocation.ip, name })
   showNotice(isCopied ? `${message} ${t('copied')}` : message, () => undoAllocation(allocation))
   await refresh(allocation.network_id)
 }
@@ -49,7 +49,7 @@ export async function undoAllocation({
 export async function release(allocation: Allocation): Promise<void> {
   const { id, revision, network_id } = allocation
   await call('POST', `api/v1/allocations/${id}/release`, { revision })
-  showNotice(t('isReleased', { ip: rangeOf(allocation) }), () => restore(allocation))
+  showNotice(t('addressReleased', { ip: rangeOf(allocation) }), () => restore(allocation))
   await refresh(network_id)
 }
 
@@ -134,8 +134,8 @@ export async function renewSeveral(
   const n = renewed.length
   showNotice(
     expiresAt
-      ? t('severalKept', { n, when: formatRelativeTime(expiresAt) })
-      : t('severalKeptForGood', { n }),
+      ? t('severalRenewedUntil', { n, when: formatRelativeTime(expiresAt) })
+      : t('severalRenewedNoExpiry', { n }),
     async () => {
       const undoSteps = leases.map(({ id, ends: previousExpiry }) => {
         const ttl_hours = previousExpiry === null ? null : Math.max(1, hoursUntil(previousExpiry))
@@ -159,8 +159,8 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
   const canUndo = previousExpiry === null || hoursUntil(previousExpiry) > 0
   showNotice(
     expiresAt
-      ? t('keptUntil', { ip, when: formatRelativeTime(expiresAt) })
-      : t('keptForGood', { ip }),
+      ? t('renewedUntil', { ip, when: formatRelativeTime(expiresAt) })
+      : t('renewedNoExpiry', { ip }),
     canUndo
       ? async () =>
           void (await setLifetime(previousExpiry === null ? null : hoursUntil(previousExpiry)))
@@ -182,7 +182,7 @@ export async function change(allocation: Allocation, changed: Changes): Promise<
     }),
   }
   await call('PATCH', path, changed)
-  showNotice(t('isChanged', { ip: rangeOf(allocation) }), async () => {
+  showNotice(t('addressUpdated', { ip: rangeOf(allocation) }), async () => {
     await call('PATCH', path, before)
     await refresh(network_id)
   })

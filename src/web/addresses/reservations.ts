@@ -12,7 +12,7 @@ export async function reserve(
     reservations.map(reservation => ({ reserve: { network_id: networkId, ...reservation } })),
   )
   const [first] = reservations
-  const message = reservations.length === 1 && first ? t('isReserved', { ip: first.ip }) : ''
+  const message = reservations.length === 1 && first ? t('addressReserved', { ip: first.ip }) : ''
   showNotice(message || t('severalReserved', { n: reservations.length }), async () => {
     await applyBulk(networkId, reservations.map(toUnreserveStep(networkId)))
   })
@@ -24,7 +24,7 @@ export async function unreserve(
 ): Promise<void> {
   await applyBulk(networkId, reservations.map(toUnreserveStep(networkId)))
   const [first] = reservations
-  const message = reservations.length === 1 && first ? t('isReleased', { ip: first.ip }) : ''
+  const message = reservations.length === 1 && first ? t('addressReleased', { ip: first.ip }) : ''
   showNotice(message || t('severalReleased', { n: reservations.length }), async () => {
     const reserveSteps = reservations.map(reservation => ({
       reserve: { network_id: networkId, ...reservation },
@@ -48,7 +48,9 @@ export async function extend(
   await replaceWith(reservations.map(reservation => ({ ...reservation, until })))
   const ip = reservations.map(reservation => reservation.ip).join(', ')
   showNotice(
-    until ? t('keptUntil', { ip, when: formatRelativeTime(until) }) : t('keptForGood', { ip }),
+    until
+      ? t('renewedUntil', { ip, when: formatRelativeTime(until) })
+      : t('renewedNoExpiry', { ip }),
     () => replaceWith(reservations),
   )
 }

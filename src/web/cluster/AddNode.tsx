@@ -27,7 +27,6 @@ export function AddNode({ status, replaces, onClose }: Props): ReactNode {
 function NodeForm({ status, replaces, onClose }: Props): ReactNode {
   const highestId = Math.max(...status.members.map(({ node_id }) => node_id))
   const [nodeId, setNodeId] = useState(String(highestId + 1))
-  // The form says whether one more voter lets the cluster tolerate more failures ('bearsMore') or not ('bearsSame').
   const voterCount = votersOf(status).length
   const send = async (readField: FieldReader): Promise<void> => {
     const node: NewNode = {
@@ -39,15 +38,15 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
   }
   return (
     <>
-      <p>{t('startFirst')}</p>
+      <p>{t('startNewNode')}</p>
       <Snippet text={`ipam serve --config cluster.yaml --node ${nodeId} --join`} />
       <p className="quiet">
         {replaces
-          ? t('placeTaken', { node: replaces.node_id })
+          ? t('replacesNode', { node: replaces.node_id })
           : t(
               toleratedFailures(voterCount + 1) > toleratedFailures(voterCount)
-                ? 'bearsMore'
-                : 'bearsSame',
+                ? 'votersTolerate'
+                : 'votersStillTolerate',
               {
                 voters: voterCount + 1,
                 n: toleratedFailures(voterCount + 1),
@@ -56,7 +55,7 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
       </p>
       <Form
         send={send}
-        button={replaces ? t('replaceIt') : t('addNodeN', { node: nodeId })}
+        button={replaces ? t('replace') : t('addNodeN', { node: nodeId })}
         onCancel={onClose}
       >
         <Field

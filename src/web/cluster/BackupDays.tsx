@@ -19,7 +19,7 @@ export function BackupDays(): ReactNode {
         {t('backupsKept', { n: days })}{' '}
         <button type="button" className="word-button" onClick={() => setEditing(true)}>
           {t('edit')}
-          <span className="unseen"> {t('daysKept')}</span>
+          <span className="unseen"> {t('backupRetentionDays')}</span>
         </button>
       </p>
     )
@@ -36,7 +36,7 @@ export function BackupDays(): ReactNode {
     >
       <Field
         name="backup_retention_days"
-        label={t('daysKept')}
+        label={t('backupRetentionDays')}
         defaultValue={String(days)}
         inputMode="numeric"
         autoFocus

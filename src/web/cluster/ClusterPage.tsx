@@ -58,10 +58,10 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
         </div>
       )}
       <PausedExpiry />
-      {isStandalone && <p className="quiet">{t('aloneMeans')}</p>}
+      {isStandalone && <p className="quiet">{t('singleNodeAdvice')}</p>}
       {status.removed && (
         <p>
-          {t('goElsewhere')}{' '}
+          {t('remainingNodes')}{' '}
           {others.map(({ node_id, api_addr }) => (
             <a key={node_id} className="mono" href={`${location.protocol}//${api_addr}/ui/cluster`}>
               {api_addr}{' '}

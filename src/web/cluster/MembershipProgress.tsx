@@ -38,23 +38,25 @@ function Joining({ member, status }: Props): ReactNode {
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
   const isReachable = isActive === true
   const isAdmin = useMay('admin')
-  const copyProgress = matchIndex === 0 ? t('waitsForCopy') : t('nToGo', { n: lag ?? 0 })
+  const copyProgress = matchIndex === 0 ? t('waitingForData') : t('nEntriesToGo', { n: lag ?? 0 })
   return (
     <>
       <ol className="steps">
         <Step state={isReachable ? 'done' : 'now'} name={t('nodeJoins', { node })}>
-          {!isReachable && <span className="soon-word">{t('isItStarted')}</span>}
+          {!isReachable && <span className="soon-word">{t('unreachableJoinHint')}</span>}
         </Step>
-        <Step state={isReachable ? 'now' : 'later'} name={t('itCopies')}>
+        <Step state={isReachable ? 'now' : 'later'} name={t('copyingLog')}>
           {isReachable && copyProgress}
         </Step>
-        <Step state="later" name={t('itVotes')}>
+        <Step state="later" name={t('voting')}>
           {replaces !== null
-            ? t('thenGoes', { node: replaces })
-            : t('votersBear', { voters, n: toleratedFailures(voters) })}
+            ? t('andNodeRemoved', { node: replaces })
+            : t('votersCanFail', { voters, n: toleratedFailures(voters) })}
         </Step>
       </ol>
-      {waitReason && isReachable && <p className="soon-word">{t('isHeld', { why: waitReason })}</p>}
+      {waitReason && isReachable && (
+        <p className="soon-word">{t('waitingReason', { why: waitReason })}</p>
+      )}
       {isAdmin && (
         <ActionButton work={() => remove(node)}>{t('stopAdding', { node })}</ActionButton>
       )}
@@ -72,7 +74,9 @@ function Leaving({
     <>
       <ol className="steps">
         <Step state="now" name={t('nodeLeaves', { node })}>
-          {waitReason && <span className="soon-word">{t('isHeld', { why: waitReason })}</span>}
+          {waitReason && (
+            <span className="soon-word">{t('waitingReason', { why: waitReason })}</span>
+          )}
         </Step>
       </ol>
       {isAdmin && <ActionButton work={() => keep(node)}>{t('keepNode', { node })}</ActionButton>}

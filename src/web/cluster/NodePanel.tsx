@@ -26,7 +26,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
     const previousLeader = status.leader_id
     await transferLeader(to)
     showNotice(
-      t('leadsNow', { node: to }),
+      t('nodeIsLeader', { node: to }),
       // The notice's Undo action.
       previousLeader === null
         ? undefined
@@ -52,10 +52,10 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
         <>
           <div className="buttons">
             {role === 'follower' && (
-              <ActionButton work={() => transferLeadership(id)}>{t('letLead')}</ActionButton>
+              <ActionButton work={() => transferLeadership(id)}>{t('makeLeader')}</ActionButton>
             )}
             <Button variant="default" onClick={() => setReplacing(true)}>
-              {t('replaceIt')}
+              {t('replace')}
             </Button>
           </div>
           <Removal member={member} status={status} />
@@ -66,7 +66,10 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
 }
 
 /** Translation keys. `forgot`: the node's disk lost writes. `another-history`: its log has diverged. */
-const conflictTexts = { forgot: 'diskPutBack', 'another-history': 'anotherHistory' } as const
+const conflictTexts = {
+  forgot: 'excludedDiskRolledBack',
+  'another-history': 'excludedOtherHistory',
+} as const
 
 /** Removal is refused if too few reachable voters would remain. To force it, the user must type the node's name. */
 function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): ReactNode {
@@ -75,21 +78,20 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
   const send = async (isForced: boolean): Promise<void> => {
     try {
       const outcome = await remove(id, isForced)
-      if (outcome === 'done') showNotice(t('isRemoved', { node: id }))
+      if (outcome === 'done') showNotice(t('nodeRemovedCanStop', { node: id }))
       navigate('cluster')
     } catch (error) {
       if (!(error instanceof Refusal) || error.status !== 409 || isForced) throw error
       setRefusalMessage(error.message)
     }
   }
-  // The texts `restBears` and `restBearsNone` say how many failures the remaining voters can tolerate.
   return (
     <section className="removal">
-      <h3>{t('removeNode', { node: id })}</h3>
+      <h3>{t('removeNodeN', { node: id })}</h3>
       <p className="quiet">
         {toleratedFailures(remainingVoters) > 0
-          ? t('restBears', { voters: remainingVoters, n: toleratedFailures(remainingVoters) })
-          : t('restBearsNone', { n: remainingVoters })}
+          ? t('votersRemain', { voters: remainingVoters, n: toleratedFailures(remainingVoters) })
+          : t('votersRemainNoRedundancy', { n: remainingVoters })}
       </p>
       {refusalMessage ? (
         <>
@@ -103,7 +105,7 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
           />
         </>
       ) : (
-        <ActionButton work={() => send(false)}>{t('removeIt')}</ActionButton>
+        <ActionButton work={() => send(false)}>{t('removeNode')}</ActionButton>
       )}
     </section>
   )

@@ -25,27 +25,27 @@ export function PausedExpiry(): ReactNode {
   }
   const resumeExpiry = async (): Promise<void> => {
     await setEffectsEnabled(true)
-    showNotice(t('leasesEndAgain'), () => setEffectsEnabled(false))
+    showNotice(t('expiryResumed'), () => setEffectsEnabled(false))
   }
   /** `keep` extends leases by the length of the outage; `count` counts the outage against them. */
   const resolveOutage = async (standstill: 'count' | 'keep'): Promise<void> => {
     await call('POST', CLOCK_PATH, { standstill })
     await client.invalidateQueries({ queryKey: clockKey })
-    showNotice(t(standstill === 'keep' ? 'timeGivenBack' : 'endedNow'))
+    showNotice(t(standstill === 'keep' ? 'leasesExtended' : 'expiringNow'))
   }
   return (
     <>
       {effects?.enabled === false && (
         <section className="waits">
-          <p>{t('noLeaseEnds')}</p>
-          <ActionButton work={resumeExpiry}>{t('letLeasesEnd')}</ActionButton>
+          <p>{t('restoredExpiryPaused')}</p>
+          <ActionButton work={resumeExpiry}>{t('resumeLeaseExpiry')}</ActionButton>
         </section>
       )}
       {isAdmin && overdueCount > 0 && (
         <section className="waits">
-          <p>{t('endedMeanwhile', { n: overdueCount })}</p>
-          <ActionButton work={() => resolveOutage('keep')}>{t('giveTimeBack')}</ActionButton>
-          <ActionButton work={() => resolveOutage('count')}>{t('endThemNow')}</ActionButton>
+          <p>{t('expiredDuringOutage', { n: overdueCount })}</p>
+          <ActionButton work={() => resolveOutage('keep')}>{t('extendByDowntime')}</ActionButton>
+          <ActionButton work={() => resolveOutage('count')}>{t('expireNow')}</ActionButton>
         </section>
       )}
     </>

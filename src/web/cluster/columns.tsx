@@ -18,7 +18,7 @@ export function columnsFor(status: Status): Column<Member>[] {
       cell: ({ role }) => (role === 'leader' ? <b>{t(roleLabels[role])}</b> : t(roleLabels[role])),
     },
     {
-      title: t('behind'),
+      title: t('replicationLag'),
       cell: member => <ReplicationLag member={member} last={status.last_index} />,
     },
     hasValues('heard_ms') && {
@@ -30,7 +30,7 @@ export function columnsFor(status: Status): Column<Member>[] {
       cell: member => (
         <span className={warningClass(isDiskFull(member))}>
           {member.disk_used_bytes !== null &&
-            t('ofDisk', {
+            t('diskUsage', {
               used: gigabytes(member.disk_used_bytes),
               all: gigabytes(member.disk_total_bytes ?? 0),
             })}
@@ -38,7 +38,7 @@ export function columnsFor(status: Status): Column<Member>[] {
       ),
     },
     hasValues('clock_offset_ms') && {
-      title: t('clockHead'),
+      title: t('clock'),
       cell: member => (
         <span className={warningClass(isClockOff(member))}>
           {member.clock_offset_ms === null ? '–' : `${withSign(member.clock_offset_ms)} ms`}
@@ -50,7 +50,9 @@ export function columnsFor(status: Status): Column<Member>[] {
       // `member.program` is the node's software version.
       cell: member =>
         isOutdated(member, status) ? (
-          <span className="soon-word">{t('updateIt', { version: member.program ?? '' })}</span>
+          <span className="soon-word">
+            {t('versionOutdated', { version: member.program ?? '' })}
+          </span>
         ) : (
           (member.program ?? '–')
         ),
@@ -74,7 +76,7 @@ function NodeName({ member }: { readonly member: Member }): ReactNode {
           <b>{t('nodeN', { node: id })}</b>
         </Link>
         {name && <span className="quiet">{name}</span>}
-        {active === false && <span className="wrong-word">{t('silent')}</span>}
+        {active === false && <span className="wrong-word">{t('unreachable')}</span>}
       </span>
       {addr && <span className="mono quiet node-address">{addr}</span>}
     </>
@@ -90,13 +92,17 @@ function ReplicationLag({
 }): ReactNode {
   const { lag, match_index: matchIndex, role } = member
   if (lag === null) return <span className="quiet">–</span>
-  if (matchIndex === 0 && role === 'learner') return t('waitsForCopy')
-  if (lag === 0) return <span className="quiet">{t('nothing')}</span>
+  if (matchIndex === 0 && role === 'learner') return t('waitingForData')
+  if (lag === 0) return <span className="quiet">{t('none')}</span>
   return (
     <>
       {t('nEntries', { n: lag })}
       {role === 'learner' && (
-        <progress aria-label={t('behind')} value={matchIndex ?? 0} max={Math.max(lastIndex, 1)} />
+        <progress
+          aria-label={t('replicationLag')}
+          value={matchIndex ?? 0}
+          max={Math.max(lastIndex, 1)}
+        />
       )}
     </>
   )

@@ -78,14 +78,14 @@ export function sentenceOf(status: Status): string {
   const voters = votersOf(status)
   const unreachable = voters.filter(({ active }) => active === false)
   const spareVoters = toleratedFailures(voters.length) - unreachable.length
-  if (status.removed) return t('isNoMember', { node: status.node_id })
+  if (status.removed) return t('nodeWasRemoved', { node: status.node_id })
   if (status.leader_id === null) return t('noLeader')
-  if (voters.length === 1) return t('aloneNode')
+  if (voters.length === 1) return t('singleNode')
   const names = unreachable.map(({ node_id }) => node_id).join(', ')
   const reachability =
-    unreachable.length === 0 ? t('allAnswer') : t('nodesSilent', { n: unreachable.length, names })
-  const tolerance = spareVoters > 0 ? t('mayFail', { n: spareVoters }) : t('noneMayFail')
-  return t('both', { first: reachability, second: tolerance })
+    unreachable.length === 0 ? t('allNodesUp') : t('nodesDown', { n: unreachable.length, names })
+  const tolerance = spareVoters > 0 ? t('nCanFail', { n: spareVoters }) : t('noRedundancy')
+  return t('twoClauses', { first: reachability, second: tolerance })
 }
 
 const NODE_CLOCK_OFFSET_MAX_MS = 500
@@ -109,14 +109,14 @@ export function isOutdated({ program }: Member, { members }: Status): boolean {
 export function worstProblemOf(status: Status): string | undefined {
   const { members, clock } = status
   const conflict = members.find(({ history_conflict }) => history_conflict !== null)
-  if (conflict) return t('nodeConflict', { node: conflict.node_id })
-  if (clock && clock.standstill_seconds > 0) return t('clockWaits', { n: clock.waiting })
+  if (conflict) return t('nodeExcluded', { node: conflict.node_id })
+  if (clock && clock.standstill_seconds > 0) return t('expiryPaused', { n: clock.waiting })
   if (clock && Math.abs(clock.clocks_ahead_seconds ?? 0) > CLUSTER_CLOCK_OFFSET_MAX_SECONDS)
-    return t('clocksOff')
+    return t('clocksWrong')
   const full = members.find(isDiskFull)
-  if (full) return t('diskFull', { node: full.node_id })
+  if (full) return t('diskNearlyFull', { node: full.node_id })
   const skewed = members.find(isClockOff)
   if (skewed) return t('clockOff', { node: skewed.node_id })
   const outdated = members.find(member => isOutdated(member, status))
-  return outdated && t('nodeOld', { node: outdated.node_id })
+  return outdated && t('nodeOutdated', { node: outdated.node_id })
 }

@@ -41,7 +41,7 @@ export class Failure extends Component<Props, State> {
     if (this.state.error === null) return this.props.children
     return (
       <p className="nothing" role="alert">
-        {t('notShown')}{' '}
+        {t('pageLoadFailed')}{' '}
         <Button variant="subtle" onClick={() => void reload()}>
           {t('reload')}
         </Button>

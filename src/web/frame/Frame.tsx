@@ -36,7 +36,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
 function SchemeSwitch(): ReactNode {
   const { setColorScheme } = useMantineColorScheme()
   const otherScheme = useComputedColorScheme('light') === 'dark' ? 'light' : 'dark'
-  const label = t(otherScheme === 'dark' ? 'goDark' : 'goLight')
+  const label = t(otherScheme === 'dark' ? 'darkMode' : 'lightMode')
   return (
     <ActionIcon aria-label={label} title={label} onClick={() => setColorScheme(otherScheme)}>
       <Icon name={otherScheme === 'dark' ? 'moon' : 'sun'} size={18} />

@@ -25,7 +25,7 @@ export function PersonMenu(): ReactNode {
         <Menu.Label>{user ? user.username : t('notSignedIn')}</Menu.Label>
         {/* The node allows anonymous access (`open`), but only from its own machine. */}
         {!user && session?.open && session.local_only && (
-          <Menu.Label>{t('onlyThisMachine')}</Menu.Label>
+          <Menu.Label>{t('localAccessOnly')}</Menu.Label>
         )}
         {user ? (
           <Menu.Item onClick={() => void signOut()}>{t('signOut')}</Menu.Item>

@@ -33,7 +33,7 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
     setErrorMessage('')
     try {
       await undoGroup(group)
-      showNotice(t('isTakenBack', { name: nameOf(first) }))
+      showNotice(t('reverted', { name: nameOf(first) }))
     } catch (error) {
       setErrorMessage((error as Error).message)
     } finally {
@@ -51,7 +51,7 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
         {first.user_name} {actionLabelOf(first)}
       </p>
       <dl>
-        <dt>{t('whenHead')}</dt>
+        <dt>{t('when')}</dt>
         <dd className="times">{exactTime(first.created_at)}</dd>
         {first.ip_address && (
           <>
@@ -63,7 +63,7 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
       {mayChange && canUndoGroup(group) && (
         <div className="buttons">
           <Button variant="default" disabled={isBusy} onClick={() => void undo()}>
-            {entries.length > 1 ? t('takeBackN', { n: entries.length }) : t('takeBack')}
+            {entries.length > 1 ? t('undoAllN', { n: entries.length }) : t('undoChange')}
           </Button>
         </div>
       )}

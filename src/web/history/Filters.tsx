@@ -77,16 +77,16 @@ export function Filters({ query, entries }: Props): ReactNode {
   return (
     <search className="bar">
       <Choice
-        label={t('person')}
+        label={t('user')}
         value={query.get('person') ?? ''}
-        options={[['', t('everybody')], ...people]}
+        options={[['', t('allUsers')], ...people]}
         onChange={value => setParam('person', value)}
       />
       <Choice
-        label={t('kind')}
+        label={t('type')}
         value={query.get('kind') ?? ''}
         options={[
-          ['', t('everything')],
+          ['', t('allTypes')],
           ...Object.entries(kinds).map(([type, name]) => [type, t(name)] as const),
         ]}
         onChange={value => setParam('kind', value)}

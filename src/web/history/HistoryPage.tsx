@@ -58,7 +58,7 @@ function AuditLog(): ReactNode {
   }
   const latest = groups?.[0]?.first
   const headline = latest
-    ? t('latestChange', { when: formatRelativeTime(latest.created_at), name: latest.user_name })
+    ? t('lastChange', { when: formatRelativeTime(latest.created_at), name: latest.user_name })
     : groups
       ? t('noChanges')
       : t('history')
@@ -78,7 +78,7 @@ function AuditLog(): ReactNode {
             topMarker.current?.scrollIntoView()
           }}
         >
-          {t('nNew', { n: withheldCount })}
+          {t('showNNew', { n: withheldCount })}
         </Button>
       )}
       {groups ? (
@@ -102,7 +102,7 @@ function AuditLog(): ReactNode {
 function columnsFor(urlOf: (revision: number) => string): Column<EntryGroup>[] {
   return [
     {
-      title: t('whenHead'),
+      title: t('when'),
       cellClass: 'quiet num at',
       cell: ({ first: { created_at: time } }) => (
         <time dateTime={time} title={exactTime(time)}>
@@ -111,7 +111,7 @@ function columnsFor(urlOf: (revision: number) => string): Column<EntryGroup>[] {
       ),
     },
     {
-      title: t('whoHead'),
+      title: t('who'),
       cellClass: 'who',
       cell: ({ first }) => <b>{first.user_name}</b>,
     },
@@ -135,7 +135,7 @@ function columnsFor(urlOf: (revision: number) => string): Column<EntryGroup>[] {
       ),
     },
     {
-      title: t('changedHead'),
+      title: t('beforeAndAfter'),
       cellClass: 'differences',
       cell: ({ first }) => <Differences entry={first} fieldsMax={2} />,
     },

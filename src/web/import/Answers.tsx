@@ -26,33 +26,33 @@ export function Answers({ importJob, choices: savedChoices }: Props): ReactNode 
   return (
     <fieldset className="bar answers">
       <Choice
-        label={t('isThere')}
+        label={t('existingEntries')}
         value={choices.existing ?? 'fill'}
         onChange={existing => changeChoices({ existing })}
         options={[
           ['fill', t('fillEmpty')],
-          ['overwrite', t('takeTheirs')],
-          ['keep', t('keepOurs')],
+          ['overwrite', t('overwrite')],
+          ['keep', t('keepUnchanged')],
         ]}
       />
       {hasLeases && (
         <Choice
-          label={t('leases')}
+          label={t('currentLeases')}
           value={String(choices.leases ?? false)}
           onChange={value => changeChoices({ leases: value === 'true' })}
           options={[
-            ['false', t('leaveOut')],
-            ['true', t('leasesToo')],
+            ['false', t('skip')],
+            ['true', t('importWithExpiry')],
           ]}
         />
       )}
       {mappedFields.includes('expires') && (
         <Choice
-          label={t('days')}
+          label={t('dates')}
           value={choices.day_order ?? ''}
           onChange={day_order => changeChoices({ day_order })}
           options={[
-            ['', t('asFound')],
+            ['', t('auto')],
             ['day-first', '31/12/2030'],
             ['month-first', '12/31/2030'],
           ]}
@@ -60,7 +60,7 @@ export function Answers({ importJob, choices: savedChoices }: Props): ReactNode 
       )}
       {importJob.encoding !== null && importJob.encoding !== 'utf-8' && (
         <Choice
-          label={t('letters')}
+          label={t('encoding')}
           value={importJob.encoding}
           onChange={encoding => changeChoices({ encoding })}
           options={[...new Set([importJob.encoding, ...encodings])].map(name => [name, name])}

@@ -94,17 +94,19 @@ function headlineOf({
   const total = Object.values(summary).reduce((sum, rows) => sum + rows, 0)
   switch (state) {
     case 'planned':
-      return steps === 0 ? t('nothingNew') : t('willChange', { n: steps, all: total })
+      return steps === 0 ? t('nothingNew') : t('rowsWillChange', { n: steps, all: total })
     case 'applying':
       return t('isImporting')
     case 'undoing':
       return t('isUndoing')
     case 'applied':
-      return changeCount === 0 ? t('noneMade') : t('nMade', { n: changeCount })
+      return changeCount === 0 ? t('nothingChanged') : t('nChangesMade', { n: changeCount })
     case 'undone':
-      return notUndoneCount === 0 ? t('isBack') : t('someStay', { n: notUndoneCount })
+      return notUndoneCount === 0
+        ? t('importUndone')
+        : t('importPartlyUndone', { n: notUndoneCount })
     default:
-      return t('hasStopped')
+      return t('importStopped')
   }
 }
 
@@ -132,14 +134,14 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
         </ActionButton>
       )}
       {(state === 'applied' || state === 'stopped') && changeCount > 0 && (
-        <ActionButton work={() => runImportAction(id, 'undo')}>{t('takeBack')}</ActionButton>
+        <ActionButton work={() => runImportAction(id, 'undo')}>{t('undoChange')}</ActionButton>
       )}
       {summary.refused > 0 && !isUnderWay(importJob) && (
         <ActionButton work={() => saveRefused(importJob)}>
-          {t('saveRefused', { n: summary.refused })}
+          {t('downloadRefused', { n: summary.refused })}
         </ActionButton>
       )}
-      {state === 'planned' && steps > 0 && <span className="quiet">{t('mayTakeBack')}</span>}
+      {state === 'planned' && steps > 0 && <span className="quiet">{t('canBeUndone')}</span>}
     </>
   )
 }

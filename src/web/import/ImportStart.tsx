@@ -20,19 +20,24 @@ const programByFormat = {
   'netbox-ip-ranges': 'NetBox IP Ranges',
 }
 
-/** The import start page: a drop zone, past imports (heading `before`), and export links (heading `takeOut`). */
+/** The import start page: a drop zone, past imports, and export links. */
 export function ImportStart(): ReactNode {
   const imports = useData<readonly Import[]>(['imports'], 'api/v1/imports')
   return (
-    <SummaryPage title={t('importExport')} headline={t('bringFile')}>
+    <SummaryPage title={t('importExport')} headline={t('importYourData')}>
       <DropZone />
       {imports !== undefined && imports.length > 0 && (
         <>
-          <h2>{t('before')}</h2>
-          <List label={t('before')} rows={imports} columns={columns()} keyOf={({ id }) => id} />
+          <h2>{t('pastImports')}</h2>
+          <List
+            label={t('pastImports')}
+            rows={imports}
+            columns={columns()}
+            keyOf={({ id }) => id}
+          />
         </>
       )}
-      <h2>{t('takeOut')}</h2>
+      <h2>{t('export')}</h2>
       <div className="bar export-links">
         {['xlsx', 'csv', 'json'].map(format => (
           <a key={format} className="word-button" href={exportUrl({ format })} download>
@@ -60,10 +65,10 @@ const columns = (): Column<Import>[] => [
       </Link>
     ),
   },
-  { title: t('isNow'), cell: importJob => statusText(importJob) },
-  { title: t('byWhom'), cell: ({ actor }) => actor },
+  { title: t('importState'), cell: importJob => statusText(importJob) },
+  { title: t('by'), cell: ({ actor }) => actor },
   {
-    title: t('atTime'),
+    title: t('importedWhen'),
     cellClass: 'quiet num',
     cell: ({ created_at: time }) => (
       <time dateTime={time} title={exactTime(time)}>
@@ -73,13 +78,12 @@ const columns = (): Column<Import>[] => [
   },
 ]
 
-/** The texts: `isBack` says it was undone, `someStay` undone except for n items, and `notYet` not imported. */
 function statusText(importJob: Import): string {
   const { state, made: changeCount, kept: notUndoneCount } = importJob
-  if (state === 'applied' || state === 'stopped') return t('nMade', { n: changeCount })
+  if (state === 'applied' || state === 'stopped') return t('nChangesMade', { n: changeCount })
   if (state === 'undone')
-    return notUndoneCount === 0 ? t('isBack') : t('someStay', { n: notUndoneCount })
-  return isUnderWay(importJob) ? t('underWay') : t('notYet')
+    return notUndoneCount === 0 ? t('importUndone') : t('importPartlyUndone', { n: notUndoneCount })
+  return isUnderWay(importJob) ? t('underWay') : t('notImported')
 }
 
 export function DropZone(): ReactNode {
@@ -132,7 +136,7 @@ export function DropZone(): ReactNode {
           event.currentTarget.value = ''
         }}
       />
-      <p className="quiet small">{t('anyFile')}</p>
+      <p className="quiet small">{t('supportedFiles')}</p>
       {errorMessage && (
         <p className="wrong-word" role="alert">
           {errorMessage}

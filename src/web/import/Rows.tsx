@@ -67,7 +67,7 @@ export function Rows({ importJob, result, mayChange }: Props): ReactNode {
         <thead>
           <tr>
             <th scope="col">{t('line')}</th>
-            <th scope="col">{t(state === 'planned' ? 'willBe' : 'isNow')}</th>
+            <th scope="col">{t(state === 'planned' ? 'result' : 'importState')}</th>
             {isTable ? (
               columns.map(column => (
                 <th key={column.title} scope="col">
@@ -146,7 +146,7 @@ function ColumnHeader({ column, isEditable }: ColumnHeaderProps): ReactNode {
       <span className="mono theirs">{title}</span>
       {isEditable ? (
         <select
-          aria-label={t('meaningOf', { title })}
+          aria-label={t('fieldFor', { title })}
           value={use}
           onChange={event => changeChoices({ columns: { [title]: event.currentTarget.value } })}
         >
@@ -234,7 +234,7 @@ function CellEditor({ title, text, onCorrect }: CellEditorProps): ReactNode {
     >
       <input
         name="text"
-        aria-label={t('mend', { title })}
+        aria-label={t('fix', { title })}
         aria-invalid="true"
         defaultValue={text}
         autoComplete="off"

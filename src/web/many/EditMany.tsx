@@ -10,10 +10,10 @@ import type { Kind } from './selection'
 /** The editable fields for each type of row: [API field name, translation key of its label]. */
 const fields: { readonly [kind in Kind]: readonly (readonly [name: string, label: TextKey])[] } = {
   address: [
-    ['assigned_to', 'whose'],
-    ['device_type', 'kind'],
+    ['assigned_to', 'owner'],
+    ['device_type', 'type'],
     ['location', 'place'],
-    ['description', 'about'],
+    ['description', 'description'],
   ],
   network: [
     ['description', 'name'],
@@ -97,7 +97,7 @@ function TickedField({ name, label, isTicked, onTick, hasFocus }: TickedFieldPro
         name={name}
         label={label}
         // What a blank input means: a ticked field is cleared, an unticked one is unchanged.
-        placeholder={t(isTicked ? 'empties' : 'staysAsIs')}
+        placeholder={t(isTicked ? 'empty' : 'unchanged')}
         onInput={() => onTick(true)}
         autoFocus={hasFocus}
       />

@@ -21,7 +21,7 @@ export function ManyBar({ kind }: { readonly kind: Kind }): ReactNode {
   return (
     <section
       className="many"
-      aria-label={t('chosen')}
+      aria-label={t('selection')}
       onKeyDown={event =>
         event.key === 'Escape' && (isEditing ? setEditing(false) : clearSelection())
       }
@@ -33,7 +33,7 @@ export function ManyBar({ kind }: { readonly kind: Kind }): ReactNode {
         {kind === 'address' && mayRelease && !isEditing && (
           <ActionButton work={() => releaseMany(ids)}>{t('releaseN', { n })}</ActionButton>
         )}
-        <ActionIcon aria-label={t('chooseNone')} onClick={clearSelection}>
+        <ActionIcon aria-label={t('deselect')} onClick={clearSelection}>
           <Icon name="cross" />
         </ActionIcon>
       </div>

@@ -45,7 +45,7 @@ export async function changeMany(
   const steps = edits.map(({ row: { id, revision }, set }) => update({ id, revision, set }))
   // The notice's callback is its Undo action.
   await runInTransactions(steps, changed =>
-    showNotice(t('nChanged', { n: changed.length }), async () => {
+    showNotice(t('nUpdated', { n: changed.length }), async () => {
       const undoChanges = edits.slice(0, changed.length).map(({ row, set: values }, index) => ({
         id: row.id,
         revision: changed[index]?.revision ?? 0,

@@ -24,14 +24,14 @@ export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
     [selectedGap],
   )
   return (
-    <section className="plan" aria-label={t('plan')}>
+    <section className="plan" aria-label={t('map')}>
       {parts.map(part => (
         <MapArea key={part.key} part={part} onCreate={setSelectedGap} />
       ))}
       {selectedGap && (
         <Floating
           anchor={anchor}
-          label={t('takeThis', { cidr: selectedGap.block })}
+          label={t('takeCidr', { cidr: selectedGap.block })}
           onClose={() => setSelectedGap(undefined)}
         >
           <CreateInGapForm gap={selectedGap} onClose={() => setSelectedGap(undefined)} />
@@ -67,7 +67,7 @@ function MapArea({ part, onCreate }: MapAreaProps): ReactNode {
         data-block={gap.block}
         style={style}
         disabled={!mayCreate}
-        title={t('takeThis', { cidr: gap.block })}
+        title={t('takeCidr', { cidr: gap.block })}
         onClick={() => onCreate(gap)}
       >
         <CidrLabel cidr={gap.block} isWide={isWide} />

@@ -47,7 +47,7 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
       </select>
       <TextInput name="name" aria-label={t('name')} placeholder={t('name')} autoFocus />
       <FormButtons
-        action={t('take', { length: String(prefixLength) })}
+        action={t('takeLength', { length: String(prefixLength) })}
         isBusy={isBusy}
         onCancel={onClose}
         isCompact={isPhone}

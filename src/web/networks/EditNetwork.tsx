@@ -90,13 +90,13 @@ function Form({ network, onClose }: Props): ReactNode {
       )}
       {refusal && !isShownAtField(refusal) && <p className="wrong-word">{refusal.message}</p>}
       <FormButtons
-        action={t(isDeleting ? 'deleteIt' : 'save')}
+        action={t(isDeleting ? 'delete' : 'save')}
         isBusy={isBusy || (isDeleting && confirmation.trim() !== cidr)}
         onCancel={onClose}
       >
         {!isDeleting && (
           <Button variant="subtle" className="wrong-word" onClick={() => setDeleting(true)}>
-            {t('deleteIt')}
+            {t('delete')}
           </Button>
         )}
       </FormButtons>

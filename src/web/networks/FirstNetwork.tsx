@@ -9,7 +9,7 @@ export function FirstNetwork(): ReactNode {
   return (
     <section className="first">
       <h2>{t('noNetworks')}</h2>
-      <p className="quiet">{t(mayCreate ? 'beginWith' : 'nobodyMade')}</p>
+      <p className="quiet">{t(mayCreate ? 'startWithLargest' : 'askManagerToCreate')}</p>
       {mayCreate && <NewNetworkForm onDone={() => {}} />}
     </section>
   )

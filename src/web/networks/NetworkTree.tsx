@@ -132,7 +132,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
             {t('network')}
           </span>
           <span>{t('name')}</span>
-          <span>{t(isCompact ? 'taken' : 'takenFirstToLast')}</span>
+          <span>{t(isCompact ? 'usage' : 'usageFirstToLast')}</span>
           {shownColumns.map(name => (
             <span key={name} className={columns[name].isNumber ? 'right' : ''}>
               {t(columns[name].title)}

@@ -23,22 +23,22 @@ export function Refit({ network, onClose }: Props): ReactNode {
   const choices = useChoices(network)
   return (
     <details className="refit">
-      <summary>{t('refit')}</summary>
+      <summary>{t('resizeSplitMergeMove')}</summary>
       <form className="new-network" onSubmit={submit}>
         <select
-          aria-label={t('refit')}
+          aria-label={t('resizeSplitMergeMove')}
           value={action}
           onChange={event => setAction(event.currentTarget.value as RefitAction)}
         >
-          <option value="resize">{t('toSize')}</option>
+          <option value="resize">{t('resizeTo')}</option>
           {choices.split.length > 0 && <option value="split">{t('splitInto')}</option>}
           {choices.merge.length > 0 && <option value="merge">{t('mergeWith')}</option>}
-          {choices.move.length > 0 && <option value="move">{t('moveTo')}</option>}
+          {choices.move.length > 0 && <option value="move">{t('moveToVrf')}</option>}
         </select>
         {action === 'resize' ? (
           <TextInput
             name="into"
-            aria-label={t('toSize')}
+            aria-label={t('resizeTo')}
             defaultValue={network.cidr}
             required
             autoComplete="off"
@@ -75,7 +75,7 @@ function useChoices(network: Network): { readonly [action in RefitAction]: reado
     resize: [],
     split: Array.from({ length: halvings }, (_, index) => {
       const parts = { n: 2 ** (index + 1), length: length + index + 1 }
-      return { value: String(parts.length), label: t('nParts', parts) }
+      return { value: String(parts.length), label: t('nNetworksOfLength', parts) }
     }),
     merge: siblingsOf(forest, network).map(({ network: { id, cidr, name } }) => ({
       value: id,

@@ -45,7 +45,7 @@ export function TreeBar(props: Props): ReactNode {
         rightSection={
           found !== undefined && (
             <span className="quiet small" role="status">
-              {t('found', { n: found })}
+              {t('nFound', { n: found })}
             </span>
           )
         }

@@ -187,7 +187,9 @@ function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
       </span>
       {!isPhone && (
         <span className="quiet">
-          {blockCount > 1n ? t('freeFits', { n: blockCount, length: String(length) }) : t('isFree')}
+          {blockCount > 1n
+            ? t('freeBlockCount', { n: blockCount, length: String(length) })
+            : t('isFree')}
         </span>
       )}
       {mayCreate && (
@@ -199,7 +201,7 @@ function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
             tabIndex={isCurrent ? 0 : -1}
             onClick={() => onCreate(props.row.key, props.index)}
           >
-            {t('take', { length: String(length) })}
+            {t('takeLength', { length: String(length) })}
             <span className="unseen"> {gap.block}</span>
           </button>
         </span>

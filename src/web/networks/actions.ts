@@ -32,7 +32,10 @@ export async function createNetwork({ cidr, vrf, ...fields }: NewNetwork): Promi
       throw error
     })
   const name = description ?? ''
-  showNotice(t(name === '' ? 'networkMade' : 'networkNamed', { cidr: created.cidr, name }), remove)
+  showNotice(
+    t(name === '' ? 'networkCreated' : 'namedNetworkCreated', { cidr: created.cidr, name }),
+    remove,
+  )
   await refresh()
   return created.id
 }
@@ -58,7 +61,7 @@ export async function changeNetwork(
     ...(custom_fields && { custom_fields: previousValues(custom_fields, customValues) }),
   }
   await send(network, changed, previous)
-  showNotice(t('isChanged', { ip: network.cidr }), async () => {
+  showNotice(t('addressUpdated', { ip: network.cidr }), async () => {
     await send(network, previous, changed)
     await refresh()
   })
@@ -84,7 +87,7 @@ async function send({ id }: Network, changed: Changes, previous: Changes): Promi
 /** Cannot be undone, because the network's details are deleted with it. */
 export async function deleteNetwork({ id, cidr }: Network): Promise<void> {
   await call('DELETE', `api/v1/networks/${id}`)
-  showNotice(t('isDeleted', { cidr }))
+  showNotice(t('networkDeleted', { cidr }))
   await refresh()
 }
 
@@ -113,7 +116,7 @@ export async function refit(network: Network, action: RefitAction, target: strin
     move: () => post('move', { vrf }),
   }[action]
   showNotice(
-    t('isChanged', { ip: cidr }),
+    t('addressUpdated', { ip: cidr }),
     undo &&
       (async () => {
         await undo()

@@ -20,7 +20,7 @@ export function LeasesEnding({ found }: { readonly found: readonly Allocation[] 
   const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
   return (
     <section id="leases">
-      <h2>{t('leasesNext')}</h2>
+      <h2>{t('leasesExpiringNext')}</h2>
       <ul>
         {shown.map(lease => (
           <Line
@@ -41,7 +41,7 @@ export function ReservationsEnding({ found }: { readonly found: readonly Reserve
   const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
   return (
     <section id="reservations">
-      <h2>{t('reservationsNext')}</h2>
+      <h2>{t('reservationsExpiringNext')}</h2>
       <ul>
         {shown.map(reservation => {
           const { id, ip, network_id, reason, cidr, expires_at: until } = reservation

@@ -27,7 +27,7 @@ export function Latest(): ReactNode {
   if (groups.length === 0) return null
   return (
     <section>
-      <h2>{t(today.length > 0 ? 'today' : 'latest')}</h2>
+      <h2>{t(today.length > 0 ? 'today' : 'latestChanges')}</h2>
       <ul>
         {groups.slice(0, LINES_MAX).map((group, index) => {
           const { last: newest, count } = group

@@ -25,9 +25,9 @@ export function OverviewPage(): ReactNode {
   if (!nearlyFullNetworks || !conflicts || !leases || !reservations) return <Loading />
   // The parts of the summary sentence. `text` is a translation key.
   const counts = [
-    { sectionId: 'full', n: nearlyFullNetworks.length, text: 'nearlyFullOnes' },
-    { sectionId: 'leases', n: countOf(leases), text: 'leasesEnd' },
-    { sectionId: 'conflicts', n: countOf(conflicts), text: 'conflictsAre' },
+    { sectionId: 'full', n: nearlyFullNetworks.length, text: 'networksNearlyFull' },
+    { sectionId: 'leases', n: countOf(leases), text: 'leasesExpireSoon' },
+    { sectionId: 'conflicts', n: countOf(conflicts), text: 'addressesInConflict' },
   ] as const
   return (
     <div className="overview">

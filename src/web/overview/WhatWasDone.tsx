@@ -3,26 +3,26 @@ import type { AuditEntry } from '../api/types'
 import { Link } from '../look/Link'
 import { type TextKey, t } from '../look/words'
 
-/** The translation key for each action's verb. In English, `didGive` is "allocated" and `didLetGo` is "freed". */
+/** The translation key for each action's verb. */
 const verbs: { readonly [action: string]: TextKey } = {
-  allocated: 'didGive',
-  cancelled: 'didTakeBack',
-  converted: 'didGive',
+  allocated: 'didAllocate',
+  cancelled: 'didRelease',
+  converted: 'didAllocate',
   created: 'didCreate',
   deleted: 'didDelete',
   dismissed: 'didDismiss',
   expired: 'didEnd',
-  hold_ended: 'didLetGo',
-  moved: 'didShift',
-  released: 'didTakeBack',
-  renewed: 'didExtend',
-  restored: 'didBringBack',
+  hold_ended: 'didFree',
+  moved: 'didMove',
+  released: 'didRelease',
+  renewed: 'didRenew',
+  restored: 'didRestore',
   updated: 'didChange',
 }
 
 /** The verb for an action. Action names are the entity followed by the verb, as in "ip_hold_ended". */
 function verbOf({ action }: AuditEntry): TextKey {
-  if (action === 'reservation_created') return 'didPromise'
+  if (action === 'reservation_created') return 'didReserve'
   return (
     verbs[action.replace(/^(?:ip|network|number_pool|number|pool|reservation|vrf)_/, '')] ??
     'didChange'

@@ -37,11 +37,11 @@ export function ConfirmByName({ name, button, send, children }: Props): ReactNod
       onCancel={() => setConfirming(false)}
       send={async readField => {
         // Throwing a Refusal makes the form show the message below the field named 'typed'.
-        if (readField('typed') !== name) throw new Refusal(400, t('notTyped', { name }), 'typed')
+        if (readField('typed') !== name) throw new Refusal(400, t('mustMatch', { name }), 'typed')
         await send(readField)
       }}
     >
-      <Field name="typed" label={t('typeIt', { name })} autoFocus />
+      <Field name="typed" label={t('typeToConfirm', { name })} autoFocus />
       {children}
     </Form>
   )

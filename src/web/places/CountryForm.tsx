@@ -37,7 +37,7 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
       <Form
         button={t(before ? 'save' : 'create')}
         onCancel={onClose}
-        others={before && <ActionButton work={remove}>{t('deleteIt')}</ActionButton>}
+        others={before && <ActionButton work={remove}>{t('delete')}</ActionButton>}
         send={save}
       >
         {!before && (
@@ -57,17 +57,16 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
           defaultValue={before?.continent ?? 'Europe'}
           required
         />
-        {/* `firstSecond` and `lastSecond` label the first and last value of X, the second octet. */}
         <Field
           name="x_start"
-          label={t('firstSecond')}
+          label={t('firstSecondOctet')}
           defaultValue={before?.x_start}
           inputMode="numeric"
           required
         />
         <Field
           name="x_end"
-          label={t('lastSecond')}
+          label={t('lastSecondOctet')}
           defaultValue={before?.x_end}
           inputMode="numeric"
           required

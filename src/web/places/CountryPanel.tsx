@@ -59,7 +59,10 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
       {total > shown.length && <p className="quiet">{t('andMore', { n: total - shown.length })}</p>}
       {lastMonth && (
         <p className="quiet">
-          {t('lastMonth', { made: lastMonth.total_allocations, gone: lastMonth.total_releases })}
+          {t('addressesLast30Days', {
+            made: lastMonth.total_allocations,
+            gone: lastMonth.total_releases,
+          })}
         </p>
       )}
       <section className="more-deeds">
@@ -94,13 +97,13 @@ function NextRegion({ code }: { readonly code: string }): ReactNode {
   return (
     <Form
       button={t('takeValue', { value: nextRegion.cidr })}
-      others={<ActionButton work={reserve}>{t('reserveIt')}</ActionButton>}
+      others={<ActionButton work={reserve}>{t('reserveRegion')}</ActionButton>}
       send={async (readField, form) => {
         await createRegion(code, readField('region_name'))
         form.reset()
       }}
     >
-      <Field name="region_name" ref={nameInput} label={t('newRegion')} required />
+      <Field name="region_name" ref={nameInput} label={t('nextRegionName')} required />
     </Form>
   )
 }

@@ -9,8 +9,8 @@ import { changeRegion, type Region, retireRegion } from './regions'
 
 const fields = [
   { name: 'region_name', label: 'name' },
-  { name: 'owner', label: 'whose' },
-  { name: 'description', label: 'about' },
+  { name: 'owner', label: 'owner' },
+  { name: 'description', label: 'description' },
 ] as const
 
 type Props = { readonly region: Region; readonly onClose: () => void }

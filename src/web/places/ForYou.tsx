@@ -4,12 +4,12 @@ import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { markRead, useUnreadNotifications } from './notices'
 
-/** The user's unread notifications. `told` is the text key of the section's label, "For you". */
+/** The user's unread notifications. */
 export function ForYou(): ReactNode {
   const unread = useUnreadNotifications()
   if (unread.length === 0) return null
   return (
-    <section className="for-you" aria-label={t('told')}>
+    <section className="for-you" aria-label={t('forYou')}>
       <ul>
         {unread.map(notification => (
           <li key={notification.notification_id}>

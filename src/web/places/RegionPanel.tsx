@@ -32,24 +32,24 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
       <dl>
         <dt>{t('network')}</dt>
         <dd className="mono">{cidr}</dd>
-        <dt>{t('taken')}</dt>
+        <dt>{t('usage')}</dt>
         <dd>{t('addressesUsed', { used, all: capacity })}</dd>
         {owner && (
           <>
-            <dt>{t('whose')}</dt>
+            <dt>{t('owner')}</dt>
             <dd>{owner}</dd>
           </>
         )}
         {description && (
           <>
-            <dt>{t('about')}</dt>
+            <dt>{t('description')}</dt>
             <dd>{description}</dd>
           </>
         )}
       </dl>
       {treeNode && (
         <p className="way">
-          <Link to={`networks/${treeNode.network.id}`}>{t('openNetwork')}</Link>
+          <Link to={`networks/${treeNode.network.id}`}>{t('viewAddresses')}</Link>
         </p>
       )}
       <Comments path={`ipam/regions/${id}/comments`} />

@@ -45,11 +45,11 @@ function ReservationItem({ reserved }: { readonly reserved: Reserved }): ReactNo
   return (
     <li>
       <span className="mono">{cidr}</span>
-      <span className="cut grow">{reason ?? t('forNobody')}</span>
+      <span className="cut grow">{reason ?? t('noReasonGiven')}</span>
       <span className="quiet">{holder}</span>
       {isConverting ? (
         <Form
-          button={t('makeRegion')}
+          button={t('createRegion')}
           onCancel={() => setConverting(false)}
           send={readField => convertReservation(reserved, readField('region_name'))}
         >
@@ -64,7 +64,7 @@ function ReservationItem({ reserved }: { readonly reserved: Reserved }): ReactNo
       ) : (
         <div className="whole-line">
           <Button variant="default" onClick={() => setConverting(true)}>
-            {t('makeRegion')}
+            {t('createRegion')}
           </Button>{' '}
           <ActionButton work={() => cancelReservation(reserved)}>{t('release')}</ActionButton>
         </div>

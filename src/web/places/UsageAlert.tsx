@@ -30,20 +30,20 @@ export function UsageAlert(props: Props): ReactNode {
   if (rule)
     return (
       <p className="whole-line">
-        {t('toldAt', { n: rule.conditions.utilization_threshold })}{' '}
-        <ActionButton work={() => deleteNotificationRule(rule)}>{t('stopTelling')}</ActionButton>
+        {t('alertAtUsage', { n: rule.conditions.utilization_threshold })}{' '}
+        <ActionButton work={() => deleteNotificationRule(rule)}>{t('stopAlert')}</ActionButton>
       </p>
     )
   if (!isEditing)
     return (
       <Button variant="default" onClick={() => setEditing(true)}>
-        {t('tellMe')}
+        {t('setUsageAlert')}
       </Button>
     )
   return (
     <Form
       className="edit whole-line"
-      button={t('tellMe')}
+      button={t('setUsageAlert')}
       onCancel={() => setEditing(false)}
       send={async readField => {
         await createNotificationRule(props, Number(readField('utilization_threshold')))
@@ -52,7 +52,7 @@ export function UsageAlert(props: Props): ReactNode {
     >
       <Field
         name="utilization_threshold"
-        label={t('tellMeAt')}
+        label={t('usageThreshold')}
         defaultValue={DEFAULT_PERCENT}
         inputMode="numeric"
         autoFocus

@@ -22,7 +22,7 @@ const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> =>
 export async function createCountry(fields: CountryFields): Promise<void> {
   const { country_code: code, country: name } = await call<Country>('POST', PATH, fields)
   showNotice(
-    t('isMade', { name }),
+    t('itemCreated', { name }),
     withRefresh(() => call('DELETE', `${PATH}/${code}`)),
   )
   await refresh()
@@ -34,7 +34,7 @@ export async function changeCountry(before: CountryFields, fields: CountryFields
   const { country_code: _, ...previous } = before
   await call('PATCH', `${PATH}/${code}`, after)
   showNotice(
-    t('isSaved', { name: fields.country }),
+    t('itemSaved', { name: fields.country }),
     withRefresh(() => call('PATCH', `${PATH}/${code}`, previous)),
   )
   await refresh()
@@ -44,7 +44,7 @@ export async function changeCountry(before: CountryFields, fields: CountryFields
 export async function deleteCountry(fields: CountryFields): Promise<void> {
   await call('DELETE', `${PATH}/${fields.country_code}`)
   showNotice(
-    t('isGone', { name: fields.country }),
+    t('itemDeleted', { name: fields.country }),
     withRefresh(() => call('POST', PATH, fields)),
   )
   await refresh()

@@ -52,7 +52,7 @@ export async function createRegion(country: string, name: string): Promise<void>
 }
 
 async function announceCreated(id: string, cidr: string, name: string): Promise<void> {
-  showNotice(t('networkNamed', { cidr, name }), async () => {
+  showNotice(t('namedNetworkCreated', { cidr, name }), async () => {
     await call('DELETE', `ipam/regions/${id}?${new URLSearchParams({ reason: t('undo') })}`)
     await refresh()
   })
@@ -73,7 +73,7 @@ export async function changeRegion(region: Region, changed: Partial<RegionFields
   const path = `ipam/regions/${region.region_id}`
   const names = Object.keys(changed) as (keyof RegionFields)[]
   await call('PATCH', path, changed)
-  showNotice(t('isChanged', { ip: region.cidr }), async () => {
+  showNotice(t('addressUpdated', { ip: region.cidr }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(name => [name, region[name]])))
     await refresh()
   })
@@ -84,7 +84,7 @@ export async function changeRegion(region: Region, changed: Partial<RegionFields
 export async function retireRegion({ region_id: id, cidr }: Region, reason: string): Promise<void> {
   const query = new URLSearchParams({ cascade: 'true', reason })
   await call('DELETE', `ipam/regions/${id}?${query}`)
-  showNotice(t('isDeleted', { cidr }))
+  showNotice(t('networkDeleted', { cidr }))
   await refresh()
 }
 
@@ -94,7 +94,7 @@ const RESERVATIONS_PATH = 'ipam/reservations'
 export async function reserveRegion({ x_octet, y_octet }: Next, reason: string): Promise<void> {
   const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null }
   const reservation = await call<Reserved>('POST', RESERVATIONS_PATH, body)
-  showNotice(t('isReserved', { ip: reservation.reserved_address }), async () => {
+  showNotice(t('addressReserved', { ip: reservation.reserved_address }), async () => {
     await call('DELETE', `${RESERVATIONS_PATH}/${reservation.reservation_id}`)
     await refresh()
   })
@@ -114,7 +114,7 @@ export async function convertReservation(
 export async function cancelReservation(reserved: Reserved): Promise<void> {
   const { reservation_id: id, reserved_address: cidr, x_octet, reason } = reserved
   await call('DELETE', `${RESERVATIONS_PATH}/${id}`)
-  showNotice(t('isReleased', { ip: cidr }), () =>
+  showNotice(t('addressReleased', { ip: cidr }), () =>
     reserveRegion({ cidr, x_octet, y_octet: Number(cidr.split('.')[2]) }, reason ?? ''),
   )
   await refresh()

@@ -27,7 +27,7 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
       cell: row => !isFree(row) && row.name,
     },
     {
-      title: t('forWhom'),
+      title: t('claimOwner'),
       cell: row =>
         isFree(row) ? (
           <span className="free-word">{t('nFree', { n: row.count })}</span>
@@ -35,14 +35,14 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
           row.allocated_to
         ),
     },
-    { title: t('about'), cellClass: 'quiet', cell: row => !isFree(row) && row.description },
+    { title: t('description'), cellClass: 'quiet', cell: row => !isFree(row) && row.description },
     {
       title: t('since'),
       cellClass: 'quiet since',
       cell: row => !isFree(row) && relativeTime(row.allocated_at),
     },
     rows.some(row => !isFree(row) && row.expires_at) && {
-      title: t('untilHead'),
+      title: t('until'),
       cellClass: 'quiet titled',
       cell: row => !isFree(row) && row.expires_at && relativeTime(row.expires_at),
     },

@@ -39,11 +39,16 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
   return (
     <Panel title={t('editPool', { name })} onClose={onClose}>
       <Form button={t('save')} onCancel={onClose} send={save}>
-        <Field name="description" label={t('about')} defaultValue={description ?? ''} autoFocus />
+        <Field
+          name="description"
+          label={t('description')}
+          defaultValue={description ?? ''}
+          autoFocus
+        />
         {'cidr' in pool && (
           <Choice
             name="strategy"
-            label={t('whichFree')}
+            label={t('strategy')}
             defaultValue={strategy}
             options={strategiesFor(pool.pool_type)}
           />

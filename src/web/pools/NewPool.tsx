@@ -44,7 +44,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
     <Panel title={t('newPool')} onClose={onClose}>
       <Form button={t('create')} onCancel={onClose} send={create}>
         <Choice
-          label={t('givesOut')}
+          label={t('poolType')}
           value={kind}
           onChange={next => setKind(next as NumberKind | 'ip')}
           options={[
@@ -63,14 +63,14 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
               onChange={event => setCidr(event.currentTarget.value)}
               classNames={{ input: 'mono' }}
             />
-            <Choice name="strategy" label={t('whichFree')} options={strategiesFor(poolType)} />
+            <Choice name="strategy" label={t('strategy')} options={strategiesFor(poolType)} />
           </>
         ) : (
           <>
             {kind !== 'asn' && (
               <Field
                 name="admin_value"
-                label={t(hasAdministrator ? 'administrator' : 'domain')}
+                label={t(hasAdministrator ? 'asNumberOrIpv4' : 'layer2Domain')}
                 placeholder={hasAdministrator ? '64512' : ''}
                 required={hasAdministrator}
               />
@@ -91,7 +91,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
             />
           </>
         )}
-        <Field name="description" label={t('about')} />
+        <Field name="description" label={t('description')} />
       </Form>
     </Panel>
   )

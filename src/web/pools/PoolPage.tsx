@@ -54,7 +54,9 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   return (
     <SummaryPage
       title={name}
-      headline={pool ? t(freeCount === 0 ? 'poolIsFull' : 'poolHas', { name, n: freeCount }) : name}
+      headline={
+        pool ? t(freeCount === 0 ? 'poolIsFull' : 'poolHasLeft', { name, n: freeCount }) : name
+      }
       panel={
         isEditing &&
         pool && <EditPool family={family} pool={pool} onClose={() => setEditing(false)} />
@@ -82,7 +84,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
         />
       )}
       {!rows && <Loading />}
-      {rows?.length === 0 && <p className="quiet">{t('nothingTaken')}</p>}
+      {rows?.length === 0 && <p className="quiet">{t('noAllocations')}</p>}
       <div ref={endMarker} className="list-end" />
     </SummaryPage>
   )
@@ -100,7 +102,7 @@ function PoolDetails({ pool, onEdit }: PoolDetailsProps): ReactNode {
       <span className="quiet">{pool.description}</span>
       {strategy && (
         <span className="quiet">
-          {t('whichFree')} {t(strategyNames[strategy])}
+          {t('strategy')} {t(strategyNames[strategy])}
         </span>
       )}
       {mayEdit && (

@@ -48,7 +48,7 @@ export function PoolsPage({ subpath }: PageProps): ReactNode {
     rows.length === 0
       ? t('noPools')
       : nearlyFull.length > 0
-        ? t('poolsFull', { n: nearlyFull.length, name: nearlyFull[0]?.name ?? '' })
+        ? t('poolsNearlyFull', { n: nearlyFull.length, name: nearlyFull[0]?.name ?? '' })
         : t('poolsHaveRoom')
   return (
     <SummaryPage
@@ -131,11 +131,11 @@ const columns = (): Column<Row>[] => [
       </Link>
     ),
   },
-  { title: t('kind'), cell: ({ kind }) => kind },
-  { title: t('holds'), cellClass: 'mono', cell: ({ range }) => range },
-  { title: t('about'), cellClass: 'quiet', cell: ({ description }) => description },
+  { title: t('type'), cell: ({ kind }) => kind },
+  { title: t('poolRange'), cellClass: 'mono', cell: ({ range }) => range },
+  { title: t('description'), cellClass: 'quiet', cell: ({ description }) => description },
   {
-    title: t('taken'),
+    title: t('usage'),
     cellClass: 'right num',
     cell: row => (
       <span className={isNearlyFull(row) ? 'soon-word' : ''}>

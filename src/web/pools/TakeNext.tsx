@@ -64,7 +64,7 @@ export function TakeNext({
       button={next ? t('takeValue', { value: next }) : t('takeNext')}
       send={send}
     >
-      <Field name="allocated_to" ref={ownerInput} label={t('forWhom')} autoFocus />
+      <Field name="allocated_to" ref={ownerInput} label={t('claimOwner')} autoFocus />
       {'cidr' in pool ? (
         <>
           <Choice
@@ -76,7 +76,7 @@ export function TakeNext({
           />
           <Choice
             name="ttl_hours"
-            label={t('untilHead')}
+            label={t('until')}
             options={durations
               .toReversed()
               .map(({ hours, name }) => [String(hours ?? ''), t(name)] as const)}

@@ -52,9 +52,9 @@ export type Claim = {
 export const strategyNames = {
   first: 'lowestFree',
   last: 'highestFree',
-  best: 'tightestFree',
+  best: 'smallestGap',
   least_recently_released: 'longestFree',
-  sparse: 'roomToGrow',
+  sparse: 'middleOfLargestGap',
 } as const
 
 /** `sparse` is for IPv6 only, as IPv4 has no room for gaps between blocks. */
@@ -64,7 +64,12 @@ export const strategiesFor = (type: IpPool['pool_type']) =>
     .map(([strategy, name]) => [strategy, t(name)] as const)
 
 /** Translation keys for the kinds of number pool. */
-export const kindNames = { vlan: 'vlanIds', asn: 'asNumbers', rt: 'rts', rd: 'rds' } as const
+export const kindNames = {
+  vlan: 'vlanIds',
+  asn: 'asNumbers',
+  rt: 'routeTargets',
+  rd: 'routeDistinguishers',
+} as const
 
 export const poolsKey = liveQueryKey('pools')
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: poolsKey })
@@ -90,7 +95,9 @@ export async function allocate({ family, name }: PoolRef, body: AllocateRequest)
   const allocated = await call<Allocated>('POST', `${urlOf(family, name)}/allocate`, body)
   const value = allocated.value ?? allocated.allocated_cidr ?? ''
   const isCopied = await copy(value)
-  const message = owner ? t('belongsTo', { ip: value, name: owner }) : t('isYours', { ip: value })
+  const message = owner
+    ? t('belongsTo', { ip: value, name: owner })
+    : t('addressAllocated', { ip: value })
   showNotice(isCopied ? `${message} ${t('copied')}` : message, async () => {
     await releaseValue(family, name, value)
     await refresh()
@@ -112,7 +119,7 @@ export async function release(
 ): Promise<void> {
   const block = family === 'ip' ? await allocationOf(value) : undefined
   await releaseValue(family, name, value)
-  showNotice(t('isReleased', { ip: value }), async () => {
+  showNotice(t('addressReleased', { ip: value }), async () => {
     if (block) await call('POST', `api/v1/allocations/${block.id}/restore`, {})
     else {
       const body = { value, name: claimName, allocated_to, description }
@@ -142,7 +149,7 @@ export async function changePool(
   const path = urlOf(family, name)
   const names = Object.keys(changed) as (keyof PoolFields)[]
   await call('PATCH', path, changed)
-  showNotice(t('isSaved', { name }), async () => {
+  showNotice(t('itemSaved', { name }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(field => [field, before[field]])))
     await refresh()
   })
@@ -153,7 +160,7 @@ type NewPool = { readonly name: string; readonly [field: string]: unknown }
 
 export async function createPool(family: 'ip' | 'number', body: NewPool): Promise<void> {
   await call('POST', `api/v1/${family}-pools`, body)
-  showNotice(t('isMade', { name: body.name }), async () => {
+  showNotice(t('itemCreated', { name: body.name }), async () => {
     await call('DELETE', urlOf(family, body.name))
     await refresh()
   })
@@ -163,6 +170,6 @@ export async function createPool(family: 'ip' | 'number', body: NewPool): Promis
 /** Releases all the pool's allocations and cannot be undone. */
 export async function deletePool(family: 'ip' | 'number', name: string): Promise<void> {
   await call('DELETE', urlOf(family, name))
-  showNotice(t('isGone', { name }))
+  showNotice(t('itemDeleted', { name }))
   await refresh()
 }

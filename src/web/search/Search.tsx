@@ -70,7 +70,7 @@ export function Search(): ReactNode {
     <>
       <button type="button" className="search-button" onClick={open}>
         <Icon name="search" />
-        <span className="cut">{t(isPhone ? 'search' : 'searchFor')}</span>
+        <span className="cut">{t(isPhone ? 'search' : 'searchPlaceholder')}</span>
         {!isPhone && <kbd>Ctrl K</kbd>}
       </button>
       <dialog ref={dialog} className="search" aria-label={t('search')}>
@@ -83,7 +83,7 @@ export function Search(): ReactNode {
             aria-expanded={results.length > 0}
             aria-controls="found"
             aria-activedescendant={results[activeIndex] && `found-${activeIndex}`}
-            aria-label={t('searchFor')}
+            aria-label={t('searchPlaceholder')}
             autoComplete="off"
             spellCheck={false}
             value={text}
@@ -102,7 +102,7 @@ export function Search(): ReactNode {
         />
         {debouncedText !== '' && results.length === 0 && (isIndexing || !isFetching) && (
           <p className="nothing" role="status">
-            {isIndexing ? t('indexing') : t('nobodyHas', { text: debouncedText })}
+            {isIndexing ? t('indexing') : t('notFound', { text: debouncedText })}
           </p>
         )}
       </dialog>

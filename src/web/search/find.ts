@@ -20,8 +20,8 @@ type SearchHit = {
 
 export type Result = {
   readonly key: string
-  /** The heading to list it under. `giveNext` has the shortcuts that allocate a network's next free address. */
-  readonly group: 'addresses' | 'networks' | 'giveNext'
+  /** The heading to list it under. `allocateNextIn` has the shortcuts that allocate a network's next free address. */
+  readonly group: 'addresses' | 'networks' | 'allocateNextIn'
   /** The path to open when the result is chosen. */
   readonly to: string
   readonly address: string
@@ -58,7 +58,7 @@ function resultsOf(found: readonly SearchHit[]): readonly Result[] {
     ...networks
       .filter(({ free = 0 }) => free > 0)
       .slice(0, SHORTCUTS_MAX)
-      .map(network => networkResult(network, 'giveNext')),
+      .map(network => networkResult(network, 'allocateNextIn')),
   ]
 }
 
@@ -81,16 +81,16 @@ function addressResult(found: SearchHit): Result {
   }
 }
 
-function networkResult(found: SearchHit, group: 'networks' | 'giveNext'): Result {
+function networkResult(found: SearchHit, group: 'networks' | 'allocateNextIn'): Result {
   const { network_id, cidr, description, free } = found
   return {
     key: `${group} ${network_id}`,
     group,
-    to: `networks/${network_id}${group === 'giveNext' ? '?a=next' : ''}`,
+    to: `networks/${network_id}${group === 'allocateNextIn' ? '?a=next' : ''}`,
     address: cidr,
     name: description ?? '',
     details: locationText(found),
-    state: group === 'giveNext' ? 'free' : undefined,
+    state: group === 'allocateNextIn' ? 'free' : undefined,
     free: group === 'networks' ? free : undefined,
   }
 }

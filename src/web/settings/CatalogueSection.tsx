@@ -62,7 +62,7 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
       <Form
         send={save}
         button={t(row ? 'save' : 'create')}
-        others={row && <ActionButton work={remove}>{t('deleteIt')}</ActionButton>}
+        others={row && <ActionButton work={remove}>{t('delete')}</ActionButton>}
       >
         {fields(row)}
       </Form>

@@ -8,7 +8,7 @@ export function EventTicks({ chosen }: { readonly chosen: readonly string[] }): 
   return (
     <fieldset className="ticks">
       <legend>{t('events')}</legend>
-      <p className="quiet">{t('eventsAre')}</p>
+      <p className="quiet">{t('regionsAndHostsHint')}</p>
       {events.map(event => (
         <Tick
           key={event}

@@ -22,9 +22,9 @@ const typeLabels = {
   number: 'typeNumber',
   date: 'typeDate',
   boolean: 'typeYesNo',
-  select: 'typeChoice',
+  select: 'typeSelection',
 } as const
-const entityLabels = { ip: 'ofAddresses', subnet: 'ofNetworks' } as const
+const entityLabels = { ip: 'onAddresses', subnet: 'onNetworks' } as const
 
 /** The API client for the list. It takes the path, a row's name, and the request body that would recreate a row. */
 const customFields = new Catalogue<CustomField>(
@@ -46,7 +46,7 @@ function TypeSelector({ field }: { readonly field: CustomField | undefined }): R
     <>
       <Choice
         name="field_type"
-        label={t('kind')}
+        label={t('type')}
         value={type}
         onChange={setType}
         options={Object.entries(typeLabels).map(([fieldType, name]) => [fieldType, t(name)])}
@@ -54,7 +54,7 @@ function TypeSelector({ field }: { readonly field: CustomField | undefined }): R
       {type === 'select' && (
         <Field
           name="field_options"
-          label={t('choices')}
+          label={t('options')}
           defaultValue={field?.field_options?.join(', ')}
           required
         />
@@ -84,9 +84,9 @@ export function Fields(props: SectionProps): ReactNode {
             </Link>
           ),
         },
-        { title: t('ofWhat'), cell: ({ entity_type: type }) => t(entityLabels[type]) },
+        { title: t('usedOn'), cell: ({ entity_type: type }) => t(entityLabels[type]) },
         {
-          title: t('kind'),
+          title: t('type'),
           cell: ({ field_type: type, field_options: options }) =>
             options ? options.join(', ') : t(typeLabels[type]),
         },
@@ -104,12 +104,12 @@ export function Fields(props: SectionProps): ReactNode {
           {!field && (
             <Choice
               name="entity_type"
-              label={t('ofWhat')}
+              label={t('usedOn')}
               options={Object.entries(entityLabels).map(([type, name]) => [type, t(name)])}
             />
           )}
           <TypeSelector field={field} />
-          <Tick name="is_required" label={t('requiredLong')} isOn={field?.is_required} />
+          <Tick name="is_required" label={t('requiredField')} isOn={field?.is_required} />
         </>
       )}
       read={readField => {

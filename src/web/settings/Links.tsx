@@ -69,14 +69,14 @@ const columns = (): Column<PublicLink>[] => [
       </Link>
     ),
   },
-  { title: t('madeBy'), cell: ({ created_by }) => created_by },
+  { title: t('creator'), cell: ({ created_by }) => created_by },
   {
-    title: t('openedHead'),
+    title: t('opened'),
     cellClass: 'quiet titled',
     cell: ({ view_count: n }) => (n > 0 ? t('nTimes', { n }) : '–'),
   },
   {
-    title: t('endsHead'),
+    title: t('ends'),
     cellClass: 'quiet',
     cell: ({ expires_at: time, is_active: isActive }) =>
       isActive ? (
@@ -84,7 +84,7 @@ const columns = (): Column<PublicLink>[] => [
           {formatRelativeTime(time)}
         </time>
       ) : (
-        t('isOver')
+        t('linkOver')
       ),
   },
 ]

@@ -53,12 +53,12 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
   return (
     <Panel title={t('newToken')} onClose={onClose}>
       {/* Says what a token is permitted to do. */}
-      <p className="quiet">{t('tokenMay')}</p>
-      <Form button={t('makeToken')} onCancel={onClose} send={create}>
+      <p className="quiet">{t('tokenPermissions')}</p>
+      <Form button={t('createToken')} onCancel={onClose} send={create}>
         <Field name="description" label={t('purpose')} placeholder="Ansible" autoFocus />
         <Choice
           name="days"
-          label={t('endsHead')}
+          label={t('ends')}
           options={lifetimes.map(([days, name]) => [days, t(name)])}
         />
         <Field

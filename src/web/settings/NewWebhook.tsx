@@ -26,8 +26,8 @@ export function NewWebhook({ onClose }: { readonly onClose: () => void }): React
   if (created)
     return (
       <Panel title={t('newWebhook')} onClose={onClose}>
-        <p>{t('secretOnce')}</p>
-        <Snippet label={t('secret')} text={created.secret_key} />
+        <p>{t('signingKeyShownOnce')}</p>
+        <Snippet label={t('signingKey')} text={created.secret_key} />
         <Button onClick={() => navigate(`settings/webhooks/${created.webhook_id}`)}>
           {t('done')}
         </Button>
@@ -45,7 +45,7 @@ export function NewWebhook({ onClose }: { readonly onClose: () => void }): React
           classNames={{ input: 'mono' }}
         />
         <EventTicks chosen={['host.allocated', 'host.released']} />
-        <Field name="description" label={t('about')} />
+        <Field name="description" label={t('description')} />
       </Form>
     </Panel>
   )

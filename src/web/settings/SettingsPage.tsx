@@ -36,9 +36,9 @@ type Section = {
 const allSections: readonly Section[] = [
   { to: 'users', name: 'users', Section: Users, needs: 'admin' },
   { to: 'tokens', name: 'tokens', Section: Tokens },
-  { to: 'tags', name: 'tagsHead', Section: Tags },
+  { to: 'tags', name: 'tagsTitle', Section: Tags },
   { to: 'fields', name: 'fields', Section: Fields },
-  { to: 'vrfs', name: 'vrfsHead', Section: Vrfs },
+  { to: 'vrfs', name: 'vrfs', Section: Vrfs },
   { to: 'webhooks', name: 'webhooks', Section: Webhooks },
   { to: 'links', name: 'links', Section: Links },
   { to: 'mail', name: 'mail', Section: Mail, needs: 'admin' },

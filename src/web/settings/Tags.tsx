@@ -30,7 +30,7 @@ export function Tags(props: SectionProps): ReactNode {
       to="tags"
       catalogue={tags}
       labels={{
-        title: t('tagsHead'),
+        title: t('tagsTitle'),
         add: t('newTag'),
         sentence: n => (n === 0 ? t('noTags') : t('tagsSentence', { n })),
       }}
@@ -45,12 +45,16 @@ export function Tags(props: SectionProps): ReactNode {
             </Link>
           ),
         },
-        { title: t('about'), cell: ({ description }) => description },
+        { title: t('description'), cell: ({ description }) => description },
       ]}
       fields={tag => (
         <>
           <Field name="name" label={t('name')} defaultValue={tag?.name} autoFocus required />
-          <Field name="description" label={t('about')} defaultValue={tag?.description ?? ''} />
+          <Field
+            name="description"
+            label={t('description')}
+            defaultValue={tag?.description ?? ''}
+          />
           <Field
             name="color"
             type="color"

@@ -70,13 +70,13 @@ const columns = (): Column<Token>[] => [
     title: t('purpose'),
     cell: ({ token_id: id, description }) => (
       <Link to={`settings/tokens/${id}`} className="row-link">
-        <b>{description || t('noPurpose')}</b>
+        <b>{description || t('noDescription')}</b>
       </Link>
     ),
   },
   { title: t('beginsWith'), cellClass: 'mono', cell: ({ hint }) => hint },
   {
-    title: t('endsHead'),
+    title: t('ends'),
     cellClass: 'quiet',
     cell: ({ expires_at: time }) =>
       time ? (

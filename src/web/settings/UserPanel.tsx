@@ -30,7 +30,7 @@ export function Invitation({ onClose }: { readonly onClose: () => void }): React
     ]
     return (
       <Panel title={invitedName} onClose={onClose}>
-        <p>{t('handOver')}</p>
+        <p>{t('passOnPassword')}</p>
         <Snippet label={t('invitation')} text={text.join('\n')} />
         <Button onClick={onClose}>{t('done')}</Button>
       </Panel>
@@ -95,9 +95,9 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
       )}
       {!isMe && (
         <section className="more-deeds">
-          <ActionButton work={resetPassword}>{t('makePassword')}</ActionButton>
+          <ActionButton work={resetPassword}>{t('resetPassword')}</ActionButton>
           <ActionButton work={() => changeUser(user, { is_active: !isActive })}>
-            {t(isActive ? 'lockOut' : 'letIn')}
+            {t(isActive ? 'lockOut' : 'unlock')}
           </ActionButton>
           <ConfirmByName
             name={name}

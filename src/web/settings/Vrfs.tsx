@@ -24,7 +24,7 @@ export function Vrfs(props: SectionProps): ReactNode {
       to="vrfs"
       catalogue={vrfs}
       labels={{
-        title: t('vrfsHead'),
+        title: t('vrfs'),
         add: t('newVrf'),
         sentence: n => (n > 1 ? t('vrfsSentence', { n }) : t('oneVrf')),
       }}
@@ -38,12 +38,16 @@ export function Vrfs(props: SectionProps): ReactNode {
             </Link>
           ),
         },
-        { title: t('about'), cell: ({ description }) => description },
+        { title: t('description'), cell: ({ description }) => description },
       ]}
       fields={vrf => (
         <>
           <Field name="name" label={t('name')} defaultValue={vrf?.name} autoFocus required />
-          <Field name="description" label={t('about')} defaultValue={vrf?.description ?? ''} />
+          <Field
+            name="description"
+            label={t('description')}
+            defaultValue={vrf?.description ?? ''}
+          />
         </>
       )}
       read={readField => ({

@@ -34,7 +34,7 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
     if (result.error_message) showError(result.error_message)
     else
       showNotice(
-        t('testArrived', { status: result.status_code ?? 0, n: result.response_time_ms ?? 0 }),
+        t('testDelivered', { status: result.status_code ?? 0, n: result.response_time_ms ?? 0 }),
       )
   }
   return (
@@ -44,7 +44,7 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
           <div className="buttons">
             <ActionButton work={sendTest}>{t('sendTest')}</ActionButton>
             <ActionButton work={() => changeWebhook(webhook, { is_active: !isActive })}>
-              {t(isActive ? 'switchOff' : 'switchOn')}
+              {t(isActive ? 'disable' : 'enable')}
             </ActionButton>
           </div>
           <Form key={`${url} ${webhook.events}`} button={t('save')} send={save}>
@@ -74,7 +74,7 @@ function Deliveries({ id }: { readonly id: string }): ReactNode {
   return (
     <section className="deliveries">
       <h3>{t('deliveries')}</h3>
-      {response?.deliveries.length === 0 && <p className="quiet">{t('nothingSent')}</p>}
+      {response?.deliveries.length === 0 && <p className="quiet">{t('noDeliveries')}</p>}
       <ul>
         {response?.deliveries.map(delivery => (
           <li key={`${delivery.delivery_id} ${delivery.attempt_number}`}>

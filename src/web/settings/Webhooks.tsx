@@ -36,7 +36,7 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
     <SummaryPage
       title={t('webhooks')}
       headline={
-        failingCount > 0 ? `${summary} ${t('webhooksBroken', { n: failingCount })}` : summary
+        failingCount > 0 ? `${summary} ${t('webhooksFailing', { n: failingCount })}` : summary
       }
       panel={panel}
     >
@@ -85,8 +85,7 @@ const columns = (): Column<Webhook>[] => [
       ),
   },
   {
-    // The "State" column: failed deliveries, or that the webhook is switched off.
-    title: t('arrives'),
+    title: t('webhookState'),
     cell: ({ is_active: isActive, failure_count: failures }) =>
       isActive ? (
         failures > 0 && <span className="soon-word">{t('nFailed', { n: failures })}</span>

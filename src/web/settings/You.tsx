@@ -24,7 +24,7 @@ export function You({ sections }: SectionProps): ReactNode {
   const save = async (readField: FieldReader): Promise<void> => {
     if (!profile) return
     await setEmail(readField('email'))
-    showNotice(t('isSaved', { name: profile.username }), () => setEmail(profile.email))
+    showNotice(t('itemSaved', { name: profile.username }), () => setEmail(profile.email))
   }
   const changePassword = async (
     _readTrimmed: FieldReader,
@@ -33,7 +33,8 @@ export function You({ sections }: SectionProps): ReactNode {
     // Passwords are not trimmed, as spaces may be part of them.
     const readField: FieldReader = name => String(new FormData(form).get(name))
     const newPassword = readField('new_password')
-    if (newPassword !== readField('again')) throw new Refusal(400, t('notTheSame'), 'again')
+    if (newPassword !== readField('again'))
+      throw new Refusal(400, t('passwordsDoNotMatch'), 'again')
     await call('PUT', 'api/auth/password', {
       old_password: readField('old_password'),
       new_password: newPassword,
@@ -68,7 +69,7 @@ export function You({ sections }: SectionProps): ReactNode {
       <Form className="edit mail" button={t('changePassword')} send={changePassword}>
         <Field name="old_password" type="password" label={t('oldPassword')} required />
         <Field name="new_password" type="password" label={t('newPassword')} required />
-        <Field name="again" type="password" label={t('onceMore')} required />
+        <Field name="again" type="password" label={t('confirmPassword')} required />
       </Form>
     </SummaryPage>
   )

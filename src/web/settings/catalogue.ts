@@ -36,20 +36,22 @@ export class Catalogue<Row extends { readonly id: number | string }> {
 
   async create(body: Body): Promise<void> {
     const created = await call<Row>('POST', this.path, body)
-    await this.#announce(t('isMade', { name: this.#nameOf(created) }), () => this.#delete(created))
+    await this.#announce(t('itemCreated', { name: this.#nameOf(created) }), () =>
+      this.#delete(created),
+    )
   }
 
   async change(row: Row, changes: Body): Promise<void> {
     const path = `${this.path}/${row.id}`
     const changed = await call<Row>(this.#method, path, changes)
-    await this.#announce(t('isSaved', { name: this.#nameOf(changed) }), () =>
+    await this.#announce(t('itemSaved', { name: this.#nameOf(changed) }), () =>
       call(this.#method, path, this.#bodyOf(row)),
     )
   }
 
   async remove(row: Row): Promise<void> {
     await this.#delete(row)
-    await this.#announce(t('isGone', { name: this.#nameOf(row) }), () =>
+    await this.#announce(t('itemDeleted', { name: this.#nameOf(row) }), () =>
       call('POST', this.path, this.#bodyOf(row)),
     )
   }

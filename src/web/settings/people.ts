@@ -15,12 +15,12 @@ export type User = {
 }
 
 /** Translation keys for each role's name. */
-export const roleNames = { admin: 'roleAdmin', manager: 'roleManager', user: 'roleUser' } as const
+export const roleNames = { admin: 'roleAdmin', manager: 'roleManager', user: 'roleReader' } as const
 /** Translation keys for what each role may do. */
 export const roleMeanings = {
-  admin: 'mayAll',
-  manager: 'mayChange',
-  user: 'mayRead',
+  admin: 'canDoEverything',
+  manager: 'canChange',
+  user: 'canView',
 } as const
 
 const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: ['users'] })
@@ -45,7 +45,7 @@ export async function changeUser(user: User, changes: Changes): Promise<void> {
     await call('PUT', path, before)
     await refresh()
   }
-  showNotice(t('userChanged', { name: user.username }), changes.password ? undefined : undo)
+  showNotice(t('userUpdated', { name: user.username }), changes.password ? undefined : undo)
   await refresh()
 }
 

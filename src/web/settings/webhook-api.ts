@@ -44,7 +44,7 @@ export async function changeWebhook(webhook: Webhook, changes: Partial<Webhook>)
   const path = `ipam/webhooks/${webhook.webhook_id}`
   await call('PATCH', path, changes)
   const names = Object.keys(changes) as (keyof Webhook)[]
-  showNotice(t('isSaved', { name: webhook.webhook_url }), async () => {
+  showNotice(t('itemSaved', { name: webhook.webhook_url }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(name => [name, webhook[name]])))
     await refreshWebhooks()
   })
@@ -53,6 +53,6 @@ export async function changeWebhook(webhook: Webhook, changes: Partial<Webhook>)
 
 export async function deleteWebhook({ webhook_id: id, webhook_url: name }: Webhook): Promise<void> {
   await call('DELETE', `ipam/webhooks/${id}`)
-  showNotice(t('isGone', { name }))
+  showNotice(t('itemDeleted', { name }))
   await refreshWebhooks()
 }

@@ -12,12 +12,12 @@ export function LinkMaker({ type, id, name }: Props): ReactNode {
   if (link === undefined)
     return (
       <ActionButton work={async () => setLink(await createLink(type, id, name))}>
-        {t('makeLink')}
+        {t('createPublicLink')}
       </ActionButton>
     )
   return (
     <div className="whole-line">
-      <p className="quiet">{t('linkOpens', { when: formatRelativeTime(link.expires_at) })}</p>
+      <p className="quiet">{t('anyoneWithLink', { when: formatRelativeTime(link.expires_at) })}</p>
       <Snippet label={t('link')} text={pageOf(link)} />
     </div>
   )

@@ -31,7 +31,7 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
         signal,
       }),
   })
-  if (isError) return <Card title={t('linkIsOver')} />
+  if (isError) return <Card title={t('linkExpiredOrRevoked')} />
   // `Trouble` is a banner for connection problems.
   if (!data)
     return (
@@ -47,7 +47,7 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
     [t('address'), resource.hostname && <span className="mono">{resource.ip_address}</span>],
     [t('regions'), resource.region_count],
     [t('hosts'), resource.host_count],
-    [t('taken'), resource.utilization !== undefined && `${resource.utilization} %`],
+    [t('usage'), resource.utilization !== undefined && `${resource.utilization} %`],
     [t('tags'), tags.join(', ')],
   ]
   return (

@@ -37,6 +37,6 @@ export async function createLink(type: Shared, id: string, name: string): Promis
 
 export async function revokeLink({ share_id: id, description }: PublicLink): Promise<void> {
   await call('DELETE', `${PATH}/${id}`)
-  showNotice(t('isGone', { name: description ?? t('link') }))
+  showNotice(t('itemDeleted', { name: description ?? t('link') }))
   await refresh()
 }
