@@ -1,7 +1,7 @@
 // A file's rows, compressed in small batches. As objects, a million rows would take a gigabyte, and GC pauses would
 // delay the node's heartbeats.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import type { Item, ItemRow, ReadRow } from './rows.js'
+import type { Item, ItemRow, ParsedRow } from './rows.js'
 
 const BATCH_ROWS = 128
 
@@ -10,9 +10,9 @@ export type RowBatch = { readonly types: readonly Item['type'][]; readonly bytes
 
 export class RowPacker {
   readonly #batches: RowBatch[] = []
-  #rows: ReadRow[] = []
+  #rows: ParsedRow[] = []
 
-  readonly add = (row: ReadRow): void => {
+  readonly add = (row: ParsedRow): void => {
     if (this.#rows.push(row) === BATCH_ROWS) this.#pack()
   }
 
@@ -48,7 +48,7 @@ export class PackedRows {
     return this.#batches.length * BATCH_ROWS
   }
 
-  *all(): Generator<readonly [at: number, row: ReadRow]> {
+  *all(): Generator<readonly [at: number, row: ParsedRow]> {
     for (const batch of this.#batches.keys()) yield* this.#rowsOf(batch)
   }
 
@@ -61,11 +61,11 @@ export class PackedRows {
     }
   }
 
-  at(index: number): ReadRow {
+  at(index: number): ParsedRow {
     return JSON.parse(this.#linesOf(Math.floor(index / BATCH_ROWS))[index % BATCH_ROWS] as string)
   }
 
-  *#rowsOf(batch: number): Generator<readonly [at: number, row: ReadRow]> {
+  *#rowsOf(batch: number): Generator<readonly [at: number, row: ParsedRow]> {
     let at = batch * BATCH_ROWS
     for (const line of this.#linesOf(batch)) yield [at++, JSON.parse(line)]
   }

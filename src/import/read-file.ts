@@ -5,7 +5,7 @@ import { tableFormats, textFormats } from './formats/formats.js'
 import { isOwnTable, ownTable, readOwnTables } from './formats/own.js'
 import { foreignKinds, workbookKindOf } from './magic.js'
 import { FileRefused } from './refusal.js'
-import { type ReadRow, Rows } from './rows.js'
+import { type ParsedRow, Rows } from './rows.js'
 import { readSeparated } from './separated.js'
 import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
@@ -28,7 +28,11 @@ export type Reading = {
  * @param onRow called with each row as it is read
  * @throws FileRefused
  */
-export function readFile(bytes: Buffer, choices: Choices, onRow: (row: ReadRow) => void): Reading {
+export function readFile(
+  bytes: Buffer,
+  choices: Choices,
+  onRow: (row: ParsedRow) => void,
+): Reading {
   if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
   const unsupported = foreignKinds.find(({ start }) => bytes.subarray(0, 16).includes(start))
   if (unsupported !== undefined)

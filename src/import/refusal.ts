@@ -5,7 +5,9 @@ export type FileFault =
   | 'file-too-large'
   | 'file-not-readable'
   | 'file-encrypted'
+  /** Its format was not recognized. */
   | 'file-unknown'
+  /** Parsing it timed out. */
   | 'file-too-slow'
 
 export class FileRefused extends Error {

@@ -97,7 +97,10 @@ export type ReservedCidrItem = {
   readonly type: 'reserved-cidr'
   readonly cidr: string
 } & Omit<ReservationItem, 'type' | 'ip' | 'prefixLength'>
-/** A number pool. `administrator` (the part before the colon) and `format` are for route targets and distinguishers. */
+/**
+ * A number pool. Route targets and distinguishers also have an `administrator` (the part before the colon) and a
+ * `format` (the RFC 4364 type: 0, 1 or 2).
+ */
 export type PoolItem = {
   readonly type: 'pool'
   readonly name: string
@@ -145,7 +148,7 @@ export type SkippedRow = Place & {
 /** The row's original cells; null if it is not from a table. */
 type OriginalCells = { cells: readonly string[] | null }
 export type ItemRow = LocatedItem & OriginalCells
-export type ReadRow = ItemRow | (SkippedRow & OriginalCells)
+export type ParsedRow = ItemRow | (SkippedRow & OriginalCells)
 
 export const emptyNetwork = {
   type: 'network',
@@ -196,7 +199,7 @@ const LEASES_OFF_REASON = 'a DHCP lease; leases are imported only on request'
 /** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
 export class Rows {
   count = 0
-  /** The number of items that are not single addresses, which have their own limit. */
+  /** Counts the items other than single addresses. They are limited separately. */
   #otherCount = 0
   /** Notes about the file as a whole. */
   readonly notes: string[] = []
@@ -208,7 +211,7 @@ export class Rows {
   /** @param choices the user's import options @param take called with each row */
   constructor(
     readonly choices: Choices,
-    readonly take: (row: ReadRow) => void,
+    readonly take: (row: ParsedRow) => void,
   ) {}
 
   network(
@@ -283,7 +286,7 @@ export class Rows {
     this.note(`${where}${excerptOf(file)} is an included file; import it separately.`)
   }
 
-  #push(row: ReadRow): void {
+  #push(row: ParsedRow): void {
     if (++this.count > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} entries`)
     if ('item' in row && !('ip' in row.item) && ++this.#otherCount > OTHER_ROWS_MAX)
       throw tooLarge(`has more than ${OTHER_ROWS_MAX} networks, ranges and numbers`)

@@ -10,7 +10,7 @@ import {
   type LoadedLog,
   type Log,
   type LogStore,
-  logAfterMark,
+  logCompactedTo,
   type Membership,
   verifyLogAtStartup,
 } from '../raft/index.js'
@@ -81,12 +81,12 @@ export async function openState(
   const clusterUuid = store.reads.cluster()?.clusterUuid ?? null
   const startupState = { loaded, identity: directory.identity, applied, clusterUuid }
   const verdict = verifyLogAtStartup(startupState)
-  // The node crashed after installing a snapshot, but before compacting the log. `logAfterMark` below drops the
+  // The node crashed after installing a snapshot, but before compacting the log. `logCompactedTo` below drops the
   // same entries from the copy in memory.
   if (verdict === 'finish-install') await levelStore.compact(applied)
   await directory.recordInstalling(null)
   const logStore = await DurableLogStore.open(levelStore, directory, loaded.hardState)
-  return { store, logStore, loaded: verdict === 'sound' ? loaded : logAfterMark(loaded, applied) }
+  return { store, logStore, loaded: verdict === 'sound' ? loaded : logCompactedTo(loaded, applied) }
 }
 
 function firstMembership(members: readonly BootstrapMember[]): Membership {

@@ -1,4 +1,5 @@
-// A node without `secret_file` generates its own secret, so that backups never hold keys or passwords in plaintext.
+// A node without `secret_file` generates its own secret. It encrypts stored keys and passwords, so that backups never
+// hold them in plaintext.
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'

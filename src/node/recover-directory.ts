@@ -10,7 +10,7 @@ import {
   type Entry,
   type Identity,
   LevelLogStore,
-  logAfterMark,
+  logCompactedTo,
   type Membership,
   readIdentity,
   refoundLog,
@@ -126,7 +126,7 @@ async function applyWholeLog(
       const clusterUuid = cluster?.clusterUuid ?? null
       verifyLogAtStartup({ loaded, identity, applied, clusterUuid })
       // The entries that the state has not applied yet.
-      const { entries } = logAfterMark(loaded, applied)
+      const { entries } = logCompactedTo(loaded, applied)
       await apply(store, entries, membership)
     } finally {
       await store.close()

@@ -38,7 +38,7 @@ export {
   singleNodeBootstrap,
 } from './data-directory/refound.js'
 export type { RefusalCode, StartupState } from './data-directory/verify-start.js'
-export { logAfterMark, RefusalToVote, verifyLogAtStartup } from './data-directory/verify-start.js'
+export { logCompactedTo, RefusalToVote, verifyLogAtStartup } from './data-directory/verify-start.js'
 export type { Raft, RaftDriverOptions, RaftStatus, RoleStatus } from './driver.js'
 export { RaftError } from './driver.js'
 export type { HistoryConflict } from './history/conflict.js'

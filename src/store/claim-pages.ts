@@ -43,7 +43,7 @@ export class ClaimPages {
     )
   }
 
-  ending(untilMs: number, after: Cursor, limit: number): Allocation[] {
+  expiringPage(untilMs: number, after: Cursor, limit: number): Allocation[] {
     const { expiresMs, id } = after ?? START_CURSOR
     return this.#choose(this.#expiring).all(expiresMs, id, untilMs, limit).map(allocationOf)
   }

@@ -11,7 +11,7 @@ import type { Database, Statement } from './open.js'
 import type { Counted, ReservationFilter, Window } from './reads.js'
 import {
   ACTIVE_FIELDS,
-  type ActiveRaw,
+  type ActiveReservationRow,
   activeReservationFromRow,
   PAST_RESERVATION_COLUMNS,
   type PastRaw,
@@ -41,7 +41,7 @@ const NULL_END_COLUMNS = PAST_RESERVATION_COLUMNS.slice(RESERVATION_COLUMNS.leng
 
 export class ReservationPages {
   readonly #db: Database
-  readonly #activeByUid: Statement<[string], ActiveRaw>
+  readonly #activeByUid: Statement<[string], ActiveReservationRow>
   readonly #pastByUid: Statement<[string], PastRaw>
   readonly #statements = new Map<string, Statement<[NamedParameters], unknown[]>>()
 
@@ -49,7 +49,10 @@ export class ReservationPages {
     const byUid = (table: string, columns: string) =>
       db.prepare(`SELECT ${columns} FROM ${table} WHERE uid = ? ORDER BY id LIMIT 1`).raw()
     this.#db = db
-    this.#activeByUid = byUid('reservations', RESERVATION_COLUMNS) as Statement<[string], ActiveRaw>
+    this.#activeByUid = byUid('reservations', RESERVATION_COLUMNS) as Statement<
+      [string],
+      ActiveReservationRow
+    >
     this.#pastByUid = byUid('past_reservations', PAST_RESERVATION_COLUMNS) as Statement<
       [string],
       PastRaw
@@ -95,7 +98,7 @@ export class ReservationPages {
 /** Decodes a row from either table. Active reservations have no end time. */
 function reservationOf(raw: PastRaw): Reservation {
   return raw[ENDED_MS_COLUMN] === null
-    ? activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveRaw)
+    ? activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveReservationRow)
     : pastReservationFromRow(raw)
 }
 

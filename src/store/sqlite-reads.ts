@@ -25,13 +25,13 @@ import type {
   TagUsesView,
   Vrf,
 } from '../ledger/index.js'
+import { ActiveReservations, hasExactReservation } from './active-reservations.js'
 import { AlertPages } from './alert-pages.js'
 import { ClaimPages } from './claim-pages.js'
 import { SqliteImportReads } from './import-reads.js'
 import { SqliteJobReads } from './job-reads.js'
 import { occupantsOf } from './occupants.js'
 import type { Database, Statement } from './open.js'
-import { hasExactReservation, OpenReservations } from './open-reservations.js'
 import { Pages } from './pages.js'
 import { SqlitePersonalReads } from './personal-reads.js'
 import type {
@@ -68,7 +68,7 @@ export class SqliteReads implements Reads {
   readonly #state: State
   readonly #pages: Pages
   readonly #claimPages: ClaimPages
-  readonly #openReservations: OpenReservations
+  readonly #activeReservations: ActiveReservations
   readonly #alertPages: AlertPages
   readonly #deleted: () => DeletedPools
   readonly #changesAfter: Statement<[number, number], ChangeRaw>
@@ -91,7 +91,7 @@ export class SqliteReads implements Reads {
     this.regions = new SqliteRegionReads(db, dependencies.ledger)
     this.#pages = new Pages(db)
     this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())
-    this.#openReservations = new OpenReservations(db)
+    this.#activeReservations = new ActiveReservations(db)
     this.#alertPages = new AlertPages(db)
     this.#deleted = deletedPoolsReader(db)
     this.#changesAfter = db.prepare(
@@ -263,15 +263,15 @@ export class SqliteReads implements Reads {
     after: { readonly expiresMs: number; readonly id: number } | null,
     limit: number,
   ): readonly Allocation[] {
-    return this.#claimPages.ending(untilMs, after, limit)
+    return this.#claimPages.expiringPage(untilMs, after, limit)
   }
 
   expiringReservations(...page: Parameters<Reads['expiringLeasePage']>): readonly Reservation[] {
-    return this.#openReservations.ending(...page)
+    return this.#activeReservations.expiringPage(...page)
   }
 
   activeReservations(page: PageRequest): readonly Reservation[] {
-    return this.#openReservations.page(page)
+    return this.#activeReservations.page(page)
   }
 
   conflictPage(page: PageRequest): readonly Allocation[] {

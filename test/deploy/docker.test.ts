@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { parse } from 'yaml'
 import { ipamProgram, projectRoot } from '../support/processes.js'
-import { withoutLoaders } from '../system/workflow.js'
+import { environmentWithoutTestHooks } from '../system/workflow.js'
 
 const dockerDirectory = join(projectRoot(), 'deploy', 'docker')
 
@@ -40,7 +40,7 @@ t.test('nodes accept the options of the image and the compose file', async t => 
     })
     const environment = Object.fromEntries(variables.map(([name, value]) => [name, String(value)]))
     const options = execFileSync(process.execPath, [ipamProgram(), 'serve', '--check'], {
-      env: { ...withoutLoaders(), ...environment },
+      env: { ...environmentWithoutTestHooks(), ...environment },
       encoding: 'utf8',
     })
     t.match(options, new RegExp(`^node: ${node}$`, 'm'))

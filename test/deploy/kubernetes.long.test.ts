@@ -17,7 +17,7 @@ import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { runIpam } from '../system/run-ipam.js'
 import { callAs, signIn } from '../system/signed-in.js'
 import { until } from '../system/until.js'
-import { withoutLoaders } from '../system/workflow.js'
+import { environmentWithoutTestHooks } from '../system/workflow.js'
 import { missingProgram, startKubernetes } from './kube-api.js'
 
 const file = join(projectRoot(), 'deploy', 'kubernetes', 'ipam.yaml')
@@ -138,7 +138,7 @@ async function makePods(t: Test) {
       value === undefined ? pod : localize(value),
     ])
     const environment: NodeJS.ProcessEnv = {
-      ...withoutLoaders(),
+      ...environmentWithoutTestHooks(),
       ...Object.fromEntries(variables),
       PATH: `${programs}:${process.env.PATH}`,
       // All pods share one machine, so each gets its own address and data directory.

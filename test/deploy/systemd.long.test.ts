@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import t, { type Test } from 'tap'
 import { projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
-import { withoutLoaders } from '../system/workflow.js'
+import { environmentWithoutTestHooks } from '../system/workflow.js'
 
 const TIMEOUT_MS = 600_000
 t.setTimeout(TIMEOUT_MS)
@@ -28,7 +28,7 @@ function skipReason(): string | false {
     return 'systemd-nspawn is not installed'
   const { status, stderr } = spawnSync('unshare', ['--mount', 'bash', '-ec', PROBE_CONTAINER], {
     encoding: 'utf8',
-    env: withoutLoaders(),
+    env: environmentWithoutTestHooks(),
   })
   return status === 0 ? false : `no container starts here: ${stderr.trim()}`
 }
@@ -43,7 +43,7 @@ async function boot(
 ): Promise<{ outputLines: string[]; errorOutput: string }> {
   const results = temporaryDirectory(t)
   const command = ['--mount', join(here, 'systemd-boot.sh'), projectRoot(), join(here, script)]
-  const options = { env: withoutLoaders(), timeout: TIMEOUT_MS }
+  const options = { env: environmentWithoutTestHooks(), timeout: TIMEOUT_MS }
   const bootError = await promisify(execFile)('unshare', [...command, results], options).then(
     () => '',
     String,

@@ -1,11 +1,11 @@
 // Test helper: parses an import file and returns all of its rows in an array.
 import { type Choices, noChoices } from '../../src/import/choices.js'
 import { type Reading as FileInfo, readFile as readRows } from '../../src/import/read-file.js'
-import type { ReadRow } from '../../src/import/rows.js'
+import type { ParsedRow } from '../../src/import/rows.js'
 
-export type Reading = FileInfo & { readonly rows: readonly ReadRow[] }
+export type Reading = FileInfo & { readonly rows: readonly ParsedRow[] }
 
 export function readFile(bytes: Buffer, choices: Choices = noChoices): Reading {
-  const rows: ReadRow[] = []
+  const rows: ParsedRow[] = []
   return { ...readRows(bytes, choices, row => rows.push(row)), rows }
 }

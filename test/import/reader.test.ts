@@ -3,12 +3,12 @@ import { deflateRawSync } from 'node:zlib'
 import workbooks from 'node-xlsx'
 import t from 'tap'
 import { readInThread } from '../../src/import/read-in-thread.js'
-import type { ReadRow } from '../../src/import/rows.js'
+import type { ParsedRow } from '../../src/import/rows.js'
 import { checkUnpacked } from '../../src/import/unpacked-size.js'
 import { readFile } from './read.js'
 
 /** Summarizes a row in one line, which starts with its row number. */
-function summarize(row: ReadRow): string {
+function summarize(row: ParsedRow): string {
   if (!('item' in row)) return `${row.row} ${row.result} ${row.value}: ${row.reason}`
   const { item } = row
   const value =

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import type { ReadRow } from '../../src/import/rows.js'
+import type { ParsedRow } from '../../src/import/rows.js'
 import { projectRoot } from '../support/processes.js'
 
 const folders = ['../shared', '../../shared'].map(folder =>
@@ -91,7 +91,7 @@ export const samples: { readonly [file: string]: Expected } = {
   },
 }
 
-export function countsOf(rows: readonly ReadRow[]): Record<string, number> {
+export function countsOf(rows: readonly ParsedRow[]): Record<string, number> {
   const counts: Record<string, number> = {}
   for (const row of rows) {
     if ('item' in row) counts[row.item.type] = (counts[row.item.type] ?? 0) + 1
@@ -99,11 +99,11 @@ export function countsOf(rows: readonly ReadRow[]): Record<string, number> {
   return counts
 }
 
-export const reasonsOf = (rows: readonly ReadRow[]) =>
+export const reasonsOf = (rows: readonly ParsedRow[]) =>
   rows.flatMap(row => ('item' in row ? [] : [row.reason]))
 
 export function isAsExpected(
-  { kind, rows }: { readonly kind: string; readonly rows: readonly ReadRow[] },
+  { kind, rows }: { readonly kind: string; readonly rows: readonly ParsedRow[] },
   expected: Expected,
 ): boolean {
   const { reasons = [] } = expected

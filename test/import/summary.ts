@@ -1,6 +1,6 @@
 // A file's rows as short lines of text, so that a test can compare every value.
 import { type Choices, noChoices } from '../../src/import/choices.js'
-import type { ReadRow } from '../../src/import/rows.js'
+import type { ParsedRow } from '../../src/import/rows.js'
 import { readFile } from './read.js'
 
 export type Example = readonly [name: string, file: string, rows: readonly string[]]
@@ -13,7 +13,7 @@ export function summaryOf(file: string | Buffer, choices: Partial<Choices> = {})
 }
 
 /** The item's type, its address, CIDR or range, its non-empty fields in alphabetical order, then the row's notes. */
-function lineOf(row: ReadRow): string {
+function lineOf(row: ParsedRow): string {
   if (!('item' in row)) return `${row.result} ${row.value}: ${row.reason}`
   const { item } = row
   const value =

@@ -1,13 +1,13 @@
 // Comments on regions (10.X.Y.0/24 networks) and on their hosts.
 import t from 'tap'
 import { COMMENTS_MAX } from '../../src/ledger/index.js'
-import { comment, hosts, region, retire, runForHosts } from './regions-world.js'
+import { comment, hosts, region, retire, runAndGetHosts } from './regions-world.js'
 import { allocate, release, World } from './world.js'
 
 function worldWithHost(): World {
   const world = new World()
   world.network(region('10.5.23.0/24'))
-  runForHosts(world, hosts(1, ['a']))
+  runAndGetHosts(world, hosts(1, ['a']))
   return world
 }
 

@@ -2,7 +2,7 @@
 // `world.rows.image()` returns the stored rows, and `world.reopened()` a ledger loaded from them, as after a restart.
 import t from 'tap'
 import { type Command, defaultCountries } from '../../src/ledger/index.js'
-import { region, runForCountry } from './regions-world.js'
+import { region, runAndGetCountry } from './regions-world.js'
 import { World } from './world.js'
 
 const france: Command<'country.create'> = {
@@ -43,7 +43,7 @@ t.test('fifteen default countries exist without being stored', async t => {
 
 t.test('the first edit stores all default countries, then applies the change', async t => {
   const world = new World()
-  const country = runForCountry(world, update('US', { name: 'USA' }, 0))
+  const country = runAndGetCountry(world, update('US', { name: 'USA' }, 0))
   t.match(country, { id: 1, code: 'US', name: 'USA', xFirst: 1, xLast: 31, revision: 2 })
   const changes = world.lastChanges()
   t.equal(changes.length, 16)
@@ -67,7 +67,7 @@ t.test('a refused edit does not store the default countries', async t => {
 
 t.test('a country is created, looked up by X, and deleted', async t => {
   const world = new World()
-  t.match(runForCountry(world, france), { id: 16, code: 'FR', xFirst: 228, xLast: 240 })
+  t.match(runAndGetCountry(world, france), { id: 16, code: 'FR', xFirst: 228, xLast: 240 })
   t.equal(world.ledger.regions().countryOfX(240)?.code, 'FR')
   world.network(region('10.228.0.0/24'))
   t.equal(world.refusal(remove('FR', 1)).code, 'revision-mismatch')
@@ -75,7 +75,7 @@ t.test('a country is created, looked up by X, and deleted', async t => {
   t.match(world.lastChanges(), [{ action: 'country.deleted', entityId: 16, after: null }])
   t.equal(world.ledger.regions().countryOfX(228), null)
   t.equal(world.ledger.regions().regionCount(), 1)
-  t.equal(runForCountry(world, france).id, 17)
+  t.equal(runAndGetCountry(world, france).id, 17)
 })
 
 t.test('the defaults do not return after all countries are deleted', async t => {
@@ -107,7 +107,9 @@ t.test('countries cannot share a code, a name or an X', async t => {
     ['a name, by an edit', update('US', { name: 'Brazil' }), { code: 'country-exists' }],
   ]
   for (const [what, command, refusal] of rows) t.match(world.refusal(command), refusal, what)
-  t.match(runForCountry(world, update('US', { name: 'United States', xFirst: 0 })), { xFirst: 0 })
+  t.match(runAndGetCountry(world, update('US', { name: 'United States', xFirst: 0 })), {
+    xFirst: 0,
+  })
 })
 
 t.test('invalid values are refused with the field name', async t => {

@@ -7,8 +7,8 @@ import {
   hosts,
   region,
   retire,
-  runForAddresses,
-  runForHosts,
+  runAndGetAddresses,
+  runAndGetHosts,
   updateHost,
   updateRegion,
 } from './regions-world.js'
@@ -24,7 +24,7 @@ t.test('hosts get the lowest free addresses one by one, in the order given', asy
   const world = worldWithRegion()
   world.allocation(allocate(1, { ip: '10.5.23.2' }))
   t.equal(world.ledger.regions().nextHost(1)?.value, 0x0a051701n)
-  t.strictSame(runForAddresses(world, hosts(1, ['b', 'a'])), ['10.5.23.1', '10.5.23.3'])
+  t.strictSame(runAndGetAddresses(world, hosts(1, ['b', 'a'])), ['10.5.23.1', '10.5.23.3'])
   t.match(world.lastChanges(), [
     { action: 'allocation.created', regionId: 1, after: { hostname: 'b' } },
     { action: 'allocation.created', regionId: 1, after: { hostname: 'a' } },
@@ -41,7 +41,7 @@ t.test('host details are stored, and empty text becomes null', async t => {
     tags: ['env=prod'],
     facts: { owner: 'ops', deviceType: 'VM', mac: 'AA-BB-CC-00-11-22', host },
   }
-  const [made] = runForHosts(world, hosts(1, ['Web-1.Example.COM'], set))
+  const [made] = runAndGetHosts(world, hosts(1, ['Web-1.Example.COM'], set))
   t.match(made, {
     hostname: 'web-1.example.com',
     description: 'd',
@@ -70,13 +70,13 @@ t.test('a batch of hosts is created entirely or not at all', async t => {
     free: '2',
   })
   t.strictSame(world.lastChanges(), [])
-  t.strictSame(runForAddresses(world, hosts(1, ['a', 'b'])), ['10.5.23.253', '10.5.23.254'])
+  t.strictSame(runAndGetAddresses(world, hosts(1, ['a', 'b'])), ['10.5.23.253', '10.5.23.254'])
 })
 
 t.test('hostnames are unique within a region, ignoring case', async t => {
   const world = worldWithRegion()
   world.network('10.5.23.128/25')
-  runForHosts(world, hosts(1, ['a']))
+  runAndGetHosts(world, hosts(1, ['a']))
   world.allocation(allocate(2, { count: 1 }, { hostname: 'DB' }))
   const taken = { code: 'hostname-taken', regionId: 1 }
   t.strictSame(world.refusal(hosts(1, ['x', 'A'])), { ...taken, hostname: 'a', allocationId: 1 })
@@ -85,9 +85,9 @@ t.test('hostnames are unique within a region, ignoring case', async t => {
   t.match(world.refusal(hosts(1, ['x', 'X'])), { ...taken, hostname: 'x', allocationId: 0 })
   t.match(world.refusal(updateHost(1, { hostname: 'Db' })), { ...taken, allocationId: 2 })
   world.network(region('10.5.24.0/24', { name: 'Lab' }))
-  t.equal(runForHosts(world, hosts(3, ['a'])).length, 1)
+  t.equal(runAndGetHosts(world, hosts(3, ['a'])).length, 1)
   world.result(release(2))
-  t.equal(runForHosts(world, hosts(1, ['db'])).length, 1)
+  t.equal(runAndGetHosts(world, hosts(1, ['db'])).length, 1)
 })
 
 t.test('invalid hostnames and batch sizes are refused', async t => {
@@ -100,8 +100,8 @@ t.test('invalid hostnames and batch sizes are refused', async t => {
     t.match(world.refusal(hosts(1, names)), { code: 'invalid', field: 'hostnames' })
   }
   const many = Array.from({ length: HOSTS_OF_BATCH_MAX }, (_, n) => `h-${n}`)
-  t.equal(runForHosts(world, hosts(1, many)).length, HOSTS_OF_BATCH_MAX)
-  t.equal(runForHosts(world, hosts(1, ['a'.repeat(253)])).length, 1)
+  t.equal(runAndGetHosts(world, hosts(1, many)).length, HOSTS_OF_BATCH_MAX)
+  t.equal(runAndGetHosts(world, hosts(1, ['a'.repeat(253)])).length, 1)
 })
 
 t.test('too long or multi-line details are refused with the field name', async t => {
@@ -127,7 +127,7 @@ t.test('too long or multi-line details are refused with the field name', async t
     t.match(refusal, { code: 'invalid', field }, field)
   }
   const host = { osType: 'o'.repeat(100), purpose: 'o'.repeat(500), notes: 'ü'.repeat(2000) }
-  t.equal(runForHosts(world, hosts(1, ['a'], { facts: { host } })).length, 1)
+  t.equal(runAndGetHosts(world, hosts(1, ['a'], { facts: { host } })).length, 1)
 })
 
 t.test('hosts can only be created in an existing region', async t => {
@@ -141,7 +141,7 @@ t.test('hosts can only be created in an existing region', async t => {
 t.test('an update changes only the given fields', async t => {
   const world = worldWithRegion()
   const facts = { owner: 'ops', host: { osType: 'Linux', notes: 'n' } }
-  const [made] = runForHosts(world, hosts(1, ['a'], { tags: ['x'], facts }))
+  const [made] = runAndGetHosts(world, hosts(1, ['a'], { tags: ['x'], facts }))
   const host = { osType: null, purpose: 'web' }
   const changed = world.allocation(updateHost(1, { hostname: 'B', host }, made?.revision))
   t.match(changed, {
@@ -176,7 +176,7 @@ t.test('any live address or range in a region is a host; blocks are not', async 
 
 t.test('hosts of a Reserved region can still be edited and released', async t => {
   const world = worldWithRegion()
-  runForHosts(world, hosts(1, ['a']))
+  runAndGetHosts(world, hosts(1, ['a']))
   world.network(updateRegion(1, { status: 'Reserved' }))
   t.equal(world.allocation(updateHost(1, { hostname: 'b' })).hostname, 'b')
   world.result(release(1))

@@ -53,22 +53,22 @@ export function comment(resourceType: 'region' | 'host', resourceId: number, tex
 }
 
 /** Runs the command and returns the CIDR of the new region. */
-export function runForCidr(world: World, command: Command): string {
+export function runAndGetCidr(world: World, command: Command): string {
   return formatCidr(world.network(command))
 }
 
 /** Runs the command and returns the new hosts' addresses, in the order of the hostnames. */
-export function runForAddresses(world: World, command: Command): string[] {
-  return runForHosts(world, command).map(({ family, first }) => formatAddress(family, first))
+export function runAndGetAddresses(world: World, command: Command): string[] {
+  return runAndGetHosts(world, command).map(({ family, first }) => formatAddress(family, first))
 }
 
-export function runForHosts(world: World, command: Command): readonly Allocation[] {
+export function runAndGetHosts(world: World, command: Command): readonly Allocation[] {
   const result = world.result(command)
   if (result.type !== 'bulk') throw new Error(`a ${result.type} is no list of hosts`)
   return result.allocations
 }
 
-export function runForCountry(world: World, command: Command): Country {
+export function runAndGetCountry(world: World, command: Command): Country {
   const result = world.result(command)
   if (result.type !== 'country') throw new Error(`a ${result.type} is no country`)
   return result.country

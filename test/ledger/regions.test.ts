@@ -12,8 +12,8 @@ import {
   hosts,
   region,
   retire,
-  runForCidr,
-  runForHosts,
+  runAndGetCidr,
+  runAndGetHosts,
   updateRegion,
 } from './regions-world.js'
 import {
@@ -157,11 +157,11 @@ t.test('an update changes only the given fields, and may keep the name', async t
 t.test('a new region gets the lowest entirely free /24 of its country', async t => {
   const world = new World()
   t.equal(world.refusal(region('XX')).code, 'country-not-found')
-  t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.0.0/24')
-  t.equal(runForCidr(world, region('United States', { name: 'b' })), '10.1.1.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'a' })), '10.1.0.0/24')
+  t.equal(runAndGetCidr(world, region('United States', { name: 'b' })), '10.1.1.0/24')
   world.network('10.1.2.128/25')
   world.network('10.1.4.7/32')
-  t.equal(runForCidr(world, region('US', { name: 'c' })), '10.1.3.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'c' })), '10.1.3.0/24')
   t.strictSame(world.ledger.regions().nextRegion('us'.toUpperCase()), {
     family: 4,
     first: 0x0a010500n,
@@ -169,10 +169,10 @@ t.test('a new region gets the lowest entirely free /24 of its country', async t 
   })
   world.network('10.1.0.0/16')
   const claim = world.allocation(allocate(world.ledger.network(6)?.id ?? 0, { ip: '10.1.5.9' }))
-  t.equal(runForCidr(world, region('US', { name: 'd' })), '10.1.6.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'd' })), '10.1.6.0/24')
   world.result(release(claim.id))
-  t.equal(runForCidr(world, region('US', { name: 'e' })), '10.1.5.0/24')
-  t.equal(runForCidr(world, region('CA', { name: 'a' })), '10.32.0.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'e' })), '10.1.5.0/24')
+  t.equal(runAndGetCidr(world, region('CA', { name: 'a' })), '10.32.0.0/24')
   t.equal(world.ledger.regions().nextRegion('XX'), null)
 })
 
@@ -186,31 +186,31 @@ t.test('the next region avoids gateways, holds and reservations of the parent ne
   world.result(release(claim.id))
   world.result(reserve('10.1.2.2'))
   world.allocation(allocate(held.id, { prefixLength: 25 }))
-  t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.3.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'a' })), '10.1.3.0/24')
   world.timeMs += HOUR_MS
   world.result(expire())
-  t.equal(runForCidr(world, region('US', { name: 'b' })), '10.1.1.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'b' })), '10.1.1.0/24')
 })
 
 t.test('reserved ranges are skipped, whether or not a network contains them', async t => {
   const world = new World()
   const cidrs = ['10.1.0.0/23', '10.1.2.9/32', '10.1.4.0/24']
   for (const cidr of cidrs) world.result(reserveCidr(cidr))
-  t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.3.0/24')
-  t.equal(runForCidr(world, region('US', { name: 'b' })), '10.1.5.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'a' })), '10.1.3.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'b' })), '10.1.5.0/24')
   world.network('10.0.0.0/8')
-  t.equal(runForCidr(world, region('US', { name: 'c' })), '10.1.6.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'c' })), '10.1.6.0/24')
   world.result({ type: 'reservation.cancel', id: 1, ifRevision: null, reason: null })
-  t.equal(runForCidr(world, region('US', { name: 'd' })), '10.1.0.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'd' })), '10.1.0.0/24')
   t.equal(world.refusal(region('10.1.4.0/24')).code, 'reservation-in-the-way')
 })
 
 t.test('a region may include the first or last address of its parent network', async t => {
   const world = new World()
   world.network('10.1.0.0/23')
-  t.equal(runForCidr(world, region('US', { name: 'a' })), '10.1.0.0/24')
-  t.equal(runForCidr(world, region('US', { name: 'b' })), '10.1.1.0/24')
-  t.equal(runForCidr(world, region('US', { name: 'c' })), '10.1.2.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'a' })), '10.1.0.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'b' })), '10.1.1.0/24')
+  t.equal(runAndGetCidr(world, region('US', { name: 'c' })), '10.1.2.0/24')
 })
 
 t.test('a full country is exhausted until one of its regions is retired', async t => {
@@ -225,7 +225,7 @@ t.test('a full country is exhausted until one of its regions is retired', async 
   })
   t.equal(world.ledger.regions().nextRegion('ZZ'), null)
   world.result(retire(17))
-  t.equal(runForCidr(world, region('ZZ')), '10.250.16.0/24')
+  t.equal(runAndGetCidr(world, region('ZZ')), '10.250.16.0/24')
 })
 
 t.test(
@@ -285,7 +285,7 @@ t.test('retiring a region with hosts or reservations needs cascade', async t => 
   const world = new World()
   world.network(region('10.5.0.0/24'))
   world.network('10.5.0.64/26')
-  runForHosts(world, hosts(1, ['a', 'b']))
+  runAndGetHosts(world, hosts(1, ['a', 'b']))
   world.allocation(allocate(2, { count: 3 }))
   world.result(reserve('10.5.0.9'))
   const inUse = { code: 'network-in-use', id: 1, allocations: 3, reservations: 1 }
@@ -332,7 +332,7 @@ t.test('holds end normally after their region is retired; the reason is validate
   const world = new World()
   world.network(network('10.5.0.0/24', { holdHours: 1 }))
   world.network(region('10.5.0.0/24'))
-  runForHosts(world, hosts(1, ['a']))
+  runAndGetHosts(world, hosts(1, ['a']))
   t.match(world.refusal(retire(1, true, 'x'.repeat(501))), { code: 'invalid', field: 'reason' })
   world.result(retire(1, true))
   world.timeMs += HOUR_MS
@@ -412,7 +412,7 @@ t.test('regions are the same after a restart', async t => {
   world.network(region('US', { name: 'a' }))
   world.network(region('IN', { name: 'a' }))
   world.network(region('US', { name: 'b' }))
-  runForHosts(world, hosts(1, ['x', 'y']))
+  runAndGetHosts(world, hosts(1, ['x', 'y']))
   world.result(retire(3))
   const [before, after] = [world.ledger.regions(), world.reopened().regions()]
   t.strictSame([...after.regions()], [...before.regions()])

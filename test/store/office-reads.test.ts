@@ -180,14 +180,18 @@ t.test('expiring leases are paged in (time, id) order', async t => {
   }
   rows.insertAllocation(allocationRow({ id: 6, first: 6n, expiresMs: 9, ...ended(99) }))
   // The arguments: the latest expiry time, the cursor to continue after, and the limit.
-  t.strictSame(ids(pages.ending(9, null, 9)), [])
-  t.strictSame(ids(pages.ending(30, null, 9)), [2, 3, 1])
-  t.strictSame(ids(pages.ending(99, null, 2)), [2, 3])
-  t.strictSame(ids(pages.ending(99, { expiresMs: 10, id: 2 }, 2)), [3, 1])
-  t.strictSame(ids(pages.ending(99, { expiresMs: 30, id: 1 }, 9)), [5])
-  t.strictSame(ids(pages.ending(99, { expiresMs: 31, id: 5 }, 9)), [])
+  t.strictSame(ids(pages.expiringPage(9, null, 9)), [])
+  t.strictSame(ids(pages.expiringPage(30, null, 9)), [2, 3, 1])
+  t.strictSame(ids(pages.expiringPage(99, null, 2)), [2, 3])
+  t.strictSame(ids(pages.expiringPage(99, { expiresMs: 10, id: 2 }, 2)), [3, 1])
+  t.strictSame(ids(pages.expiringPage(99, { expiresMs: 30, id: 1 }, 9)), [5])
+  t.strictSame(ids(pages.expiringPage(99, { expiresMs: 31, id: 5 }, 9)), [])
   rows.saveDeletion({ timeMs: 1, revision: 1, kind: 'network', networkId: 1 })
-  t.strictSame(ids(pages.ending(99, null, 9)), [3], 'allocations of a deleted network are left out')
+  t.strictSame(
+    ids(pages.expiringPage(99, null, 9)),
+    [3],
+    'allocations of a deleted network are left out',
+  )
 })
 
 t.test('live allocations with a MAC conflict are paged by id', async t => {

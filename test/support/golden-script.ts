@@ -49,7 +49,7 @@ export class GoldenScript {
   }
 
   /** Runs the command. @returns the id of the (first) entity it created or changed @throws if it is refused */
-  runForId(command: Command, caller: Caller = {}): number {
+  runAndGetId(command: Command, caller: Caller = {}): number {
     return idOf(this.run(command, caller))
   }
 

@@ -4,7 +4,7 @@ import { connect } from 'node:net'
 import type { Test } from 'tap'
 import { projectRoot } from '../support/processes.js'
 import { until } from './until.js'
-import { withoutLoaders } from './workflow.js'
+import { environmentWithoutTestHooks } from './workflow.js'
 
 export class NpmProgram {
   readonly #child: ChildProcess
@@ -18,12 +18,12 @@ export class NpmProgram {
     environment: { readonly [name: string]: string } = {},
   ) {
     // `detached` creates a process group, so that a signal reaches all its processes, as Ctrl-C does.
-    // `withoutLoaders()` is this process's environment without the test runner's NODE_OPTIONS.
+    // `environmentWithoutTestHooks()` is this process's environment without the test runner's NODE_OPTIONS.
     this.#child = spawn('npm', [...args], {
       cwd: projectRoot(),
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
-      env: { ...withoutLoaders(), ...environment },
+      env: { ...environmentWithoutTestHooks(), ...environment },
     })
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.on('data', (chunk: Buffer) => {

@@ -7,7 +7,7 @@ import t from 'tap'
 import { projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { mountDisk } from './small-disk.js'
-import { runBash, withoutLoaders } from './workflow.js'
+import { environmentWithoutTestHooks, runBash } from './workflow.js'
 
 const SMALL_DISK_BYTES = 48 * 1024 * 1024
 const NOBODY_UID = 65_534
@@ -25,7 +25,7 @@ function prepare(
   const child = spawn(process.execPath, args, {
     cwd: clone,
     stdio: ['ignore', 'ignore', 'pipe'],
-    env: { ...withoutLoaders(), ...environment },
+    env: { ...environmentWithoutTestHooks(), ...environment },
     ...(user === undefined ? {} : { uid: user, gid: user }),
   })
   let printed = ''

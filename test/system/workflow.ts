@@ -49,7 +49,7 @@ export async function runBash(
 ): Promise<{ exitCode: number; printed: string; errors: string; told: string }> {
   const child = spawn('bash', ['-c', script], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-    env: withoutLoaders(),
+    env: environmentWithoutTestHooks(),
     ...(options.directory === undefined ? {} : { cwd: options.directory }),
   })
   const texts = ['', '', '']
@@ -67,7 +67,7 @@ export async function runBash(
 }
 
 /** The environment without the test runner's loaders in NODE_OPTIONS, so that programs run as they are shipped. */
-export function withoutLoaders(): NodeJS.ProcessEnv {
+export function environmentWithoutTestHooks(): NodeJS.ProcessEnv {
   const { NODE_OPTIONS: _, ...environment } = process.env
   return environment
 }

@@ -1,4 +1,4 @@
-// The user behind a request: identified on arrival, and checked again against the state that serves the request.
+// The user behind a request: identified on arrival, and checked again against the current state when it is served.
 import type { Authenticated, IdentityView, KeyRing } from '../../auth/index.js'
 import {
   type Origin,
@@ -35,7 +35,7 @@ export function principalOf({ caller, permission }: Call): Principal | null {
 }
 
 /**
- * The namespace of the caller's idempotency keys. Uses the id, as names may be reused; no user name starts with `#`.
+ * The namespace of the caller's idempotency keys. Uses the id, as names may be reused; `#` avoids clashes with names.
  */
 export function idempotencyScope({ caller }: Call): string {
   return caller === null ? ANONYMOUS : `#${caller.user.id}`

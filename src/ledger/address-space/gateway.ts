@@ -5,7 +5,8 @@ import { gatewayOf, type NetworkNode } from './network-node.js'
 /** Takes the address if it is free. If not, call this again when the allocation that has it ends. */
 export function claimGateway(node: NetworkNode, undo: UndoList): void {
   const gateway = gatewayOf(node.network)
-  if (gateway === null || node.gatewayHoldsAddress || !node.space.isFree(gateway, gateway)) return
+  if (gateway === null || node.gatewayCountsAsAllocated || !node.space.isFree(gateway, gateway))
+    return
   takeAddress(node, gateway)
   undo.push(() => releaseAddress(node, gateway))
 }
@@ -13,7 +14,7 @@ export function claimGateway(node: NetworkNode, undo: UndoList): void {
 /** Frees the gateway's address if the gateway holds it. */
 export function withdrawGateway(node: NetworkNode, undo: UndoList): void {
   const gateway = gatewayOf(node.network)
-  if (gateway === null || !node.gatewayHoldsAddress) return
+  if (gateway === null || !node.gatewayCountsAsAllocated) return
   releaseAddress(node, gateway)
   undo.push(() => takeAddress(node, gateway))
 }
@@ -21,11 +22,11 @@ export function withdrawGateway(node: NetworkNode, undo: UndoList): void {
 function takeAddress(node: NetworkNode, gateway: bigint): void {
   node.space.take(gateway, gateway)
   node.allocated += 1n
-  node.gatewayHoldsAddress = true
+  node.gatewayCountsAsAllocated = true
 }
 
 function releaseAddress(node: NetworkNode, gateway: bigint): void {
   node.space.release(gateway, gateway)
   node.allocated -= 1n
-  node.gatewayHoldsAddress = false
+  node.gatewayCountsAsAllocated = false
 }

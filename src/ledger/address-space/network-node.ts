@@ -33,12 +33,12 @@ export type NetworkNode = {
   /** Usable addresses that belong to child networks. */
   childUsable: bigint
   /**
-   * Usable addresses in its own live claims, plus one if `gatewayHoldsAddress`. Child networks that lie inside an
+   * Usable addresses in its own live claims, plus one if `gatewayCountsAsAllocated`. Child networks that lie inside an
    * allocated block are not counted.
    */
   allocated: bigint
   /** Whether the gateway holds its address, which it does unless a live or held claim has it. */
-  gatewayHoldsAddress: boolean
+  gatewayCountsAsAllocated: boolean
   /** Active reservations directly in it. */
   reservations: number
   /** The ranges covered by its CIDR reservations. */
@@ -69,7 +69,7 @@ export function makeNode(network: Network): NetworkNode {
     choice: null,
     childUsable: 0n,
     allocated: 0n,
-    gatewayHoldsAddress: false,
+    gatewayCountsAsAllocated: false,
     reservations: 0,
     reservedRanges: null,
     liveClaims: 0,

@@ -39,7 +39,7 @@ export class SpaceFiller {
   constructor(private readonly node: NetworkNode) {
     this.builder = new FreeSpaceBuilder(node.range)
     node.allocated = 0n
-    node.gatewayHoldsAddress = false
+    node.gatewayCountsAsAllocated = false
     node.reservations = 0
     node.reservedRanges = null
     node.liveClaims = 0
@@ -65,19 +65,19 @@ export class SpaceFiller {
     if (claim.state === 'reserved' && this.addReservation(claim)) return
     this.takeFixedBefore(claim.first)
     // Child networks inside the claim do not count as allocated in this network.
-    let fixedSize = 0n
+    let childAddressCount = 0n
     for (
       let range = this.fixed[this.nextFixed];
       range !== undefined;
       range = this.fixed[this.nextFixed]
     ) {
       if (range.first > claim.last) break
-      if (range !== this.gateway) fixedSize += usableWithin(node, range)
+      if (range !== this.gateway) childAddressCount += usableWithin(node, range)
       this.nextFixed += 1
     }
     this.builder.addTaken(claim.first, claim.last)
     if (claim.state !== 'live') return
-    node.allocated += usableWithin(node, claim) - fixedSize
+    node.allocated += usableWithin(node, claim) - childAddressCount
     node.liveClaims += 1
     if (claim.block) node.liveBlocks += 1
     else if (isRun(claim)) node.liveRuns += 1
@@ -120,7 +120,7 @@ export class SpaceFiller {
       this.builder.addTaken(range.first, range.last)
       if (range === this.gateway) {
         this.node.allocated += 1n
-        this.node.gatewayHoldsAddress = true
+        this.node.gatewayCountsAsAllocated = true
       }
       this.nextFixed += 1
     }

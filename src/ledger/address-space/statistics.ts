@@ -13,7 +13,7 @@ export function statisticsOf(
   const networkId = node.network.id
   const highestClaimed = rows.highestClaim(networkId)?.last ?? null
   // The gateway counts as allocated, unless an allocation or a hold already has its address.
-  const gateway = node.gatewayHoldsAddress ? gatewayOf(node.network) : null
+  const gateway = node.gatewayCountsAsAllocated ? gatewayOf(node.network) : null
   const isGatewayHighest = gateway !== null && (highestClaimed === null || gateway > highestClaimed)
   return {
     networkId,

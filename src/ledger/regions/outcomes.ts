@@ -33,6 +33,7 @@ export type RegionRefusal =
       readonly regionId: number
       readonly allocationId: number
     }
+  /** A country, region or host can have at most `max` comments. */
   | { readonly code: 'too-many-comments'; readonly max: number }
 
 /** `hosts`: how many were released with the region. */

@@ -96,7 +96,7 @@ function holderAt(context: CommandContext, node: NetworkNode, address: bigint): 
   const reservation = reservationAt(context, node, address)
   if (reservation !== null) return reserverOf(reservation)
   assert(
-    node.gatewayHoldsAddress,
+    node.gatewayCountsAsAllocated,
     `nobody has the address ${address} of network ${id}, and it is not free`,
   )
   return gatewayHolder(node.network)

@@ -21,7 +21,7 @@ export type PastSearch = {
 }
 
 /** Scans up to `limit` rows and returns how many were deleted. */
-export function forgetPast(
+export function pruneEnded(
   { rows, space }: CommandContext,
   range: PastRange,
   limit: number,
@@ -35,7 +35,7 @@ export function forgetPast(
   )
 }
 
-/** Looks through up to `limit` rows for a claim that `forgetPast` could delete. */
+/** Looks through up to `limit` rows for a claim that `pruneEnded` could delete. */
 export function searchPast({ rows, space }: Stores, range: PastRange, limit: number): PastSearch {
   const scanned = rows.pastAllocations(range, limit)
   const deletable = scanned.find(claim => !isNeededByPool({ rows, space }, claim))

@@ -5,7 +5,7 @@ import { COMMAND_ROWS_MAX, type PruneCommand } from '../commands.js'
 import { checkRowsKept, checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
-import { forgetPast } from './past.js'
+import { pruneEnded } from './past.js'
 
 /** Deletes one batch (a `slice`). The result has `more` set if the batch was full; the next command continues. */
 export function decidePrune(context: CommandContext, command: PruneCommand): Decision {
@@ -28,7 +28,7 @@ export function decidePrune(context: CommandContext, command: PruneCommand): Dec
   })
   const remaining = rowsMax - changes - keys
   // `command.past` selects the ended allocations and reservations to delete.
-  const ended = command.past === undefined ? 0 : forgetPast(context, command.past, remaining)
+  const ended = command.past === undefined ? 0 : pruneEnded(context, command.past, remaining)
   if (changes > 0) {
     // The contents of the history record.
     const after = {

@@ -101,7 +101,7 @@ function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): De
   const [claim] = context.rows.claimsIn(network.id, range.first, range.last, 1)
   if (claim !== undefined) return rangeTaken(cidr, claimText(claim), holderOf(claim))
   // The gateway counts as an occupant only while no claim has its address.
-  const gateway = node.gatewayHoldsAddress ? gatewayOf(network) : null
+  const gateway = node.gatewayCountsAsAllocated ? gatewayOf(network) : null
   if (gateway === null || !covers(range, gateway)) return null
   return rangeTaken(cidr, formatAddress(network.family, gateway), gatewayHolder(network))
 }

@@ -37,7 +37,7 @@ export type StartupState = {
  * Compares the log with the identity file and the state. An empty node passes.
  *
  * 'finish-install' means the node crashed after a snapshot replaced the state but before the log was compacted. The
- * caller must then `compact` the log to the applied entry and continue with `logAfterMark` of that entry. With either
+ * caller must then `compact` the log to the applied entry and continue with `logCompactedTo` of that entry. With either
  * result, the caller clears `identity.installing`, the note that a snapshot is being installed.
  * @throws RefusalToVote
  */
@@ -101,7 +101,7 @@ function checkLogCoversApplied(
  * The loaded log as it is after compacting it up to the entry `mark`. It keeps the later entries if it has an entry of
  * that index and term, and otherwise none.
  */
-export function logAfterMark(loaded: LoadedLog, mark: LoadedLog['compacted']): LoadedLog {
+export function logCompactedTo(loaded: LoadedLog, mark: LoadedLog['compacted']): LoadedLog {
   const matches = termAt(loaded, mark.index) === mark.term
   const entries = matches ? loaded.entries.slice(mark.index - loaded.compacted.index) : []
   const { index, term, timeMs } = mark

@@ -22,7 +22,7 @@ export const RESERVATION_COLUMNS = `id, uid, network_id, vrf_id, family, first, 
 export const PAST_RESERVATION_COLUMNS = `${RESERVATION_COLUMNS}, status, ended_ms, allocation_id, cancel_reason,
   made_network_id, hidden`
 
-export type ActiveRaw = [
+export type ActiveReservationRow = [
   id: number,
   uid: string,
   networkId: number,
@@ -49,7 +49,7 @@ type EndRaw = [
   madeNetworkId: number | null,
   hidden: number,
 ]
-export type PastRaw = [...ActiveRaw, ...EndRaw]
+export type PastRaw = [...ActiveReservationRow, ...EndRaw]
 type VrfRange = { readonly vrfId: number; readonly family: Family } & AddressRange
 type RangeBytes = readonly [first: Uint8Array, last: Uint8Array]
 type AddressSpace = readonly [vrfId: number, family: number]
@@ -76,24 +76,30 @@ const ORDER = 'vrf_id, family, first, ifnull(prefix_length, 128), id'
  */
 export function* readActiveReservations(db: Database): Generator<Reservation> {
   const sql = `SELECT ${RESERVATION_COLUMNS} FROM reservations ORDER BY ${ORDER}`
-  for (const raw of db.prepare<[], ActiveRaw>(sql).raw().iterate()) {
-    yield activeReservationFromRow(raw as unknown as ActiveRaw)
+  for (const raw of db.prepare<[], ActiveReservationRow>(sql).raw().iterate()) {
+    yield activeReservationFromRow(raw as unknown as ActiveReservationRow)
   }
 }
 
 export class SqliteReservationRows implements ReservationRows {
-  readonly #insertActive: Statement<ActiveRaw>
+  readonly #insertActive: Statement<ActiveReservationRow>
   readonly #insertPast: Statement<PastRaw>
   readonly #updateActive: Statement
   readonly #updatePast: Statement
   readonly #deleteActive: Statement<[number]>
-  readonly #active: Statement<[number], ActiveRaw>
+  readonly #active: Statement<[number], ActiveReservationRow>
   readonly #past: Statement<[number], PastRaw>
-  readonly #inNetwork: Statement<[number, ...RangeBytes, number], ActiveRaw>
-  readonly #inNetworkCidrBefore: Statement<[number, Uint8Array], ActiveRaw>
-  readonly #outsideNetworks: Statement<[...AddressSpace, ...RangeBytes, number], ActiveRaw>
-  readonly #outsideNetworksCidrBefore: Statement<[...AddressSpace, Uint8Array], ActiveRaw>
-  readonly #due: Statement<[number, number], ActiveRaw>
+  readonly #inNetwork: Statement<[number, ...RangeBytes, number], ActiveReservationRow>
+  readonly #inNetworkCidrBefore: Statement<[number, Uint8Array], ActiveReservationRow>
+  readonly #outsideNetworks: Statement<
+    [...AddressSpace, ...RangeBytes, number],
+    ActiveReservationRow
+  >
+  readonly #outsideNetworksCidrBefore: Statement<
+    [...AddressSpace, Uint8Array],
+    ActiveReservationRow
+  >
+  readonly #due: Statement<[number, number], ActiveReservationRow>
 
   constructor(db: Database) {
     const select = <P extends unknown[], Raw>(columns: string, clauses: string) =>
@@ -197,10 +203,10 @@ export class SqliteReservationRows implements ReservationRows {
 
 /** @param before the last CIDR that starts before the range @param within reads those that start inside it */
 function overlapping(
-  before: ActiveRaw | undefined,
+  before: ActiveReservationRow | undefined,
   range: AddressRange,
   limit: number,
-  within: (limit: number) => readonly ActiveRaw[],
+  within: (limit: number) => readonly ActiveReservationRow[],
 ): Reservation[] {
   const covering = before === undefined ? [] : [activeReservationFromRow(before)]
   const reachingIn = covering.filter(
@@ -216,7 +222,7 @@ function outerFirst(a: Reservation, b: Reservation): number {
   return a.prefixLength - b.prefixLength
 }
 
-export function activeReservationFromRow(raw: ActiveRaw): Reservation {
+export function activeReservationFromRow(raw: ActiveReservationRow): Reservation {
   const [networkId, family] = [raw[2], families.nameOf(raw[4])]
   return {
     id: raw[0],
@@ -245,10 +251,13 @@ export function pastReservationFromRow(raw: PastRaw): Reservation {
     madeNetworkId: raw[17],
     isHidden: raw[18] === 1,
   }
-  return { ...activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveRaw), ...end }
+  return {
+    ...activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveReservationRow),
+    ...end,
+  }
 }
 
-function activeToRaw(reservation: Reservation): ActiveRaw {
+function activeToRaw(reservation: Reservation): ActiveReservationRow {
   const { id, uid, networkId, vrfId, family, first, reason, holder, holderId } = reservation
   const { createdMs, expiresMs, revision } = reservation
   const identity = [id, uid, networkId ?? NO_NETWORK, vrfId, family, addressToBytes(first)] as const

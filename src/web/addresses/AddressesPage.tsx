@@ -22,7 +22,7 @@ import { isPaged, PAGE, pageOf } from './lines'
 import { goUp, NetworkHead } from './NetworkHead'
 import { PageMap } from './PageMap'
 import { CHUNK_SIZE, chunkOf, useTaken } from './queries'
-import { SeveralBar } from './SeveralBar'
+import { SelectionBar } from './SelectionBar'
 import { exportFilterOf, filterPredicate } from './shown'
 import { useAddressSearch } from './useAddressSearch'
 import { usePages } from './usePages'
@@ -117,7 +117,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
       setRange(isDone && isSingle ? undefined : next)
       if (!isDone) return
       selectAddress(isSingle ? next?.first : undefined)
-      // If the address was released while selected, the URL does not change, so open the form explicitly.
+      // Clicking a selected address that has since been freed does not change the URL, so open the form here.
       if (isSingle && next && next.first === urlAddress) openAllocateForm()
     },
     [selectAddress, urlAddress, openAllocateForm],
@@ -130,8 +130,8 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
     // Return focus to the cell, so keyboard users keep their place.
     cellAt(allocatingAddress)?.focus()
   }
+  // Handles the `n` key when no cell has focus. Otherwise the grid does, and searches from that cell.
   const selectNextFree = (): boolean => {
-    // When a cell has focus, the grid handles the `n` key itself and searches from that cell.
     if (nextFree === undefined || !mayAllocate) return false
     selectAddress(nextFree)
     return true
@@ -146,8 +146,8 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   useEffect(() => {
     if (wantsNext && nextFree !== undefined) selectAddress(nextFree)
   }, [wantsNext, nextFree, selectAddress])
-  const isFullyLoaded = end - start <= CHUNK_SIZE
-  const searchResults = useAddressSearch(network, filter, !isFullyLoaded)
+  const fitsInOneChunk = end - start <= CHUNK_SIZE
+  const searchResults = useAddressSearch(network, filter, !fitsInOneChunk)
   // The list shows the page in the middle of the grid, or the whole network if it is small.
   const listFirst = isPaged(network) ? pageOf(network, visibleRange.middle) : start
   const listLast = isPaged(network) ? listFirst + PAGE - 1n : end - 1n
@@ -188,7 +188,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
         <section className="grid-half" aria-label={t('grid')}>
           <Legend
             network={network}
-            taken={isFullyLoaded ? taken : undefined}
+            taken={fitsInOneChunk ? taken : undefined}
             chosen={state}
             onChoose={setState}
           />
@@ -209,7 +209,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
             handle={grid}
           />
           {range && range.first !== range.last ? (
-            <SeveralBar
+            <SelectionBar
               network={network}
               range={range}
               taken={taken}

@@ -130,7 +130,7 @@ t.test('a directory is locked while it is open', async t => {
   await t.rejects(again.recordVote({ term: 1, vote: 1 }), { message: /is closed/ })
 })
 
-t.test('a damaged lock folder is reported, and deleting it fixes the start', async t => {
+t.test('a damaged lock folder is reported, and the node starts once it is deleted', async t => {
   const directory = await temporaryDirectory(t)
   await (await DataDirectory.open(directory, { nodeId: 1 })).close()
   const folder = join(directory, 'lock')
@@ -169,7 +169,7 @@ t.test('a damaged identity is refused, whichever byte it is', async t => {
   }
 })
 
-t.test('an identity of a later release is refused by its format', async t => {
+t.test('an identity file in a newer format is refused', async t => {
   const path = await temporaryDirectory(t)
   const directory = await DataDirectory.open(path, { nodeId: 1 })
   await directory.close()

@@ -5,7 +5,7 @@ import t from 'tap'
 import type { Entry } from '../../../src/raft/core/index.js'
 import type { Identity } from '../../../src/raft/data-directory/identity.js'
 import {
-  logAfterMark,
+  logCompactedTo,
   type RefusalCode,
   RefusalToVote,
   type StartupState,
@@ -115,7 +115,7 @@ t.test(
       ['a state behind the compaction point', 'hole-below-log', { applied: { index: 9, term: 2 } }],
       ["another cluster's state", 'another-cluster', { clusterUuid: 'c-2' }],
       [
-        'an install of another index',
+        'a pending snapshot install at an index other than the applied one',
         'log-behind-state',
         {
           identity: { ...ESTABLISHED, installing: { index: 29, term: 4 } },
@@ -138,7 +138,7 @@ t.test(
   },
 )
 
-t.test('a snapshot install that was interrupted before the log was cut is finished', async t => {
+t.test('startup finishes a snapshot install interrupted before log truncation', async t => {
   const cases: [string, { index: number; term: number }][] = [
     ['beyond the log', { index: 30, term: 4 }],
     ['where the log holds another entry', { index: 12, term: 4 }],
@@ -146,8 +146,8 @@ t.test('a snapshot install that was interrupted before the log was cut is finish
   for (const [what, applied] of cases) {
     const change = { identity: { ...ESTABLISHED, installing: applied }, applied }
     t.equal(verifyLogAtStartup(startupState(change)), 'finish-install', what)
-    // `logAfterMark` returns the log as it is after compaction up to that entry.
-    const above = logAfterMark(LOG, { ...applied, timeMs: 77 })
+    // `logCompactedTo` returns the log as it is after compaction up to that entry.
+    const above = logCompactedTo(LOG, { ...applied, timeMs: 77 })
     t.same(above.compacted, { ...applied, timeMs: 77 }, what)
     t.same(above.entries, [], what)
   }
@@ -155,5 +155,5 @@ t.test('a snapshot install that was interrupted before the log was cut is finish
   t.equal(verifyLogAtStartup(startupState({ identity })), 'sound', 'a log that agrees')
   const compactionPoint = { index: 12, term: 2, timeMs: 12 }
   const expected = { ...LOG, compacted: compactionPoint, entries: LOG.entries.slice(2) }
-  t.same(logAfterMark(LOG, compactionPoint), expected, 'later entries are kept')
+  t.same(logCompactedTo(LOG, compactionPoint), expected, 'later entries are kept')
 })

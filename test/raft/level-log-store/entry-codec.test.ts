@@ -56,7 +56,7 @@ t.test('entries are read from the middle of a larger buffer', async t => {
   t.strictSame(decodeEntries(frame.subarray(7, 7 + encoded.byteLength)), entries(5, 9, 2))
 })
 
-t.test('bytes that are cut anywhere are refused, or give the entries before the cut', async t => {
+t.test('truncated input throws, unless it ends on an entry boundary', async t => {
   const written = entries(1, 4, 1)
   const encoded = encodeEntries(written)
   const ends = written.map((_, position) => encodedBytes(written.slice(0, position)))

@@ -69,13 +69,13 @@ function expect(actual: unknown, expected: unknown, { entries }: GoldenScript): 
 function utilization(script: GoldenScript, { admin }: ScriptUsers): void {
   const gateway = '10.50.0.30'
   // `SINCE` sets a custom field that an earlier part of the log made mandatory.
-  const id = script.runForId(subnet('10.50.0.0/27', { gateway, customFields: SINCE }))
+  const id = script.runAndGetId(subnet('10.50.0.0/27', { gateway, customFields: SINCE }))
   script.run(network('10.50.0.8/29'))
   script.run(network('10.50.0.16/31'))
   const claims: number[] = []
   /** Allocates or releases until this many addresses are in use, counting the gateway. */
   const fill = (allocated: number) => {
-    while (claims.length + 1 < allocated) claims.push(script.runForId(allocate(id)))
+    while (claims.length + 1 < allocated) claims.push(script.runAndGetId(allocate(id)))
     while (claims.length + 1 > allocated) script.run(release(claims.pop() ?? 0))
   }
   const levels: readonly (readonly [allocated: number, severity: AlertSeverity | null])[] = [
@@ -105,23 +105,23 @@ function utilization(script: GoldenScript, { admin }: ScriptUsers): void {
 }
 
 function otherNetworks(script: GoldenScript): void {
-  const large = script.runForId(network('10.55.0.0/24'))
+  const large = script.runAndGetId(network('10.55.0.0/24'))
   script.run(allocate(large, { count: 190 }))
-  const remainder = script.runForId(allocate(large, { count: 14 }))
+  const remainder = script.runAndGetId(allocate(large, { count: 14 }))
   expectNetworkAlert(script, large, 'medium')
   script.run(release(remainder))
   // 74.8 %, just below the level at which the alert is resolved.
   expectNetworkAlert(script, large, null)
-  const other = script.runForId({ ...network('10.51.0.0/31', { vrf: 'lab' }) })
+  const other = script.runAndGetId({ ...network('10.51.0.0/31', { vrf: 'lab' }) })
   script.run(allocate(other, { count: 2 }))
   expectNetworkAlert(script, other, null)
-  const ipv6 = script.runForId(network('2001:db8:50::/124'))
+  const ipv6 = script.runAndGetId(network('2001:db8:50::/124'))
   script.run(allocate(ipv6, { count: 12 }))
   expectNetworkAlert(script, ipv6, 'medium')
   script.run(network('2001:db8:50::e/127'))
   expectNetworkAlert(script, ipv6, 'high')
-  const gone = script.runForId(network('10.51.0.0/30'))
-  const claims = [script.runForId(allocate(gone)), script.runForId(allocate(gone))]
+  const gone = script.runAndGetId(network('10.51.0.0/30'))
+  const claims = [script.runAndGetId(allocate(gone)), script.runAndGetId(allocate(gone))]
   expectNetworkAlert(script, gone, 'critical')
   for (const claim of claims) script.run(release(claim))
   script.run(deleteNetwork(gone))
@@ -129,9 +129,9 @@ function otherNetworks(script: GoldenScript): void {
 }
 
 function leases(script: GoldenScript): void {
-  const id = script.runForId(network('10.52.0.0/24'))
+  const id = script.runAndGetId(network('10.52.0.0/24'))
   const lease = (days: number, ms = 0) =>
-    script.runForId(allocate(id, { count: 1 }, { ttlMs: days * DAY_MS + ms }))
+    script.runAndGetId(allocate(id, { count: 1 }, { ttlMs: days * DAY_MS + ms }))
   const short = lease(7)
   expectAllocationAlert(script, short, null)
   const endsMs = script.timeMs + 10 * DAY_MS
@@ -163,8 +163,8 @@ function leases(script: GoldenScript): void {
 }
 
 function conflicts(script: GoldenScript): void {
-  const id = script.runForId(network('10.53.0.0/24'))
-  const allocationId = script.runForId(allocateWithFacts(id, { mac: '02:00:00:00:53:01' }))
+  const id = script.runAndGetId(network('10.53.0.0/24'))
+  const allocationId = script.runAndGetId(allocateWithFacts(id, { mac: '02:00:00:00:53:01' }))
   expectAllocationAlert(script, allocationId, null)
   script.run(update(allocationId, { mac: '02:00:00:00:53:02' }))
   expectAllocationAlert(script, allocationId, 'high')
@@ -172,7 +172,7 @@ function conflicts(script: GoldenScript): void {
   expectAllocationAlert(script, allocationId, 'high')
   script.run(update(allocationId, { mac: '02:00:00:00:53:03' }))
   expectAllocationAlert(script, allocationId, null)
-  const range = script.runForId(
+  const range = script.runAndGetId(
     allocateWithFacts(id, { mac: '02:00:00:00:53:04' }, { count: 3 }, 8 * DAY_MS),
   )
   script.run(update(range, { mac: '02:00:00:00:53:05' }))
@@ -183,7 +183,7 @@ function conflicts(script: GoldenScript): void {
 }
 
 function mails(script: GoldenScript): void {
-  const id = script.runForId(network('10.54.0.0/28'))
+  const id = script.runAndGetId(network('10.54.0.0/28'))
   script.run(allocate(id, { count: 12 }))
   expectNetworkAlert(script, id, 'medium')
   const alert = script.openAlert({ networkId: id })?.id ?? 0

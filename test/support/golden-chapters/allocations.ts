@@ -43,9 +43,9 @@ const mac = (n: number) => `02:00:00:00:00:${n.toString(16).padStart(2, '0')}`
 
 export function allocations(script: GoldenScript, { manager, reader }: ScriptUsers): void {
   const asManager = script.signedIn(manager, 'allocate')
-  const networkId = script.runForId(network('10.30.0.0/24', { holdHours: 2 }))
+  const networkId = script.runAndGetId(network('10.30.0.0/24', { holdHours: 2 }))
   refusedFacts(script, networkId)
-  const allocationId = script.runForId(
+  const allocationId = script.runAndGetId(
     allocateWithFacts(networkId, {
       mac: '02-00-00-AA-bb-01',
       deviceType: 'server',
@@ -98,7 +98,7 @@ function updates(script: GoldenScript, networkId: number, allocationId: number):
   for (let n = 2; n <= 12; n++) script.run(update(allocationId, { mac: mac(n) }))
   script.run(update(allocationId, { customFields: {}, location: null, owner: null }))
   script.run(update(allocationId, { mac: null, tags: ['env=live'] }))
-  const withoutFacts = script.runForId(allocate(networkId))
+  const withoutFacts = script.runAndGetId(allocate(networkId))
   script.run(update(withoutFacts, { hostname: 'web-2' }))
   script.run(update(withoutFacts, { owner: 'Ülkü' }))
   script.run(update(withoutFacts, { deviceType: 'printer' }))
@@ -107,15 +107,15 @@ function updates(script: GoldenScript, networkId: number, allocationId: number):
 
 function releases(script: GoldenScript, networkId: number): void {
   const allocateWith = (facts: AllocationFacts) =>
-    script.runForId(allocateWithFacts(networkId, facts))
+    script.runAndGetId(allocateWithFacts(networkId, facts))
   const first = allocateWith({ mac: mac(20) })
   script.expectRefusal('invalid', releaseWithReason(first, 'r'.repeat(501)))
   script.run(releaseWithReason(first, 'broken, “really”'))
   script.expectRefusal('allocation-ended', releaseWithReason(first, 'again'))
   script.expectRefusal('allocation-ended', update(first, { mac: mac(21) }))
   script.run(release(allocateWith({ deviceType: 'phone' })))
-  script.run(releaseWithReason(script.runForId(allocate(networkId)), ''))
-  const lease = script.runForId(
+  script.run(releaseWithReason(script.runAndGetId(allocate(networkId)), ''))
+  const lease = script.runAndGetId(
     allocateWithFacts(networkId, { mac: mac(22) }, { count: 1 }, HOUR_MS),
   )
   script.run({ type: 'allocation.renew', id: lease, ifRevision: null, ttlMs: 2 * HOUR_MS })
@@ -131,7 +131,7 @@ function releases(script: GoldenScript, networkId: number): void {
 }
 
 function bulks(script: GoldenScript, networkId: number): void {
-  const live = script.runForId(allocateWithFacts(networkId, { mac: mac(30) }))
+  const live = script.runAndGetId(allocateWithFacts(networkId, { mac: mac(30) }))
   const facts = { mac: mac(31), customFields: { asset: 'lease' } }
   const steps = [
     allocateWithFacts(networkId, facts, { count: 4 }),

@@ -60,8 +60,11 @@ type Caller = ReturnType<GoldenScript['signedIn']>
 
 function tags(script: GoldenScript, asAdmin: Caller): void {
   // `env=` is normalized to `env`, so the two names conflict.
-  const env = script.runForId(tag('env=', { color: '#FF00aa', description: 'Umgebung' }), asAdmin)
-  const prod = script.runForId(tag('env=prod'), asAdmin)
+  const env = script.runAndGetId(
+    tag('env=', { color: '#FF00aa', description: 'Umgebung' }),
+    asAdmin,
+  )
+  const prod = script.runAndGetId(tag('env=prod'), asAdmin)
   script.expectRefusal('tag-exists', tag('env'), asAdmin)
   for (const name of ['', '=prod', 'two\nlines', 't'.repeat(101)])
     script.expectRefusal('invalid', tag(name), asAdmin)
@@ -80,14 +83,17 @@ function tags(script: GoldenScript, asAdmin: Caller): void {
 
 function customFields(script: GoldenScript, asAdmin: Caller): void {
   const options = { fieldType: 'select', fieldOptions: ['lease', 'own', 'Miete'] } as const
-  const asset = script.runForId(field('asset', options), asAdmin)
-  const serial = script.runForId(field('serial', { fieldType: 'number' }), asAdmin)
-  const spare = script.runForId(field('spare', { fieldType: 'boolean', isRequired: true }), asAdmin)
-  script.runForId(
+  const asset = script.runAndGetId(field('asset', options), asAdmin)
+  const serial = script.runAndGetId(field('serial', { fieldType: 'number' }), asAdmin)
+  const spare = script.runAndGetId(
+    field('spare', { fieldType: 'boolean', isRequired: true }),
+    asAdmin,
+  )
+  script.runAndGetId(
     field('since', { entityType: 'subnet', fieldType: 'date', isRequired: true }),
     asAdmin,
   )
-  script.runForId(field('asset', { entityType: 'subnet' }), asAdmin)
+  script.runAndGetId(field('asset', { entityType: 'subnet' }), asAdmin)
   script.expectRefusal('custom-field-exists', field('asset'), asAdmin)
   script.expectRefusal('custom-field-exists', updateField(serial, { fieldName: 'asset' }), asAdmin)
   for (const wrong of [{ fieldOptions: ['a'] }, { ...options, fieldOptions: null }] as const)

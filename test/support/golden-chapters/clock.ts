@@ -19,15 +19,15 @@ export function clock(script: GoldenScript, { manager, reader }: ScriptUsers): v
   const setClock = (how: 'clocks' | 'standstill', byMs: number): Command => {
     return { type: 'clock.set', how, byMs, corrections: corrections++ }
   }
-  const id = script.runForId(network('10.50.0.0/24', { holdHours: 2 }))
-  const lease = (ttlMs: number | null) => script.runForId(allocate(id, { count: 1 }, { ttlMs }))
+  const id = script.runAndGetId(network('10.50.0.0/24', { holdHours: 2 }))
+  const lease = (ttlMs: number | null) => script.runAndGetId(allocate(id, { count: 1 }, { ttlMs }))
   const leases = [3 * HOUR_MS, 5 * HOUR_MS, 400 * DAY_MS, null, DAY_MS, DAY_MS].map(lease)
   const [short, edited, long, permanent, renewed, released] = leases as [
     ...[number, number, number],
     ...[number, number, number],
   ]
   const asManager = script.signedIn(manager, 'update')
-  const regionId = script.runForId(region('10.54.0.0/24', { name: 'Madrid' }), asManager)
+  const regionId = script.runAndGetId(region('10.54.0.0/24', { name: 'Madrid' }), asManager)
   script.run(createShare(regionId, '1'), asManager)
   script.run({ type: 'user.update', id: reader, ifRevision: null, set: { theme: 'dark' } })
   script.run(failedLogin(reader))

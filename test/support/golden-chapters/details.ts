@@ -26,12 +26,12 @@ function tagDetails(script: GoldenScript): void {
     ...anyRevision,
     set,
   })
-  const acme = script.runForId(
+  const acme = script.runAndGetId(
     tag('tenant=acme', 'Acme', { tags: ['blue'], customFields: { floor: 2 } }),
   )
-  const blue = script.runForId(tag('blue', null))
-  const id = script.runForId(network('10.61.0.0/24', { tags: ['tenant=acme', 'blue'] }))
-  const allocationId = script.runForId(allocate(id, { count: 1 }, { tags: ['tenant=acme'] }))
+  const blue = script.runAndGetId(tag('blue', null))
+  const id = script.runAndGetId(network('10.61.0.0/24', { tags: ['tenant=acme', 'blue'] }))
+  const allocationId = script.runAndGetId(allocate(id, { count: 1 }, { tags: ['tenant=acme'] }))
   script.run(change(acme, { title: 'Acme Ltd', customFields: { floor: null, size: 9 } }))
   script.run(change(acme, { title: 'Acme Ltd' }))
   script.expectRefusal('tag-in-use', change(acme, { name: 'tenant=other' }))
@@ -58,7 +58,7 @@ function tagDetails(script: GoldenScript): void {
 function customFieldDetails(script: GoldenScript): void {
   const field = { entityType: 'ip', fieldName: 'floor', fieldType: 'number' } as const
   const attributes = { isRequired: false, fieldOptions: null, details: { title: 'Floor' } }
-  const id = script.runForId({ type: 'custom-field.create', ...field, ...attributes })
+  const id = script.runAndGetId({ type: 'custom-field.create', ...field, ...attributes })
   script.run({
     type: 'custom-field.update',
     id,

@@ -74,11 +74,11 @@ export function identities(script: GoldenScript): ScriptUsers {
 function users(script: GoldenScript): ScriptUsers {
   const bootstrap = { email: 'root@example.net', passwordHash: HASH }
   script.expectRefusal('user-not-found', updateUser(1, { theme: 'dark' }))
-  const admin = script.runForId({ type: 'user.bootstrap', username: 'root', ...bootstrap })
+  const admin = script.runAndGetId({ type: 'user.bootstrap', username: 'root', ...bootstrap })
   script.run({ type: 'user.bootstrap', username: 'other', ...bootstrap })
   const asAdmin = script.signedIn(admin, 'admin')
-  const manager = script.runForId(user('mona', { role: 'manager' }), asAdmin)
-  const reader = script.runForId(user('Ülkü.K', { theme: 'dark' }), asAdmin)
+  const manager = script.runAndGetId(user('mona', { role: 'manager' }), asAdmin)
+  const reader = script.runAndGetId(user('Ülkü.K', { theme: 'dark' }), asAdmin)
   script.expectRefusal('user-exists', user('MONA'), asAdmin)
   for (const name of ['', '-mona', 'System', 'mona lisa', 'm'.repeat(65)])
     script.expectRefusal('invalid', user(name), asAdmin)
@@ -99,9 +99,9 @@ function logins(script: GoldenScript, { admin, manager }: ScriptUsers): void {
   script.run(login(manager))
   script.run(login(manager, `${HASH} renewed`))
   script.expectRefusal('user-not-found', login(99))
-  const leoId = script.runForId(user('leo', { role: 'admin' }), asAdmin)
+  const leoId = script.runAndGetId(user('leo', { role: 'admin' }), asAdmin)
   const asLeo = script.signedIn(leoId, 'admin')
-  const leosToken = script.runForId(createToken(leoId), asLeo)
+  const leosToken = script.runAndGetId(createToken(leoId), asLeo)
   script.run(updateUser(leoId, { isActive: false }), asAdmin)
   script.expectRefusal('not-signed-in', login(leoId))
   script.expectRefusal('not-signed-in', user('nina'), asLeo)
@@ -111,7 +111,7 @@ function logins(script: GoldenScript, { admin, manager }: ScriptUsers): void {
   script.run(deleteUser(leoId), asAdmin)
   script.expectRefusal('api-token-not-found', { type: 'api-token.revoke', id: leosToken }, asAdmin)
   script.expectRefusal('user-not-found', deleteUser(leoId), asAdmin)
-  const secondLeoId = script.runForId(user('leo'), asAdmin)
+  const secondLeoId = script.runAndGetId(user('leo'), asAdmin)
   script.run(deleteUser(secondLeoId), asAdmin)
 }
 
@@ -139,8 +139,8 @@ function apiTokens(script: GoldenScript, { admin, manager, reader }: ScriptUsers
   )
   script.expectRefusal('invalid', createToken(manager, { addresses: Array(33).fill('10.0.0.0/8') }))
   const facts = { description: 'Büro “3”', addresses: ['10.0.0.0/8', '2001:db8::/32'] }
-  const permanentToken = script.runForId(createToken(manager, { ...facts, hash: 'h1' }))
-  const shortLivedToken = script.runForId(createToken(manager, { ttlMs: MINUTE_MS, hash: 'h2' }))
+  const permanentToken = script.runAndGetId(createToken(manager, { ...facts, hash: 'h1' }))
+  const shortLivedToken = script.runAndGetId(createToken(manager, { ttlMs: MINUTE_MS, hash: 'h2' }))
   const withApiToken = (
     apiTokenId: number,
     userId = manager,

@@ -71,15 +71,15 @@ export function importedPrefixes(script: GoldenScript): void {
 /** Splits, merges, resizes and moves a network. `left-outside` refuses a change that would strand an allocation. */
 export function networkForms(script: GoldenScript): void {
   const anyRevision = { ifRevision: null }
-  const id = script.runForId(subnet('10.58.0.0/24', { gateway: '10.58.0.1', vlanId: 30 }))
-  const neighbor = script.runForId(network('10.58.1.0/24'))
+  const id = script.runAndGetId(subnet('10.58.0.0/24', { gateway: '10.58.0.1', vlanId: 30 }))
+  const neighbor = script.runAndGetId(network('10.58.1.0/24'))
   script.run(allocate(id, { ip: '10.58.0.200' }))
-  const inside = script.runForId(allocate(id, { first: '10.58.0.120', last: '10.58.0.130' }))
+  const inside = script.runAndGetId(allocate(id, { first: '10.58.0.120', last: '10.58.0.130' }))
   const reshape = (command: object) => ({ ...anyRevision, ...command }) as Command
   script.expectRefusal('left-outside', reshape({ type: 'network.split', id, prefixLength: 25 }))
   script.run(release(inside))
   script.run(reshape({ type: 'network.split', id, prefixLength: 25 }))
-  const other = script.runForId(allocate(neighbor, { ip: '10.58.1.9' }))
+  const other = script.runAndGetId(allocate(neighbor, { ip: '10.58.1.9' }))
   script.run(reshape({ type: 'network.merge', id, others: [neighbor] }))
   script.expectRefusal(
     'left-outside',

@@ -10,7 +10,7 @@ import type { ScriptUsers } from './identities.js'
 const DAY_MS = 86_400_000
 
 export function personal(script: GoldenScript, users: ScriptUsers): void {
-  const regionId = script.runForId(region('10.72.0.0/24', { name: 'London' }))
+  const regionId = script.runAndGetId(region('10.72.0.0/24', { name: 'London' }))
   shares(script, regionId, users)
   preferences(script, users)
   filters(script, users)
@@ -39,9 +39,9 @@ function shares(
       createShare({ resourceType, resourceId: 9999 }),
       asManager,
     )
-  const managersShare = script.runForId(createShare({ description: 'for “Süd”' }), asManager)
+  const managersShare = script.runAndGetId(createShare({ description: 'for “Süd”' }), asManager)
   script.expectRefusal('invalid', createShare(), asManager)
-  const readersShare = script.runForId(
+  const readersShare = script.runAndGetId(
     createShare({ token: `${TOKEN}2`, resourceType: 'country', resourceId: 5 }),
     asReader,
   )
@@ -77,7 +77,7 @@ function filters(script: GoldenScript, { manager, reader }: ScriptUsers): void {
   script.expectRefusal('not-signed-in', filter('x'))
   script.expectRefusal('invalid', filter(''), asManager)
   script.expectRefusal('invalid', filter('x', '7'), asManager)
-  const first = script.runForId(filter('all of them'), asManager)
+  const first = script.runAndGetId(filter('all of them'), asManager)
   script.expectRefusal(
     'personal-not-found',
     { type: 'filter.delete', id: first },
@@ -99,7 +99,10 @@ function rules(script: GoldenScript, regionId: number, { manager, reader }: Scri
     rule({ resourceType: 'region', resourceIds: [9999] }),
     asManager,
   )
-  const id = script.runForId(rule({ resourceType: 'region', resourceIds: [regionId] }), asManager)
+  const id = script.runAndGetId(
+    rule({ resourceType: 'region', resourceIds: [regionId] }),
+    asManager,
+  )
   const set = { threshold: 100, severity: 'critical', name: 'Süd' } as const
   script.expectRefusal(
     'personal-not-found',
@@ -108,7 +111,7 @@ function rules(script: GoldenScript, regionId: number, { manager, reader }: Scri
   )
   script.expectRefusal('invalid', { type: 'rule.update', id, set: { threshold: -1 } }, asManager)
   script.run({ type: 'rule.update', id, set }, asManager)
-  const toDelete = script.runForId(rule({ severity: 'info' }), asManager)
+  const toDelete = script.runAndGetId(rule({ severity: 'info' }), asManager)
   script.expectRefusal(
     'personal-not-found',
     { type: 'rule.delete', id: toDelete },
@@ -125,9 +128,9 @@ function notifications(
 ): void {
   const asManager = script.signedIn(manager)
   // Thresholds are in hundredths of a percent. These rules name no resource, so they watch all of them.
-  const managersRule = script.runForId(rule({ threshold: 1 }), asManager)
+  const managersRule = script.runAndGetId(rule({ threshold: 1 }), asManager)
   // The reader has switched notifications off in `preferences`.
-  const readersRule = script.runForId(rule({ threshold: 1 }), script.signedIn(reader))
+  const readersRule = script.runAndGetId(rule({ threshold: 1 }), script.signedIn(reader))
   // The pairs of rule and resource whose usage a review compares with the threshold. Rule 1 was created in `rules`.
   const candidates: Crossing[] = [1, managersRule, readersRule, 9999].flatMap(ruleId => [
     { ruleId, resourceType: 'region', resourceId: regionId },
@@ -147,7 +150,7 @@ function notifications(
       ...script.signedIn(reader),
     },
   )
-  const lastHostId = script.runForId(hosts(regionId, ['d']))
+  const lastHostId = script.runAndGetId(hosts(regionId, ['d']))
   for (let id = lastHostId - 3; id <= lastHostId; id++) script.run(release(id))
   script.run(review)
   script.run(hosts(regionId, ['e', 'f', 'g']))

@@ -14,7 +14,10 @@ type CreateHosts = Extract<Command, { type: 'hosts.create' }>
 export function regions(script: GoldenScript, { admin, manager }: ScriptUsers): void {
   const asManager = script.signedIn(manager, 'update')
   defaultCountries(script)
-  const firstRegionId = script.runForId(region('US', { tags: ['site=north', 'bare'] }), asManager)
+  const firstRegionId = script.runAndGetId(
+    region('US', { tags: ['site=north', 'bare'] }),
+    asManager,
+  )
   editedCountries(script, script.signedIn(admin, 'admin'))
   regionsOfCountries(script, asManager)
   networkBecomesRegion(script, asManager)
@@ -85,7 +88,7 @@ function regionsOfCountries(script: GoldenScript, asManager: Caller): void {
 
 /** An existing network becomes a region and keeps its other properties. */
 function networkBecomesRegion(script: GoldenScript, asManager: Caller): void {
-  const id = script.runForId(network('10.33.0.0/24', { description: 'old', tags: ['kept'] }))
+  const id = script.runAndGetId(network('10.33.0.0/24', { description: 'old', tags: ['kept'] }))
   script.run(allocate(id, { count: 3 }))
   script.run(region('10.33.0.0/24', { name: 'Toronto' }), asManager)
   script.expectRefusal('region-not-found', updateRegion(9999, {}), asManager)
@@ -105,8 +108,8 @@ function hostsInRegion(script: GoldenScript, id: number, asManager: Caller): voi
   script.expectRefusal('invalid', hosts(id, []), asManager)
   script.expectRefusal('region-not-found', hosts(9999, ['web-9']), asManager)
   script.run(hosts(id, ['db-1'], { tags: ['tier=db'], description: 'first' }))
-  const inner = script.runForId(network('10.1.0.64/28'))
-  const rangeId = script.runForId(allocate(inner, { count: 3 }, { hostname: 'Cluster' }))
+  const inner = script.runAndGetId(network('10.1.0.64/28'))
+  const rangeId = script.runAndGetId(allocate(inner, { count: 3 }, { hostname: 'Cluster' }))
   script.expectRefusal('hostname-taken', updateHost(rangeId, { hostname: 'DB-1' }), asManager)
   script.expectRefusal('invalid', updateHost(rangeId, { hostname: 'no_name' }), asManager)
   script.run(updateHost(rangeId, { hostname: 'cluster', host: { purpose: 'tests' } }), asManager)
@@ -131,9 +134,9 @@ function hostsInRegion(script: GoldenScript, id: number, asManager: Caller): voi
 
 /** A reserved region refuses all allocations, including those in networks inside it. */
 function reservedRegion(script: GoldenScript, asManager: Caller): void {
-  const id = script.runForId(region('10.34.0.0/24', { name: 'Kept' }), asManager)
-  const inner = script.runForId(network('10.34.0.64/28'))
-  const earlierAllocation = script.runForId(allocate(id))
+  const id = script.runAndGetId(region('10.34.0.0/24', { name: 'Kept' }), asManager)
+  const inner = script.runAndGetId(network('10.34.0.64/28'))
+  const earlierAllocation = script.runAndGetId(allocate(id))
   script.run(pool('kept pool', '10.34.0.128/28'))
   script.run(updateRegion(id, { status: 'Reserved' }), asManager)
   for (const networkId of [id, inner])
@@ -152,8 +155,8 @@ function comments(script: GoldenScript, regionId: number, asManager: Caller): vo
   const comment = (resourceType: 'region' | 'host', resourceId: number, text = 'gut “so”') =>
     ({ type: 'comment.create', resourceType, resourceId, text }) as const
   script.run(comment('region', regionId), asManager)
-  const other = script.runForId(region('10.36.0.0/24', { name: 'Talked of' }), asManager)
-  const host = script.runForId(hosts(other, ['talked-of']), asManager)
+  const other = script.runAndGetId(region('10.36.0.0/24', { name: 'Talked of' }), asManager)
+  const host = script.runAndGetId(hosts(other, ['talked-of']), asManager)
   script.run(comment('host', host), asManager)
   script.run(comment('host', host, 'nobody signed in'))
   script.expectRefusal('invalid', comment('host', host, ' \n'), asManager)
@@ -166,7 +169,7 @@ function retireRegions(script: GoldenScript, id: number, asManager: Caller): voi
   script.expectRefusal('revision-mismatch', { ...retire(id), ifRevision: 1 } as Command, asManager)
   script.expectRefusal('invalid', retire(id, true, 'r'.repeat(1001)), asManager)
   script.run(pool('blocks', '10.35.0.0/24'))
-  const regionWithBlock = script.runForId(
+  const regionWithBlock = script.runAndGetId(
     { ...region('10.35.0.0/24', { name: 'Blocks' }) },
     asManager,
   )
@@ -174,6 +177,6 @@ function retireRegions(script: GoldenScript, id: number, asManager: Caller): voi
   script.expectRefusal('network-in-use', retire(regionWithBlock, true), asManager)
   script.run(retire(id, true, 'moved to the south'), asManager)
   script.expectRefusal('region-not-found', retire(id, true), asManager)
-  const empty = script.runForId(region('10.1.0.0/24', { name: 'US' }), asManager)
+  const empty = script.runAndGetId(region('10.1.0.0/24', { name: 'US' }), asManager)
   script.run(retire(empty), asManager)
 }

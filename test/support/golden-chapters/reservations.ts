@@ -18,7 +18,7 @@ import type { ScriptUsers } from './identities.js'
 import { SINCE } from './subnets.js'
 
 export function reservations(script: GoldenScript, users: ScriptUsers): void {
-  const networkId = script.runForId(network('10.40.0.0/24', { holdHours: 1 }))
+  const networkId = script.runAndGetId(network('10.40.0.0/24', { holdHours: 1 }))
   refusals(script, networkId)
   holders(script, networkId, users)
   moves(script, networkId, users)
@@ -42,7 +42,7 @@ function refusals(script: GoldenScript, networkId: number): void {
   script.expectRefusal('address-in-no-network', reserve('10.40.0.10', { vrf: 'lab' }))
   for (const ip of ['10.40.0.0', '10.40.0.255'])
     script.expectRefusal('address-not-usable', reserve(ip))
-  const first = script.runForId(allocate(networkId))
+  const first = script.runAndGetId(allocate(networkId))
   script.expectRefusal('address-taken', reserve('10.40.0.1'))
   script.run(release(first))
   script.expectRefusal('address-taken', reserve('10.40.0.1'))
@@ -57,7 +57,7 @@ function holders(
   { admin, manager, reader }: ScriptUsers,
 ): void {
   const mona = script.signedIn(manager, 'allocate')
-  const first = script.runForId(reserve('10.40.0.3', { reason: 'Drucker “3”' }), mona)
+  const first = script.runAndGetId(reserve('10.40.0.3', { reason: 'Drucker “3”' }), mona)
   script.expectRefusal('address-taken', reserve('10.40.0.3'), mona)
   script.expectRefusal('address-taken', updateSubnet(networkId, { gateway: '10.40.0.3' }), mona)
   const allocateReserved = allocate(networkId, { ip: '10.40.0.3' })
@@ -67,11 +67,11 @@ function holders(
   script.run(allocate(networkId))
   script.run(allocateWithFacts(networkId, { owner: 'mona' }, { ip: '10.40.0.3' }), mona)
   script.expectRefusal('reservation-ended', cancel(first), mona)
-  const anonymous = script.runForId(reserve('10.40.0.6'), { actor: 'carol' })
+  const anonymous = script.runAndGetId(reserve('10.40.0.6'), { actor: 'carol' })
   script.expectRefusal('address-taken', allocate(networkId, { ip: '10.40.0.6' }), { actor: 'dave' })
   script.run(allocate(networkId, { ip: '10.40.0.6' }), { actor: 'carol' })
   script.expectRefusal('reservation-ended', cancel(anonymous), { actor: 'carol' })
-  const monasReservation = script.runForId(reserve('10.40.0.7'), mona)
+  const monasReservation = script.runAndGetId(reserve('10.40.0.7'), mona)
   const asReader = script.signedIn(reader)
   script.expectRefusal('reservation-not-yours', cancel(monasReservation), asReader)
   script.expectRefusal('reservation-not-yours', cancel(monasReservation), { actor: 'mona' })
@@ -80,7 +80,7 @@ function holders(
   script.run(cancel(monasReservation, 'not needed'), mona)
   script.expectRefusal('reservation-ended', cancel(monasReservation), mona)
   script.expectRefusal('reservation-not-found', cancel(99), mona)
-  const readersReservation = script.runForId(reserve('10.40.0.7'), asReader)
+  const readersReservation = script.runAndGetId(reserve('10.40.0.7'), asReader)
   script.run(cancel(readersReservation), script.signedIn(admin, 'admin'))
   script.run(allocate(networkId))
 }
@@ -97,7 +97,7 @@ function moves(script: GoldenScript, networkId: number, { manager }: ScriptUsers
   // SINCE supplies a custom field that an earlier chapter made mandatory for subnets.
   const child = subnet('10.40.0.32/29', { gateway, customFields: SINCE })
   script.expectRefusal('address-taken', child)
-  const inner = script.runForId(subnet('10.40.0.32/29', { customFields: SINCE }))
+  const inner = script.runAndGetId(subnet('10.40.0.32/29', { customFields: SINCE }))
   script.expectRefusal('address-taken', updateSubnet(inner, { gateway }))
   script.expectRefusal('address-in-child', allocate(networkId, { ip: gateway }), mona)
   script.expectRefusal('network-in-use', deleteNetwork(inner))
@@ -148,9 +148,9 @@ function childOf(parentId: number): TransactionStep {
 /** Expiry order: leases first, then holds, then reservations. */
 function expiry(script: GoldenScript, networkId: number, { manager, reader }: ScriptUsers): void {
   const mona = script.signedIn(manager, 'allocate')
-  const alreadyExpired = script.runForId(reserve('10.40.0.120', { expiresMs: 0 }), mona)
+  const alreadyExpired = script.runAndGetId(reserve('10.40.0.120', { expiresMs: 0 }), mona)
   const expiresMs = script.timeMs + HOUR_MS
-  const expiresInAnHour = script.runForId(
+  const expiresInAnHour = script.runAndGetId(
     reserve('10.40.0.121', { expiresMs }),
     script.signedIn(reader),
   )
@@ -171,15 +171,17 @@ function expiry(script: GoldenScript, networkId: number, { manager, reader }: Sc
 
 /** A reservation gets in the way of allocations in its network, and prevents that network's deletion. */
 function inTheWay(script: GoldenScript): void {
-  const networkId = script.runForId(network('10.41.0.0/29'))
-  const reservation = script.runForId(reserve('10.41.0.1', { expiresMs: script.timeMs + HOUR_MS }))
+  const networkId = script.runAndGetId(network('10.41.0.0/29'))
+  const reservation = script.runAndGetId(
+    reserve('10.41.0.1', { expiresMs: script.timeMs + HOUR_MS }),
+  )
   script.expectRefusal('network-in-use', deleteNetwork(networkId))
   script.expectRefusal('no-space', allocate(networkId, { count: 6 }))
   script.run(allocate(networkId, { prefixLength: 31 }))
   script.expectRefusal('address-taken', reserve('10.41.0.3'))
   script.run(cancel(reservation, 'moved'))
   script.expectRefusal('network-in-use', deleteNetwork(networkId))
-  const ipv6 = script.runForId(network('2001:db8:41::/64'))
+  const ipv6 = script.runAndGetId(network('2001:db8:41::/64'))
   script.run(reserve('2001:DB8:41:0::7', { expiresMs: script.timeMs + HOUR_MS }))
   script.expectRefusal('reservation-in-the-way', network('2001:db8:41::7/128'))
   script.run(network('2001:db8:41::/126'))

@@ -25,12 +25,15 @@ function creation(script: GoldenScript, { manager }: ScriptUsers): void {
   )
   script.expectRefusal('invalid', reserveCidr('10.60.0.0/24', { ttlMs: -1 }), asManager)
   script.expectRefusal('vrf-not-found', reserveCidr('10.60.0.0/24', { vrf: 'nowhere' }), asManager)
-  const withoutNetwork = script.runForId(reserveCidr('10.60.0.0/24', { reason: 'Süd' }), asManager)
+  const withoutNetwork = script.runAndGetId(
+    reserveCidr('10.60.0.0/24', { reason: 'Süd' }),
+    asManager,
+  )
   script.expectRefusal('range-taken', reserveCidr('10.60.0.0/23'), asManager)
   script.expectRefusal('range-taken', reserveCidr('10.60.0.128/25'), asManager)
   script.run(reserveCidr('2001:db8:60::/64', { ttlMs: 2 * HOUR_MS }), asManager)
   // A network created around the reservation takes it over, and cannot be deleted until it is cancelled.
-  const enclosingNetwork = script.runForId(network('10.60.0.0/16'))
+  const enclosingNetwork = script.runAndGetId(network('10.60.0.0/16'))
   script.expectRefusal('network-in-use', deleteNetwork(enclosingNetwork))
   script.run(cancel(withoutNetwork, 'not yet'), asManager)
   script.run(deleteNetwork(enclosingNetwork))
@@ -38,11 +41,11 @@ function creation(script: GoldenScript, { manager }: ScriptUsers): void {
 
 function conflicts(script: GoldenScript, { manager, reader }: ScriptUsers): void {
   const asManager = script.signedIn(manager, 'allocate')
-  const id = script.runForId(network('10.61.0.0/16', { holdHours: 1 }))
+  const id = script.runAndGetId(network('10.61.0.0/16', { holdHours: 1 }))
   script.run(network('10.61.2.64/26'))
   script.expectRefusal('network-in-the-way', reserveCidr('10.61.2.0/24'), asManager)
   script.expectRefusal('network-in-the-way', reserveCidr('10.61.2.64/26'), asManager)
-  const claim = script.runForId(allocate(id, { ip: '10.61.3.9' }))
+  const claim = script.runAndGetId(allocate(id, { ip: '10.61.3.9' }))
   script.expectRefusal('range-taken', reserveCidr('10.61.3.0/24'), asManager)
   script.run(release(claim))
   script.expectRefusal('range-taken', reserveCidr('10.61.3.0/24'), asManager)
@@ -71,14 +74,14 @@ function nested(script: GoldenScript, { admin, manager, reader }: ScriptUsers): 
     ['10.62.1.0/24', '10.62.1.5'],
     ['10.63.1.0/24', '10.63.1.5'],
   ] as const) {
-    const whole = script.runForId(reserveCidr(cidr), asManager)
-    const address = script.runForId(reserveCidr(`${ip}/32`), asManager)
+    const whole = script.runAndGetId(reserveCidr(cidr), asManager)
+    const address = script.runAndGetId(reserveCidr(`${ip}/32`), asManager)
     script.expectRefusal('address-taken', reserveCidr(`${ip}/32`), asManager)
     script.expectRefusal('address-taken', reserveCidr(`${ip.replace(/5$/, '6')}/32`), asReader)
     script.expectRefusal('reservation-not-yours', cancel(whole), asReader)
     script.run(cancel(whole, 'too large'), script.signedIn(admin, 'admin'))
     script.expectRefusal('range-taken', reserveCidr(cidr), asReader)
-    const again = script.runForId(reserveCidr(cidr), asManager)
+    const again = script.runAndGetId(reserveCidr(cidr), asManager)
     script.run(cancel(address), asManager)
     script.run(cancel(again), asManager)
   }
@@ -86,8 +89,8 @@ function nested(script: GoldenScript, { admin, manager, reader }: ScriptUsers): 
 
 function conversionToRegions(script: GoldenScript, { manager, reader }: ScriptUsers): void {
   const asManager = script.signedIn(manager, 'allocate')
-  const id = script.runForId(reserveCidr('10.64.1.0/24'), asManager)
-  const inside = script.runForId(reserveCidr('10.64.1.7/32'), asManager)
+  const id = script.runAndGetId(reserveCidr('10.64.1.0/24'), asManager)
+  const inside = script.runAndGetId(reserveCidr('10.64.1.7/32'), asManager)
   script.expectRefusal('reservation-not-found', toRegion(id), script.signedIn(reader))
   script.expectRefusal('revision-mismatch', toRegion(id, {}, 1), asManager)
   script.expectRefusal('invalid', toRegion(id, { name: '' }), asManager)
@@ -95,7 +98,7 @@ function conversionToRegions(script: GoldenScript, { manager, reader }: ScriptUs
   script.run(toRegion(id, { tags: ['from=reservation'] }), asManager)
   script.expectRefusal('reservation-ended', toRegion(id), asManager)
   script.run(toHost(inside, 'seven', { tags: ['a'], facts: { host: { notes: 'n' } } }), asManager)
-  const large = script.runForId(reserveCidr('10.65.0.0/16'), asManager)
+  const large = script.runAndGetId(reserveCidr('10.65.0.0/16'), asManager)
   script.expectRefusal('invalid', toRegion(large), asManager)
   // Dismissing hides an ended reservation from its holder, and may be repeated.
   script.run(dismiss(id), asManager)
@@ -106,10 +109,10 @@ function conversionToRegions(script: GoldenScript, { manager, reader }: ScriptUs
 
 function conversionToHosts(script: GoldenScript, { manager }: ScriptUsers): void {
   const asManager = script.signedIn(manager, 'allocate')
-  const outsideNetworks = script.runForId(reserveCidr('10.67.0.9/32'), asManager)
+  const outsideNetworks = script.runAndGetId(reserveCidr('10.67.0.9/32'), asManager)
   script.expectRefusal('address-in-no-network', toHost(outsideNetworks), asManager)
-  const id = script.runForId(region('10.66.0.0/24', { name: 'six' }), asManager)
-  const reserved = script.runForId(reserveCidr('10.66.0.9/32'), asManager)
+  const id = script.runAndGetId(region('10.66.0.0/24', { name: 'six' }), asManager)
+  const reserved = script.runAndGetId(reserveCidr('10.66.0.9/32'), asManager)
   script.run(updateRegion(id, { status: 'Reserved' }), asManager)
   script.expectRefusal('region-reserved', toHost(reserved), asManager)
   script.run(updateRegion(id, { status: 'Active' }), asManager)
@@ -123,9 +126,9 @@ function conversionToHosts(script: GoldenScript, { manager }: ScriptUsers): void
 
 function expiry(script: GoldenScript, { manager }: ScriptUsers): void {
   const asManager = script.signedIn(manager, 'allocate')
-  const short = script.runForId(reserveCidr('10.68.0.0/24', { ttlMs: HOUR_MS }), asManager)
+  const short = script.runAndGetId(reserveCidr('10.68.0.0/24', { ttlMs: HOUR_MS }), asManager)
   script.run(reserveCidr('10.68.0.1/32'), asManager)
-  const enclosingNetwork = script.runForId(network('10.68.0.0/22'))
+  const enclosingNetwork = script.runAndGetId(network('10.68.0.0/22'))
   script.wait(HOUR_MS)
   script.run(expire(1))
   script.run(expire())

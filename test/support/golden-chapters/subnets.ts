@@ -70,7 +70,7 @@ function subnetFields(script: GoldenScript, { manager }: ScriptUsers): number {
   const asManager = script.signedIn(manager, 'update')
   const facts = { gateway: '10.20.0.1', vlanId: 4094, location: 'Köln', description: 'Büro' }
   const customFields = { ...SINCE, free: 'anything', on: true, floor: -3.25, 7: 'seven' }
-  const office = script.runForId(subnet('10.20.0.0/24', { ...facts, customFields }), asManager)
+  const office = script.runAndGetId(subnet('10.20.0.0/24', { ...facts, customFields }), asManager)
   script.expectRefusal('subnet-exists', subnet('10.20.0.0/24', { customFields: SINCE }), asManager)
   script.run(allocate(office))
   script.expectRefusal('address-taken', allocate(office, { ip: '10.20.0.1' }))
@@ -82,10 +82,10 @@ function subnetFields(script: GoldenScript, { manager }: ScriptUsers): number {
     script.ask(updateSubnet(office, { gateway }), asManager)
   script.run(updateSubnet(office, { tags: ['env=', 'site=cgn'], customFields: SINCE }), asManager)
   // Two existing networks become subnets: one by subnet.create, the other by subnet.update.
-  const plain = script.runForId(network('10.21.0.0/24', { description: 'old', holdHours: 1 }))
+  const plain = script.runAndGetId(network('10.21.0.0/24', { description: 'old', holdHours: 1 }))
   script.run(subnet('10.21.0.0/24', { gateway: '10.21.0.254', customFields: SINCE }), asManager)
   script.run(updateSubnet(plain, { gateway: null }), asManager)
-  const other = script.runForId(network('10.22.0.0/29'))
+  const other = script.runAndGetId(network('10.22.0.0/29'))
   script.run(updateSubnet(other, { vlanId: 12 }))
   script.expectRefusal('subnet-exists', subnet('10.22.0.0/29', { customFields: SINCE }))
   script.run(deleteNetwork(other))
@@ -93,8 +93,8 @@ function subnetFields(script: GoldenScript, { manager }: ScriptUsers): number {
 }
 
 function gatewaysOnAllocatedAddresses(script: GoldenScript): void {
-  const id = script.runForId(network('10.23.0.0/29', { holdHours: 1 }))
-  const first = script.runForId(allocate(id))
+  const id = script.runAndGetId(network('10.23.0.0/29', { holdHours: 1 }))
+  const first = script.runAndGetId(allocate(id))
   script.run(subnet('10.23.0.0/29', { gateway: '10.23.0.1', customFields: SINCE }))
   script.expectRefusal('address-taken', allocate(id, { ip: '10.23.0.1' }))
   script.run(release(first))
@@ -105,13 +105,13 @@ function gatewaysOnAllocatedAddresses(script: GoldenScript): void {
   // The hold has ended, so the address now belongs to the gateway.
   script.expectRefusal('address-taken', allocate(id, { ip: '10.23.0.1' }))
   script.run(updateSubnet(id, { gateway: '10.23.0.2' }))
-  const again = script.runForId(allocate(id, { ip: '10.23.0.1' }, { ttlMs: 1000 }))
+  const again = script.runAndGetId(allocate(id, { ip: '10.23.0.1' }, { ttlMs: 1000 }))
   script.run(updateSubnet(id, { gateway: null }))
   script.run(updateSubnet(id, { gateway: '10.23.0.1' }))
   script.wait(5000)
   script.run(expire())
   script.expectRefusal('allocation-ended', release(again))
-  const run = script.runForId(allocate(id, { count: 3 }))
+  const run = script.runAndGetId(allocate(id, { count: 3 }))
   script.expectRefusal('no-space', allocate(id, { count: 2 }))
   script.run(updateSubnet(id, { gateway: '10.23.0.4' }))
   script.run(release(run))
@@ -127,19 +127,21 @@ function gatewaysOfChildren(script: GoldenScript, office: number): void {
   script.expectRefusal('gateway-in-the-way', pool('rack', '10.20.0.0/28'))
   script.run(network('10.20.0.64/28'))
   script.expectRefusal('address-in-child', updateSubnet(office, { gateway: '10.20.0.65' }))
-  const child = script.runForId(subnet('10.20.0.0/28', { gateway: '10.20.0.1', customFields }))
+  const child = script.runAndGetId(subnet('10.20.0.0/28', { gateway: '10.20.0.1', customFields }))
   script.run(updateSubnet(office, { gateway: '10.20.0.254' }))
   script.run(allocate(child, { ip: '10.20.0.5' }))
-  const inner = script.runForId(subnet('10.20.0.0/30', { gateway: '10.20.0.1', customFields }))
+  const inner = script.runAndGetId(subnet('10.20.0.0/30', { gateway: '10.20.0.1', customFields }))
   script.expectRefusal('network-in-use', deleteNetwork(inner))
   script.expectRefusal('no-space', allocate(inner))
-  const beside = script.runForId(subnet('10.20.0.128/30', { gateway: '10.20.0.129', customFields }))
+  const beside = script.runAndGetId(
+    subnet('10.20.0.128/30', { gateway: '10.20.0.129', customFields }),
+  )
   script.run(deleteNetwork(beside))
   script.run(allocate(office, { ip: '10.20.0.129' }))
 }
 
 function gatewaysOfPools(script: GoldenScript): void {
-  const id = script.runForId(pool('links', '10.24.0.0/29'))
+  const id = script.runAndGetId(pool('links', '10.24.0.0/29'))
   script.run(subnet('10.24.0.0/29', { gateway: '10.24.0.1', customFields: SINCE }))
   const block = { type: 'block.allocate', pool: 'links', ttlMs: null } as const
   const blockFields = { description: null, owner: 'rt-1' }
@@ -166,11 +168,11 @@ function specialNetworks(script: GoldenScript): void {
   script.run(inLab)
   script.expectRefusal('subnet-exists', inLab)
   const gateway = '2001:db8:20::1'
-  const ipv6 = script.runForId(subnet('2001:db8:20::/64', { gateway, customFields }))
+  const ipv6 = script.runAndGetId(subnet('2001:db8:20::/64', { gateway, customFields }))
   script.expectRefusal('address-not-usable', updateSubnet(ipv6, { gateway: '2001:db8:20::' }))
   script.expectRefusal('gateway-in-the-way', network('2001:db8:20::/126'))
   script.run(allocate(ipv6, { prefixLength: 80 }))
   script.run(subnet('10.25.0.0/31', { gateway: '10.25.0.0', customFields }))
-  const host = script.runForId(subnet('10.25.0.4/32', { gateway: '10.25.0.4', customFields }))
+  const host = script.runAndGetId(subnet('10.25.0.4/32', { gateway: '10.25.0.4', customFields }))
   script.expectRefusal('no-space', allocate(host))
 }

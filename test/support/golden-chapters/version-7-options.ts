@@ -20,7 +20,7 @@ export function version7Options(script: GoldenScript, users: ScriptUsers): void 
 }
 
 function reservationsAndEditsInTransactions(script: GoldenScript): void {
-  const networkId = script.runForId(network('10.55.0.0/24'))
+  const networkId = script.runAndGetId(network('10.55.0.0/24'))
   const add = (at: number) => {
     const fields = { uid: `together-${at}`, reason: null, expiresMs: script.timeMs + HOUR_MS }
     return { type: 'reservation.add', networkId, ip: `10.55.0.${at}`, ...fields } as const
@@ -28,7 +28,7 @@ function reservationsAndEditsInTransactions(script: GoldenScript): void {
   const drop = (ip: string) => ({ type: 'reservation.drop', networkId: null, ip }) as const
   script.run({ type: 'transaction', steps: [add(7), add(8), add(9), drop('10.55.0.8')] })
   script.expectRefusal('address-not-reserved', drop('10.55.0.8'))
-  const id = script.runForId(allocate(networkId))
+  const id = script.runAndGetId(allocate(networkId))
   const edit = { id, ifRevision: null }
   const steps = [
     { type: 'allocation.update', ...edit, set: { hostname: 'web', customFields: { size: 1 } } },
@@ -40,7 +40,7 @@ function reservationsAndEditsInTransactions(script: GoldenScript): void {
 }
 
 function explicitRanges(script: GoldenScript): void {
-  const id = script.runForId(network('10.56.0.0/24'))
+  const id = script.runAndGetId(network('10.56.0.0/24'))
   const range = (first: number, last: number) =>
     allocate(id, { first: `10.56.0.${first}`, last: `10.56.0.${last}` })
   script.run(range(10, 20))
@@ -50,9 +50,9 @@ function explicitRanges(script: GoldenScript): void {
 }
 
 function releasesUndone(script: GoldenScript): void {
-  const id = script.runForId(network('10.54.0.0/24', { holdHours: 1 }))
+  const id = script.runAndGetId(network('10.54.0.0/24', { holdHours: 1 }))
   const leaseIds = [1, 2, 3].map(count =>
-    script.runForId(allocate(id, { count }, { ttlMs: HOUR_MS })),
+    script.runAndGetId(allocate(id, { count }, { ttlMs: HOUR_MS })),
   )
   const [one = 0, two = 0, three = 0] = leaseIds
   script.run({ ...release(one), hold: false })
@@ -89,13 +89,13 @@ function tokensWithExpiryDate(script: GoldenScript, { manager }: ScriptUsers): v
 }
 
 function customFieldsRemoved(script: GoldenScript): void {
-  const id = script.runForId(network('10.51.0.0/24'))
+  const id = script.runAndGetId(network('10.51.0.0/24'))
   const customFields = { size: 3, colour: 'blue' }
-  const claim = script.runForId({ ...allocate(id), facts: { customFields } })
+  const claim = script.runAndGetId({ ...allocate(id), facts: { customFields } })
   const removeSize = { customFields: { size: null, floor: 2 } }
   script.run({ type: 'allocation.update', id: claim, ifRevision: null, set: removeSize })
   script.run({ type: 'allocation.update', id: claim, ifRevision: null, set: removeSize })
-  const subnetId = script.runForId(subnet('10.52.0.0/24', { customFields }))
+  const subnetId = script.runAndGetId(subnet('10.52.0.0/24', { customFields }))
   script.run(updateSubnet(subnetId, removeSize))
   script.run({ ...allocate(id), facts: { customFields: { size: null } } })
 }
@@ -106,7 +106,7 @@ function sealedSecrets(script: GoldenScript, { manager }: ScriptUsers): void {
   }
   const where = { url: 'https://hooks.example.net/ipam', secret: 'clear' }
   const fields = { ...where, events: ['host.allocated'], description: null } as const
-  const hook = script.runForId(
+  const hook = script.runAndGetId(
     { type: 'webhook.create', ...fields },
     script.signedIn(manager, 'update', 'for hooks'),
   )
@@ -122,8 +122,8 @@ function sealedSecrets(script: GoldenScript, { manager }: ScriptUsers): void {
 
 /** Ended allocations are deleted once the history that mentions them has been pruned. */
 function endedAllocationsPruned(script: GoldenScript): void {
-  const id = script.runForId(network('10.53.0.0/24'))
-  for (let at = 0; at < 4; at++) script.run(release(script.runForId(allocate(id))))
+  const id = script.runAndGetId(network('10.53.0.0/24'))
+  for (let at = 0; at < 4; at++) script.run(release(script.runAndGetId(allocate(id))))
   const prune = { type: 'prune', changesBeforeMs: 0, idempotencyBeforeMs: 0 } as const
   const pruneEnded = (beforeRevision: number, rowsMax: number): Command => {
     // `past` selects the ended allocations to delete.

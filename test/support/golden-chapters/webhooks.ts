@@ -37,7 +37,7 @@ function createAndEdit(script: GoldenScript, asManager: Caller, asReader: Caller
   script.expectRefusal('personal-not-found', { type: 'webhook.update', id: 1, set }, asReader)
   script.run({ type: 'webhook.update', id: 1, set }, asManager)
   script.run({ type: 'webhook.update', id: 1, set: { isActive: true } }, asManager)
-  const deletedId = script.runForId(webhook(), asReader)
+  const deletedId = script.runAndGetId(webhook(), asReader)
   script.expectRefusal('personal-not-found', { type: 'webhook.delete', id: deletedId }, asManager)
   script.run({ type: 'webhook.delete', id: deletedId }, asReader)
 }
@@ -65,7 +65,7 @@ function deliveryReport(
 }
 
 function reportDeliveries(script: GoldenScript, asManager: Caller): void {
-  const id = script.runForId(region('10.88.0.0/24', { name: 'Madrid' }), asManager)
+  const id = script.runAndGetId(region('10.88.0.0/24', { name: 'Madrid' }), asManager)
   const regionRevision = script.entries.length
   script.run(hosts(id, ['a', 'b', 'c']), asManager)
   script.run(
@@ -109,7 +109,7 @@ function failUntilDisabled(script: GoldenScript, asManager: Caller): void {
 
 export function tagging(script: GoldenScript, { admin, manager }: ScriptUsers): void {
   const asManager = script.signedIn(manager, 'update')
-  const id = script.runForId(
+  const id = script.runAndGetId(
     region('10.89.0.0/24', { name: 'Sevilla', tags: ['a=1', 'b'] }),
     asManager,
   )
@@ -126,7 +126,7 @@ export function tagging(script: GoldenScript, { admin, manager }: ScriptUsers): 
   script.run(tags({ operation: 'replace', tags: ['only=this'] }), asManager)
   const many = Array.from({ length: 50 }, (_, at) => `tag-${at}`)
   script.run(tags({ tags: many }), asManager)
-  const hostId = script.runForId(hosts(id, ['x', 'y']), asManager)
+  const hostId = script.runAndGetId(hosts(id, ['x', 'y']), asManager)
   jobs(script, { asManager, asAdmin: script.signedIn(admin, 'admin'), manager }, hostId)
 }
 
@@ -141,13 +141,13 @@ function jobs(
   const advance = (id: number, from: number, count = 2) =>
     ({ type: 'job.advance', id, from, count }) as const
   script.expectRefusal('not-signed-in', create)
-  const id = script.runForId(create, asManager)
+  const id = script.runAndGetId(create, asManager)
   script.expectRefusal('invalid', advance(id, 0, 101))
   script.run(advance(id, 0))
   script.run(advance(id, 0))
   script.run(advance(id, 2))
   script.run(advance(id, 3))
-  const jobOfDemotedUser = script.runForId({ ...create, operation: 'remove' }, asManager)
+  const jobOfDemotedUser = script.runAndGetId({ ...create, operation: 'remove' }, asManager)
   script.run({ type: 'user.update', id: manager, ifRevision: null, set: { role: 'user' } }, asAdmin)
   script.run(advance(jobOfDemotedUser, 0))
   script.run(advance(jobOfDemotedUser, 2))

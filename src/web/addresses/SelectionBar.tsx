@@ -23,7 +23,7 @@ type Props = {
   readonly onDone: () => void
 }
 
-export function SeveralBar({ network, range, taken, onDone }: Props): ReactNode {
+export function SelectionBar({ network, range, taken, onDone }: Props): ReactNode {
   const { id, version } = network
   const [mayAllocate, mayRelease] = [useMay('allocate'), useMay('release')]
   const [hostnameTemplate, setHostnameTemplate] = useState('')

@@ -1,8 +1,8 @@
 // Paging through active reservations, by id and by expiry time.
 import t from 'tap'
+import { ActiveReservations } from '../../src/store/active-reservations.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
-import { OpenReservations } from '../../src/store/open-reservations.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { reservationRow } from '../support/ledger-rows-reservations.js'
 import { ids } from '../support/ledger-rows-samples.js'
@@ -14,11 +14,11 @@ t.test('each page continues after the previous one', async t => {
   const expiryTimes = [50, null, 10, 30, 30]
   for (const [at, expiresMs] of expiryTimes.entries())
     rows.insertReservation(reservationRow({ id: at + 1, first: BigInt(at), expiresMs }))
-  const reservations = new OpenReservations(db)
+  const reservations = new ActiveReservations(db)
   // ending(untilMs, last row of the previous page, limit) lists reservations by expiry, soonest first.
-  t.strictSame(ids(reservations.ending(100, null, 2)), [3, 4])
-  t.strictSame(ids(reservations.ending(100, { expiresMs: 30, id: 4 }, 9)), [5, 1])
-  t.strictSame(ids(reservations.ending(30, null, 9)), [3, 4, 5])
+  t.strictSame(ids(reservations.expiringPage(100, null, 2)), [3, 4])
+  t.strictSame(ids(reservations.expiringPage(100, { expiresMs: 30, id: 4 }, 9)), [5, 1])
+  t.strictSame(ids(reservations.expiringPage(30, null, 9)), [3, 4, 5])
   t.strictSame(ids(reservations.page({ afterId: 0, limit: 3 })), [1, 2, 3])
   t.strictSame(ids(reservations.page({ afterId: 3, limit: 3 })), [4, 5])
   db.close()

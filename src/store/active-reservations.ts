@@ -3,20 +3,22 @@ import type { Cidr, LedgerRows, Network, Reservation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { PageRequest, Reads } from './reads.js'
 import {
-  type ActiveRaw,
+  type ActiveReservationRow,
   activeReservationFromRow,
   RESERVATION_COLUMNS,
 } from './tables/reservation-rows.js'
 
-export class OpenReservations {
-  readonly #byId: Statement<[number, number], ActiveRaw>
-  readonly #expiring: Statement<[number, number, number, number], ActiveRaw>
+export class ActiveReservations {
+  readonly #byId: Statement<[number, number], ActiveReservationRow>
+  readonly #expiring: Statement<[number, number, number, number], ActiveReservationRow>
 
   constructor(db: Database) {
     const select = <P extends unknown[]>(clauses: string) =>
       db
-        .prepare<P, ActiveRaw>(`SELECT ${RESERVATION_COLUMNS} FROM reservations ${clauses}`)
-        .raw() as Statement<P, ActiveRaw>
+        .prepare<P, ActiveReservationRow>(
+          `SELECT ${RESERVATION_COLUMNS} FROM reservations ${clauses}`,
+        )
+        .raw() as Statement<P, ActiveReservationRow>
     this.#byId = select('WHERE id > ? ORDER BY id LIMIT ?')
     this.#expiring = select(
       `INDEXED BY reservations_by_expiry WHERE expires_ms IS NOT NULL
@@ -29,7 +31,7 @@ export class OpenReservations {
   }
 
   /** The reservations that expire up to `untilMs`, soonest first. @param after the last row of the previous page */
-  ending(
+  expiringPage(
     untilMs: number,
     after: Parameters<Reads['expiringLeasePage']>[1],
     limit: number,
