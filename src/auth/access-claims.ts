@@ -21,7 +21,7 @@ export type AccessClaims = {
 }
 
 /** The signing keys and the cluster that this node trusts. */
-export type AccessTrust = {
+export type TrustedIssuer = {
   readonly keys: readonly SigningKey[]
   readonly clusterUuid: string
 }
@@ -66,7 +66,7 @@ const CLOCK_SKEW_MS_MAX = 5 * 60_000
  */
 export function claimsFailure(
   claims: AccessClaims,
-  trust: AccessTrust,
+  trust: TrustedIssuer,
   nowMs: number,
 ): AccessFailure | null {
   if (verifyingKey(trust.keys, claims.keyId, nowMs) === null) return { code: 'unknown-key' }

@@ -4,10 +4,10 @@ import type { SigningKey, User } from '../ledger/index.js'
 import {
   type AccessClaims,
   type AccessFailure,
-  type AccessTrust,
   claimsFailure,
   ISSUER,
   readClaims,
+  type TrustedIssuer,
 } from './access-claims.js'
 import { type RandomBytes, randomUuid } from './random.js'
 import { keyObject, verifyingKey } from './signing-key.js'
@@ -65,7 +65,7 @@ export async function issueAccessToken(
  */
 export async function verifyAccessToken(
   text: string,
-  trusted: AccessTrust,
+  trusted: TrustedIssuer,
   nowMs: number,
 ): Promise<AccessClaims | AccessFailure> {
   const header = readHeader(text)

@@ -30,12 +30,12 @@ export type Bearer = {
 type WithoutPermission<P> = P extends Principal ? Omit<P, 'permission'> : never
 
 /** A `Principal` (user and token) without the permission that the route requires, which is added later. */
-export type BarePrincipal = WithoutPermission<Principal>
+export type PrincipalWithoutPermission = WithoutPermission<Principal>
 
 export type Authenticated = {
   readonly user: User
   /** For an access token, this includes the id that a logout revokes. */
-  readonly principal: BarePrincipal
+  readonly principal: PrincipalWithoutPermission
   /** null if the token never expires. */
   readonly expiresMs: number | null
 }

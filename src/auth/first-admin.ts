@@ -1,6 +1,10 @@
 // The password of a new cluster's first admin: supplied or generated, never a well-known default.
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
-import { explainPassword, PASSWORD_UNITS_MAX, passwordSentences } from './password-rules.js'
+import {
+  findPasswordProblem,
+  PASSWORD_UNITS_MAX,
+  passwordProblemMessages,
+} from './password-rules.js'
 import { type RandomBytes, randomText } from './random.js'
 
 export const FIRST_ADMIN_NAME = 'admin'
@@ -56,11 +60,11 @@ export function firstAdminPassword(
 type SuppliedPassword = Pick<FirstAdminPassword, 'password' | 'warning'>
 
 function validatePassword(supplied: SuppliedPassword, source: string): FirstAdminPassword {
-  const reason = explainPassword(supplied.password, FIRST_ADMIN_NAME)
+  const reason = findPasswordProblem(supplied.password, FIRST_ADMIN_NAME)
   if (reason === null) return { ...supplied, generated: false }
   throw new FirstAdminError(
     'password-refused',
-    `The first admin's password from ${source} is refused: ${passwordSentences[reason]}.`,
+    `The first admin's password from ${source} is refused: ${passwordProblemMessages[reason]}.`,
   )
 }
 

@@ -1,5 +1,5 @@
 // Passwords, tokens, permissions, encrypted values.
-export type { AccessClaims, AccessFailure, AccessTrust } from './access-claims.js'
+export type { AccessClaims, AccessFailure, TrustedIssuer } from './access-claims.js'
 export type { AccessTokenRequest, IssuedToken } from './access-token.js'
 export { ACCESS_TTL_SECONDS, issueAccessToken, verifyAccessToken } from './access-token.js'
 export { isAddressAllowed } from './address-limits.js'
@@ -10,9 +10,9 @@ export { argon2Defaults, nativeArgon2 } from './argon2.js'
 export type {
   Authenticated,
   AuthenticationFailure,
-  BarePrincipal,
   Bearer,
   IdentityView,
+  PrincipalWithoutPermission,
 } from './authenticate.js'
 export { authenticate, BEARER_CHARS_MAX } from './authenticate.js'
 export type { Timer } from './concurrency-limiter.js'
@@ -27,17 +27,22 @@ export {
 export { KeyRing } from './key-ring.js'
 export type { PasswordHasherOptions } from './password-hasher.js'
 export { PasswordHasher, passwordHasherDefaults } from './password-hasher.js'
-export type { PasswordReason } from './password-rules.js'
+export type { PasswordProblem } from './password-rules.js'
 export {
-  explainPassword,
+  findPasswordProblem,
   PASSWORD_CHARS_MAX,
   PASSWORD_CHARS_MIN,
-  passwordSentences,
+  passwordProblemMessages,
 } from './password-rules.js'
 export type { OfficeFunction } from './permissions.js'
 export { officePermissions, permits } from './permissions.js'
 export type { RandomBytes } from './random.js'
 export { randomText, systemRandom } from './random.js'
-export { Sealer, SMTP_PASSWORD, signingKeyPurpose, WEBHOOK_SECRET } from './sealer.js'
+export {
+  Sealer,
+  SMTP_PASSWORD_PURPOSE,
+  signingKeyPurpose,
+  WEBHOOK_SECRET_PURPOSE,
+} from './sealer.js'
 export { makeSigningKey, newestKey } from './signing-key.js'
 export { VERIFIED_TOKENS_MAX, VerifiedTokens } from './verified-tokens.js'

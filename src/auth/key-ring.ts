@@ -23,7 +23,7 @@ export class KeyRing {
   }
 
   /** Returns the decrypted keys in order. The same input list always yields the same list and key objects. */
-  opened(keys: readonly SigningKey[]): readonly SigningKey[] {
+  decryptKeys(keys: readonly SigningKey[]): readonly SigningKey[] {
     const cached = this.#decrypted.get(keys)
     if (cached !== undefined) return cached
     const opened = keys.map(key => this.#decrypt(key)).filter(key => key !== null)

@@ -60,7 +60,7 @@ export class PasswordHasher {
     return this.#limiter.waitingCount
   }
 
-  /** Returns the hash in PHC string format. @param password must have passed `explainPassword` @throws TooBusyError */
+  /** Returns the hash in PHC string format. @param password must have passed `findPasswordProblem` @throws TooBusyError */
   hash(password: string): Promise<string> {
     // The limit is in UTF-16 code units.
     assert(password.length <= PASSWORD_UNITS_MAX, 'a password was checked before it is hashed')

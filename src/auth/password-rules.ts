@@ -6,7 +6,7 @@ export const PASSWORD_CHARS_MAX = 128
 /** In UTF-16 code units, before normalization. Longer input is rejected without any processing. */
 export const PASSWORD_UNITS_MAX = 512
 
-export type PasswordReason =
+export type PasswordProblem =
   | 'too-short'
   | 'too-long'
   | 'is-user-name'
@@ -15,7 +15,7 @@ export type PasswordReason =
   | 'not-text'
 
 /** The text for each reason, to be embedded in an error message. */
-export const passwordSentences: { readonly [R in PasswordReason]: string } = {
+export const passwordProblemMessages: { readonly [R in PasswordProblem]: string } = {
   'too-short': `a password has at least ${PASSWORD_CHARS_MIN} characters`,
   'too-long': `a password has at most ${PASSWORD_CHARS_MAX} characters`,
   'is-user-name': 'a password is not the user name',
@@ -24,7 +24,7 @@ export const passwordSentences: { readonly [R in PasswordReason]: string } = {
 }
 
 /** Returns why a new password is unacceptable, or null if it is fine. */
-export function explainPassword(password: string, username: string): PasswordReason | null {
+export function findPasswordProblem(password: string, username: string): PasswordProblem | null {
   if (password.length > PASSWORD_UNITS_MAX) return 'too-long'
   if (/\p{Surrogate}/u.test(password)) return 'not-text'
   const characters = [...normalizePassword(password)]

@@ -2,8 +2,8 @@
 import {
   type AccessClaims,
   type AccessFailure,
-  type AccessTrust,
   claimsFailure,
+  type TrustedIssuer,
 } from './access-claims.js'
 import { verifyAccessToken } from './access-token.js'
 import { sha256 } from './sha256.js'
@@ -34,7 +34,7 @@ export class VerifiedTokens {
    */
   async verify(
     text: string,
-    trusted: AccessTrust,
+    trusted: TrustedIssuer,
     nowMs: number,
   ): Promise<AccessClaims | AccessFailure> {
     const digest = sha256(text)

@@ -8,7 +8,7 @@ export const CHUNK_BYTES = 1 << 20
 export const HEADER_BYTES_MAX = 4096
 
 /** Backup metadata, all known before the first byte is written. */
-export type BackupFacts = {
+export type BackupMetadata = {
   readonly clusterId: number
   readonly clusterUuid: string
   /** Index, term and time (cluster time, Unix ms) of the last Raft log entry included. */
@@ -24,7 +24,7 @@ export type BackupFacts = {
   readonly stateSha256: string
 }
 
-export type BackupHeader = BackupFacts & {
+export type BackupHeader = BackupMetadata & {
   /** Length of the header including its newline, which is also the offset of the SQLite database. */
   readonly headerBytes: number
 }
@@ -52,7 +52,7 @@ export function beginsAsBackup(bytes: Buffer): boolean {
   return bytes.subarray(0, MAGIC.length).equals(MAGIC)
 }
 
-export function encodeHeader(facts: BackupFacts): Buffer {
+export function encodeHeader(facts: BackupMetadata): Buffer {
   const line: HeaderLine = {
     ipam_backup: BACKUP_FORMAT,
     cluster_id: facts.clusterId,
@@ -100,7 +100,7 @@ export function decodeHeader(line: Buffer): BackupHeader {
   if (!isValid) throw headerDamaged(line)
   const facts = { clusterId, clusterUuid, index, term, timeMs, nodeId, version, stateBytes }
   return {
-    ...(facts as BackupFacts),
+    ...(facts as BackupMetadata),
     stateSha256: String(stateSha256),
     headerBytes: line.length + 1,
   }
@@ -113,7 +113,7 @@ function headerDamaged(line: Buffer): BackupDamagedError {
   )
 }
 
-export function chunkCount({ stateBytes }: Pick<BackupFacts, 'stateBytes'>): number {
+export function chunkCount({ stateBytes }: Pick<BackupMetadata, 'stateBytes'>): number {
   return Math.ceil(stateBytes / CHUNK_BYTES)
 }
 

@@ -1,7 +1,7 @@
 // Streams a backup from a copy of the state. Only one chunk is in memory, however slow the client is.
 import { webcrypto } from 'node:crypto'
 import {
-  type BackupFacts,
+  type BackupMetadata,
   CHUNK_BYTES,
   chunkCount,
   encodeHeader,
@@ -14,13 +14,13 @@ import {
 export type BackupBody = { read(offset: number, bytes: number): Promise<Uint8Array> }
 
 /** Size of the whole file, known before it is written. */
-export function backupBytes(facts: BackupFacts): number {
+export function backupFileSize(facts: BackupMetadata): number {
   return encodeHeader(facts).length + facts.stateBytes + trailerBytes(chunkCount(facts))
 }
 
 /** Yields the file in order, reading each chunk on demand. */
 export async function* writeBackup(
-  facts: BackupFacts,
+  facts: BackupMetadata,
   body: BackupBody,
 ): AsyncGenerator<Uint8Array, void, void> {
   const header = encodeHeader(facts)

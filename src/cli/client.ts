@@ -1,7 +1,7 @@
 // The CLI's HTTP client. Tries the servers in order until one responds. Every write carries an Idempotency-Key, so it
 // can be retried on another server if the connection breaks.
 import { escapeControls } from './plain-text.js'
-import { causeOf, type HttpAnswer, send } from './request.js'
+import { describeConnectionError, type HttpAnswer, send } from './request.js'
 
 export type ClientOptions = {
   /** Base URLs such as `http://127.0.0.1:8080`, optionally with a path. Tried in order. */
@@ -100,7 +100,7 @@ export class Client {
   }
 
   /** Fetches every page of a paginated list. */
-  async pages<Row>(path: string, filters: ApiRequest['query'] = {}): Promise<Row[]> {
+  async fetchAllPages<Row>(path: string, filters: ApiRequest['query'] = {}): Promise<Row[]> {
     const rows: Row[] = []
     for (let next: string | undefined = `limit=${PAGE_ROWS}`; next !== undefined; ) {
       const query: NonNullable<ApiRequest['query']> = {
@@ -136,7 +136,7 @@ export class Client {
       try {
         return await send(urlOf(server, request), { method, headers, body, signal, ca })
       } catch (error) {
-        failures.push(`${server}: ${causeOf(error, server)}`)
+        failures.push(`${server}: ${describeConnectionError(error, server)}`)
       }
     }
     throw new UnreachableError(`no server answered (${failures.join('; ')})`)
@@ -182,7 +182,7 @@ async function* chunksOf({ body }: HttpAnswer): AsyncIterable<Uint8Array> {
   try {
     yield* body
   } catch (error) {
-    throw new UnreachableError(`the response was cut off (${causeOf(error)})`)
+    throw new UnreachableError(`the response was cut off (${describeConnectionError(error)})`)
   }
 }
 

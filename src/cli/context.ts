@@ -57,7 +57,7 @@ export const VALUE_FLAGS: readonly string[] = [
 export const SHARED_GROUP = 'For every command:'
 
 /** Adds the options shared by all client commands. */
-export function clientOptions(command: Command): Command {
+export function withClientOptions(command: Command): Command {
   return command
     .optionsGroup(SHARED_GROUP)
     .option(
@@ -74,8 +74,8 @@ export function clientOptions(command: Command): Command {
 }
 
 /** Adds the shared options and --sort. */
-export function listOptions(command: Command): Command {
-  return clientOptions(command).option(
+export function withListOptions(command: Command): Command {
+  return withClientOptions(command).option(
     '--sort <fields>',
     'such as hostname or -allocated_at,ip; a leading - sorts in descending order',
   )

@@ -1,9 +1,9 @@
 // Formats the program's name and version.
-import { programCommit, programVersion } from '../lib/index.js'
+import { programCommit, softwareVersion } from '../lib/index.js'
 
 /** `ipam 1.0.0 (eed1854a1b2c)` */
 export function describeProgram(): string {
-  return `ipam ${withCommit(programVersion, programCommit)}`
+  return `ipam ${withCommit(softwareVersion, programCommit)}`
 }
 
 export function withCommit(version: string, commit: string | null | undefined): string {

@@ -4,7 +4,11 @@ import type { AllocationAnswer, NetworkAnswer } from './api.js'
 import { type Client, RefusedError } from './client.js'
 
 /** @param name `net-1` or `10.0.0.0/24` @param vrf undefined = any VRF @throws RefusedError */
-export async function networkId(client: Client, name: string, vrf?: string): Promise<string> {
+export async function resolveNetworkId(
+  client: Client,
+  name: string,
+  vrf?: string,
+): Promise<string> {
   const text = name.trim()
   if (/^net-\d+$/.test(text)) return text
   const found = await client.call<NetworkAnswer[]>({
@@ -51,12 +55,16 @@ export type Scope = { readonly network?: string | undefined; readonly vrf?: stri
  * @param name its id, its first address, or its range or block as `ipam list` shows it
  * @throws RefusedError if `name` matches no allocation, one in each of several VRFs, or only part of one
  */
-export async function allocationId(client: Client, name: string, scope: Scope): Promise<string> {
+export async function resolveAllocationId(
+  client: Client,
+  name: string,
+  scope: Scope,
+): Promise<string> {
   const text = name.trim()
   if (/^alloc-\d+$/.test(text)) return text
   // `ip`, `ip-end` or `ip/length`
   const [, ip = text, end, length] = /^([^-/]+)(?:-([^-/]+)|\/(\d+))?$/.exec(text) ?? []
-  const network = scope.network && (await networkId(client, scope.network, scope.vrf))
+  const network = scope.network && (await resolveNetworkId(client, scope.network, scope.vrf))
   const found = await client.call<AllocationAnswer[]>({
     method: 'GET',
     path: '/api/v1/allocations',

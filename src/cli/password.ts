@@ -22,7 +22,7 @@ export async function readNewPassword(io: ProcessIo, question: string): Promise<
 }
 
 /** Prompts with echo on. @param fallback used if the input is empty or stdin is not a terminal */
-export async function readAnswer(
+export async function promptLine(
   { stderr }: ProcessIo,
   question: string,
   fallback: string,

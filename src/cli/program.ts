@@ -1,7 +1,7 @@
 // The `ipam` program: its lazily loaded commands, and the mapping from errors to exit codes.
 import { Command, CommanderError, type Option } from 'commander'
 import { RefusedError, UnreachableError } from './client.js'
-import { clientOptions, type ProcessIo, SHARED_GROUP, VALUE_FLAGS } from './context.js'
+import { type ProcessIo, SHARED_GROUP, VALUE_FLAGS, withClientOptions } from './context.js'
 import { describeProgram } from './describe-program.js'
 import { CommandError, exitCodes, InterruptedError, UsageError } from './errors.js'
 import { paintFor } from './terminal.js'
@@ -210,7 +210,7 @@ async function commandTree(
     .enablePositionalOptions()
     .helpCommand(false)
   // The shared options are also accepted before the command name.
-  clientOptions(root)
+  withClientOptions(root)
   for (const entry of entries) {
     const command = loaded.includes(entry) ? await entry.load(io) : new Command(entry.name)
     const { hidden = false } = entry

@@ -65,7 +65,7 @@ async function sendOnce(url: URL, request: HttpRequest): Promise<HttpAnswer> {
 }
 
 /** A human-readable cause of a connection error. @param server the server's URL */
-export function causeOf(error: unknown, server = ''): string {
+export function describeConnectionError(error: unknown, server = ''): string {
   const { code = '', message, name } = error as NodeJS.ErrnoException
   if (name === 'AbortError' || name === 'TimeoutError') return 'no answer in time'
   if (code === 'EPROTO' && message.includes('wrong version number'))

@@ -1,7 +1,7 @@
 // Decodes a configuration file saved as UTF-8 or UTF-16, with any kind of line ending.
 
 /** @returns the text with line endings normalized to `\n` */
-export function textOf(bytes: Uint8Array): string {
+export function decodeTextFile(bytes: Uint8Array): string {
   return new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, '\n')
 }
 

@@ -1,7 +1,7 @@
 // Loads and validates options from the file, the environment and the command line.
 export type { CertificatePaths, Certificates } from './certificates.js'
 export { readCertificates } from './certificates.js'
-export { describeEffective } from './explain.js'
+export { formatEffectiveConfig } from './effective-config.js'
 export type { Config, ConfigSources, OptionValues } from './load.js'
 export { loadConfig, readPort } from './load.js'
 export type { OptionKey, OptionSpec } from './option-table.js'

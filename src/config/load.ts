@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { parse, parseDocument } from 'yaml'
 import type { CertificatePaths } from './certificates.js'
-import { textOf } from './file-text.js'
-import { nearest } from './nearest.js'
+import { closestWord } from './closest-word.js'
+import { decodeTextFile } from './file-text.js'
 import { environmentName, type OptionKey, type OptionSpec, optionTable } from './option-table.js'
 import { readSecret } from './secret-file.js'
 import { httpTlsOf, peerTlsOf } from './tls-options.js'
@@ -36,13 +36,13 @@ export type Config = {
   readonly peerListen: readonly HostPort[]
   readonly join: boolean
   /** Whether /api/v1 needs a token. */
-  readonly authCore: 'open' | 'required'
+  readonly coreAuthMode: 'open' | 'required'
   /** null if not set. The file is used only while no user exists. */
   readonly adminPasswordFile: string | null
   readonly accessTtlMs: number
   readonly keyRotationMs: number
   readonly loginAttemptsMax: number
-  readonly lockAfter: number
+  readonly lockAfterFailures: number
   readonly lockMs: number
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error'
   readonly heartbeatMs: number
@@ -59,7 +59,7 @@ export type Config = {
   readonly drainMs: number
   readonly corsOrigins: readonly string[]
   /** Host names that clients use to reach the nodes. */
-  readonly hosts: readonly string[]
+  readonly allowedHostNames: readonly string[]
   /** Addresses and CIDRs. */
   readonly trustedProxies: readonly string[]
   /** Has no trailing slash. If null, the URL is derived from each request. */
@@ -139,16 +139,16 @@ export function loadConfig(sources: ConfigSources): { config: Config; values: Op
 
 /** Fills in the values that are derived from other options. */
 function withDerivedValues(values: OptionValues, config: Config): OptionValues {
-  const { listen, peerListen, authCore, drainMs } = config
+  const { listen, peerListen, coreAuthMode, drainMs } = config
   const peer_listen = peerListen.length === 0 ? null : peerListen
-  return { ...values, listen, peer_listen, 'auth.core': authCore, 'http.drain': drainMs }
+  return { ...values, listen, peer_listen, 'auth.core': coreAuthMode, 'http.drain': drainMs }
 }
 
 function readFile(path: string): Record<string, unknown> {
   let text: string
   let document: unknown
   try {
-    text = textOf(readFileSync(path))
+    text = decodeTextFile(readFileSync(path))
     document = parse(text)
   } catch (error) {
     throw new ConfigError(`cannot read ${path}: ${(error as Error).message}`)
@@ -167,7 +167,7 @@ function readFile(path: string): Record<string, unknown> {
   const known = optionTable.map(spec => spec.key as string)
   for (const key of Object.keys(flat)) {
     if (known.includes(key)) continue
-    const hint = nearest(key, known)
+    const hint = closestWord(key, known)
     throw new ConfigError(
       `${path} has an unknown key ${key}${hint === null ? '' : `; did you mean ${hint}?`}`,
     )
@@ -309,12 +309,12 @@ function buildConfig(values: OptionValues, port: number): Config {
     listen,
     peerListen,
     join: values.join as boolean,
-    authCore: coreAuthentication(values['auth.core'] as Config['authCore'] | null, listen),
+    coreAuthMode: coreAuthentication(values['auth.core'] as Config['coreAuthMode'] | null, listen),
     adminPasswordFile: values['auth.admin_password_file'] as string | null,
     accessTtlMs: values['auth.access_ttl'] as number,
     keyRotationMs: values['auth.key_rotation'] as number,
     loginAttemptsMax: values['auth.login_attempts'] as number,
-    lockAfter: values['auth.lock_after'] as number,
+    lockAfterFailures: values['auth.lock_after'] as number,
     lockMs: values['auth.lock_for'] as number,
     logLevel: values['log.level'] as Config['logLevel'],
     heartbeatMs,
@@ -330,7 +330,7 @@ function buildConfig(values: OptionValues, port: number): Config {
     watchersMax: values['http.watchers_max'] as number,
     drainMs: (values['http.drain'] as number | null) ?? (peerListen.length > 0 ? DRAIN_MS : 0),
     corsOrigins: (values['http.cors_origins'] as readonly string[] | null) ?? [],
-    hosts: [
+    allowedHostNames: [
       ...((values['http.hosts'] as readonly string[] | null) ?? []),
       ...[...nodes.map(node => parseHostPort(node.apiAddress)), ...listen].map(
         address => address?.host.toLowerCase() ?? '',
@@ -387,9 +387,9 @@ function readPublicUrl(text: string | null): string | null {
 
 /** Whether /api/v1 needs a token. Defaults to `open` (no token) on loopback; otherwise auth.core must be set. */
 function coreAuthentication(
-  chosen: Config['authCore'] | null,
+  chosen: Config['coreAuthMode'] | null,
   listen: readonly HostPort[],
-): Config['authCore'] {
+): Config['coreAuthMode'] {
   if (chosen !== null) return chosen
   const exposed = listen.find(({ host }) => !isLoopbackHost(host))
   if (exposed === undefined) return 'open'

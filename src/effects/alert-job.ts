@@ -2,10 +2,10 @@
 // and submits their ids; the state machine then raises or resolves the alerts. The job scans in batches with pauses, as
 // there may be a million rows. A new leader starts over.
 import type { GatewayView } from '../gateway/index.js'
-import { type Command, ENDS_SOON_MS, REVIEW_SUBJECTS_MAX } from '../ledger/index.js'
+import { type Command, EXPIRY_WARNING_MS, REVIEW_SUBJECTS_MAX } from '../ledger/index.js'
 import { type AlertReads, type AlertSubject, subjectsToReview } from './alert-subjects.js'
+import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
-import { submitStep } from './step.js'
 
 export type AlertJobOptions = {
   /** From the start of one review to the start of the next, ms. */
@@ -91,11 +91,11 @@ export class AlertJob {
     const expiriesCheckedToMs = isFullScan ? null : schedule.expiriesCheckedToMs
     const subjects = subjectsToReview(reads, { nowMs, expiriesCheckedToMs })
     const submitted = await this.#leaderWork.submitInBatches(subjects, REVIEW_SUBJECTS_MAX, batch =>
-      submitStep(gateway, reviewCommand(batch, this.#retentionCutoffMs())),
+      submitJobCommand(gateway, reviewCommand(batch, this.#retentionCutoffMs())),
     )
     if (submitted === null) return
-    // A lease raises an alert ENDS_SOON_MS before it expires, so the review looked that far ahead.
-    schedule.expiriesCheckedToMs = nowMs + ENDS_SOON_MS
+    // A lease raises an alert EXPIRY_WARNING_MS before it expires, so the review looked that far ahead.
+    schedule.expiriesCheckedToMs = nowMs + EXPIRY_WARNING_MS
     if (isFullScan) schedule.fullScanAtMs = startMs + FULL_SCAN_EVERY_MS
   }
 
@@ -112,7 +112,7 @@ export class AlertJob {
     let resolved = countResolved()
     let more = resolved > 0
     while (more && this.#leaderWork.isActive) {
-      await submitStep(gateway, reviewCommand([], this.#retentionCutoffMs()))
+      await submitJobCommand(gateway, reviewCommand([], this.#retentionCutoffMs()))
       const remaining = countResolved()
       more = resolved - remaining >= DELETE_BATCH_MAX
       resolved = remaining

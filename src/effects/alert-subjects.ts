@@ -8,7 +8,7 @@ import {
   type ClusterIdentity,
   conditionsOfClaim,
   DEFAULT_VRF_ID,
-  ENDS_SOON_MS,
+  EXPIRY_WARNING_MS,
   isAlertCurrent,
   type Network,
   utilizationConditions,
@@ -129,7 +129,7 @@ function* expiringClaims(
   reads: AlertReads,
   { nowMs, expiriesCheckedToMs }: ReviewWindow,
 ): Generator<Allocation, void> {
-  const untilMs = nowMs + ENDS_SOON_MS
+  const untilMs = nowMs + EXPIRY_WARNING_MS
   let after =
     expiriesCheckedToMs === null
       ? null
@@ -150,7 +150,7 @@ function* expiringClaims(
  */
 function isShortRenewal(reads: AlertReads, { expiresMs, revision }: Allocation): boolean {
   const writtenMs = reads.revisionTimeMs(revision)
-  return writtenMs !== null && expiresMs !== null && expiresMs - writtenMs <= ENDS_SOON_MS
+  return writtenMs !== null && expiresMs !== null && expiresMs - writtenMs <= EXPIRY_WARNING_MS
 }
 
 function* pagesOf<Row extends { readonly id: number }>(

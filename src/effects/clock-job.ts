@@ -4,7 +4,7 @@
 import type { GatewayView } from '../gateway/index.js'
 import { type ClusterTime, type Command, DOWNTIME_GRACE_MS, graceEndMs } from '../ledger/index.js'
 import { deferred, roughDuration } from '../lib/index.js'
-import { attempt, submitStep } from './step.js'
+import { runLoggingErrors, submitJobCommand } from './job-commands.js'
 
 export type ClockJobOptions = {
   /** Clock differences up to this size are corrected without this job, ms. */
@@ -116,7 +116,7 @@ export class ClockJob {
     this.#busy = true
     this.#cancel()
     const { clock, log } = this.#dependencies
-    await attempt(() => this.#poll(), log, 'checking the cluster time failed; will retry')
+    await runLoggingErrors(() => this.#poll(), log, 'checking the cluster time failed; will retry')
     this.#busy = false
     // Resolve even after a failure: a wrong date is no reason to refuse all requests.
     if (this.#termState !== null) this.#firstCheck.resolve()
@@ -234,7 +234,7 @@ export class ClockJob {
     let more = true
     while (more && leadingTerm() === termState.term && !this.#closed) {
       const command = { type: 'clock.move', rowsMax: BATCH_ROWS_MAX } as const
-      const { result } = await submitStep(gateway, command)
+      const { result } = await submitJobCommand(gateway, command)
       const slice = result.type === 'slice' ? result : null
       more = slice?.more ?? false
       if (termState.shifted !== null) termState.shifted.count += slice?.rows ?? 0
@@ -253,13 +253,13 @@ export class ClockJob {
     const { gateway, effectsOff, timeMs } = this.#dependencies
     const dueMs = graceEndMs(time)
     if (dueMs !== null && dueMs <= timeMs() && !effectsOff())
-      await submitStep(gateway, { type: 'clock.settle', keep: false })
+      await submitJobCommand(gateway, { type: 'clock.settle', keep: false })
   }
 
   /** The command carries the number of `corrections` so far, so that two leaders cannot correct the same error. */
   async #submitClockSet(termState: TermState, command: Command<'clock.set'>): Promise<void> {
     try {
-      await submitStep(this.#dependencies.gateway, command satisfies Command)
+      await submitJobCommand(this.#dependencies.gateway, command satisfies Command)
     } catch (error) {
       const isVersionGate =
         error instanceof Error && 'code' in error && error.code === 'version-gate'

@@ -4,7 +4,7 @@
 import type { GatewayView } from '../gateway/index.js'
 import type { Command, IdentityView, Outcome, SigningKey } from '../ledger/index.js'
 import { type FirstAdminDependencies, FirstAdminMaker } from './first-admin-maker.js'
-import { attempt, STEP_TIMEOUT_MS, submitStep } from './step.js'
+import { runLoggingErrors, STEP_TIMEOUT_MS, submitJobCommand } from './job-commands.js'
 
 export type IdentityJobOptions = {
   /** Polling interval, ms. */
@@ -71,7 +71,7 @@ export class IdentityJob {
   constructor(options: IdentityJobOptions, dependencies: IdentityJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    const submit = (command: Command) => submitStep(dependencies.gateway, command)
+    const submit = (command: Command) => submitJobCommand(dependencies.gateway, command)
     this.#firstAdmin = new FirstAdminMaker({ ...dependencies, submit })
     this.#tasks = [
       { isDue: state => this.#isKeyMissing(state), run: state => this.#rotate(state) },
@@ -102,7 +102,7 @@ export class IdentityJob {
     this.#needsRecheck = false
     this.#cancelTimer()
     const warning = 'a sign-in maintenance job failed; will retry'
-    await attempt(() => this.#runDueTasks(), this.#dependencies.log, warning)
+    await runLoggingErrors(() => this.#runDueTasks(), this.#dependencies.log, warning)
     this.#busy = false
     if (!this.#closed) this.#cancelTimer = this.#schedule()
   }
@@ -155,7 +155,7 @@ export class IdentityJob {
     const newest = state.signingKeys().at(-1)
     const { keepMs } = this.#options
     const key = keys.make()
-    await submitStep(gateway, {
+    await submitJobCommand(gateway, {
       type: 'signing-key.rotate',
       ...key,
       keepMs,
@@ -168,7 +168,7 @@ export class IdentityJob {
   async #reencryptSecrets(): Promise<void> {
     const { gateway, secretToSeal } = this.#dependencies
     for (let next = secretToSeal(); next !== null; next = secretToSeal())
-      await submitStep(gateway, next)
+      await submitJobCommand(gateway, next)
   }
 
   #cutoffs(): { readonly timeMs: number; readonly failuresBeforeMs: number } {
@@ -180,7 +180,7 @@ export class IdentityJob {
   #deleteExpired(): Promise<Outcome> {
     const { gateway } = this.#dependencies
     const { failuresBeforeMs } = this.#cutoffs()
-    return submitStep(gateway, {
+    return submitJobCommand(gateway, {
       type: 'identity.tidy',
       failuresBeforeMs,
       rowsMax: DELETE_ROWS_MAX,

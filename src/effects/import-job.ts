@@ -2,8 +2,8 @@
 // Progress is replicated, so a new leader resumes at the same step.
 import type { GatewayView } from '../gateway/index.js'
 import type { Import } from '../ledger/index.js'
+import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
-import { submitStep } from './step.js'
 
 export type ImportJobOptions = {
   /** How often to check for pending imports, ms. */
@@ -68,7 +68,11 @@ export class ImportJob {
       positions
         .filter(position => position.part >= 0)
         .map(position =>
-          submitStep(this.#dependencies.gateway, { type: 'import.advance', uid, ...position }),
+          submitJobCommand(this.#dependencies.gateway, {
+            type: 'import.advance',
+            uid,
+            ...position,
+          }),
         ),
     )
     const revision = outcomes.at(-1)?.revision ?? 0

@@ -1,7 +1,7 @@
 // Holds back a new leader's external deliveries (mail, webhooks) until its predecessor has had time to record what it
 // sent, and those records are applied locally.
 import type { GatewayView } from '../gateway/index.js'
-import { STEP_TIMEOUT_MS } from './step.js'
+import { STEP_TIMEOUT_MS } from './job-commands.js'
 
 export type LeaderGracePeriodDependencies = {
   readonly gateway: Pick<GatewayView, 'read'>

@@ -4,13 +4,13 @@
 import type { GatewayView } from '../gateway/index.js'
 import {
   type Command,
-  type PastRange,
-  type PastSearch,
+  type PrunableClaimSearch,
+  type PruneScanRange,
   TAGGED_AT_ONCE_MAX,
   type TagJob,
 } from '../ledger/index.js'
+import { jobSubmitContext, submitJobCommand } from './job-commands.js'
 import { exceedsRetention, pruneTarget, type Retention, type StoredRows } from './retention.js'
-import { stepContext, submitStep } from './step.js'
 
 export type LeaderJobsOptions = {
   /** How often leases are checked, ms. */
@@ -62,17 +62,17 @@ export type LeaderJobsDependencies = {
   /** Whether the `personal.tidy` command would delete anything. */
   readonly hasDataToTidy: (cutoffs: TidyCutoffs) => boolean
   /** Finds released or expired allocations whose history has been pruned, so that they can be deleted too. */
-  readonly past: {
+  readonly pastAllocations: {
     /** Whether every member runs a version that can delete them. */
     readonly canDelete: () => boolean
     /** The oldest revision that history still contains. */
     readonly oldestRevision: () => number
-    readonly search: (range: PastRange, limit: number) => PastSearch
+    readonly search: (range: PruneScanRange, limit: number) => PrunableClaimSearch
     /** Lets other work run. */
     readonly pause: () => Promise<void>
   }
   /** How much history and how many idempotency keys this node currently stores. */
-  readonly kept: () => { readonly changes: StoredRows; readonly idempotency: StoredRows }
+  readonly storedRows: () => { readonly changes: StoredRows; readonly idempotency: StoredRows }
   /** Defaults to true. False for a while after cluster time jumped, so that history is not pruned by age. */
   readonly mayForgetByAge?: () => boolean
   /** The time used for expiry: cluster time, minus any downtime for which leases still get a grace period. */
@@ -160,12 +160,12 @@ export class LeaderJobs {
   }
 
   async #prune(table: 'changes' | 'idempotency', retention: Retention): Promise<void> {
-    const { effectsOff, kept, entryTimeMs } = this.#dependencies
+    const { effectsOff, storedRows, entryTimeMs } = this.#dependencies
     // Idempotency keys are only for recent retries, so they are pruned even with `effectsOff`.
     if (table === 'changes' && effectsOff()) return
     const byAge = table === 'idempotency' || (this.#dependencies.mayForgetByAge?.() ?? true)
     const nowMs = byAge ? entryTimeMs() : 0
-    if (!exceedsRetention(kept()[table], retention, nowMs)) return
+    if (!exceedsRetention(storedRows()[table], retention, nowMs)) return
     const { beforeMs, rowsMax } = pruneTarget(retention, nowMs)
     const limits =
       table === 'changes'
@@ -176,9 +176,13 @@ export class LeaderJobs {
 
   /** Deletes released or expired allocations once their history has been pruned. */
   async #deletePastAllocations(): Promise<void> {
-    const { effectsOff, past, entryTimeMs } = this.#dependencies
-    const beforeRevision = past.oldestRevision()
-    if (effectsOff() || !past.canDelete() || beforeRevision <= this.#endedAllocationScan.revision)
+    const { effectsOff, pastAllocations, entryTimeMs } = this.#dependencies
+    const beforeRevision = pastAllocations.oldestRevision()
+    if (
+      effectsOff() ||
+      !pastAllocations.canDelete() ||
+      beforeRevision <= this.#endedAllocationScan.revision
+    )
       return
     const nowMs = entryTimeMs()
     // The scan skips rows that a `least_recently_released` pool still needs. It starts over now and then, to delete
@@ -187,12 +191,12 @@ export class LeaderJobs {
       this.#endedAllocationScan = { revision: 0, fullScanMs: nowMs }
     let range = { fromRevision: this.#endedAllocationScan.revision, fromId: 0, beforeRevision }
     for (let isDone = false; !isDone && this.#isActive(); ) {
-      const scan = past.search(range, SCAN_ROWS_MAX)
+      const scan = pastAllocations.search(range, SCAN_ROWS_MAX)
       range = scan.range
       // 'under-way': the scan has found nothing to delete yet.
-      if (scan.state === 'under-way') await past.pause()
+      if (scan.state === 'under-way') await pastAllocations.pause()
       else {
-        const { result } = await submitStep(this.#dependencies.gateway, {
+        const { result } = await submitJobCommand(this.#dependencies.gateway, {
           ...PRUNE_NOTHING,
           past: range,
         })
@@ -211,7 +215,7 @@ export class LeaderJobs {
         if (!this.#isActive() || effectsOff()) return
         const count = TAGGED_AT_ONCE_MAX
         // There is one outcome for each item done so far.
-        await submitStep(gateway, { type: 'job.advance', id, from: outcomes.length, count })
+        await submitJobCommand(gateway, { type: 'job.advance', id, from: outcomes.length, count })
       }
     }
   }
@@ -240,7 +244,7 @@ export class LeaderJobs {
     const { gateway } = this.#dependencies
     let more = true
     while (more && this.#isActive()) {
-      const outcome = await gateway.submit(command, stepContext)
+      const outcome = await gateway.submit(command, jobSubmitContext)
       more = outcome.ok && outcome.result.type === 'slice' && outcome.result.more
     }
   }

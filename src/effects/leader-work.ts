@@ -1,5 +1,5 @@
 // Shared polling loop for leader jobs. It scans in batches and yields to the event loop between them.
-import { Rounds } from './rounds.js'
+import { RepeatingTask } from './repeating-task.js'
 
 export type LeaderWorkDependencies = {
   readonly isLeader: () => boolean
@@ -22,12 +22,12 @@ const PAUSE_MS = 5
 
 export class LeaderWork {
   readonly #dependencies: LeaderWorkDependencies
-  readonly #rounds: Rounds
+  readonly #rounds: RepeatingTask
 
   constructor(options: Options, dependencies: LeaderWorkDependencies, poll: () => Promise<void>) {
     this.#dependencies = dependencies
     const { everyMs: pauseMs, warning } = options
-    this.#rounds = new Rounds(dependencies, { pauseMs, warning, work: poll })
+    this.#rounds = new RepeatingTask(dependencies, { pauseMs, warning, work: poll })
   }
 
   /** Work in progress stops at its next pause. */

@@ -21,7 +21,7 @@ const MESSAGE_ERROR_CODES: readonly string[] = ['EENVELOPE', 'EMESSAGE']
 const LOGIN_ERROR_CODES: readonly string[] = ['EAUTH', 'ENOAUTH']
 
 /** Classifies a nodemailer error. 4xx replies are transient and 5xx replies permanent (RFC 5321, 4.2.1). */
-export function failureOf(error: unknown): MailFailure {
+export function classifyMailFailure(error: unknown): MailFailure {
   const {
     code: rawCode,
     responseCode: rawResponseCode,

@@ -3,14 +3,14 @@
 // Message-ID.
 import type { GatewayView } from '../gateway/index.js'
 import type { Alert, Settings } from '../ledger/index.js'
+import { jobSubmitContext } from './job-commands.js'
 import { LeaderGracePeriod } from './leader-grace-period.js'
 import { MailBackoff } from './mail-backoff.js'
-import { failureOf, type MailFailure } from './mail-failure.js'
+import { classifyMailFailure, type MailFailure } from './mail-failure.js'
 import { type MailRoute, routeLogFields, routeOf } from './mail-route.js'
 import { composeMail, type Mail, type MailLocale } from './mail-text.js'
 import type { Mailer, MailServer } from './mail-transport.js'
-import { Rounds } from './rounds.js'
-import { stepContext } from './step.js'
+import { RepeatingTask } from './repeating-task.js'
 
 export type MailJobOptions = {
   /** Polling interval, ms. */
@@ -64,7 +64,7 @@ export class MailJob {
   readonly #options: MailJobOptions
   readonly #dependencies: MailJobDependencies
   /** Runs `#sendPending` repeatedly. */
-  readonly #rounds: Rounds
+  readonly #rounds: RepeatingTask
   readonly #backoff: MailBackoff
   readonly #gracePeriod: LeaderGracePeriod
   readonly #abort = new AbortController()
@@ -80,7 +80,7 @@ export class MailJob {
     this.#dependencies = dependencies
     this.#backoff = new MailBackoff(dependencies.random)
     this.#gracePeriod = new LeaderGracePeriod(options.settleMs, dependencies)
-    this.#rounds = new Rounds(dependencies, {
+    this.#rounds = new RepeatingTask(dependencies, {
       pauseMs: options.everyMs,
       work: () => this.#sendPending(),
       warning: 'sending alert mail failed; will retry',
@@ -142,7 +142,7 @@ export class MailJob {
     } catch (error) {
       if (this.#abort.signal.aborted) return
       metrics.failed()
-      this.#onFailure(alert, route, failureOf(error))
+      this.#onFailure(alert, route, classifyMailFailure(error))
       return
     }
     metrics.sent()
@@ -200,7 +200,7 @@ export class MailJob {
     const { id, number } = this.#unrecorded
     const stored = alert(id)
     if (stored !== null && stored.mailed < number)
-      await gateway.submit({ type: 'alert.mailed', id, number }, stepContext)
+      await gateway.submit({ type: 'alert.mailed', id, number }, jobSubmitContext)
     // The outcome is ignored: the command is refused only if the alert was deleted.
     this.#unrecorded = null
   }

@@ -1,6 +1,6 @@
 // Picks the next step that moves the Raft configuration toward the address book, which holds the desired membership. It
 // relies on applied state, so a new leader continues where the old one stopped.
-import { type QuorumRisk, quorumRisk, riskWithout } from '../gateway/index.js'
+import { type QuorumRisk, quorumRisk, quorumRiskOfRemoving } from '../gateway/index.js'
 import type { Member } from '../ledger/index.js'
 
 /** A connected node, as it describes itself. */
@@ -150,7 +150,7 @@ function removalStep(view: MembersView): MemberStep | null {
   if (voters.every(id => id === removedId)) return null
   // Voters may have failed since the removal was requested.
   const risk =
-    leaving?.forced === true ? null : riskWithout(removedId, voters, id => active.has(id))
+    leaving?.forced === true ? null : quorumRiskOfRemoving(removedId, voters, id => active.has(id))
   if (risk !== null) return { type: 'hold', nodeId: removedId, risk }
   const handOver = removedId === self ? transferStep(view) : null
   return handOver ?? { type: 'change', changes: [{ type: 'remove', nodeId: removedId }] }

@@ -4,11 +4,11 @@
 import {
   type Country,
   type Crossing,
-  HOSTS_OF_REGION,
-  isCrossed,
+  HOSTS_PER_REGION,
+  isThresholdReached,
   type Network,
   type NotificationRule,
-  watches,
+  ruleAppliesTo,
 } from '../ledger/index.js'
 
 /** The queries that the scan needs. `personal` is the data that belongs to single users, such as their rules. */
@@ -89,9 +89,9 @@ function* scan(
   for (const { id, utilization } of usages) {
     let hasYielded = false
     for (const { rule, notified } of ofKind) {
-      if (!watches(rule, kind, id)) continue
+      if (!ruleAppliesTo(rule, kind, id)) continue
       const wasNotified = notified[kind].delete(id)
-      if (isCrossed(rule, utilization) === wasNotified) continue
+      if (isThresholdReached(rule, utilization) === wasNotified) continue
       hasYielded = true
       yield crossingOf(rule, kind, id)
     }
@@ -137,7 +137,7 @@ function* idsOf(networks: Iterable<Network>): Generator<number, void> {
 function utilizationBasisPoints(allocated: number, regions: number): number {
   return regions === 0
     ? 0
-    : Math.floor((FULL_UTILIZATION * allocated) / (HOSTS_OF_REGION * regions))
+    : Math.floor((FULL_UTILIZATION * allocated) / (HOSTS_PER_REGION * regions))
 }
 
 function appliesToKind({ resourceType }: NotificationRule, kind: ResourceType): boolean {

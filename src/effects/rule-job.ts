@@ -2,10 +2,10 @@
 // resource whose utilization appears to have crossed the rule's threshold. The state machine decides whom to notify.
 // The job works in batches, as rules may watch tens of thousands of networks.
 import type { GatewayView } from '../gateway/index.js'
-import { CROSSINGS_OF_REVIEW_MAX } from '../ledger/index.js'
+import { CROSSINGS_PER_REVIEW_MAX } from '../ledger/index.js'
+import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
 import { crossingsToReview, type RuleReads } from './rule-crossings.js'
-import { submitStep } from './step.js'
 
 export type RuleJobOptions = {
   /** From the end of one review to the start of the next, ms. */
@@ -43,8 +43,8 @@ export class RuleJob {
     if (!this.#work.isActive || index === this.#idleAtIndex) return
     const submittedCount = await this.#work.submitInBatches(
       crossingsToReview(reads, hasUser),
-      CROSSINGS_OF_REVIEW_MAX,
-      crossings => submitStep(gateway, { type: 'rules.review', crossings }),
+      CROSSINGS_PER_REVIEW_MAX,
+      crossings => submitJobCommand(gateway, { type: 'rules.review', crossings }),
     )
     if (submittedCount === 0) this.#idleAtIndex = index
   }

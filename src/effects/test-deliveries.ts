@@ -1,11 +1,11 @@
 // Sends test webhooks and test mails. The node that gets the request sends them immediately, without retries.
 import type { Settings, Webhook } from '../ledger/index.js'
-import { programVersion } from '../lib/index.js'
-import { failureOf } from './mail-failure.js'
+import { softwareVersion } from '../lib/index.js'
+import { classifyMailFailure } from './mail-failure.js'
 import { routeOf } from './mail-route.js'
 import { senderOf } from './mail-text.js'
 import type { Mailer, MailServer } from './mail-transport.js'
-import { headersOf } from './webhooks/webhook-body.js'
+import { buildWebhookHeaders } from './webhooks/webhook-body.js'
 import type { WebhookTransport } from './webhooks/webhook-transport.js'
 
 export type TestDeliveriesDependencies = {
@@ -52,7 +52,12 @@ export class TestDeliveries {
     if (secret === null) return { statusCode: null, responseMs: null, error: SECRET_LOST }
     const timestamp = `${new Date(timeMs()).toISOString().slice(0, 19)}Z`
     const body = Buffer.from(JSON.stringify({ event_type: 'test', timestamp, data: {} }))
-    const headers = headersOf(body, { event: 'test', secret, deliveryId: uuid(), attempt: 1 })
+    const headers = buildWebhookHeaders(body, {
+      event: 'test',
+      secret,
+      deliveryId: uuid(),
+      attempt: 1,
+    })
     const transport = openTransport()
     const startMs = monotonicMs()
     try {
@@ -82,14 +87,14 @@ export class TestDeliveries {
         messageId: `<test-${uuid()}@ipam>`,
         dateMs: timeMs(),
         subject: '[IPAM] Test',
-        text: `Alerts of ipam ${programVersion} arrive here.\n`,
+        text: `Alerts of ipam ${softwareVersion} arrive here.\n`,
         headers: { 'Auto-Submitted': 'auto-generated' },
       }
       await mailer.send(mail, signal)
       return null
     } catch (error) {
       signal.throwIfAborted()
-      return failureOf(error).reason
+      return classifyMailFailure(error).reason
     } finally {
       mailer.close()
     }

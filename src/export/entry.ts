@@ -16,7 +16,7 @@ const allocationFields = [
 ] as const
 
 /** The fields of each kind of entry. */
-export const fieldsOf = {
+export const fieldsByEntryKind = {
   vrf: ['vrf', 'description', ...details],
   network: [
     'vrf',
@@ -57,9 +57,9 @@ export const fieldsOf = {
   number: ['pool', 'kind', 'number', 'name', 'owner', 'description', ...details],
 } as const
 
-export type EntryKind = keyof typeof fieldsOf
-export type EntryField = (typeof fieldsOf)[EntryKind][number]
-export const entryKinds = Object.keys(fieldsOf) as readonly EntryKind[]
+export type EntryKind = keyof typeof fieldsByEntryKind
+export type EntryField = (typeof fieldsByEntryKind)[EntryKind][number]
+export const entryKinds = Object.keys(fieldsByEntryKind) as readonly EntryKind[]
 
 type Value = string | number | readonly string[] | { readonly [name: string]: unknown }
 /** `entry` is the kind of record. Unset fields are undefined. */
@@ -69,7 +69,7 @@ export type Entry = { readonly entry: EntryKind } & {
 
 /** All kinds share one column order, so that they can be mixed in one table. */
 export function columnsOf(kinds: readonly EntryKind[]): readonly EntryField[] {
-  const wanted = new Set<EntryField>(kinds.flatMap(kind => fieldsOf[kind]))
+  const wanted = new Set<EntryField>(kinds.flatMap(kind => fieldsByEntryKind[kind]))
   return columnOrder.filter(field => wanted.has(field))
 }
 
@@ -100,7 +100,7 @@ const columnOrder: readonly EntryField[] = [
   'custom_fields',
 ]
 
-export function textOf(entry: Entry, field: EntryField): string | null {
+export function entryFieldText(entry: Entry, field: EntryField): string | null {
   const value = entry[field]
   return value === undefined ? null : String(value)
 }

@@ -13,7 +13,7 @@ import {
 import {
   type AppliedRequest,
   encodeRequest,
-  readRequestAhead,
+  predecodeRequest,
   type StoreView,
 } from '../store/index.js'
 import {
@@ -23,8 +23,8 @@ import {
   type RefusalReason,
   splitIntoFrames,
 } from './forward-frame.js'
-import { LeaderViews } from './leader-view.js'
-import { MemberFacts, type MemberFactsDependencies } from './member-facts.js'
+import { LeaderViewExchange } from './leader-view.js'
+import { type MemberFactsDependencies, MemberFactsExchange } from './member-facts.js'
 import { type PendingCommand, PendingCommands } from './pending.js'
 import {
   type Availability,
@@ -69,10 +69,10 @@ export class Gateway implements GatewayView {
   readonly #options: GatewayOptions
   readonly #dependencies: GatewayDependencies
   readonly #pending = new PendingCommands()
-  readonly #leaderViews: LeaderViews
+  readonly #leaderViews: LeaderViewExchange
   /** Asks other members for their host name, disk usage and clock. */
   readonly memberFacts: GatewayView['memberFacts']
-  readonly #memberFacts: MemberFacts
+  readonly #memberFacts: MemberFactsExchange
   readonly #unsubscribe: (() => void)[]
   /** Commands to forward to the leader at the end of this event loop turn, if they are still pending. */
   readonly #outbox = new Set<PendingCommand>()
@@ -83,8 +83,8 @@ export class Gateway implements GatewayView {
   constructor(options: GatewayOptions, dependencies: GatewayDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#leaderViews = new LeaderViews(options, dependencies)
-    this.#memberFacts = new MemberFacts(options, dependencies)
+    this.#leaderViews = new LeaderViewExchange(options, dependencies)
+    this.#memberFacts = new MemberFactsExchange(options, dependencies)
     this.memberFacts = (nodeIds, timeoutMs) => this.#memberFacts.ask(nodeIds, timeoutMs)
     this.#unsubscribe = [
       dependencies.store.onApplied(requests => this.#onApplied(requests)),
@@ -303,7 +303,7 @@ export class Gateway implements GatewayView {
     const { raft, log } = this.#dependencies
     let version: number
     try {
-      version = readRequestAhead(bytes).version
+      version = predecodeRequest(bytes).version
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error)
       log.warn({ from, reason }, 'a forwarded command cannot be read here and is refused')

@@ -4,7 +4,7 @@ import type { Clock, NodeId, Raft } from '../raft/index.js'
 import { isCount, isCounts, packr, unpackFrame } from './frame-fields.js'
 import { GatewayError, type LeaderView } from './types.js'
 
-export type LeaderViewsOptions = {
+export type LeaderViewExchangeOptions = {
   /** How many times this node has started. Responses echo it, so that those meant for an earlier run are ignored. */
   readonly sessionStart: number
   /** An unanswered request is resent after this long. */
@@ -23,14 +23,14 @@ const LEGACY_FIELDS = 7
 const FIELDS = 8
 const STATES = ['probe', 'replicate', 'snapshot'] as const
 
-export class LeaderViews {
-  readonly #options: LeaderViewsOptions
+export class LeaderViewExchange {
+  readonly #options: LeaderViewExchangeOptions
   readonly #dependencies: { readonly raft: Raft; readonly clock: Clock }
   readonly #requests = new Map<number, PendingRequest>()
   #nextId = 1
 
   constructor(
-    options: LeaderViewsOptions,
+    options: LeaderViewExchangeOptions,
     dependencies: { readonly raft: Raft; readonly clock: Clock },
   ) {
     this.#options = options

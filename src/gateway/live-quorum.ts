@@ -14,7 +14,7 @@ export function quorumRisk(
 }
 
 /** The quorum risk of removing a node; null if there is none or the node is not a voter. */
-export function riskWithout(
+export function quorumRiskOfRemoving(
   removedId: number,
   voters: readonly number[],
   isActive: (nodeId: number) => boolean,

@@ -25,7 +25,7 @@ const FACTS_RESPONSE = 6
 const NAME_CHARACTERS_MAX = 255
 const UNKNOWN_MACHINE: MachineFacts = { name: null, diskUsedBytes: null, diskTotalBytes: null }
 
-export class MemberFacts {
+export class MemberFactsExchange {
   /** `sessionStart` counts this node's starts, so that responses to requests of an earlier run are ignored. */
   readonly #options: { readonly nodeId: NodeId; readonly sessionStart: number }
   readonly #dependencies: MemberFactsDependencies

@@ -7,7 +7,7 @@ import { type Cors, corsOf } from './access/cors.js'
 import { TrustedProxies } from './access/trusted-proxies.js'
 import { publicPathOf } from './answer/public-path.js'
 import { apiHeaders, pageHeaders } from './answer/security-headers.js'
-import { PageWalks } from './lists/page-walks.js'
+import { StablePagination } from './lists/stable-pagination.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions } from './options.js'
 import type {
@@ -62,17 +62,17 @@ export class App {
   /** Path prefix when served under a subpath by a proxy; usually empty. */
   readonly publicPath: string
   /** Value of the IPAM-Leader header: the leader's node id, or '0' if unknown. */
-  leaderText: string
+  leaderHeaderValue: string
   /** Remembers the pages sent to each client, so that paging stays stable while a list changes. */
-  readonly pageWalks = new PageWalks()
+  readonly stablePagination = new StablePagination()
   /** Number of import files being parsed right now. */
   importsBeingParsed = 0
   /** Number of lists being streamed. */
-  lists = 0
+  streamingListCount = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */
   backupUnderWay = false
   /** Number of open change streams, both server-sent events and WebSocket. */
-  watchers = 0
+  watcherCount = 0
   readonly #timeMs: () => number
   readonly #connections: AppParts['connections']
 
@@ -114,7 +114,7 @@ export class App {
       minRevision: 0,
       timeoutMs: options.outcomeTimeoutMs,
     }
-    this.leaderText = String(this.raft.status().leaderId)
+    this.leaderHeaderValue = String(this.raft.status().leaderId)
   }
 
   /** True during shutdown. */
@@ -137,7 +137,7 @@ export class App {
   }
 
   /** The first failing check as `name: why`, or null when this node may get requests. */
-  notReady(): string | null {
+  notReadyReason(): string | null {
     const failed = this.readiness().find(({ why }) => why !== null)
     return failed === undefined ? null : `${failed.name}: ${failed.why}`
   }

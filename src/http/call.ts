@@ -77,7 +77,7 @@ export class Call {
   }
 
   /** A linearizable read, whatever level was asked for. */
-  async awaitNewest(timeoutMs = this.timeoutMs): Promise<void> {
+  async awaitLinearizableRead(timeoutMs = this.timeoutMs): Promise<void> {
     this.revision = await this.app.gateway.read({ ...this.app.defaultRead, timeoutMs })
     requireStillAuthorized(this)
   }
@@ -91,7 +91,7 @@ export class Call {
     const remainingMs = startedMs + options.startupLeaderWaitMs - clock.monotonicMs()
     if (remainingMs <= 0 || raft.status().leaderHeardMs !== null) return
     try {
-      await this.awaitNewest(Math.min(remainingMs, this.timeoutMs))
+      await this.awaitLinearizableRead(Math.min(remainingMs, this.timeoutMs))
     } catch (error) {
       if (!(error instanceof GatewayError)) throw error
     }

@@ -1,19 +1,19 @@
 // Receives requests: gives each an id, finds its surface (the API that owns the path) and route, and makes sure it gets
 // a response.
 import { ApiError } from './answer/api-error.js'
-import { fail } from './answer/fail.js'
+import { sendFailure } from './answer/fail.js'
 import { send } from './answer/send.js'
 import type { App } from './app.js'
 import { Call, type RoutedRequest } from './call.js'
-import type { Gate } from './limits/gate.js'
+import type { RateLimitGate } from './limits/gate.js'
 import type { Handler } from './listener.js'
 import { requestIdOf } from './request/request-headers.js'
-import { allowedMethods, type Mounted, type Surfaces } from './surfaces.js'
+import { allowedMethods, type MountedSurface, type Surfaces } from './surfaces.js'
 
 export function createDispatcher(app: App, surfaces: Surfaces): Handler {
   return (request, response, prepare) => {
     const path = originForm(request)
-    const mounted = surfaces.of(path)
+    const mounted = surfaces.forPath(path)
     const requestId = requestIdOf(request.headers['x-request-id'])
     const call = new Call(app, request, response, mounted.surface, requestId)
     prepare?.(call)
@@ -21,7 +21,7 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
     const { headersMax } = app.options
     // rawHeaders has two items per header. Node silently drops excess headers, and one of them could be If-Match.
     if (request.rawHeaders.length > 2 * headersMax) {
-      fail(call, tooManyHeaders(headersMax))
+      sendFailure(call, tooManyHeaders(headersMax))
       return
     }
     if (request.method === 'OPTIONS' && !hasOwnOptionsRoute(mounted, request, path)) {
@@ -35,14 +35,18 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
         ? noRouteError(path, request.method ?? '', allowedMethods(mounted, path))
         : error
       const gate = mounted.unroutedGate
-      if (gate === null) fail(call, failure)
+      if (gate === null) sendFailure(call, failure)
       else void failAfterRateLimit(gate, call, failure)
     })
   }
 }
 
 /** Whether the path has its own OPTIONS route. CORS preflights always get the generic response. */
-function hasOwnOptionsRoute(mounted: Mounted, { headers }: RoutedRequest, path: string): boolean {
+function hasOwnOptionsRoute(
+  mounted: MountedSurface,
+  { headers }: RoutedRequest,
+  path: string,
+): boolean {
   if (headers['access-control-request-method'] !== undefined) return false
   const [pathname = ''] = path.split('?', 1)
   return mounted.patterns.some(
@@ -51,14 +55,18 @@ function hasOwnOptionsRoute(mounted: Mounted, { headers }: RoutedRequest, path: 
 }
 
 /** Unrouted requests are rate-limited too, by client address, as they were never authenticated. */
-async function failAfterRateLimit(gate: Gate, call: Call, failure: unknown): Promise<void> {
+async function failAfterRateLimit(
+  gate: RateLimitGate,
+  call: Call,
+  failure: unknown,
+): Promise<void> {
   try {
     await gate.pass(call, () => null)
   } catch (limitError) {
-    fail(call, limitError)
+    sendFailure(call, limitError)
     return
   }
-  fail(call, failure)
+  sendFailure(call, failure)
 }
 
 /**
@@ -75,7 +83,7 @@ export function originForm(request: RoutedRequest): string {
 }
 
 function answerOptions(call: Call, allowed: readonly string[]): void {
-  if (allowed.length === 0) fail(call, noRouteError(call.request.url ?? '', 'OPTIONS', []))
+  if (allowed.length === 0) sendFailure(call, noRouteError(call.request.url ?? '', 'OPTIONS', []))
   else {
     const corsHeaders = call.app.cors?.preflight(call, allowed) ?? []
     send(call, { status: 204, body: null, headers: ['Allow', allowed.join(', '), ...corsHeaders] })

@@ -2,22 +2,22 @@
 import { type TSchema, Type } from '@sinclair/typebox'
 import { authorize } from './access/authorize.js'
 import { ApiError } from './answer/api-error.js'
-import { fail } from './answer/fail.js'
+import { sendFailure } from './answer/fail.js'
 import { send } from './answer/send.js'
 import type { Call } from './call.js'
-import type { Gate } from './limits/gate.js'
+import type { RateLimitGate } from './limits/gate.js'
 import type { RouteMetrics } from './metrics.js'
 import { readJson } from './request/body.js'
 import { BodyCheck } from './request/body-check.js'
 import {
   compileQuery,
+  consistencyParameters,
   noQuery,
   type Query,
   type QueryParser,
   readContextOf,
-  readParameters,
 } from './request/query.js'
-import { takeTimeout } from './request/request-headers.js'
+import { applyRequestTimeout } from './request/request-headers.js'
 import type { Shown } from './request/sent-back.js'
 import type { Route } from './route.js'
 
@@ -39,7 +39,7 @@ export class Endpoint {
    */
   constructor(
     readonly route: Route,
-    readonly gate: Gate | null,
+    readonly gate: RateLimitGate | null,
     shown: Shown | null,
   ) {
     this.path = route.paths[0]
@@ -47,7 +47,7 @@ export class Endpoint {
     // A route with a `reader` parses its own query and body. Otherwise they are validated against its schemas.
     const { reader } = route
     if (reader !== undefined) this.#parseQuery = reader.query
-    else this.#parseQuery = route.permission === 'open' ? null : compileQuery(queryOf(route))
+    else this.#parseQuery = route.permission === 'open' ? null : compileQuery(querySchemaOf(route))
     if (route.body === null) this.#bodyCheck = null
     else if (reader === undefined) this.#bodyCheck = new BodyCheck(route.body, shown)
     else this.#bodyCheck = { validate: async (_call, requestBody) => reader.body(requestBody) }
@@ -77,19 +77,19 @@ export class Endpoint {
       const body =
         this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
       const handle = (pageQuery: Query) => this.route.handle(call, { query: pageQuery, body })
-      // `pageWalks` keeps a client's pages from skipping or repeating rows while the list changes.
+      // `stablePagination` keeps a client's pages from skipping or repeating rows while the list changes.
       const answer = this.#isPaged
-        ? await call.app.pageWalks.answer(call, query, handle)
+        ? await call.app.stablePagination.answer(call, query, handle)
         : await handle(query)
       if (answer !== null) send(call, answer)
     } catch (error) {
-      fail(call, error)
+      sendFailure(call, error)
     }
   }
 
   #authorize(call: Call): Promise<void> | null {
     // Applies the Request-Timeout header.
-    takeTimeout(call)
+    applyRequestTimeout(call)
     return authorize(call, this.route)
   }
 
@@ -105,11 +105,11 @@ export class Endpoint {
 }
 
 /** The route's query schema, including the parameters common to all reads. */
-export function queryOf(route: Route) {
+export function querySchemaOf(route: Route) {
   const routeParameters = route.query?.properties ?? {}
   if (!route.reads && route.query === null) return null
   return Type.Object(
-    { ...routeParameters, ...(route.reads ? readParameters : {}) },
+    { ...routeParameters, ...(route.reads ? consistencyParameters : {}) },
     { additionalProperties: false },
   )
 }

@@ -6,10 +6,10 @@ import { type AddressInfo, Server as NetServer, type Socket } from 'node:net'
 import { constants, getPriority, setPriority } from 'node:os'
 import { Server as TlsServer } from 'node:tls'
 import { type Call, RoutedRequest } from './call.js'
+import { refuseUnparsed } from './malformed-request.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions, HttpTls, ListenAddress } from './options.js'
 import type { ListenDependencies } from './ports.js'
-import { refuseUnparsed } from './unparsed.js'
 import { type ApiServer, createUpgrader } from './upgrade.js'
 
 /** How often to check for slow connections. */
@@ -155,7 +155,7 @@ export class Listener {
       requireHostHeader: false,
     }
     const server = tls === null ? createServer(http) : this.#createTlsServer(http, tls)
-    server.timeout = options.stallMs
+    server.timeout = options.socketIdleTimeoutMs
     server.maxConnections = options.connectionsMax
     server.maxHeadersCount = options.headersMax
     const handle: Handler = (request, response, prepare) => this.handler(request, response, prepare)

@@ -1,7 +1,7 @@
 // HTTP metrics. A `HistogramSeries` is one series of a histogram: the counts for one set of labels. Each route caches its series,
 // which avoids a label lookup per request.
 import { Counter, Gauge, type Metric, type Registry } from 'prom-client'
-import { type HistogramSeries, TallyHistogram } from '../lib/index.js'
+import { FastHistogram, type HistogramSeries } from '../lib/index.js'
 
 const SECONDS_BUCKETS = [
   0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
@@ -11,19 +11,19 @@ const SECONDS_BUCKETS = [
 export type RouteMetrics = Map<number, HistogramSeries>
 
 export class HttpMetrics {
-  readonly #requestSeconds: TallyHistogram
+  readonly #requestSeconds: FastHistogram
   readonly #unrouted = new Map<string, HistogramSeries>()
   readonly connections: Gauge
   readonly connectionsDropped: Counter
   readonly watchers: Gauge
   readonly watchersDropped: Counter
   readonly listsCut: Counter
-  readonly backupSent: Gauge
+  readonly lastBackupSentTime: Gauge
   readonly rateLimited: Counter<'rule'>
 
   constructor(registry: Registry) {
     const registers = [registry]
-    const seconds = new TallyHistogram({
+    const seconds = new FastHistogram({
       name: 'http_request_seconds',
       help: 'Time from reading the request headers to handing the response to the operating system.',
       bounds: SECONDS_BUCKETS,
@@ -71,7 +71,7 @@ export class HttpMetrics {
       help: 'Lists and backups cut because their client stopped reading.',
       registers,
     })
-    this.backupSent = new Gauge({
+    this.lastBackupSentTime = new Gauge({
       name: 'http_backup_sent_timestamp_seconds',
       help: 'When this process last sent a complete backup; 0 if it never has.',
       registers,
@@ -79,7 +79,7 @@ export class HttpMetrics {
   }
 
   /** Records a response. @param route the path pattern, never the actual path, to keep label cardinality low */
-  answered(
+  recordResponse(
     seriesByStatus: RouteMetrics,
     method: string,
     route: string,
@@ -95,7 +95,7 @@ export class HttpMetrics {
   }
 
   /** Records a request that matched no route. */
-  unrouted(method: string, status: number, elapsedMs: number): void {
+  recordUnrouted(method: string, status: number, elapsedMs: number): void {
     const key = `${method} ${status}`
     let series = this.#unrouted.get(key)
     if (series === undefined) {

@@ -82,7 +82,7 @@ export type HttpOptions = {
   /** Origins allowed by CORS; `*` = any; empty = same-origin only. */
   readonly corsOrigins: readonly string[]
   /** Accepted Host names, in addition to that of `publicUrl`. */
-  readonly hosts: readonly string[]
+  readonly allowedHostNames: readonly string[]
   /** E.g. https://ipam.example.com; null = derived from each request. */
   readonly publicUrl: string | null
   /** Proxies whose X-Forwarded-For is trusted. */
@@ -107,7 +107,7 @@ export type HttpOptions = {
   /** Time allowed for receiving a whole request, including the body. */
   readonly requestTimeoutMs: number
   /** Socket inactivity timeout; longer than any request may take. */
-  readonly stallMs: number
+  readonly socketIdleTimeoutMs: number
   /** How long `close` waits for in-flight requests before dropping them. */
   readonly closeTimeoutMs: number
   /** How long to wait for the cluster to complete a read or write, if the client sends no Request-Timeout. */
@@ -153,7 +153,7 @@ export const defaultHttpOptions: HttpOptions = {
     keysMax: 100_000,
   },
   corsOrigins: [],
-  hosts: [],
+  allowedHostNames: [],
   trustedProxies: [],
   publicUrl: null,
   tls: null,
@@ -166,7 +166,7 @@ export const defaultHttpOptions: HttpOptions = {
   keepAliveMs: 75_000,
   headersTimeoutMs: 10_000,
   requestTimeoutMs: 30_000,
-  stallMs: 330_000,
+  socketIdleTimeoutMs: 330_000,
   closeTimeoutMs: 10_000,
   outcomeTimeoutMs: 10_000,
   pageLimit: 100,

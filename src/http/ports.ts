@@ -73,9 +73,11 @@ export type ClusterFacts = {
   /** Addresses of all known nodes, whether or not they are members. */
   addressBook(): readonly MemberAddress[]
   /** A node's software version; null if there has been no contact with it since this process started. */
-  programOf(nodeId: number): { readonly program: string; readonly commandVersion: number } | null
+  softwareVersionOf(
+    nodeId: number,
+  ): { readonly program: string; readonly commandVersion: number } | null
   /** Milliseconds since another node was last heard; null = never. */
-  heardMs(nodeId: number): number | null
+  msSinceHeardFrom(nodeId: number): number | null
   /** Whether this node has been removed from the cluster. */
   removed(): boolean
 }
@@ -102,7 +104,7 @@ export type IdentityTools = {
 export type ListenDependencies = {
   readonly node: Pick<ClusterFacts, 'mode' | 'nodeId'>
   /** Why the node is not serving yet, as a phrase for error messages. */
-  readonly waitsFor: () => string
+  readonly startupWaitReason: () => string
   readonly log: HttpLog
   readonly clock: HttpClock
   /** The HTTP layer registers its own metrics; the registry's creator adds the process metrics. */

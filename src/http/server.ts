@@ -51,7 +51,7 @@ export function createHttpServer(
   const nodeHeaders = () => {
     const node = ['IPAM-Node', String(listenDependencies.node.nodeId)]
     const revision = String(app?.store.appliedIndex() ?? 0)
-    return [...node, 'IPAM-Leader', app?.leaderText ?? '0', 'IPAM-Revision', revision]
+    return [...node, 'IPAM-Leader', app?.leaderHeaderValue ?? '0', 'IPAM-Revision', revision]
   }
   const waitingRoom = new WaitingRoom(options, listenDependencies, surfaces, nodeHeaders)
   const listener = new Listener(options, { clock, log, metrics, nodeHeaders }, waitingRoom.hold)
@@ -71,7 +71,7 @@ export function createHttpServer(
       const startedApp = new App(options, listenDependencies, dependencies, parts)
       app = startedApp
       unsubscribe = startedApp.raft.onStatus(status => {
-        startedApp.leaderText = String(status.leaderId)
+        startedApp.leaderHeaderValue = String(status.leaderId)
       })
       listener.handler = createDispatcher(startedApp, surfaces)
       waitingRoom.release(listener.handler)

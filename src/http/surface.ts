@@ -10,14 +10,14 @@ import type { Language } from './request/language.js'
 import type { Route } from './route.js'
 
 /** An OpenAPI tag: a group of endpoints in the documentation. */
-export type TagNote = { readonly name: string; readonly description: string }
+export type OpenApiTag = { readonly name: string; readonly description: string }
 
 export type Surface = {
   readonly name: string
   /** Path prefixes that it handles, including their errors. Across all surfaces, the longest matching prefix wins. */
   readonly prefixes: readonly string[]
   /** Descriptions of groups in the documentation, in Markdown. */
-  readonly tags: readonly TagNote[]
+  readonly tags: readonly OpenApiTag[]
   /** Tried in order, so put the most used first. */
   readonly routes: readonly Route[]
   /** Formats ids in error messages; a function if the format depends on the cluster. */
@@ -30,9 +30,9 @@ export type Surface = {
   /** Also accepts `Authorization: Token …` and returns 403 instead of 401, like Django REST framework. */
   readonly takesTokenScheme?: true
   /** Whether messages follow Accept-Language. If not, they are in English. */
-  readonly speaksLanguages: boolean
+  readonly localizesMessages: boolean
   /** HTTP statuses that this surface uses instead of the defaults in refusals/refusals.ts. */
-  readonly statuses: StatusOverrides
+  readonly statusOverrides: StatusOverrides
   /** Schema of the error body that `envelope` returns. */
   readonly errorSchema: TSchema
   /** The error body as JSON text. */

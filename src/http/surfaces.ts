@@ -2,34 +2,34 @@
 import { Router } from 'express'
 import type { Call, RoutedRequest } from './call.js'
 import { Endpoint } from './endpoint.js'
-import type { Gate } from './limits/gate.js'
+import { FastRouteTable } from './fast-route-table.js'
+import type { RateLimitGate } from './limits/gate.js'
 import type { Limits } from './limits/limits.js'
 import { resourceFromGetRoute, type Shown } from './request/sent-back.js'
 import type { Route } from './route.js'
-import { Shortcuts } from './shortcuts.js'
 import type { Surface } from './surface.js'
 
-export type Mounted = {
+export type MountedSurface = {
   readonly surface: Surface
   /**
-   * Finds the route in `Shortcuts` (a fast lookup table), or else with Express's Router, and runs it.
+   * Finds the route in `FastRouteTable` (a fast lookup table), or else with Express's Router, and runs it.
    * Calls `done` if nothing matches or the path is malformed.
    */
   readonly run: (call: Call, done: (error?: unknown) => void) => void
   readonly patterns: readonly { readonly pattern: RegExp; readonly method: string }[]
   /** Rate limits for requests that match no route; null = none. */
-  readonly unroutedGate: Gate | null
+  readonly unroutedGate: RateLimitGate | null
 }
 
 export class Surfaces {
   /** Longest prefix first. */
-  readonly #byPrefix: readonly { readonly prefix: string; readonly mounted: Mounted }[]
-  readonly #fallback: Mounted
+  readonly #byPrefix: readonly { readonly prefix: string; readonly mounted: MountedSurface }[]
+  readonly #fallback: MountedSurface
 
   /** @param surfaces the last one is the fallback when no prefix matches */
   constructor(surfaces: readonly Surface[], limits: Limits) {
     const mounted = surfaces.map(surface => mount(surface, limits))
-    this.#fallback = mounted.at(-1) as Mounted
+    this.#fallback = mounted.at(-1) as MountedSurface
     this.#byPrefix = mounted
       .flatMap(entry => entry.surface.prefixes.map(prefix => ({ prefix, mounted: entry })))
       .sort((left, right) => right.prefix.length - left.prefix.length)
@@ -39,7 +39,7 @@ export class Surfaces {
   whileStarting(method: string, path: string): Route['whileStarting'] | null {
     if (method !== 'GET' && method !== 'HEAD') return null
     const [pathname = ''] = path.split('?', 1)
-    const { surface } = this.of(path)
+    const { surface } = this.forPath(path)
     const route = surface.routes.find(
       ({ whileStarting, paths }) =>
         whileStarting !== undefined && paths.some(routePath => patternOf(routePath).test(pathname)),
@@ -48,7 +48,7 @@ export class Surfaces {
   }
 
   /** The surface that owns the path. */
-  of(path: string): Mounted {
+  forPath(path: string): MountedSurface {
     for (const { prefix, mounted } of this.#byPrefix) {
       if (!path.startsWith(prefix)) continue
       const next = path[prefix.length]
@@ -59,7 +59,7 @@ export class Surfaces {
 }
 
 /** Methods of a path, with HEAD and OPTIONS; empty = unknown path. */
-export function allowedMethods(mounted: Mounted, path: string): string[] {
+export function allowedMethods(mounted: MountedSurface, path: string): string[] {
   const pathname = path.split('?', 1)[0] ?? ''
   const methods = new Set<string>()
   for (const { pattern, method } of mounted.patterns)
@@ -71,16 +71,16 @@ export function allowedMethods(mounted: Mounted, path: string): string[] {
 
 type RouterHandler = (request: unknown, response: unknown, done: (error?: unknown) => void) => void
 
-function mount(surface: Surface, limits: Limits): Mounted {
+function mount(surface: Surface, limits: Limits): MountedSurface {
   const endpoints = surface.routes.map(
     route => new Endpoint(route, limits.gateOf(surface, route), representationOf(surface, route)),
   )
-  const shortcuts = new Shortcuts()
+  const shortcuts = new FastRouteTable()
   for (const endpoint of endpoints)
     for (const path of endpoint.route.paths) shortcuts.add(endpoint.route.method, path, endpoint)
   // Built lazily to speed up startup, as most nodes never need them.
   let router: RouterHandler | null = null
-  let patterns: Mounted['patterns'] | null = null
+  let patterns: MountedSurface['patterns'] | null = null
   return {
     surface,
     get patterns() {

@@ -45,7 +45,7 @@ export class WaitingRoom {
   }
 
   readonly hold: Handler = (request, response, prepare) => {
-    const { clock, waitsFor } = this.listenDependencies
+    const { clock, startupWaitReason } = this.listenDependencies
     // `originForm` is the request's path and query.
     const earlyAnswer = this.surfaces.whileStarting(request.method ?? '', originForm(request))
     if (earlyAnswer) {
@@ -53,13 +53,13 @@ export class WaitingRoom {
       return
     }
     if (this.#held.size >= HELD_MAX) {
-      this.#refuse(request, response, waitsFor())
+      this.#refuse(request, response, startupWaitReason())
       return
     }
     request.heldSinceMs = clock.monotonicMs()
     const cancel = clock.after(this.#timeoutMs(request), () => {
       held.remove()
-      this.#refuse(request, response, waitsFor())
+      this.#refuse(request, response, startupWaitReason())
     })
     const remove = (): void => {
       this.#held.delete(held)
@@ -71,11 +71,11 @@ export class WaitingRoom {
     response.once('close', remove)
   }
 
-  /** What a probe is told about the starting node. `waitsFor` says why it is not serving yet. */
+  /** What a probe is told about the starting node. `startupWaitReason` says why it is not serving yet. */
   #starting(): Starting {
-    const { clock, node, version, waitsFor } = this.listenDependencies
+    const { clock, node, version, startupWaitReason } = this.listenDependencies
     const uptimeMs = clock.monotonicMs() - this.#startedMs
-    return { why: waitsFor(), mode: node.mode, version, uptimeMs, timeMs: clock.wallMs() }
+    return { why: startupWaitReason(), mode: node.mode, version, uptimeMs, timeMs: clock.wallMs() }
   }
 
   /** Called once the node has started: serves the held requests in arrival order. */
@@ -106,7 +106,7 @@ export class WaitingRoom {
   }
 
   #refuse(request: RoutedRequest, response: ServerResponse, why: string): void {
-    const { surface } = this.surfaces.of(originForm(request))
+    const { surface } = this.surfaces.forPath(originForm(request))
     const message = `this node is not in service: ${why}. Nothing was changed; try again.`
     // `outcome: 'known'` tells the client that the request had no effect.
     const error = new ApiError(503, 'not-in-service', message, { outcome: 'known' })

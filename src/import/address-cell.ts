@@ -1,7 +1,7 @@
 // Parses an address cell: a single address, an address with a mask, a range, a list, or text that only resembles one.
 import {
   addressBits,
-  explainAddress,
+  explainInvalidAddress,
   formatAddress,
   formatCidr,
   parseAddress,
@@ -26,9 +26,9 @@ export type ParsedAddressCell =
       readonly last: string
       readonly prefixLength: number | null
     }
-  | Unclear
+  | UnusableCell
 /** A cell that cannot be imported. `left-out`: not meant as an address, so skipped. `refused`: reported as an error. */
-export type Unclear = {
+export type UnusableCell = {
   readonly kind: 'unclear'
   readonly result: 'left-out' | 'refused'
   readonly reason: string
@@ -63,10 +63,10 @@ export function readAddresses(cell: Cell | undefined): ParsedAddressCell[] {
   const text = tidy(textOf(cell))
   if (text === '') return []
   if (isTotal(text)) return [{ kind: 'unclear', result: 'left-out', reason: 'a row of totals' }]
-  if (text.startsWith('=')) return [refusal(FORMULA_REASON)]
+  if (text.startsWith('=')) return [refusedCell(FORMULA_REASON)]
   if (typeof cell === 'number' || /^\d{4,12}$/.test(text))
-    return [refusal(numericCellReason(Number(text)))]
-  if (cell instanceof Date || MANGLED.test(text)) return [refusal(MANGLED_REASON)]
+    return [refusedCell(numericCellReason(Number(text)))]
+  if (cell instanceof Date || MANGLED.test(text)) return [refusedCell(MANGLED_REASON)]
   if (text.includes(',') && WITH_COMMAS.test(text)) return [readWithCommas(text)]
   const whole = readOne(text)
   if (whole.kind !== 'unclear') return [whole]
@@ -98,7 +98,7 @@ function readOne(text: string): ParsedAddressCell {
   if (ip === null || more.length > 0) return notAnAddress(text)
   if (mask === undefined) return { kind: 'address', ip, prefixLength: null }
   const prefixLength = readMask(mask, ip)
-  if (prefixLength === null) return refusal(`'/${excerptOf(mask)}' is not a prefix length`)
+  if (prefixLength === null) return refusedCell(`'/${excerptOf(mask)}' is not a prefix length`)
   return asNetwork(ip, prefixLength) ?? { kind: 'address', ip, prefixLength }
 }
 
@@ -161,8 +161,11 @@ export function rangeOf(
   const from = parseAddress(first)
   const to = parseAddress(last)
   if (from === null || to === null || from.family !== to.family)
-    return refusal(`${excerptOf(first)} and ${excerptOf(last)} are not in the same address family`)
-  if (to.value < from.value) return refusal(`the range ends (${last}) before it starts (${first})`)
+    return refusedCell(
+      `${excerptOf(first)} and ${excerptOf(last)} are not in the same address family`,
+    )
+  if (to.value < from.value)
+    return refusedCell(`the range ends (${last}) before it starts (${first})`)
   if (to.value === from.value) return { kind: 'address', ip: first, prefixLength }
   return { kind: 'range', first, last, prefixLength }
 }
@@ -187,8 +190,8 @@ function readWildcard(octets: string, text: string): ParsedAddressCell {
 function notAnAddress(text: string): ParsedAddressCell {
   const bare = text.split('/')[0] ?? ''
   if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f]*:[0-9a-f:]*$/i.test(bare)) {
-    const why = explainAddress(bare) ?? `'${excerptOf(text)}' is not an address`
-    return refusal(/leading zero/.test(why) ? `${why}, which some programs read as octal` : why)
+    const why = explainInvalidAddress(bare) ?? `'${excerptOf(text)}' is not an address`
+    return refusedCell(/leading zero/.test(why) ? `${why}, which some programs read as octal` : why)
   }
   const hasAddress = HAS_ADDRESS.test(text)
   const reason = `'${excerptOf(text)}' is not an address${hasAddress ? ', although it contains one' : ''}`
@@ -205,7 +208,7 @@ function numericCellReason(value: number): string {
   return `${value} may stand for ${dotted}; write it with dots if that is meant`
 }
 
-export function refusal(reason: string): Unclear {
+export function refusedCell(reason: string): UnusableCell {
   return { kind: 'unclear', result: 'refused', reason }
 }
 

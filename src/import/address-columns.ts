@@ -3,8 +3,8 @@
 import type { ColumnUse } from './choices.js'
 import type { Column } from './column-uses.js'
 import { addressLabelOf, macLabelOf } from './header-labels.js'
-import { Columns } from './line.js'
 import { type SheetRow, textOf } from './sheet.js'
+import { Columns } from './table-row.js'
 
 export type AddressColumn = {
   readonly columns: Columns

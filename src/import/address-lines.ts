@@ -1,5 +1,5 @@
 // Reads the rows of a table that lists addresses, and turns each into an address, range, reservation or lease.
-// A `Line` is one input row, with its cells looked up by meaning. `Rows` collects the output: the items to import,
+// A `TableRow` is one input row, with its cells looked up by meaning. `RowEmitter` collects the output: the items to import,
 // and the reason for each one that is left out or refused.
 import { parseAddress } from '../ledger/index.js'
 import {
@@ -12,20 +12,20 @@ import {
 } from './address-cell.js'
 import { type AddressColumn, addressColumnsOf } from './address-columns.js'
 import type { Column } from './column-uses.js'
-import { type DayOrder, readMoment } from './date-cell.js'
-import { excerptOf, joined } from './fitting.js'
-import type { Meaning } from './header-words.js'
-import { type Columns, Line } from './line.js'
+import { type DayOrder, readDateCell } from './date-cell.js'
+import { excerptOf, joinTexts } from './fitting.js'
+import type { ColumnMeaning } from './header-words.js'
 import { readMac } from './mac-cell.js'
 import { addNetwork, descriptionOf, nameAndDescription, networkOf, tagsOf } from './other-lines.js'
-import type { AddressItem, Fields, Rows } from './rows.js'
+import type { AddressItem, Fields, RowEmitter } from './rows.js'
 import { type SheetRow, textOf } from './sheet.js'
 import { isShortAddress, readShortAddress } from './short-address.js'
-import { placeholderOf, type Status } from './status-words.js'
+import { type Status, statusFromHostname } from './status-words.js'
+import { type Columns, TableRow } from './table-row.js'
 import { headingIn, readTitles } from './titles.js'
 
 /** Columns that describe a host. A row with all of them empty is taken to be a free address. */
-const hostDetails: readonly Meaning[] = [
+const hostDetails: readonly ColumnMeaning[] = [
   'hostname',
   'mac',
   'description',
@@ -52,7 +52,7 @@ export function readAddressLines(
   columns: readonly Column[],
   lines: readonly SheetRow[],
   context: TableContext,
-  rows: Rows,
+  rows: RowEmitter,
 ): void {
   const readers = addressColumnsOf(columns, lines).map(
     column => new AddressLines(column, context, rows),
@@ -66,14 +66,14 @@ export function readAddressLines(
     }
     const seen: string[] = []
     for (const reader of readers) {
-      const line = new Line(reader.columns, source)
+      const line = new TableRow(reader.columns, source)
       const text = line.text('address')
       if (text === '' || seen.includes(text)) continue
       seen.push(text)
       reader.read(line)
     }
     if (seen.length > 0) continue
-    const line = new Line(main.columns, source)
+    const line = new TableRow(main.columns, source)
     if (hostDetails.some(meaning => line.text(meaning) !== ''))
       rows.leaveOut(line.row, 'address', '', 'the row has no address')
   }
@@ -101,7 +101,7 @@ class AddressLines {
   constructor(
     { columns, isMain, label }: AddressColumn,
     readonly context: TableContext,
-    readonly rows: Rows,
+    readonly rows: RowEmitter,
   ) {
     this.columns = columns
     this.#network = isMain ? context.network : null
@@ -115,7 +115,7 @@ class AddressLines {
     this.#networkAbove = null
   }
 
-  read(line: Line): void {
+  read(line: TableRow): void {
     for (const parsed of withRangeEnd(this.#parse(line), line)) {
       if (parsed.kind === 'unclear')
         this.rows.skip(line.row, 'address', excerptOf(line.text('address')), parsed)
@@ -123,7 +123,7 @@ class AddressLines {
     }
   }
 
-  #parse(line: Line): ParsedAddressCell[] {
+  #parse(line: TableRow): ParsedAddressCell[] {
     const cell = line.cell('address')
     if (!isShortAddress(line.text('address'))) return readAddresses(cell)
     const hasOwnNetwork = line.text('network') !== ''
@@ -146,7 +146,7 @@ class AddressLines {
     }
   }
 
-  #addParsed(line: Line, parsed: Exclude<ParsedAddressCell, { kind: 'unclear' }>): void {
+  #addParsed(line: TableRow, parsed: Exclude<ParsedAddressCell, { kind: 'unclear' }>): void {
     const { row } = line
     if (parsed.kind === 'network') {
       addNetwork(line, parsed, this.rows)
@@ -168,7 +168,7 @@ class AddressLines {
       return
     }
     const prefixLength = parsed.prefixLength ?? this.#prefixLengthFor(line, first)
-    const description = joined(nameAndDescription(line), this.#label)
+    const description = joinTexts(nameAndDescription(line), this.#label)
     const { vrf, customFields } = line
     const fields = {
       vrf,
@@ -180,7 +180,7 @@ class AddressLines {
     this.rows.range(row, { ...fields, first, last, prefixLength })
   }
 
-  #addAddress(line: Line, address: AddressCell): void {
+  #addAddress(line: TableRow, address: AddressCell): void {
     const { ip, prefixLength } = address
     if (this.#isLeaseTable && !isReserved(line)) {
       this.#addLease(line, address)
@@ -195,7 +195,8 @@ class AddressLines {
     }
     const { item, notes } = this.#buildItem(line, address)
     const isUnnamed =
-      item.hostname === null || (status === 'reserved' && placeholderOf(item.hostname) !== null)
+      item.hostname === null ||
+      (status === 'reserved' && statusFromHostname(item.hostname) !== null)
     const isBareAddress = isUnnamed && item.mac === null && !item.isGateway
     if (status === 'dhcp' && isBareAddress) {
       this.#extendRun(line.row, item)
@@ -209,7 +210,7 @@ class AddressLines {
     } else this.#addWithExpiry(line, item, notes)
   }
 
-  #addLease(line: Line, address: AddressCell): void {
+  #addLease(line: TableRow, address: AddressCell): void {
     const { ip } = address
     const { row } = line
     if (line.status === 'declined') {
@@ -219,7 +220,7 @@ class AddressLines {
       return
     }
     const { item, notes } = this.#buildItem(line, address)
-    const expiry = readMoment(line.cell('expires'), this.context.dayOrder)
+    const expiry = readDateCell(line.cell('expires'), this.context.dayOrder)
     // An unreadable expiry matters only if the user chose to import leases.
     if ('fault' in expiry && this.rows.choices.leases)
       this.rows.refuse(row, 'address', ip, expiry.fault)
@@ -230,9 +231,9 @@ class AddressLines {
   }
 
   /** Adds the address with its expiry date, if any. */
-  #addWithExpiry(line: Line, item: AddressItem, notes: readonly string[]): void {
+  #addWithExpiry(line: TableRow, item: AddressItem, notes: readonly string[]): void {
     const cell = line.cell('expires')
-    const expiry = textOf(cell) === '' ? { ms: null } : readMoment(cell, this.context.dayOrder)
+    const expiry = textOf(cell) === '' ? { ms: null } : readDateCell(cell, this.context.dayOrder)
     if ('fault' in expiry)
       this.rows.add(line.row, item, [
         ...notes,
@@ -244,7 +245,7 @@ class AddressLines {
       this.rows.add(line.row, expiry.ms === null ? item : { ...item, expiresMs: expiry.ms }, notes)
   }
 
-  #buildItem(line: Line, { ip, prefixLength, note: addressNote }: AddressCell) {
+  #buildItem(line: TableRow, { ip, prefixLength, note: addressNote }: AddressCell) {
     const { mac, note } = readMac(line.text('mac') || line.text('clientId'))
     const device = line.textOrNull('device')
     // Without a host name, the device name is used instead.
@@ -269,7 +270,7 @@ class AddressLines {
       // Scanners repeat the address when they find no name.
       hostname: line.text('hostname') === ip ? device : (line.textOrNull('hostname') ?? device),
       mac,
-      description: joined(descriptionOf(line), this.#label),
+      description: joinTexts(descriptionOf(line), this.#label),
       owner: line.textOrNull('owner'),
       deviceType: line.textOrNull('deviceType'),
       location: line.textOrNull('location'),
@@ -292,7 +293,7 @@ class AddressLines {
   }
 
   /** @returns why the row counts as a free address, or null if it does not */
-  #whyFree(line: Line, status: Status | null): string | null {
+  #whyFree(line: TableRow, status: Status | null): string | null {
     if (status === 'free') return 'the file marks it as free'
     if (status !== null || !this.#hasHostDetails || line.text('status') !== '') return null
     if (this.columns.isPhpipam) return null
@@ -301,7 +302,7 @@ class AddressLines {
   }
 
   /** The prefix length from the mask column, the network column or the title, in that order. */
-  #prefixLengthFor(line: Line, ip: string): number | null {
+  #prefixLengthFor(line: TableRow, ip: string): number | null {
     const mask = line.text('mask')
     if (mask !== '') return readMask(mask, ip)
     const network = line.text('network').split('/')
@@ -314,31 +315,31 @@ class AddressLines {
 }
 
 /** The status column or, if that is empty, a status written in place of all the host's details. */
-function statusIn(line: Line): Status | null {
+function statusIn(line: TableRow): Status | null {
   if (line.text('status') !== '') return line.status
   let status: Status | null = null
   for (const meaning of hostDetails) {
     const text = line.text(meaning)
     if (text === '') continue
-    const placeholder = placeholderOf(text)
+    const placeholder = statusFromHostname(text)
     if (placeholder === null) return null
     if (status !== 'reserved') status = placeholder
   }
   return status
 }
 
-function isGateway(line: Line, ip: string): boolean {
+function isGateway(line: TableRow, ip: string): boolean {
   if (line.text('gateway') === ip) return true
   return line.saysYes('gateway') || line.saysYes('isGateway') || line.status === 'gateway'
 }
 
 /** DHCP servers mark reservations in either the expiry or the status column. */
-function isReserved(line: Line): boolean {
+function isReserved(line: TableRow): boolean {
   return /reserv/i.test(`${line.text('expires')} ${line.text('status')}`)
 }
 
 /** Handles tables that give the end of a range in a separate column. */
-function withRangeEnd(parsed: ParsedAddressCell[], line: Line): ParsedAddressCell[] {
+function withRangeEnd(parsed: ParsedAddressCell[], line: TableRow): ParsedAddressCell[] {
   if (line.text('last') === '') return parsed
   const last = readAddress(line.text('last'))
   const [first] = parsed
@@ -347,7 +348,7 @@ function withRangeEnd(parsed: ParsedAddressCell[], line: Line): ParsedAddressCel
     : [rangeOf(first.ip, last, first.prefixLength)]
 }
 
-function customFieldOf(line: Line, meaning: Meaning): Fields {
+function customFieldOf(line: TableRow, meaning: ColumnMeaning): Fields {
   const text = line.text(meaning)
   return text === '' ? {} : { [meaning]: text }
 }

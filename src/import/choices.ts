@@ -1,10 +1,10 @@
 // The user's choices for interpreting an ambiguous file.
 import type { DayOrder } from './date-cell.js'
-import type { Meaning } from './header-words.js'
+import type { ColumnMeaning } from './header-words.js'
 import type { Encoding } from './text.js'
 
 /** `field`: import as a custom field named after the column; `none`: skip. */
-export type ColumnUse = Meaning | 'field' | 'none'
+export type ColumnUse = ColumnMeaning | 'field' | 'none'
 
 /** A user's correction to a cell. `column` is the column's title as shown in the preview. */
 export type CellCorrection = {

@@ -4,14 +4,14 @@
 import { readAddresses, readMask } from './address-cell.js'
 import type { ColumnUse } from './choices.js'
 import { addressLabelOf, isAboutOtherHost, macLabelOf } from './header-labels.js'
-import { type Meaning, meaningOf, normalizeHeader } from './header-words.js'
+import { type ColumnMeaning, meaningOf, normalizeHeader } from './header-words.js'
 import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
 import { isShortAddress } from './short-address.js'
 
 /** `use` is null for an unrecognized column, which is skipped. */
 export type Column = { readonly use: ColumnUse | null; readonly title: string }
 /** The user's column mappings, keyed by column title. */
-export type ChosenUses = { readonly [title: string]: ColumnUse }
+export type ColumnMappings = { readonly [title: string]: ColumnUse }
 
 /** A column being classified. `isChosen`: the user mapped it. `values` are its first non-empty cells. */
 type Candidate = {
@@ -30,7 +30,7 @@ const RANGE_HEADER = /range|bereich|plage/i
 const NETWORK_NAME_HEADER = /^(?:subnet|network|netz)/i
 const DNS_HEADER = /dns|fqdn|hostname/
 
-export function useOf(title: string, chosen: ChosenUses): ColumnUse | null {
+export function useOf(title: string, chosen: ColumnMappings): ColumnUse | null {
   return (Object.hasOwn(chosen, title) ? chosen[title] : undefined) ?? meaningOf(title)
 }
 
@@ -42,7 +42,7 @@ export function isAddress(cell: Cell | undefined): boolean {
 export function columnsOf(
   titles: readonly string[],
   rows: readonly SheetRow[],
-  chosen: ChosenUses,
+  chosen: ColumnMappings,
   hasHeaders: boolean,
 ): Column[] {
   const columns = titles.map((title, at) => ({
@@ -131,9 +131,9 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
 }
 
 /** Recognizes "iLO IP" and "iLO MAC". An extra column whose addresses repeat is about a shared device; skip it. */
-function useFromLabel(column: Candidate, all: readonly Candidate[]): Meaning | null {
+function useFromLabel(column: Candidate, all: readonly Candidate[]): ColumnMeaning | null {
   const { title, values } = column
-  const has = (meaning: Meaning) => all.some(({ use }) => use === meaning)
+  const has = (meaning: ColumnMeaning) => all.some(({ use }) => use === meaning)
   if (macLabelOf(title) !== null) return hasMatchingAddressColumn(title, all) ? 'mac' : null
   if (!isHostAddressHeader(title)) return null
   if (!values.some(looksLikeAddress) || values.some(isDottedMask)) return null
@@ -177,7 +177,7 @@ function dropRepeatedUses(columns: readonly Candidate[]): void {
 }
 
 /** If the table has known headers, a column with an unknown one is only recognized when it holds MAC addresses. */
-function guessFromValues({ title, values }: Candidate, hasHeaders: boolean): Meaning | null {
+function guessFromValues({ title, values }: Candidate, hasHeaders: boolean): ColumnMeaning | null {
   if (mostly(values, text => MAC.test(text))) return 'mac'
   if (hasHeaders) return null
   if (mostly(values, isDottedMask)) return 'mask'

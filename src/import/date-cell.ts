@@ -10,7 +10,7 @@ export type DayOrder = (typeof dayOrders)[number]
  * A parsed time, or the reason (`fault`) why the cell is not one. `ms` is null for "never".
  * A date without a time means the end of that day; a time without a zone is UTC.
  */
-export type Moment = { readonly ms: number | null } | { readonly fault: string }
+export type ParsedDate = { readonly ms: number | null } | { readonly fault: string }
 
 const DAY_MS = 86_400_000
 const NEVER =
@@ -27,7 +27,7 @@ const months =
     .split(',')
     .map(names => names.split('|'))
 
-export function readMoment(cell: Cell | undefined, order: DayOrder | null): Moment {
+export function readDateCell(cell: Cell | undefined, order: DayOrder | null): ParsedDate {
   if (cell instanceof Date) return { ms: cell.getTime() + (isMidnight(cell) ? DAY_MS : 0) }
   // Chinese and Japanese dates, such as 2026年4月5日.
   const text = textOf(cell).replace(/年|月/g, '-').replace(/日/g, '')
@@ -107,7 +107,7 @@ function timeOf([, , , , , hour, minute, second, amOrPm, zone]: RegExpExecArray)
   return ((hours * 60 + Number(minute) - offset) * 60 + Number(second ?? 0)) * 1000
 }
 
-function momentOf({ year, month, day }: Day, timeMs: number): Moment | null {
+function momentOf({ year, month, day }: Day, timeMs: number): ParsedDate | null {
   const date = new Date(Date.UTC(year, month - 1, day))
   const isReal = date.getUTCMonth() === month - 1 && date.getUTCDate() === day
   return isReal ? { ms: date.getTime() + timeMs } : null

@@ -49,7 +49,7 @@ export function fitToStoredFields<ItemType extends Item>(
     else {
       fitted.hostname = null
       if (hostname !== '') {
-        description = joined(hostname, description)
+        description = joinTexts(hostname, description)
         notes.push(
           `'${excerptOf(hostname)}' is not a valid host name, so it goes into the description`,
         )
@@ -98,7 +98,7 @@ function fitFields(fields: Fields, notes: string[]): Fields {
 }
 
 /** Joins two texts with a newline. If one is null or both are equal, returns just one. */
-export function joined(first: string | null, second: string | null): string | null {
+export function joinTexts(first: string | null, second: string | null): string | null {
   if (first === null || second === null || first === second) return first ?? second
   return `${first}\n${second}`
 }

@@ -1,7 +1,7 @@
 // Known column headers; add new synonyms here. Matching ignores case, spaces and punctuation.
 
 /** What a column contains. */
-export type Meaning =
+export type ColumnMeaning =
   | 'address'
   // The first and last address of a range.
   | 'first'
@@ -36,7 +36,7 @@ export type Meaning =
   | 'domain'
 
 /** The normalized headers for each meaning, separated by spaces. */
-const words: { readonly [Name in Meaning]: string } = {
+const words: { readonly [Name in ColumnMeaning]: string } = {
   address:
     'ip ips ipaddress ipaddresses ipaddr ipadresse ipadressen ipadress ipadres ipnummer adresse address addr ipv4 ipv4address ipv4adresse ipv6 ipv6address ipv6adresse hostip hostaddress clientipaddress ipadressedesclients adresseip adressesip adressip direccionip direcciónip direcciónesip direccion dirección indirizzoip indirizzo endereçoip enderecoip ip地址 地址 ipv4addr iprange ipranges ipbereich addressrange adressbereich plageip lastoctet 4thoctet octet letztesoktett oktett dernieroctet ansiblehost',
   first:
@@ -80,17 +80,17 @@ const words: { readonly [Name in Meaning]: string } = {
   domain: 'domain vlandomain group vlangroup',
 }
 
-const meanings: ReadonlyMap<string, Meaning> = new Map(
+const meanings: ReadonlyMap<string, ColumnMeaning> = new Map(
   Object.entries(words).flatMap(([meaning, list]) =>
-    list.split(' ').map(word => [word, meaning as Meaning] as const),
+    list.split(' ').map(word => [word, meaning as ColumnMeaning] as const),
   ),
 )
 
 /** All meanings, in the order they are offered to the user. */
-export const meaningNames = Object.keys(words) as readonly Meaning[]
+export const meaningNames = Object.keys(words) as readonly ColumnMeaning[]
 
 /** Meanings that identify what a table lists; a header row must have at least one. */
-export const keyMeanings: ReadonlySet<Meaning> = new Set([
+export const keyMeanings: ReadonlySet<ColumnMeaning> = new Set([
   'address',
   'first',
   'network',
@@ -99,7 +99,7 @@ export const keyMeanings: ReadonlySet<Meaning> = new Set([
   'asn',
 ])
 
-export function meaningOf(header: string): Meaning | null {
+export function meaningOf(header: string): ColumnMeaning | null {
   return meanings.get(normalizeHeader(header)) ?? null
 }
 

@@ -12,10 +12,10 @@ export {
   mergeModes,
   type NumberPoolView,
   type PlannedRow,
+  type PlanningState,
   type PlanOptions,
   type RowResult,
   results,
-  type State,
 } from './plan/types.js'
 export { readInThread } from './read-in-thread.js'
 export { FileRefused } from './refusal.js'

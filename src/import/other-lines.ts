@@ -1,5 +1,5 @@
-// Reads the rows of tables that list networks, ranges, VLANs, AS numbers or VRFs. A `Line` is one input row, with cells
-// accessed by column meaning; `Rows` collects what is read from it.
+// Reads the rows of tables that list networks, ranges, VLANs, AS numbers or VRFs. A `TableRow` is one input row, with cells
+// accessed by column meaning; `RowEmitter` collects what is read from it.
 import { formatAddress, networkRange, parseCidr, usableRange } from '../ledger/index.js'
 import {
   type ParsedAddressCell,
@@ -7,27 +7,27 @@ import {
   readAddress,
   readAddresses,
   readMask,
-  refusal,
-  type Unclear,
+  refusedCell,
+  type UnusableCell,
 } from './address-cell.js'
 import { cidrOf } from './cidr-cell.js'
-import { excerptOf, joined } from './fitting.js'
-import type { Line } from './line.js'
-import type { Rows } from './rows.js'
+import { excerptOf, joinTexts } from './fitting.js'
+import type { RowEmitter } from './rows.js'
 import { readShortAddress } from './short-address.js'
 import type { Status } from './status-words.js'
+import type { TableRow } from './table-row.js'
 import { isTotal } from './words.js'
 
 /** The row's description and comment, joined. */
-export function descriptionOf(line: Line): string | null {
-  return joined(line.textOrNull('description'), line.textOrNull('comment'))
+export function descriptionOf(line: TableRow): string | null {
+  return joinTexts(line.textOrNull('description'), line.textOrNull('comment'))
 }
 
 /** Statuses that need no tag, as they are implied by how the row is imported. */
 const impliedStatuses: ReadonlySet<Status | null> = new Set(['used', 'free', 'gateway'])
 
 /** Values with no matching field are kept as tags, so that nothing is lost. */
-export function tagsOf(line: Line): string[] {
+export function tagsOf(line: TableRow): string[] {
   const { status } = line
   const statusTag = impliedStatuses.has(status) ? null : (status ?? line.textOrNull('status'))
   const role = line.textOrNull('role')
@@ -40,7 +40,7 @@ export function tagsOf(line: Line): string[] {
   ]
 }
 
-export function readNetworkLine(line: Line, rows: Rows): void {
+export function readNetworkLine(line: TableRow, rows: RowEmitter): void {
   const { row } = line
   const text = line.text('network')
   // A VLAN without a network is reported, unless it is just the IPv6 column that is empty.
@@ -57,18 +57,18 @@ export function readNetworkLine(line: Line, rows: Rows): void {
 
 type NetworkCell = Extract<ParsedAddressCell, { kind: 'network' }>
 
-/** The row's network column, completed by its mask column. `Unclear` holds the reason why a value is unusable. */
-function networksOf(line: Line): (NetworkCell | Unclear)[] {
+/** The row's network column, completed by its mask column. `UnusableCell` holds the reason why a value is unusable. */
+function networksOf(line: TableRow): (NetworkCell | UnusableCell)[] {
   const mask = line.text('mask')
   return readAddresses(line.cell('network')).map(parsed => {
     if (parsed.kind === 'network' || parsed.kind === 'unclear') return parsed
     if (parsed.kind === 'range')
-      return refusal('it is a range; write the network with its prefix length')
+      return refusedCell('it is a range; write the network with its prefix length')
     const { ip } = parsed
     if (parsed.prefixLength === null && mask === '')
-      return refusal('the prefix length or mask is missing')
+      return refusedCell('the prefix length or mask is missing')
     const cidr = cidrOf(`${ip}/${parsed.prefixLength ?? readMask(mask, ip)}`)
-    if (cidr === null) return refusal(`'${excerptOf(mask)}' is not a mask or prefix length`)
+    if (cidr === null) return refusedCell(`'${excerptOf(mask)}' is not a mask or prefix length`)
     const note = cidr.startsWith(`${ip}/`)
       ? parsed.note
       : `${ip} is a host address; its network ${cidr} is used`
@@ -77,13 +77,13 @@ function networksOf(line: Line): (NetworkCell | Unclear)[] {
 }
 
 /** @returns null unless the row names exactly one network */
-export function networkOf(line: Line): string | null {
+export function networkOf(line: TableRow): string | null {
   const [network, ...others] = networksOf(line)
   return network?.kind === 'network' && others.length === 0 ? network.cidr : null
 }
 
 /** Adds a network with everything that the row says about it. */
-export function addNetwork(line: Line, { cidr, note }: NetworkCell, rows: Rows): void {
+export function addNetwork(line: TableRow, { cidr, note }: NetworkCell, rows: RowEmitter): void {
   const { vlan } = line
   const owner = line.textOrNull('owner')
   const vlanName = line.textOrNull('vlanName')
@@ -105,13 +105,13 @@ export function addNetwork(line: Line, { cidr, note }: NetworkCell, rows: Rows):
   )
 }
 
-export function nameAndDescription(line: Line): string | null {
-  return joined(line.textOrNull('hostname'), descriptionOf(line))
+export function nameAndDescription(line: TableRow): string | null {
+  return joinTexts(line.textOrNull('hostname'), descriptionOf(line))
 }
 
 /** Of several gateways, the first in the network's address family. */
 function gatewayOf(
-  line: Line,
+  line: TableRow,
   cidr: string,
 ): { readonly ip: string | null; readonly note?: string } {
   const text = line.text('gateway')
@@ -130,7 +130,7 @@ function gatewayOf(
   }
 }
 
-export function readRangeLine(line: Line, rows: Rows): void {
+export function readRangeLine(line: TableRow, rows: RowEmitter): void {
   const { row, vrf } = line
   if (line.text('first') === '') {
     readNetworkLine(line, rows)
@@ -165,7 +165,7 @@ export function readRangeLine(line: Line, rows: Rows): void {
 }
 
 /** Whether the table lists networks with their DHCP ranges, not just ranges, judging by its columns. */
-function listsNetworks({ columns }: Line): boolean {
+function listsNetworks({ columns }: TableRow): boolean {
   return (
     columns.has('gateway') ||
     columns.has('vlan') ||
@@ -174,7 +174,7 @@ function listsNetworks({ columns }: Line): boolean {
   )
 }
 
-function rangeIn(line: Line, network: string | null): ParsedAddressCell {
+function rangeIn(line: TableRow, network: string | null): ParsedAddressCell {
   const [first = '', mask = line.text('mask')] = line.text('first').split('/')
   const [last = ''] = (line.text('last') || first).split('/')
   if (isTotal(first)) return { kind: 'unclear', result: 'left-out', reason: 'a row of totals' }
@@ -182,8 +182,10 @@ function rangeIn(line: Line, network: string | null): ParsedAddressCell {
   if (from !== null && to !== null) return rangeOf(from, to, readMask(mask, from))
   const text = line.text('last') === '' ? first : `${first}-${last}`
   const [abbreviated, ...others] = [readShortAddress(text, network) ?? readAddresses(text)].flat()
-  if (others.length > 0) return refusal('the cell has several ranges; give each its own row')
-  return abbreviated?.kind === 'range' ? abbreviated : refusal('one of its ends is not an address')
+  if (others.length > 0) return refusedCell('the cell has several ranges; give each its own row')
+  return abbreviated?.kind === 'range'
+    ? abbreviated
+    : refusedCell('one of its ends is not an address')
 }
 
 /** Whether the range covers the whole network, with or without its network and broadcast addresses. */
@@ -196,7 +198,7 @@ function spansWholeNetwork(network: string, from: string, to: string): boolean {
   )
 }
 
-export function readVlanLine(line: Line, rows: Rows): void {
+export function readVlanLine(line: TableRow, rows: RowEmitter): void {
   const { vlan, row } = line
   const text = line.text('vlan')
   if (text === '') return
@@ -224,7 +226,7 @@ export function readVlanLine(line: Line, rows: Rows): void {
 const ASN = /^(?:as|asn)?\s*(?:(\d{1,5})\.)?(\d{1,10})$/i
 const ASN_MAX = 2 ** 32 - 1
 
-export function readAsnLine(line: Line, rows: Rows): void {
+export function readAsnLine(line: TableRow, rows: RowEmitter): void {
   const text = line.text('asn')
   if (text === '') return
   const [, high = '0', low = ''] = ASN.exec(text) ?? []
@@ -243,10 +245,10 @@ export function readAsnLine(line: Line, rows: Rows): void {
   })
 }
 
-export function readVrfLine(line: Line, rows: Rows): void {
+export function readVrfLine(line: TableRow, rows: RowEmitter): void {
   const name = line.textOrNull('hostname') ?? line.vrf
   if (name === null) return
   const rd = line.textOrNull('rd')
-  const description = joined(descriptionOf(line), rd === null ? null : `RD ${rd}`)
+  const description = joinTexts(descriptionOf(line), rd === null ? null : `RD ${rd}`)
   rows.add(line.row, { type: 'vrf', name, description })
 }

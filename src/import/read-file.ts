@@ -1,18 +1,18 @@
 // Detects a file's format and parses it into rows.
 import type { Choices } from './choices.js'
 import type { FileColumn } from './file-columns.js'
+import { foreignKinds, workbookKindOf } from './file-signatures.js'
 import { tableFormats, textFormats } from './formats/formats.js'
-import { isOwnTable, ownTable, readOwnTables } from './formats/own.js'
-import { foreignKinds, workbookKindOf } from './magic.js'
+import { isOwnTable, ownTable, readOwnTables } from './formats/ipam-export.js'
 import { FileRefused } from './refusal.js'
-import { type ParsedRow, Rows } from './rows.js'
+import { type ParsedRow, RowEmitter } from './rows.js'
 import { readSeparated } from './separated.js'
 import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
 import { readWorkbook } from './workbook.js'
 
 /** What was found out about a file while reading it. */
-export type Reading = {
+export type FileMetadata = {
   /** The detected format, such as `netsh` or `table`. */
   readonly kind: string
   /** null for a workbook. */
@@ -32,12 +32,12 @@ export function readFile(
   bytes: Buffer,
   choices: Choices,
   onRow: (row: ParsedRow) => void,
-): Reading {
+): FileMetadata {
   if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
   const unsupported = foreignKinds.find(({ start }) => bytes.subarray(0, 16).includes(start))
   if (unsupported !== undefined)
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
-  const rows = new Rows(choices, onRow)
+  const rows = new RowEmitter(choices, onRow)
   const workbookKind = workbookKindOf(bytes)
   if (workbookKind !== null) {
     const sheets = readWorkbook(bytes)
@@ -53,7 +53,7 @@ export function readFile(
 }
 
 /** @throws FileRefused when nothing was found */
-function readingOf(kind: string, encoding: Encoding | null, rows: Rows): Reading {
+function readingOf(kind: string, encoding: Encoding | null, rows: RowEmitter): FileMetadata {
   const { columns, notes } = rows
   if (columns.leftOut.length > 0 && rows.count > 0)
     notes.push(`Columns that are left out: ${columns.leftOut.join(', ')}.`)
@@ -62,14 +62,14 @@ function readingOf(kind: string, encoding: Encoding | null, rows: Rows): Reading
 }
 
 /** @throws FileRefused if the file yielded no rows */
-function requireRows({ count, notes }: Rows): void {
+function requireRows({ count, notes }: RowEmitter): void {
   if (count > 0) return
   const why = notes.at(-1) ?? 'There are only headers in it.'
   throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`)
 }
 
 /** @returns the name of the detected format */
-function readText(text: string, rows: Rows): string {
+function readText(text: string, rows: RowEmitter): string {
   const format = textFormats.find(({ recognizes }) => recognizes(text))
   if (format !== undefined) {
     format.read(text, rows)
@@ -83,7 +83,7 @@ function readText(text: string, rows: Rows): string {
 }
 
 /** If the encoding was guessed, quotes some non-ASCII text so that the user can check it. */
-function noteGuessedEncoding({ text, encoding, guessed }: Text, rows: Rows): void {
+function noteGuessedEncoding({ text, encoding, guessed }: Text, rows: RowEmitter): void {
   const sample = guessed
     ? /[^;,\t|"\n]{0,20}[^\p{ASCII}][^;,\t|"\n]{0,20}/u.exec(text)?.[0].trim()
     : undefined

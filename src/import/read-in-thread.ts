@@ -5,7 +5,7 @@ import { startWorker } from '../lib/index.js'
 import { type Choices, noChoices } from './choices.js'
 import { HEAP_MB_MAX, READING_MS_MAX } from './limits.js'
 import { PackedRows } from './packed-rows.js'
-import type { Reading } from './read-file.js'
+import type { FileMetadata } from './read-file.js'
 import type { ReadAnswer, ReadRequest } from './read-worker.js'
 import { FileRefused, tooLarge } from './refusal.js'
 
@@ -17,7 +17,7 @@ export async function readInThread(
   bytes: Uint8Array,
   choices: Choices = noChoices,
   msMax = READING_MS_MAX,
-): Promise<Reading & { readonly rows: PackedRows }> {
+): Promise<FileMetadata & { readonly rows: PackedRows }> {
   const request: ReadRequest = { bytes, choices }
   const worker = startWorker(ENTRY, request, { maxOldGenerationSizeMb: HEAP_MB_MAX })
   const failed = new AbortController()

@@ -2,14 +2,14 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import type { Choices } from './choices.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
-import { type Reading, readFile } from './read-file.js'
+import { type FileMetadata, readFile } from './read-file.js'
 import { type FileFault, FileRefused } from './refusal.js'
 
 /** `choices` are the user's choices for interpreting an ambiguous file. */
 export type ReadRequest = { readonly bytes: Uint8Array; readonly choices: Choices }
 /** `reading` describes the file (format, encoding, columns), and `batches` hold its rows. */
 export type ReadAnswer =
-  | { readonly reading: Reading; readonly batches: readonly RowBatch[] }
+  | { readonly reading: FileMetadata; readonly batches: readonly RowBatch[] }
   | { readonly reason: FileFault; readonly message: string }
 
 /** One reply per message from the parent. The first says that the worker is ready, which starts the time limit. */

@@ -197,7 +197,7 @@ const NOTES_MAX = 100
 const LEASES_OFF_REASON = 'a DHCP lease; leases are imported only on request'
 
 /** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
-export class Rows {
+export class RowEmitter {
   count = 0
   /** Counts the items other than single addresses. They are limited separately. */
   #otherCount = 0

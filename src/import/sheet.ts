@@ -26,7 +26,7 @@ const placeholders: ReadonlySet<string> = new Set(
 const PLACEHOLDER_CHARACTERS_MAX = 12
 
 /** Whether the text is a placeholder for "empty", such as `-` or `n/a`. */
-export function isNothing(text: string): boolean {
+export function isBlankOrPlaceholder(text: string): boolean {
   if (text.length > PLACEHOLDER_CHARACTERS_MAX) return false
   return /^[-–—_=:]*$/.test(text) || placeholders.has(normalizeWord(text))
 }
@@ -40,7 +40,7 @@ export function textOf(cell: Cell | undefined): string {
   if (typeof cell === 'string') {
     const text = cell.replace(BLANKS, ' ').trim()
     const bare = ESCAPED.test(text) ? unwrapped(text) : text
-    return isNothing(bare) ? '' : bare
+    return isBlankOrPlaceholder(bare) ? '' : bare
   }
   if (cell === null || cell === undefined) return ''
   if (typeof cell === 'number') return String(cell)

@@ -1,5 +1,5 @@
 // Expands a short address, which has only the last octets (`.2`, `2`, `10-20`), using the address of its network.
-import { type ParsedAddressCell, rangeOf, readAddress, refusal } from './address-cell.js'
+import { type ParsedAddressCell, rangeOf, readAddress, refusedCell } from './address-cell.js'
 import { contains } from './cidr-cell.js'
 import type { Cell } from './sheet.js'
 import { textOf } from './sheet.js'
@@ -18,11 +18,16 @@ export function readShortAddress(cell: Cell, network: string | null): ParsedAddr
   const [text, from, to] = SHORT.exec(textOf(cell)) ?? []
   if (from === undefined) return null
   if (network === null || network.includes(':'))
-    return refusal(`'${text}' is only the end of an address, and no IPv4 network is named for it`)
+    return refusedCell(
+      `'${text}' is only the end of an address, and no IPv4 network is named for it`,
+    )
   const [first, last] = [complete(from, network), complete(to ?? from, network)]
   if (first === 'ambiguous' || last === 'ambiguous')
-    return refusal(`'${text}' fits more than one address in ${network}; write the whole address`)
-  if (first === null || last === null) return refusal(`'${text}' is not an address in ${network}`)
+    return refusedCell(
+      `'${text}' fits more than one address in ${network}; write the whole address`,
+    )
+  if (first === null || last === null)
+    return refusedCell(`'${text}' is not an address in ${network}`)
   return rangeOf(first, last, Number(network.split('/')[1]))
 }
 

@@ -1,5 +1,5 @@
 // Finds tables that are placed side by side in a sheet, and therefore share their rows.
-import { keyMeanings, type Meaning, meaningOf, normalizeHeader } from './header-words.js'
+import { type ColumnMeaning, keyMeanings, meaningOf, normalizeHeader } from './header-words.js'
 import { type SheetRow, textOf } from './sheet.js'
 
 /** Column indexes; `end` is exclusive. */
@@ -21,7 +21,7 @@ export function spansOf({ cells }: SheetRow): readonly Span[] {
   )
   const areTables = headersByTable.every(
     (tableHeaders, n) =>
-      tableHeaders.some(header => keyMeanings.has(meaningOf(header) as Meaning)) &&
+      tableHeaders.some(header => keyMeanings.has(meaningOf(header) as ColumnMeaning)) &&
       (tableHeaders.join() === headersByTable[0]?.join() || headers[(starts[n] ?? 0) - 1] === ''),
   )
   if (!areTables) return WHOLE

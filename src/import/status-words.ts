@@ -40,7 +40,7 @@ const yesNoWords: ReadonlySet<string> = new Set(
 const DECORATED_WORD = /^[-–*<([ ]{0,5}(\p{L}[\p{L} ]{0,14}?)[-–*>)\].! ]{0,5}$/u
 
 /** Recognizes a status written in place of a host name: `free`, `(spare)`, `-- reserviert --`. */
-export function placeholderOf(text: string): 'free' | 'reserved' | null {
+export function statusFromHostname(text: string): 'free' | 'reserved' | null {
   const word = DECORATED_WORD.exec(text)?.[1]
   const status =
     word === undefined || yesNoWords.has(normalizeWord(word)) || normalizeWord(word) === 'open'
@@ -50,7 +50,7 @@ export function placeholderOf(text: string): 'free' | 'reserved' | null {
 }
 
 /** The status of a cell in the column with this header. Under a header such as "Free", yes means free and no used. */
-export function statusUnder(header: string, text: string): Status | null {
+export function statusInColumn(header: string, text: string): Status | null {
   const status = statusOf(text)
   if (!yesNoWords.has(normalizeWord(text)) || statusOf(header.replace('?', '')) !== 'free')
     return status

@@ -1,13 +1,11 @@
-// Reads generic tables, inferring from the columns what each one lists. A `Block` is one table of a sheet; its `titles`
-// are the rows above its header row (`head`). `Rows` collects the result, and carries the user's choices.
+// Reads generic tables, inferring from the columns what each one lists. A `SheetTable` is one table of a sheet; its `titles`
+// are the rows above its header row (`head`). `RowEmitter` collects the result, and carries the user's choices.
 import { readAddressLines } from './address-lines.js'
-import { type Block, blocksOf } from './blocks.js'
 import type { CellCorrection } from './choices.js'
 import type { Column } from './column-uses.js'
 import { inferDayOrder } from './date-cell.js'
 import { shownCells } from './file-columns.js'
-import type { Meaning } from './header-words.js'
-import { Columns, Line } from './line.js'
+import type { ColumnMeaning } from './header-words.js'
 import {
   readAsnLine,
   readNetworkLine,
@@ -15,9 +13,11 @@ import {
   readVlanLine,
   readVrfLine,
 } from './other-lines.js'
-import type { Rows } from './rows.js'
+import type { RowEmitter } from './rows.js'
 import type { Sheet, SheetRow } from './sheet.js'
+import { type SheetTable, splitIntoTables } from './sheet-tables.js'
 import { firstAtOrAfter } from './sorted.js'
+import { Columns, TableRow } from './table-row.js'
 import { networkInSheetName, readTitles } from './titles.js'
 
 type TableKind = {
@@ -32,7 +32,7 @@ const tableKind = (is: TableKind['is'], keeps: string): TableKind => ({
   keeps: new Set(keeps.split(' ')),
 })
 /** The first entry whose column occurs in a table determines its kind. The column `first` is the start of a range. */
-const tableKinds: readonly (readonly [Meaning, TableKind])[] = [
+const tableKinds: readonly (readonly [ColumnMeaning, TableKind])[] = [
   [
     'first',
     tableKind(
@@ -64,10 +64,10 @@ const lineReaders = {
   asn: readAsnLine,
 }
 
-export function readTables(sheets: readonly Sheet[], rows: Rows): void {
+export function readTables(sheets: readonly Sheet[], rows: RowEmitter): void {
   for (const sheet of sheets) {
     rows.sheet = sheets.length > 1 ? sheet.name : null
-    const blocks = blocksOf(sheet, rows.choices.columns)
+    const blocks = splitIntoTables(sheet, rows.choices.columns)
     const corrections = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
     const importedBlocks = blocks.filter(block => readBlock(block, sheet.name, corrections, rows))
     if (importedBlocks.length === 0 && blocks.length > 0)
@@ -79,10 +79,10 @@ export function readTables(sheets: readonly Sheet[], rows: Rows): void {
 
 /** @returns false if the table lists nothing importable */
 function readBlock(
-  block: Block,
+  block: SheetTable,
   sheetName: string | null,
   corrections: readonly CellCorrection[],
-  rows: Rows,
+  rows: RowEmitter,
 ): boolean {
   const { titles, head } = block
   const kind = tableKinds.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
@@ -110,7 +110,7 @@ function readBlock(
   } else {
     const views = kind.is === 'network' ? networkViews(block.columns) : [new Columns(block.columns)]
     for (const line of lines)
-      for (const columns of views) lineReaders[kind.is](new Line(columns, line), rows)
+      for (const columns of views) lineReaders[kind.is](new TableRow(columns, line), rows)
   }
   return true
 }
@@ -130,7 +130,10 @@ function networkViews(columns: readonly Column[]): Columns[] {
 }
 
 /** Applies the user's cell corrections. */
-function corrected({ columns, rows }: Block, corrections: readonly CellCorrection[]): SheetRow[] {
+function corrected(
+  { columns, rows }: SheetTable,
+  corrections: readonly CellCorrection[],
+): SheetRow[] {
   const byRow = new Map<number, CellCorrection[]>()
   for (const one of corrections) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
   return rows.map(line => {

@@ -3,10 +3,10 @@ import { readAddress } from './address-cell.js'
 import { cidrOf } from './cidr-cell.js'
 import { isAddress } from './column-uses.js'
 import { meaningOf } from './header-words.js'
-import type { Columns } from './line.js'
-import type { Rows } from './rows.js'
+import type { RowEmitter } from './rows.js'
 import { type SheetRow, textOf } from './sheet.js'
 import { isShortAddress } from './short-address.js'
+import type { Columns } from './table-row.js'
 import { readVlan } from './vlan-cell.js'
 
 const OCTETS = '\\d{1,3}(?:\\.\\d{1,3}){3}'
@@ -29,7 +29,7 @@ const TITLE_CHARACTERS_MAX = 1000
 type Title = { readonly row: number; readonly text: string }
 
 /** Adds the network named in the titles, if any. @returns its CIDR */
-export function readTitles(titles: readonly SheetRow[], rows: Rows): string | null {
+export function readTitles(titles: readonly SheetRow[], rows: RowEmitter): string | null {
   const texts = titles.map(({ row, cells }) => ({ row, text: tidy(cells.map(textOf).join(' ')) }))
   const at = texts.findIndex(({ text }) => networkIn(text) !== null)
   const networkTitle = texts[at]

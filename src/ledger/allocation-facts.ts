@@ -19,7 +19,7 @@ export const allocationFacts = changes({
 export type AllocationFacts = ValueOf<typeof allocationFacts>
 
 /** The command version that introduced each attribute. */
-export const factsSince: { readonly [Fact in keyof Required<AllocationFacts>]: number } = {
+export const factCommandVersions: { readonly [Fact in keyof Required<AllocationFacts>]: number } = {
   mac: 5,
   deviceType: 5,
   location: 5,
@@ -29,7 +29,7 @@ export const factsSince: { readonly [Fact in keyof Required<AllocationFacts>]: n
 }
 
 /** Single-line text attributes, with their API names and maximum lengths in code points. */
-export const factLines: {
+export const singleLineFacts: {
   readonly [Fact in Exclude<keyof AllocationFacts, 'mac' | 'customFields' | 'host'>]: {
     readonly name: string
     readonly charactersMax: number
@@ -39,5 +39,5 @@ export const factLines: {
   location: { name: 'location', charactersMax: 200 },
   owner: { name: 'assigned_to', charactersMax: 100 },
 }
-export type FactLine = keyof typeof factLines
-export const factLineNames = Object.keys(factLines) as readonly FactLine[]
+export type FactLine = keyof typeof singleLineFacts
+export const singleLineFactNames = Object.keys(singleLineFacts) as readonly FactLine[]

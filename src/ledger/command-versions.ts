@@ -2,7 +2,7 @@
 // A node can apply a command only if its release supports that version.
 import { parseAddress } from './address/address-text.js'
 import { isLinkLocal } from './address/link-local.js'
-import { type AllocationFacts, factsSince } from './allocation-facts.js'
+import { type AllocationFacts, factCommandVersions } from './allocation-facts.js'
 import {
   type Command,
   type DescribedCommand,
@@ -13,7 +13,7 @@ import {
 import { detailChanges } from './details.js'
 import type { CustomFieldChanges } from './entities.js'
 import type { Principal } from './identity/entities.js'
-import { carriesSealed } from './sealed.js'
+import { hasSealedSecret } from './sealed.js'
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
 export const COMMAND_VERSION = 8
@@ -112,7 +112,7 @@ function contentVersionOf(command: Command | TransactionStep): number {
     case 'webhook.create':
     case 'settings.update':
       // "Sealed" means encrypted with the cluster secret.
-      return carriesSealed(command) ? 5 : 1
+      return hasSealedSecret(command) ? 5 : 1
     default:
       return 1
   }
@@ -130,11 +130,14 @@ function hasLinkLocalGateway({ gateway }: { readonly gateway?: string | null }):
   return address !== null && isLinkLocal(address)
 }
 
-const factNames = Object.keys(factsSince) as (keyof AllocationFacts)[]
+const factNames = Object.keys(factCommandVersions) as (keyof AllocationFacts)[]
 
 function factsVersionOf(facts: AllocationFacts): number {
   if (removesField(facts)) return 7
-  return Math.max(1, ...factNames.map(fact => (facts[fact] === undefined ? 1 : factsSince[fact])))
+  return Math.max(
+    1,
+    ...factNames.map(fact => (facts[fact] === undefined ? 1 : factCommandVersions[fact])),
+  )
 }
 
 /** Whether the change removes a custom field, by setting it to null. */

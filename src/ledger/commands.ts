@@ -152,14 +152,14 @@ export type PruneCommand = {
   readonly idempotencyMax: number | null
   readonly rowsMax: number
   /** Which ended claims to delete too. If absent, they are all kept, as before version 7. */
-  readonly past?: PastRange
+  readonly past?: PruneScanRange
 }
 
 /**
  * Selects released, expired and cancelled items last changed before `beforeRevision`, where retained history starts.
  * The scan of allocations starts at (`fromRevision`, `fromId`).
  */
-export type PastRange = {
+export type PruneScanRange = {
   readonly fromRevision: number
   readonly fromId: number
   readonly beforeRevision: number

@@ -1,28 +1,28 @@
 // Deleted pools whose remaining allocations the `sweep` command has yet to release. There are few, and usually none.
-import type { Deletion } from './entities.js'
+import type { PendingPoolDeletion } from './entities.js'
 
 export class DeletionTable {
-  private readonly networks = new Map<number, Deletion>()
-  private readonly numberPools = new Map<number, Deletion>()
+  private readonly networks = new Map<number, PendingPoolDeletion>()
+  private readonly numberPools = new Map<number, PendingPoolDeletion>()
 
   get size(): number {
     return this.networks.size + this.numberPools.size
   }
 
-  ofNetwork(id: number): Deletion | null {
+  ofNetwork(id: number): PendingPoolDeletion | null {
     return this.networks.get(id) ?? null
   }
 
-  ofNumberPool(id: number): Deletion | null {
+  ofNumberPool(id: number): PendingPoolDeletion | null {
     return this.numberPools.get(id) ?? null
   }
 
-  add(deletion: Deletion): void {
+  add(deletion: PendingPoolDeletion): void {
     if (deletion.kind === 'network') this.networks.set(deletion.networkId, deletion)
     else this.numberPools.set(deletion.pool.id, deletion)
   }
 
-  delete(deletion: Deletion): void {
+  delete(deletion: PendingPoolDeletion): void {
     if (deletion.kind === 'network') this.networks.delete(deletion.networkId)
     else this.numberPools.delete(deletion.pool.id)
   }

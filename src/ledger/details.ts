@@ -32,7 +32,7 @@ export const detailChanges = {
   customFields: customFieldChanges,
 }
 /** The `details` field of a create command. Since command version 8. */
-export const detailsOfCreate = changes(detailChanges)
-export type DetailChanges = ValueOf<typeof detailsOfCreate>
+export const createDetailsField = changes(detailChanges)
+export type DetailChanges = ValueOf<typeof createDetailsField>
 
 export const NO_DETAILS: Details = { title: null, tags: [], customFields: {} as CustomFields }

@@ -2,7 +2,7 @@
 // text only in input, output and history. Times are milliseconds since 1970.
 // A "claim" is an allocation of addresses or of a number. A "facet" is an optional group of a network's attributes.
 // In a `record`, `count` is a non-negative integer, `historyAs` gives a field's name in history, and `addedLater` gives
-// its default for data from older releases. `part` stores a nested record as its own array; `spread` stores it inline.
+// its default for data from older releases. `part` stores a nested record as its own array; `inlinedRecord` stores it inline.
 
 import { formatAddress } from './address/address-text.js'
 import { formatCidr } from './address/cidr-text.js'
@@ -32,7 +32,7 @@ import {
   routeFormats,
   strategies,
 } from './records/names.js'
-import { part, type RecordOf, record, spread } from './records/record.js'
+import { inlinedRecord, part, type RecordOf, record } from './records/record.js'
 import { HostFacts, RegionFacet } from './regions/entities.js'
 
 export type Family = NameOf<typeof families>
@@ -109,7 +109,7 @@ export const Network = record({
   updatedMs: time,
   revision: count,
   /** null if the network is not a pool. */
-  pool: addedLater(maybe(spread(PoolFacet)), () => null),
+  pool: addedLater(maybe(inlinedRecord(PoolFacet)), () => null),
   /** null if no subnet attributes were set. */
   subnet: addedLater(maybe(part(SubnetFacet)), () => null),
   /** null if the network is not a region. */
@@ -220,7 +220,7 @@ export const NumberClaim = record({
 export type NumberClaim = RecordOf<typeof NumberClaim>
 
 /** A deleted pool that had more claims than one command may release. The `sweep` command releases the rest. */
-export type Deletion = {
+export type PendingPoolDeletion = {
   /** Entry time and log index of the deletion: its claims count as released then. */
   readonly timeMs: number
   readonly revision: number

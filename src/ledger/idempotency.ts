@@ -7,7 +7,11 @@ import type { LedgerRows } from './ports.js'
  * The outcome for a known key, or null for a new one.
  * Refusals are replayed too, so the response never depends on when the client retries.
  */
-export function replayKey(rows: LedgerRows, key: IdempotencyKey, revision: number): Outcome | null {
+export function replayIdempotentOutcome(
+  rows: LedgerRows,
+  key: IdempotencyKey,
+  revision: number,
+): Outcome | null {
   // `scopeHash` covers the user, method, path and key; `requestHash` covers the body and If-Match.
   const record = rows.idempotencyRecord(key.scopeHash)
   if (record === null) return null
@@ -17,7 +21,7 @@ export function replayKey(rows: LedgerRows, key: IdempotencyKey, revision: numbe
 }
 
 /** Stores the outcome of the first request with this key. */
-export function keepKey(
+export function storeIdempotentOutcome(
   rows: LedgerRows,
   key: IdempotencyKey,
   timeMs: number,

@@ -3,14 +3,14 @@
 export * from './address/address-bytes.js'
 export * from './address/address-text.js'
 export * from './address/cidr-text.js'
-export { explainAddress } from './address/explain-address.js'
+export { explainInvalidAddress } from './address/explain-address.js'
 export * from './address/family.js'
 export { isLinkLocal, isLinkLocalGateway } from './address/link-local.js'
 export * from './address/mac-text.js'
 export * from './address/range.js'
 export { gatewayOf } from './address-space/network-node.js'
 export type { RegionFigures, RegionTotals } from './address-space/region-figures.js'
-export type { Nesting, Surroundings } from './address-space/tree-queries.js'
+export type { Nesting, RelatedNetworks } from './address-space/tree-queries.js'
 export * from './alerts/commands.js'
 export * from './alerts/entities.js'
 export * from './alerts/rows.js'
@@ -59,7 +59,7 @@ export * from './personal/entities.js'
 export { type JsonObject, mergeJson } from './personal/json.js'
 export * from './personal/outcomes.js'
 export * from './personal/rows.js'
-export * from './personal/watch.js'
+export * from './personal/rule-matching.js'
 export * from './pool-commands.js'
 export * from './ports.js'
 export * from './records/command.js'
@@ -72,7 +72,7 @@ export * from './regions/commands.js'
 export { defaultCountries } from './regions/default-countries.js'
 export * from './regions/entities.js'
 export * from './regions/outcomes.js'
-export { HOSTS_OF_REGION } from './regions/region-cidr.js'
+export { HOSTS_PER_REGION } from './regions/region-cidr.js'
 export * from './regions/region-view.js'
 export * from './regions/rows.js'
 export * from './reservations/commands.js'
@@ -83,15 +83,15 @@ export * from './reservations/rows.js'
 export {
   type AlertCondition,
   conditionsOfClaim,
-  ENDS_SOON_MS,
+  EXPIRY_WARNING_MS,
   isAlertCurrent,
-  isLink,
+  isPointToPoint,
   utilizationConditions,
 } from './rules/alert-conditions.js'
 export { HOLD_HOURS_MAX } from './rules/checks.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './rules/cluster.js'
-export type { PastSearch } from './rules/past.js'
 export { refusePrincipal } from './rules/principal.js'
+export type { PrunableClaimSearch } from './rules/prune-ended.js'
 export { VRFS_MAX } from './rules/vrfs.js'
 export { isSealed, SEALED_PREFIX } from './sealed.js'
 export * from './webhooks/commands.js'

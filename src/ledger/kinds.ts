@@ -22,7 +22,7 @@ import { DeliveryAttempt, Webhook } from './webhooks/entities.js'
  * The entity kinds that need only generic storage, keyed by table name: `rows.tags.save(tag)`. A row's primary key is
  * its first field.
  */
-export const plainKinds = {
+export const genericEntityKinds = {
   vrfs: Vrf,
   networks: Network,
   numberPools: NumberPool,
@@ -41,7 +41,7 @@ export const plainKinds = {
 
 /** The plain kinds, plus those whose storage interface has extra queries. */
 export const kinds = {
-  ...plainKinds,
+  ...genericEntityKinds,
   shares: Share,
   savedFilters: SavedFilter,
   notifications: Notification,
@@ -64,8 +64,8 @@ type RowsOf<D extends RecordDescription<unknown, unknown>> = RecordRows<
   KeyOf<RecordOf<D>>
 >
 
-export type PlainRows = {
-  readonly [Name in keyof typeof plainKinds]: RowsOf<(typeof plainKinds)[Name]>
+export type GenericEntityRows = {
+  readonly [Name in keyof typeof genericEntityKinds]: RowsOf<(typeof genericEntityKinds)[Name]>
 }
 
 /** The command results that consist of one entity, by result type: [stored code, property name, record description]. */

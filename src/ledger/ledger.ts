@@ -6,7 +6,7 @@ import { addressBits } from './address/family.js'
 import type { AddressRange, Cidr } from './address/range.js'
 import { AddressSpace } from './address-space/address-space.js'
 import { loadAddressSpace } from './address-space/load-address-space.js'
-import { type Figures, figuresOf } from './address-space/network-figures.js'
+import { type AddressCounts, figuresOf } from './address-space/network-figures.js'
 import { freeAddresses, ownAddresses } from './address-space/own-addresses.js'
 import { statisticsOf } from './address-space/statistics.js'
 import {
@@ -14,16 +14,16 @@ import {
   nestingOf,
   networksInTreeOrder,
   nodeAtAddress,
-  type Surroundings,
-  surroundingsOf,
+  type RelatedNetworks,
+  relatedNetworksOf,
 } from './address-space/tree-queries.js'
-import { poolFigures, usableIntervals } from './address-space/usable-space.js'
+import { freeHostRanges, poolFigures } from './address-space/usable-space.js'
 import { utilizationOf } from './address-space/utilization.js'
 import { VrfTable } from './address-space/vrf-table.js'
 import { Catalogue, type CatalogueView } from './catalogue/catalogue.js'
-import { countingTags } from './catalogue/load-tag-uses.js'
+import { withTagCounting } from './catalogue/load-tag-uses.js'
 import { TagUses, type TagUsesView } from './catalogue/tag-uses.js'
-import type { PastRange, Request } from './commands.js'
+import type { PruneScanRange, Request } from './commands.js'
 import { DeletionTable } from './deletion-table.js'
 import type {
   Network,
@@ -34,7 +34,7 @@ import type {
   PoolFigures,
   Vrf,
 } from './entities.js'
-import { keepKey, replayKey } from './idempotency.js'
+import { replayIdempotentOutcome, storeIdempotentOutcome } from './idempotency.js'
 import { Identities, type IdentityView } from './identity/identities.js'
 import { loadNumberSpaces } from './number-space/load-number-spaces.js'
 import { NumberSpaces } from './number-space/number-spaces.js'
@@ -44,14 +44,14 @@ import { CountryTable } from './regions/country-table.js'
 import { RegionView } from './regions/region-view.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
 import { decide } from './rules/decide.js'
-import { type PastSearch, searchPast } from './rules/past.js'
 import { findFreeBlock } from './rules/placement.js'
 import { refusePrincipal } from './rules/principal.js'
+import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
 import { Sessions } from './sessions.js'
 import { UndoList } from './undo-list.js'
 
 /** The log index and timestamp of a request's entry. */
-export type Placement = { readonly revision: number; readonly timeMs: number }
+export type LogEntryStamp = { readonly revision: number; readonly timeMs: number }
 
 /** From this version, an SMTP password requires TLS. */
 const MAIL_TLS_VERSION = 7
@@ -92,7 +92,7 @@ export class Ledger {
     this.state.countries.load(image.countries)
     for (const deletion of image.deletions) this.state.deletions.add(deletion)
     // The same data, wrapped so that tag uses are counted as it is loaded.
-    const tagCountingImage = countingTags(this.state.tagUses, image)
+    const tagCountingImage = withTagCounting(this.state.tagUses, image)
     yield* loadAddressSpace(this.state.space, tagCountingImage)
     yield* loadNumberSpaces(this.state.numbers, tagCountingImage)
   }
@@ -101,7 +101,7 @@ export class Ledger {
    * Applies one request.
    * Client input never makes it throw; a throw means a bug or an unknown command, and stops the node.
    */
-  execute(request: Request, { revision, timeMs }: Placement): Outcome {
+  execute(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
     // Cluster time is the entry's timestamp plus the clock corrections so far (`addedMs`).
     const placement = { revision, timeMs: timeMs + (this.state.cluster?.time?.addedMs ?? 0) }
     const admission = this.sessions.admit(request)
@@ -187,15 +187,15 @@ export class Ledger {
   }
 
   /** The networks that equal or contain the CIDR, and up to `insideMax` that lie directly inside it. */
-  surroundings(vrfId: number, cidr: Cidr, insideMax: number): Surroundings {
-    return surroundingsOf(this.state.space, vrfId, cidr, insideMax)
+  surroundings(vrfId: number, cidr: Cidr, insideMax: number): RelatedNetworks {
+    return relatedNetworksOf(this.state.space, vrfId, cidr, insideMax)
   }
 
   /** Counts the live allocations directly in the network: single addresses, or runs of consecutive addresses. */
   claimCount(networkId: number, kind: 'address' | 'run'): number {
     const node = this.state.space.node(networkId)
-    if (node === null || kind === 'run') return node?.liveRuns ?? 0
-    return node.liveClaims - node.liveBlocks - node.liveRuns
+    if (node === null || kind === 'run') return node?.liveRangeCount ?? 0
+    return node.liveClaims - node.liveBlocks - node.liveRangeCount
   }
 
   /** How many ancestors and descendants the network has. */
@@ -205,7 +205,7 @@ export class Ledger {
   }
 
   /** The network's address counts, from memory alone. O(log n). null when there is no such network. */
-  figures(networkId: number): Figures | null {
+  figures(networkId: number): AddressCounts | null {
     const node = this.state.space.node(networkId)
     return node === null ? null : figuresOf(node)
   }
@@ -243,7 +243,7 @@ export class Ledger {
     limit: number,
   ): { readonly first: bigint; readonly last: bigint }[] {
     const node = this.state.space.node(networkId)
-    return node === null ? [] : usableIntervals(node, from, limit)
+    return node === null ? [] : freeHostRanges(node, from, limit)
   }
 
   /** The network that has the pool of this name. */
@@ -319,7 +319,7 @@ export class Ledger {
   }
 
   /** Scans up to `limit` ended allocations for one that the `prune` command may delete. */
-  searchPast(range: PastRange, limit: number): PastSearch {
+  searchPast(range: PruneScanRange, limit: number): PrunableClaimSearch {
     return searchPast({ rows: this.rows, space: this.state.space }, range, limit)
   }
 
@@ -340,7 +340,10 @@ export class Ledger {
    * Refuses the request if its signed-in user or token (the `principal`) is no longer authorized. Runs before a stored
    * outcome is replayed, since the caller may no longer be allowed to see it.
    */
-  private checkPrincipal({ principal }: Request, { revision, timeMs }: Placement): Outcome | null {
+  private checkPrincipal(
+    { principal }: Request,
+    { revision, timeMs }: LogEntryStamp,
+  ): Outcome | null {
     if (principal === null) return null
     const refusal = refusePrincipal(this.state.identities, principal, timeMs)
     return refusal && { revision, originalRevision: revision, ok: false, refusal }
@@ -348,10 +351,10 @@ export class Ledger {
 
   /** The stored outcome for the request's Idempotency-Key; null if it has no key or the key is new. */
   private replay({ idempotency }: Request, revision: number): Outcome | null {
-    return idempotency === null ? null : replayKey(this.rows, idempotency, revision)
+    return idempotency === null ? null : replayIdempotentOutcome(this.rows, idempotency, revision)
   }
 
-  private decide(request: Request, { revision, timeMs }: Placement): Outcome {
+  private decide(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
     const version = Math.max(request.version, this.version())
     const context = new CommandContext(
       this.rows,
@@ -366,7 +369,8 @@ export class Ledger {
     const outcome: Outcome = decision.ok
       ? { revision, originalRevision: revision, ok: true, result: decision.result }
       : { revision, originalRevision: revision, ok: false, refusal: decision.refusal }
-    if (request.idempotency !== null) keepKey(this.rows, request.idempotency, timeMs, outcome)
+    if (request.idempotency !== null)
+      storeIdempotentOutcome(this.rows, request.idempotency, timeMs, outcome)
     return outcome
   }
 }

@@ -1,7 +1,7 @@
 // Commands for VRFs and networks.
 // `command(code, firstVersion, fields)` declares one. A network's "subnet facet" is its optional LAN attributes.
 // A `maybe` field may be null; an `optional` one may be absent. A `count` is a non-negative integer.
-import { detailChanges, detailsOfCreate } from './details.js'
+import { createDetailsField, detailChanges } from './details.js'
 import { command } from './records/command.js'
 import {
   count,
@@ -14,7 +14,7 @@ import {
   text,
   texts,
 } from './records/field.js'
-import { changes, type RecordOf, record, spread } from './records/record.js'
+import { changes, inlinedRecord, type RecordOf, record } from './records/record.js'
 
 const target = { id: number, ifRevision: maybe(number) }
 
@@ -36,7 +36,7 @@ export const networkCommands = {
   'vrf.create': command(1, 1, {
     name: text,
     description: maybe(text),
-    details: optional(detailsOfCreate),
+    details: optional(createDetailsField),
   }),
   'vrf.update': command(2, 1, {
     ...target,
@@ -65,7 +65,7 @@ export const networkCommands = {
     cidr: text,
     description: maybe(text),
     tags: texts,
-    subnet: spread(SubnetFacts),
+    subnet: inlinedRecord(SubnetFacts),
   }),
   /** Works on any network, adding the subnet facet if one of its fields is set. Omitted fields are unchanged. */
   'subnet.update': command(71, 5, {

@@ -1,6 +1,6 @@
 // Commands for address pools and number pools.
 // `command(code, firstVersion, fields)` declares one. A `maybe` field may be null; an `optional` one may be absent.
-import { detailChanges, detailsOfCreate } from './details.js'
+import { createDetailsField, detailChanges } from './details.js'
 import { command } from './records/command.js'
 import { maybe, number, oneOf, optional, text } from './records/field.js'
 import { numberKinds, routeFormats, strategies } from './records/names.js'
@@ -40,7 +40,7 @@ export const poolCommands = {
     administrator: maybe(text),
     rangeStart: number,
     rangeEnd: number,
-    details: optional(detailsOfCreate),
+    details: optional(createDetailsField),
   }),
   'number-pool.update': command(28, 3, {
     ...target,
@@ -56,7 +56,7 @@ export const poolCommands = {
     owner: maybe(text),
     /** Since command version 7. */
     name: optional(text),
-    details: optional(detailsOfCreate),
+    details: optional(createDetailsField),
   }),
   /** The number must be allocated. */
   'number.update': command(200, 8, {

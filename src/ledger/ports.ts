@@ -2,26 +2,26 @@
 // SQLite, and by a plain in-memory version in test/support that passes the same contract suite.
 // A "claim" is an allocation of addresses or of a number. It is "held" from its release until its hold period ends.
 import type { AlertRows } from './alerts/rows.js'
-import type { CatalogueImage } from './catalogue/entities.js'
+import type { StoredCatalogue } from './catalogue/entities.js'
 import type { CatalogueRows } from './catalogue/rows.js'
 import type { ClusterTime } from './clock/entities.js'
 import type { ExpiryRows } from './clock/rows.js'
-import type { PastRange } from './commands.js'
+import type { PruneScanRange } from './commands.js'
 import type { Details } from './details.js'
 import type {
   Allocation,
   Change,
-  Deletion,
   Member,
   Network,
   NumberClaim,
   NumberPool,
+  PendingPoolDeletion,
   Vrf,
 } from './entities.js'
-import type { IdentityImage } from './identity/entities.js'
+import type { StoredIdentities } from './identity/entities.js'
 import type { ImportRows } from './imports/rows.js'
 import type { JobRows } from './jobs/rows.js'
-import type { PlainRows, Sequence } from './kinds.js'
+import type { GenericEntityRows, Sequence } from './kinds.js'
 import type { Outcome } from './outcomes.js'
 import type { PersonalRows } from './personal/rows.js'
 import type { Country } from './regions/entities.js'
@@ -73,7 +73,7 @@ export type IdempotencyRecord = {
 }
 
 /** One batch to prune, oldest first: up to `limit` rows that are older than `beforeMs` or among the `excess` oldest. */
-export type PruneSlice = {
+export type PruneBatch = {
   readonly beforeMs: number
   readonly excess: number
   readonly limit: number
@@ -87,10 +87,10 @@ export type EndedClaim = {
   readonly last: bigint
 }
 
-export type PastAllocation = EndedClaim & { readonly networkId: number }
+export type EndedAllocation = EndedClaim & { readonly networkId: number }
 
-/** `PlainRows` has one table for each kind of entity that needs no queries of its own (kinds.ts). */
-export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, AlertRows {
+/** `GenericEntityRows` has one table for each kind of entity that needs no queries of its own (kinds.ts). */
+export interface LedgerRows extends GenericEntityRows, CatalogueRows, ReservationRows, AlertRows {
   readonly regions: RegionRows
   readonly personal: PersonalRows
   readonly webhooks: WebhookRows
@@ -125,11 +125,11 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
   /** Live claims of a pool, even a deleted one, in id order, at most `limit`. */
   numberClaims(poolId: number, limit: number): NumberClaim[]
 
-  saveDeletion(deletion: Deletion): void
+  saveDeletion(deletion: PendingPoolDeletion): void
   /** Removes a finished deletion. */
-  endDeletion(deletion: Deletion): void
+  endDeletion(deletion: PendingPoolDeletion): void
   /** Up to `limit` unfinished deletions in (revision, kind, id) order. */
-  deletions(limit: number): Deletion[]
+  deletions(limit: number): PendingPoolDeletion[]
 
   addChange(change: Change): void
   /** The retained changes of one log entry, in order. */
@@ -150,14 +150,14 @@ export interface LedgerRows extends PlainRows, CatalogueRows, ReservationRows, A
    * Deletes the oldest changes, keeping the last deleted hash so that the hash chain can still be verified. Returns the
    * count.
    */
-  pruneChanges(slice: PruneSlice): number
+  pruneChanges(slice: PruneBatch): number
   /** Deletes idempotency records in (timeMs, scopeHash) order; returns how many. */
-  pruneIdempotency(slice: PruneSlice): number
+  pruneIdempotency(slice: PruneBatch): number
   /** Caps the timestamps of idempotency records at `latestMs`. */
   capIdempotencyTimes(latestMs: number): void
 
   /** Up to `limit` ended allocations in (revision, id) order. */
-  pastAllocations(range: PastRange, limit: number): PastAllocation[]
+  pastAllocations(range: PruneScanRange, limit: number): EndedAllocation[]
   /** Deletes the row of an ended allocation. */
   forgetAllocation(id: number): void
   /** Deletes ended number claims and reservations, lowest revision first. Returns the count. */
@@ -175,12 +175,12 @@ export interface LedgerImage {
   readonly vrfs: readonly Vrf[]
   readonly networks: readonly Network[]
   readonly sessions: readonly SessionState[]
-  readonly identity: IdentityImage
-  readonly catalogue: CatalogueImage
+  readonly identity: StoredIdentities
+  readonly catalogue: StoredCatalogue
   /** In id order. */
   readonly numberPools: readonly NumberPool[]
   /** Pools that were deleted and whose claims are still being ended. */
-  readonly deletions: readonly Deletion[]
+  readonly deletions: readonly PendingPoolDeletion[]
   /** Live claims, those of deleted pools too, in (poolId, value) order. */
   numberClaims(): Iterable<
     Pick<NumberClaim, 'id' | 'poolId' | 'value'> & {

@@ -31,7 +31,7 @@ export const sealingCommands = {
   }),
 }
 
-export function carriesSealed(command: Command): boolean {
+export function hasSealedSecret(command: Command): boolean {
   switch (command.type) {
     case 'signing-key.rotate':
     case 'webhook.create':

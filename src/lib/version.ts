@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 /** The directory that contains package.json. */
 export const programRoot: string | null = findPackageRoot(dirname(fileURLToPath(import.meta.url)))
 
-export const programVersion: string =
+export const softwareVersion: string =
   programRoot === null
     ? 'unknown'
     : (JSON.parse(readFileSync(join(programRoot, 'package.json'), 'utf8')) as { version: string })

@@ -3,9 +3,9 @@
 import { join } from 'node:path'
 import {
   DataDirectoryError,
+  type DirectoryIdentity,
   DirectoryLock,
   type Entry,
-  type Identity,
   inspectLog,
   type LogReport,
   RefusalToVote,
@@ -44,7 +44,7 @@ export async function checkDirectory(directory: string): Promise<DirectoryReport
 
 async function tryReadIdentity(
   directory: string,
-): Promise<{ readonly identity: Identity | null; readonly fault: string | null }> {
+): Promise<{ readonly identity: DirectoryIdentity | null; readonly fault: string | null }> {
   try {
     return { identity: await readIdentity(directory), fault: null }
   } catch (error) {
@@ -53,7 +53,11 @@ async function tryReadIdentity(
   }
 }
 
-function findingsOf(identity: Identity | null, log: LogReport, state: CheckReport): string[] {
+function findingsOf(
+  identity: DirectoryIdentity | null,
+  log: LogReport,
+  state: CheckReport,
+): string[] {
   if (identity?.diverged !== undefined && identity.diverged.why === undefined) {
     const { index } = identity.diverged
     return [`The state was found to differ from that of the majority at entry ${index}.`]
@@ -63,7 +67,11 @@ function findingsOf(identity: Identity | null, log: LogReport, state: CheckRepor
 }
 
 /** Finds parts that are each valid but inconsistent, such as a truncated log or files from different directories. */
-function inconsistencies(identity: Identity | null, log: LogReport, state: CheckReport): string[] {
+function inconsistencies(
+  identity: DirectoryIdentity | null,
+  log: LogReport,
+  state: CheckReport,
+): string[] {
   if (identity === null || log.state !== 'sound') return []
   if (log.dataUuid !== identity.dataUuid) {
     return [`The log belongs to data directory ${log.dataUuid}, and this is ${identity.dataUuid}.`]

@@ -1,7 +1,7 @@
-// Factories for mail and webhook transports, shared by the leader's jobs and by test deliveries. `Opened` holds what
+// Factories for mail and webhook transports, shared by the leader's jobs and by test deliveries. `NodeResources` holds what
 // a started node has open: its configuration, state, log and keys.
 import { randomUUID } from 'node:crypto'
-import { SMTP_PASSWORD, WEBHOOK_SECRET } from '../auth/index.js'
+import { SMTP_PASSWORD_PURPOSE, WEBHOOK_SECRET_PURPOSE } from '../auth/index.js'
 import {
   type Mailer,
   type MailServer,
@@ -12,12 +12,16 @@ import {
 } from '../effects/index.js'
 import { systemClock } from '../raft/index.js'
 import { passwordNeedsTls } from './mail-password.js'
-import type { Opened } from './opened.js'
+import type { NodeResources } from './node-resources.js'
 
 const PLAINTEXT_PASSWORD_WARNING =
   'the mail server offers no TLS: its password was sent unencrypted; set alerts.smtp_tls: required to prevent this'
 
-export function mailerFactory({ config, state, log }: Opened): (server: MailServer) => Mailer {
+export function mailerFactory({
+  config,
+  state,
+  log,
+}: NodeResources): (server: MailServer) => Mailer {
   return server =>
     openMailer(server, {
       needsTls: passwordNeedsTls(config, state.store),
@@ -28,19 +32,19 @@ export function mailerFactory({ config, state, log }: Opened): (server: MailServ
 
 export function webhookTransportFactory({
   config,
-}: Opened): () => ReturnType<typeof openWebhookTransport> {
+}: NodeResources): () => ReturnType<typeof openWebhookTransport> {
   const { deny, allow, timeoutMs } = config.webhooks
   const policy = new TargetPolicy({ deny, allow })
   return () => openWebhookTransport({ timeoutMs, policy })
 }
 
 /** @param timeMs the cluster's time */
-export function createTestDeliveries(opened: Opened, timeMs: () => number): TestDeliveries {
+export function createTestDeliveries(opened: NodeResources, timeMs: () => number): TestDeliveries {
   const { state, identity } = opened
   return new TestDeliveries({
     // `sealer.open` decrypts a stored value; the second argument says which kind of secret it is.
-    openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET),
-    openPassword: sealed => identity.sealer.open(sealed, SMTP_PASSWORD),
+    openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET_PURPOSE),
+    openPassword: sealed => identity.sealer.open(sealed, SMTP_PASSWORD_PURPOSE),
     openTransport: webhookTransportFactory(opened),
     openMailer: mailerFactory(opened),
     settings: () => state.store.reads.catalogue().settings(),

@@ -11,7 +11,7 @@ export type HandOverDependencies = {
  * trip instead of an election. Resolves once another leader is known or all candidates were tried.
  * @param options.electionMs how long to wait for each candidate
  */
-export async function handOver(
+export async function handOverLeadership(
   options: { readonly electionMs: number },
   { raft, clock }: HandOverDependencies,
 ): Promise<void> {

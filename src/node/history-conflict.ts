@@ -12,7 +12,7 @@ import type { Store } from '../store/index.js'
 /** Nodes understand history reports, the peer messages that detect a rolled-back disk, from this command version on. */
 const HISTORY_REPORTS_VERSION = 7
 
-export type HistoryConflicts = {
+export type HistoryConflictHandler = {
   /** Passed to the Raft driver. */
   readonly history: {
     /** Whether that peer's version understands history reports. */
@@ -23,7 +23,7 @@ export type HistoryConflicts = {
   reason(): string | null
 }
 
-export type HistoryConflictsDependencies = {
+export type HistoryConflictHandlerDependencies = {
   readonly peerVersions: () => ReadonlyMap<number, { readonly commandVersion: number }>
   readonly store: Pick<Store, 'applied' | 'reads'>
   readonly directory: Pick<DataDirectory, 'identity' | 'recordDiverged'>
@@ -33,7 +33,9 @@ export type HistoryConflictsDependencies = {
   readonly fail: (error: Error) => void
 }
 
-export function historyConflicts(dependencies: HistoryConflictsDependencies): HistoryConflicts {
+export function createHistoryConflictHandler(
+  dependencies: HistoryConflictHandlerDependencies,
+): HistoryConflictHandler {
   const { peerVersions, store, directory, gateway, log, fail } = dependencies
   let reason: string | null = null
   return {

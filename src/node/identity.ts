@@ -14,11 +14,11 @@ import {
 import type { Config } from '../config/index.js'
 import type { IdentityTools } from '../http/index.js'
 import { systemClock } from '../raft/index.js'
-import type { NodeEnvironment } from './opened.js'
-import { ownSecret, readOwnSecret } from './own-secret.js'
+import type { NodeEnvironment } from './node-resources.js'
+import { readOrCreateOwnSecret, readOwnSecret } from './own-secret.js'
 
 /** Takes as long as hashing one password. */
-export async function openIdentity({
+export async function createIdentityTools({
   secret,
   dataDirectory,
 }: Pick<Config, 'secret' | 'dataDirectory'>): Promise<IdentityTools> {
@@ -28,7 +28,9 @@ export async function openIdentity({
   // Without `secret_file`, a node generates a local secret. If `secret_file` is added later, the local secret is kept
   // to decrypt older values.
   const localSecret =
-    secret === null ? await ownSecret(dataDirectory) : await readOwnSecret(dataDirectory)
+    secret === null
+      ? await readOrCreateOwnSecret(dataDirectory)
+      : await readOwnSecret(dataDirectory)
   // Encrypts stored secrets, such as signing keys and webhook secrets.
   const sealer = new Sealer(
     secret ?? localSecret,
@@ -40,7 +42,7 @@ export async function openIdentity({
 }
 
 /** Rereads the password on every call, since the file may be added after startup. */
-export function firstPasswordOf(
+export function firstAdminPasswordReader(
   config: Pick<Config, 'adminPasswordFile'>,
   environment: NodeEnvironment['environment'],
 ): () => FirstAdminPassword {

@@ -1,6 +1,6 @@
 // Starts a cluster member's background jobs. Most of them work only while it is the leader.
 import { setImmediate } from 'node:timers/promises'
-import { SMTP_PASSWORD, WEBHOOK_SECRET } from '../auth/index.js'
+import { SMTP_PASSWORD_PURPOSE, WEBHOOK_SECRET_PURPOSE } from '../auth/index.js'
 import {
   AlertJob,
   alertJobDefaults,
@@ -25,9 +25,9 @@ import { type ClusterTime, UNCORRECTED_TIME } from '../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../raft/index.js'
 import { watchForReset } from './admin-reset.js'
 import { mailerFactory, webhookTransportFactory } from './delivery-transports.js'
-import { firstPasswordOf } from './identity.js'
+import { firstAdminPasswordReader } from './identity.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from './node-metrics.js'
-import type { Opened, RunningMember } from './opened.js'
+import type { NodeResources, RunningMember } from './node-resources.js'
 import { SecretsToSeal } from './secret-to-seal.js'
 
 /** Old signing keys and failed logins are kept this much longer, as clocks and options may differ between nodes. */
@@ -37,7 +37,7 @@ const SLACK_MS = 5 * 60_000
  * @param opened what the node opened at startup. Its `closing` collects the cleanup steps to run on shutdown.
  * @returns a promise that resolves once this node has become leader and checked the cluster time
  */
-export function startJobs(opened: Opened, member: RunningMember): Promise<void> {
+export function startJobs(opened: NodeResources, member: RunningMember): Promise<void> {
   const { closing } = opened
   closing.add('cluster identity', bindDirectory(opened))
   const clockJob = startClockJob(opened, member)
@@ -64,7 +64,12 @@ export function startJobs(opened: Opened, member: RunningMember): Promise<void> 
 }
 
 /** Once the state has the cluster's UUID, records it in the data directory and tells the connected peers. */
-function bindDirectory({ state, nodeLog: { directory }, joining, fail }: Opened): () => void {
+function bindDirectory({
+  state,
+  nodeLog: { directory },
+  joining,
+  fail,
+}: NodeResources): () => void {
   const { store } = state
   const bind = (): void => {
     const clusterUuid = store.reads.cluster()?.clusterUuid
@@ -78,7 +83,7 @@ function bindDirectory({ state, nodeLog: { directory }, joining, fail }: Opened)
   return unsubscribe
 }
 
-function startClockJob(opened: Opened, { gateway, driver }: RunningMember): ClockJob {
+function startClockJob(opened: NodeResources, { gateway, driver }: RunningMember): ClockJob {
   const { state, log } = opened
   const { store } = state
   return new ClockJob(
@@ -99,17 +104,21 @@ function startClockJob(opened: Opened, { gateway, driver }: RunningMember): Cloc
 }
 
 /** The time used for expiry: cluster time, minus any downtime for which leases still get a grace period. */
-function expiryTimeMs(opened: Opened, { driver }: RunningMember): number {
+function expiryTimeMs(opened: NodeResources, { driver }: RunningMember): number {
   return driver.entryTimeMs() - (clusterTimeOf(opened)?.waitingMs ?? 0)
 }
 
 /** null before the cluster's first command. */
-function clusterTimeOf({ state: { store } }: Opened): ClusterTime | null {
+function clusterTimeOf({ state: { store } }: NodeResources): ClusterTime | null {
   const cluster = store.reads.cluster()
   return cluster === null ? null : (cluster.time ?? UNCORRECTED_TIME)
 }
 
-function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJob): LeaderJobs {
+function startLeaderJobs(
+  opened: NodeResources,
+  member: RunningMember,
+  clockJob: ClockJob,
+): LeaderJobs {
   const { config, state, log } = opened
   const { store } = state
   const { gateway, driver } = member
@@ -127,10 +136,10 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
       hasPendingDeletions: () => store.reads.hasPendingDeletions(),
       openJobs: limit => store.reads.jobs.openJobs(limit),
       hasDataToTidy: before => store.reads.personal.hasRowsToTidy(before),
-      kept: () => store.reads.retentionStats(),
+      storedRows: () => store.reads.retentionStats(),
       mayForgetByAge: () => mayForgetByAge(clusterTimeOf(opened), driver.entryTimeMs()),
       // For deleting released or expired allocations whose history has been pruned.
-      past: {
+      pastAllocations: {
         // Command version 7 introduced the deletion of ended allocations.
         canDelete: () => (store.reads.cluster()?.commandVersion ?? 1) >= 7,
         oldestRevision: () => store.reads.oldestRevision(),
@@ -144,7 +153,10 @@ function startLeaderJobs(opened: Opened, member: RunningMember, clockJob: ClockJ
   )
 }
 
-function startImportJob({ state, log }: Opened, { gateway, driver }: RunningMember): ImportJob {
+function startImportJob(
+  { state, log }: NodeResources,
+  { gateway, driver }: RunningMember,
+): ImportJob {
   return new ImportJob(importJobDefaults, {
     gateway,
     isLeader: () => driver.roleStatus().role === 'leader',
@@ -154,7 +166,7 @@ function startImportJob({ state, log }: Opened, { gateway, driver }: RunningMemb
   })
 }
 
-function startIdentityJob(opened: Opened, member: RunningMember): IdentityJob {
+function startIdentityJob(opened: NodeResources, member: RunningMember): IdentityJob {
   const { gateway, driver } = member
   const { config, nodeEnvironment, state, identity, log } = opened
   const { store } = state
@@ -173,7 +185,7 @@ function startIdentityJob(opened: Opened, member: RunningMember): IdentityJob {
       entryTimeMs: () => expiryTimeMs(opened, member),
       keys: identity.keys,
       secretToSeal: () => secretsToSeal.next(store.reads),
-      firstPassword: firstPasswordOf(config, nodeEnvironment.environment),
+      firstPassword: firstAdminPasswordReader(config, nodeEnvironment.environment),
       hash: password => identity.hasher.hash(password),
       print: nodeEnvironment.print,
       clock: systemClock,
@@ -183,12 +195,12 @@ function startIdentityJob(opened: Opened, member: RunningMember): IdentityJob {
 }
 
 /** Whether expiry, pruning and deliveries are suspended: after a restore, and before the cluster's first command. */
-function effectsOff({ state: { store } }: Opened): boolean {
+function effectsOff({ state: { store } }: NodeResources): boolean {
   const cluster = store.reads.cluster()
   return cluster === null || cluster.effects === 'off'
 }
 
-function startAlertJob(opened: Opened, { gateway, driver }: RunningMember): AlertJob {
+function startAlertJob(opened: NodeResources, { gateway, driver }: RunningMember): AlertJob {
   const { config, state, log } = opened
   return new AlertJob(
     { ...alertJobDefaults, everyMs: config.reviewAlertsEveryMs },
@@ -206,7 +218,10 @@ function startAlertJob(opened: Opened, { gateway, driver }: RunningMember): Aler
   )
 }
 
-function startMailJob(opened: Opened, { gateway, driver, registry }: RunningMember): MailJob {
+function startMailJob(
+  opened: NodeResources,
+  { gateway, driver, registry }: RunningMember,
+): MailJob {
   const { config, state, identity, log } = opened
   const { store } = state
   return new MailJob(
@@ -216,8 +231,8 @@ function startMailJob(opened: Opened, { gateway, driver, registry }: RunningMemb
       leadingTerm: () => leadingTerm(driver),
       effectsOff: () => effectsOff(opened),
       settings: () => store.reads.catalogue().settings(),
-      // Decrypts the stored password. `SMTP_PASSWORD` only labels what the secret is used for.
-      openPassword: sealed => identity.sealer.open(sealed, SMTP_PASSWORD),
+      // Decrypts the stored password. `SMTP_PASSWORD_PURPOSE` only labels what the secret is used for.
+      openPassword: sealed => identity.sealer.open(sealed, SMTP_PASSWORD_PURPOSE),
       clusterUuid: () => store.reads.cluster()?.clusterUuid ?? '',
       alertsToMail: limit => store.reads.alertsToMail(limit),
       alert: id => store.reads.alert(id),
@@ -237,7 +252,7 @@ function leadingTerm(driver: RunningMember['driver']): number | null {
   return role === 'leader' ? term : null
 }
 
-function startRuleJob(opened: Opened, { gateway, driver }: RunningMember): RuleJob {
+function startRuleJob(opened: NodeResources, { gateway, driver }: RunningMember): RuleJob {
   const { config, state, log } = opened
   const { store } = state
   return new RuleJob(
@@ -257,7 +272,10 @@ function startRuleJob(opened: Opened, { gateway, driver }: RunningMember): RuleJ
   )
 }
 
-function startWebhookJob(opened: Opened, { gateway, driver, registry }: RunningMember): WebhookJob {
+function startWebhookJob(
+  opened: NodeResources,
+  { gateway, driver, registry }: RunningMember,
+): WebhookJob {
   const { config, state, identity, log } = opened
   const { retryMs, concurrency, perHour } = config.webhooks
   const { store } = state
@@ -271,7 +289,7 @@ function startWebhookJob(opened: Opened, { gateway, driver, registry }: RunningM
       get reads() {
         return store.reads
       },
-      openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET),
+      openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET_PURPOSE),
       openTransport: webhookTransportFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
       clock: systemClock,
@@ -284,7 +302,7 @@ function startWebhookJob(opened: Opened, { gateway, driver, registry }: RunningM
 }
 
 function startWatchForReset(
-  { config, state: { store }, identity, log }: Opened,
+  { config, state: { store }, identity, log }: NodeResources,
   { gateway }: RunningMember,
 ): () => void {
   return watchForReset(config.dataDirectory, {
@@ -297,7 +315,7 @@ function startWatchForReset(
 }
 
 function startMemberJob(
-  { state: { store }, joining, log }: Opened,
+  { state: { store }, joining, log }: NodeResources,
   { gateway, driver }: RunningMember,
 ): MemberJob {
   return new MemberJob(memberJobDefaults, {
@@ -312,12 +330,12 @@ function startMemberJob(
 
 /** Once this node is removed, retires it from Raft and fails requests as `removed`. Returns an unsubscribe function. */
 function watchRemoval(
-  { state: { store }, joining, log }: Opened,
+  { state: { store }, joining, log }: NodeResources,
   { gateway, driver }: RunningMember,
 ): () => void {
   let handled = false
   const check = (): void => {
-    const reason = joining.removed()
+    const reason = joining.removalReason()
     if (reason === null || handled) return
     handled = true
     log.warn({ reason }, 'this node is no longer a member; it can be stopped and its data deleted')

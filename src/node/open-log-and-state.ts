@@ -15,7 +15,7 @@ import {
   verifyLogAtStartup,
 } from '../raft/index.js'
 import { Store } from '../store/index.js'
-import type { Closing } from './closing.js'
+import type { CleanupStack } from './cleanup-stack.js'
 import { assertKnownVersion } from './versions.js'
 
 export type NodeLog = {
@@ -32,7 +32,7 @@ export type NodeLog = {
  * @param closing collects the cleanup steps, which run in reverse order at shutdown
  * @throws a readable error if the directory is in use, is damaged or belongs to another node
  */
-export async function openLog(config: Config, log: Log, closing: Closing): Promise<NodeLog> {
+export async function openLog(config: Config, log: Log, closing: CleanupStack): Promise<NodeLog> {
   const directory = await DataDirectory.open(config.dataDirectory, { nodeId: config.nodeId })
   closing.add('data directory', () => directory.close())
   const { dataUuid, term } = directory.identity
@@ -65,7 +65,7 @@ export async function openState(
     log,
     closing,
     fail,
-  }: { readonly log: Log; readonly closing: Closing; readonly fail: (error: Error) => void },
+  }: { readonly log: Log; readonly closing: CleanupStack; readonly fail: (error: Error) => void },
 ): Promise<NodeState> {
   const store = await Store.open(
     {

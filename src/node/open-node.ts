@@ -1,25 +1,25 @@
 // Opens every part of a node in order, connects them, and closes them in reverse.
 import { type Config, formatHostPort, type HostPort, isLoopbackHost } from '../config/index.js'
 import { createHttpServer, type HttpDependencies } from '../http/index.js'
-import { deferred, programVersion } from '../lib/index.js'
+import { deferred, softwareVersion } from '../lib/index.js'
 import { createLogger, createRegistry } from '../observe/index.js'
 import { type BootstrapMember, type Log, systemClock, WsTransport } from '../raft/index.js'
 import { NodeCertificates } from './certificate-files.js'
-import { Closing } from './closing.js'
-import { createTestDeliveries } from './delivery-transports.js'
-import { handOver } from './hand-over.js'
-import { checkFirstPassword, firstPasswordOf, openIdentity } from './identity.js'
-import { startJobs } from './jobs.js'
+import { CleanupStack } from './cleanup-stack.js'
 import {
+  type ClusterConnection,
+  createClusterConnection,
   describeWait,
-  type Joining,
-  prepareJoining,
   rejectOnFinalRefusal,
   unlessAborted,
-} from './joining.js'
+} from './cluster-connection.js'
+import { createTestDeliveries } from './delivery-transports.js'
+import { handOverLeadership } from './hand-over.js'
+import { checkFirstPassword, createIdentityTools, firstAdminPasswordReader } from './identity.js'
+import { startJobs } from './jobs.js'
+import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'
 import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
-import type { NodeEnvironment, Opened, RunningMember } from './opened.js'
 import { httpOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
 import { startMember } from './running-member.js'
@@ -42,9 +42,9 @@ export async function openNode(
   config: Config,
   nodeEnvironment: NodeEnvironment,
 ): Promise<IpamNode> {
-  checkFirstPassword(firstPasswordOf(config, nodeEnvironment.environment))
+  checkFirstPassword(firstAdminPasswordReader(config, nodeEnvironment.environment))
   const log = createLogger({ level: config.logLevel, nodeId: config.nodeId })
-  const closing = new Closing()
+  const closing = new CleanupStack()
   const failure = deferred<Error>()
   const fail = failure.resolve
   try {
@@ -52,24 +52,24 @@ export async function openNode(
     const certificates = new NodeCertificates(config, { clock: systemClock, log })
     closing.add('certificates', () => certificates.close())
     warnOfPlainHttp(config, log)
-    const joining = prepareJoining(
+    const joining = createClusterConnection(
       config,
       nodeLog,
       { clock: systemClock, random: Math.random, log },
       certificates.peers,
     )
     // The tools for authentication: password hasher, signing keys and token cache.
-    const identity = await openIdentity(config)
+    const identity = await createIdentityTools(config)
     const registry = createRegistry()
     let isStateLoaded = false
     const options = { ...httpOptions(config), tls: certificates.http }
     const http = createHttpServer(options, {
       node: { nodeId: config.nodeId, mode: modeOf(config) },
-      waitsFor: () => describeWait(joining.bootstrap, isStateLoaded),
+      startupWaitReason: () => describeWait(joining.bootstrap, isStateLoaded),
       log,
       clock: systemClock,
       registry,
-      version: programVersion,
+      version: softwareVersion,
     })
     certificates.http?.onChange(() => http.renewCertificate())
     const [address] = await http.listen()
@@ -102,8 +102,8 @@ function warnOfPlainHttp({ httpTls, listen, publicUrl }: Config, log: Log): void
 
 /** Connects to the peers and waits until this node is part of a cluster. Returns the cluster's initial members. */
 async function join(
-  { transport, bootstrap }: Joining,
-  closing: Closing,
+  { transport, bootstrap }: ClusterConnection,
+  closing: CleanupStack,
   abort: AbortSignal,
 ): Promise<readonly BootstrapMember[]> {
   // Messages are dropped until the Raft driver installs its own handlers.
@@ -111,11 +111,14 @@ async function join(
   await transport.start()
   closing.add('peer link', () => transport.close())
   bootstrap.start()
-  return unlessAborted(Promise.race([bootstrap.begun, rejectOnFinalRefusal(bootstrap)]), abort)
+  return unlessAborted(
+    Promise.race([bootstrap.whenBootstrapped, rejectOnFinalRefusal(bootstrap)]),
+    abort,
+  )
 }
 
 /** Starts Raft and the leader's jobs, then serves HTTP requests once the cluster is initialized. */
-async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
+async function run(opened: NodeResources): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
@@ -139,7 +142,7 @@ async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'relo
       if (reason === 'failed') member.gateway.close()
       else {
         http.drain()
-        const handedOver = handOver(config, { raft: member.driver, clock: systemClock })
+        const handedOver = handOverLeadership(config, { raft: member.driver, clock: systemClock })
         await Promise.all([handedOver, drainDelay(config.drainMs, failed)])
       }
       await closing.run(log)
@@ -149,7 +152,7 @@ async function run(opened: Opened): Promise<Omit<IpamNode, 'httpAddress' | 'relo
 
 /** @param unavailable returns why this node should get no more requests, or null if it is available */
 function httpDependencies(
-  opened: Opened,
+  opened: NodeResources,
   { driver, gateway, comparison, conflicts }: RunningMember,
   unavailable: () => string | null,
 ): HttpDependencies {
@@ -165,9 +168,9 @@ function httpDependencies(
       nodeId: config.nodeId,
       clusterId: config.clusterId,
       addressBook: () => store.reads.cluster()?.members ?? members,
-      programOf: nodeId => joining.peerVersions().get(nodeId) ?? null,
-      heardMs: nodeId => msSinceLastContact(joining, nodeId),
-      removed: () => joining.removed() !== null,
+      softwareVersionOf: nodeId => joining.peerVersions().get(nodeId) ?? null,
+      msSinceHeardFrom: nodeId => msSinceLastContact(joining, nodeId),
+      removed: () => joining.removalReason() !== null,
     },
     // Sends test webhooks and test mails.
     testSender: createTestDeliveries(opened, () => driver.entryTimeMs()),
@@ -176,14 +179,17 @@ function httpDependencies(
       store,
       clock: systemClock,
       // `conflicts` detects that this node's disk was rolled back; `comparison`, that its state differs from others'.
-      unavailable: () =>
-        unavailable() ?? joining.removed() ?? conflicts.reason() ?? comparison.diverged(),
+      unavailableReason: () =>
+        unavailable() ??
+        joining.removalReason() ??
+        conflicts.reason() ??
+        comparison.divergenceReason(),
     }),
     identity,
   }
 }
 
-function msSinceLastContact({ transport }: Joining, nodeId: number): number | null {
+function msSinceLastContact({ transport }: ClusterConnection, nodeId: number): number | null {
   if (!(transport instanceof WsTransport)) return null
   const heardAtMs = transport.traffic.find(peer => peer.nodeId === nodeId)?.heardMs ?? null
   return heardAtMs === null ? null : systemClock.monotonicMs() - heardAtMs

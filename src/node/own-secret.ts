@@ -20,7 +20,7 @@ export async function readOwnSecret(directory: string): Promise<string | null> {
 }
 
 /** Returns the node's secret. If there is none, generates one and writes it to disk first. */
-export async function ownSecret(directory: string): Promise<string> {
+export async function readOrCreateOwnSecret(directory: string): Promise<string> {
   const existing = await readOwnSecret(directory)
   if (existing !== null) return existing
   const secret = randomBytes(SECRET_BYTES).toString('base64')

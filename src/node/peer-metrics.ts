@@ -4,7 +4,7 @@ import {
   addLabelledCounter,
   addLabelledGauge,
   type createRegistry,
-  type Labelled,
+  type LabelledValue,
 } from '../observe/index.js'
 import type { PeerLinkTraffic, RaftStatus, SnapshotsUnderWay } from '../raft/index.js'
 
@@ -127,6 +127,6 @@ function addSnapshots(registry: Registry, { raft }: PeerMetricsParts): void {
   receiving('raft_snapshot_receiving_size_bytes', 'Size of the incoming snapshot', 'bytesTotal')
 }
 
-function labelled(peer: number, value: number): Labelled {
+function labelled(peer: number, value: number): LabelledValue {
   return { labels: { peer: String(peer) }, value }
 }

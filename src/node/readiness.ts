@@ -13,17 +13,17 @@ export type ReadinessDependencies = {
   readonly store: StoreView
   readonly clock: Clock
   /** Why this node refuses requests; null if it accepts them. */
-  readonly unavailable: () => string | null
+  readonly unavailableReason: () => string | null
 }
 
 export function readinessChecks(dependencies: ReadinessDependencies): ReadinessCheck[] {
-  const { raft, store, clock, unavailable } = dependencies
+  const { raft, store, clock, unavailableReason } = dependencies
   /** When a leader (possibly this node) was last known. Initially the startup time. */
   let leaderKnownAtMs = clock.monotonicMs()
   /** Whether this node has caught up with the leader's commit index at least once since startup. */
   let caughtUp = false
   return [
-    { name: 'node', check: unavailable },
+    { name: 'node', check: unavailableReason },
     {
       name: 'leader',
       check() {

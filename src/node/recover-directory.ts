@@ -6,27 +6,27 @@ import { join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { createLogger } from '../observe/index.js'
 import {
+  createLogForNewCluster,
+  type DirectoryIdentity,
   DirectoryLock,
   type Entry,
-  type Identity,
   LevelLogStore,
   logCompactedTo,
   type Membership,
   readIdentity,
-  refoundLog,
   replaceIdentity,
   singleNodeBootstrap,
   verifyLogAtStartup,
 } from '../raft/index.js'
 import {
-  adoptState,
+  installAsCurrentState,
   type OfflineState,
   readOfflineState,
-  refoundState,
+  resetStateForNewCluster,
   Store,
 } from '../store/index.js'
 
-export type Recovered = {
+export type RecoveryResult = {
   readonly nodeId: number
   readonly clusterUuid: string
   /** The log index at which the new cluster starts. */
@@ -42,7 +42,7 @@ const BATCH_ENTRIES = 256
  * `recovering`, so that no daemon starts on a half-recovered directory. An interrupted recovery can be rerun.
  * @throws a readable error
  */
-export async function recoverDirectory(path: string): Promise<Recovered> {
+export async function recoverDirectory(path: string): Promise<RecoveryResult> {
   const directory = resolve(path)
   const lock = await DirectoryLock.take(directory)
   try {
@@ -63,7 +63,7 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
     const { applied } = await requireState(directory)
     const { recovering: _, diverged: __, ...finalIdentity } = newIdentity
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
-    await refoundLog(directory, { ...finalIdentity, installing: null }, applied)
+    await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)
     return { nodeId, clusterUuid, index: applied.index }
   } finally {
     await lock.release()
@@ -73,7 +73,7 @@ export async function recoverDirectory(path: string): Promise<Recovered> {
 /** Checks that a recovery makes sense here. @throws a readable error */
 export async function loadRecoverableNode(
   directory: string,
-): Promise<{ readonly identity: Identity; readonly offlineState: OfflineState }> {
+): Promise<{ readonly identity: DirectoryIdentity; readonly offlineState: OfflineState }> {
   const identity = await readIdentity(directory)
   if (identity === null) throw new Error(`${directory} holds no node.`)
   const offlineState = await requireState(directory)
@@ -107,7 +107,7 @@ async function requireState(directory: string): Promise<OfflineState> {
  */
 async function applyWholeLog(
   directory: string,
-  identity: Identity,
+  identity: DirectoryIdentity,
   offlineState: OfflineState,
 ): Promise<number> {
   const { dataUuid } = identity
@@ -156,7 +156,7 @@ async function apply(
 
 async function rewriteAsNewCluster(
   directory: string,
-  { nodeId, dataUuid, clusterUuid }: Identity & { readonly clusterUuid: string },
+  { nodeId, dataUuid, clusterUuid }: DirectoryIdentity & { readonly clusterUuid: string },
   highestTerm: number,
 ): Promise<void> {
   const { databasePath, cluster } = await requireState(directory)
@@ -165,8 +165,8 @@ async function rewriteAsNewCluster(
   const members = cluster?.members ?? []
   const self = members.find(member => member.nodeId === nodeId)
   const others = members.map(member => member.nodeId).filter(id => id !== nodeId)
-  // Rewrites the copy as the state of a new cluster; `adoptState` then makes it the current state.
-  const logStart = refoundState(copy, {
+  // Rewrites the copy as the state of a new cluster; `installAsCurrentState` then makes it the current state.
+  const logStart = resetStateForNewCluster(copy, {
     action: 'cluster.recovered',
     clusterUuid,
     member: {
@@ -179,5 +179,5 @@ async function rewriteAsNewCluster(
     effectsOff: false,
     termAbove: highestTerm,
   })
-  await adoptState(directory, copy, logStart)
+  await installAsCurrentState(directory, copy, logStart)
 }

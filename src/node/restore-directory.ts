@@ -4,8 +4,13 @@ import { existsSync } from 'node:fs'
 import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import type { BackupHeader } from '../backup/index.js'
-import { DirectoryLock, freshIdentity, OWN_SECRET_FILE, refoundLog } from '../raft/index.js'
-import { adoptState, type CheckReport, refoundState } from '../store/index.js'
+import {
+  createLogForNewCluster,
+  DirectoryLock,
+  freshIdentity,
+  OWN_SECRET_FILE,
+} from '../raft/index.js'
+import { type CheckReport, installAsCurrentState, resetStateForNewCluster } from '../store/index.js'
 import { checkExtracted } from './check-backup.js'
 import { extractBackup } from './extract-backup.js'
 
@@ -15,7 +20,7 @@ export type RestoreOptions = {
   readonly nodeId: number
 }
 
-export type Restored = {
+export type RestoreResult = {
   readonly header: BackupHeader
   readonly report: CheckReport
   readonly clusterUuid: string
@@ -32,7 +37,7 @@ const IGNORED_NAMES = new Set(['lost+found', OWN_SECRET_FILE])
  * Writes the identity file last, so that no daemon can start on a partial restore.
  * @throws a readable error, after deleting everything it wrote
  */
-export async function restoreDirectory(options: RestoreOptions): Promise<Restored> {
+export async function restoreDirectory(options: RestoreOptions): Promise<RestoreResult> {
   const { file, nodeId } = options
   const directory = resolve(options.directory)
   await requireEmptyDirectory(directory)
@@ -46,7 +51,7 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
     const identity = freshIdentity(nodeId, clusterUuid)
     const { dataUuid } = identity
     // Rewrite the state as a new single-member cluster, make it current, and start an empty Raft log at its index.
-    const logPosition = refoundState(path, {
+    const logPosition = resetStateForNewCluster(path, {
       action: 'cluster.restored',
       clusterUuid,
       member: { nodeId, raftAddress: '', apiAddress: '', dataUuid },
@@ -56,8 +61,8 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
       effectsOff: true,
       termAbove: header.term,
     })
-    await adoptState(directory, path, logPosition)
-    await refoundLog(directory, identity, logPosition)
+    await installAsCurrentState(directory, path, logPosition)
+    await createLogForNewCluster(directory, identity, logPosition)
     await lock.release()
     const hasSecret = existsSync(join(directory, OWN_SECRET_FILE))
     return { header, report, clusterUuid, index: logPosition.index, hasSecret }

@@ -11,12 +11,12 @@ import {
   WsSnapshotStreams,
   WsTransport,
 } from '../raft/index.js'
-import { startComparison } from './comparison.js'
+import { startDivergenceMonitor } from './divergence-monitor.js'
 import { proposeGenesis } from './genesis.js'
-import { historyConflicts } from './history-conflict.js'
+import { createHistoryConflictHandler } from './history-conflict.js'
 import { machineFacts } from './machine-facts.js'
 import { addNodeGauges, raftMetrics } from './node-metrics.js'
-import type { Opened, RunningMember } from './opened.js'
+import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
 import { addPeerMetrics } from './peer-metrics.js'
 import { versionLimit } from './versions.js'
@@ -26,14 +26,14 @@ import { versionLimit } from './versions.js'
  * @param opened what startup has opened so far. `joining` has the peer transport, `nodeLog` the data directory, and
  * `closing` collects the shutdown steps.
  */
-export function startMember(opened: Opened): RunningMember {
+export function startMember(opened: NodeResources): RunningMember {
   const { config, log, closing, nodeLog, joining, members, state, registry, fail } = opened
   const { store } = state
   const { directory } = nodeLog
   // The software versions of this node and of every peer seen since startup.
   const peerVersions = () => joining.peerVersions()
   // Stops this node if it turns out that its disk was rolled back.
-  const conflicts = historyConflicts({
+  const conflicts = createHistoryConflictHandler({
     peerVersions,
     store,
     directory,
@@ -53,7 +53,7 @@ export function startMember(opened: Opened): RunningMember {
   const gateway = createGateway(opened, driver)
   closing.add('gateway', () => gateway.close())
   const comparisonDependencies = { raft: driver, store, gateway, directory, registry, log, fail }
-  const comparison = startComparison(config, comparisonDependencies)
+  const comparison = startDivergenceMonitor(config, comparisonDependencies)
   closing.add('comparison of states', () => comparison.close())
   const member = { driver, gateway, comparison, conflicts, registry }
   addGauges(opened, member)
@@ -75,7 +75,7 @@ export function startMember(opened: Opened): RunningMember {
 }
 
 function createDriver(
-  opened: Opened,
+  opened: NodeResources,
   registry: RunningMember['registry'],
   events: Pick<RaftDriverDependencies, 'history' | 'onApplication'>,
 ): RaftDriver {
@@ -103,7 +103,7 @@ function createDriver(
 }
 
 /** A standalone node exchanges no snapshots. Its log is compacted as far as its state is durable. */
-function snapshotPorts({ joining: { transport }, state, nodeLog }: Opened): {
+function snapshotPorts({ joining: { transport }, state, nodeLog }: NodeResources): {
   readonly snapshots?: SnapshotPorts
 } {
   if (!(transport instanceof WsTransport)) return {}
@@ -115,7 +115,7 @@ function snapshotPorts({ joining: { transport }, state, nodeLog }: Opened): {
   }
 }
 
-function createGateway(opened: Opened, driver: RaftDriver): Gateway {
+function createGateway(opened: NodeResources, driver: RaftDriver): Gateway {
   const { config, log, nodeLog } = opened
   const { store } = opened.state
   return new Gateway(gatewayOptions(config, nodeLog.directory.identity.startCount), {
@@ -131,7 +131,7 @@ function createGateway(opened: Opened, driver: RaftDriver): Gateway {
 }
 
 /** Highest command version that every member is known to support. */
-function versionLimitOf({ state, joining, members }: Opened, driver: RaftDriver): number {
+function versionLimitOf({ state, joining, members }: NodeResources, driver: RaftDriver): number {
   const cluster = state.store.reads.cluster()
   const { nodeId, membership } = driver.status()
   const [knownMembers, version] = [cluster?.members ?? members, cluster?.commandVersion ?? 1]
@@ -145,7 +145,7 @@ function versionLimitOf({ state, joining, members }: Opened, driver: RaftDriver)
 }
 
 function addGauges(
-  { state: { store }, joining: { transport } }: Opened,
+  { state: { store }, joining: { transport } }: NodeResources,
   { driver, gateway, registry }: RunningMember,
 ): void {
   addNodeGauges(registry, { raft: driver, store, pendingCount: () => gateway.pendingCount() })

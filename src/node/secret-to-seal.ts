@@ -1,7 +1,12 @@
 // Finds stored secrets (signing keys, webhook secrets, the mail password) that need encrypting with the cluster secret.
 // They are either unencrypted, or still encrypted with the secret that this node used while standalone.
 
-import { type Sealer, SMTP_PASSWORD, signingKeyPurpose, WEBHOOK_SECRET } from '../auth/index.js'
+import {
+  type Sealer,
+  SMTP_PASSWORD_PURPOSE,
+  signingKeyPurpose,
+  WEBHOOK_SECRET_PURPOSE,
+} from '../auth/index.js'
 import type { Command } from '../ledger/index.js'
 import type { Reads } from '../store/index.js'
 
@@ -37,7 +42,7 @@ export class SecretsToSeal {
 
   #webhook(reads: Reads): Command<'secret.seal'> | null {
     for (const { id, secret } of reads.webhooks.secretsAfter(this.#doneWebhookId)) {
-      const sealed = this.#sealer.reseal(secret, WEBHOOK_SECRET)
+      const sealed = this.#sealer.reseal(secret, WEBHOOK_SECRET_PURPOSE)
       if (sealed !== null) return { type: 'secret.seal', what: 'webhook', id: `${id}`, sealed }
       this.#doneWebhookId = id
     }
@@ -47,7 +52,7 @@ export class SecretsToSeal {
   #smtpPassword(reads: Reads): Command<'secret.seal'> | null {
     const { smtpPassword, smtpPasswordRevision } = reads.catalogue().settings()
     if (smtpPassword === null) return null
-    const sealed = this.#sealer.reseal(smtpPassword, SMTP_PASSWORD)
+    const sealed = this.#sealer.reseal(smtpPassword, SMTP_PASSWORD_PURPOSE)
     if (sealed === null) return null
     return { type: 'secret.seal', what: 'smtp-password', id: `${smtpPasswordRevision}`, sealed }
   }

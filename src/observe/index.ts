@@ -1,7 +1,7 @@
 // Logging and metrics.
 export type { LogLevel } from './logger.js'
 export { createLogger } from './logger.js'
-export type { Labelled } from './registry.js'
+export type { LabelledValue } from './registry.js'
 export {
   addCounter,
   addGauge,

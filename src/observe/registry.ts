@@ -1,6 +1,6 @@
 // The process's prom-client registry. It starts with Node's default metrics, and each module adds its own.
 import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from 'prom-client'
-import { type HistogramSeries, TallyHistogram } from '../lib/index.js'
+import { FastHistogram, type HistogramSeries } from '../lib/index.js'
 
 /** Bucket bounds in seconds for things that take from 50 µs to seconds. */
 export const secondsBuckets = [
@@ -31,7 +31,7 @@ export function addGauge(registry: Registry, name: string, help: string, read: (
 }
 
 /** The current value of one series. */
-export type Labelled = {
+export type LabelledValue = {
   readonly labels: { readonly [name: string]: string }
   readonly value: number
 }
@@ -41,7 +41,7 @@ type LabelledOptions = { readonly name: string; readonly help: string; readonly 
 export function addLabelledGauge(
   registry: Registry,
   { labels, ...options }: LabelledOptions,
-  read: () => readonly Labelled[],
+  read: () => readonly LabelledValue[],
 ): void {
   new Gauge({
     ...options,
@@ -58,7 +58,7 @@ export function addLabelledGauge(
 export function addLabelledCounter(
   registry: Registry,
   { labels, ...options }: LabelledOptions,
-  read: () => readonly Labelled[],
+  read: () => readonly LabelledValue[],
 ): void {
   new Counter({
     ...options,
@@ -78,7 +78,7 @@ export function addHistogram(
   help: string,
   bounds: readonly number[],
 ): HistogramSeries {
-  const histogram = new TallyHistogram({ name, help, bounds })
+  const histogram = new FastHistogram({ name, help, bounds })
   registry.registerMetric(histogram as unknown as Metric)
   return histogram.add({})
 }

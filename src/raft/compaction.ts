@@ -1,7 +1,7 @@
 // Decides how far the log can be compacted, and whether that is worth a write.
 import type { Index } from './core/index.js'
 
-export type CompactionFacts = {
+export type CompactionInputs = {
   readonly firstIndex: Index
   readonly applied: Index
   /** Highest applied index that survives a power cut here. */
@@ -23,7 +23,10 @@ export type CompactionOptions = {
 const LARGE_LOG_BYTES = 32 << 20
 
 /** Returns the index to compact up to, or null if it is not worthwhile yet. */
-export function compactionCut(facts: CompactionFacts, options: CompactionOptions): Index | null {
+export function nextCompactionIndex(
+  facts: CompactionInputs,
+  options: CompactionOptions,
+): Index | null {
   const { firstIndex, applied, durable, held } = facts
   const cut =
     Math.min(applied, durable, held ?? applied) - capForLargeLog(options.tailEntries, facts)
@@ -37,7 +40,7 @@ export function compactionCut(facts: CompactionFacts, options: CompactionOptions
  */
 export function capForLargeLog(
   entries: number,
-  { firstIndex, applied, bytes }: Pick<CompactionFacts, 'firstIndex' | 'applied' | 'bytes'>,
+  { firstIndex, applied, bytes }: Pick<CompactionInputs, 'firstIndex' | 'applied' | 'bytes'>,
 ): number {
   if (bytes <= LARGE_LOG_BYTES) return entries
   return Math.min(entries, Math.ceil((applied - firstIndex + 1) / 3))

@@ -1,8 +1,7 @@
 // A node's main loop: each "turn" takes work from the Raft core, then sends, writes and applies it, and reports back.
 import { assert } from '../lib/index.js'
 import { ApplyLoop } from './apply-loop.js'
-import { Campaigns } from './campaigns.js'
-import { compactionCut } from './compaction.js'
+import { nextCompactionIndex } from './compaction.js'
 import type {
   Index,
   Message,
@@ -16,6 +15,7 @@ import type {
 } from './core/index.js'
 import { DiskWatch } from './disk-watch.js'
 import type { RaftDriverOptions, RaftStatus, RoleStatus } from './driver.js'
+import { EarlyElections } from './early-elections.js'
 import { EntryClock } from './entry-clock.js'
 import type { SeenConflicts } from './history/history-watch.js'
 import { LeaderContact } from './leader-contact.js'
@@ -80,7 +80,7 @@ export class CoreLoop {
   readonly #entryClock: EntryClock
   /** Issues the timestamps of log entries. */
   readonly ledgerClock: LedgerClock
-  readonly #campaigns: Campaigns
+  readonly #campaigns: EarlyElections
   readonly contact = new LeaderContact()
   /** null when snapshots are not sent. */
   readonly #snapshots: SnapshotCoordinator | null
@@ -133,7 +133,10 @@ export class CoreLoop {
     this.ledgerClock = new LedgerClock({ core, clock, entryClock, stateMachine })
     const heartbeatMs = core.options.heartbeatTicks * tickMs
     const onCampaign = () => this.schedule()
-    this.#campaigns = new Campaigns({ heartbeatMs }, { core, clock, random, guard, onCampaign })
+    this.#campaigns = new EarlyElections(
+      { heartbeatMs },
+      { core, clock, random, guard, onCampaign },
+    )
     this.#snapshots = this.#createSnapshotCoordinator()
   }
 
@@ -148,7 +151,8 @@ export class CoreLoop {
       schedule: () => this.schedule(),
       isIdle: () => this.#applyLoop.idle,
       onInstalled: (write, mark) => this.#installed(write, mark),
-      onOffered: message => this.contact.heard(message, this.#dependencies.clock.monotonicMs()),
+      onOffered: message =>
+        this.contact.recordMessage(message, this.#dependencies.clock.monotonicMs()),
     })
   }
 
@@ -285,10 +289,10 @@ export class CoreLoop {
     for (const { from, messages } of this.#inbox.splice(0))
       for (const message of messages) if (message.from === from) this.#receive(message)
     this.#advanceTime()
-    this.ledgerClock.follow() // A follower syncs to the leader's timestamps; a new leader starts issuing them.
+    this.ledgerClock.syncWithLog() // A follower syncs to the leader's timestamps; a new leader starts issuing them.
     this.#events.onTurn()
     for (let round = 0; round < READY_ROUNDS_MAX && this.#running; round++) {
-      this.#snapshots?.proceed()
+      this.#snapshots?.startPendingInstall()
       this.#compactIfWorthwhile()
       if (!this.#core.hasReady(this.#wanted)) break
       this.#perform(this.#core.ready(this.#wanted))
@@ -311,9 +315,9 @@ export class CoreLoop {
       return
     }
     this.#core.step(message)
-    this.contact.heard(message, this.#dependencies.clock.monotonicMs())
+    this.contact.recordMessage(message, this.#dependencies.clock.monotonicMs())
     if (message.type === 'heartbeat-response' || message.type === 'vote-response')
-      this.#entryClock.heard(message.from, message.clockMs)
+      this.#entryClock.recordPeerClock(message.from, message.clockMs)
   }
 
   #advanceTime(): void {
@@ -330,8 +334,8 @@ export class CoreLoop {
 
   /** Sends before writing locally, so that leader and followers write in parallel (Ongaro's thesis, 10.2.1). */
   #perform(ready: Ready): void {
-    // `divert` starts a transfer for each snapshot message, and returns the other messages.
-    this.#outbox.add(this.#snapshots?.divert(ready.messages) ?? ready.messages)
+    // `sendSnapshotMessages` starts a transfer for each snapshot message, and returns the other messages.
+    this.#outbox.add(this.#snapshots?.sendSnapshotMessages(ready.messages) ?? ready.messages)
     this.#outbox.send()
     if (ready.status !== null) {
       if (ready.status.role !== 'leader') this.#snapshots?.abortSends()
@@ -369,9 +373,10 @@ export class CoreLoop {
     this.#compactionDue = false
     const { firstIndex, applied } = this.#core.status()
     const durable = this.#dependencies.stateMachine.durableIndex()
-    const held = this.#snapshots === null ? this.#replicatedToAll() : this.#snapshots.held()
+    const held =
+      this.#snapshots === null ? this.#replicatedToAll() : this.#snapshots.compactionLimit()
     const bytes = this.#core.logBytes
-    const cut = compactionCut({ firstIndex, applied, durable, held, bytes }, this.#options)
+    const cut = nextCompactionIndex({ firstIndex, applied, durable, held, bytes }, this.#options)
     if (cut === null) return
     this.#logWriter.compact(this.#core.compact(cut), () => this.schedule())
     this.#dependencies.log.debug({ cut }, 'the log was compacted')

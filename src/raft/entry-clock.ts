@@ -16,7 +16,7 @@ export class EntryClock {
   }
 
   /** Records a peer's wall clock. A `clockMs` that is 0 or missing is ignored. */
-  heard(nodeId: NodeId, clockMs: number | undefined): void {
+  recordPeerClock(nodeId: NodeId, clockMs: number | undefined): void {
     if (clockMs === undefined || !Number.isFinite(clockMs) || clockMs <= 0) return
     this.#samples.set(nodeId, { clockMs, heardMs: this.#clock.monotonicMs() })
   }
@@ -51,7 +51,7 @@ export class EntryClock {
   }
 
   /** How far the upper median is ahead of the lower one: 0 if an odd number of clocks is known. */
-  tieMs(membership: Membership): number {
+  medianGapMs(membership: Membership): number {
     const clocks = this.#knownClocks(votersOf(membership))
     const middle = (clocks.length - 1) / 2
     return (clocks[Math.ceil(middle)] ?? 0) - (clocks[Math.floor(middle)] ?? 0)

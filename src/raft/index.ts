@@ -30,14 +30,14 @@ export { DirectoryInUseError, DirectoryLock } from './data-directory/directory-l
 export { replaceFile } from './data-directory/durable-file.js'
 export { DurableLogStore } from './data-directory/durable-log-store.js'
 export { DurableSnapshotStore } from './data-directory/durable-snapshot-store.js'
-export type { BootstrapMember, Identity } from './data-directory/identity.js'
+export type { BootstrapMember, DirectoryIdentity } from './data-directory/identity.js'
 export {
+  createLogForNewCluster,
   freshIdentity,
-  refoundLog,
   replaceIdentity,
   singleNodeBootstrap,
-} from './data-directory/refound.js'
-export type { RefusalCode, StartupState } from './data-directory/verify-start.js'
+} from './data-directory/new-cluster-files.js'
+export type { StartupState, VoteRefusalCode } from './data-directory/verify-start.js'
 export { logCompactedTo, RefusalToVote, verifyLogAtStartup } from './data-directory/verify-start.js'
 export type { Raft, RaftDriverOptions, RaftStatus, RoleStatus } from './driver.js'
 export { RaftError } from './driver.js'

@@ -11,7 +11,7 @@ export class LeaderContact {
   #compactable: Index = 0
 
   /** Ignores messages from older terms, and types that only followers and candidates send. */
-  heard(message: Message, nowMs: number): void {
+  recordMessage(message: Message, nowMs: number): void {
     if (message.type !== 'append' && message.type !== 'heartbeat' && message.type !== 'snapshot')
       return
     if (message.term < this.#term) return

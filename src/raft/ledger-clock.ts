@@ -76,7 +76,7 @@ export class LedgerClock {
    * Called once per turn of the Raft loop. A follower syncs to the leader's entries; a new leader starts issuing
    * timestamps.
    */
-  follow(): void {
+  syncWithLog(): void {
     const { core } = this.#dependencies
     const { index, timeMs } = core.lastEntry
     this.#detectPause()
@@ -133,7 +133,7 @@ export class LedgerClock {
 
   /** Whether this node leads and can issue timestamps. Until then its time may not account for downtime. */
   get canStamp(): boolean {
-    if (this.#leadership === null) this.follow()
+    if (this.#leadership === null) this.syncWithLog()
     return this.#leadership !== null
   }
 
@@ -192,7 +192,7 @@ export class LedgerClock {
 
   /** If the known clocks split into two equal halves more than CLOCK_STEP_MS apart, the gap between them; else 0. */
   #tieMs(): number {
-    const tieMs = this.#dependencies.entryClock.tieMs(this.#membership)
+    const tieMs = this.#dependencies.entryClock.medianGapMs(this.#membership)
     return tieMs > CLOCK_STEP_MS ? tieMs : 0
   }
 

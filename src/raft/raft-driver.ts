@@ -12,7 +12,7 @@ import { HistoryWatch } from './history/history-watch.js'
 import type { ClockReading, LedgerClock } from './ledger-clock.js'
 import type { RaftMetrics } from './metrics.js'
 import { PendingChanges } from './pending-changes.js'
-import { Reads } from './reads.js'
+import { ReadIndexBatcher } from './read-index-batcher.js'
 import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 
 /** The driver sets the transport's handlers; the caller starts the transport, sets its peers and closes it. */
@@ -48,7 +48,7 @@ export class RaftDriver implements Raft {
   readonly #dependencies: RaftDriverDependencies
   readonly #metrics: RaftMetrics
   readonly #loop: CoreLoop
-  readonly #reads: Reads
+  readonly #reads: ReadIndexBatcher
   readonly #appliedWaiters: AppliedWaiters
   /** null if history reports are disabled. */
   readonly #history: HistoryWatch | null
@@ -79,20 +79,20 @@ export class RaftDriver implements Raft {
         },
         onTime: nowMs => this.#expire(nowMs),
         onRole: role => this.#onRole(role),
-        onReadState: readState => this.#reads.answer(readState),
+        onReadState: readState => this.#reads.handleReadState(readState),
         onEntry: entry => this.#changes.applied(entry),
         onApplied: index => this.#appliedWaiters.advance(index),
         onTurnEnd: () => this.#announce(),
         onFailed: error => this.#fail(error),
       },
     )
-    this.#reads = new Reads(
+    this.#reads = new ReadIndexBatcher(
       {
         retryMs: READ_RETRY_HEARTBEATS * heartbeatTicks * options.tickMs,
         callersMax: WAITING_READS_MAX,
         requestsMax: READ_REQUESTS_MAX,
       },
-      { ask: (context, quorum) => core.readIndex(context, quorum), clock, random },
+      { requestReadIndex: (context, quorum) => core.readIndex(context, quorum), clock, random },
     )
     const { index } = stateMachine.applied
     this.#appliedWaiters = new AppliedWaiters({ waitersMax: WAITING_READS_MAX }, index)
@@ -187,7 +187,7 @@ export class RaftDriver implements Raft {
 
   /** As of the last turn of the loop. */
   status(): RaftStatus {
-    return this.#loop.status(this.#history?.seen)
+    return this.#loop.status(this.#history?.knownConflicts)
   }
 
   snapshotsUnderWay(): SnapshotsUnderWay {
@@ -244,7 +244,7 @@ export class RaftDriver implements Raft {
    * back. `start` is the number of that run.
    */
   readonly onForgottenStart = (start: number): void => {
-    this.#history?.forgot({ what: 'start', start })
+    this.#history?.onProgressLost({ what: 'start', start })
   }
 
   /** Stops voting and responding after a history conflict. The node's data is left untouched. */

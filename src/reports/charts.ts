@@ -1,5 +1,5 @@
 // Draws a PDF report's charts: horizontal percentage bars, and daily counts as columns. Lengths are in points.
-import { colorOf, colors, type Page, styles } from './page.js'
+import { colors, type Page, styles, utilizationColor } from './page.js'
 import type { Bar, Chart, DayColumn } from './report.js'
 import type { Typesetter } from './typesetter.js'
 
@@ -48,11 +48,11 @@ function drawBar(page: Page, typesetter: Typesetter, bar: Bar, { x, width }: Plo
   const top = page.y + (BAR_STEP - BAR_HEIGHT) / 2
   const baseline = top + BAR_HEIGHT - 1.5
   const labelBox = { width: LABEL_WIDTH, linesMax: 1 }
-  const [label = ''] = typesetter.lines(bar.label, styles.bar, labelBox)
+  const [label = ''] = typesetter.wrapLines(bar.label, styles.bar, labelBox)
   typesetter.drawRight(label, { x: x - GAP, baseline }, styles.bar)
   const filled = (width * Math.min(bar.percent, 100)) / 100
   page.document.rect(x, top, width, BAR_HEIGHT).fill(colors.track)
-  if (filled > 0) page.document.rect(x, top, filled, BAR_HEIGHT).fill(colorOf(bar.percent))
+  if (filled > 0) page.document.rect(x, top, filled, BAR_HEIGHT).fill(utilizationColor(bar.percent))
   typesetter.draw(bar.figures, { x: x + width + GAP, baseline }, styles.bar)
 }
 
@@ -122,7 +122,7 @@ function drawColumns(page: Page, days: readonly DayColumn[], plot: Columns): voi
         .fill(series === 0 ? colors.first : colors.second)
     })
   })
-  page.rule(plot.bottom)
+  page.drawRule(plot.bottom)
 }
 
 /** Draws as many labels as fit, always including the first. */

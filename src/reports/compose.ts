@@ -1,12 +1,12 @@
 // Lays out a report: title, summary, charts, table, notes and, once all pages exist, page numbers.
 import PDFDocument from 'pdfkit'
 import { drawChart, drawHeading } from './charts.js'
-import { Faces } from './faces.js'
-import { drawSummary, drawTitle } from './front.js'
+import { FontSelector } from './font-selector.js'
 import { MARGIN, Page, styles } from './page.js'
 import type { PdfWork } from './pdf-messages.js'
 import type { ReportDocument, Row } from './report.js'
 import { Table } from './table.js'
+import { drawSummary, drawTitle } from './title-and-summary.js'
 import { Typesetter } from './typesetter.js'
 
 const NOTE_HEIGHT = 12
@@ -28,7 +28,7 @@ export class Composer {
     document.on('data', onChunk)
     this.report = report
     this.#page = new Page(document)
-    this.#typesetter = new Typesetter(document, new Faces(document, fontPath, onFontError))
+    this.#typesetter = new Typesetter(document, new FontSelector(document, fontPath, onFontError))
     drawTitle(this.#page, this.#typesetter, report.title, report.lines)
     drawSummary(this.#page, this.#typesetter, report.summary)
     for (const chart of report.charts) drawChart(this.#page, this.#typesetter, chart)
@@ -56,7 +56,7 @@ export class Composer {
   }
 
   #drawNote(text: string): void {
-    const lines = this.#typesetter.lines(text, styles.note, {
+    const lines = this.#typesetter.wrapLines(text, styles.note, {
       width: this.#page.width,
       linesMax: 4,
     })

@@ -36,7 +36,7 @@ export const styles = {
 } as const satisfies { readonly [name: string]: Style }
 
 /** The colour for a utilization, using the same thresholds as alerts. */
-export function colorOf(percent: number): string {
+export function utilizationColor(percent: number): string {
   if (percent >= 95) return '#b3261e'
   if (percent >= 90) return '#d9622b'
   if (percent >= 80) return '#d9a32b'
@@ -80,7 +80,7 @@ export class Page {
   }
 
   /** Draws a horizontal line across the page. */
-  rule(y: number): void {
+  drawRule(y: number): void {
     this.document
       .moveTo(this.left, y)
       .lineTo(this.right, y)

@@ -41,7 +41,7 @@ export class Table {
 
   /** Draws a line below the last row. */
   end(): void {
-    this.page.rule(this.page.y)
+    this.page.drawRule(this.page.y)
     this.page.y += LINE_HEIGHT
   }
 
@@ -62,7 +62,7 @@ export class Table {
 
   #wrapCells(row: Row, style: Style): string[][] {
     return this.#columns.map(({ width }, index) =>
-      this.typesetter.lines(row[index] ?? '', style, { width, linesMax: CELL_LINES_MAX }),
+      this.typesetter.wrapLines(row[index] ?? '', style, { width, linesMax: CELL_LINES_MAX }),
     )
   }
 

@@ -1,5 +1,5 @@
 // Draws text, with per-character font fallback, line wrapping and truncation.
-import type { Faces, Weight } from './faces.js'
+import type { FontSelector, Weight } from './font-selector.js'
 
 /** Consecutive characters in the same font. */
 type Run = { readonly face: string; readonly text: string }
@@ -23,7 +23,7 @@ export class Typesetter {
   /** @param faces fallbacks for characters that the standard PDF fonts lack */
   constructor(
     readonly document: PDFKit.PDFDocument,
-    readonly faces: Faces,
+    readonly faces: FontSelector,
   ) {}
 
   width(text: string, { size, weight }: Style): number {
@@ -50,7 +50,7 @@ export class Typesetter {
   }
 
   /** Wraps the text to `width`. Text beyond `linesMax` lines is replaced with an ellipsis. */
-  lines(text: string, style: Style, { width, linesMax }: { width: number; linesMax: number }) {
+  wrapLines(text: string, style: Style, { width, linesMax }: { width: number; linesMax: number }) {
     const lines: string[] = []
     let remaining = [...text.normalize('NFC').trim()]
     while (remaining.length > 0) {
@@ -104,7 +104,7 @@ export class Typesetter {
     // Control characters become spaces.
     if (code < 0x20 || (code >= 0x7f && code < 0xa0)) return { face: latin, glyph: ' ' }
     if (code < 0x100 || winAnsiExtras.has(character)) return { face: latin, glyph: character }
-    const face = this.faces.nameOf(code, weight)
+    const face = this.faces.fontNameFor(code, weight)
     return face === null ? { face: latin, glyph: REPLACEMENT } : { face, glyph: character }
   }
 

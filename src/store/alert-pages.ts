@@ -2,19 +2,19 @@
 import type { Alert } from '../ledger/index.js'
 import type { Database } from './open.js'
 import type { PageRequest } from './reads.js'
-import { RecordTable, type Selection } from './records/record-table.js'
-import { stored } from './records/stored.js'
+import { type PreparedSelect, RecordTable } from './records/record-table.js'
+import { storedTables } from './records/stored-tables.js'
 
 export class AlertPages {
-  readonly #newest: Selection<[number, number], Alert>
-  readonly #newestOpen: Selection<[number, number], Alert>
-  readonly #open: Selection<[number, number], Alert>
-  readonly #toMail: Selection<[number], Alert>
+  readonly #newest: PreparedSelect<[number, number], Alert>
+  readonly #newestOpen: PreparedSelect<[number, number], Alert>
+  readonly #open: PreparedSelect<[number, number], Alert>
+  readonly #toMail: PreparedSelect<[number], Alert>
   readonly #openCount: () => number
   readonly #resolvedCount: () => number
 
   constructor(db: Database) {
-    const alerts = new RecordTable(db, stored.alerts)
+    const alerts = new RecordTable(db, storedTables.alerts)
     const open = 'INDEXED BY alerts_open_by_id WHERE resolved_ms IS NULL'
     this.#newest = alerts.select('WHERE id < ? ORDER BY id DESC LIMIT ?')
     this.#newestOpen = alerts.select(`${open} AND id < ? ORDER BY id DESC LIMIT ?`)

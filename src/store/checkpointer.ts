@@ -2,7 +2,7 @@
 // short.
 import { stat } from 'node:fs/promises'
 import type { Clock, Index, Log } from '../raft/index.js'
-import { syncPathAsync } from './layout.js'
+import { syncPathAsync } from './directory-layout.js'
 import type { CheckpointReport } from './scan/messages.js'
 import type { ScanSlots } from './scan/scan-slots.js'
 import type { StateWorker } from './scan/state-worker-client.js'

@@ -3,7 +3,11 @@
 import type { Allocation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { PageRequest, Reads } from './reads.js'
-import { ALLOCATION_COLUMNS, type AllocationRaw, allocationOf } from './tables/allocation-row.js'
+import {
+  ALLOCATION_COLUMNS,
+  type AllocationRaw,
+  allocationFromRaw,
+} from './tables/allocation-row.js'
 
 /** `all` is used when no deletion is pending; `notDeleted` filters out deleted networks. */
 type Selects<Parameters extends unknown[]> = Readonly<
@@ -45,11 +49,11 @@ export class ClaimPages {
 
   expiringPage(untilMs: number, after: Cursor, limit: number): Allocation[] {
     const { expiresMs, id } = after ?? START_CURSOR
-    return this.#choose(this.#expiring).all(expiresMs, id, untilMs, limit).map(allocationOf)
+    return this.#choose(this.#expiring).all(expiresMs, id, untilMs, limit).map(allocationFromRaw)
   }
 
   inConflict({ afterId, limit }: PageRequest): Allocation[] {
-    return this.#choose(this.#conflicts).all(afterId, limit).map(allocationOf)
+    return this.#choose(this.#conflicts).all(afterId, limit).map(allocationFromRaw)
   }
 
   #choose<P extends unknown[]>(selects: Selects<P>): Statement<P, AllocationRaw> {

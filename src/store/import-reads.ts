@@ -7,7 +7,7 @@ export interface ImportReads {
   import(uid: string): Import | null
   part(uid: string, part: number): ImportPart | null
   /** Each part's stored `ImportExceptions` JSON (the rows that did not go as planned), in part order. */
-  news(uid: string): readonly string[]
+  partExceptions(uid: string): readonly string[]
   /** Up to `limit` imports that the leader is applying or undoing. */
   running(limit: number): readonly Import[]
   /** All, newest first. */
@@ -29,7 +29,7 @@ export class SqliteImportReads implements ImportReads {
     return this.#rows.parts.byKey(partId(uid, part))
   }
 
-  news(uid: string): readonly string[] {
+  partExceptions(uid: string): readonly string[] {
     return this.#rows.parts.news(uid)
   }
 

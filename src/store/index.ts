@@ -2,7 +2,7 @@
 export type { CheckReport } from './check/check-state.js'
 export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'
-export { decodeRequest, encodeRequest, readRequestAhead } from './codec/request-codec.js'
+export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
 export { occupantMatcher } from './finder/occupant-words.js'
 export { FinderBusyError } from './finder-busy-error.js'
 export { SCHEMA_VERSION } from './migrations/index.js'
@@ -16,17 +16,18 @@ export type {
   ChangePosition,
   ChangeQuery,
   ChangeRow,
-  Counted,
   DayCount,
-  Figures,
   Finder,
-  Found,
+  FinderResult,
   HostOrder,
   HostQuery,
   JobReads,
+  NetworkCounts,
   Occupant,
+  OffsetPage,
   OtherVrfQuery,
   PageRequest,
+  PageWithTotal,
   Reads,
   RegionDay,
   RegionDayQuery,
@@ -35,15 +36,14 @@ export type {
   RetentionStats,
   SearchField,
   Surroundings,
-  Window,
 } from './reads.js'
 export { addressOrders } from './reads.js'
-export type { OfflineState, Refounding } from './refound/refound-state.js'
+export type { NewClusterOptions, OfflineState } from './refound/refound-state.js'
 export {
-  adoptState,
+  installAsCurrentState,
   REVISIONS_SKIPPED,
   readOfflineState,
-  refoundState,
+  resetStateForNewCluster,
 } from './refound/refound-state.js'
 export { ScanError } from './scan/scan-slots.js'
 export type { CountedSlice, Scans } from './scan/scans.js'

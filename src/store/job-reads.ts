@@ -2,15 +2,15 @@
 import type { TagJob } from '../ledger/index.js'
 import type { Database } from './open.js'
 import type { JobReads } from './reads.js'
-import { RecordReader, type Selection } from './records/record-table.js'
-import { stored } from './records/stored.js'
+import { type PreparedSelect, RecordReader } from './records/record-table.js'
+import { storedTables } from './records/stored-tables.js'
 
 export class SqliteJobReads implements JobReads {
-  readonly #job: Selection<[number], TagJob>
-  readonly #open: Selection<[number], TagJob>
+  readonly #job: PreparedSelect<[number], TagJob>
+  readonly #open: PreparedSelect<[number], TagJob>
 
   constructor(db: Database) {
-    const jobs = new RecordReader(db, stored.jobs)
+    const jobs = new RecordReader(db, storedTables.jobs)
     this.#job = jobs.select('WHERE id = ?')
     this.#open = jobs.select(
       'INDEXED BY jobs_open_by_id WHERE completed_ms IS NULL AND id > 0 ORDER BY id LIMIT ?',

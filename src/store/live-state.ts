@@ -3,12 +3,12 @@
 import { setImmediate } from 'node:timers/promises'
 import { Ledger } from '../ledger/index.js'
 import { type ApplyEntry, type SnapshotMark, type StateTime, systemClock } from '../raft/index.js'
+import { BackgroundTasks } from './background-tasks.js'
 import { applyEntries } from './batch.js'
-import { FileBackground } from './file-background.js'
 import { MemoryPort } from './finder/memory-port.js'
 import { StateFinder } from './finder/state-finder.js'
 import { WorkerPort } from './finder/worker-port.js'
-import { readImage } from './image.js'
+import { readLedgerImage } from './ledger-image.js'
 import type { Database } from './open.js'
 import type { Reads } from './reads.js'
 import { SqliteRows } from './rows.js'
@@ -30,7 +30,7 @@ export class LiveState {
   /** Long reads. `hashNow` hashes the state without waiting for other scans, or returns null if it would have to. */
   readonly scans: Scans & { hashNow(): Promise<StateHash> | null }
   /** null for an in-memory state. */
-  readonly background: FileBackground | null
+  readonly background: BackgroundTasks | null
   readonly #db: Database
   readonly #rows: SqliteRows
   readonly #ledger: Ledger
@@ -63,7 +63,7 @@ export class LiveState {
     this.#transaction.isEager = db.memory
     this.background = db.memory
       ? null
-      : new FileBackground(db.name, options, {
+      : new BackgroundTasks(db.name, options, {
           log,
           clock,
           transaction: this.#transaction,
@@ -88,7 +88,7 @@ export class LiveState {
     }
     try {
       // The "image" is the set of stored rows from which the ledger builds its in-memory data.
-      const loading = live.#ledger.load(readImage(db))
+      const loading = live.#ledger.load(readLedgerImage(db))
       while (!loading.next().done) await setImmediate()
       return live
     } catch (error) {

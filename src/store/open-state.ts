@@ -1,8 +1,8 @@
 // Opens or creates the current state, migrates it to the latest schema and empties its write-ahead log.
-// The file CURRENT names the database in use; `pointAt` writes it. An "image" here is a serialized SQLite database.
-import { currentState, makeFreshState, pointAt } from './layout.js'
+// The file CURRENT names the database in use; `setCurrentDatabase` writes it. An "image" here is a serialized SQLite database.
+import { createStateFolder, currentDatabasePath, setCurrentDatabase } from './directory-layout.js'
 import { migrate } from './migrations/index.js'
-import { type Database, openDatabase, openImage } from './open.js'
+import { type Database, openDatabase, openSerializedDatabase } from './open.js'
 import { removeLeftovers } from './snapshot/snapshot-files.js'
 import type { OpenStoreOptions } from './types.js'
 
@@ -13,7 +13,7 @@ const MIGRATION_CACHE_BYTES = 16 << 20
 export async function openState(options: OpenStoreOptions): Promise<Database> {
   const { directory, cachePagesBytes: cacheBytes, image } = options
   if (directory !== IN_MEMORY) return openStateFile(directory, cacheBytes)
-  const db = openImage(image ?? emptyImage(), cacheBytes)
+  const db = openSerializedDatabase(image ?? emptyImage(), cacheBytes)
   migrate(db)
   return db
 }
@@ -31,12 +31,12 @@ function emptyImage(): Uint8Array {
 }
 
 async function openStateFile(directory: string, cacheBytes: number): Promise<Database> {
-  const path = currentState(directory)
+  const path = currentDatabasePath(directory)
   if (path !== null) {
     removeLeftovers(directory, path)
     return openStateAt(path, cacheBytes)
   }
-  const freshPath = makeFreshState(directory)
+  const freshPath = createStateFolder(directory)
   const db = migrateAndCheckpoint(openDatabase(freshPath, { mode: 'create', cacheBytes }))
   const applied = db.prepare('SELECT applied_index FROM state').pluck().get()
   if (applied !== 0) {
@@ -46,7 +46,7 @@ async function openStateFile(directory: string, cacheBytes: number): Promise<Dat
     )
   }
   try {
-    await pointAt(directory, freshPath)
+    await setCurrentDatabase(directory, freshPath)
     return db
   } catch (error) {
     db.close()

@@ -52,7 +52,7 @@ function connect(path: string, options: SqliteDatabase.Options): Database {
 }
 
 /** Opens an in-memory database from the output of `serialize`. */
-export function openImage(image: Uint8Array, cacheBytes: number): Database {
+export function openSerializedDatabase(image: Uint8Array, cacheBytes: number): Database {
   const db = new SqliteDatabase(Buffer.from(image))
   setPragmas(db, { mode: 'write', cacheBytes })
   assertOurs(db, 'the image')

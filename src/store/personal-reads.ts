@@ -10,9 +10,9 @@ import type {
 } from '../ledger/index.js'
 import type { Database } from './open.js'
 import type { NotificationFilter, PersonalReads } from './personal-view.js'
-import type { Counted, PageRequest, Window } from './reads.js'
-import { RecordReader, type Selection } from './records/record-table.js'
-import { storedLinks } from './records/stored.js'
+import type { OffsetPage, PageRequest, PageWithTotal } from './reads.js'
+import { type PreparedSelect, RecordReader } from './records/record-table.js'
+import { linkTables } from './records/stored-tables.js'
 import { FilterRows } from './tables/filter-rows.js'
 import { SqliteJobRows } from './tables/job-rows.js'
 import { NotificationRows } from './tables/notification-rows.js'
@@ -27,12 +27,12 @@ export class SqlitePersonalReads implements PersonalReads {
   readonly #notifications: NotificationRows
   readonly #rules: RuleRows
   readonly #tidy: PersonalTidy
-  readonly #newest: Selection<[number], Notification>
-  readonly #newestUnread: Selection<[number], Notification>
+  readonly #newest: PreparedSelect<[number], Notification>
+  readonly #newestUnread: PreparedSelect<[number], Notification>
   readonly unreadCount: (userId: number) => number
-  readonly #rulesOf: Selection<[number], NotificationRule>
-  readonly #activeRules: Selection<[number, number], NotificationRule>
-  readonly #crossingsOf: Selection<[number], Crossing>
+  readonly #rulesOf: PreparedSelect<[number], NotificationRule>
+  readonly #activeRules: PreparedSelect<[number, number], NotificationRule>
+  readonly #crossingsOf: PreparedSelect<[number], Crossing>
 
   constructor(db: Database) {
     this.#shares = new ShareRows(db)
@@ -55,7 +55,7 @@ export class SqlitePersonalReads implements PersonalReads {
     this.#activeRules = this.#rules.select(
       'INDEXED BY notification_rules_active WHERE active = 1 AND id > ? ORDER BY id LIMIT ?',
     )
-    const crossings = new RecordReader(db, storedLinks.crossings)
+    const crossings = new RecordReader(db, linkTables.crossings)
     this.#crossingsOf = crossings.select('WHERE rule_id = ? ORDER BY resource_type, resource_id')
   }
 
@@ -84,7 +84,10 @@ export class SqlitePersonalReads implements PersonalReads {
   }
 
   /** Scans all of the user's notifications (at most 1,000), which also gives the total. */
-  notificationPage(filter: NotificationFilter, { skip, limit }: Window): Counted<Notification> {
+  notificationPage(
+    filter: NotificationFilter,
+    { skip, limit }: OffsetPage,
+  ): PageWithTotal<Notification> {
     const rows: Notification[] = []
     let total = 0
     for (const notification of this.#candidates(filter)) {

@@ -8,7 +8,7 @@ import type {
   SavedFilter,
   Share,
 } from '../ledger/index.js'
-import type { Counted, PageRequest, Window } from './reads.js'
+import type { OffsetPage, PageRequest, PageWithTotal } from './reads.js'
 
 export type NotificationFilter = {
   readonly userId: number
@@ -25,7 +25,7 @@ export interface PersonalReads {
   filter(id: number): SavedFilter | null
   filtersOf(userId: number): readonly SavedFilter[]
   notification(id: number): Notification | null
-  notificationPage(filter: NotificationFilter, window: Window): Counted<Notification>
+  notificationPage(filter: NotificationFilter, window: OffsetPage): PageWithTotal<Notification>
   unreadCount(userId: number): number
   rule(id: number): NotificationRule | null
   rulesOf(userId: number): readonly NotificationRule[]

@@ -14,6 +14,7 @@ import type {
   Comment,
   Country,
   EntityKind,
+  GenericEntityRows,
   IdentityView,
   Nesting,
   Network,
@@ -22,10 +23,9 @@ import type {
   NumberFigures,
   NumberKind,
   NumberPool,
-  PastRange,
-  PastSearch,
-  PlainRows,
   PoolFigures,
+  PrunableClaimSearch,
+  PruneScanRange,
   RegionFigures,
   RegionTotals,
   Reservation,
@@ -75,11 +75,14 @@ export type Surroundings = {
 }
 
 /** The network statistics that are available from memory. */
-export type Figures = Pick<NetworkStatistics, 'total' | 'allocated' | 'reserved' | 'available'>
+export type NetworkCounts = Pick<
+  NetworkStatistics,
+  'total' | 'allocated' | 'reserved' | 'available'
+>
 
 /** Offset pagination. */
-export type Window = { readonly skip: number; readonly limit: number }
-export type Counted<Row> = { readonly rows: readonly Row[]; readonly total: number }
+export type OffsetPage = { readonly skip: number; readonly limit: number }
+export type PageWithTotal<Row> = { readonly rows: readonly Row[]; readonly total: number }
 
 /**
  * Filters /24 and single-address reservations in the default VRF's 10.0.0.0/8. Never matches those that were cancelled,
@@ -111,10 +114,13 @@ export interface RegionReads {
   /** The address that `hosts.create` would assign next in the region. */
   nextHost(regionId: number): Address | null
   /** Newest first. */
-  commentPage(about: Pick<Comment, 'resourceType' | 'resourceId'>, window: Window): Counted<Comment>
+  commentPage(
+    about: Pick<Comment, 'resourceType' | 'resourceId'>,
+    window: OffsetPage,
+  ): PageWithTotal<Comment>
   reservationByUid(uid: string): Reservation | null
   /** Newest first. */
-  reservationPage(filter: ReservationFilter, window: Window): Counted<Reservation>
+  reservationPage(filter: ReservationFilter, window: OffsetPage): PageWithTotal<Reservation>
 }
 
 export interface JobReads {
@@ -125,7 +131,7 @@ export interface JobReads {
 
 /** Generic reads for the tables that need no special queries. */
 export type PlainReads = {
-  readonly [Name in keyof PlainRows]: Pick<PlainRows[Name], 'byKey' | 'all'>
+  readonly [Name in keyof GenericEntityRows]: Pick<GenericEntityRows[Name], 'byKey' | 'all'>
 }
 
 /** Synchronous reads on indexed rows, at most a page each. */
@@ -150,7 +156,7 @@ export interface Reads {
   networkPage(vrfId: number, page: PageRequest): readonly Network[]
   statistics(networkId: number): NetworkStatistics | null
   /** Served entirely from memory, so cheap enough to call for every network. */
-  figures(networkId: number): Figures | null
+  figures(networkId: number): NetworkCounts | null
   allocation(id: number): Allocation | null
   allocationPage(filter: AllocationFilter, page: PageRequest): readonly Allocation[]
   /** The most specific network that contains the address. */
@@ -234,13 +240,13 @@ export interface Reads {
   /** Oldest revision whose changes are still kept; 0 when nothing was ever pruned. */
   oldestRevision(): number
   /** Scans up to `limit` ended allocations for any that the `prune` command may delete. */
-  searchPast(range: PastRange, limit: number): PastSearch
+  searchPast(range: PruneScanRange, limit: number): PrunableClaimSearch
   /** The latest change and its hash. Nodes at the same applied index have the same head. */
   chainHead(): { readonly revision: number; readonly n: number; readonly hash: Uint8Array }
 }
 
 /** `total` is the number of matches. It is a lower bound if the search hit its counting limit. */
-export type Found<Row> = {
+export type FinderResult<Row> = {
   readonly rows: readonly Row[]
   readonly total: number
   readonly totalIsExact: boolean
@@ -355,7 +361,7 @@ export type HostQuery = {
   readonly descending: boolean
   /** The total if already known; null to count the matches. */
   readonly total: number | null
-} & Window
+} & OffsetPage
 
 /** Selects one region by network id, or all regions with X in xFirst..xLast. The day range is inclusive. */
 export type RegionDayQuery = {
@@ -384,16 +390,16 @@ export type RegionDay = {
  * @throws FinderBusyError while it is being rebuilt
  */
 export interface Finder {
-  addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>>
+  addresses(query: AddressQuery, signal: AbortSignal): Promise<FinderResult<Occupant>>
   /** The first matching allocations, holds and reservations outside the default VRF, sorted by address. */
-  elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
-  changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>>
+  searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
+  changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>>
   /** Days with activity, in (day, networkId) order. A null `networkId` covers the whole default VRF. */
   days(
     query: { readonly networkId: number | null; readonly fromDay: number; readonly toDay: number },
     signal: AbortSignal,
   ): Promise<readonly DayCount[]>
-  hosts(query: HostQuery, signal: AbortSignal): Promise<Found<Allocation>>
+  hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>>
   /** Days with activity, in order. */
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]>
 }

@@ -14,9 +14,9 @@ import {
   resourceTypes,
 } from '../ledger/index.js'
 import type { Database } from './open.js'
-import type { Counted, RegionReads, ReservationFilter, Window } from './reads.js'
-import { RecordReader, type Selection } from './records/record-table.js'
-import { stored } from './records/stored.js'
+import type { OffsetPage, PageWithTotal, RegionReads, ReservationFilter } from './reads.js'
+import { type PreparedSelect, RecordReader } from './records/record-table.js'
+import { storedTables } from './records/stored-tables.js'
 import { ReservationPages } from './reservation-pages.js'
 
 type Resource = Pick<Comment, 'resourceType' | 'resourceId'>
@@ -24,12 +24,12 @@ type Resource = Pick<Comment, 'resourceType' | 'resourceId'>
 export class SqliteRegionReads implements RegionReads {
   readonly #ledger: Ledger
   readonly #reservations: ReservationPages
-  readonly #comments: Selection<number[], Comment>
+  readonly #comments: PreparedSelect<number[], Comment>
 
   constructor(db: Database, ledger: Ledger) {
     this.#ledger = ledger
     this.#reservations = new ReservationPages(db)
-    this.#comments = new RecordReader(db, stored.comments).select(
+    this.#comments = new RecordReader(db, storedTables.comments).select(
       `INDEXED BY comments_by_resource
        WHERE resource_type = ? AND resource_id = ? ORDER BY id DESC LIMIT ? OFFSET ?`,
     )
@@ -71,7 +71,10 @@ export class SqliteRegionReads implements RegionReads {
     return this.#view.nextHost(regionId)
   }
 
-  commentPage({ resourceType, resourceId }: Resource, { skip, limit }: Window): Counted<Comment> {
+  commentPage(
+    { resourceType, resourceId }: Resource,
+    { skip, limit }: OffsetPage,
+  ): PageWithTotal<Comment> {
     const type = resourceTypes.codeOf(resourceType)
     const rows = this.#comments.all(type, resourceId, limit, skip)
     return { rows, total: this.#ledger.rows.regions.commentCount(resourceType, resourceId) }
@@ -81,7 +84,7 @@ export class SqliteRegionReads implements RegionReads {
     return this.#reservations.byUid(uid)
   }
 
-  reservationPage(filter: ReservationFilter, window: Window): Counted<Reservation> {
+  reservationPage(filter: ReservationFilter, window: OffsetPage): PageWithTotal<Reservation> {
     return this.#reservations.page(filter, window)
   }
 

@@ -8,13 +8,13 @@ import {
   reservationStatuses,
 } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
-import type { Counted, ReservationFilter, Window } from './reads.js'
+import type { OffsetPage, PageWithTotal, ReservationFilter } from './reads.js'
 import {
   ACTIVE_FIELDS,
   type ActiveReservationRow,
   activeReservationFromRow,
   PAST_RESERVATION_COLUMNS,
-  type PastRaw,
+  type PastReservationRow,
   pastReservationFromRow,
   RESERVATION_COLUMNS,
 } from './tables/reservation-rows.js'
@@ -42,7 +42,7 @@ const NULL_END_COLUMNS = PAST_RESERVATION_COLUMNS.slice(RESERVATION_COLUMNS.leng
 export class ReservationPages {
   readonly #db: Database
   readonly #activeByUid: Statement<[string], ActiveReservationRow>
-  readonly #pastByUid: Statement<[string], PastRaw>
+  readonly #pastByUid: Statement<[string], PastReservationRow>
   readonly #statements = new Map<string, Statement<[NamedParameters], unknown[]>>()
 
   constructor(db: Database) {
@@ -55,7 +55,7 @@ export class ReservationPages {
     >
     this.#pastByUid = byUid('past_reservations', PAST_RESERVATION_COLUMNS) as Statement<
       [string],
-      PastRaw
+      PastReservationRow
     >
   }
 
@@ -67,7 +67,7 @@ export class ReservationPages {
     return past === undefined ? null : pastReservationFromRow(past)
   }
 
-  page(filter: ReservationFilter, { skip, limit }: Window): Counted<Reservation> {
+  page(filter: ReservationFilter, { skip, limit }: OffsetPage): PageWithTotal<Reservation> {
     const { holderId } = filter
     const parameters = {
       first: addressToBytes(IPAM_RANGE_FIRST),
@@ -79,7 +79,11 @@ export class ReservationPages {
     const [total] = this.#prepared(`SELECT ${count}`).get(parameters) as [number]
     const rowQueries = selects.map(({ columns, from }) => `SELECT ${columns} FROM ${from}`)
     const pageQuery = `${rowQueries.join(' UNION ALL ')} ORDER BY id DESC LIMIT $limit OFFSET $skip`
-    const found = this.#prepared(pageQuery).all({ ...parameters, limit, skip }) as PastRaw[]
+    const found = this.#prepared(pageQuery).all({
+      ...parameters,
+      limit,
+      skip,
+    }) as PastReservationRow[]
     return { rows: found.map(reservationOf), total }
   }
 
@@ -96,7 +100,7 @@ export class ReservationPages {
 }
 
 /** Decodes a row from either table. Active reservations have no end time. */
-function reservationOf(raw: PastRaw): Reservation {
+function reservationOf(raw: PastReservationRow): Reservation {
   return raw[ENDED_MS_COLUMN] === null
     ? activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveReservationRow)
     : pastReservationFromRow(raw)

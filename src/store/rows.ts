@@ -6,14 +6,14 @@ import type {
   Allocation,
   Change,
   ClusterIdentity,
-  Deletion,
+  EndedAllocation,
   IdempotencyRecord,
   LedgerRows,
   NumberClaim,
   Outcome,
-  PastAllocation,
-  PastRange,
-  PruneSlice,
+  PendingPoolDeletion,
+  PruneBatch,
+  PruneScanRange,
   Reservation,
   Sequence,
   Settings,
@@ -149,15 +149,15 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#numbers.claims(poolId, limit)
   }
 
-  saveDeletion(deletion: Deletion): void {
+  saveDeletion(deletion: PendingPoolDeletion): void {
     this.#deletions.save(deletion)
   }
 
-  endDeletion(deletion: Deletion): void {
+  endDeletion(deletion: PendingPoolDeletion): void {
     this.#deletions.end(deletion)
   }
 
-  deletions(limit: number): Deletion[] {
+  deletions(limit: number): PendingPoolDeletion[] {
     return this.#deletions.deletions(limit)
   }
 
@@ -214,7 +214,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   }
 
   changesOf(revision: number): Change[] {
-    return this.#changes.of(revision)
+    return this.#changes.ofRevision(revision)
   }
 
   addChange(change: Change): void {
@@ -245,11 +245,11 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.state.idempotencyCount
   }
 
-  pruneChanges(slice: PruneSlice): number {
+  pruneChanges(slice: PruneBatch): number {
     return this.#changes.prune(slice)
   }
 
-  pruneIdempotency(slice: PruneSlice): number {
+  pruneIdempotency(slice: PruneBatch): number {
     return this.#idempotency.prune(slice)
   }
 
@@ -258,7 +258,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#idempotency.capTimes(latestMs)
   }
 
-  pastAllocations(range: PastRange, limit: number): PastAllocation[] {
+  pastAllocations(range: PruneScanRange, limit: number): EndedAllocation[] {
     return this.#past.allocations(range, limit)
   }
 

@@ -18,9 +18,9 @@ import type {
   NumberFigures,
   NumberKind,
   NumberPool,
-  PastRange,
-  PastSearch,
   PoolFigures,
+  PrunableClaimSearch,
+  PruneScanRange,
   Reservation,
   TagUsesView,
   Vrf,
@@ -32,13 +32,13 @@ import { SqliteImportReads } from './import-reads.js'
 import { SqliteJobReads } from './job-reads.js'
 import { occupantsOf } from './occupants.js'
 import type { Database, Statement } from './open.js'
-import { Pages } from './pages.js'
+import { PageQueries } from './page-queries.js'
 import { SqlitePersonalReads } from './personal-reads.js'
 import type {
   AllocationFilter,
   ChangePosition,
   ChangeRow,
-  Figures,
+  NetworkCounts,
   Occupant,
   PageRequest,
   PlainReads,
@@ -48,9 +48,18 @@ import type {
 } from './reads.js'
 import { PlainTables } from './records/record-table.js'
 import { SqliteRegionReads } from './region-reads.js'
-import { changeNumberOf, parseChangeLine, positionOf, revisionOf } from './tables/change-line.js'
+import {
+  changeNumberOf,
+  packChangePosition,
+  parseChangeLine,
+  revisionOf,
+} from './tables/change-encoding.js'
 import type { ChangeRaw } from './tables/change-rows.js'
-import { type DeletedPools, deletedPoolsReader, withDeletion } from './tables/deletion-rows.js'
+import {
+  type DeletedPools,
+  deletedPoolsReader,
+  releasedIfNetworkDeleted,
+} from './tables/deletion-rows.js'
 import type { State } from './tables/state-row.js'
 import { SqliteWebhookReads } from './webhook-reads.js'
 
@@ -66,7 +75,7 @@ export class SqliteReads implements Reads {
   readonly regions: SqliteRegionReads
   readonly #ledger: Ledger
   readonly #state: State
-  readonly #pages: Pages
+  readonly #pages: PageQueries
   readonly #claimPages: ClaimPages
   readonly #activeReservations: ActiveReservations
   readonly #alertPages: AlertPages
@@ -89,7 +98,7 @@ export class SqliteReads implements Reads {
     this.#state = dependencies.state
     this.personal = new SqlitePersonalReads(db)
     this.regions = new SqliteRegionReads(db, dependencies.ledger)
-    this.#pages = new Pages(db)
+    this.#pages = new PageQueries(db)
     this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())
     this.#activeReservations = new ActiveReservations(db)
     this.#alertPages = new AlertPages(db)
@@ -171,7 +180,7 @@ export class SqliteReads implements Reads {
   allocation(id: number): Allocation | null {
     const row = this.#ledger.rows.allocation(id)
     if (row === null || !this.#ledger.hasPendingDeletions()) return row
-    return withDeletion(row, this.#deleted().networks)
+    return releasedIfNetworkDeleted(row, this.#deleted().networks)
   }
 
   allocationPage(filter: AllocationFilter, page: PageRequest): readonly Allocation[] {
@@ -194,7 +203,7 @@ export class SqliteReads implements Reads {
     return this.#ledger.nesting(networkId)
   }
 
-  figures(networkId: number): Figures | null {
+  figures(networkId: number): NetworkCounts | null {
     return this.#ledger.figures(networkId)
   }
 
@@ -233,7 +242,10 @@ export class SqliteReads implements Reads {
   }
 
   revisionTimeMs(revision: number): number | null {
-    const [from, to] = [positionOf({ revision, n: 0 }), positionOf({ revision, n: Infinity })]
+    const [from, to] = [
+      packChangePosition({ revision, n: 0 }),
+      packChangePosition({ revision, n: Infinity }),
+    ]
     const line = this.#firstOfRevision.get(from, to)
     return line === undefined ? null : parseChangeLine(line).timeMs
   }
@@ -339,11 +351,11 @@ export class SqliteReads implements Reads {
   }
 
   changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[] {
-    return this.#changesAfter.all(positionOf(position), limit).map(changeRowOf)
+    return this.#changesAfter.all(packChangePosition(position), limit).map(changeRowOf)
   }
 
   changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[] {
-    const before = position === null ? Number.MAX_SAFE_INTEGER : positionOf(position)
+    const before = position === null ? Number.MAX_SAFE_INTEGER : packChangePosition(position)
     return this.#changesBefore.all(before, limit).map(changeRowOf)
   }
 
@@ -382,7 +394,7 @@ export class SqliteReads implements Reads {
     return isComplete ? revisionOf(oldest) : revisionOf(anchorPosition) + 1
   }
 
-  searchPast(range: PastRange, limit: number): PastSearch {
+  searchPast(range: PruneScanRange, limit: number): PrunableClaimSearch {
     return this.#ledger.searchPast(range, limit)
   }
 

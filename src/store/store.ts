@@ -15,19 +15,19 @@ import {
   type StateTime,
   systemClock,
 } from '../raft/index.js'
+import { finderFile } from './directory-layout.js'
 import { StoreFinder } from './finder/store-finder.js'
-import { finderFile } from './layout.js'
 import { LiveState } from './live-state.js'
-import { type Database, openImage } from './open.js'
+import { type Database, openSerializedDatabase } from './open.js'
 import { IN_MEMORY, openState, openStateAt } from './open-state.js'
+import { PendingStateHash } from './pending-state-hash.js'
 import type { Finder, Reads } from './reads.js'
 import type { Scans } from './scan/scans.js'
 import { FileSnapshots } from './snapshot/file-snapshots.js'
 import { MemorySnapshots } from './snapshot/memory-snapshots.js'
 import { systemDiskSpace } from './snapshot/no-room-error.js'
-import { removeReplaced } from './snapshot/snapshot-files.js'
+import { removeReplacedState } from './snapshot/snapshot-files.js'
 import type { AppliedRequest, OpenStoreOptions, StoreDependencies, StoreView } from './types.js'
-import { WantedHash } from './wanted-hash.js'
 
 type AppliedListener = (requests: readonly AppliedRequest[]) => void
 
@@ -42,7 +42,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   /** States replaced by a snapshot, kept open until their last scan ends. */
   readonly #retiring = new Map<LiveState, Promise<void>>()
   /** The pending request of `hashAt`, if any. */
-  readonly #wantedHash = new WantedHash()
+  readonly #wantedHash = new PendingStateHash()
   /** Once set, the store is unusable, because the ledger's memory may be ahead of the rows. */
   #failure: Error | null = null
   #isClosed = false
@@ -112,7 +112,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.
     const splitAt = this.#wantedHash.splitPoint(unapplied)
     const applied = this.#applyBatch(unapplied.slice(0, splitAt))
-    this.#wantedHash.reached(this.appliedIndex(), () => this.#live.scans.hashNow())
+    this.#wantedHash.onIndexApplied(this.appliedIndex(), () => this.#live.scans.hashNow())
     for (const listener of this.#listeners) listener(applied)
     if (splitAt < unapplied.length) this.apply(unapplied.slice(splitAt))
   }
@@ -120,7 +120,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   /** Hashes the state when exactly that index is applied; null if that was not possible. One request at a time. */
   async hashAt(index: Index): Promise<string | null> {
     this.#assertUsable()
-    return this.#wantedHash.at(index, this.appliedIndex(), () => this.#live.scans.hashNow())
+    return this.#wantedHash.requestAt(index, this.appliedIndex(), () => this.#live.scans.hashNow())
   }
 
   /** The history hash at that index; null if it was pruned or is not applied yet. */
@@ -226,7 +226,9 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
         this.#openLive(openStateAt(path, cachePagesBytes)),
       )
     }
-    return this.#openLive(openImage(this.#snapshots.takeReceived(mark), cachePagesBytes))
+    return this.#openLive(
+      openSerializedDatabase(this.#snapshots.takeReceived(mark), cachePagesBytes),
+    )
   }
 
   #openLive(db: Database): Promise<LiveState> {
@@ -240,7 +242,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
       .onStateReplaced()
       .then(() => state.retire())
       // A state in memory has no folder: its "path" would name the working directory.
-      .then(() => (state.background === null ? undefined : removeReplaced(state.databasePath)))
+      .then(() => (state.background === null ? undefined : removeReplacedState(state.databasePath)))
       .catch(error => log.warn({ error: String(error) }, 'a replaced state could not be removed'))
       .finally(() => this.#retiring.delete(state))
     this.#retiring.set(state, retired)
@@ -251,7 +253,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   #resumeIndexing(): void {
     const { directory } = this.#options
     if (directory === IN_MEMORY || !existsSync(finderFile(directory))) return
-    this.#finder.follow().catch(error => {
+    this.#finder.startIndexing().catch(error => {
       if (!this.#isClosed) this.#dependencies.log.warn({ error: String(error) }, 'indexing failed')
     })
   }

@@ -1,6 +1,6 @@
 // The main connection's write transaction. It stays open for several batches of log entries, which saves commits and
-// writes hot pages only once. It also saves storing most command outcomes: they are kept only for retries, and most are
-// acknowledged before the commit.
+// writes hot pages only once. It also saves storing most command outcomes: an outcome is kept for retries until the
+// node that sent the command confirms receipt, which usually happens before the commit.
 import type { Clock } from '../raft/index.js'
 import type { Database, Statement } from './open.js'
 

@@ -1,30 +1,30 @@
 // Indexed reads of webhooks, pending deliveries and delivery attempts.
 import type { DeliveryAttempt, IdentityView, PendingDelivery, Webhook } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
-import type { ChangePosition, ChangeRow, Counted, Window } from './reads.js'
-import { RecordReader, type Selection } from './records/record-table.js'
-import { stored, storedLinks } from './records/stored.js'
-import { parseChangeLine, positionOf } from './tables/change-line.js'
+import type { ChangePosition, ChangeRow, OffsetPage, PageWithTotal } from './reads.js'
+import { type PreparedSelect, RecordReader } from './records/record-table.js'
+import { linkTables, storedTables } from './records/stored-tables.js'
+import { packChangePosition, parseChangeLine } from './tables/change-encoding.js'
 import type { ChangeRaw } from './tables/change-rows.js'
 import type { ActiveWebhook, WebhookReads } from './webhook-view.js'
 
 export class SqliteWebhookReads implements WebhookReads {
   readonly #identities: () => IdentityView
-  readonly #webhook: Selection<[number], Webhook>
+  readonly #webhook: PreparedSelect<[number], Webhook>
   readonly #secretsAfter: Statement<[number], Pick<Webhook, 'id' | 'secret'>>
-  readonly #webhooksOfUser: Selection<[number], Webhook>
-  readonly #active: Selection<[], Webhook>
-  readonly #pending: Selection<[number], PendingDelivery>
-  readonly #attempts: Selection<[number, number, number], DeliveryAttempt>
+  readonly #webhooksOfUser: PreparedSelect<[number], Webhook>
+  readonly #active: PreparedSelect<[], Webhook>
+  readonly #pending: PreparedSelect<[number], PendingDelivery>
+  readonly #attempts: PreparedSelect<[number, number, number], DeliveryAttempt>
   /** Counts the webhook's delivery attempts since that time. */
-  readonly attemptsSince: (webhookId: number, sinceMs: number) => number
+  readonly attemptCountSince: (webhookId: number, sinceMs: number) => number
   readonly #change: Statement<[number], ChangeRaw>
 
   /** @param identities returns the current view on each call */
   constructor(db: Database, identities: () => IdentityView) {
-    const webhooks = new RecordReader(db, stored.webhooks)
-    const pending = new RecordReader(db, storedLinks.pendingDeliveries)
-    const attempts = new RecordReader(db, stored.deliveryAttempts)
+    const webhooks = new RecordReader(db, storedTables.webhooks)
+    const pending = new RecordReader(db, linkTables.pendingDeliveries)
+    const attempts = new RecordReader(db, storedTables.deliveryAttempts)
     const whereWebhook = 'INDEXED BY delivery_attempts_by_webhook WHERE webhook_id = ?'
     this.#identities = identities
     this.#webhook = webhooks.select('WHERE id = ?')
@@ -39,7 +39,7 @@ export class SqliteWebhookReads implements WebhookReads {
     this.#attempts = attempts.select(
       `${whereWebhook} ORDER BY attempted_ms DESC, id DESC LIMIT ? OFFSET ?`,
     )
-    this.attemptsSince = attempts.prepareCount(`${whereWebhook} AND attempted_ms >= ?`)
+    this.attemptCountSince = attempts.prepareCount(`${whereWebhook} AND attempted_ms >= ?`)
     this.#change = db.prepare('SELECT * FROM changes WHERE position = ?')
   }
 
@@ -68,13 +68,13 @@ export class SqliteWebhookReads implements WebhookReads {
   }
 
   /** Skipping and counting both scan the index, at about 50 ns per row. */
-  attemptPage(webhookId: number, { skip, limit }: Window): Counted<DeliveryAttempt> {
+  attemptPage(webhookId: number, { skip, limit }: OffsetPage): PageWithTotal<DeliveryAttempt> {
     const rows = this.#attempts.all(webhookId, limit, skip)
-    return { rows, total: this.attemptsSince(webhookId, 0) }
+    return { rows, total: this.attemptCountSince(webhookId, 0) }
   }
 
   changeAt(position: ChangePosition): ChangeRow | null {
-    const raw = this.#change.get(positionOf(position))
+    const raw = this.#change.get(packChangePosition(position))
     return raw === undefined ? null : { ...parseChangeLine(raw.line), hash: raw.hash }
   }
 }

@@ -1,6 +1,6 @@
 // The read interface for webhooks, pending deliveries and delivery attempts.
 import type { DeliveryAttempt, PendingDelivery, Webhook } from '../ledger/index.js'
-import type { ChangePosition, ChangeRow, Counted, Window } from './reads.js'
+import type { ChangePosition, ChangeRow, OffsetPage, PageWithTotal } from './reads.js'
 
 /** `isMuted` means that the owner is deactivated. */
 export type ActiveWebhook = { readonly webhook: Webhook; readonly isMuted: boolean }
@@ -16,9 +16,9 @@ export interface WebhookReads {
   /** In history order. A disabled webhook has none. */
   pendingDeliveries(webhookId: number): readonly PendingDelivery[]
   /** One page of attempts, newest first, and their total count. */
-  attemptPage(webhookId: number, window: Window): Counted<DeliveryAttempt>
+  attemptPage(webhookId: number, window: OffsetPage): PageWithTotal<DeliveryAttempt>
   /** Counts the attempts made at or after that time. */
-  attemptsSince(webhookId: number, sinceMs: number): number
+  attemptCountSince(webhookId: number, sinceMs: number): number
   /** null if the change was pruned. */
   changeAt(position: ChangePosition): ChangeRow | null
 }

@@ -14,15 +14,15 @@ import './look/touch.css'
 import { MantineProvider } from '@mantine/core'
 import { QueryClientProvider } from '@tanstack/react-query'
 import { createRoot } from 'react-dom/client'
-import { client } from './api/client'
+import { queryClient } from './api/client'
 import { App } from './frame/App'
+import { loadLanguage, preferredLanguage } from './look/i18n'
 import { currentLocation } from './look/route'
 import { theme } from './look/theme'
-import { loadLanguage, preferredLanguage } from './look/words'
-import { prefetchForest } from './networks/forest'
+import { prefetchNetworkTree } from './networks/tree-query'
 
 // Prefetch the network tree for the pages that depend on it.
-if (/^(?:networks|overview|$)/.test(currentLocation().path)) void prefetchForest()
+if (/^(?:networks|overview|$)/.test(currentLocation().path)) void prefetchNetworkTree()
 await loadLanguage(preferredLanguage())
 createRoot(document.getElementById('page') as HTMLElement).render(
   // Mantine's variables are in mantine.css, because an injected style element would need a CSP exception.
@@ -32,7 +32,7 @@ createRoot(document.getElementById('page') as HTMLElement).render(
     withCssVariables={false}
     withGlobalClasses={false}
   >
-    <QueryClientProvider client={client}>
+    <QueryClientProvider client={queryClient}>
       <App />
     </QueryClientProvider>
   </MantineProvider>,

@@ -4,9 +4,13 @@
 import t, { type Test } from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { haproxyFor } from '../system/haproxy.js'
-import { type CurlExample, differencesFrom, readCurlExamples } from './document-000.js'
 import { type CurlAnswer, runCurl } from './document-examples.js'
-import { FAST_REVIEWS, IpamWorld, stringField } from './ipam-world.js'
+import {
+  type CurlExample,
+  differencesFromDocumented,
+  readCurlExamples,
+} from './ipam-spec-examples.js'
+import { FAST_ALERTS_ENVIRONMENT, IpamTestClient, stringField } from './ipam-test-client.js'
 import { startSignedInCluster } from './signed-in-cluster.js'
 
 const REGION_PLACEHOLDER = '770e8400-e29b-41d4-a716-446655440002'
@@ -26,16 +30,16 @@ const createdIds: {
 }
 
 t.test('every curl example of the /ipam specification gets its documented response', async t => {
-  // FAST_REVIEWS makes the leader evaluate notification rules every second. `admin` is a token.
-  const { urls, admin } = await startSignedInCluster(t, 3, FAST_REVIEWS)
+  // FAST_ALERTS_ENVIRONMENT makes the leader evaluate notification rules every second. `adminToken` is a token.
+  const { urls, adminToken } = await startSignedInCluster(t, 3, FAST_ALERTS_ENVIRONMENT)
   const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
-  const world = new IpamWorld(baseUrl, admin)
+  const world = new IpamTestClient(baseUrl, adminToken)
   const ids = new Map<string, string>()
   const examples = readCurlExamples()
   t.equal(examples.length, 31)
   for (const example of examples) {
     await prepare(world, example, ids)
-    const answer = await run(baseUrl, admin, example, ids)
+    const answer = await run(baseUrl, adminToken, example, ids)
     checkResponse(t, JSON.parse(replacePlaceholders(JSON.stringify(example), ids)), answer)
     for (const [placeholder, field] of createdIds[example.endpoint] ?? [])
       if (!ids.has(placeholder)) ids.set(placeholder, stringField(JSON.parse(answer.body), field))
@@ -58,13 +62,13 @@ function replacePlaceholders(text: string, ids: ReadonlyMap<string, string>): st
 
 /** Creates the data that the specification assumes to exist at this example. */
 async function prepare(
-  world: IpamWorld,
+  world: IpamTestClient,
   { endpoint }: CurlExample,
   ids: Map<string, string>,
 ): Promise<void> {
   if (endpoint === 'GET /ipam/notifications') {
-    await world.rule('everything', 0)
-    ids.set('aa0e8400-e29b-41d4-a716-446655440005', await world.notification())
+    await world.createRule('everything', 0)
+    ids.set('aa0e8400-e29b-41d4-a716-446655440005', await world.waitForNotification())
   }
   if (endpoint === 'GET /ipam/webhooks/{webhook_id}/deliveries') {
     // The webhook posts to the cluster itself. That fails, but any delivery attempt will do.
@@ -76,12 +80,12 @@ async function prepare(
     const id = stringField(await world.post('/ipam/webhooks', hook), 'webhook_id')
     ids.set('cc0e8400-e29b-41d4-a716-446655440007', id)
     // Creating the region 10.5.26.0/24 triggers the webhook.
-    await world.region(5, 26, 'an event')
-    await world.delivery(id)
+    await world.createRegion(5, 26, 'an event')
+    await world.waitForDelivery(id)
   }
   if (endpoint === 'POST /ipam/bulk/tags') {
-    ids.set('880e8400-e29b-41d4-a716-446655440003', await world.region(5, 24, 'second'))
-    ids.set('990e8400-e29b-41d4-a716-446655440004', await world.region(5, 25, 'third'))
+    ids.set('880e8400-e29b-41d4-a716-446655440003', await world.createRegion(5, 24, 'second'))
+    ids.set('990e8400-e29b-41d4-a716-446655440004', await world.createRegion(5, 25, 'third'))
   }
   if (endpoint === 'GET /ipam/bulk/jobs/{job_id}') {
     const unknown = Array.from({ length: 250 }, (_, n) => `invalid_${n}`)
@@ -99,13 +103,13 @@ async function prepare(
 
 function checkResponse(
   t: Test,
-  { heading, endpoint, command, printed: documented }: CurlExample,
+  { heading, endpoint, command, documentedResponses: documented }: CurlExample,
   answer: CurlAnswer,
 ): void {
   const body: unknown = answer.body === '' ? undefined : JSON.parse(answer.body)
   const candidates = documented.filter(({ status }) => status === answer.status)
   const differencesPerCandidate = candidates.map(one =>
-    one.body === undefined ? [] : differencesFrom(body, one.body, command),
+    one.body === undefined ? [] : differencesFromDocumented(body, one.body, command),
   )
   const fewestDifferences = differencesPerCandidate.sort((a, b) => a.length - b.length)[0]
   const name = `${heading}: ${endpoint}`

@@ -8,8 +8,8 @@ import { hasHaproxy } from '../support/haproxy.js'
 import { freePorts } from '../support/processes.js'
 import { haproxyFor } from '../system/haproxy.js'
 import { until } from '../system/until.js'
-import { readProgram } from './document-000.js'
-import { FAST_REVIEWS, IpamWorld } from './ipam-world.js'
+import { readExampleProgram } from './ipam-spec-examples.js'
+import { FAST_ALERTS_ENVIRONMENT, IpamTestClient } from './ipam-test-client.js'
 import { startSignedInCluster } from './signed-in-cluster.js'
 
 const run = promisify(execFile)
@@ -21,13 +21,13 @@ const skip =
     : 'there is no Python with requests and Flask'
 
 /** Starts a new, empty cluster. */
-async function freshWorld(t: Test): Promise<IpamWorld> {
-  const { urls, admin } = await startSignedInCluster(t, 3, FAST_REVIEWS)
+async function freshWorld(t: Test): Promise<IpamTestClient> {
+  const { urls, adminToken } = await startSignedInCluster(t, 3, FAST_ALERTS_ENVIRONMENT)
   const baseUrl = hasHaproxy() ? await haproxyFor(t, urls) : (urls[0] ?? '')
-  return new IpamWorld(baseUrl, admin)
+  return new IpamTestClient(baseUrl, adminToken)
 }
 
-function fillPlaceholders(program: string, { url, token }: IpamWorld): string {
+function fillPlaceholders(program: string, { url, token }: IpamTestClient): string {
   return program
     .replaceAll('https://api.example.com', url)
     .replaceAll('<your_token>', token)
@@ -41,7 +41,7 @@ async function python(program: string): Promise<string> {
 
 t.test('13.1: reservation to allocation', { skip }, async t => {
   const world = await freshWorld(t)
-  const printed = await python(fillPlaceholders(readProgram('13.1', 'python'), world))
+  const printed = await python(fillPlaceholders(readExampleProgram('13.1', 'python'), world))
   t.match(printed, /✓ Reservation created: 10\.5\.23\.0\/24\n✓ Active reservations: 1\n/)
   t.match(
     printed,
@@ -51,10 +51,10 @@ t.test('13.1: reservation to allocation', { skip }, async t => {
 
 t.test('13.2: notifications', { skip }, async t => {
   const world = await freshWorld(t)
-  await world.hosts(await world.region(5, 23, 'busy'), 210, 'web')
-  await world.rule('there before', 80)
-  await world.notification()
-  const printed = await python(fillPlaceholders(readProgram('13.2', 'python'), world))
+  await world.createHosts(await world.createRegion(5, 23, 'busy'), 210, 'web')
+  await world.createRule('there before', 80)
+  await world.waitForNotification()
+  const printed = await python(fillPlaceholders(readExampleProgram('13.2', 'python'), world))
   t.match(
     printed,
     /✓ Notification rule created: High Utilization Alert\n✓ Unread notifications: [12]\n/,
@@ -65,8 +65,8 @@ t.test('13.2: notifications', { skip }, async t => {
 
 t.test('13.3: capacity', { skip }, async t => {
   const world = await freshWorld(t)
-  await world.hosts(await world.region(5, 23, 'busy'), 200, 'web')
-  const printed = await python(fillPlaceholders(readProgram('13.3', 'python'), world))
+  await world.createHosts(await world.createRegion(5, 23, 'busy'), 200, 'web')
+  const printed = await python(fillPlaceholders(readExampleProgram('13.3', 'python'), world))
   t.match(
     printed,
     /Total Regions: 1\n {2}Total Hosts: 200\n {2}Overall Utilization: 78\.7%\n {2}Capacity Warnings: 0\n/,
@@ -80,14 +80,14 @@ t.test('13.3: capacity', { skip }, async t => {
 t.test('13.4: the webhook receiver, in Flask', { skip }, async t => {
   const world = await freshWorld(t)
   const [port] = await freePorts(1)
-  const program = fillPlaceholders(readProgram('13.4', 'python'), world)
+  const program = fillPlaceholders(readExampleProgram('13.4', 'python'), world)
     .replaceAll('https://your-app.com', `http://127.0.0.1:${port}`)
     .replaceAll('port=5000', `port=${port}`)
   const receiver = startReceiver(t, program)
   await until('the receiver listens', () => fetch(`http://127.0.0.1:${port}/`).then(() => true))
   t.match(receiver.printed(), /✓ Webhook created: [0-9a-f-]{36}\n {2}Secret: whsec_\S+\n/)
-  const region = await world.region(5, 23, 'Production Network')
-  await world.hosts(region, 210, 'web')
+  const region = await world.createRegion(5, 23, 'Production Network')
+  await world.createHosts(region, 210, 'web')
   const expectedLines = [
     'Received event: region.created',
     'New region created: Production Network (10.5.23.0/24)',
@@ -145,7 +145,7 @@ print(json.dumps(said))
 t.test('14.1: the SDK class, its usage, and all its methods', { skip }, async t => {
   const world = await freshWorld(t)
   const printed = await python(
-    fillPlaceholders(readProgram('14.1', 'python'), world) + clientExercise,
+    fillPlaceholders(readExampleProgram('14.1', 'python'), world) + clientExercise,
   )
   t.match(
     printed,
@@ -165,7 +165,7 @@ t.test('14.1: the SDK class, its usage, and all its methods', { skip }, async t 
 })
 
 /** Sections 12.4, 15.3 and 16.1 to 16.4 only define functions; this Python program calls them. */
-function snippetExercise({ url, token }: IpamWorld, password: string): string {
+function snippetExercise({ url, token }: IpamTestClient, password: string): string {
   // [section, index of the code block in it]
   const snippets = [
     ['12.4', 1],
@@ -178,7 +178,7 @@ function snippetExercise({ url, token }: IpamWorld, password: string): string {
     ['16.4', 0],
   ] as const
   const definitions = snippets
-    .map(([section, index]) => readProgram(section, 'python', index))
+    .map(([section, index]) => readExampleProgram(section, 'python', index))
     .join('\n')
   return `
 import requests, json
@@ -220,10 +220,10 @@ t.test('10.3: the signature check in Python and in JavaScript', { skip }, async 
   const { createHmac } = await import('node:crypto')
   const body = '{"event_type":"region.created"}'
   const signature = `sha256=${createHmac('sha256', secret).update(body).digest('hex')}`
-  const [definitions = ''] = readProgram('10.3', 'python').split('# Usage')
+  const [definitions = ''] = readExampleProgram('10.3', 'python').split('# Usage')
   const call = `print(verify_webhook_signature(${JSON.stringify(body)}, "${signature}", "${secret}"))`
   t.equal((await python(`${definitions}\n${call}\n`)).trim(), 'True')
-  const script = `${readProgram('10.3', 'javascript')}\nconsole.log(verifyWebhookSignature(${JSON.stringify(body)}, '${signature}', '${secret}'))`
+  const script = `${readExampleProgram('10.3', 'javascript')}\nconsole.log(verifyWebhookSignature(${JSON.stringify(body)}, '${signature}', '${secret}'))`
   const { stdout } = await run(process.execPath, ['-e', script])
   t.equal(stdout.trim(), 'true')
 })

@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { until } from '../system/until.js'
 import { type IpamEndpoint, ipamEndpoints } from './ipam-endpoints.js'
-import { FAST_REVIEWS, IpamWorld, stringField } from './ipam-world.js'
+import { FAST_ALERTS_ENVIRONMENT, IpamTestClient, stringField } from './ipam-test-client.js'
 import {
   ADMIN_PASSWORD,
-  ask,
   type SignedInCluster,
+  sendRequest,
   signIn,
   startSignedInCluster,
 } from './signed-in-cluster.js'
@@ -18,8 +18,8 @@ const roles = ['nobody', 'user', 'manager', 'admin'] as const
 type Placeholders = ReadonlyMap<string, string>
 
 t.test('every /ipam endpoint, as every role', async t => {
-  // One node, which evaluates notification rules every second (FAST_REVIEWS).
-  const cluster = await startSignedInCluster(t, 1, FAST_REVIEWS)
+  // One node, which evaluates notification rules every second (FAST_ALERTS_ENVIRONMENT).
+  const cluster = await startSignedInCluster(t, 1, FAST_ALERTS_ENVIRONMENT)
   const [url = ''] = cluster.urls
   const { tokens, placeholdersByRole } = await prepare(cluster)
   t.comment(`${'endpoint'.padEnd(80)} ${roles.join(' ')}  fields`)
@@ -43,7 +43,7 @@ t.test('every /ipam endpoint, as every role', async t => {
       const body =
         JSON.parse(fill(JSON.stringify(endpoint.body?.(roleIndex) ?? null), placeholders)) ??
         undefined
-      const answer = await ask(url, token, endpoint.method, path, body)
+      const answer = await sendRequest(url, token, endpoint.method, path, body)
       statuses.push(answer.status)
       lastBody = answer.body
       t.ok(hasValidErrorBody(answer.status, answer.body), `${path}: ${JSON.stringify(answer.body)}`)
@@ -107,7 +107,7 @@ async function createPrerequisite(
 ): Promise<Placeholders> {
   if (endpoint.before === undefined || token === null) return placeholders.set('made', 'nothing')
   const [path, body, field] = endpoint.before(roleIndex)
-  const answer = await ask(
+  const answer = await sendRequest(
     url,
     token,
     'POST',
@@ -119,11 +119,11 @@ async function createPrerequisite(
 }
 
 /** Creates users and test data. @returns each caller's token and placeholder values, in the order of `roles` */
-async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<{
+async function prepare({ urls: [url = ''], adminToken }: SignedInCluster): Promise<{
   readonly tokens: readonly (string | null)[]
   readonly placeholdersByRole: readonly Placeholders[]
 }> {
-  const world = new IpamWorld(url, admin)
+  const world = new IpamTestClient(url, adminToken)
   for (const [username, role] of [
     ['reader', 'user'],
     ['manager', 'manager'],
@@ -131,7 +131,7 @@ async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<{
     const email = `${username}@example.com`
     await world.post('/api/users', { username, email, password: ADMIN_PASSWORD, role })
   }
-  const region = await world.region(5, 23, 'base')
+  const region = await world.createRegion(5, 23, 'base')
   const host = await world.post('/ipam/hosts', {
     ...{ region_id: region, hostname: 'web-1' },
     device_type: 'VM',
@@ -141,24 +141,24 @@ async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<{
     events: ['region.created'],
   })
   // Creating a second region triggers the webhook, so that it has a delivery to list.
-  await world.region(5, 24, 'an event')
-  await world.delivery(stringField(hook, 'webhook_id'))
+  await world.createRegion(5, 24, 'an event')
+  await world.waitForDelivery(stringField(hook, 'webhook_id'))
   const common = [
     ['region', region],
     ['host', stringField(host, 'host_id')],
     ['hook', stringField(hook, 'webhook_id')],
   ] as const
-  const tokens = [null, await signIn(url, 'reader'), await signIn(url, 'manager'), admin]
+  const tokens = [null, await signIn(url, 'reader'), await signIn(url, 'manager'), adminToken]
   const placeholdersByRole: Placeholders[] = []
   for (const token of tokens) {
     const placeholders = new Map<string, string>(common)
     if (token !== null) {
-      const userWorld = new IpamWorld(url, token)
+      const userWorld = new IpamTestClient(url, token)
       // A utilization threshold of 0% matches every region, so the user gets a notification.
-      await userWorld.rule('everything', 0)
+      await userWorld.createRule('everything', 0)
       placeholders.set(
         'notification',
-        await until('a notification arrives', () => userWorld.notification()),
+        await until('a notification arrives', () => userWorld.waitForNotification()),
       )
     }
     placeholdersByRole.push(placeholders)

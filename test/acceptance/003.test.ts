@@ -9,7 +9,7 @@ import {
   type CurlAnswer,
   compareFields,
   type Example,
-  parseExactly,
+  parseWithExactIntegers,
   readExamples,
   runCurl,
 } from './document-examples.js'
@@ -130,7 +130,7 @@ function exampleOf({ endpoint, nth = 0 }: Step): Example {
 t.test('the specification has 20 examples for 16 endpoints, and each has a step', async t => {
   t.equal(examples.length, 20)
   // `printed` is the response shown in the specification, or null if it shows none.
-  t.equal(examples.filter(({ printed }) => printed !== null).length, 15)
+  t.equal(examples.filter(({ documentedResponse }) => documentedResponse !== null).length, 15)
   t.equal(new Set(steps.map(({ endpoint }) => endpoint)).size, 16)
   t.same(new Set(steps.map(exampleOf)), new Set(examples))
 })
@@ -167,13 +167,18 @@ function checkAnswer(
 ): number {
   const name = `${step.endpoint} ${step.nth ?? ''}: ${answer.body.slice(0, 200)}`
   t.equal(answer.status, step.status, name)
-  const expectedJson = example.printed ?? step.expected
+  const expectedJson = example.documentedResponse ?? step.expected
   if (expectedJson === undefined) {
     t.equal(answer.body, '', name)
     return 0
   }
-  const actual = parseExactly(answer.body)
-  const comparison = compareFields(parseExactly(expectedJson), actual, step.others ?? {}, sinceMs)
-  t.same(comparison.objections, [], name)
+  const actual = parseWithExactIntegers(answer.body)
+  const comparison = compareFields(
+    parseWithExactIntegers(expectedJson),
+    actual,
+    step.others ?? {},
+    sinceMs,
+  )
+  t.same(comparison.differences, [], name)
   return comparison.compared
 }

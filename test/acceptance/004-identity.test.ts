@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import t from 'tap'
-import { type Office, PASSWORD, startOffice } from '../http/office.js'
+import { type OfficeHarness, PASSWORD, startOffice } from '../http/office.js'
 import { projectRoot } from '../support/processes.js'
 import { fakeAxios, fakeStorage } from './fake-axios.js'
 
@@ -51,7 +51,7 @@ t.test('every response has the documented fields', async t => {
     ['DELETE', `${USERS}/4`, undefined, 200, 'message'],
     ['POST', `${AUTH}/logout`, undefined, 200, 'message'],
   ] as const) {
-    const answer = await office.as(token, method, path, body)
+    const answer = await office.callWithToken(token, method, path, body)
     t.equal(answer.status, status, `${method} ${path}`)
     for (const field of fields.split(' ')) t.ok(field in answer.json, `${method} ${path}: ${field}`)
   }
@@ -59,7 +59,10 @@ t.test('every response has the documented fields', async t => {
 
 t.test('an unhealthy node returns 503 with the reason', async t => {
   const office = await startOffice(t)
-  office.harness.checks.push({ name: 'database', check: () => 'the state does not answer' })
+  office.harness.readinessChecks.push({
+    name: 'database',
+    check: () => 'the state does not answer',
+  })
   t.match(await office.harness.call('GET', '/api/health'), {
     status: 503,
     json: {
@@ -103,7 +106,7 @@ const matrix: readonly (readonly [string, string, object | undefined, string])[]
 
 t.test('each role gets the expected status', async t => {
   const office = await startOffice(t)
-  await office.add('other', 'user')
+  await office.addUser('other', 'user')
   const tokens = [null, 'reader', 'manager', 'admin'].map(name => name && office.token(name))
   const resolvedTokens = await Promise.all(tokens)
   t.comment(`${'endpoint'.padEnd(48)} none reader manager admin`)
@@ -119,10 +122,16 @@ t.test('each role gets the expected status', async t => {
   }
 })
 
-function ask(office: Office, token: string | null, method: string, path: string, body?: object) {
+function ask(
+  office: OfficeHarness,
+  token: string | null,
+  method: string,
+  path: string,
+  body?: object,
+) {
   return token === null
     ? office.harness.call(method, path, body)
-    : office.as(token, method, path, body)
+    : office.callWithToken(token, method, path, body)
 }
 
 /** The permission matrix of the specification; the columns are admin, manager and user. */
@@ -141,7 +150,7 @@ t.test('the permissions endpoint returns the documented matrix', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
   for (const [column, id] of [1, 2, 3].entries()) {
-    const { json } = await office.as(admin, 'GET', `${USERS}/${id}/permissions`)
+    const { json } = await office.callWithToken(admin, 'GET', `${USERS}/${id}/permissions`)
     const expected = Object.entries(documentedPermissions).map(([name, row]) => [name, row[column]])
     t.strictSame(json.functions, Object.fromEntries(expected), json.role)
   }

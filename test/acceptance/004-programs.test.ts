@@ -8,7 +8,7 @@ import t from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { projectRoot } from '../support/processes.js'
 import { haproxyFor } from '../system/haproxy.js'
-import { ADMIN_PASSWORD, ask, startSignedInCluster } from './signed-in-cluster.js'
+import { ADMIN_PASSWORD, sendRequest, startSignedInCluster } from './signed-in-cluster.js'
 
 const run = promisify(execFile)
 const programs = readFileSync(join(projectRoot(), 'test/fixtures/document-004-clients.md'), 'utf8')
@@ -46,8 +46,8 @@ print(json.dumps({"free": len(ips["data"]) > 0, "made": result["ip_address"], "s
 const hasRequests = spawnSync('python3', ['-c', 'import requests']).status === 0
 
 t.test('the example clients work on every node', async t => {
-  const { urls, admin } = await startSignedInCluster(t, 3)
-  const made = await ask(urls[0] ?? '', admin, 'POST', '/api/subnets', {
+  const { urls, adminToken } = await startSignedInCluster(t, 3)
+  const made = await sendRequest(urls[0] ?? '', adminToken, 'POST', '/api/subnets', {
     network: '192.168.1.0/24',
     gateway: '192.168.1.1',
   })

@@ -5,8 +5,8 @@ import t from 'tap'
 import { type OfficeEndpoint, officeEndpoints } from './office-endpoints.js'
 import {
   ADMIN_PASSWORD,
-  ask,
   type SignedInCluster,
+  sendRequest,
   signIn,
   startSignedInCluster,
 } from './signed-in-cluster.js'
@@ -23,7 +23,7 @@ t.test('every /api endpoint, as every role', async t => {
     let lastBody: unknown = null
     for (const [n, token] of tokens.entries()) {
       const path = await pathFor(cluster, endpoint, n)
-      const answer = await ask(url, token, endpoint.method, path, endpoint.body?.(n))
+      const answer = await sendRequest(url, token, endpoint.method, path, endpoint.body?.(n))
       statuses.push(answer.status)
       lastBody = answer.body
     }
@@ -48,7 +48,10 @@ t.test('every /api endpoint, as every role', async t => {
 })
 
 /** Creates the users and data that the endpoints need. @returns tokens in the order of `roles` */
-async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<(string | null)[]> {
+async function prepare({
+  urls: [url = ''],
+  adminToken,
+}: SignedInCluster): Promise<(string | null)[]> {
   const subnet = {
     network: '192.168.1.0/24',
     gateway: '192.168.1.1',
@@ -78,12 +81,14 @@ async function prepare({ urls: [url = ''], admin }: SignedInCluster): Promise<(s
     ['/api/custom-fields', { entity_type: 'ip', field_name: 'contact', field_type: 'text' }],
   ]
   for (const [path, body] of steps) {
-    const { status, body: responseBody } = await ask(url, admin, 'POST', path, body)
+    const { status, body: responseBody } = await sendRequest(url, adminToken, 'POST', path, body)
     if (status !== 201) throw new Error(`POST ${path}: ${status} ${JSON.stringify(responseBody)}`)
   }
-  const allocated = await ask(url, admin, 'POST', '/api/ips/allocate', { subnet_id: 1 })
+  const allocated = await sendRequest(url, adminToken, 'POST', '/api/ips/allocate', {
+    subnet_id: 1,
+  })
   if (allocated.status !== 200) throw new Error(`allocate: ${JSON.stringify(allocated.body)}`)
-  return [null, await signIn(url, 'reader'), await signIn(url, 'manager'), admin]
+  return [null, await signIn(url, 'reader'), await signIn(url, 'manager'), adminToken]
 }
 
 /**
@@ -98,7 +103,13 @@ async function pathFor(
   const path = endpoint.path?.(n) ?? endpoint.endpoint
   if (endpoint.before === undefined) return path
   const [method, setupPath, body] = endpoint.before(n)
-  const answer = await ask(cluster.urls[0] ?? '', cluster.admin, method, setupPath, body)
+  const answer = await sendRequest(
+    cluster.urls[0] ?? '',
+    cluster.adminToken,
+    method,
+    setupPath,
+    body,
+  )
   return path.replace('{made}', String(Reflect.get(answer.body as object, 'id')))
 }
 

@@ -9,7 +9,7 @@ export type Example = {
   readonly endpoint: string
   readonly command: string
   /** The documented response; null if there is none. */
-  readonly printed: string | null
+  readonly documentedResponse: string | null
 }
 
 /** @returns the examples in the order of the specification */
@@ -21,11 +21,12 @@ export function readExamples(fixture: string): readonly Example[] {
     /^\*\*Endpoint:\*\* `([^`]+)`$|^```(bash|json)\n(.*?)^```$/gms,
   )) {
     if (heading !== undefined) endpoint = heading
-    else if (language === 'bash') examples.push({ endpoint, command: code, printed: null })
+    else if (language === 'bash')
+      examples.push({ endpoint, command: code, documentedResponse: null })
     else {
       const last = examples.pop()
       if (last === undefined) throw new Error('an answer is printed before any command')
-      examples.push({ ...last, printed: code })
+      examples.push({ ...last, documentedResponse: code })
     }
   }
   return examples
@@ -46,12 +47,12 @@ export async function runCurl(command: string, from: string, to: string): Promis
 }
 
 /** Parses JSON with integers turned into strings (123 becomes `#123`), as they may be too large for a number. */
-export function parseExactly(json: string): unknown {
+export function parseWithExactIntegers(json: string): unknown {
   return JSON.parse(json.replace(/("[\w]+":\s*)(-?\d+)(?=\s*[,}\]])/g, '$1"#$2"'))
 }
 
 /** `compared`: the number of values checked. `objections`: the differences found. */
-export type Comparison = { readonly compared: number; readonly objections: readonly string[] }
+export type Comparison = { readonly compared: number; readonly differences: readonly string[] }
 
 const TIMESTAMP = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z$/
 const CLOCK_TOLERANCE_MS = 5000
@@ -93,7 +94,7 @@ export function compareFields(
   compare(printed, actual, '')
   for (const path of Object.keys(overrides))
     if (!usedOverrides.has(path)) objections.push(`${path}: there is no such field`)
-  return { compared, objections }
+  return { compared, differences: objections }
 }
 
 function isRecent(text: unknown, sinceMs: number): boolean {

@@ -1,19 +1,19 @@
 // Tests that no endpoint group (/api/v1, its pools, /api, /ipam) on any node hands out reserved addresses. Only the
 // holder gets them, by converting the reservation into a region or a host.
 import t from 'tap'
-import { ADMIN_PASSWORD, ask, signIn, startSignedInCluster } from './signed-in-cluster.js'
+import { ADMIN_PASSWORD, sendRequest, signIn, startSignedInCluster } from './signed-in-cluster.js'
 
 type Body = { readonly [field: string]: unknown }
 
 t.test('no endpoint hands out reserved addresses', async t => {
-  const { urls, admin } = await startSignedInCluster(t, 3)
+  const { urls, adminToken } = await startSignedInCluster(t, 3)
   const somebody = { username: 'somebody', email: 'somebody@example.com', role: 'manager' }
   const user = { ...somebody, password: ADMIN_PASSWORD }
-  t.equal((await ask(urls[0] ?? '', admin, 'POST', '/api/users', user)).status, 201)
+  t.equal((await sendRequest(urls[0] ?? '', adminToken, 'POST', '/api/users', user)).status, 201)
   const otherToken = await signIn(urls[0] ?? '', 'somebody')
   let turn = 0
   const asAdmin = (status: number, method: string, path: string, body?: unknown) =>
-    requestAs(admin, status, method, path, body)
+    requestAs(adminToken, status, method, path, body)
   // Sends each request to the next node in turn, and checks the status.
   const requestAs = async (
     token: string | null,
@@ -22,7 +22,7 @@ t.test('no endpoint hands out reserved addresses', async t => {
     path: string,
     body?: unknown,
   ) => {
-    const answer = await ask(urls[turn++ % urls.length] ?? '', token, method, path, body)
+    const answer = await sendRequest(urls[turn++ % urls.length] ?? '', token, method, path, body)
     const excerpt = JSON.stringify(answer.body).slice(0, 200)
     t.equal(answer.status, status, `${method} ${path} ${JSON.stringify(body) ?? ''}: ${excerpt}`)
     return answer.body as Body
@@ -105,9 +105,9 @@ t.test('no endpoint hands out reserved addresses', async t => {
   await t.test('a cancelled reservation frees its addresses', async () => {
     const reservation = await reserve({ resource_type: 'region', x_octet: 7, y_octet: 7 })
     await asAdmin(409, 'POST', '/api/v1/networks', { cidr: '10.7.7.0/24' })
-    const { status } = await ask(
+    const { status } = await sendRequest(
       urls[0] ?? '',
-      admin,
+      adminToken,
       'DELETE',
       `/ipam/reservations/${reservation.reservation_id}`,
     )

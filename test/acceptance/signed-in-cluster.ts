@@ -1,7 +1,7 @@
 // Starts a cluster of real daemons with a known admin password and without rate limits, and signs in as admin.
 import type { Test } from 'tap'
 import { type Daemon, makeCluster } from '../support/processes.js'
-import { endWithTest, temporaryDirectory } from '../system/cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { type Answer, call } from '../system/http.js'
 import { until } from '../system/until.js'
 
@@ -11,7 +11,7 @@ export type SignedInCluster = {
   readonly daemons: readonly Daemon[]
   readonly urls: readonly string[]
   /** An access token of the admin. */
-  readonly admin: string
+  readonly adminToken: string
 }
 
 /** @param extraEnvironment additional environment variables for the daemons */
@@ -27,12 +27,12 @@ export async function startSignedInCluster(
     ...extraEnvironment,
   }
   const daemons = await makeCluster({ directory, nodes, environment })
-  endWithTest(t, daemons)
+  killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()
   await Promise.all(daemons.map(daemon => daemon.ready()))
   const urls = daemons.map(({ url }) => url)
   const admin = await until('the first admin signs in', () => signIn(urls[0] ?? '', 'admin'))
-  return { daemons, urls, admin }
+  return { daemons, urls, adminToken: admin }
 }
 
 /** Signs in with `ADMIN_PASSWORD`, whatever the user. @returns an access token, or null if the sign-in fails */
@@ -43,7 +43,7 @@ export async function signIn(url: string, username: string): Promise<string | nu
 }
 
 /** Sends one request. @param token null for an anonymous request */
-export function ask(
+export function sendRequest(
   url: string,
   token: string | null,
   method: string,

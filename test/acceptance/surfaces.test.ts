@@ -1,17 +1,17 @@
 // Tests that the endpoint groups ("surfaces") share their data: what is written through /api/v1 ("core"), /api
 // ("office") or the pool endpoints can be read through the others, on another node.
 import t, { type Test } from 'tap'
-import { ask, startSignedInCluster } from './signed-in-cluster.js'
+import { sendRequest, startSignedInCluster } from './signed-in-cluster.js'
 
 type Body = { readonly [field: string]: unknown }
 
 t.test('what one endpoint group writes, the others read', async t => {
-  const { urls, admin } = await startSignedInCluster(t, 3)
+  const { urls, adminToken } = await startSignedInCluster(t, 3)
   let turn = 0
   // Sends each request to the next node in turn, and checks the status.
   const request = async (status: number, method: string, path: string, body?: unknown) => {
     const url = urls[turn++ % urls.length] ?? ''
-    const answer = await ask(url, admin, method, path, body)
+    const answer = await sendRequest(url, adminToken, method, path, body)
     t.equal(
       answer.status,
       status,
@@ -87,7 +87,13 @@ t.test('what one endpoint group writes, the others read', async t => {
 
   await request(200, 'PUT', '/api/ips/10.1.0.9/reserve', { reason: 'for the printer' })
   const reservedAddress = { network_id: network.id, ip: '10.1.0.9' }
-  const refused = await ask(urls[0] ?? '', null, 'POST', '/api/v1/allocations', reservedAddress)
+  const refused = await sendRequest(
+    urls[0] ?? '',
+    null,
+    'POST',
+    '/api/v1/allocations',
+    reservedAddress,
+  )
   t.equal(refused.status, 409, 'an address reserved through /api is refused by /api/v1')
 
   await request(200, 'PUT', `/api/ips/${byCore.ip}/release`, { reason: 'gone' })

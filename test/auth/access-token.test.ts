@@ -1,5 +1,5 @@
 // Access tokens (JWTs): what they contain, when they expire, and which ones verification rejects.
-// `trust` is what a token is verified against: the signing keys and the cluster's UUID. A result with a `code` is a
+// `verificationContext` is what a token is verified against: the signing keys and the cluster's UUID. A result with a `code` is a
 // rejection. Tokens are for `anna`, whose user id is 7 and whose epoch is 3. A user's epoch is a counter that is raised
 // to invalidate all of their tokens.
 import { generateKeyPairSync } from 'node:crypto'
@@ -14,13 +14,13 @@ import {
 import { keyObject } from '../../src/auth/signing-key.js'
 import {
   anna,
-  CLUSTER,
+  CLUSTER_UUID,
+  defaultSigningKey,
   issueTestToken,
-  key,
   NOW_MS,
   seededBytes,
   signingKey,
-  trust,
+  verificationContext,
 } from './identities.js'
 
 const HOUR_MS = 3_600_000
@@ -29,11 +29,11 @@ const HOUR_MS = 3_600_000
 function forged(
   claims: Record<string, unknown>,
   header: Record<string, unknown> = {},
-  signer: Parameters<SignJWT['sign']>[0] = keyObject(key),
+  signer: Parameters<SignJWT['sign']>[0] = keyObject(defaultSigningKey),
 ) {
   const good = {
     iss: 'ipam',
-    aud: CLUSTER,
+    aud: CLUSTER_UUID,
     sub: '7',
     jti: 'id',
     epoch: 3,
@@ -41,7 +41,7 @@ function forged(
     exp: NOW_MS / 1000 + 60,
   }
   return new SignJWT({ ...good, ...claims })
-    .setProtectedHeader({ alg: 'HS256', typ: 'JWT', kid: key.id, ...header })
+    .setProtectedHeader({ alg: 'HS256', typ: 'JWT', kid: defaultSigningKey.id, ...header })
     .sign(signer)
 }
 
@@ -54,7 +54,7 @@ t.test('a token carries its user, cluster, key id and expiry', async t => {
   t.strictSame(decodeJwt(text), {
     epoch: 3,
     iss: 'ipam',
-    aud: CLUSTER,
+    aud: CLUSTER_UUID,
     sub: '7',
     jti: tokenId,
     iat: NOW_MS / 1000,
@@ -62,29 +62,31 @@ t.test('a token carries its user, cluster, key id and expiry', async t => {
   })
   t.match(tokenId, /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/)
   t.equal(expiresMs, NOW_MS + HOUR_MS)
-  t.strictSame(await verifyAccessToken(text, trust, NOW_MS), {
+  t.strictSame(await verifyAccessToken(text, verificationContext, NOW_MS), {
     userId: 7,
     tokenId,
     epoch: 3,
     issuedMs: NOW_MS,
     expiresMs,
-    clusterUuid: CLUSTER,
+    clusterUuid: CLUSTER_UUID,
     keyId: 'key-1',
   })
 })
 
 t.test('a token is valid until the millisecond it expires', async t => {
   const { text, expiresMs } = await issueTestToken({ ttlSeconds: 10 })
-  t.notOk('code' in (await verifyAccessToken(text, trust, expiresMs - 1)))
-  t.strictSame(await verifyAccessToken(text, trust, expiresMs), { code: 'expired' })
+  t.notOk('code' in (await verifyAccessToken(text, verificationContext, expiresMs - 1)))
+  t.strictSame(await verifyAccessToken(text, verificationContext, expiresMs), { code: 'expired' })
 })
 
 t.test(
   'a token issued up to five minutes in the future is accepted, a later one is not',
   async t => {
     const { text } = await issueTestToken({ nowMs: NOW_MS + 300_000 })
-    t.notOk('code' in (await verifyAccessToken(text, trust, NOW_MS)))
-    t.strictSame(await verifyAccessToken(text, trust, NOW_MS - 1_000), { code: 'from-the-future' })
+    t.notOk('code' in (await verifyAccessToken(text, verificationContext, NOW_MS)))
+    t.strictSame(await verifyAccessToken(text, verificationContext, NOW_MS - 1_000), {
+      code: 'from-the-future',
+    })
   },
 )
 
@@ -96,12 +98,18 @@ t.test('no character can be changed, dropped or doubled', async t => {
     for (const other of [code ^ 1, code ^ 2, code ^ 4, code ^ 0x20, code | 0x80]) {
       const tampered = text.slice(0, at) + String.fromCharCode(other) + text.slice(at + 1)
       if (tampered === text) continue
-      t.ok('code' in (await verifyAccessToken(tampered, trust, NOW_MS)), `${at}: ${other}`)
+      t.ok(
+        'code' in (await verifyAccessToken(tampered, verificationContext, NOW_MS)),
+        `${at}: ${other}`,
+      )
     }
     const dropped = text.slice(0, at) + text.slice(at + 1)
     const doubled = text.slice(0, at) + text.charAt(at) + text.slice(at)
     for (const tampered of [dropped, doubled]) {
-      t.ok('code' in (await verifyAccessToken(tampered, trust, NOW_MS)), `length at ${at}`)
+      t.ok(
+        'code' in (await verifyAccessToken(tampered, verificationContext, NOW_MS)),
+        `length at ${at}`,
+      )
     }
   }
 })
@@ -111,7 +119,7 @@ t.test('only the canonical base64url encoding of a signature is accepted', async
   const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
   const accepted: string[] = []
   for (const last of digits) {
-    const result = await verifyAccessToken(text.slice(0, -1) + last, trust, NOW_MS)
+    const result = await verifyAccessToken(text.slice(0, -1) + last, verificationContext, NOW_MS)
     if (!('code' in result)) accepted.push(last)
   }
   t.strictSame(accepted, [text.slice(-1)])
@@ -120,20 +128,24 @@ t.test('only the canonical base64url encoding of a signature is accepted', async
 t.test('a token of another cluster is refused, even one with the same keys', async t => {
   const otherUuid = '00000000-0000-4000-8000-000000000000'
   const { text } = await issueTestToken({ clusterUuid: otherUuid })
-  t.strictSame(await verifyAccessToken(text, trust, NOW_MS), { code: 'other-cluster' })
+  t.strictSame(await verifyAccessToken(text, verificationContext, NOW_MS), {
+    code: 'other-cluster',
+  })
   const stranger = await issueTestToken({ clusterUuid: otherUuid, key: signingKey('theirs') })
-  t.strictSame(await verifyAccessToken(stranger.text, trust, NOW_MS), { code: 'unknown-key' })
+  t.strictSame(await verifyAccessToken(stranger.text, verificationContext, NOW_MS), {
+    code: 'unknown-key',
+  })
 })
 
 t.test('an old key verifies until it retires, and the new one signs', async t => {
   const old = signingKey('old', NOW_MS + 5_000)
-  const keys = [old, key]
-  t.equal(newestKey(keys, NOW_MS), key)
+  const keys = [old, defaultSigningKey]
+  t.equal(newestKey(keys, NOW_MS), defaultSigningKey)
   t.equal(newestKey([], NOW_MS), null)
   t.equal(newestKey([old], NOW_MS + 4_999), old, 'the old key signs when there is no newer one')
   t.equal(newestKey([old], NOW_MS + 5_000), null)
   const { text } = await issueTestToken({ key: signingKey('old') })
-  const rotated = { keys, clusterUuid: CLUSTER }
+  const rotated = { keys, clusterUuid: CLUSTER_UUID }
   t.notOk('code' in (await verifyAccessToken(text, rotated, NOW_MS + 4_999)))
   t.strictSame(await verifyAccessToken(text, rotated, NOW_MS + 5_000), { code: 'unknown-key' })
   t.notOk(
@@ -142,24 +154,35 @@ t.test('an old key verifies until it retires, and the new one signs', async t =>
 })
 
 t.test('a key of the same id with another secret does not verify', async t => {
-  const { text } = await issueTestToken({ key: { ...key, secret: signingKey('other').secret } })
-  t.strictSame(await verifyAccessToken(text, trust, NOW_MS), { code: 'bad-signature' })
+  const { text } = await issueTestToken({
+    key: { ...defaultSigningKey, secret: signingKey('other').secret },
+  })
+  t.strictSame(await verifyAccessToken(text, verificationContext, NOW_MS), {
+    code: 'bad-signature',
+  })
 })
 
 t.test('a token whose algorithm is not HS256 is refused', async t => {
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
-  const none = unsigned({ alg: 'none', typ: 'JWT', kid: key.id }, { sub: '7' })
-  const longKey = Buffer.from(key.secret.repeat(2)).subarray(0, 64)
+  const none = unsigned({ alg: 'none', typ: 'JWT', kid: defaultSigningKey.id }, { sub: '7' })
+  const longKey = Buffer.from(defaultSigningKey.secret.repeat(2)).subarray(0, 64)
   const rows: readonly (readonly [string, string])[] = [
     [`${none}.`, 'none without a signature'],
     [`${none}.${(await issueTestToken()).text.split('.')[2]}`, 'none with a signature'],
     [await forged({}, { alg: 'RS256' }, privateKey), 'RS256'],
     [await forged({}, { alg: 'HS512' }, longKey), 'HS512'],
-    [`${unsigned({ typ: 'JWT', kid: key.id }, {})}.x`, 'no algorithm'],
-    [`${unsigned({ alg: 'hs256', typ: 'JWT', kid: key.id }, {})}.x`, 'the algorithm in lower case'],
+    [`${unsigned({ typ: 'JWT', kid: defaultSigningKey.id }, {})}.x`, 'no algorithm'],
+    [
+      `${unsigned({ alg: 'hs256', typ: 'JWT', kid: defaultSigningKey.id }, {})}.x`,
+      'the algorithm in lower case',
+    ],
   ]
   for (const [text, what] of rows) {
-    t.strictSame(await verifyAccessToken(text, trust, NOW_MS), { code: 'wrong-algorithm' }, what)
+    t.strictSame(
+      await verifyAccessToken(text, verificationContext, NOW_MS),
+      { code: 'wrong-algorithm' },
+      what,
+    )
   }
 })
 
@@ -183,7 +206,7 @@ t.test(
       [`${unsigned([], {})}.${signature}`, 'a header that is an array'],
       [await forged({}, { typ: 'at+jwt' }), 'another type of token'],
       [
-        `${unsigned({ alg: 'HS256', typ: 'JWT', kid: key.id, ...crit }, {})}.${signature}`,
+        `${unsigned({ alg: 'HS256', typ: 'JWT', kid: defaultSigningKey.id, ...crit }, {})}.${signature}`,
         'a crit header',
       ],
       [await forged({ sub: 'anna' }), 'a subject that is not an id'],
@@ -197,13 +220,20 @@ t.test(
       [await forged({ exp: 'never' }), 'an expiry that is not a number'],
       [await forged({ exp: 1e300 }), 'an expiry beyond safe integers'],
       [await forged({ iat: undefined }), 'no issue time'],
-      [await forged({ aud: [CLUSTER] }), 'several audiences'],
+      [await forged({ aud: [CLUSTER_UUID] }), 'several audiences'],
       [await forged({ iss: 'other' }), 'another issuer'],
     ]
     for (const [token, what] of rows) {
-      t.strictSame(await verifyAccessToken(token, trust, NOW_MS), { code: 'malformed' }, what)
+      t.strictSame(
+        await verifyAccessToken(token, verificationContext, NOW_MS),
+        { code: 'malformed' },
+        what,
+      )
     }
-    t.notOk('code' in (await verifyAccessToken(await forged({}), trust, NOW_MS)), 'a valid token')
+    t.notOk(
+      'code' in (await verifyAccessToken(await forged({}), verificationContext, NOW_MS)),
+      'a valid token',
+    )
   },
 )
 
@@ -212,8 +242,8 @@ t.test('keys are made of 32 random bytes, and shorter ones are not used', async 
   t.equal(Buffer.from(made.secret, 'base64url').length, 32)
   t.match(made.id, /^[\w-]{11}$/)
   t.not(makeSigningKey(seededBytes(2)).id, made.id)
-  const short = { ...key, secret: 'c2hvcnQ' }
-  const request = { user: anna, key: short, clusterUuid: CLUSTER, nowMs: NOW_MS }
+  const short = { ...defaultSigningKey, secret: 'c2hvcnQ' }
+  const request = { user: anna, key: short, clusterUuid: CLUSTER_UUID, nowMs: NOW_MS }
   const error = await issueAccessToken(request, seededBytes(1)).catch(String)
   t.match(error, /32 bytes/)
   t.notMatch(error, /c2hvcnQ/)

@@ -1,7 +1,7 @@
 // Authenticating a bearer token (access token or API token) against users, keys and revocations.
-// A `World` overrides parts of the state, which by default holds the user `anna` (id 7, epoch 3) and one signing `key`.
+// A `IdentityOverrides` overrides parts of the state, which by default holds the user `anna` (id 7, epoch 3) and one signing `key`.
 // A new password raises a user's `epoch`, which invalidates access tokens that carry the old one.
-// `viewOf(world)` builds that state, and counts look-ups in `asked`. A failed authentication has a `code`.
+// `fakeIdentityView(world)` builds that state, and counts look-ups in `asked`. A failed authentication has a `code`.
 import { inspect } from 'node:util'
 import t from 'tap'
 import {
@@ -16,12 +16,12 @@ import {
   anna,
   countCrypto,
   countVerifications,
+  defaultSigningKey,
+  fakeIdentityView,
+  type IdentityOverrides,
   issueTestToken,
-  key,
   NOW_MS,
   signingKey,
-  viewOf,
-  type World,
 } from './identities.js'
 
 /** The cache of access tokens whose signature has been verified. */
@@ -29,11 +29,11 @@ const verified = new VerifiedTokens()
 
 function authenticateWith(
   text: string,
-  world: World = {},
+  world: IdentityOverrides = {},
   more: Partial<Bearer> & { nowMs?: number } = {},
 ) {
   const { clientAddress = '192.0.2.1', nowMs = NOW_MS } = more
-  return authenticate({ text, clientAddress }, { state: viewOf(world), verified }, nowMs)
+  return authenticate({ text, clientAddress }, { state: fakeIdentityView(world), verified }, nowMs)
 }
 
 const newToken = makeApiToken(systemRandom)
@@ -64,7 +64,7 @@ t.test('an access token yields its user, and the principal that the ledger re-ch
 
 t.test('an access token is refused after a revocation or a change to its key or user', async t => {
   const { text, tokenId, expiresMs } = await issueTestToken()
-  const rows: readonly (readonly [World, object, string])[] = [
+  const rows: readonly (readonly [IdentityOverrides, object, string])[] = [
     [{ revoked: [tokenId] }, { code: 'token-revoked' }, 'logged out'],
     [{ users: [] }, { code: 'token-revoked' }, 'the user is gone'],
     [{ users: [{ ...anna, epoch: 4 }] }, { code: 'token-revoked' }, 'a new password'],
@@ -76,14 +76,14 @@ t.test('an access token is refused after a revocation or a change to its key or 
     ],
     [{ keys: [] }, { code: 'token-invalid', reason: 'unknown-key' }, 'no keys'],
     [
-      { keys: [{ ...signingKey('other'), id: key.id }] },
+      { keys: [{ ...signingKey('other'), id: defaultSigningKey.id }] },
       { code: 'token-invalid', reason: 'bad-signature' },
       'another secret',
     ],
     [{ clusterUuid: 'b' }, { code: 'token-invalid', reason: 'other-cluster' }, 'another cluster'],
   ]
   for (const [world, failure, what] of rows) {
-    const fresh = { state: viewOf(world), verified: new VerifiedTokens() }
+    const fresh = { state: fakeIdentityView(world), verified: new VerifiedTokens() }
     const bearer = { text, clientAddress: null }
     t.strictSame(await authenticate(bearer, fresh, NOW_MS), failure, what)
     // The signature of a cached token is not verified again.
@@ -118,7 +118,7 @@ t.test('text that is not a token is malformed', async t => {
 })
 
 t.test('a token of a megabyte is refused before anything is hashed or looked up', async t => {
-  const state = viewOf()
+  const state = fakeIdentityView()
   const [digests, signatures] = [countCrypto('createHash'), countVerifications()]
   t.teardown(() => [digests.stop(), signatures.stop()])
   const { text } = await issueTestToken()
@@ -154,7 +154,7 @@ t.test('an API token yields its user, with or without an expiry', async t => {
 
 t.test('an API token is refused once it is revoked or its user is deleted or inactive', async t => {
   const apiTokens = [apiToken()]
-  const rows: readonly (readonly [World, object, string])[] = [
+  const rows: readonly (readonly [IdentityOverrides, object, string])[] = [
     [{}, { code: 'token-invalid', reason: 'unknown-token' }, 'revoked or never made'],
     [{ apiTokens, users: [] }, { code: 'token-revoked' }, 'the user is gone'],
     [{ apiTokens, users: [{ ...anna, isActive: false }] }, { code: 'user-inactive' }, 'inactive'],
@@ -186,14 +186,17 @@ t.test(
       })
     }
     const unknown = { text: newToken.text, clientAddress: null }
-    t.strictSame(await authenticate(unknown, { state: viewOf(world), verified }, NOW_MS), {
-      code: 'address-not-allowed',
-    })
+    t.strictSame(
+      await authenticate(unknown, { state: fakeIdentityView(world), verified }, NOW_MS),
+      {
+        code: 'address-not-allowed',
+      },
+    )
   },
 )
 
 t.test('a mistyped API token is detected without a look-up', async t => {
-  const state = viewOf()
+  const state = fakeIdentityView()
   const text = `${newToken.text.slice(0, -1)}${newToken.text.endsWith('0') ? '1' : '0'}`
   const answer = await authenticate({ text, clientAddress: null }, { state, verified }, NOW_MS)
   t.strictSame(answer, { code: 'token-malformed' })
@@ -204,10 +207,10 @@ t.test(
   'a token with a bad signature causes no user look-up, whether or not the user exists',
   async t => {
     for (const id of [anna.id, 4711]) {
-      const state = viewOf()
+      const state = fakeIdentityView()
       const { text } = await issueTestToken({
         user: { id, epoch: 3 },
-        key: { ...signingKey('x'), id: key.id },
+        key: { ...signingKey('x'), id: defaultSigningKey.id },
       })
       const answer = await authenticate({ text, clientAddress: null }, { state, verified }, NOW_MS)
       t.strictSame(answer, { code: 'token-invalid', reason: 'bad-signature' })
@@ -218,14 +221,19 @@ t.test(
 
 t.test('no failure shows the token, a key or a hash', async t => {
   const { text } = await issueTestToken()
-  const worlds: readonly World[] = [{ users: [] }, { keys: [] }, { clusterUuid: 'b' }, {}]
+  const worlds: readonly IdentityOverrides[] = [
+    { users: [] },
+    { keys: [] },
+    { clusterUuid: 'b' },
+    {},
+  ]
   for (const bearer of [text, text.slice(0, -3), newToken.text, newToken.text.slice(0, -1)]) {
     for (const world of worlds) {
       const printed = inspect(
         await authenticateWith(bearer, world, { nowMs: NOW_MS + 4_000_000 }),
         { depth: 9 },
       )
-      for (const secret of [bearer, key.secret, newToken.hash, anna.passwordHash]) {
+      for (const secret of [bearer, defaultSigningKey.secret, newToken.hash, anna.passwordHash]) {
         t.notOk(printed.includes(secret.slice(0, 20)))
       }
     }

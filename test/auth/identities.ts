@@ -8,7 +8,7 @@ import { seededRandom } from '../support/seeded-random.js'
 /** 2026-01-01T00:00:00Z. It has no milliseconds, as tokens store times in seconds. */
 export const NOW_MS = 1_767_225_600_000
 /** The cluster's UUID. */
-export const CLUSTER = '6f8f0f3e-58a5-4a6b-9d0c-2f3f7a4c1d11'
+export const CLUSTER_UUID = '6f8f0f3e-58a5-4a6b-9d0c-2f3f7a4c1d11'
 
 export function seededBytes(seed: number): RandomBytes {
   const random = seededRandom(seed)
@@ -38,12 +38,12 @@ export function signingKey(id: string, retiresMs: number | null = null): Signing
   return { id, secret, createdMs: NOW_MS, retiresMs }
 }
 
-export const key = signingKey('key-1')
+export const defaultSigningKey = signingKey('key-1')
 /** What a token is verified against: the signing keys and the cluster's UUID. */
-export const trust = { keys: [key], clusterUuid: CLUSTER }
+export const verificationContext = { keys: [defaultSigningKey], clusterUuid: CLUSTER_UUID }
 
 /** Overrides for the identity state. By default it holds only `anna` and `key`. */
-export type World = {
+export type IdentityOverrides = {
   readonly users?: readonly User[]
   readonly apiTokens?: readonly ApiToken[]
   readonly keys?: readonly SigningKey[]
@@ -53,11 +53,11 @@ export type World = {
 }
 
 /** An in-memory identity state. `asked` counts the look-ups. */
-export function viewOf(world: World = {}): IdentityView & { asked: number } {
-  const { users = [anna], apiTokens = [], keys = [key], revoked = [] } = world
+export function fakeIdentityView(world: IdentityOverrides = {}): IdentityView & { asked: number } {
+  const { users = [anna], apiTokens = [], keys = [defaultSigningKey], revoked = [] } = world
   return {
     asked: 0,
-    clusterUuid: world.clusterUuid ?? CLUSTER,
+    clusterUuid: world.clusterUuid ?? CLUSTER_UUID,
     user(id) {
       this.asked += 1
       return users.find(user => user.id === id) ?? null
@@ -77,12 +77,18 @@ export function viewOf(world: World = {}): IdentityView & { asked: number } {
   }
 }
 
-/** Issues an access token, by default for Anna in `CLUSTER` at `NOW_MS`. */
+/** Issues an access token, by default for Anna in `CLUSTER_UUID` at `NOW_MS`. */
 export function issueTestToken(
   overrides: Partial<Parameters<typeof issueAccessToken>[0]> = {},
   seed = 1,
 ) {
-  const request = { user: anna, key, clusterUuid: CLUSTER, nowMs: NOW_MS, ...overrides }
+  const request = {
+    user: anna,
+    key: defaultSigningKey,
+    clusterUuid: CLUSTER_UUID,
+    nowMs: NOW_MS,
+    ...overrides,
+  }
   return issueAccessToken(request, seededBytes(seed))
 }
 

@@ -9,7 +9,14 @@ import {
   VerifiedTokens,
 } from '../../src/auth/index.js'
 import type { SigningKey } from '../../src/ledger/index.js'
-import { anna, CLUSTER, countCrypto, key, NOW_MS, seededBytes } from './identities.js'
+import {
+  anna,
+  CLUSTER_UUID,
+  countCrypto,
+  defaultSigningKey,
+  NOW_MS,
+  seededBytes,
+} from './identities.js'
 
 const SECRET = 'a secret for tests only'
 
@@ -23,15 +30,19 @@ function newKeyFrom(ring: KeyRing, retiresMs: number | null = null): SigningKey 
 
 t.test('a token that one node signs is valid on another with the same secret', async t => {
   const [one, other] = [ringWith(SECRET, 1), ringWith(SECRET, 2)]
-  const keys = [key, newKeyFrom(one)]
+  const keys = [defaultSigningKey, newKeyFrom(one)]
   t.match(keys[1]?.secret, /^sealed\.1\./)
-  const signer = newestKey(one.opened(keys), NOW_MS)
+  const signer = newestKey(one.decryptKeys(keys), NOW_MS)
   if (signer === null) throw new Error('there is a key')
   t.equal(signer.id, keys[1]?.id)
-  const request = { user: anna, key: signer, clusterUuid: CLUSTER, nowMs: NOW_MS }
+  const request = { user: anna, key: signer, clusterUuid: CLUSTER_UUID, nowMs: NOW_MS }
   const { text } = await issueAccessToken(request, seededBytes(3))
   const verifyWith = (ring: KeyRing) =>
-    new VerifiedTokens().verify(text, { keys: ring.opened(keys), clusterUuid: CLUSTER }, NOW_MS)
+    new VerifiedTokens().verify(
+      text,
+      { keys: ring.decryptKeys(keys), clusterUuid: CLUSTER_UUID },
+      NOW_MS,
+    )
   t.match(await verifyWith(other), { userId: anna.id })
   t.strictSame(await verifyWith(ringWith('another secret')), { code: 'unknown-key' })
   t.strictSame(await verifyWith(ringWith(null)), { code: 'unknown-key' })
@@ -40,14 +51,14 @@ t.test('a token that one node signs is valid on another with the same secret', a
 t.test('a key that cannot be opened is skipped: the newest other key signs until it retires', t => {
   const [ours, theirs] = [ringWith(SECRET), ringWith('another secret', 2)]
   const old = newKeyFrom(ours, NOW_MS + 1)
-  const opened = ours.opened([key, old, newKeyFrom(theirs)])
+  const opened = ours.decryptKeys([defaultSigningKey, old, newKeyFrom(theirs)])
   t.strictSame(
     opened.map(({ id }) => id),
-    [key.id, old.id],
+    [defaultSigningKey.id, old.id],
   )
   t.equal(newestKey(opened, NOW_MS)?.id, old.id)
   t.equal(newestKey(opened, NOW_MS + 1), null)
-  t.equal(newestKey(theirs.opened([old]), NOW_MS), null)
+  t.equal(newestKey(theirs.decryptKeys([old]), NOW_MS), null)
   t.end()
 })
 
@@ -69,10 +80,10 @@ t.test('a plaintext key opens on every node, and needs sealing where there is a 
     [null, false],
   ] as const) {
     const ring = ringWith(secret)
-    t.equal(ring.canOpen(key), true)
-    t.equal(ring.needsSealing(key), needsSealing)
+    t.equal(ring.canOpen(defaultSigningKey), true)
+    t.equal(ring.needsSealing(defaultSigningKey), needsSealing)
     t.equal(ring.needsSealing(newKeyFrom(ring)), false)
-    t.strictSame(ring.opened([key]), [key])
+    t.strictSame(ring.decryptKeys([defaultSigningKey]), [defaultSigningKey])
   }
   t.end()
 })
@@ -80,12 +91,12 @@ t.test('a plaintext key opens on every node, and needs sealing where there is a 
 t.test('keys are opened once for each list, not for each request', t => {
   const ring = ringWith(SECRET)
   const keys = [newKeyFrom(ring), newKeyFrom(ring)]
-  const first = ring.opened(keys)
+  const first = ring.decryptKeys(keys)
   const counter = countCrypto('createDecipheriv')
   t.teardown(counter.stop)
-  for (let i = 0; i < 10; i++) t.equal(ring.opened(keys), first)
+  for (let i = 0; i < 10; i++) t.equal(ring.decryptKeys(keys), first)
   t.equal(counter.count, 0)
-  t.strictSame(ring.opened([...keys]), first)
+  t.strictSame(ring.decryptKeys([...keys]), first)
   t.equal(counter.count, 2)
   t.end()
 })

@@ -1,8 +1,12 @@
 // The rules for new passwords. Each row: the password, why it is refused (null if accepted), a label.
 import t from 'tap'
-import { explainPassword, type PasswordReason, passwordSentences } from '../../src/auth/index.js'
+import {
+  findPasswordProblem,
+  type PasswordProblem,
+  passwordProblemMessages,
+} from '../../src/auth/index.js'
 
-const rows: readonly (readonly [string, PasswordReason | null, string])[] = [
+const rows: readonly (readonly [string, PasswordProblem | null, string])[] = [
   ['1234567', 'too-short', 'seven characters'],
   ['12345678', null, 'eight characters, of any kind'],
   ['correct horse battery staple', null, 'words with spaces'],
@@ -28,13 +32,13 @@ t.test(
   'a password is refused only for length, equalling the user name, repetition or bad Unicode',
   async t => {
     for (const [password, reason, what] of rows) {
-      t.equal(explainPassword(password, 'AnnaBella'), reason, what)
+      t.equal(findPasswordProblem(password, 'AnnaBella'), reason, what)
     }
   },
 )
 
 t.test('every reason has a sentence, and none quotes the password', async t => {
   for (const [password, reason] of rows) {
-    if (reason !== null) t.notMatch(passwordSentences[reason], password.slice(0, 100))
+    if (reason !== null) t.notMatch(passwordProblemMessages[reason], password.slice(0, 100))
   }
 })

@@ -5,16 +5,16 @@ import fc from 'fast-check'
 import t from 'tap'
 import {
   BackupDamagedError,
-  type BackupFacts,
   type BackupHeader,
+  type BackupMetadata,
   BackupReader,
-  backupBytes,
+  backupFileSize,
   writeBackup,
 } from '../../src/backup/index.js'
 
 const MIB = 1 << 20
 
-function factsOf(state: Uint8Array): BackupFacts {
+function factsOf(state: Uint8Array): BackupMetadata {
   return {
     clusterId: 7,
     clusterUuid: 'c-1',
@@ -68,7 +68,7 @@ t.test('a backup reads back unchanged, in chunks of any size', async t => {
     const file = await backupOf(state)
     t.equal(
       file.length,
-      backupBytes(factsOf(state)),
+      backupFileSize(factsOf(state)),
       `${bytes} bytes: the length is known in advance`,
     )
     for (const piece of [file.length, MIB + 3, 4096, 700]) {

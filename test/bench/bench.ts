@@ -8,9 +8,9 @@ import { join } from 'node:path'
 import { type Daemon, makeCluster } from '../support/processes.js'
 import { type Figures, measure } from './closed-loop.js'
 import { type EtcdCluster, startEtcd } from './etcd-cluster.js'
-import { median, print } from './figures.js'
-import { memoryOf } from './memory.js'
+import { formatCurrentMemory } from './memory.js'
 import { requestBytes } from './raw-client.js'
+import { median, print } from './statistics.js'
 
 const TURNS = Number(process.env.BENCH_TURNS ?? 9)
 const TURN_SECONDS = 1
@@ -189,7 +189,7 @@ function reportBesideGoIpam(turns: readonly Turn[]): void {
 }
 
 function printMemory(label: string): void {
-  const theirs = etcd === null ? '-' : memoryOf(etcd.pids.map(pid => ({ pid })))
-  print(`${label}: ipam ${memoryOf(daemons)} | etcd ${theirs}`)
-  if (older.length > 0) print(`  older program: ${memoryOf(older)}`)
+  const theirs = etcd === null ? '-' : formatCurrentMemory(etcd.pids.map(pid => ({ pid })))
+  print(`${label}: ipam ${formatCurrentMemory(daemons)} | etcd ${theirs}`)
+  if (older.length > 0) print(`  older program: ${formatCurrentMemory(older)}`)
 }

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
-import { median } from './figures.js'
+import { median } from './statistics.js'
 
 // Loading extra CA certificates would add the same time to every call and flatter the ratios.
 delete process.env.NODE_EXTRA_CA_CERTS

@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { makeCluster } from '../support/processes.js'
 import { createNetwork } from '../system/http.js'
-import { print } from './figures.js'
 import { fill } from './fill.js'
-import { forgetPeaks, peaksOf } from './memory.js'
-import { describe, reportFailures, SteadyLoad } from './steady-load.js'
+import { formatPeakMemory, resetPeakMemory } from './memory.js'
+import { print } from './statistics.js'
+import { formatStatistics, reportFailures, SteadyLoad } from './steady-load.js'
 
 const ADDRESSES = Number(process.env.EXPORT_ADDRESSES ?? 1_000_000)
 const CLIENTS = Number(process.env.EXPORT_CLIENTS ?? 8)
@@ -40,11 +40,11 @@ async function run(url: string): Promise<void> {
   const body = { network_id: loadNetworkId, hostname: 'beside' }
   const load = new SteadyLoad({ url: new URL(url), clients: CLIENTS, body })
   try {
-    forgetPeaks(daemons)
+    resetPeakMemory(daemons)
     const begunMs = performance.now()
     await sleep(BASELINE_MS)
-    print(`before          ${describe(load.figures(begunMs, performance.now()))}`)
-    print(`  memory, most  ${peaksOf(daemons)}`)
+    print(`before          ${formatStatistics(load.figures(begunMs, performance.now()))}`)
+    print(`  memory, most  ${formatPeakMemory(daemons)}`)
     for (const format of FORMATS) await exportUnderLoad(load, url, format)
   } finally {
     await load.stop()
@@ -53,7 +53,7 @@ async function run(url: string): Promise<void> {
 }
 
 async function exportUnderLoad(load: SteadyLoad, url: string, format: string): Promise<void> {
-  forgetPeaks(daemons)
+  resetPeakMemory(daemons)
   const begunMs = performance.now()
   const { body } = await fetch(`${url}/api/v1/export?format=${format}&entries=address`)
   let [bytes, lines] = [0, 0]
@@ -65,6 +65,6 @@ async function exportUnderLoad(load: SteadyLoad, url: string, format: string): P
   const endMs = performance.now()
   const seconds = ((endMs - begunMs) / 1000).toFixed(1)
   print(`${format.padEnd(15)} ${seconds} s, ${lines} lines, ${Math.round(bytes / 1e6)} MB`)
-  print(`  meanwhile     ${describe(load.figures(begunMs, endMs))}`)
-  print(`  memory, most  ${peaksOf(daemons)}`)
+  print(`  meanwhile     ${formatStatistics(load.figures(begunMs, endMs))}`)
+  print(`  memory, most  ${formatPeakMemory(daemons)}`)
 }

@@ -9,7 +9,7 @@ import { type Daemon, makeCluster } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
 import { createNetwork } from '../system/http.js'
 import { type EtcdCluster, startEtcd } from './etcd-cluster.js'
-import { at, milliseconds, print } from './figures.js'
+import { milliseconds, percentile, print } from './statistics.js'
 
 const KILLS = Number(process.env.FAILOVER_KILLS ?? 20)
 /** A write with no response after this long is abandoned, and the next one is sent. */
@@ -57,10 +57,10 @@ async function run(contestants: readonly Contestant[]): Promise<void> {
   }
   for (const [n, { name }] of contestants.entries()) {
     const sorted = (times[n] ?? []).toSorted((a, b) => a - b)
-    // `at` returns a percentile, given as a fraction.
-    medians.push(at(sorted, 0.5))
+    // `percentile` returns a percentile, given as a fraction.
+    medians.push(percentile(sorted, 0.5))
     print(
-      `${name}: median ${milliseconds(at(sorted, 0.5))}, longest ${milliseconds(at(sorted, 1))}`,
+      `${name}: median ${milliseconds(percentile(sorted, 0.5))}, longest ${milliseconds(percentile(sorted, 1))}`,
     )
     print(`  ${sorted.map(time => Math.round(time)).join(' ')}`)
   }

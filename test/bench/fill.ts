@@ -1,6 +1,6 @@
 // Allocates many addresses through the bulk API.
 import { call } from '../system/http.js'
-import { print } from './figures.js'
+import { print } from './statistics.js'
 
 const ALLOCATIONS_PER_REQUEST = 400
 const CONCURRENT_REQUESTS = 4

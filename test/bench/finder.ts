@@ -6,15 +6,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { addressToBytes } from '../../src/ledger/index.js'
+import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import {
   type AddressQuery,
   type ChangeQuery,
   FinderBusyError,
   Store,
 } from '../../src/store/index.js'
-import { currentState } from '../../src/store/layout.js'
 import { openDatabase } from '../../src/store/open.js'
-import { lineOf, positionOf } from '../../src/store/tables/change-line.js'
+import { packChangePosition, serializeChange } from '../../src/store/tables/change-encoding.js'
 import { createNetwork, EntryMaker, genesis, membership, silentLog } from '../store/support.js'
 
 const CLAIMS = 1_000_000
@@ -41,7 +41,10 @@ async function fill(directory: string): Promise<void> {
     store.apply([entries.command(createNetwork(`10.${16 * at}.0.0/12`))])
   }
   await store.close()
-  const db = openDatabase(currentState(directory) ?? '', { mode: 'write', cacheBytes: CACHE_BYTES })
+  const db = openDatabase(currentDatabasePath(directory) ?? '', {
+    mode: 'write',
+    cacheBytes: CACHE_BYTES,
+  })
   const insertClaim = db.prepare(
     `INSERT INTO claims (id, network_id, vrf_id, family, first, last, kind, hostname, description,
        tags, status, allocated_ms, held_until_ms, released_ms, revision, mac, details)
@@ -88,12 +91,12 @@ async function fill(directory: string): Promise<void> {
       const what = { action: 'allocation.created', entity: 'allocation', entityId: id } as const
       const timeMs = START_MS + at * 1000
       const row = { revision, n: 0, timeMs, origin, ...what, before: null, after: image }
-      insertChange.run(positionOf(row), lineOf(row), hash)
+      insertChange.run(packChangePosition(row), serializeChange(row), hash)
     }
     db.prepare(
       `UPDATE state SET last_allocation_id = ?, head_position = ?, head_hash = ?,
          change_count = change_count + ?, applied_index = ?`,
-    ).run(CLAIMS, positionOf({ revision: 99 + CHANGES, n: 0 }), hash, CHANGES, 99 + CHANGES)
+    ).run(CLAIMS, packChangePosition({ revision: 99 + CHANGES, n: 0 }), hash, CHANGES, 99 + CHANGES)
   })()
   db.close()
 }

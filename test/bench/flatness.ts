@@ -13,7 +13,7 @@ import {
 } from '../../src/ledger/index.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { encodeRequest, Store } from '../../src/store/index.js'
-import { median } from './figures.js'
+import { median } from './statistics.js'
 
 const FILLS = (process.env.BENCH_CLAIMS ?? '10000,100000,1000000').split(',').map(Number)
 const BATCH = 256

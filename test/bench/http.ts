@@ -158,7 +158,7 @@ async function ourServer(): Promise<{ port: number }> {
     { ...defaultHttpOptions, listen: [{ host: '127.0.0.1', port: 0 }] },
     {
       node: { nodeId: 1, mode: 'standalone' },
-      waitsFor: () => '',
+      startupWaitReason: () => '',
       log: { debug: noop, info: noop, warn: noop, error: noop },
       clock: {
         monotonicMs: () => performance.now(),
@@ -187,8 +187,8 @@ async function ourServer(): Promise<{ port: number }> {
       nodeId: 1,
       clusterId: 1,
       addressBook: () => [],
-      programOf: () => null,
-      heardMs: () => null,
+      softwareVersionOf: () => null,
+      msSinceHeardFrom: () => null,
       removed: () => false,
     },
     testSender: {

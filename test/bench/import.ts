@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { makeCluster } from '../support/processes.js'
 import { call, createNetwork } from '../system/http.js'
-import { print } from './figures.js'
-import { peaksOf } from './memory.js'
-import { describe, reportFailures, SteadyLoad } from './steady-load.js'
+import { formatPeakMemory } from './memory.js'
+import { print } from './statistics.js'
+import { formatStatistics, reportFailures, SteadyLoad } from './steady-load.js'
 
 const ROWS = Number(process.env.IMPORT_ROWS ?? 100_000)
 const CLIENTS = Number(process.env.IMPORT_CLIENTS ?? 8)
@@ -31,7 +31,7 @@ try {
 
 async function run([url = '', loadUrl = url]: readonly string[]): Promise<void> {
   print(`${ROWS} addresses in one CSV, ${CLIENTS} clients beside`)
-  print(`memory fresh  ${peaksOf(daemons)}`)
+  print(`memory fresh  ${formatPeakMemory(daemons)}`)
   const { id: network } = await createNetwork(loadUrl, '11.0.0.0/8')
   const body = { network_id: network, hostname: 'beside' }
   const load = new SteadyLoad({ url: new URL(loadUrl), clients: CLIENTS, body })
@@ -40,7 +40,7 @@ async function run([url = '', loadUrl = url]: readonly string[]): Promise<void> 
   } finally {
     await load.stop()
   }
-  print(`memory, most  ${peaksOf(daemons)}`)
+  print(`memory, most  ${formatPeakMemory(daemons)}`)
   reportFailures(load)
 }
 
@@ -48,19 +48,19 @@ async function importUnderLoad(load: SteadyLoad, url: string): Promise<void> {
   const begunMs = performance.now()
   await sleep(QUIET_MS)
   const sentMs = performance.now()
-  print(`before        ${describe(load.figures(begunMs, sentMs))}`)
+  print(`before        ${formatStatistics(load.figures(begunMs, sentMs))}`)
   const lines = Array.from({ length: ROWS }, (_, n) => `${ipOf(n)},host-${n}`)
   const file = ['IP,Hostname', ...lines].join('\n')
   const answer = await fetch(`${url}/api/v1/imports`, { method: 'POST', body: file })
   const { id, summary } = (await answer.json()) as { id: string; summary: object }
   const plannedMs = performance.now()
   print(`preview       ${seconds(plannedMs - sentMs)}: ${JSON.stringify(summary)}`)
-  print(`  meanwhile   ${describe(load.figures(sentMs, plannedMs))}`)
+  print(`  meanwhile   ${formatStatistics(load.figures(sentMs, plannedMs))}`)
   await call(url, `/api/v1/imports/${id}/apply`, { method: 'POST' })
   const state = await waitForImport(url, id)
   const tookMs = performance.now() - plannedMs
   print(`${state}       ${seconds(tookMs)}, ${Math.round(ROWS / (tookMs / 1000))} rows/s`)
-  print(`  meanwhile   ${describe(load.figures(plannedMs, performance.now()))}`)
+  print(`  meanwhile   ${formatStatistics(load.figures(plannedMs, performance.now()))}`)
 }
 
 async function waitForImport(url: string, id: string): Promise<string> {

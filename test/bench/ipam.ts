@@ -8,10 +8,10 @@ import type { Test } from 'tap'
 import { defaultCountries } from '../../src/ledger/index.js'
 import { uuidFromId } from '../../src/lib/index.js'
 import { Harness } from '../http/harness.js'
-import { type Office, startOffice } from '../http/office.js'
+import { type OfficeHarness, startOffice } from '../http/office.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { call } from '../system/http.js'
-import { at, print } from './figures.js'
+import { percentile, print } from './statistics.js'
 
 const HOSTS = Number(process.env.IPAM_HOSTS ?? 1_000_000)
 /** The built-in countries have room for 58,112 regions. */
@@ -179,7 +179,7 @@ function makeHosts(gateway: StoreGateway, regionId: number, from: number, count:
 
 /** Times a query. A write before each request invalidates the response cache. @returns the median in ms */
 async function timeQuery(
-  { harness }: Office<StoreGateway>,
+  { harness }: OfficeHarness<StoreGateway>,
   [name, path]: readonly [string, string],
   headers: { readonly authorization: string },
   plainMs: number | null,
@@ -194,10 +194,10 @@ async function timeQuery(
   }
   times.sort((one, other) => one - other)
   // `at` returns a percentile.
-  const median = at(times, 0.5)
+  const median = percentile(times, 0.5)
   const ratio = plainMs === null ? '' : `${(median / plainMs).toFixed(1)} x`
   print(
-    `${name.padEnd(36)} p50 ${median.toFixed(1)} ms, p95 ${at(times, 0.95).toFixed(1)}  ${ratio}`,
+    `${name.padEnd(36)} p50 ${median.toFixed(1)} ms, p95 ${percentile(times, 0.95).toFixed(1)}  ${ratio}`,
   )
   return median
 }

@@ -5,14 +5,14 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { runClusterCommand } from '../support/cluster-command.js'
 import { startHaproxy } from '../support/haproxy.js'
-import { ipamCluster } from '../support/ipam-cluster.js'
 import { type Daemon, makeCluster } from '../support/processes.js'
-import { metricOf, stateHashes } from '../system/cluster-facts.js'
-import { leaderAmong, type Newcomer, newcomer } from '../system/cluster-of-three.js'
+import { type JoiningNode, leaderAmong, prepareJoiningNode } from '../system/cluster-of-three.js'
+import { metricOf, stateHashes } from '../system/cluster-queries.js'
 import { call, createNetwork } from '../system/http.js'
-import { print } from './figures.js'
-import { describe, reportFailures, SteadyLoad } from './steady-load.js'
+import { print } from './statistics.js'
+import { formatStatistics, reportFailures, SteadyLoad } from './steady-load.js'
 
 const ALLOCATIONS = Number(process.env.MEMBERSHIP_ALLOCATIONS ?? 200_000)
 const CLIENTS = Number(process.env.MEMBERSHIP_CLIENTS ?? 16)
@@ -26,8 +26,8 @@ const environment = { IPAM_RAFT_COMPACT_ENTRIES: '5000', IPAM_RAFT_TAIL_ENTRIES:
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-membership-'))
 const founders = await makeCluster({ directory, nodes: 3, environment })
-const fourth = await newcomer({ directory, daemons: founders }, 4)
-const fifth = await newcomer({ directory, daemons: founders }, 5)
+const fourth = await prepareJoiningNode({ directory, daemons: founders }, 4)
+const fifth = await prepareJoiningNode({ directory, daemons: founders }, 5)
 const everyone = [...founders, fourth.daemon, fifth.daemon]
 /** Node id → daemon. */
 const members = new Map(founders.map((daemon, n) => [n + 1, daemon]))
@@ -58,8 +58,8 @@ async function run(url: string): Promise<void> {
     const during = load.figures(startedMs, endedMs)
     const seconds = ((endedMs - startedMs) / 1000).toFixed(1)
     print(`${name}: ${what} ${seconds} s; p99 ${(during.p99Ms / before.p99Ms).toFixed(2)} x`)
-    print(`  before: ${describe(before)}`)
-    print(`  during: ${describe(during)}`)
+    print(`  before: ${formatStatistics(before)}`)
+    print(`  during: ${formatStatistics(during)}`)
   }
   await phase('joined', () => add(url, 4, fourth))
   await phase('replaced', () => replace(url, 5, fifth))
@@ -89,9 +89,9 @@ async function fill(allocate: object): Promise<void> {
   print(`then ${CLIENTS} clients through HAProxy`)
 }
 
-async function add(url: string, id: number, { daemon, peerAddress }: Newcomer): Promise<string> {
+async function add(url: string, id: number, { daemon, peerAddress }: JoiningNode): Promise<string> {
   daemon.start()
-  await ipamCluster(url, ['add', String(id), peerAddress])
+  await runClusterCommand(url, ['add', String(id), peerAddress])
   await daemon.ready()
   members.set(id, daemon)
   return `node ${id}, by ${await metricOf(daemon.url, 'raft_snapshots_installed_total')} snapshot,`
@@ -100,12 +100,12 @@ async function add(url: string, id: number, { daemon, peerAddress }: Newcomer): 
 async function replace(
   url: string,
   id: number,
-  { daemon, peerAddress }: Newcomer,
+  { daemon, peerAddress }: JoiningNode,
 ): Promise<string> {
   const leader = await leaderAmong([...members.values()])
   const [oldId, old] = [...members].find(([, member]) => member !== leader) as [number, Daemon]
   daemon.start()
-  await ipamCluster(url, ['replace', String(oldId), String(id), peerAddress])
+  await runClusterCommand(url, ['replace', String(oldId), String(id), peerAddress])
   await daemon.ready()
   members.delete(oldId)
   members.set(id, daemon)
@@ -116,7 +116,7 @@ async function replace(
 async function removeLeader(url: string): Promise<string> {
   const leader = await leaderAmong([...members.values()])
   const [id] = [...members].find(([, member]) => member === leader) as [number, Daemon]
-  await ipamCluster(url, ['remove', String(id)])
+  await runClusterCommand(url, ['remove', String(id)])
   members.delete(id)
   await leader.end('SIGTERM')
   return `node ${id}`

@@ -7,8 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Daemon, makeCluster } from '../support/processes.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
-import { at, print } from './figures.js'
 import { fill } from './fill.js'
+import { percentile, print } from './statistics.js'
 
 const ALLOCATIONS = Number(process.env.OFFICE_ALLOCATIONS ?? 1_000_000)
 const REPEATS = 40
@@ -96,9 +96,9 @@ async function timeQuery(
   const [first = 0] = times
   times.sort((one, other) => one - other)
   // `at` takes a percentile.
-  const median = at(times, 0.5)
+  const median = percentile(times, 0.5)
   const ratio = plainMs === null ? '' : `${(median / plainMs).toFixed(1)} x`
-  const figures = [median, at(times, 0.95), first].map(ms => ms.toFixed(1))
+  const figures = [median, percentile(times, 0.95), first].map(ms => ms.toFixed(1))
   print(
     `${name.padEnd(28)} p50 ${figures[0]} ms, p95 ${figures[1]}, the first ${figures[2]}  ${ratio}`,
   )

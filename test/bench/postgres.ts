@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import { type Daemon, makeCluster } from '../support/processes.js'
 import { createNetwork } from '../system/http.js'
 import { measure } from './closed-loop.js'
-import { median, print } from './figures.js'
 import { fill } from './fill.js'
 import { startPostgres } from './postgres-server.js'
 import { requestBytes } from './raw-client.js'
+import { median, print } from './statistics.js'
 
 /** How many addresses are already in use when a comparison starts. */
 const FILL_LEVELS = [0, 10_000, 60_000]

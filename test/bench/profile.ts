@@ -9,7 +9,7 @@ import { type Daemon, freePorts, makeCluster } from '../support/processes.js'
 import { measure } from './closed-loop.js'
 import { type CpuProfile, Profiler } from './profiler.js'
 import { requestBytes } from './raw-client.js'
-import { type Frame, sourcePlace } from './source-place.js'
+import { type Frame, sourceLocation } from './source-location.js'
 
 const CLIENTS = Number(process.env.PROFILE_CLIENTS ?? 64)
 const SECONDS = Number(process.env.PROFILE_SECONDS ?? 5)
@@ -114,7 +114,7 @@ function placesOf(profile: CpuProfile): Map<number, Place> {
   const visit = (id: number, caller: string | null) => {
     const node = nodes.get(id)
     if (node === undefined) return
-    const source = sourcePlace(node.callFrame)
+    const source = sourceLocation(node.callFrame)
     const name = `${node.callFrame.functionName || '(anonymous)'} ${source ?? ''}`.trimEnd()
     const isOurs = source?.startsWith('src/') === true
     const nearest = isOurs ? name : caller

@@ -1,6 +1,6 @@
 // Takes a CPU profile of a running process through its inspector, so that startup is not included.
 import { WebSocket } from 'ws'
-import type { Frame } from './source-place.js'
+import type { Frame } from './source-location.js'
 
 export type CpuProfile = {
   readonly nodes: readonly {

@@ -9,8 +9,8 @@ import { startHaproxy } from '../support/haproxy.js'
 import { makeCluster } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
 import { createNetwork } from '../system/http.js'
-import { at, milliseconds, print } from './figures.js'
-import { describe, reportFailures, SteadyLoad } from './steady-load.js'
+import { milliseconds, percentile, print } from './statistics.js'
+import { formatStatistics, reportFailures, SteadyLoad } from './steady-load.js'
 
 const ROUNDS = Number(process.env.RESTART_ROUNDS ?? 5)
 const CLIENTS = Number(process.env.RESTART_CLIENTS ?? 16)
@@ -39,7 +39,7 @@ async function run(url: string): Promise<void> {
   const baselineStartMs = performance.now()
   await sleep(BASELINE_MS)
   const baseline = load.figures(baselineStartMs, performance.now())
-  print(`${CLIENTS} clients through HAProxy: ${describe(baseline)}`)
+  print(`${CLIENTS} clients through HAProxy: ${formatStatistics(baseline)}`)
   // For each restart, the longest time in which no write was accepted.
   const pauses = { leader: [] as number[], follower: [] as number[] }
   for (let round = 0; round < ROUNDS; round++) {
@@ -54,16 +54,16 @@ async function run(url: string): Promise<void> {
       const during = load.figures(startedMs, performance.now())
       pauses[role].push(during.pauseMs)
       print(
-        `${role} stopped in ${milliseconds(downMs - startedMs)}: ${describe(during)}, ${Math.round(during.pauseFromMs - startedMs)} ms after SIGTERM`,
+        `${role} stopped in ${milliseconds(downMs - startedMs)}: ${formatStatistics(during)}, ${Math.round(during.pauseFromMs - startedMs)} ms after SIGTERM`,
       )
     }
   }
   await load.stop()
   for (const [role, times] of Object.entries(pauses)) {
-    // `at` returns a percentile of the sorted values.
+    // `percentile` returns a percentile of the sorted values.
     const sorted = times.toSorted((a, b) => a - b)
     print(
-      `${times.length} restarts of a ${role}: pause median ${milliseconds(at(sorted, 0.5))}, longest ${milliseconds(at(sorted, 1))}`,
+      `${times.length} restarts of a ${role}: pause median ${milliseconds(percentile(sorted, 0.5))}, longest ${milliseconds(percentile(sorted, 1))}`,
     )
   }
   reportFailures(load)

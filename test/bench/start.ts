@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Daemon, freePorts } from '../support/processes.js'
 import { call } from '../system/http.js'
-import { median, milliseconds, print } from './figures.js'
 import { fill } from './fill.js'
-import { memoryOf } from './memory.js'
+import { formatCurrentMemory } from './memory.js'
+import { median, milliseconds, print } from './statistics.js'
 
 const ADDRESSES = Number(process.env.START_ADDRESSES ?? 1_000_000)
 const STARTS = 5
@@ -38,5 +38,5 @@ async function measureStarts(label: string): Promise<void> {
     await daemon.ready()
     times.push(performance.now() - begunMs)
   }
-  print(`${label}: ready in ${milliseconds(median(times))}, ${memoryOf([daemon])}`)
+  print(`${label}: ready in ${milliseconds(median(times))}, ${formatCurrentMemory([daemon])}`)
 }

@@ -1,14 +1,14 @@
 // Background load for benchmarks: clients that keep allocating with an Idempotency-Key until stopped, and the
 // statistics of any time span of that load.
 import { randomUUID } from 'node:crypto'
-import { at, milliseconds, print } from './figures.js'
 import { RawClient, requestBytes } from './raw-client.js'
+import { milliseconds, percentile, print } from './statistics.js'
 
 const FAILURE_CHARS_KEPT = 300
 const FAILURES_KEPT = 100
 
 /** The statistics of one time span of the load. */
-export type StretchFigures = {
+export type IntervalStatistics = {
   readonly perSecond: number
   readonly p50Ms: number
   readonly p99Ms: number
@@ -18,7 +18,7 @@ export type StretchFigures = {
   readonly pauseFromMs: number
 }
 
-export function describe({ perSecond, p50Ms, p99Ms, pauseMs }: StretchFigures): string {
+export function formatStatistics({ perSecond, p50Ms, p99Ms, pauseMs }: IntervalStatistics): string {
   const [p50, p99, pause] = [p50Ms, p99Ms, pauseMs].map(milliseconds)
   return `${Math.round(perSecond)}/s, p50 ${p50}, p99 ${p99}, longest pause ${pause}`
 }
@@ -58,7 +58,7 @@ export class SteadyLoad {
   }
 
   /** @param fromMs,toMs timestamps from performance.now() */
-  figures(fromMs: number, toMs: number): StretchFigures {
+  figures(fromMs: number, toMs: number): IntervalStatistics {
     const latenciesMs: number[] = []
     let pauseMs = 0
     let pauseFromMs = fromMs
@@ -79,9 +79,9 @@ export class SteadyLoad {
     latenciesMs.sort((a, b) => a - b)
     return {
       perSecond: latenciesMs.length / ((toMs - fromMs) / 1000),
-      // `at` picks a percentile of sorted values.
-      p50Ms: at(latenciesMs, 0.5),
-      p99Ms: at(latenciesMs, 0.99),
+      // `percentile` picks a percentile of sorted values.
+      p50Ms: percentile(latenciesMs, 0.5),
+      p99Ms: percentile(latenciesMs, 0.99),
       pauseMs,
       pauseFromMs,
     }

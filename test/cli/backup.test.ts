@@ -8,7 +8,7 @@ import t, { type Test } from 'tap'
 import { BackupReader } from '../../src/backup/index.js'
 import { createProgram, runProgram } from '../../src/cli/index.js'
 import { Harness } from '../http/harness.js'
-import { copyOf } from '../support/fake-gateway.js'
+import { fakeSnapshot } from '../support/fake-gateway.js'
 
 /** The content of the fake snapshot that the server sends as the backup. */
 const STATE = randomBytes((3 << 20) + 77)
@@ -20,7 +20,7 @@ async function setUp(t: Test) {
     await harness.server.close()
     rmSync(directory, { recursive: true })
   })
-  harness.gateway.takeCopy = index => copyOf(index, STATE)
+  harness.gateway.takeSnapshot = index => fakeSnapshot(index, STATE)
   return { harness, directory, file: join(directory, 'today.backup') }
 }
 
@@ -76,8 +76,8 @@ t.test('an existing file is not overwritten', async t => {
 
 t.test('an interrupted download leaves no file behind', async t => {
   const { harness, file, directory } = await setUp(t)
-  harness.gateway.takeCopy = index => {
-    const copy = copyOf(index, STATE)
+  harness.gateway.takeSnapshot = index => {
+    const copy = fakeSnapshot(index, STATE)
     const read = (offset: number, count: number) =>
       offset === 0 ? copy.read(offset, count) : Promise.reject(new Error('the disk is gone'))
     return { ...copy, read }

@@ -3,7 +3,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t from 'tap'
-import { ConfigError, describeEffective, loadConfig, optionTable } from '../../src/config/index.js'
+import {
+  ConfigError,
+  formatEffectiveConfig,
+  loadConfig,
+  optionTable,
+} from '../../src/config/index.js'
 import { defaultHttpOptions } from '../../src/http/index.js'
 import { httpOptions } from '../../src/node/options.js'
 
@@ -20,7 +25,7 @@ function writeConfigFile(name: string, text: string): string {
 
 t.test('the default is a standalone node on loopback', async t => {
   const { config } = loadConfig({ file: null, environment: {}, flags: {} })
-  t.match(config, { nodeId: 1, nodes: [], join: false, authCore: 'open', secret: null })
+  t.match(config, { nodeId: 1, nodes: [], join: false, coreAuthMode: 'open', secret: null })
   t.same(config.listen, [{ host: '127.0.0.1', port: 8080 }])
   t.same(config.peerListen, [])
 })
@@ -116,10 +121,10 @@ t.test('the effective configuration can be loaded again', async t => {
     environment: {},
     flags: { secret_file: secretFile, node: 1 },
   })
-  const path = writeConfigFile('effective.yaml', describeEffective(first.values))
+  const path = writeConfigFile('effective.yaml', formatEffectiveConfig(first.values))
   const second = loadConfig({ file: path, environment: {}, flags: {} })
   t.same(second.config, first.config)
-  t.notMatch(describeEffective(first.values), /a secret of some length/)
+  t.notMatch(formatEffectiveConfig(first.values), /a secret of some length/)
 })
 
 t.test('login settings have the documented defaults', async t => {
@@ -130,7 +135,7 @@ t.test('login settings have the documented defaults', async t => {
     accessTtlMs: 3_600_000,
     keyRotationMs: 30 * 86_400_000,
     loginAttemptsMax: 5,
-    lockAfter: 10,
+    lockAfterFailures: 10,
     lockMs: 900_000,
   })
   const chosen = {
@@ -152,7 +157,7 @@ t.test('the effective configuration names the password file, but no password', a
     environment: { IPAM_ADMIN_PASSWORD: 'staple of horses' },
     flags: { 'auth.admin_password_file': passwordFile },
   })
-  const text = describeEffective(values)
+  const text = formatEffectiveConfig(values)
   t.match(text, `admin_password_file: ${passwordFile}`)
   t.notMatch(text, /correct horse|staple/)
 })
@@ -209,13 +214,13 @@ t.test('allowed hosts are the configured names and those of nodes and listeners'
       environment: { ...environment },
       flags: {},
     })
-  t.same(load('{}').config.hosts, ['127.0.0.1'])
+  t.same(load('{}').config.allowedHostNames, ['127.0.0.1'])
   const named = load('http: { hosts: ["IPAM.example.com"] }', {
     IPAM_LISTEN: 'N1.example.com:80',
     IPAM_AUTH_CORE: 'open',
   })
-  t.same(named.config.hosts, ['ipam.example.com', 'n1.example.com'])
-  t.same(httpOptions(named.config).hosts, named.config.hosts)
+  t.same(named.config.allowedHostNames, ['ipam.example.com', 'n1.example.com'])
+  t.same(httpOptions(named.config).allowedHostNames, named.config.allowedHostNames)
   for (const wrong of ['https://a.example', 'a.example:80', 'a b', ''])
     t.throws(() => load(`http: { hosts: ["${wrong}"] }`), /host names such as/, wrong)
 })
@@ -231,7 +236,7 @@ t.test('CORS origins must be written as browsers send them', async t => {
   const named = load({}, 'http: { cors_origins: ["https://a.example", "http://b.example:81"] }')
   t.same(named.config.corsOrigins, ['https://a.example', 'http://b.example:81'])
   t.same(httpOptions(named.config).corsOrigins, named.config.corsOrigins)
-  t.match(describeEffective(named.values), /cors_origins:\n +- https:\/\/a.example/)
+  t.match(formatEffectiveConfig(named.values), /cors_origins:\n +- https:\/\/a.example/)
   const listed = { IPAM_HTTP_CORS_ORIGINS: 'https://a.example, *' }
   t.same(load(listed).config.corsOrigins, ['https://a.example', '*'])
   for (const wrong of [
@@ -391,6 +396,6 @@ t.test('listening beyond loopback is fine once auth.core is chosen', async t => 
       environment: { IPAM_AUTH_CORE: choice },
       flags: { listen: '0.0.0.0:8080' },
     })
-    t.equal(config.authCore, choice)
+    t.equal(config.coreAuthMode, choice)
   }
 })

@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { Daemon, freePorts, ipamProgram, projectRoot } from '../support/processes.js'
-import { endWithTest, temporaryDirectory } from '../system/cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { call, createNetwork } from '../system/http.js'
 import { runIpam } from '../system/run-ipam.js'
 import { runBash } from '../system/workflow.js'
@@ -23,7 +23,7 @@ t.test('a new backup is checked before the oldest is deleted', async t => {
     args: ['--data-dir', join(directory, 'data'), '--listen', `127.0.0.1:${port}`],
     environment: { IPAM_ADMIN_PASSWORD: PASSWORD },
   })
-  endWithTest(t, [daemon])
+  killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
   await createNetwork(url, '10.0.0.0/24')

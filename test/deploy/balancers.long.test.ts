@@ -11,7 +11,7 @@ import { runIpam } from '../system/run-ipam.js'
 import { until } from '../system/until.js'
 import { runBash } from '../system/workflow.js'
 import { checkNothingLost, startWriters } from '../system/writers.js'
-import { startFront } from './fronts.js'
+import { startLoadBalancer } from './load-balancers.js'
 
 const CLIENTS = 4
 const DOWNLOAD_SECONDS = 8
@@ -24,7 +24,7 @@ for (const balancer of ['haproxy', 'nginx'] as const) {
   t.test(`${balancer}: a node is killed, another restarts`, { skip }, async t => {
     const { daemons, urls, directory } = await startCluster(t)
     // Starts the load balancer in front of the nodes.
-    const { url, ca } = await startFront(t, balancer, { directory, urls })
+    const { url, ca } = await startLoadBalancer(t, balancer, { directory, urls })
     const { id: networkId } = await createNetwork(url, '10.0.0.0/16')
 
     const watcher = spawn(process.execPath, [

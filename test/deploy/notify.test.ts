@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import t from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
-import { endWithTest, temporaryDirectory } from '../system/cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
 
 const LISTENER_SCRIPT = `
@@ -37,7 +37,7 @@ t.test(
       args: ['--data-dir', join(directory, 'data'), '--listen', `127.0.0.1:${port}`],
       environment: { NOTIFY_SOCKET: socket },
     })
-    endWithTest(t, [daemon])
+    killOnTeardown(t, [daemon])
     daemon.start()
     t.equal((await lines.next()).value, 'READY=1')
     t.match(await call(url, '/readyz'), { status: 200 })

@@ -10,7 +10,7 @@ export const SECOND_MS = 1000
 export const HOUR_MS = 3_600_000
 export const DAY_MS = 24 * HOUR_MS
 /** How often the alert job runs. */
-export const REVIEW_MS = 60 * SECOND_MS
+export const ALERT_JOB_INTERVAL_MS = 60 * SECOND_MS
 
 export type Logged = { readonly level: string; readonly fields: object; readonly message: string }
 type Page = { readonly afterId: number; readonly limit: number }
@@ -39,7 +39,7 @@ export class AlertingWorld {
   /** Starts the alert job, which runs until the test ends. */
   startAlertJob(t: Test): AlertJob {
     const job = new AlertJob(
-      { ...alertJobDefaults, everyMs: REVIEW_MS },
+      { ...alertJobDefaults, everyMs: ALERT_JOB_INTERVAL_MS },
       {
         gateway: this.gateway,
         isLeader: () => this.isLeader,
@@ -91,7 +91,7 @@ export class AlertingWorld {
   }
 
   /** Sets the recipient of alert mails; null switches them off. */
-  mailTo(alertEmail: string | null, port = 25): void {
+  setAlertEmail(alertEmail: string | null, port = 25): void {
     const smtpHost = alertEmail === null ? null : '127.0.0.1'
     this.apply({
       ...{ type: 'settings.update', ifRevision: null },
@@ -103,14 +103,14 @@ export class AlertingWorld {
    * Creates a network and allocates `taken` addresses in it.
    * @returns the network's id
    */
-  subnet(cidr: string, taken: number): number {
+  createFilledNetwork(cidr: string, taken: number): number {
     const id = this.apply(network(cidr))
-    this.take(id, taken)
+    this.allocateAddresses(id, taken)
     return id
   }
 
   /** Allocates `count` consecutive addresses. @returns the allocation's id */
-  take(networkId: number, count: number): number {
+  allocateAddresses(networkId: number, count: number): number {
     return this.apply(allocate(networkId, { count }))
   }
 
@@ -127,7 +127,7 @@ export class AlertingWorld {
       .slice(0, limit)
   }
 
-  get proposed(): readonly Command[] {
+  get proposedCommands(): readonly Command[] {
     return this.gateway.submitsAsked.map(({ command }) => command)
   }
 

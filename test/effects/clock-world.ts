@@ -41,15 +41,15 @@ export class ClockWorld {
   /** @param errorMs by how much all clocks are wrong at the first start */
   static async begin(nodeCount = 1, errorMs = 0): Promise<ClockWorld> {
     const world = new ClockWorld(nodeCount)
-    world.setClocks(errorMs)
+    world.setClockError(errorMs)
     const { cluster } = world
     await cluster.start()
     for (const node of cluster.nodes) world.#startJobs(node)
     const members = cluster.nodes.map(({ nodeId }) => {
       return { nodeId, raftAddress: `${nodeId}`, apiAddress: '', dataUuid: `data-${nodeId}` }
     })
-    await world.ask({ type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members })
-    const created = await world.ask({
+    await world.submitToLeader({ type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members })
+    const created = await world.submitToLeader({
       ...{ type: 'network.create', vrf: 'default', place: { cidr: '10.0.0.0/16' } },
       ...{ description: null, tags: [], holdHours: 0 },
     })
@@ -63,7 +63,7 @@ export class ClockWorld {
   }
 
   /** Makes the wall clocks of the given nodes (by default, all) wrong by `errorMs`. */
-  setClocks(errorMs: number, nodeIds: readonly number[] = []): void {
+  setClockError(errorMs: number, nodeIds: readonly number[] = []): void {
     for (const node of this.cluster.nodes) {
       if (nodeIds.length > 0 && !nodeIds.includes(node.nodeId)) continue
       node.wallOffsetMs = errorMs
@@ -79,10 +79,10 @@ export class ClockWorld {
    * Switches all nodes off for `durationMs`, then restarts them.
    * @param errorMs by how much their clocks are wrong when they start again
    */
-  async standstill(durationMs: number, errorMs = 0): Promise<void> {
+  async shutDownFor(durationMs: number, errorMs = 0): Promise<void> {
     for (const node of this.cluster.nodes) await node.crash()
     await this.run(durationMs)
-    this.setClocks(errorMs)
+    this.setClockError(errorMs)
     for (const node of this.cluster.nodes) {
       await node.start()
       this.#startJobs(node)
@@ -93,14 +93,14 @@ export class ClockWorld {
   }
 
   /** Submits a command to the leader and returns its outcome. */
-  async ask(command: Command) {
+  async submitToLeader(command: Command) {
     const leader = await this.cluster.leader()
-    return this.cluster.outcome(leader.submit(command))
+    return this.cluster.runUntilSettled(leader.submit(command))
   }
 
-  async lease(ttlMs: number | null, hostname = 'host'): Promise<Allocation> {
+  async createLease(ttlMs: number | null, hostname = 'host'): Promise<Allocation> {
     return allocationOf(
-      await this.ask({
+      await this.submitToLeader({
         ...{ type: 'allocation.create', networkId: this.networkId, place: { count: 1 } },
         ...{ hostname, description: null, tags: [], ttlMs },
       }),
@@ -120,14 +120,18 @@ export class ClockWorld {
   }
 
   /** Runs until the lease is released, polling every `stepMs`, and returns how much true time that took. */
-  async lastsMs(lease: Allocation, stepMs = MINUTE_MS, maxMs = 3 * YEAR_MS): Promise<number> {
+  async msUntilReleased(
+    lease: Allocation,
+    stepMs = MINUTE_MS,
+    maxMs = 3 * YEAR_MS,
+  ): Promise<number> {
     const fromMs = this.trueMs
     while ((await this.isLive(lease)) && this.trueMs - fromMs < maxMs) await this.run(stepMs)
     return this.trueMs - fromMs
   }
 
   /** Cluster time minus true time. */
-  async errorMs(): Promise<number> {
+  async clusterTimeErrorMs(): Promise<number> {
     return (await this.cluster.leader()).driver.entryTimeMs() - this.trueMs
   }
 
@@ -163,9 +167,9 @@ export class ClockWorld {
         isLeader: () => driver.roleStatus().role === 'leader',
         nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
         ...{ hasPendingDeletions: () => false, openJobs: () => [], hasDataToTidy: () => false },
-        kept: () => store.reads.retentionStats(),
+        storedRows: () => store.reads.retentionStats(),
         // The pruning of ended allocations, which is turned off here.
-        past: {
+        pastAllocations: {
           ...{ canDelete: () => false, oldestRevision: () => 0, pause: () => Promise.resolve() },
           search: (range, limit) => store.reads.searchPast(range, limit),
         },

@@ -55,9 +55,9 @@ class Leader {
           this.tidyChecks.push(before)
           return this.tidyRoundsLeft-- > 0
         },
-        kept: () => gateway.store.reads.retentionStats(),
+        storedRows: () => gateway.store.reads.retentionStats(),
         // Finds ended allocations whose history was pruned, so that they can be deleted too.
-        past: {
+        pastAllocations: {
           canDelete: () => true,
           oldestRevision: () => gateway.store.reads.oldestRevision(),
           search: (range, limit) => gateway.store.reads.searchPast(range, limit),

@@ -35,7 +35,7 @@ class MailWorld extends AlertingWorld {
 
   constructor(t: Test, everyMs: number = mailJobDefaults.everyMs) {
     super()
-    this.mailTo('noc@example.com')
+    this.setAlertEmail('noc@example.com')
     this.job = new MailJob(
       { ...mailJobDefaults, everyMs, locale: 'en' },
       {
@@ -71,7 +71,7 @@ class MailWorld extends AlertingWorld {
   /** Raises `count` alerts by creating that many /24 networks with 210 addresses allocated. */
   raise(count: number): void {
     const networkIds = Array.from({ length: count }, (_, at) =>
-      this.subnet(`10.${this.rows.image().networks.length}.${at}.0/24`, 210),
+      this.createFilledNetwork(`10.${this.rows.image().networks.length}.${at}.0/24`, 210),
     )
     this.apply({ type: 'alerts.review', networkIds, allocationIds: [], forgetBeforeMs: 0 })
   }
@@ -106,7 +106,7 @@ t.test('every alert is mailed once, oldest first, and then the job is idle', asy
   await world.run(SETTLED_MS)
   t.strictSame(world.sentAlertIds, [1, 2, 3, 4, 5])
   t.match(
-    world.proposed,
+    world.proposedCommands,
     [1, 2, 3, 4, 5].map(id => ({ type: 'alert.mailed', id, number: 1 })),
   )
   t.match(world.sent[0], { to: 'noc@example.com', messageId: '<alert-1-1.c-1@ipam>' })
@@ -147,7 +147,7 @@ t.test(
     const world = new MailWorld(t)
     world.raise(1)
     // Allocates 40 more addresses in network 1, which makes its alert critical.
-    world.take(1, 40)
+    world.allocateAddresses(1, 40)
     world.apply({ type: 'alerts.review', networkIds: [1], allocationIds: [], forgetBeforeMs: 0 })
     await world.run(SETTLED_MS)
     t.match(world.sent, [{ messageId: '<alert-1-2.c-1@ipam>', subject: /Critical/ }])
@@ -183,10 +183,10 @@ t.test('with effects off, or nobody to mail to, mails wait', async t => {
   await world.run(MINUTE_MS)
   t.strictSame(world.tried, [])
   world.effectsOff = false
-  world.mailTo(null)
+  world.setAlertEmail(null)
   await world.run(MINUTE_MS)
   t.strictSame(world.tried, [])
-  world.mailTo('noc@example.com')
+  world.setAlertEmail('noc@example.com')
   await world.run(2 * SECOND_MS)
   t.strictSame(world.sentAlertIds, [1, 2])
 })
@@ -233,7 +233,7 @@ t.test('when the mail settings change, the new server is tried at once', async t
   await world.run(2 * SECOND_MS)
   t.equal(world.tried.length, tried, 'unrelated settings trigger no retry')
   world.answer = () => null
-  world.mailTo('noc@example.com', 587)
+  world.setAlertEmail('noc@example.com', 587)
   await world.run(2 * SECOND_MS)
   t.strictSame(world.sentAlertIds, [1])
   t.strictSame(
@@ -373,6 +373,6 @@ t.test('the mail of an alert that is deleted during sending is not recorded', as
   }
   await world.run(SETTLED_MS)
   t.strictSame(world.sentAlertIds, [1, 2])
-  t.match(world.proposed, [{ type: 'alert.mailed', id: 2 }])
-  t.equal(world.proposed.length, 1)
+  t.match(world.proposedCommands, [{ type: 'alert.mailed', id: 2 }])
+  t.equal(world.proposedCommands.length, 1)
 })

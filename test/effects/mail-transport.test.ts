@@ -1,9 +1,9 @@
 // Sending mail to a real SMTP server: what arrives, login and TLS, and how failures are classified.
-// `server.taken` lists the accepted mails. `server.judge` and `judgeRecipient` return an SMTP error, or null to accept.
+// `server.acceptedMails` lists the accepted mails. `server.judge` and `judgeRecipient` return an SMTP error, or null to accept.
 import type { SMTPServerOptions } from 'smtp-server'
 import t, { type Test } from 'tap'
 import { openMailer } from '../../src/effects/index.js'
-import { failureOf } from '../../src/effects/mail-failure.js'
+import { classifyMailFailure } from '../../src/effects/mail-failure.js'
 import { composeMail, type MailContext } from '../../src/effects/mail-text.js'
 import type { Alert } from '../../src/ledger/index.js'
 import { MailServer } from '../support/mail-server.js'
@@ -47,14 +47,14 @@ function mailerTo(t: Test, port: number, user: string | null = null, password = 
 async function failure(sending: Promise<void>) {
   return sending.then(
     () => null,
-    error => failureOf(error),
+    error => classifyMailFailure(error),
   )
 }
 
 t.test('an alert arrives in English, encrypted where the server offers it', async t => {
   const server = await start(t, WITH_TLS)
   await mailerTo(t, server.port)()
-  const [mail] = server.taken
+  const [mail] = server.acceptedMails
   t.match(mail, {
     ...{ from: 'ipam@example.com', to: ['noc@example.com'], secure: true, user: null },
     messageId: '<alert-17-2.c-1@ipam>',
@@ -91,7 +91,7 @@ t.test('alerts arrive in Chinese, over one connection', async t => {
   const settings = { ...context.settings, smtpFrom: 'ipam@ipam.example.com' }
   for (const [sampleAlert, subject, text] of chineseCases) {
     await send(composeMail(sampleAlert, { ...context, settings, locale: 'zh' }))
-    const mail = server.taken.at(-1)
+    const mail = server.acceptedMails.at(-1)
     t.equal(mail?.subject, subject)
     t.match(mail?.text, text)
     t.equal(mail?.from, 'ipam@ipam.example.com')
@@ -106,7 +106,7 @@ t.test('an address with a comma is not split into several recipients', async t =
     t,
     server.port,
   )(composeMail(alert, { ...context, settings: { smtpFrom: null, alertEmail } }))
-  t.equal(server.taken[0]?.to.length, 1)
+  t.equal(server.acceptedMails[0]?.to.length, 1)
 })
 
 const onAuth: NonNullable<SMTPServerOptions['onAuth']> = ({ username, password }, _, done) => {
@@ -117,7 +117,7 @@ const onAuth: NonNullable<SMTPServerOptions['onAuth']> = ({ username, password }
 t.test('the mailer logs in, and a failed login does not leak the password', async t => {
   const server = await start(t, { authOptional: false, allowInsecureAuth: true, onAuth })
   await mailerTo(t, server.port, 'ipam', 'correct horse')()
-  t.match(server.taken, [{ user: 'ipam' }])
+  t.match(server.acceptedMails, [{ user: 'ipam' }])
   const refused = await failure(mailerTo(t, server.port, 'ipam')())
   t.match(refused, { kind: 'server', code: 'EAUTH', responseCode: 535 })
   t.notMatch(JSON.stringify(refused), /horse/)
@@ -137,10 +137,10 @@ t.test('without TLS the password is sent with a warning, unless TLS is required'
     mailerWith(true).send(composeMail(alert, context), neverAborted),
   )
   t.match(tlsRequiredFailure, { kind: 'server', code: 'ETLS', reason: /alerts\.smtp_tls/ })
-  t.strictSame([server.taken.length, warnings], [0, 0])
+  t.strictSame([server.acceptedMails.length, warnings], [0, 0])
   const mailer = mailerWith(false)
   for (let n = 0; n < 2; n++) await mailer.send(composeMail(alert, context), neverAborted)
-  t.match(server.taken, [{ user: 'ipam', secure: false }, { user: 'ipam' }])
+  t.match(server.acceptedMails, [{ user: 'ipam', secure: false }, { user: 'ipam' }])
   t.equal(warnings, 1, 'the warning is given only once')
 })
 
@@ -148,7 +148,7 @@ t.test('no password is sent to a server with an untrusted certificate', async t 
   const server = await start(t, { ...WITH_TLS, onAuth })
   const refused = await failure(mailerTo(t, server.port, 'ipam', 'correct horse')())
   t.match(refused, { kind: 'server', responseCode: null })
-  t.strictSame(server.taken, [])
+  t.strictSame(server.acceptedMails, [])
 })
 
 t.test('the reply code decides between a rejected mail and a server failure', async t => {
@@ -168,7 +168,7 @@ t.test('the reply code decides between a rejected mail and a server failure', as
     server.judgeRecipient = () => null
   }
   await send()
-  t.equal(server.taken.length, 1)
+  t.equal(server.acceptedMails.length, 1)
 })
 
 t.test('an unreachable or silent server counts as a server failure', async t => {
@@ -185,7 +185,7 @@ t.test('an unreachable or silent server counts as a server failure', async t => 
 
 t.test('any thrown value can be classified, and long reasons are truncated', t => {
   for (const error of [null, undefined, 'no', new Error('x'.repeat(1000))])
-    t.match(failureOf(error), { kind: 'server', code: 'EUNKNOWN', responseCode: null })
-  t.equal(failureOf(new Error('x'.repeat(1000))).reason.length, 200)
+    t.match(classifyMailFailure(error), { kind: 'server', code: 'EUNKNOWN', responseCode: null })
+  t.equal(classifyMailFailure(new Error('x'.repeat(1000))).reason.length, 200)
   t.end()
 })

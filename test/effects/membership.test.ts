@@ -47,8 +47,8 @@ class GrowingCluster {
       dataUuid: `data-${nodeId}`,
     }))
     const genesis = { type: 'genesis', clusterId: 1, clusterUuid: 'c-1', members } as const
-    await cluster.outcome(leader.submit(genesis))
-    const outcome = await cluster.outcome(leader.submit(createNetwork('10.0.0.0/16')))
+    await cluster.runUntilSettled(leader.submit(genesis))
+    const outcome = await cluster.runUntilSettled(leader.submit(createNetwork('10.0.0.0/16')))
     if (outcome.ok && outcome.result.type === 'network') this.networkId = outcome.result.network.id
     return this
   }
@@ -212,7 +212,7 @@ t.test('a follower fetches the replication progress from the leader', async t =>
   const follower = cluster.followersOf(leader).find(node => node.nodeId <= 3) as GatewayNode
   // Wait until all nodes have caught up.
   await cluster.waitUntilCaughtUp()
-  const view = await cluster.outcome(follower.gateway.leaderView(1_000))
+  const view = await cluster.runUntilSettled(follower.gateway.leaderView(1_000))
   t.equal(view.leaderId, leader.nodeId)
   t.same(view.voters, [1, 2, 3])
   t.ok(view.progress.every(peer => peer.match > 0 && peer.active))
@@ -240,7 +240,7 @@ t.test(
     ]
     await failing.crash()
     await cluster.clock.run(2_000)
-    await cluster.outcome(leader.submit(remove(leaving.nodeId)))
+    await cluster.runUntilSettled(leader.submit(remove(leaving.nodeId)))
     await cluster.clock.run(5_000)
     t.same(leader.driver.status().membership.voters, [1, 2, 3], 'nothing is done')
     const holdLines = leader.record.lines.filter(({ message }) =>
@@ -248,14 +248,14 @@ t.test(
     )
     t.equal(holdLines.length, 1, 'and that is logged once')
     t.match(holdLines[0]?.fields, { nodeId: leaving.nodeId, reason: /no majority/ })
-    await cluster.outcome(leader.submit({ type: 'member.keep', nodeId: leaving.nodeId }))
+    await cluster.runUntilSettled(leader.submit({ type: 'member.keep', nodeId: leaving.nodeId }))
     await failing.start()
     world.startMemberJob(failing)
     await cluster.clock.run(5_000)
     t.same(leader.driver.status().membership.voters, [1, 2, 3], 'the removal was cancelled')
     await failing.crash()
     await cluster.clock.run(2_000)
-    await cluster.outcome(leader.submit(remove(leaving.nodeId)))
+    await cluster.runUntilSettled(leader.submit(remove(leaving.nodeId)))
     await cluster.clock.run(2_000)
     await failing.start()
     world.startMemberJob(failing)

@@ -8,10 +8,10 @@ import {
   type Command,
   type Country,
   type Crossing,
-  isCrossed,
+  isThresholdReached,
   type Network,
   type NotificationRule,
-  watches,
+  ruleAppliesTo,
 } from '../../src/ledger/index.js'
 import { SimClock } from '../support/sim-clock.js'
 
@@ -133,8 +133,8 @@ class RuleWorld {
     const isCleared =
       rule === undefined ||
       utilization === null ||
-      !watches(rule, resourceType, resourceId) ||
-      !isCrossed(rule, utilization)
+      !ruleAppliesTo(rule, resourceType, resourceId) ||
+      !isThresholdReached(rule, utilization)
     const at = this.notified.findIndex(each => JSON.stringify(each) === JSON.stringify(crossing))
     if (isCleared && at >= 0) this.notified.splice(at, 1)
     if (!isCleared && at < 0) this.notified.push(crossing)

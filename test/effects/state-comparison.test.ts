@@ -3,7 +3,7 @@
 import t from 'tap'
 import { StateComparison } from '../../src/effects/index.js'
 import { Store } from '../../src/store/index.js'
-import { openImage } from '../../src/store/open.js'
+import { openSerializedDatabase } from '../../src/store/open.js'
 import { allocate, GatewayCluster, type GatewayNode } from '../support/gateway-cluster.js'
 
 const EVERY_MS = 1000
@@ -60,7 +60,7 @@ class ComparingCluster {
 
   /** Restarts the node with one allocation row altered, as by a broken disk or a bug. */
   async corrupt(node: GatewayNode): Promise<void> {
-    const db = openImage(node.store.serialize(), 1 << 20)
+    const db = openSerializedDatabase(node.store.serialize(), 1 << 20)
     db.prepare("UPDATE claims SET hostname = 'other' WHERE id = 1").run()
     const image = db.serialize()
     db.close()
@@ -73,7 +73,7 @@ class ComparingCluster {
   async write(count: number): Promise<void> {
     for (let at = 0; at < count; at++) {
       const node = this.cluster.nodes[at % 3] as GatewayNode
-      await this.cluster.outcome(node.submit(allocate(this.networkId, `host-${at}`)))
+      await this.cluster.runUntilSettled(node.submit(allocate(this.networkId, `host-${at}`)))
     }
   }
 }

@@ -73,7 +73,7 @@ t.test('a test mail goes to the alert address', async t => {
   const settings = { ...noSettings, smtpHost: '127.0.0.1', smtpPort: server.port }
   const deliveries = deliveriesWith({ ...settings, alertEmail: 'network@example.com' })
   t.equal(await deliveries.mail(signal), null)
-  t.match(server.taken, [{ to: ['network@example.com'], subject: '[IPAM] Test' }])
+  t.match(server.acceptedMails, [{ to: ['network@example.com'], subject: '[IPAM] Test' }])
   server.judgeRecipient = () => ({ code: 550, text: 'nobody here' })
   t.match(await deliveries.mail(signal), /nobody here/)
 })

@@ -77,7 +77,7 @@ export const netboxForms: { readonly [format: string]: Form } = {
 }
 
 /** @returns one line for each problem that would make NetBox refuse the file */
-export function netboxFaults(
+export function netboxImportErrors(
   format: string,
   text: string,
   contents: NetboxContents,

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { startImports } from '../support/import-server.js'
+import { startImportServer } from '../support/import-server.js'
 
 const entries = [
   { entry: 'network', vrf: 'default', network: '10.0.0.0/24', gateway: '10.0.0.1', vlan: 30 },
@@ -36,7 +36,7 @@ const entries = [
 
 /** Imports `entries`. Of the functions returned, `text` fetches an export; `file` saves one and returns its path. */
 async function setUp(t: Test) {
-  const server = await startImports(t)
+  const server = await startImportServer(t)
   const { json } = await server.ask('POST', '', JSON.stringify({ revision: 1, entries }))
   await server.ask('POST', `/${json.id}/apply`)
   const result = await server.finished(json.id)

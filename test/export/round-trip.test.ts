@@ -2,13 +2,13 @@
 // changes nothing.
 import fc from 'fast-check'
 import t, { type Test } from 'tap'
-import { stepContext } from '../../src/effects/step.js'
+import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { entryKinds } from '../../src/export/index.js'
 import type { Command } from '../../src/ledger/index.js'
-import { startImports } from '../support/import-server.js'
-import { netboxFaults, netboxForms } from './netbox-form.js'
+import { startImportServer } from '../support/import-server.js'
+import { netboxForms, netboxImportErrors } from './netbox-form.js'
 
-type Server = Awaited<ReturnType<typeof startImports>>
+type Server = Awaited<ReturnType<typeof startImportServer>>
 type Entry = { readonly entry: string; readonly [field: string]: unknown }
 
 /** Texts that a spreadsheet or CSV parser could mangle. */
@@ -132,12 +132,12 @@ async function importFile(t: Test, server: Server, file: Uint8Array | string) {
 t.test('random states round-trip through CSV, XLSX and JSON', async t => {
   const states = fc.sample(company, { numRuns: 6, seed: 20261223 })
   for (const [at, state] of states.entries()) {
-    const first = await startImports(t)
+    const first = await startImportServer(t)
     await importFile(t, first, JSON.stringify({ revision: 1, entries: entriesOf(state) }))
     const entries = await entriesIn(first)
     const format = ['csv', 'xlsx', 'json'][at % 3] as string
     const file = await exportAs(first, format)
-    const second = await startImports(t)
+    const second = await startImportServer(t)
     await importFile(t, second, file)
     t.same(await entriesIn(second), entries, `${format} preserves every entry`)
     const again = await importFile(t, second, file)
@@ -223,16 +223,16 @@ t.test(
     })
     const seen = new Set<string>()
     for (const [at, commands] of histories.entries()) {
-      const first = await startImports(t)
-      for (const command of commands) await first.gateway.submit(command, stepContext)
+      const first = await startImportServer(t)
+      for (const command of commands) await first.gateway.submit(command, jobSubmitContext)
       const entries = await entriesIn(first)
       for (const { entry, kind } of entries) seen.add(kind === 'ip' ? 'ip-pool' : entry)
       const netbox = { vrfs: new Set<string>(), taken: new Set<string>() }
       for (const format of Object.keys(netboxForms)) {
         const text = Buffer.from(await exportAs(first, format)).toString()
-        t.same(netboxFaults(format, text, netbox), [], `history ${at}: ${format}`)
+        t.same(netboxImportErrors(format, text, netbox), [], `history ${at}: ${format}`)
       }
-      const second = await startImports(t)
+      const second = await startImportServer(t)
       const { id } = await importFile(t, second, await exportAs(first, 'json'))
       const leftOut: Row[] = (await second.ask('GET', `/${id}/rows?result=left-out`)).json
       const regions = entries.flatMap(({ entry }, row) => (entry === 'region' ? [row + 1] : []))

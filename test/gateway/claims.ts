@@ -28,19 +28,21 @@ export function checkClaim(
   counts: ClaimCounts,
 ): readonly string[] {
   const findings: string[] = []
-  // `wish` is the request to allocate, and `release` the later request to release, if any. `ending` is how one ended.
-  const { hostname, wish, allocation, release } = claim
+  // `allocationRequest` is the request to allocate, and `release` the later request to release, if any. `ending` is how one ended.
+  const { hostname, allocationRequest, allocation, release } = claim
   const statuses = rows.map(({ status }) => status).join(' and ')
   const expect = (what: string, isTrue: boolean) => {
     if (!isTrue) findings.push(`${hostname}: ${what}, and the state has: ${statuses || '-'}`)
   }
-  for (const { mayHaveApplied, ending } of release === null ? [wish] : [wish, release])
+  for (const { mayHaveApplied, ending } of release === null
+    ? [allocationRequest]
+    : [allocationRequest, release])
     if (mayHaveApplied) counts.unknown += 1
     else if (ending === 'given-up') counts.known += 1
   expect('it may be allocated only once', rows.length <= 1)
   if (allocation === null) {
-    if (wish.ending === 'refused') counts.full += 1
-    const isCertain = wish.ending === 'refused' || !wish.mayHaveApplied
+    if (allocationRequest.ending === 'refused') counts.full += 1
+    const isCertain = allocationRequest.ending === 'refused' || !allocationRequest.mayHaveApplied
     if (isCertain) expect('it certainly did not happen', rows.length === 0)
     return findings
   }

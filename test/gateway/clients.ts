@@ -19,10 +19,10 @@ export type ClientRequest = {
   ending: 'open' | 'done' | 'refused' | 'given-up'
 }
 
-/** A requested allocation and what became of it. `wish` is the allocate request. */
+/** A requested allocation and what became of it. `allocationRequest` is the allocate request. */
 export type Claim = {
   readonly hostname: string
-  readonly wish: ClientRequest
+  readonly allocationRequest: ClientRequest
   /** Once acknowledged. */
   allocation: Allocation | null
   release: ClientRequest | null
@@ -97,8 +97,8 @@ export class Client {
   /** A claim abandoned with an unknown outcome, which a retry with the same key can resolve. */
   #unresolved(): Claim | undefined {
     if (!this.#options.hasKeys) return undefined
-    return this.#ownClaims.find(({ wish, release }) => {
-      const last = release ?? wish
+    return this.#ownClaims.find(({ allocationRequest, release }) => {
+      const last = release ?? allocationRequest
       return last.mayHaveApplied && last.ending === 'given-up'
     })
   }
@@ -106,7 +106,7 @@ export class Client {
   #resumeUnresolved(): void {
     const claim = this.#unresolved()
     if (claim === undefined) return
-    const request = claim.release ?? claim.wish
+    const request = claim.release ?? claim.allocationRequest
     request.ending = 'open'
     this.#claim = claim
   }
@@ -126,12 +126,17 @@ export class Client {
       toRelease.release = request
       this.#claim = toRelease
     } else {
-      this.#claim = { hostname: key, wish: request, allocation: null, release: null }
+      this.#claim = { hostname: key, allocationRequest: request, allocation: null, release: null }
       claims.push(this.#claim)
     }
   }
 
-  #send({ hostname, wish: allocateRequest, allocation, release: releaseRequest }: Claim): void {
+  #send({
+    hostname,
+    allocationRequest: allocateRequest,
+    allocation,
+    release: releaseRequest,
+  }: Claim): void {
     const { networkId, random, pick } = this.#dependencies
     const node = pick()
     if (node === undefined) return
@@ -142,14 +147,14 @@ export class Client {
     const idempotency = this.#options.hasKeys ? key : null
     const timeoutMs = TIMEOUTS_MS[Math.floor(random() * TIMEOUTS_MS.length)] ?? 0
     const watched = watch(node.submit(command, { idempotency, timeoutMs }))
-    this.#attempt = { node, life: node.starts, watched }
+    this.#attempt = { node, life: node.startCount, watched }
   }
 
   #poll({ node, life, watched: { ending } }: Attempt): void {
     const claim = this.#claim
     if (claim === null) throw new Error('an attempt belongs to a claim')
-    const request = claim.release ?? claim.wish
-    const hasNodeDied = !node.alive || node.starts !== life
+    const request = claim.release ?? claim.allocationRequest
+    const hasNodeDied = !node.alive || node.startCount !== life
     if (ending === null && !hasNodeDied) return
     this.#attempt = null
     if (ending !== null && 'value' in ending) {

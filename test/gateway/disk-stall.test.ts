@@ -13,7 +13,7 @@ const STALL_MS = 1_000
 
 /** Returns a function that lists the node's /readyz failures. The first call records that the node has caught up. */
 function readinessOf({ driver: raft, store, process: clock }: GatewayNode): () => string[] {
-  const checks = readinessChecks({ raft, store, clock, unavailable: () => null })
+  const checks = readinessChecks({ raft, store, clock, unavailableReason: () => null })
   const readinessFailures = () => checks.map(({ check }) => check()).filter(fault => fault !== null)
   readinessFailures()
   return readinessFailures
@@ -33,19 +33,25 @@ t.test(
     // `watch` records the promise's result in `ending` once it settles.
     const accepted = watch(hung.submit(allocate(networkId, 'taken before it was noticed')))
     const meanwhile = other.submit(allocate(networkId, 'elsewhere'), { timeoutMs: STALL_MS })
-    allocationOf(await cluster.outcome(meanwhile))
+    allocationOf(await cluster.runUntilSettled(meanwhile))
     await cluster.leader(hung.driver.status().term)
     await cluster.clock.runUntil(() => hung.driver.roleStatus().role === 'follower')
 
     // 'known': the request is certain to have had no effect.
     const refused = { code: 'disk-stalled', outcome: 'known' }
     const startMs = cluster.clock.nowMs
-    await t.rejects(cluster.outcome(hung.submit(allocate(networkId, 'late'))), refused)
-    allocationOf(await cluster.outcome(other.submit(allocate(networkId, 'after'))))
-    await t.rejects(cluster.outcome(hung.read({ minRevision: 1_000, level: 'none' })), refused)
-    await t.rejects(cluster.outcome(hung.read()), refused)
+    await t.rejects(cluster.runUntilSettled(hung.submit(allocate(networkId, 'late'))), refused)
+    allocationOf(await cluster.runUntilSettled(other.submit(allocate(networkId, 'after'))))
+    await t.rejects(
+      cluster.runUntilSettled(hung.read({ minRevision: 1_000, level: 'none' })),
+      refused,
+    )
+    await t.rejects(cluster.runUntilSettled(hung.read()), refused)
     t.ok(cluster.clock.nowMs - startMs < 1_000, 'nobody waited for a deadline')
-    t.ok(await cluster.outcome(hung.read({ level: 'none' })), 'its own state may still be read')
+    t.ok(
+      await cluster.runUntilSettled(hung.read({ level: 'none' })),
+      'its own state may still be read',
+    )
     const waitedS = Math.round(hung.driver.status().diskWaitMs / 1_000)
     t.same(readinessFailures(), [`a write to the log has waited ${waitedS} s for the disk`])
     t.same(readinessOf(other)(), [])
@@ -60,7 +66,7 @@ t.test(
     )
     t.equal(hung.allocationsNamed('taken before it was noticed').length, 1)
     t.equal(hung.allocationsNamed('late').length, 0, 'what was refused did not happen')
-    allocationOf(await cluster.outcome(hung.submit(allocate(networkId, 'again'))))
+    allocationOf(await cluster.runUntilSettled(hung.submit(allocate(networkId, 'again'))))
   },
 )
 
@@ -75,7 +81,7 @@ t.test('a single node whose disk hangs accepts requests, and answers when it rec
   t.match(readinessFailures(), [/waited 2 s for the disk/])
   const second = node.submit(allocate(networkId, 'second'))
   node.disk.stopHanging()
-  allocationOf(await cluster.outcome(slow))
-  allocationOf(await cluster.outcome(second))
+  allocationOf(await cluster.runUntilSettled(slow))
+  allocationOf(await cluster.runUntilSettled(second))
   t.same(readinessFailures(), [])
 })

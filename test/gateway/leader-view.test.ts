@@ -1,7 +1,7 @@
 // Tests that the request for the leader's view of the cluster works between older and newer program versions.
 import t from 'tap'
 import { packr, unpackFrame } from '../../src/gateway/frame-fields.js'
-import { LeaderViews } from '../../src/gateway/leader-view.js'
+import { LeaderViewExchange } from '../../src/gateway/leader-view.js'
 import type { Raft, RaftStatus, RoleStatus } from '../../src/raft/index.js'
 import { SimClock } from '../support/sim-clock.js'
 
@@ -17,7 +17,10 @@ function node(role: RoleStatus['role'], sent: Uint8Array[]) {
     sendApplication: (_to: number, frame: Uint8Array) => sent.push(frame),
   } as unknown as Raft
   // `sessionStart` counts the node's starts; requests and responses carry it. Any number will do.
-  return new LeaderViews({ sessionStart: 7, resendMs: 100 }, { raft, clock: new SimClock().node() })
+  return new LeaderViewExchange(
+    { sessionStart: 7, resendMs: 100 },
+    { raft, clock: new SimClock().node() },
+  )
 }
 
 t.test('a leader answers older nodes in the old format, and newer ones in full', async t => {

@@ -3,13 +3,13 @@ import { setImmediate } from 'node:timers/promises'
 import t from 'tap'
 import { packr } from '../../src/gateway/frame-fields.js'
 import type { MachineFacts } from '../../src/gateway/index.js'
-import { MemberFacts } from '../../src/gateway/member-facts.js'
+import { MemberFactsExchange } from '../../src/gateway/member-facts.js'
 import { SimClock } from '../support/sim-clock.js'
 
 /** Three connected nodes, of which node 3 receives nothing. */
 function nodes(machine: (nodeId: number) => Promise<MachineFacts>) {
   const clock = new SimClock()
-  const all = new Map<number, MemberFacts>()
+  const all = new Map<number, MemberFactsExchange>()
   for (const nodeId of [1, 2, 3]) {
     const sendApplication = (to: number, frame: Uint8Array) => {
       if (to !== 3) all.get(to)?.onFrame(nodeId, frame)
@@ -20,9 +20,9 @@ function nodes(machine: (nodeId: number) => Promise<MachineFacts>) {
       machine: () => machine(nodeId),
     }
     // `sessionStart` numbers the runs of a node's process. A response must carry the same number as its request.
-    all.set(nodeId, new MemberFacts({ nodeId, sessionStart: 4 }, dependencies))
+    all.set(nodeId, new MemberFactsExchange({ nodeId, sessionStart: 4 }, dependencies))
   }
-  return { clock, first: all.get(1) as MemberFacts }
+  return { clock, first: all.get(1) as MemberFactsExchange }
 }
 
 const disk = { diskUsedBytes: 5, diskTotalBytes: 9 }

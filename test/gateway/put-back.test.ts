@@ -14,12 +14,12 @@ import {
 async function putBackUnseen(cluster: GatewayCluster, writes: number): Promise<GatewayNode> {
   const { networkId } = await cluster.begin()
   const node = cluster.node(3)
-  const putBack = node.copy()
+  const putBack = node.backUp()
   await node.crash()
   await node.start()
   for (let count = 0; count < writes; count++) {
     const submitted = node.submit(allocate(networkId, `second-start-${count}`))
-    allocationOf(await cluster.outcome(submitted))
+    allocationOf(await cluster.runUntilSettled(submitted))
   }
   await cluster.waitUntilCaughtUp()
   await putBack()
@@ -27,7 +27,7 @@ async function putBackUnseen(cluster: GatewayCluster, writes: number): Promise<G
   for (const other of others) await other.crash()
   for (const other of others) await other.start()
   await cluster.leader()
-  t.equal(node.starts, 1)
+  t.equal(node.startCount, 1)
   await node.start()
   await cluster.clock.run(3_000)
   return node
@@ -53,7 +53,7 @@ t.test('ordinary restarts are not mistaken for a rollback', async t => {
   const { networkId } = await cluster.begin()
   const node = cluster.node(3)
   for (let start = 0; start < 3; start++) {
-    allocationOf(await cluster.outcome(node.submit(allocate(networkId, `start-${start}`))))
+    allocationOf(await cluster.runUntilSettled(node.submit(allocate(networkId, `start-${start}`))))
     // With 'log', only the log survives the crash; with 'state', the state file does too.
     await node.crash(start === 1 ? 'log' : 'state')
     await node.start()
@@ -70,11 +70,11 @@ t.test('pruned history is not mistaken for a conflict', async t => {
   const { networkId } = await cluster.begin()
   const node = cluster.node(3)
   for (let count = 0; count < 5; count++)
-    allocationOf(await cluster.outcome(node.submit(allocate(networkId, `${count}`))))
+    allocationOf(await cluster.runUntilSettled(node.submit(allocate(networkId, `${count}`))))
   const { index } = node.store.applied
   const hashBeforePruning = node.store.historyAt(index)
   const limits = { changesBeforeMs: 0, idempotencyBeforeMs: 0, idempotencyMax: null, rowsMax: 100 }
-  await cluster.outcome(node.submit({ type: 'prune', changesMax: 2, ...limits }))
+  await cluster.runUntilSettled(node.submit({ type: 'prune', changesMax: 2, ...limits }))
   await cluster.waitUntilCaughtUp()
   t.equal(node.store.historyAt(2), null, 'the hash at a pruned index is gone')
   t.same(
@@ -99,11 +99,11 @@ t.test('if a majority was rolled back, the intact node reports how to recover', 
   const { networkId } = await cluster.begin()
   const intact = await cluster.leader()
   const { driver: raft, store, process: clock } = intact
-  const checks = readinessChecks({ raft, store, clock, unavailable: () => null })
+  const checks = readinessChecks({ raft, store, clock, unavailableReason: () => null })
   const faults = () => checks.flatMap(({ check }) => check() ?? [])
   t.same(faults(), [])
-  const olderCopies = cluster.followersOf(intact).map(node => node.copy())
-  allocationOf(await cluster.outcome(intact.submit(allocate(networkId, 'later'))))
+  const olderCopies = cluster.followersOf(intact).map(node => node.backUp())
+  allocationOf(await cluster.runUntilSettled(intact.submit(allocate(networkId, 'later'))))
   await cluster.clock.run(2_000)
   for (const putBack of olderCopies) await putBack()
   for (const node of cluster.followersOf(intact)) await node.start()
@@ -124,12 +124,12 @@ t.test('a node restored to the middle of a snapshot install detects the rollback
     const leader = await cluster.leader()
     const node = cluster.followersOf(leader)[0] as GatewayNode
     const write = async (name: string) =>
-      allocationOf(await cluster.outcome(leader.submit(allocate(networkId, name))))
+      allocationOf(await cluster.runUntilSettled(leader.submit(allocate(networkId, name))))
     await node.crash()
     for (let count = 0; count < 40; count++) await write(`without-it-${count}`)
     const copies: (() => Promise<void>)[] = []
     node.onInstallStep = async at => {
-      if (at === step) copies.push(node.copy())
+      if (at === step) copies.push(node.backUp())
     }
     await node.start()
     await cluster.waitUntilCaughtUp()

@@ -19,7 +19,7 @@ async function startCluster(options: ConstructorParameters<typeof GatewayCluster
   if (follower === undefined || other === undefined) throw new Error('three nodes')
   /** Reads with the given options and returns the hostnames in the node's state at that moment. */
   const hostnames = (node: GatewayNode, options: Partial<ReadContext>) =>
-    cluster.outcome(
+    cluster.runUntilSettled(
       node.read(options).then(() => node.allocations().map(({ hostname }) => hostname)),
     )
   return { cluster, networkId, leader, follower, other, hostnames }
@@ -32,7 +32,7 @@ t.test('a linearizable read on any node sees what was acknowledged on any other'
     for (const writer of cluster.nodes)
       for (const reader of cluster.nodes) {
         const hostname = `host-${round}-${writer.nodeId}-${reader.nodeId}`
-        allocationOf(await cluster.outcome(writer.submit(allocate(networkId, hostname))))
+        allocationOf(await cluster.runUntilSettled(writer.submit(allocate(networkId, hostname))))
         acknowledged.push(hostname)
         t.strictSame(await hostnames(reader, { level: 'linearizable' }), acknowledged)
       }
@@ -44,14 +44,14 @@ t.test('a linearizable read on an isolated leader fails', async t => {
   const shortRead = leader.read({ timeoutMs: 100 })
   const longRead = leader.read({ timeoutMs: 20_000 })
   const watched = watch(longRead)
-  await t.rejects(cluster.outcome(shortRead), { code: 'timeout', outcome: 'known' })
+  await t.rejects(cluster.runUntilSettled(shortRead), { code: 'timeout', outcome: 'known' })
   t.equal(leader.driver.status().role, 'leader', 'it still believes that it leads')
   // Wait for the other nodes to elect a leader in a later term.
   await cluster.leader(leader.driver.status().term)
-  allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'new'))))
+  allocationOf(await cluster.runUntilSettled(follower.submit(allocate(networkId, 'new'))))
   t.equal(watched.ending, null)
   t.strictSame(leader.allocations(), [], 'a read now would be stale')
-  await t.rejects(cluster.outcome(longRead), { code: 'no-leader', outcome: 'known' })
+  await t.rejects(cluster.runUntilSettled(longRead), { code: 'no-leader', outcome: 'known' })
   cluster.network.heal()
   t.strictSame(await hostnames(leader, { level: 'linearizable' }), ['new'])
 })
@@ -65,27 +65,27 @@ t.test(
       .read({ timeoutMs: 20_000 })
       .then(() => leader.allocationsNamed('new').length)
     await cluster.leader(leader.driver.status().term)
-    await cluster.outcome(follower.submit(allocate(networkId, 'new')))
+    await cluster.runUntilSettled(follower.submit(allocate(networkId, 'new')))
     cluster.network.heal()
-    t.equal(await cluster.outcome(read), 1)
+    t.equal(await cluster.runUntilSettled(read), 1)
   },
 )
 
 t.test('a weak read trusts a node that believes it is the leader', async t => {
   const { cluster, networkId, leader, follower, hostnames } = await startCluster()
-  await cluster.outcome(leader.submit(allocate(networkId, 'old')))
+  await cluster.runUntilSettled(leader.submit(allocate(networkId, 'old')))
   t.strictSame(await hostnames(follower, { level: 'weak' }), ['old'], 'a follower asks the leader')
   cluster.network.isolate(leader.nodeId)
   t.equal(leader.driver.status().role, 'leader')
   t.strictSame(await hostnames(leader, { level: 'weak', timeoutMs: 50 }), ['old'])
   await cluster.clock.runUntil(() => leader.driver.status().role !== 'leader')
   const read = leader.read({ level: 'weak', timeoutMs: 1_000 })
-  await t.rejects(cluster.outcome(read), { code: 'no-leader', outcome: 'known' })
+  await t.rejects(cluster.runUntilSettled(read), { code: 'no-leader', outcome: 'known' })
 })
 
 t.test('a read of level none contacts no other node', async t => {
   const { cluster, networkId, leader, follower, other, hostnames } = await startCluster()
-  await cluster.outcome(follower.submit(allocate(networkId, 'old')))
+  await cluster.runUntilSettled(follower.submit(allocate(networkId, 'old')))
   await leader.crash()
   await other.crash()
   await cluster.clock.run(60_000)
@@ -113,7 +113,7 @@ t.test(
     await follower.read(fresh)
     await leader.crash()
     await leader.start()
-    await cluster.outcome(leader.read(fresh))
+    await cluster.runUntilSettled(leader.read(fresh))
     t.not(
       leader.driver.status().leaderHeardMs,
       null,
@@ -123,7 +123,7 @@ t.test(
     await leader.crash()
     await leader.start()
     const noLeader = { code: 'no-leader', outcome: 'known' }
-    await t.rejects(cluster.outcome(leader.read({ ...fresh, timeoutMs: 500 })), noLeader)
+    await t.rejects(cluster.runUntilSettled(leader.read({ ...fresh, timeoutMs: 500 })), noLeader)
   },
 )
 
@@ -132,20 +132,24 @@ t.test('min_revision waits until that revision is applied here', async t => {
     core: { electionTicks: 1000 },
   })
   cluster.network.cut(leader.nodeId, follower.nodeId)
-  const { revision } = await cluster.outcome(leader.submit(allocate(networkId, 'new')))
+  const { revision } = await cluster.runUntilSettled(leader.submit(allocate(networkId, 'new')))
   for (const level of ['none', 'weak'] as const) {
     const shortRead = follower.read({ level, minRevision: revision, timeoutMs: 300 })
-    await t.rejects(cluster.outcome(shortRead), { code: 'timeout', outcome: 'known' }, level)
+    await t.rejects(
+      cluster.runUntilSettled(shortRead),
+      { code: 'timeout', outcome: 'known' },
+      level,
+    )
   }
   const read = follower.read({ level: 'none', minRevision: revision })
   const watched = watch(read)
   await cluster.clock.run(1_000)
   t.equal(watched.ending, null)
   cluster.network.heal()
-  t.ok((await cluster.outcome(read)) >= revision)
+  t.ok((await cluster.runUntilSettled(read)) >= revision)
   t.equal(follower.allocationsNamed('new').length, 1)
   const future = follower.read({ level: 'none', minRevision: 1_000_000, timeoutMs: 500 })
-  await t.rejects(cluster.outcome(future), { code: 'timeout', outcome: 'known' })
+  await t.rejects(cluster.runUntilSettled(future), { code: 'timeout', outcome: 'known' })
 })
 
 t.test('a node that stops rejects its pending reads', async t => {
@@ -154,7 +158,7 @@ t.test('a node that stops rejects its pending reads', async t => {
     follower.read({ level: 'none', minRevision: 1_000_000 }),
     follower.read({ level: 'linearizable' }),
   ].map(watch)
-  await cluster.outcome(follower.driver.stop())
+  await cluster.runUntilSettled(follower.driver.stop())
   await cluster.clock.run(0)
   for (const { ending } of reads) t.match(ending, { error: { code: 'stopping', outcome: 'known' } })
 })

@@ -135,7 +135,7 @@ t.test('a new node gets a snapshot that lists it as a member, not an older cache
   await cluster.clock.runUntil(() => follower?.record.logged('snapshot installed') ?? false)
   const changes = [{ type: 'learner', nodeId: 4 }] as const
   const change = { transition: 'auto', changes, context: new Uint8Array() } as const
-  await cluster.outcome(leader.driver.changeMembership(change, 60_000))
+  await cluster.runUntilSettled(leader.driver.changeMembership(change, 60_000))
   const joined = cluster.node(4)
   await cluster.clock.runUntil(() => joined.record.logged('snapshot installed'))
   await assertStatesEqual(t, cluster, writing)
@@ -194,7 +194,7 @@ t.test('compaction does not wait for a member that is down', async t => {
 t.test('a follower without disk space refuses the snapshot, and the leader backs off', async t => {
   const cluster = new GatewayCluster(OPTIONS)
   const { leader, follower, writing } = await compactPastFollower(cluster)
-  follower.noRoom = new Error(
+  follower.diskFullError = new Error(
     'There is no room for the snapshot: 3 bytes are needed, and 2 are free.',
   )
   await follower.start()
@@ -209,6 +209,6 @@ t.test('a follower without disk space refuses the snapshot, and the leader backs
   t.match(lines.at(-1)?.fields, { from: leader.nodeId, error: /no room/ })
   t.same(follower.record.fatal, [], 'the follower keeps running')
   t.equal(follower.driver.status().leaderId, leader.nodeId, 'and still follows the leader')
-  follower.noRoom = null
+  follower.diskFullError = null
   await assertStatesEqual(t, cluster, writing)
 })

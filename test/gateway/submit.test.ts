@@ -25,7 +25,7 @@ t.test(
     const { networkId } = await cluster.begin()
     for (const node of cluster.nodes) {
       const hostname = `at-${node.nodeId}`
-      const outcome = await cluster.outcome(node.submit(allocate(networkId, hostname)))
+      const outcome = await cluster.runUntilSettled(node.submit(allocate(networkId, hostname)))
       const { id } = allocationOf(outcome)
       // They would differ if this were the stored response to an earlier request.
       t.equal(outcome.originalRevision, outcome.revision)
@@ -47,7 +47,7 @@ t.test(
     const cluster = new GatewayCluster()
     await cluster.begin()
     for (const node of cluster.nodes) {
-      const outcome = await cluster.outcome(node.submit(release(77)))
+      const outcome = await cluster.runUntilSettled(node.submit(release(77)))
       t.equal(outcome.ok, false)
       t.match(outcome, { refusal: { code: 'allocation-not-found', id: 77 } })
     }
@@ -65,7 +65,7 @@ t.test('commands of one event loop turn are forwarded in one frame', async t => 
   const submits = Array.from({ length: 100 }, (_, at) =>
     follower.submit(allocate(networkId, `host-${at}`)),
   )
-  await cluster.outcome(Promise.all(submits))
+  await cluster.runUntilSettled(Promise.all(submits))
   t.equal(frames, 1)
   t.equal(follower.allocations().length, 100)
 })
@@ -83,7 +83,7 @@ t.test('a large batch is split into frames that the peer link can carry', async 
       follower.submit(allocate(networkId, `long-${at}`, long)),
     ),
   ]
-  await cluster.outcome(Promise.all(submits))
+  await cluster.runUntilSettled(Promise.all(submits))
   const rounded = sizes.map(size => Math.round(size / 100_000))
   t.strictSame(rounded, [16, 8, 8, 8, 8, 8], 'an oversized command gets a frame of its own')
   t.equal(follower.allocations().length, 11)
@@ -98,7 +98,7 @@ t.test('a write at a follower survives a crash of the leader it was forwarded to
     const submit = follower.submit(allocate(networkId, 'survivor'))
     await cluster.clock.run(delayMs)
     await leader.crash()
-    const { id } = allocationOf(await cluster.outcome(submit))
+    const { id } = allocationOf(await cluster.runUntilSettled(submit))
     await leader.start()
     await cluster.waitUntilCaughtUp()
     for (const node of cluster.nodes)
@@ -118,7 +118,7 @@ t.test('a write at a deposed leader is applied under the next one', async t => {
   const submit = oldLeader.submit(allocate(networkId, 'patient'), { timeoutMs: 30_000 })
   await cluster.leader(oldLeader.driver.status().term)
   cluster.network.heal()
-  allocationOf(await cluster.outcome(submit))
+  allocationOf(await cluster.runUntilSettled(submit))
   await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes) t.equal(node.allocationsNamed('patient').length, 1)
 })
@@ -132,7 +132,9 @@ t.test('frames that come twice, out of order, are applied once', async t => {
       node.submit(allocate(networkId, `host-${node.nodeId}-${at}`)),
     ),
   )
-  const ids = (await cluster.outcome(Promise.all(submits))).map(outcome => allocationOf(outcome).id)
+  const ids = (await cluster.runUntilSettled(Promise.all(submits))).map(
+    outcome => allocationOf(outcome).id,
+  )
   t.equal(new Set(ids).size, 60)
   await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes) t.equal(node.allocations().length, 60)
@@ -154,7 +156,7 @@ t.test('a command resent while responses are blocked is applied once', async t =
   t.ok(frames <= 6, 'with growing delays')
   t.equal(leader.allocationsNamed('again').length, 1)
   cluster.network.heal()
-  const { id } = allocationOf(await cluster.outcome(submit))
+  const { id } = allocationOf(await cluster.runUntilSettled(submit))
   await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes)
     t.strictSame(
@@ -209,7 +211,7 @@ t.test(
     const hostnames = ['late-a', 'late-b', 'late-c']
     const submits = hostnames.map(hostname => follower.submit(allocate(networkId, hostname)))
     cluster.network.heal()
-    const outcomes = await cluster.outcome(Promise.all(submits))
+    const outcomes = await cluster.runUntilSettled(Promise.all(submits))
     t.strictSame(
       outcomes.map(outcome => allocationOf(outcome).hostname),
       hostnames,
@@ -227,15 +229,17 @@ t.test('late commands from before a restart have no effect', async t => {
   cluster.network.onSendApplication = (_, __, bytes) => {
     frame = bytes
   }
-  await cluster.outcome(follower.submit(allocate(networkId, 'first')))
+  await cluster.runUntilSettled(follower.submit(allocate(networkId, 'first')))
   if (frame === null) throw new Error('the command was forwarded')
   const frameBeforeRestart: Uint8Array = frame
   // A power cut: only the synced log survives.
   await follower.crash('log')
   await follower.start()
-  await cluster.outcome(follower.submit(allocate(networkId, 'second'), { timeoutMs: 30_000 }))
+  await cluster.runUntilSettled(
+    follower.submit(allocate(networkId, 'second'), { timeoutMs: 30_000 }),
+  )
   leader.gateway.onFrame(follower.nodeId, frameBeforeRestart)
-  await cluster.outcome(follower.submit(allocate(networkId, 'third')))
+  await cluster.runUntilSettled(follower.submit(allocate(networkId, 'third')))
   await cluster.waitUntilCaughtUp()
   for (const node of cluster.nodes)
     t.strictSame(
@@ -258,7 +262,7 @@ t.test('a refusal meant for the session before a restart is ignored', async t =>
   // `start: 1` is the follower's first run; it is now in its second.
   follower.gateway.onFrame(leader.nodeId, encodeForwardFrame({ ...refused, start: 1 }))
   t.equal(follower.gateway.pendingCount(), 1)
-  allocationOf(await cluster.outcome(submit))
+  allocationOf(await cluster.runUntilSettled(submit))
 })
 
 t.test('a frame that cannot be read is logged, and the leader keeps working', async t => {
@@ -274,6 +278,6 @@ t.test('a frame that cannot be read is logged, and the leader keeps working', as
     t.equal(line?.level, 'warn')
     t.match(line?.fields, { from: follower.nodeId, bytes: garbage.length })
   }
-  allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'after'))))
+  allocationOf(await cluster.runUntilSettled(follower.submit(allocate(networkId, 'after'))))
   t.strictSame(leader.record.fatal, [])
 })

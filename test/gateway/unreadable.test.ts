@@ -25,7 +25,7 @@ t.test('undecodable commands stop no node', async t => {
     t.equal(leader.driver.status().lastIndex, lastIndex, what)
   }
   t.ok(leader.record.logged('a forwarded command cannot be read here and is refused'))
-  allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'after'))))
+  allocationOf(await cluster.runUntilSettled(follower.submit(allocate(networkId, 'after'))))
   for (const { record } of cluster.nodes) t.same(record.fatal, [])
 })
 

@@ -27,14 +27,18 @@ t.test('a command that not every member can apply is refused by leader and follo
   // `outcome: 'known'` means that the command certainly had no effect.
   const refused = { code: 'version-gate', outcome: 'known', message: /upgrade/ }
   for (const node of [leader, follower])
-    await t.rejects(cluster.outcome(node.submit(VERSION_2_COMMAND)), refused, `node ${node.nodeId}`)
+    await t.rejects(
+      cluster.runUntilSettled(node.submit(VERSION_2_COMMAND)),
+      refused,
+      `node ${node.nodeId}`,
+    )
   t.equal(leader.driver.status().lastIndex, lastIndex, 'and is not in the log')
-  allocationOf(await cluster.outcome(follower.submit(allocate(networkId, 'others go on'))))
+  allocationOf(await cluster.runUntilSettled(follower.submit(allocate(networkId, 'others go on'))))
   t.equal(follower.store.reads.cluster()?.commandVersion, undefined)
 
   for (const node of cluster.nodes) node.versionLimit = COMMAND_VERSION
   t.ok(
-    (await cluster.outcome(follower.submit(VERSION_2_COMMAND))).ok,
+    (await cluster.runUntilSettled(follower.submit(VERSION_2_COMMAND))).ok,
     'accepted once every member supports it',
   )
   await cluster.waitUntilCaughtUp()

@@ -1,22 +1,22 @@
 // Tests the two linearizability checks: `checkLinearizable` searches for a valid order of the operations, and
-// `checkRevisions` verifies the order that their revisions give. Both must accept correct histories (`makeTrueHistory`,
+// `checkRevisions` verifies the order that their revisions give. Both must accept correct histories (`makeValidHistory`,
 // on the network `range`) and reject planted faults, and the search must agree with brute force.
 import fc from 'fast-check'
 import t from 'tap'
 import { seededRandom } from '../support/seeded-random.js'
 import { isLinearizableByForce } from './brute-force.js'
+import { faultyHistories } from './faulty-histories.js'
 import { checkLinearizable } from './linearizable.js'
 import { formatHistory, type History, type Operation, parseHistory } from './operation.js'
-import { plantedFaults } from './planted-faults.js'
 import { checkRevisions } from './revisions.js'
-import { makeTrueHistory, range } from './true-history.js'
+import { makeValidHistory, range } from './valid-history.js'
 
 const accepted = { faults: [], undecided: false }
 
 t.test('both checks accept correct histories, including unknown outcomes', async t => {
   let unknown = 0
   for (let seed = 1; seed <= 20; seed++) {
-    const history = makeTrueHistory(150, seededRandom(seed))
+    const history = makeValidHistory(150, seededRandom(seed))
     unknown += history.operations.filter(({ outcome }) => outcome === 'unknown').length
     t.same(checkLinearizable(history), accepted, `search, seed ${seed}`)
     t.same(checkRevisions(history), accepted, `revisions, seed ${seed}`)
@@ -25,26 +25,26 @@ t.test('both checks accept correct histories, including unknown outcomes', async
 })
 
 t.test('both checks reject planted faults', async t => {
-  for (const [name, history] of Object.entries(plantedFaults)) {
+  for (const [name, history] of Object.entries(faultyHistories)) {
     t.not(checkLinearizable(history).faults.length, 0, `search: ${name}`)
     t.not(checkRevisions(history).faults.length, 0, `revisions: ${name}`)
   }
 })
 
 t.test('a long history with few unknown outcomes is decided', async t => {
-  const history = makeTrueHistory(4_000, seededRandom(7), { unanswered: 0.001 })
+  const history = makeValidHistory(4_000, seededRandom(7), { unanswered: 0.001 })
   t.same(checkLinearizable(history), accepted)
   t.same(checkRevisions(history), accepted)
 })
 
 t.test('a search that is too large is undecided, not passed', async t => {
-  const history = makeTrueHistory(150, seededRandom(1))
+  const history = makeValidHistory(150, seededRandom(1))
   const stepsMax = 20
   t.same(checkLinearizable(history, stepsMax), { faults: [], undecided: true })
 })
 
 t.test('networks are searched separately, and an undeclared one is a fault', async t => {
-  const history = makeTrueHistory(100, seededRandom(3))
+  const history = makeValidHistory(100, seededRandom(3))
   const inSecondNetwork = history.operations.map(operation => ({ ...operation, network: 'net-2' }))
   const operations = [...history.operations, ...inSecondNetwork]
   t.match(checkLinearizable({ ...history, operations }).faults, ['net-2 is not described'])
@@ -71,7 +71,7 @@ t.test('an allocation with an unknown outcome may have taken the last address', 
 })
 
 t.test('a history is the same after it was written and read', async t => {
-  const history = makeTrueHistory(50, seededRandom(4))
+  const history = makeValidHistory(50, seededRandom(4))
   t.same(parseHistory(formatHistory(history)), history)
   t.throws(() => parseHistory('{"op":"dance"}'), /line 1 is neither/)
 })
@@ -130,7 +130,7 @@ t.test('the search agrees with brute force on correct histories with shifted tim
   const verdicts = { yes: 0, no: 0 }
   for (let seed = 1; seed <= 800; seed++) {
     const random = seededRandom(seed)
-    const { operations } = makeTrueHistory(6, random, { overlap: 40, unanswered: 0.25 })
+    const { operations } = makeValidHistory(6, random, { overlap: 40, unanswered: 0.25 })
     const shifted = operations.map(operation =>
       random() < 0.4
         ? { ...operation, from: operation.from + 80, to: operation.to && operation.to + 80 }

@@ -3,7 +3,7 @@
 // 2017), one network at a time.
 import { AddressModel, type Undo } from './address-model.js'
 import {
-  describe,
+  describeOperation,
   type History,
   type NetworkRange,
   type Operation,
@@ -162,7 +162,9 @@ class Search {
 
   #explain(): string {
     const { count, candidates } = this.#deepest
-    const shown = candidates.slice(0, SHOWN_MAX).map(position => describe(this.#at(position)))
+    const shown = candidates
+      .slice(0, SHOWN_MAX)
+      .map(position => describeOperation(this.#at(position)))
     return [
       `no order explains more than ${count} of ${this.#answeredCount} answers; then none of these fits:`,
       ...shown,

@@ -10,10 +10,10 @@ export type NetworkRange = {
 }
 
 /** An allocation as a response shows it. */
-export type Listed = { readonly id: string; readonly ip: string }
+export type ListedAllocation = { readonly id: string; readonly ip: string }
 
 type RequestAndAnswer =
-  | { readonly op: 'allocate'; readonly answer?: Listed }
+  | { readonly op: 'allocate'; readonly answer?: ListedAllocation }
   | { readonly op: 'release'; readonly id: string }
   /** `answer` null: there is no such allocation. */
   | {
@@ -22,7 +22,7 @@ type RequestAndAnswer =
       readonly answer?: { readonly active: boolean } | null
     }
   /** Every active allocation of the network. */
-  | { readonly op: 'list'; readonly answer?: readonly Listed[] }
+  | { readonly op: 'list'; readonly answer?: readonly ListedAllocation[] }
 
 /**
  * One request, including its retries with the same Idempotency-Key. `refused`: the ledger said no (for an
@@ -78,7 +78,7 @@ export function addressOf(text: string): bigint {
   return parsed.value
 }
 
-export function describe(operation: Operation): string {
+export function describeOperation(operation: Operation): string {
   const { op, client, from, to, outcome, revision } = operation
   const about = op === 'release' || op === 'read' ? ` ${operation.id}` : ''
   const answer = op === 'release' ? '' : ` ${JSON.stringify(operation.answer)?.slice(0, 120)}`

@@ -3,7 +3,7 @@
 import { AddressModel } from './address-model.js'
 import {
   addressOf,
-  describe,
+  describeOperation,
   type History,
   type NetworkRange,
   type Operation,
@@ -59,7 +59,9 @@ function realTimeFaults(revisioned: readonly Revisioned[]): string[] {
     if (newest === null) continue
     const older = operation.revision < newest.revision
     if (older || (isWrite(operation) && operation.revision === newest.revision)) {
-      faults.push(`${describe(operation)} came after ${describe(newest)} had ended`)
+      faults.push(
+        `${describeOperation(operation)} came after ${describeOperation(newest)} had ended`,
+      )
     }
   }
   return faults
@@ -69,7 +71,9 @@ function duplicateRevisionFaults(revisioned: readonly Revisioned[]): string[] {
   const writes = revisioned.filter(isWrite)
   return writes
     .filter((write, at) => writes[at + 1]?.revision === write.revision)
-    .map(write => `two writes were decided at revision ${write.revision}: ${describe(write)}`)
+    .map(
+      write => `two writes were decided at revision ${write.revision}: ${describeOperation(write)}`,
+    )
 }
 
 /** Replays one network's operations in revision order. `model.apply` returns null if it disagrees with an answer. */
@@ -85,7 +89,9 @@ function replayFaults(
     assumeUnknownOperations(model, { operation, last: addressOf(range.last) }, notYetAssumed)
     // One wrong answer makes the rest meaningless.
     if (model.apply(operation) === null) {
-      return [`${range.network}: in the order of revisions this is wrong: ${describe(operation)}`]
+      return [
+        `${range.network}: in the order of revisions this is wrong: ${describeOperation(operation)}`,
+      ]
     }
   }
   return []

@@ -6,8 +6,8 @@ import {
   ADMIN,
   type ApiExample,
   apiExamples,
-  startNewMachines,
-  startNewSystem,
+  startMemberStubs,
+  startOneNodeCluster,
 } from '../support/api-examples.js'
 import { until } from '../system/until.js'
 
@@ -36,9 +36,9 @@ class LinkedParameters {
 }
 
 t.test('each example of a request body works on a new system, from top to bottom', async t => {
-  const { url } = await startNewSystem(t)
+  const { url } = await startOneNodeCluster(t)
   // Starts stubs for the nodes that the examples add, and gives a function that puts their addresses into a body.
-  const withTestAddresses = await startNewMachines(t)
+  const withTestAddresses = await startMemberStubs(t)
   const document = (await (await fetch(`${url}/openapi.json`)).json()) as OpenApiDocument
   const linked = new LinkedParameters()
   let cookie = ''

@@ -10,13 +10,13 @@ import { officeSurface } from '../../src/http/surfaces/office/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
 import type { Command } from '../../src/ledger/index.js'
 import { leaderlessFollower } from './harness.js'
-import { type Office, rotateKey, startOffice, statusAndCode } from './office.js'
+import { type OfficeHarness, rotateKey, startOffice, statusAndCode } from './office.js'
 
 const NETWORKS = '/api/v1/networks'
 const POOLS = '/api/v1/ip-pools'
 const CIDR = { cidr: '10.0.0.0/24' }
 
-const deactivate = (office: Office, name: string): Command => {
+const deactivate = (office: OfficeHarness, name: string): Command => {
   const { id } = office.user(name)
   return { type: 'user.update', id, ifRevision: null, set: { isActive: false } }
 }
@@ -31,11 +31,14 @@ t.test(
     t.equal(actorOf(), 'system')
     t.equal(harness.gateway.submitsAsked.at(-1)?.context.principal, null)
     const reader = await office.token('reader')
-    t.equal((await office.as(reader, 'POST', NETWORKS, { cidr: '10.1.0.0/24' })).status, 201)
+    t.equal(
+      (await office.callWithToken(reader, 'POST', NETWORKS, { cidr: '10.1.0.0/24' })).status,
+      201,
+    )
     t.equal(actorOf(), 'reader', 'permissions are not checked')
     for (const path of [NETWORKS, POOLS, '/metrics', '/api/v1/cluster/status']) {
-      t.equal((await office.as(reader, 'GET', path)).status, 200, path)
-      const bad = await office.as(`${reader.slice(0, -4)}AAAA`, 'GET', path)
+      t.equal((await office.callWithToken(reader, 'GET', path)).status, 200, path)
+      const bad = await office.callWithToken(`${reader.slice(0, -4)}AAAA`, 'GET', path)
       t.equal(bad.status, 401, path)
       t.equal(bad.headers.get('www-authenticate'), 'Bearer realm="ipam", error="invalid_token"')
     }
@@ -78,7 +81,7 @@ t.test('when /api/v1 requires a token, the role decides what is allowed', async 
   ] as const) {
     t.equal((await harness.call(method, path, body)).status, 401, `${method} ${path}`)
     for (const [name, token] of Object.entries(tokens)) {
-      const { status } = await office.as(token, method, path, body)
+      const { status } = await office.callWithToken(token, method, path, body)
       const isAllowed = allowed.includes(name)
       t.equal(status === 403, !isAllowed, `${method} ${path} as ${name}: ${status}`)
       t.not(status, 401)
@@ -105,14 +108,14 @@ t.test('a node that has not applied a deactivation yet still refuses the user', 
   for (const auth of ['open', 'required'] as const) {
     const office = await startOffice(t, { auth })
     const { gateway } = office.harness
-    const { token: permanent } = await office.permanentToken(await office.token('manager'))
+    const { token: permanent } = await office.createPermanentToken(await office.token('manager'))
     for (const kind of ['access', 'permanent'])
       for (const [method, path, body] of requests) {
         if (kind === 'permanent' && path.endsWith('/refresh')) continue
         const token = kind === 'access' ? await office.token('manager') : permanent
         gateway.unapplied.push(deactivate(office, 'manager'))
         t.equal(office.user('manager').isActive, true, 'the node has not applied it yet')
-        const { status } = await office.as(token, method, path, body)
+        const { status } = await office.callWithToken(token, method, path, body)
         t.equal(status, 401, `${auth}, ${kind}: ${method} ${path}`)
         gateway.apply({ type: 'user.update', id: 2, ifRevision: null, set: { isActive: true } })
       }
@@ -129,15 +132,19 @@ t.test('a node that lags behind on a key or role catches up before it refuses', 
   const { text } = await issueAccessToken(request, systemRandom)
   const { id, secret } = key
   gateway.unapplied.push({ type: 'signing-key.rotate', id, secret, keepMs: 9e6, onlyFirst: false })
-  t.equal((await office.as(text, 'GET', `${NETWORKS}?level=none`)).status, 200, 'a new key')
+  t.equal(
+    (await office.callWithToken(text, 'GET', `${NETWORKS}?level=none`)).status,
+    200,
+    'a new key',
+  )
   gateway.unapplied.push({ type: 'user.update', id: 3, ifRevision: null, set: { role: 'manager' } })
-  t.equal((await office.as(text, 'POST', NETWORKS, CIDR)).status, 201, 'a new role')
+  t.equal((await office.callWithToken(text, 'POST', NETWORKS, CIDR)).status, 201, 'a new role')
   const before = gateway.readsAsked.length
-  t.equal((await office.as(text, 'GET', `${NETWORKS}?level=none`)).status, 200)
+  t.equal((await office.callWithToken(text, 'GET', `${NETWORKS}?level=none`)).status, 200)
   t.equal(gateway.readsAsked.length, before + 1, 'no extra read for a known token')
   for (const bad of ['nonsense', `${text}x`, `${text.slice(0, -4)}AAAA`, 'ipam_short']) {
     const readCount = gateway.readsAsked.length
-    t.equal((await office.as(bad, 'GET', NETWORKS)).status, 401)
+    t.equal((await office.callWithToken(bad, 'GET', NETWORKS)).status, 401)
     t.equal(gateway.readsAsked.length, readCount, 'a malformed or forged token needs no read')
   }
 })
@@ -146,13 +153,16 @@ t.test('at read level none, a node without contact to a leader still accepts tok
   const office = await startOffice(t)
   const token = await office.token('reader')
   const { gateway } = office.harness
-  gateway.leaderHeardMs = 4_999
-  t.equal((await office.as(token, 'GET', `${NETWORKS}?level=none`)).status, 200)
-  t.equal((await office.as(token, 'GET', `${NETWORKS}?level=none&freshness=1s`)).status, 503)
-  gateway.leaderHeardMs = 60_000
+  gateway.msSinceLeaderContact = 4_999
+  t.equal((await office.callWithToken(token, 'GET', `${NETWORKS}?level=none`)).status, 200)
+  t.equal(
+    (await office.callWithToken(token, 'GET', `${NETWORKS}?level=none&freshness=1s`)).status,
+    503,
+  )
+  gateway.msSinceLeaderContact = 60_000
   for (const path of [NETWORKS, '/api/auth/profile', '/api/subnets'])
-    t.equal((await office.as(token, 'GET', `${path}?level=none`)).status, 200, path)
-  const stale = await office.as(token, 'GET', `${NETWORKS}?level=none&freshness=5s`)
+    t.equal((await office.callWithToken(token, 'GET', `${path}?level=none`)).status, 200, path)
+  const stale = await office.callWithToken(token, 'GET', `${NETWORKS}?level=none&freshness=5s`)
   t.match(stale, { status: 503, json: { reason: 'too-stale' } }, 'refused only with `freshness`')
 })
 
@@ -163,7 +173,11 @@ t.test('a node that has just started catches up before it accepts a token', asyn
   const localRead = `${NETWORKS}?level=none`
   office.harness.raftStatus = { ...leaderlessFollower, leaderHeardMs: null }
   gateway.unapplied.push({ type: 'user.update', id: 3, ifRevision: null, set: { isActive: false } })
-  t.equal((await office.as(token, 'GET', localRead)).status, 401, 'deactivated while it was down')
+  t.equal(
+    (await office.callWithToken(token, 'GET', localRead)).status,
+    401,
+    'deactivated while it was down',
+  )
 })
 
 t.test('a node without a leader still serves its metrics and status', async t => {
@@ -173,8 +187,8 @@ t.test('a node without a leader still serves its metrics and status', async t =>
   for (const leaderId of [0, 2]) {
     office.harness.raftStatus = { ...leaderlessFollower, leaderId }
     for (const path of ['/metrics', '/api/v1/cluster/status'])
-      t.equal((await office.as(token, 'GET', path)).status, 200, path)
-    t.equal((await office.as(token, 'GET', NETWORKS)).status, 503)
+      t.equal((await office.callWithToken(token, 'GET', path)).status, 200, path)
+    t.equal((await office.callWithToken(token, 'GET', NETWORKS)).status, 503)
   }
 })
 
@@ -186,7 +200,10 @@ t.test(
     const token = await office.token('reader')
     t.equal((await office.harness.call('POST', NETWORKS, CIDR, crossSiteHeaders)).status, 403)
     t.equal(statusAndCode(await office.login('reader', 'x', crossSiteHeaders)), '403 FOREIGN_PAGE')
-    t.equal((await office.as(token, 'POST', NETWORKS, CIDR, crossSiteHeaders)).status, 201)
+    t.equal(
+      (await office.callWithToken(token, 'POST', NETWORKS, CIDR, crossSiteHeaders)).status,
+      201,
+    )
   },
 )
 
@@ -208,11 +225,15 @@ t.test('from another machine, only admins may change members or take backups', a
     ['GET', '/api/v1/backup', undefined],
   ] as const) {
     t.equal((await office.harness.call(method, path, body)).status, 401, `${path} without a token`)
-    t.equal((await office.as(manager, method, path, body)).status, 403, `${path} as manager`)
-    const { status } = await office.as(admin, method, path, body)
+    t.equal(
+      (await office.callWithToken(manager, method, path, body)).status,
+      403,
+      `${path} as manager`,
+    )
+    const { status } = await office.callWithToken(admin, method, path, body)
     t.notOk([401, 403].includes(status), `${path} as admin: ${status}`)
   }
-  t.equal((await office.as(admin, ...cancelRemoval)).status, 404)
+  t.equal((await office.callWithToken(admin, ...cancelRemoval)).status, 404)
   t.equal((await office.harness.call('GET', NETWORKS)).status, 200, 'everything else is open')
 })
 
@@ -242,7 +263,7 @@ t.test('a watch ends when its user is deactivated or logs out', async t => {
   })
   const closed = new Promise<number>(resolve => socket.once('close', resolve))
   await new Promise(resolve => socket.once('open', resolve))
-  await office.as(token, 'POST', '/api/auth/logout')
+  await office.callWithToken(token, 'POST', '/api/auth/logout')
   t.equal(await closed, 4401, 'a logout is noticed at the next heartbeat')
 })
 
@@ -259,7 +280,10 @@ t.test('a token is refused once its key was dropped', async t => {
   const office = await startOffice(t)
   const token = await office.token('admin')
   rotateKey(office.harness)
-  t.equal(statusAndCode(await office.as(token, 'GET', '/api/users')), '401 TOKEN_INVALID')
+  t.equal(
+    statusAndCode(await office.callWithToken(token, 'GET', '/api/users')),
+    '401 TOKEN_INVALID',
+  )
 })
 
 async function until(condition: () => boolean): Promise<void> {

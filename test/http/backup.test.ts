@@ -5,7 +5,7 @@ import { connect } from 'node:net'
 import t from 'tap'
 import { BackupReader } from '../../src/backup/index.js'
 import { NoRoomError } from '../../src/store/index.js'
-import { copyOf } from '../support/fake-gateway.js'
+import { fakeSnapshot } from '../support/fake-gateway.js'
 import { harnessStarter } from './harness.js'
 
 /** Five MiB plus a partial chunk. */
@@ -16,8 +16,11 @@ const start = harnessStarter()
 t.test('a backup contains at least every write acknowledged before it', async t => {
   const harness = await start(t)
   let released = 0
-  // `takeCopy` supplies the snapshot that a backup is read from; `copyOf` makes a fake one at the given log index.
-  harness.gateway.takeCopy = index => ({ ...copyOf(index + 5, STATE), release: () => released++ })
+  // `takeSnapshot` supplies the snapshot that a backup is read from; `fakeSnapshot` makes a fake one at the given log index.
+  harness.gateway.takeSnapshot = index => ({
+    ...fakeSnapshot(index + 5, STATE),
+    release: () => released++,
+  })
   for (const level of ['linearizable', 'none'] as const) {
     const response = await fetch(`${harness.url}/api/v1/backup?level=${level}`)
     t.match(response, { status: 200 })
@@ -39,8 +42,8 @@ t.test('only one backup runs at a time, and a client that disconnects frees the 
   const released = new Promise<void>(resolve => {
     release = resolve
   })
-  harness.gateway.takeCopy = index => {
-    const copy = copyOf(index, STATE)
+  harness.gateway.takeSnapshot = index => {
+    const copy = fakeSnapshot(index, STATE)
     const read = (offset: number, bytes: number) => {
       reads++
       return copy.read(offset, bytes)
@@ -70,7 +73,10 @@ t.test('a client that reads nothing is disconnected', async t => {
     release = resolve
   })
   // More than the buffers of both sockets hold.
-  harness.gateway.takeCopy = index => ({ ...copyOf(index, Buffer.alloc(32 << 20)), release })
+  harness.gateway.takeSnapshot = index => ({
+    ...fakeSnapshot(index, Buffer.alloc(32 << 20)),
+    release,
+  })
   const socket = connect(harness.port, '127.0.0.1')
   socket.on('error', () => {})
   socket.pause()
@@ -82,17 +88,18 @@ t.test('a client that reads nothing is disconnected', async t => {
 
 t.test('a failure gives an error response, or aborts the download if it has begun', async t => {
   const harness = await start(t)
-  harness.gateway.takeCopy = () => Promise.reject(new NoRoomError('There is no room for a copy.'))
+  harness.gateway.takeSnapshot = () =>
+    Promise.reject(new NoRoomError('There is no room for a copy.'))
   t.match(await harness.call('GET', '/api/v1/backup'), {
     status: 507,
     json: { reason: 'no-room', error: /no room for a copy\. Ask another node/ },
   })
-  harness.gateway.takeCopy = index => {
+  harness.gateway.takeSnapshot = index => {
     const read = () => Promise.reject(new Error('the disk is gone'))
-    return { ...copyOf(index, STATE), read }
+    return { ...fakeSnapshot(index, STATE), read }
   }
   await t.rejects(fetch(`${harness.url}/api/v1/backup`).then(response => response.arrayBuffer()))
-  harness.gateway.takeCopy = index => copyOf(index, STATE)
+  harness.gateway.takeSnapshot = index => fakeSnapshot(index, STATE)
   const head = await fetch(`${harness.url}/api/v1/backup`, { method: 'HEAD' })
   t.match(head, { status: 200 })
   t.ok(Number(head.headers.get('content-length')) > STATE.length)

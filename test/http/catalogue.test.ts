@@ -19,63 +19,79 @@ const times = { created_at: NOW, updated_at: NOW }
 t.test('a tag is created, read, updated and deleted', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  const created = await office.as(manager, 'POST', TAGS, production)
+  const created = await office.callWithToken(manager, 'POST', TAGS, production)
   t.equal(created.status, 201)
   t.strictSame(created.json, { id: 1, ...production, ...times })
   t.equal(created.headers.get('location'), `${TAGS}/1`)
-  const nameOnly = await office.as(manager, 'POST', TAGS, { name: 'env=test' })
+  const nameOnly = await office.callWithToken(manager, 'POST', TAGS, { name: 'env=test' })
   t.match(nameOnly.json, { id: 2, name: 'env=test', color: null, description: null })
-  const read = await office.as(manager, 'GET', `${TAGS}/1`)
+  const read = await office.callWithToken(manager, 'GET', `${TAGS}/1`)
   t.strictSame(read.json, created.json)
   const etag = String(read.headers.get('etag'))
   t.equal(etag, created.headers.get('etag'))
   const ifNoneMatch = { 'if-none-match': etag }
-  t.equal((await office.as(manager, 'GET', `${TAGS}/1`, undefined, ifNoneMatch)).status, 304)
+  t.equal(
+    (await office.callWithToken(manager, 'GET', `${TAGS}/1`, undefined, ifNoneMatch)).status,
+    304,
+  )
   const update = { color: '#00FF00', description: null }
-  const changed = await office.as(manager, 'PUT', `${TAGS}/1`, update, { 'if-match': etag })
+  const changed = await office.callWithToken(manager, 'PUT', `${TAGS}/1`, update, {
+    'if-match': etag,
+  })
   t.strictSame(changed.json, { ...created.json, color: '#00ff00', description: null })
   for (const method of ['PUT', 'DELETE']) {
     const body = method === 'PUT' ? update : undefined
-    const answer = await office.as(manager, method, `${TAGS}/1`, body, { 'if-match': etag })
+    const answer = await office.callWithToken(manager, method, `${TAGS}/1`, body, {
+      'if-match': etag,
+    })
     t.equal(statusAndCode(answer), '412 REVISION_MISMATCH', method)
   }
-  const list = await office.as(manager, 'GET', TAGS)
+  const list = await office.callWithToken(manager, 'GET', TAGS)
   t.strictSame(list.json, { data: [changed.json, nameOnly.json] })
-  const deleted = await office.as(manager, 'DELETE', `${TAGS}/1`)
+  const deleted = await office.callWithToken(manager, 'DELETE', `${TAGS}/1`)
   t.strictSame([deleted.status, deleted.json], [200, { message: 'The tag was deleted.' }])
-  t.equal(statusAndCode(await office.as(manager, 'GET', `${TAGS}/1`)), '404 RESOURCE_NOT_FOUND')
+  t.equal(
+    statusAndCode(await office.callWithToken(manager, 'GET', `${TAGS}/1`)),
+    '404 RESOURCE_NOT_FOUND',
+  )
 })
 
 t.test('a custom field is created, filtered by entity type, updated and deleted', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  const created = await office.as(manager, 'POST', FIELDS, department)
+  const created = await office.callWithToken(manager, 'POST', FIELDS, department)
   t.equal(created.status, 201)
   t.strictSame(created.json, { id: 1, ...department, ...times })
   t.equal(created.headers.get('location'), `${FIELDS}/1`)
   const select = { field_type: 'select', field_options: ['north', 'south'], is_required: true }
   const other = { entity_type: 'subnet', field_name: 'department', ...select }
-  t.match((await office.as(manager, 'POST', FIELDS, other)).json, { id: 2, ...other })
+  t.match((await office.callWithToken(manager, 'POST', FIELDS, other)).json, { id: 2, ...other })
   const idsOf = async (query: string) =>
-    (await office.as(manager, 'GET', `${FIELDS}${query}`)).json.data.map(
+    (await office.callWithToken(manager, 'GET', `${FIELDS}${query}`)).json.data.map(
       ({ id }: { id: number }) => id,
     )
   t.strictSame(await idsOf(''), [1, 2])
   t.strictSame(await idsOf('?entity_type=ip'), [1])
   t.strictSame(await idsOf('?entity_type=subnet&level=none'), [2])
-  const wrong = await office.as(manager, 'GET', `${FIELDS}?entity_type=vrf`)
+  const wrong = await office.callWithToken(manager, 'GET', `${FIELDS}?entity_type=vrf`)
   t.equal(statusAndCode(wrong), '422 INVALID_REQUEST')
-  const changed = await office.as(manager, 'PUT', `${FIELDS}/1`, { field_name: 'unit', ...select })
-  t.match(changed.json, { id: 1, entity_type: 'ip', field_name: 'unit', ...select })
-  t.match((await office.as(manager, 'PUT', `${FIELDS}/1`, { field_type: 'date' })).json, {
-    field_type: 'date',
-    field_options: null,
+  const changed = await office.callWithToken(manager, 'PUT', `${FIELDS}/1`, {
+    field_name: 'unit',
+    ...select,
   })
-  t.equal((await office.as(manager, 'GET', `${FIELDS}/1`)).json.field_type, 'date')
-  const deleted = await office.as(manager, 'DELETE', `${FIELDS}/1`)
+  t.match(changed.json, { id: 1, entity_type: 'ip', field_name: 'unit', ...select })
+  t.match(
+    (await office.callWithToken(manager, 'PUT', `${FIELDS}/1`, { field_type: 'date' })).json,
+    {
+      field_type: 'date',
+      field_options: null,
+    },
+  )
+  t.equal((await office.callWithToken(manager, 'GET', `${FIELDS}/1`)).json.field_type, 'date')
+  const deleted = await office.callWithToken(manager, 'DELETE', `${FIELDS}/1`)
   t.strictSame([deleted.status, deleted.json], [200, { message: 'The custom field was deleted.' }])
   t.equal(
-    statusAndCode(await office.as(manager, 'DELETE', `${FIELDS}/1`)),
+    statusAndCode(await office.callWithToken(manager, 'DELETE', `${FIELDS}/1`)),
     '404 RESOURCE_NOT_FOUND',
   )
 })
@@ -85,8 +101,8 @@ t.test(
   async t => {
     const office = await startOffice(t)
     const manager = await office.token('manager')
-    await office.as(manager, 'POST', TAGS, production)
-    await office.as(manager, 'POST', FIELDS, department)
+    await office.callWithToken(manager, 'POST', TAGS, production)
+    await office.callWithToken(manager, 'POST', FIELDS, department)
     t.match(office.harness.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
     const reader = await office.token('reader')
     for (const [path, body, update] of [
@@ -94,7 +110,7 @@ t.test(
       [FIELDS, { ...department, field_name: 'x' }, { is_required: true }],
     ] as const) {
       for (const read of [path, `${path}/1`]) {
-        t.equal((await office.as(reader, 'GET', read)).status, 200, read)
+        t.equal((await office.callWithToken(reader, 'GET', read)).status, 200, read)
         t.equal(statusAndCode(await office.harness.call('GET', read)), '401 UNAUTHORIZED', read)
       }
       for (const [method, target, sent] of [
@@ -102,7 +118,7 @@ t.test(
         ['PUT', `${path}/1`, update],
         ['DELETE', `${path}/1`, undefined],
       ] as const) {
-        const refused = await office.as(reader, method, target, sent)
+        const refused = await office.callWithToken(reader, method, target, sent)
         t.equal(statusAndCode(refused), '403 INSUFFICIENT_PERMISSIONS', `${method} ${target}`)
         t.equal(statusAndCode(await office.harness.call(method, target, sent)), '401 UNAUTHORIZED')
       }
@@ -113,8 +129,8 @@ t.test(
 t.test('invalid fields are refused and named, in the language asked for', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', TAGS, production)
-  await office.as(manager, 'POST', FIELDS, department)
+  await office.callWithToken(manager, 'POST', TAGS, production)
+  await office.callWithToken(manager, 'POST', FIELDS, department)
   const zh = { 'accept-language': 'zh' }
   for (const [path, body, field, reason] of [
     [TAGS, {}, 'name', '缺少该字段'],
@@ -143,7 +159,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
       '选项不能重复',
     ],
   ] as const) {
-    const answer = await office.as(manager, 'POST', path, body, zh)
+    const answer = await office.callWithToken(manager, 'POST', path, body, zh)
     const label = JSON.stringify(body)
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', label)
     t.strictSame(answer.json.error.details, { field, reason }, label)
@@ -153,7 +169,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     [TAGS, production, 'TAG_EXISTS', '标签名称已存在'],
     [FIELDS, department, 'CUSTOM_FIELD_EXISTS', '自定义字段已存在'],
   ] as const) {
-    const twice = await office.as(manager, 'POST', path, body, zh)
+    const twice = await office.callWithToken(manager, 'POST', path, body, zh)
     t.equal(statusAndCode(twice), `422 ${code}`)
     t.match(twice.json.error, { message: chinese, details: { existing_id: 1 } })
     for (const id of ['99', '0', 'x', 'tag-1'])
@@ -162,7 +178,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
         ['PUT', path === TAGS ? { color: null } : { is_required: true }],
         ['DELETE', undefined],
       ] as const) {
-        const answer = await office.as(manager, method, `${path}/${id}`, update)
+        const answer = await office.callWithToken(manager, method, `${path}/${id}`, update)
         t.equal(statusAndCode(answer), '404 RESOURCE_NOT_FOUND', `${method} ${path}/${id}`)
       }
   }
@@ -173,9 +189,9 @@ t.test(
   async t => {
     const office = await startOffice(t)
     const admin = await office.token('admin')
-    await office.as(admin, 'POST', TAGS, production)
-    await office.as(admin, 'POST', FIELDS, department)
-    await office.as(admin, 'PUT', '/api/system/config', { smtp_port: 25 })
+    await office.callWithToken(admin, 'POST', TAGS, production)
+    await office.callWithToken(admin, 'POST', FIELDS, department)
+    await office.callWithToken(admin, 'PUT', '/api/system/config', { smtp_port: 25 })
     const { text } = await office.harness.call('GET', '/api/v1/audit')
     t.notMatch(text, /tag|production|department|smtp/)
     const actions = office.harness.gateway.rows.changes().map(({ action }) => action)
@@ -187,8 +203,8 @@ t.test('a retry with the same idempotency key gets the same response', async t =
   const office = await startOffice(t)
   const manager = await office.token('manager')
   const key = { 'idempotency-key': 'k-1' }
-  const first = await office.as(manager, 'POST', TAGS, production, key)
-  const again = await office.as(manager, 'POST', TAGS, production, key)
+  const first = await office.callWithToken(manager, 'POST', TAGS, production, key)
+  const again = await office.callWithToken(manager, 'POST', TAGS, production, key)
   t.strictSame([again.status, again.text], [201, first.text])
-  t.equal((await office.as(manager, 'GET', TAGS)).json.data.length, 1)
+  t.equal((await office.callWithToken(manager, 'GET', TAGS)).json.data.length, 1)
 })

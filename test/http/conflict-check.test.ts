@@ -23,7 +23,9 @@ t.test('many addresses are checked a few at a time, so other requests are not bl
   Object.assign(reads, { occupants: slowLookUp })
   const ip_addresses = Array.from({ length: 300 }, () => '10.0.0.2')
   const reader = await office.token('reader')
-  const { json } = await office.as(reader, 'POST', '/api/ips/conflict-check', { ip_addresses })
+  const { json } = await office.callWithToken(reader, 'POST', '/api/ips/conflict-check', {
+    ip_addresses,
+  })
   t.match(json.data.at(-1), { status: 'allocated', allocation_id: 1 })
   t.ok(maxPerTurn > 0 && maxPerTurn <= 32, `${maxPerTurn} lookups in one turn of the event loop`)
 })

@@ -134,7 +134,7 @@ t.test('an allowed page signs in and uses its token', async t => {
   const elsewhere = await office.login('admin', undefined, { origin: OTHER_ORIGIN })
   t.equal(statusAndCode(elsewhere), '403 FOREIGN_PAGE')
   const token = login.json.access_token
-  const profile = await office.as(token, 'GET', '/api/auth/profile', undefined, {
+  const profile = await office.callWithToken(token, 'GET', '/api/auth/profile', undefined, {
     origin: PAGE_ORIGIN,
   })
   t.match([profile.status, allowOrigin(profile)], [200, PAGE_ORIGIN])

@@ -12,13 +12,21 @@ t.test('30 February is refused by every filter', async t => {
   let tried = 0
   // `documented.document` is the server's OpenAPI document.
   for (const [path, { get }] of Object.entries(
-    ipam.office.harness.documented?.document.paths ?? {},
+    ipam.office.harness.openApiValidator?.document.paths ?? {},
   ))
     for (const { name, schema } of get?.parameters ?? []) {
       if (!isDate(schema.pattern)) continue
-      const { status, text } = await ipam.as('admin', 'GET', `${path}?${name}=${IMPOSSIBLE.day}`)
+      const { status, text } = await ipam.callAs(
+        'admin',
+        'GET',
+        `${path}?${name}=${IMPOSSIBLE.day}`,
+      )
       t.ok([400, 422].includes(status) && text.includes(name), `${path}?${name}=${IMPOSSIBLE.day}`)
-      const withOffset = await ipam.as('admin', 'GET', `${path}?${name}=2024-01-15T12:00:00+01:00`)
+      const withOffset = await ipam.callAs(
+        'admin',
+        'GET',
+        `${path}?${name}=2024-01-15T12:00:00+01:00`,
+      )
       const takesTimes = String(schema.pattern).includes('T')
       t.equal(
         withOffset.status === 200,
@@ -32,7 +40,7 @@ t.test('30 February is refused by every filter', async t => {
 
 t.test('30 February and past dates are refused by every expiry field', async t => {
   const ipam = await startIpam(t)
-  await ipam.as('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
+  await ipam.callAs('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
   // Method, path in the OpenAPI document, path to request, field.
   const expiryFields = [
     ['PUT', '/api/ips/{ip_address}/reserve', '/api/ips/10.0.0.9/reserve', 'reserved_until'],
@@ -40,15 +48,15 @@ t.test('30 February and past dates are refused by every expiry field', async t =
   ] as const
   for (const [method, , path, field] of expiryFields) {
     for (const value of [IMPOSSIBLE.time, IMPOSSIBLE.day, PAST]) {
-      const { status, text } = await ipam.as('manager', method, path, { [field]: value })
+      const { status, text } = await ipam.callAs('manager', method, path, { [field]: value })
       t.ok(status === 422 && text.includes(field), `${method} ${path} ${value}`)
     }
     const end = '2027-01-01T00:00:00Z'
-    const { json } = await ipam.as('manager', method, path, { [field]: end })
+    const { json } = await ipam.callAs('manager', method, path, { [field]: end })
     t.equal(json[field], end, `${path}: a valid expiry time is returned unchanged`)
   }
   // Check that the list above has every route whose body takes a date.
-  const { document } = ipam.office.harness.documented ?? {}
+  const { document } = ipam.office.harness.openApiValidator ?? {}
   for (const [path, methods] of Object.entries(document?.paths ?? {}))
     for (const [method, { requestBody }] of Object.entries(methods)) {
       const text = JSON.stringify(requestBody ?? {})

@@ -23,7 +23,7 @@ import {
   type ReadinessCheck,
 } from '../../src/http/index.js'
 import { FakeGateway } from '../support/fake-gateway.js'
-import { OpenApiValidator } from './documented.js'
+import { OpenApiValidator } from './openapi-validator.js'
 
 export type Reply = {
   readonly status: number
@@ -49,7 +49,7 @@ export type TestGateway = GatewayView &
 export class Harness<Gateway extends TestGateway = FakeGateway> {
   readonly gateway: Gateway
   /** Readiness checks that a test may add. */
-  readonly checks: ReadinessCheck[] = []
+  readonly readinessChecks: ReadinessCheck[] = []
   /** The test deliveries requested so far: a webhook's URL, or 'mail'. */
   readonly testDeliveries: string[] = []
   /** Makes test deliveries fail with this message. */
@@ -57,15 +57,15 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   readonly logged: Logged[] = []
   readonly registry = new Registry()
   /** The target node of each requested leadership transfer. */
-  readonly transfers: number[] = []
+  readonly leadershipTransfers: number[] = []
   raftStatus: RaftStatusView = leaderlessFollower
   mode: 'cluster' | 'standalone' = 'cluster'
   /** The software version of each node, by node id. */
-  readonly programs = new Map([[1, { program: '1.0.0', commandVersion: 2 }]])
+  readonly softwareVersions = new Map([[1, { program: '1.0.0', commandVersion: 2 }]])
   /** Whether this node has been removed from the cluster. */
   removed = false
   /** The reason given to requests that arrive before `serve` is called. */
-  waitsFor = 'waiting for node 2 of the new cluster'
+  notReadyReason = 'waiting for node 2 of the new cluster'
   url = ''
   port = 0
   server!: HttpServer
@@ -73,11 +73,11 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   /** Encrypts stored secrets. It has no cluster secret, unless a test replaces it before the start. */
   sealer = new Sealer(null, systemRandom)
   /** Schedules the server's timers; a test may replace it. */
-  after = afterTimeout
+  setTimer = afterTimeout
   /** How many times a password was verified against a hash. */
-  verifications = 0
+  passwordVerifications = 0
   /** Validates every response of `call` against the OpenAPI document. */
-  documented: OpenApiValidator | null = null
+  openApiValidator: OpenApiValidator | null = null
   /** The options that the OpenAPI document depends on, as the key under which it is cached. */
   #documentOptions = ''
   #onStatus: (status: { leaderId: number }) => void = () => undefined
@@ -111,7 +111,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
       },
       {
         node: { nodeId: 1, mode: this.mode },
-        waitsFor: () => this.waitsFor,
+        startupWaitReason: () => this.notReadyReason,
         log: {
           debug: logAt('debug'),
           info: logAt('info'),
@@ -121,7 +121,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
         clock: {
           monotonicMs: () => performance.now(),
           wallMs: () => this.gateway.timeMs,
-          after: (delayMs, callback) => this.after(delayMs, callback),
+          after: (delayMs, callback) => this.setTimer(delayMs, callback),
         },
         registry: this.registry,
         version: '1.0.0',
@@ -142,7 +142,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
       store: gateway.store,
       raft: {
         status: () => this.raftStatus,
-        transferLeadership: target => this.transfers.push(target),
+        transferLeadership: target => this.leadershipTransfers.push(target),
         onStatus: listener => {
           this.#onStatus = listener
           return () => undefined
@@ -152,16 +152,16 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
         mode: this.mode,
         nodeId: 1,
         clusterId: 100,
-        programOf: nodeId => this.programs.get(nodeId) ?? null,
+        softwareVersionOf: nodeId => this.softwareVersions.get(nodeId) ?? null,
         // Milliseconds since a peer was last heard from.
-        heardMs: () => 61,
+        msSinceHeardFrom: () => 61,
         removed: () => this.removed,
         addressBook: () => [
           { nodeId: 1, raftAddress: 'n1.example.com:5001', apiAddress: 'n1.example.com:8080' },
           { nodeId: 2, raftAddress: 'n2.example.com:5002', apiAddress: 'n2.example.com:8080' },
         ],
       },
-      checks: this.checks,
+      checks: this.readinessChecks,
       testSender: {
         webhook: async ({ url }) => {
           this.testDeliveries.push(url)
@@ -185,7 +185,10 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     })
     // `fetch` does not trust a test's certificate, so such a test brings its own client.
     if (this.url.startsWith('https:')) return this
-    this.documented = await OpenApiValidator.at(`${this.url}/openapi.json`, this.#documentOptions)
+    this.openApiValidator = await OpenApiValidator.at(
+      `${this.url}/openapi.json`,
+      this.#documentOptions,
+    )
     return this
   }
 
@@ -194,7 +197,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     return {
       hash: (password, parameters) => nativeArgon2.hash(password, parameters),
       verify: (hash, password) => {
-        this.verifications += 1
+        this.passwordVerifications += 1
         return nativeArgon2.verify(hash, password)
       },
     }
@@ -226,7 +229,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     // Use the path as it was sent, with `.` and `..` segments resolved.
     const sent = url.pathname + url.search
     const mismatch =
-      this.documented?.findMismatch(method, sent, response.status, type, text) ?? null
+      this.openApiValidator?.findMismatch(method, sent, response.status, type, text) ?? null
     if (mismatch !== null) throw new Error(mismatch)
     return { status: response.status, headers: response.headers, text, json: parseJsonOrNull(text) }
   }

@@ -43,7 +43,7 @@ t.test('a deeply nested value is also refused in free-form fields', async t => {
       ],
     ] as const)
       t.equal(
-        statusAndCode(await ipam.as('manager', method, path, text)),
+        statusAndCode(await ipam.callAs('manager', method, path, text)),
         '400 validation_error',
         path,
       )
@@ -103,8 +103,8 @@ t.test('repeated HTTP/2 upgrade offers on one connection leak no listeners', asy
 })
 
 t.test('a client that reads none of its responses is disconnected', async t => {
-  // `stallMs` is the socket inactivity timeout.
-  const harness = await startHarness(t, { stallMs: 300, keepAliveMs: 200 })
+  // `socketIdleTimeoutMs` is the socket inactivity timeout.
+  const harness = await startHarness(t, { socketIdleTimeoutMs: 300, keepAliveMs: 200 })
   const connection = await connectRaw(harness.port)
   connection.socket.pause()
   for (let at = 0; at < 100; at += 1)

@@ -1,25 +1,30 @@
 // Bulk tagging of regions (/24 networks) and hosts under `/ipam`: done at once, or as a background job.
 // `ipam.region(x, y)` creates the region 10.x.y.0/24, and `ipam.hosts` creates hosts in one. Both return ids.
 import t from 'tap'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/bulk/tags'
 
-const bulk = (ipam: Ipam, resource_ids: readonly string[], more = {}, username = 'manager') =>
-  ipam.as(username, 'POST', PATH, {
+const bulk = (
+  ipam: IpamHarness,
+  resource_ids: readonly string[],
+  more = {},
+  username = 'manager',
+) =>
+  ipam.callAs(username, 'POST', PATH, {
     resource_type: 'region',
     resource_ids,
     operation: 'add',
     tags: { environment: 'production' },
     ...more,
   })
-const unknownRegionIds = (ipam: Ipam, count: number) =>
+const unknownRegionIds = (ipam: IpamHarness, count: number) =>
   Array.from({ length: count }, (_, n) => ipam.uuid('region', 1000 + n))
-const tagsOf = ({ gateway }: Ipam, id: number) => gateway.store.reads.network(id)?.tags
+const tagsOf = ({ gateway }: IpamHarness, id: number) => gateway.store.reads.network(id)?.tags
 
 t.test('up to a hundred resources are tagged at once, each with its own result', async t => {
   const ipam = await startIpam(t)
-  const id = ipam.region(5, 1, 'One', ['team=net'])
+  const id = ipam.addRegion(5, 1, 'One', ['team=net'])
   const [known, ...others] = [ipam.uuid('region', id), ipam.uuid('region', 999), 'invalid_id']
   const done = await bulk(ipam, [known ?? '', ...others])
   t.equal(done.status, 200)
@@ -42,7 +47,7 @@ t.test('up to a hundred resources are tagged at once, each with its own result',
 
 t.test('hosts can be tagged like regions', async t => {
   const ipam = await startIpam(t)
-  const [host = 0] = ipam.hosts(ipam.region(5, 1), 'db-1')
+  const [host = 0] = ipam.addHosts(ipam.addRegion(5, 1), 'db-1')
   const done = await bulk(ipam, [ipam.uuid('host', host)], { resource_type: 'host' })
   t.match(done.json, { successful: 1, failed: 0 })
   t.strictSame(ipam.gateway.store.reads.allocation(host)?.tags, ['environment=production'])
@@ -50,7 +55,7 @@ t.test('hosts can be tagged like regions', async t => {
 
 t.test('more than a hundred resources are tagged by a background job', async t => {
   const ipam = await startIpam(t)
-  const id = ipam.region(5, 1)
+  const id = ipam.addRegion(5, 1)
   const ids = [ipam.uuid('region', id), ...unknownRegionIds(ipam, 119)]
   const queued = await bulk(ipam, ids)
   t.equal(queued.status, 202)
@@ -62,7 +67,7 @@ t.test('more than a hundred resources are tagged by a background job', async t =
     status_url: `/ipam/bulk/jobs/${job_id}`,
   })
   t.equal(queued.headers.get('location'), status_url)
-  const read = async (name = 'manager') => (await ipam.as(name, 'GET', status_url)).json
+  const read = async (name = 'manager') => (await ipam.callAs(name, 'GET', status_url)).json
   const pending = await read()
   t.match(pending, {
     job_id,
@@ -91,13 +96,16 @@ t.test('more than a hundred resources are tagged by a background job', async t =
   t.strictSame(done.results[0], { resource_id: ids[0], success: true })
   t.match(done.results[119], { resource_id: ids[119], success: false, error: /.+/ })
   t.strictSame(tagsOf(ipam, id), ['environment=production'])
-  t.equal((await ipam.as('admin', 'GET', status_url)).status, 200)
+  t.equal((await ipam.callAs('admin', 'GET', status_url)).status, 200)
   t.equal(
-    statusAndCode(await ipam.as('reader', 'GET', status_url)),
+    statusAndCode(await ipam.callAs('reader', 'GET', status_url)),
     '404 not_found',
     "another user's job",
   )
-  t.equal(statusAndCode(await ipam.as('manager', 'GET', '/ipam/bulk/jobs/none')), '404 not_found')
+  t.equal(
+    statusAndCode(await ipam.callAs('manager', 'GET', '/ipam/bulk/jobs/none')),
+    '404 not_found',
+  )
 })
 
 t.test('too many, repeated or no resources are refused', async t => {

@@ -1,7 +1,7 @@
 // The `/ipam/hosts` endpoints. A host is an allocation in a region (a network 10.X.Y.0/24, where X identifies the
 // country), whichever API created it.
 import t from 'tap'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const NOW = '2025-11-12T10:00:00Z'
 const hostFields = {
@@ -19,15 +19,15 @@ const hostFields = {
 /** Starts a server with the region 10.5.23.0/24. */
 async function start(t: Parameters<typeof startIpam>[0]) {
   const ipam = await startIpam(t)
-  const network = ipam.region(5, 23, 'Production')
+  const network = ipam.addRegion(5, 23, 'Production')
   return { ipam, network, region: ipam.uuid('region', network) }
 }
 
-const hostPath = (ipam: Ipam, id: number) => `/ipam/hosts/${ipam.uuid('host', id)}`
+const hostPath = (ipam: IpamHarness, id: number) => `/ipam/hosts/${ipam.uuid('host', id)}`
 
 t.test('a host gets the lowest free address, and is read by its id and its address', async t => {
   const { ipam, region } = await start(t)
-  const next = await ipam.as('reader', 'GET', `/ipam/hosts/preview-next?region_id=${region}`)
+  const next = await ipam.callAs('reader', 'GET', `/ipam/hosts/preview-next?region_id=${region}`)
   t.strictSame(next.json, {
     region_id: region,
     ip_address: '10.5.23.1',
@@ -36,7 +36,7 @@ t.test('a host gets the lowest free address, and is read by its id and its addre
     z_octet: 1,
   })
   const body = { region_id: region, hostname: 'DB-Server-01', ...hostFields, device_type: 'vm' }
-  const created = await ipam.as('manager', 'POST', '/ipam/hosts', body)
+  const created = await ipam.callAs('manager', 'POST', '/ipam/hosts', body)
   t.equal(created.status, 201, created.text)
   const { host_id: id, ...fields } = created.json
   t.strictSame(fields, {
@@ -57,46 +57,49 @@ t.test('a host gets the lowest free address, and is read by its id and its addre
   })
   t.equal(created.headers.get('location'), `/ipam/hosts/${id}`)
   for (const path of [`/ipam/hosts/${id}`, '/ipam/hosts/by-ip/10.5.23.1']) {
-    const read = await ipam.as('reader', 'GET', path)
+    const read = await ipam.callAs('reader', 'GET', path)
     t.strictSame(read.json, created.json, path)
     t.equal(read.headers.get('etag'), created.headers.get('etag'))
   }
-  const twice = await ipam.as('manager', 'POST', '/ipam/hosts', body)
+  const twice = await ipam.callAs('manager', 'POST', '/ipam/hosts', body)
   t.equal(statusAndCode(twice), '409 conflict')
   t.equal(twice.json.details.existing_id, id)
-  const other = await ipam.as('manager', 'POST', '/ipam/hosts', { ...body, hostname: 'b' })
+  const other = await ipam.callAs('manager', 'POST', '/ipam/hosts', { ...body, hostname: 'b' })
   t.equal(other.json.ip_address, '10.5.23.2')
-  t.equal((await ipam.as('reader', 'GET', '/api/ips/10.5.23.2')).json.hostname, 'b')
+  t.equal((await ipam.callAs('reader', 'GET', '/api/ips/10.5.23.2')).json.hostname, 'b')
 })
 
 t.test('an address or range allocated through /api/v1 is a host, but a block is not', async t => {
   const { ipam, network } = await start(t)
   const allocate = (place: object) =>
-    ipam.as('manager', 'POST', '/api/v1/allocations', { network_id: `net-${network}`, ...place })
+    ipam.callAs('manager', 'POST', '/api/v1/allocations', {
+      network_id: `net-${network}`,
+      ...place,
+    })
   await allocate({ ip: '10.5.23.7', hostname: 'seven', ttl_hours: 1 })
   await allocate({ count: 3 })
   await allocate({ prefix_length: 28 })
-  const seven = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.7')
+  const seven = await ipam.callAs('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.7')
   t.match(seven.json, { hostname: 'seven', device_type: null, tags: {} })
   t.equal(seven.json.expires_at, '2025-11-12T11:00:00Z')
-  const range = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.2')
+  const range = await ipam.callAs('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.2')
   t.match(range.json, { ip_address: '10.5.23.1', end_ip_address: '10.5.23.3', hostname: null })
   for (const ip of ['10.5.23.17', '10.5.23.200', '10.6.0.1', '::1'])
     t.equal(
-      statusAndCode(await ipam.as('reader', 'GET', `/ipam/hosts/by-ip/${ip}`)),
+      statusAndCode(await ipam.callAs('reader', 'GET', `/ipam/hosts/by-ip/${ip}`)),
       '404 not_found',
       ip,
     )
-  const wrong = await ipam.as('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.999')
+  const wrong = await ipam.callAs('reader', 'GET', '/ipam/hosts/by-ip/10.5.23.999')
   t.equal(statusAndCode(wrong), '400 validation_error')
   t.match(wrong.json.details.ip_address, /^Octet 999 is above 255$/)
-  t.equal(statusAndCode(await ipam.as('reader', 'GET', hostPath(ipam, 3))), '404 not_found')
-  const { json } = await ipam.as('reader', 'POST', '/ipam/hosts/bulk-lookup', {
+  t.equal(statusAndCode(await ipam.callAs('reader', 'GET', hostPath(ipam, 3))), '404 not_found')
+  const { json } = await ipam.callAs('reader', 'POST', '/ipam/hosts/bulk-lookup', {
     host_ids: [ipam.uuid('host', 1), ipam.uuid('host', 3), 'nobody', ipam.uuid('host', 2)],
   })
   t.strictSame(json.results, [seven.json, range.json])
   t.strictSame(json.not_found, [ipam.uuid('host', 3), 'nobody'])
-  const byIp = await ipam.as('reader', 'POST', '/ipam/hosts/bulk-lookup', {
+  const byIp = await ipam.callAs('reader', 'POST', '/ipam/hosts/bulk-lookup', {
     ip_addresses: ['10.5.23.7', '10.5.23.99'],
   })
   t.strictSame(byIp.json, { results: [seven.json], not_found: ['10.5.23.99'] })
@@ -105,7 +108,7 @@ t.test('an address or range allocated through /api/v1 is a host, but a block is 
 t.test('a batch of hosts is created, all or none', async t => {
   const { ipam, region } = await start(t)
   const body = { region_id: region, count: 3, hostname_prefix: 'Web', tags: { tier: '1' } }
-  const created = await ipam.as('manager', 'POST', '/ipam/hosts/batch', body)
+  const created = await ipam.callAs('manager', 'POST', '/ipam/hosts/batch', body)
   t.equal(created.status, 201, created.text)
   t.equal(created.json.count, 3)
   t.match(created.json.hosts, [
@@ -114,22 +117,22 @@ t.test('a batch of hosts is created, all or none', async t => {
     { hostname: 'web-003', ip_address: '10.5.23.3' },
   ])
   t.equal(
-    statusAndCode(await ipam.as('manager', 'POST', '/ipam/hosts/batch', body)),
+    statusAndCode(await ipam.callAs('manager', 'POST', '/ipam/hosts/batch', body)),
     '409 conflict',
   )
   for (const count of [0, 101]) {
-    const wrong = await ipam.as('manager', 'POST', '/ipam/hosts/batch', { ...body, count })
+    const wrong = await ipam.callAs('manager', 'POST', '/ipam/hosts/batch', { ...body, count })
     t.strictSame(wrong.json.details, { count: 'Must be between 1 and 100' })
   }
-  const badPrefix = await ipam.as('manager', 'POST', '/ipam/hosts/batch', {
+  const badPrefix = await ipam.callAs('manager', 'POST', '/ipam/hosts/batch', {
     ...body,
     hostname_prefix: 'a_b',
   })
   t.strictSame(Object.keys(badPrefix.json.details), ['hostname_prefix'], badPrefix.text)
   const hundred = { ...body, hostname_prefix: 'a', count: 100 }
   for (const hostname_prefix of ['a', 'b'])
-    await ipam.as('manager', 'POST', '/ipam/hosts/batch', { ...hundred, hostname_prefix })
-  const overCapacity = await ipam.as('manager', 'POST', '/ipam/hosts/batch', {
+    await ipam.callAs('manager', 'POST', '/ipam/hosts/batch', { ...hundred, hostname_prefix })
+  const overCapacity = await ipam.callAs('manager', 'POST', '/ipam/hosts/batch', {
     ...hundred,
     hostname_prefix: 'c',
   })
@@ -139,12 +142,12 @@ t.test('a batch of hosts is created, all or none', async t => {
 
 t.test('a host is updated only with its current ETag', async t => {
   const { ipam, network } = await start(t)
-  const [id = 0] = ipam.hosts(network, 'a', 'b')
+  const [id = 0] = ipam.addHosts(network, 'a', 'b')
   const path = hostPath(ipam, id)
-  const read = await ipam.as('reader', 'GET', path)
+  const read = await ipam.callAs('reader', 'GET', path)
   const etag = { 'if-match': String(read.headers.get('etag')) }
   const update = { hostname: 'C', status: 'Active', ...hostFields, device_type: 'container' }
-  const changed = await ipam.as('manager', 'PATCH', path, update, etag)
+  const changed = await ipam.callAs('manager', 'PATCH', path, update, etag)
   t.strictSame(changed.json, {
     ...read.json,
     ...hostFields,
@@ -152,10 +155,14 @@ t.test('a host is updated only with its current ETag', async t => {
     device_type: 'Container',
   })
   t.equal(
-    statusAndCode(await ipam.as('manager', 'PATCH', path, update, etag)),
+    statusAndCode(await ipam.callAs('manager', 'PATCH', path, update, etag)),
     '412 revision_mismatch',
   )
-  const cleared = await ipam.as('manager', 'PATCH', path, { os_type: '', notes: null, tags: {} })
+  const cleared = await ipam.callAs('manager', 'PATCH', path, {
+    os_type: '',
+    notes: null,
+    tags: {},
+  })
   t.strictSame(cleared.json, { ...changed.json, os_type: null, notes: null, tags: {} })
   const rows = [
     [{ hostname: 'b' }, '409 conflict'],
@@ -168,7 +175,7 @@ t.test('a host is updated only with its current ETag', async t => {
     [{}, '400 validation_error', 'body'],
   ] as const
   for (const [body, refused, field] of rows) {
-    const answer = await ipam.as('manager', 'PATCH', path, body)
+    const answer = await ipam.callAs('manager', 'PATCH', path, body)
     t.equal(statusAndCode(answer), refused, JSON.stringify(body))
     if (field !== undefined) t.ok(answer.json.details[field], JSON.stringify(answer.json))
   }
@@ -176,55 +183,64 @@ t.test('a host is updated only with its current ETag', async t => {
 
 t.test('a host is released once, and a retry gets the same response', async t => {
   const { ipam, network } = await start(t)
-  const [a = 0, b = 0, c = 0] = ipam.hosts(network, 'a', 'b', 'c')
+  const [a = 0, b = 0, c = 0] = ipam.addHosts(network, 'a', 'b', 'c')
   const path = hostPath(ipam, a)
-  t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '400 validation_error')
-  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${path}?reason=x`)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.callAs('manager', 'DELETE', path)), '400 validation_error')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'DELETE', `${path}?reason=x`)), '403 forbidden')
   const key = { 'idempotency-key': 'release-1' }
-  const gone = await ipam.as('manager', 'DELETE', `${path}?reason=old`, undefined, key)
+  const gone = await ipam.callAs('manager', 'DELETE', `${path}?reason=old`, undefined, key)
   t.strictSame(gone.json, {
     status: 'success',
     message: 'The host was released.',
     host_id: ipam.uuid('host', a),
     ip_address: '10.5.23.1',
   })
-  const again = await ipam.as('manager', 'DELETE', `${path}?reason=old`, undefined, key)
+  const again = await ipam.callAs('manager', 'DELETE', `${path}?reason=old`, undefined, key)
   t.strictSame([again.status, again.json], [200, gone.json])
-  const withoutKey = await ipam.as('manager', 'DELETE', `${path}?reason=old`)
+  const withoutKey = await ipam.callAs('manager', 'DELETE', `${path}?reason=old`)
   t.equal(statusAndCode(withoutKey), '404 not_found')
   t.equal(withoutKey.json.message, `Host not found: ${ipam.uuid('host', a)}.`)
-  t.equal(statusAndCode(await ipam.as('reader', 'GET', path)), '404 not_found')
-  t.equal(statusAndCode(await ipam.as('manager', 'PATCH', path, { owner: 'x' })), '404 not_found')
-  const released = await ipam.as('manager', 'PATCH', hostPath(ipam, b), { status: 'Released' })
+  t.equal(statusAndCode(await ipam.callAs('reader', 'GET', path)), '404 not_found')
+  t.equal(
+    statusAndCode(await ipam.callAs('manager', 'PATCH', path, { owner: 'x' })),
+    '404 not_found',
+  )
+  const released = await ipam.callAs('manager', 'PATCH', hostPath(ipam, b), { status: 'Released' })
   t.match(released.json, { status: 'Released', hostname: 'b', region_name: 'Production' })
   t.equal(
-    statusAndCode(await ipam.as('manager', 'PATCH', hostPath(ipam, b), { status: 'Released' })),
+    statusAndCode(await ipam.callAs('manager', 'PATCH', hostPath(ipam, b), { status: 'Released' })),
     '404 not_found',
   )
   const stale = { 'if-match': '"1"' }
-  const kept = await ipam.as('manager', 'DELETE', `${hostPath(ipam, c)}?reason=x`, undefined, stale)
+  const kept = await ipam.callAs(
+    'manager',
+    'DELETE',
+    `${hostPath(ipam, c)}?reason=x`,
+    undefined,
+    stale,
+  )
   t.equal(statusAndCode(kept), '412 revision_mismatch')
 })
 
 t.test('many hosts are released at once, all or none', async t => {
   const { ipam, network } = await start(t)
-  const ids = ipam.hosts(network, 'a', 'b', 'c').map(id => ipam.uuid('host', id))
+  const ids = ipam.addHosts(network, 'a', 'b', 'c').map(id => ipam.uuid('host', id))
   const path = '/ipam/hosts/bulk-release'
   const [a, b, c] = ids
   t.equal(
-    statusAndCode(await ipam.as('manager', 'POST', path, { host_ids: ids })),
+    statusAndCode(await ipam.callAs('manager', 'POST', path, { host_ids: ids })),
     '400 validation_error',
   )
   const twice = { host_ids: [a, a], reason: 'old' }
-  t.equal(statusAndCode(await ipam.as('manager', 'POST', path, twice)), '400 validation_error')
+  t.equal(statusAndCode(await ipam.callAs('manager', 'POST', path, twice)), '400 validation_error')
   const otherCase = { host_ids: [a, a?.toUpperCase()], reason: 'old' }
-  const same = await ipam.as('manager', 'POST', path, otherCase)
+  const same = await ipam.callAs('manager', 'POST', path, otherCase)
   t.strictSame(same.json.details, { host_ids: 'Must be listed only once' })
-  await ipam.as('manager', 'POST', path, { host_ids: [c], reason: 'old' })
-  const oneGone = await ipam.as('manager', 'POST', path, { host_ids: [a, c], reason: 'old' })
+  await ipam.callAs('manager', 'POST', path, { host_ids: [c], reason: 'old' })
+  const oneGone = await ipam.callAs('manager', 'POST', path, { host_ids: [a, c], reason: 'old' })
   t.equal(statusAndCode(oneGone), '404 not_found')
   t.equal(oneGone.json.message, `Host not found: ${c}.`)
-  const done = await ipam.as('manager', 'POST', path, { host_ids: [a, b], reason: 'old' })
+  const done = await ipam.callAs('manager', 'POST', path, { host_ids: [a, b], reason: 'old' })
   t.strictSame(done.json, {
     status: 'success',
     message: '2 hosts were released.',
@@ -235,16 +251,16 @@ t.test('many hosts are released at once, all or none', async t => {
 
 t.test('a Reserved region hands out no address', async t => {
   const { ipam, region } = await start(t)
-  await ipam.as('manager', 'PATCH', `/ipam/regions/${region}`, { status: 'Reserved' })
-  const refused = await ipam.as('manager', 'POST', '/ipam/hosts', {
+  await ipam.callAs('manager', 'PATCH', `/ipam/regions/${region}`, { status: 'Reserved' })
+  const refused = await ipam.callAs('manager', 'POST', '/ipam/hosts', {
     region_id: region,
     hostname: 'a',
   })
   t.equal(statusAndCode(refused), '409 conflict')
   t.equal(refused.json.details.region_id, region)
-  const next = await ipam.as('reader', 'GET', `/ipam/hosts/preview-next?region_id=${region}`)
+  const next = await ipam.callAs('reader', 'GET', `/ipam/hosts/preview-next?region_id=${region}`)
   t.equal(statusAndCode(next), '409 conflict')
-  const unknownRegion = await ipam.as('manager', 'POST', '/ipam/hosts', {
+  const unknownRegion = await ipam.callAs('manager', 'POST', '/ipam/hosts', {
     region_id: 'x',
     hostname: 'a',
   })
@@ -253,24 +269,24 @@ t.test('a Reserved region hands out no address', async t => {
 
 t.test('a host has comments', async t => {
   const { ipam, network } = await start(t)
-  const [id = 0] = ipam.hosts(network, 'a')
+  const [id = 0] = ipam.addHosts(network, 'a')
   const path = `${hostPath(ipam, id)}/comments`
-  const comment = await ipam.as('manager', 'POST', path, { text: 'Noisy fan' })
+  const comment = await ipam.callAs('manager', 'POST', path, { text: 'Noisy fan' })
   t.equal(comment.status, 201)
-  t.strictSame((await ipam.as('reader', 'GET', path)).json.results, [comment.json])
+  t.strictSame((await ipam.callAs('reader', 'GET', path)).json.results, [comment.json])
   const unknownHostPath = `${hostPath(ipam, 99)}/comments`
   t.equal(
-    statusAndCode(await ipam.as('manager', 'POST', unknownHostPath, { text: 'x' })),
+    statusAndCode(await ipam.callAs('manager', 'POST', unknownHostPath, { text: 'x' })),
     '404 not_found',
   )
-  t.equal(statusAndCode(await ipam.as('reader', 'GET', unknownHostPath)), '404 not_found')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'GET', unknownHostPath)), '404 not_found')
 })
 
 t.test('/ipam/interpret gives the country, region and host of an address, if any', async t => {
   const { ipam, network, region } = await start(t)
-  ipam.hosts(network, 'a')
+  ipam.addHosts(network, 'a')
   const interpret = (ip_address: string) =>
-    ipam.as('reader', 'POST', '/ipam/interpret', { ip_address })
+    ipam.callAs('reader', 'POST', '/ipam/interpret', { ip_address })
   const whole = (await interpret('10.5.23.1')).json
   t.match(whole, {
     ip_address: '10.5.23.1',
@@ -297,17 +313,17 @@ t.test('/ipam/interpret gives the country, region and host of an address, if any
 
 t.test('hosts are listed newest first, with paging and filters', async t => {
   const { ipam, network, region } = await start(t)
-  const other = ipam.uuid('region', ipam.region(5, 24))
+  const other = ipam.uuid('region', ipam.addRegion(5, 24))
   for (const body of [
     { region_id: region, hostname: 'alpha', owner: 'Ops', device_type: 'VM' },
     { region_id: other, hostname: 'beta', owner: 'ops' },
     { region_id: region, hostname: 'gamma-alpha', device_type: 'Storage' },
   ]) {
     ipam.gateway.timeMs += 1000
-    await ipam.as('manager', 'POST', '/ipam/hosts', body)
+    await ipam.callAs('manager', 'POST', '/ipam/hosts', body)
   }
   const names = async (query: string) => {
-    const { json } = await ipam.as('reader', 'GET', `/ipam/hosts?${query}`)
+    const { json } = await ipam.callAs('reader', 'GET', `/ipam/hosts?${query}`)
     return json.results.map(({ hostname }: { hostname: string }) => hostname)
   }
   t.strictSame(await names(''), ['gamma-alpha', 'beta', 'alpha'])
@@ -318,18 +334,22 @@ t.test('hosts are listed newest first, with paging and filters', async t => {
   t.strictSame(await names('device_type=storage'), ['gamma-alpha'])
   t.strictSame(await names('owner=OPS&status=Active'), ['beta', 'alpha'])
   t.strictSame(await names('status=Released'), [])
-  const { json } = await ipam.as('reader', 'GET', '/ipam/hosts?page=2&page_size=2')
+  const { json } = await ipam.callAs('reader', 'GET', '/ipam/hosts?page=2&page_size=2')
   t.match(json, { results: [{ hostname: 'alpha' }] })
   t.match(json.pagination, { page: 2, total_count: 3, total_pages: 2, has_next: false })
   t.strictSame(Object.keys(json), ['results', 'pagination'])
-  const empty = await ipam.as('reader', 'GET', '/ipam/hosts?owner=&device_type=&status=&region_id=')
+  const empty = await ipam.callAs(
+    'reader',
+    'GET',
+    '/ipam/hosts?owner=&device_type=&status=&region_id=',
+  )
   t.equal(empty.json.pagination.total_count, 3, 'an empty filter is ignored')
 })
 
 t.test('a host deleted with its region is a 404 that names the requested UUID', async t => {
   const { ipam, network, region } = await start(t)
-  const [id = 0] = ipam.hosts(network, 'a')
-  await ipam.as('manager', 'DELETE', `/ipam/regions/${region}?reason=old&cascade=true`)
+  const [id = 0] = ipam.addHosts(network, 'a')
+  await ipam.callAs('manager', 'DELETE', `/ipam/regions/${region}?reason=old&cascade=true`)
   const [path, uuid] = [hostPath(ipam, id), ipam.uuid('host', id)]
   for (const [method, target, body] of [
     ['GET', path],
@@ -338,7 +358,7 @@ t.test('a host deleted with its region is a 404 that names the requested UUID', 
     ['POST', `${path}/comments`, { text: 'x' }],
     ['POST', '/ipam/shares', { resource_type: 'host', resource_id: uuid }],
   ] as const) {
-    const response = await ipam.as('manager', method, target, body)
+    const response = await ipam.callAs('manager', method, target, body)
     t.equal(statusAndCode(response), '404 not_found', target)
     t.equal(response.json.message, `Host not found: ${uuid}.`, `${method} ${target}`)
   }

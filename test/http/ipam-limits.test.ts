@@ -46,11 +46,11 @@ t.test('every response has rate-limit headers, including errors', async t => {
   const nowSeconds = ipam.gateway.timeMs / 1000
   // `ipam.as` sends a request as that user; `harness.call` sends it anonymously.
   for (const [reply, status, left] of [
-    [await ipam.as('reader', 'GET', '/ipam/quotas/me'), 200, '99 of 100'],
-    [await ipam.as('reader', 'GET', '/ipam/quotas/me?colour=red'), 400, '98 of 100'],
-    [await ipam.as('reader', 'POST', '/ipam/webhooks', {}), 403, '19 of 20'],
-    [await ipam.as('manager', 'POST', '/ipam/webhooks', {}), 400, '19 of 20'],
-    [await ipam.as('reader', 'DELETE', '/api/v1/ipam/shares/none'), 404, '96 of 100'],
+    [await ipam.callAs('reader', 'GET', '/ipam/quotas/me'), 200, '99 of 100'],
+    [await ipam.callAs('reader', 'GET', '/ipam/quotas/me?colour=red'), 400, '98 of 100'],
+    [await ipam.callAs('reader', 'POST', '/ipam/webhooks', {}), 403, '19 of 20'],
+    [await ipam.callAs('manager', 'POST', '/ipam/webhooks', {}), 400, '19 of 20'],
+    [await ipam.callAs('reader', 'DELETE', '/api/v1/ipam/shares/none'), 404, '96 of 100'],
     [await harness.call('GET', '/ipam/quotas/me'), 401, '99 of 100'],
     [await harness.call('GET', '/ipam/nowhere'), 404, '98 of 100'],
     [await harness.call('PUT', '/ipam/quotas/me', {}), 405, '97 of 100'],
@@ -63,13 +63,13 @@ t.test('every response has rate-limit headers, including errors', async t => {
     t.ok(reset > nowSeconds && reset <= nowSeconds + 3600, `epoch seconds: ${reset}`)
   }
   ipam.gateway.failure = new Error('no leader')
-  const failed = await ipam.as('other', 'GET', '/ipam/quotas/me')
+  const failed = await ipam.callAs('other', 'GET', '/ipam/quotas/me')
   t.match([failed.status, quotaLeft(failed)], [500, '99 of 100'])
 })
 
 t.test('over an hourly limit, the 429 names the limit and when to retry', async t => {
   const ipam = await startWithLimits(t, { webhooksPerHour: 1 })
-  const ask = () => ipam.as('manager', 'POST', '/ipam/webhooks', {})
+  const ask = () => ipam.callAs('manager', 'POST', '/ipam/webhooks', {})
   t.match(quotaLeft(await ask()), '0 of 1')
   const refused = await ask()
   t.equal(statusAndCode(refused), '429 rate_limit_exceeded')
@@ -79,15 +79,15 @@ t.test('over an hourly limit, the 429 names the limit and when to retry', async 
   t.ok(retry_after > 3590 && retry_after <= 3600, `${retry_after}`)
   t.equal(refused.headers.get('retry-after'), String(retry_after))
   t.equal(quotaLeft(refused), '0 of 1')
-  t.equal((await ipam.as('manager', 'GET', '/ipam/webhooks')).status, 200, 'another operation')
-  t.not((await ipam.as('admin', 'POST', '/ipam/webhooks', {})).status, 429, 'another user')
+  t.equal((await ipam.callAs('manager', 'GET', '/ipam/webhooks')).status, 200, 'another operation')
+  t.not((await ipam.callAs('admin', 'POST', '/ipam/webhooks', {})).status, 429, 'another user')
   const { text } = await ipam.office.harness.call('GET', '/metrics')
   t.match(text, /http_rate_limited_total\{rule="ipam-webhooks"\} 1\n/)
 })
 
 t.test('over the per-minute limit, requests are refused rather than queued', async t => {
   const ipam = await startWithLimits(t, { perMinute: 2 })
-  const ask = () => ipam.as('reader', 'GET', '/ipam/quotas/me')
+  const ask = () => ipam.callAs('reader', 'GET', '/ipam/quotas/me')
   for (let n = 0; n < 2; n++) t.equal((await ask()).status, 200)
   const refused = await ask()
   t.match(refused.json, {
@@ -99,7 +99,7 @@ t.test('over the per-minute limit, requests are refused rather than queued', asy
   t.equal(statusAndCode(await harness.call('GET', '/ipam/nowhere')), '429 rate_limit_exceeded')
   t.equal(statusAndCode(await harness.call('GET', '/ipam/shares/x')), '429 rate_limit_exceeded')
   t.equal(
-    (await ipam.as('manager', 'GET', '/ipam/quotas/me')).status,
+    (await ipam.callAs('manager', 'GET', '/ipam/quotas/me')).status,
     200,
     'a signed-in user has a separate quota',
   )
@@ -108,19 +108,19 @@ t.test('over the per-minute limit, requests are refused rather than queued', asy
 t.test('reads also have an hourly limit', async t => {
   const ipam = await startWithLimits(t, { queriesPerHour: 2 })
   for (const path of ['/ipam/webhooks', '/ipam/preferences'])
-    t.equal((await ipam.as('reader', 'GET', path)).status, 200)
-  const refused = await ipam.as('reader', 'GET', '/ipam/notifications')
+    t.equal((await ipam.callAs('reader', 'GET', path)).status, 200)
+  const refused = await ipam.callAs('reader', 'GET', '/ipam/notifications')
   t.match(refused.json, { details: { limit: '2 requests per hour' } })
-  t.equal((await ipam.as('reader', 'PUT', '/ipam/preferences', {})).status, 200)
+  t.equal((await ipam.callAs('reader', 'PUT', '/ipam/preferences', {})).status, 200)
 })
 
 t.test('with limits off, nothing is refused and no headers are sent', async t => {
   const ipam = await startIpam(t, { limits: { ...limits, enabled: false } })
   for (let n = 0; n < 120; n++) {
-    const reply = await ipam.as('reader', 'GET', '/ipam/nowhere')
+    const reply = await ipam.callAs('reader', 'GET', '/ipam/nowhere')
     t.match([reply.status, quotaLeft(reply)], [404, 'null of null'])
   }
-  t.strictSame((await ipam.as('reader', 'GET', '/ipam/quotas/me')).json.rate_limits, [])
+  t.strictSame((await ipam.callAs('reader', 'GET', '/ipam/quotas/me')).json.rate_limits, [])
 })
 
 t.test('the /ipam limits do not apply to other paths', async t => {
@@ -135,7 +135,7 @@ t.test('the /ipam limits do not apply to other paths', async t => {
 
 t.test('a user can read their own quotas and limits', async t => {
   const ipam = await startWithLimits(t, { sharesPerHour: 7 })
-  const { json } = await ipam.as('reader', 'GET', '/api/v1/ipam/quotas/me')
+  const { json } = await ipam.callAs('reader', 'GET', '/api/v1/ipam/quotas/me')
   t.equal(json.user_id, `user_${ipam.office.user('reader').id}`)
   t.match(json.quotas, {
     saved_filters: { used: 0, limit: 50 },

@@ -1,6 +1,6 @@
 // The notifications that utilization rules raise: listing them, marking them as read and dismissing them.
 import t, { type Test } from 'tap'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/notifications'
 
@@ -12,10 +12,10 @@ async function begin(t: Test, count: number) {
   const ipam = await startIpam(t)
   const regions: number[] = []
   for (let n = 0; n < count; n++) {
-    const regionId = ipam.region(5, n)
+    const regionId = ipam.addRegion(5, n)
     regions.push(regionId)
-    ipam.hosts(regionId, 'a')
-    const { json } = await ipam.as('reader', 'POST', `${PATH}/rules`, {
+    ipam.addHosts(regionId, 'a')
+    const { json } = await ipam.callAs('reader', 'POST', `${PATH}/rules`, {
       rule_name: `Rule ${n}`,
       conditions: {
         utilization_threshold: 0.1,
@@ -32,7 +32,7 @@ async function begin(t: Test, count: number) {
 }
 
 /** Reports that the region crossed the rule's threshold, as the leader would. This raises the notification. */
-function reportCrossing({ gateway }: Ipam, ruleId: number, resourceId: number) {
+function reportCrossing({ gateway }: IpamHarness, ruleId: number, resourceId: number) {
   gateway.apply({
     type: 'rules.review',
     crossings: [{ ruleId, resourceType: 'region', resourceId }],
@@ -42,7 +42,7 @@ function reportCrossing({ gateway }: Ipam, ruleId: number, resourceId: number) {
 t.test('notifications are listed newest first, by page, read state and severity', async t => {
   const { ipam, regions } = await begin(t, 3)
   const list = async (query = '', name = 'reader') =>
-    (await ipam.as(name, 'GET', `${PATH}${query}`)).json
+    (await ipam.callAs(name, 'GET', `${PATH}${query}`)).json
   const all = await list()
   const regionUuid = ipam.uuid('region', regions[2] ?? 0)
   t.equal(all.notifications.length, 3)
@@ -70,7 +70,7 @@ t.test('notifications are listed newest first, by page, read state and severity'
   t.match(await list('', 'other'), { notifications: [], unread_count: 0 })
   for (const query of ['?severity=loud', '?page_size=101', '?page=0', '?is_read=maybe', '?x=1'])
     t.equal(
-      statusAndCode(await ipam.as('reader', 'GET', PATH + query)),
+      statusAndCode(await ipam.callAs('reader', 'GET', PATH + query)),
       '400 validation_error',
       query,
     )
@@ -78,7 +78,7 @@ t.test('notifications are listed newest first, by page, read state and severity'
 
 t.test('a notification can be marked as read, and as unread again', async t => {
   const { ipam } = await begin(t, 2)
-  const unread = async () => (await ipam.as('reader', 'GET', `${PATH}/unread`)).json
+  const unread = async () => (await ipam.callAs('reader', 'GET', `${PATH}/unread`)).json
   const before = await unread()
   t.equal(before.unread_count, 2)
   t.strictSame(Object.keys(before.recent[0]).sort(), [
@@ -88,7 +88,7 @@ t.test('a notification can be marked as read, and as unread again', async t => {
     'severity',
   ])
   const path = `${PATH}/${before.recent[0].notification_id}`
-  const mark = (is_read: unknown, name = 'reader') => ipam.as(name, 'PATCH', path, { is_read })
+  const mark = (is_read: unknown, name = 'reader') => ipam.callAs(name, 'PATCH', path, { is_read })
   t.strictSame((await mark(true)).json, { success: true, read_at: '2025-11-12T10:00:02Z' })
   ipam.gateway.timeMs += 5000
   t.match(
@@ -97,7 +97,7 @@ t.test('a notification can be marked as read, and as unread again', async t => {
     'marking it again keeps the time',
   )
   t.match(await unread(), { unread_count: 1, recent: [before.recent[1]] })
-  t.match((await ipam.as('reader', 'GET', `${PATH}?is_read=true`)).json.notifications, [
+  t.match((await ipam.callAs('reader', 'GET', `${PATH}?is_read=true`)).json.notifications, [
     { notification_id: before.recent[0].notification_id, is_read: true },
   ])
   t.strictSame((await mark(false)).json, { success: true, read_at: null })
@@ -112,7 +112,7 @@ t.test('a notification can be marked as read, and as unread again', async t => {
 
 t.test('the unread summary shows the newest ten', async t => {
   const { ipam } = await begin(t, 12)
-  const { json } = await ipam.as('reader', 'GET', `${PATH}/unread`)
+  const { json } = await ipam.callAs('reader', 'GET', `${PATH}/unread`)
   t.equal(json.unread_count, 12)
   t.equal(json.recent.length, 10)
   t.equal(json.recent[0].created_at, '2025-11-12T10:00:12Z')
@@ -120,14 +120,14 @@ t.test('the unread summary shows the newest ten', async t => {
 
 t.test('a dismissed notification is gone', async t => {
   const { ipam } = await begin(t, 1)
-  const [{ notification_id: id }] = (await ipam.as('reader', 'GET', PATH)).json.notifications
+  const [{ notification_id: id }] = (await ipam.callAs('reader', 'GET', PATH)).json.notifications
   t.equal(
-    statusAndCode(await ipam.as('other', 'DELETE', `${PATH}/${id}`)),
+    statusAndCode(await ipam.callAs('other', 'DELETE', `${PATH}/${id}`)),
     '404 not_found',
     "it is another user's notification",
   )
-  t.equal((await ipam.as('reader', 'DELETE', `${PATH}/${id}`)).status, 204)
-  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${PATH}/${id}`)), '404 not_found')
-  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
-  t.match((await ipam.as('reader', 'GET', PATH)).json, { notifications: [], unread_count: 0 })
+  t.equal((await ipam.callAs('reader', 'DELETE', `${PATH}/${id}`)).status, 204)
+  t.equal(statusAndCode(await ipam.callAs('reader', 'DELETE', `${PATH}/${id}`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
+  t.match((await ipam.callAs('reader', 'GET', PATH)).json, { notifications: [], unread_count: 0 })
 })

@@ -19,14 +19,14 @@ const defaults = {
 
 t.test('a user without preferences has the defaults', async t => {
   const ipam = await startIpam(t)
-  t.strictSame((await ipam.as('reader', 'GET', PATH)).json, defaults)
+  t.strictSame((await ipam.callAs('reader', 'GET', PATH)).json, defaults)
   t.equal(statusAndCode(await ipam.office.harness.call('GET', PATH)), '401 unauthorized')
 })
 
 t.test('changes are merged into earlier ones, over the defaults', async t => {
   const ipam = await startIpam(t)
-  const put = (body: object) => ipam.as('reader', 'PUT', PATH, body)
-  const stored = async (name = 'reader') => (await ipam.as(name, 'GET', PATH)).json
+  const put = (body: object) => ipam.callAs('reader', 'PUT', PATH, body)
+  const stored = async (name = 'reader') => (await ipam.callAs(name, 'GET', PATH)).json
   t.strictSame((await put({ dashboard_layout: { widgets: ['forecast'] } })).json, {
     success: true,
     updated_at: '2025-11-12T10:00:00Z',
@@ -53,17 +53,17 @@ t.test('changes are merged into earlier ones, over the defaults', async t => {
 t.test('filters are shown with the preferences, and are not set through them', async t => {
   const ipam = await startIpam(t)
   const filter = { name: 'Full', criteria: { utilization_min: 80 } }
-  const made = (await ipam.as('reader', 'POST', '/ipam/preferences/filters', filter)).json
-  const { saved_filters } = (await ipam.as('reader', 'GET', PATH)).json
+  const made = (await ipam.callAs('reader', 'POST', '/ipam/preferences/filters', filter)).json
+  const { saved_filters } = (await ipam.callAs('reader', 'GET', PATH)).json
   t.strictSame(saved_filters, [{ ...made, criteria: filter.criteria }])
-  const refused = await ipam.as('reader', 'PUT', PATH, { saved_filters: [] })
+  const refused = await ipam.callAs('reader', 'PUT', PATH, { saved_filters: [] })
   t.equal(statusAndCode(refused), '400 validation_error')
   t.match(refused.json.details, { saved_filters: /preferences\/filters/ })
 })
 
 t.test('preferences that are too large, too deep or of the wrong type are refused', async t => {
   const ipam = await startIpam(t)
-  const put = (body: unknown) => ipam.as('reader', 'PUT', PATH, body)
+  const put = (body: unknown) => ipam.callAs('reader', 'PUT', PATH, body)
   // Just over half of the size limit.
   const half = 'x'.repeat(26_000)
   t.equal((await put({ notes: half })).status, 200)
@@ -87,6 +87,6 @@ t.test('preferences that are too large, too deep or of the wrong type are refuse
     '400 validation_error',
     'deep enough to overflow the stack',
   )
-  const { json } = await ipam.as('reader', 'GET', PATH)
+  const { json } = await ipam.callAs('reader', 'GET', PATH)
   t.strictSame(json, { ...defaults, notes: half }, 'none of the refused changes was stored')
 })

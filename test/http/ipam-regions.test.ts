@@ -1,6 +1,6 @@
 // Countries and regions under `/ipam`. A region is a network 10.X.Y.0/24, and each country owns a range of X.
 import t from 'tap'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const NOW = '2025-11-12T10:00:00Z'
 const production = {
@@ -10,8 +10,8 @@ const production = {
   tags: { environment: 'production', department: 'engineering', bare: '' },
 }
 
-async function createRegion(ipam: Ipam, body: object) {
-  const made = await ipam.as('manager', 'POST', '/ipam/regions', body)
+async function createRegion(ipam: IpamHarness, body: object) {
+  const made = await ipam.callAs('manager', 'POST', '/ipam/regions', body)
   if (made.status !== 201) throw new Error(made.text)
   return made.json
 }
@@ -20,7 +20,7 @@ t.test(
   'a new region gets the lowest free /24 of its country, and can be read and updated',
   async t => {
     const ipam = await startIpam(t)
-    const created = await ipam.as('manager', 'POST', '/ipam/regions', {
+    const created = await ipam.callAs('manager', 'POST', '/ipam/regions', {
       country: 'us',
       ...production,
     })
@@ -49,18 +49,18 @@ t.test(
     })
     t.equal(created.headers.get('location'), `/ipam/regions/${id}`)
     for (const path of [`/ipam/regions/${id}`, `/api/v1/ipam/regions/${id.toUpperCase()}`]) {
-      const read = await ipam.as('reader', 'GET', path)
+      const read = await ipam.callAs('reader', 'GET', path)
       t.strictSame(read.json, created.json, path)
       t.equal(read.headers.get('etag'), created.headers.get('etag'))
     }
     const etag = { 'if-match': String(created.headers.get('etag')) }
     const update = { status: 'Reserved', owner: null, tags: { tier: '1' } }
     const path = `/ipam/regions/${id}`
-    const changed = await ipam.as('manager', 'PATCH', path, update, etag)
+    const changed = await ipam.callAs('manager', 'PATCH', path, update, etag)
     t.strictSame(changed.json, { ...created.json, ...update })
-    const stale = await ipam.as('manager', 'PATCH', path, { owner: 'x' }, etag)
+    const stale = await ipam.callAs('manager', 'PATCH', path, { owner: 'x' }, etag)
     t.equal(statusAndCode(stale), '412 revision_mismatch')
-    const core = await ipam.as('reader', 'GET', '/api/v1/networks')
+    const core = await ipam.callAs('reader', 'GET', '/api/v1/networks')
     t.match(core.json, [{ cidr: '10.1.0.0/24', tags: ['tier=1'] }])
   },
 )
@@ -92,13 +92,13 @@ t.test('a region is placed by country, CIDR or octets, but by only one of them',
   ] as const
   for (const [place, refused, ...fields] of rows) {
     const body = { ...place, region_name: 'e' }
-    const answer = await ipam.as('manager', 'POST', '/ipam/regions', body)
+    const answer = await ipam.callAs('manager', 'POST', '/ipam/regions', body)
     const row = JSON.stringify(place)
     t.equal(statusAndCode(answer), refused, row)
     t.equal(answer.json.success, false)
     for (const field of fields) t.ok(answer.json.details[field], `${row} names ${field}`)
   }
-  const again = await ipam.as('manager', 'POST', '/ipam/regions', {
+  const again = await ipam.callAs('manager', 'POST', '/ipam/regions', {
     country: 'GB',
     region_name: 'a',
   })
@@ -115,7 +115,7 @@ t.test('every invalid field is named, with a reason', async t => {
     tags: { 'no spaces': '1' },
     colour: 'red',
   }
-  const answer = await ipam.as('manager', 'POST', '/ipam/regions', body)
+  const answer = await ipam.callAs('manager', 'POST', '/ipam/regions', body)
   t.equal(statusAndCode(answer), '400 validation_error')
   t.match(answer.json.details, {
     x_octet: 'Must be between 0 and 255',
@@ -124,22 +124,25 @@ t.test('every invalid field is named, with a reason', async t => {
     tags: /^A tag's key must be/,
     colour: 'It is not known here',
   })
-  const query = await ipam.as('reader', 'GET', '/ipam/regions?page_size=101&page=0')
+  const query = await ipam.callAs('reader', 'GET', '/ipam/regions?page_size=101&page=0')
   t.strictSame(query.json.details, {
     page: 'Must be >= 1',
     page_size: 'Must be between 1 and 100',
   })
   const slash = { country: 'US', region_name: 'a', tags: { path: 'x/y' } }
-  const tagged = await ipam.as('manager', 'POST', '/ipam/regions', slash)
+  const tagged = await ipam.callAs('manager', 'POST', '/ipam/regions', slash)
   t.match(tagged.json.message, /and \. - _\.$/, 'the message ends with a single full stop')
-  const unknown = await ipam.as('reader', 'GET', '/ipam/regions?colour=red')
+  const unknown = await ipam.callAs('reader', 'GET', '/ipam/regions?colour=red')
   t.strictSame(unknown.json.details, { colour: 'It is not known here' })
   t.match(unknown.json.message, /known here: country, country_code, /)
-  const anywhere = await ipam.as('reader', 'GET', '/ipam/regions?country=&country_code=&owner=')
+  const anywhere = await ipam.callAs('reader', 'GET', '/ipam/regions?country=&country_code=&owner=')
   t.equal(anywhere.status, 200, 'an empty filter is ignored')
-  const onlyX = await ipam.as('manager', 'POST', '/ipam/regions', { x_octet: 5, region_name: 'a' })
+  const onlyX = await ipam.callAs('manager', 'POST', '/ipam/regions', {
+    x_octet: 5,
+    region_name: 'a',
+  })
   t.match(onlyX.json.message, /^Missing field y_octet: /)
-  const blank = await ipam.as('manager', 'POST', '/ipam/regions', {
+  const blank = await ipam.callAs('manager', 'POST', '/ipam/regions', {
     country: 'US',
     region_name: ' ',
   })
@@ -151,7 +154,7 @@ t.test('every invalid field is named, with a reason', async t => {
 t.test('a 401 or 403 names the missing permission as ipam:<permission>', async t => {
   const ipam = await startIpam(t)
   const body = { country: 'US', region_name: 'a' }
-  const forbidden = await ipam.as('reader', 'POST', '/ipam/regions', body)
+  const forbidden = await ipam.callAs('reader', 'POST', '/ipam/regions', body)
   t.strictSame(forbidden.json.details, { permission: 'ipam:allocate' })
   const anonymous = await ipam.office.harness.call('GET', '/ipam/regions')
   t.strictSame([anonymous.status, anonymous.json.details], [401, { permission: 'ipam:read' }])
@@ -164,9 +167,9 @@ t.test('regions are listed newest first, with paging and filters', async t => {
   await createRegion(ipam, { country: 'JP', region_name: 'Beta', owner: 'ops' })
   ipam.gateway.timeMs += 1000
   const gamma = await createRegion(ipam, { country: 'US', region_name: 'Gamma alpha' })
-  await ipam.as('manager', 'PATCH', `/ipam/regions/${gamma.region_id}`, { status: 'Reserved' })
+  await ipam.callAs('manager', 'PATCH', `/ipam/regions/${gamma.region_id}`, { status: 'Reserved' })
   const names = async (query: string) => {
-    const { json } = await ipam.as('reader', 'GET', `/ipam/regions?${query}`)
+    const { json } = await ipam.callAs('reader', 'GET', `/ipam/regions?${query}`)
     return json.results.map((region: { region_name: string }) => region.region_name)
   }
   t.strictSame(await names(''), ['Gamma alpha', 'Beta', 'Alpha'])
@@ -176,7 +179,7 @@ t.test('regions are listed newest first, with paging and filters', async t => {
   t.strictSame(await names('owner=OPS'), ['Beta', 'Alpha'])
   t.strictSame(await names('status=Reserved'), ['Gamma alpha'])
   t.strictSame(await names('region_name=ALPHA&status=Active'), ['Alpha'])
-  const { json } = await ipam.as('reader', 'GET', '/ipam/regions?page=2&page_size=1')
+  const { json } = await ipam.callAs('reader', 'GET', '/ipam/regions?page=2&page_size=1')
   t.strictSame(json.results[0].region_name, 'Beta')
   t.strictSame(json.pagination, {
     page: 2,
@@ -193,8 +196,8 @@ t.test('preview-next shows the next free region, and a full country is 409', asy
   const ipam = await startIpam(t)
   const path = '/ipam/regions/preview-next?country='
   const narrow = { x_start: 240, x_end: 240, continent: 'Sea', country: 'Nowhere' }
-  await ipam.as('admin', 'POST', '/ipam/countries', { country_code: 'XX', ...narrow })
-  const next = await ipam.as('reader', 'GET', `${path}xx`)
+  await ipam.callAs('admin', 'POST', '/ipam/countries', { country_code: 'XX', ...narrow })
+  const next = await ipam.callAs('reader', 'GET', `${path}xx`)
   t.strictSame(next.json, {
     country: 'Nowhere',
     country_code: 'XX',
@@ -202,14 +205,14 @@ t.test('preview-next shows the next free region, and a full country is 409', asy
     x_octet: 240,
     y_octet: 0,
   })
-  for (let y = 0; y < 256; y += 1) ipam.region(240, y)
-  t.equal(statusAndCode(await ipam.as('reader', 'GET', `${path}Nowhere`)), '409 conflict')
-  t.equal(statusAndCode(await ipam.as('reader', 'GET', `${path}Atlantis`)), '404 not_found')
+  for (let y = 0; y < 256; y += 1) ipam.addRegion(240, y)
+  t.equal(statusAndCode(await ipam.callAs('reader', 'GET', `${path}Nowhere`)), '409 conflict')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'GET', `${path}Atlantis`)), '404 not_found')
   t.equal(
-    statusAndCode(await ipam.as('reader', 'GET', '/ipam/regions/preview-next')),
+    statusAndCode(await ipam.callAs('reader', 'GET', '/ipam/regions/preview-next')),
     '400 validation_error',
   )
-  const country = await ipam.as('reader', 'GET', '/ipam/countries/XX')
+  const country = await ipam.callAs('reader', 'GET', '/ipam/countries/XX')
   t.match(country.json, {
     total_capacity: 256,
     allocated_regions: 256,
@@ -220,10 +223,10 @@ t.test('preview-next shows the next free region, and a full country is 409', asy
 
 t.test('retiring a region with hosts needs cascade=true and a reason', async t => {
   const ipam = await startIpam(t)
-  const network = ipam.region(5, 23)
-  ipam.hosts(network, 'a', 'b')
+  const network = ipam.addRegion(5, 23)
+  ipam.addHosts(network, 'a', 'b')
   const path = `/ipam/regions/${ipam.uuid('region', network)}`
-  const used = await ipam.as('reader', 'GET', `${path}/utilization`)
+  const used = await ipam.callAs('reader', 'GET', `${path}/utilization`)
   t.match(used.json, {
     cidr: '10.5.23.0/24',
     capacity: 254,
@@ -232,19 +235,22 @@ t.test('retiring a region with hosts needs cascade=true and a reason', async t =
     host_count: 2,
     utilization_percentage: 0.8,
   })
-  t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '400 validation_error')
-  const withoutCascade = await ipam.as('manager', 'DELETE', `${path}?reason=old`)
+  t.equal(statusAndCode(await ipam.callAs('manager', 'DELETE', path)), '400 validation_error')
+  const withoutCascade = await ipam.callAs('manager', 'DELETE', `${path}?reason=old`)
   t.equal(statusAndCode(withoutCascade), '409 conflict')
   t.strictSame(withoutCascade.json.details, { allocations: 2, reservations: 0 })
   t.match(withoutCascade.json.message, /^The region is in use .* cascade=true\.$/)
   t.equal(
-    statusAndCode(await ipam.as('manager', 'DELETE', `${path}?reason=%20`)),
+    statusAndCode(await ipam.callAs('manager', 'DELETE', `${path}?reason=%20`)),
     '400 validation_error',
   )
-  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${path}?reason=old`)), '403 forbidden')
+  t.equal(
+    statusAndCode(await ipam.callAs('reader', 'DELETE', `${path}?reason=old`)),
+    '403 forbidden',
+  )
   const key = { 'idempotency-key': 'retire-1' }
   const retirePath = `${path}?reason=old&cascade=true`
-  const retired = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
+  const retired = await ipam.callAs('manager', 'DELETE', retirePath, undefined, key)
   t.strictSame(retired.json, {
     status: 'success',
     message: 'The region was retired.',
@@ -252,9 +258,9 @@ t.test('retiring a region with hosts needs cascade=true and a reason', async t =
     cascade: true,
     hosts_retired: 2,
   })
-  const repeated = await ipam.as('manager', 'DELETE', retirePath, undefined, key)
+  const repeated = await ipam.callAs('manager', 'DELETE', retirePath, undefined, key)
   t.strictSame([repeated.status, repeated.json], [200, retired.json])
-  t.equal(statusAndCode(await ipam.as('reader', 'GET', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'GET', path)), '404 not_found')
   for (const [method, target, body] of [
     ['DELETE', retirePath],
     ['PATCH', path, { owner: 'x' }],
@@ -266,7 +272,7 @@ t.test('retiring a region with hosts needs cascade=true and a reason', async t =
       { resource_type: 'region', resource_id: ipam.uuid('region', network) },
     ],
   ] as const) {
-    const afterRetirement = await ipam.as('manager', method, target, body)
+    const afterRetirement = await ipam.callAs('manager', method, target, body)
     t.equal(statusAndCode(afterRetirement), '404 not_found', target)
     t.equal(
       afterRetirement.json.message,
@@ -278,7 +284,7 @@ t.test('retiring a region with hosts needs cascade=true and a reason', async t =
 
 t.test('the id of anything but a region is a 404', async t => {
   const ipam = await startIpam(t)
-  const network = ipam.region(5, 23)
+  const network = ipam.addRegion(5, 23)
   ipam.gateway.apply({
     type: 'network.create',
     vrf: 'default',
@@ -302,7 +308,7 @@ t.test('the id of anything but a region is a 404', async t => {
       ['PATCH', '', { owner: 'x' }],
       ['DELETE', '?reason=x'],
     ] as const) {
-      const answer = await ipam.as('manager', method, `/ipam/regions/${id}${path}`, body)
+      const answer = await ipam.callAs('manager', method, `/ipam/regions/${id}${path}`, body)
       t.equal(statusAndCode(answer), '404 not_found', `${method} ${id}${path}`)
       t.match(answer.json.message, /^Region not found: /)
     }
@@ -311,8 +317,8 @@ t.test('the id of anything but a region is a 404', async t => {
 
 t.test('a region has comments', async t => {
   const ipam = await startIpam(t)
-  const path = `/ipam/regions/${ipam.uuid('region', ipam.region(5, 23))}/comments`
-  const first = await ipam.as('manager', 'POST', path, { text: 'First\nlines' })
+  const path = `/ipam/regions/${ipam.uuid('region', ipam.addRegion(5, 23))}/comments`
+  const first = await ipam.callAs('manager', 'POST', path, { text: 'First\nlines' })
   t.equal(first.status, 201)
   t.match(first.json, {
     text: 'First\nlines',
@@ -320,19 +326,22 @@ t.test('a region has comments', async t => {
     user_id: `user_${ipam.office.user('manager').id}`,
     created_at: NOW,
   })
-  const second = await ipam.as('admin', 'POST', path, { text: 'Second' })
-  const { json } = await ipam.as('reader', 'GET', path)
+  const second = await ipam.callAs('admin', 'POST', path, { text: 'Second' })
+  const { json } = await ipam.callAs('reader', 'GET', path)
   t.strictSame(json.results, [second.json, first.json])
   t.equal(json.pagination.total_count, 2)
-  t.equal(statusAndCode(await ipam.as('reader', 'POST', path, { text: 'x' })), '403 forbidden')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'POST', path, { text: 'x' })), '403 forbidden')
   for (const text of ['', '\u0000', 'x'.repeat(2001)])
-    t.equal(statusAndCode(await ipam.as('manager', 'POST', path, { text })), '400 validation_error')
+    t.equal(
+      statusAndCode(await ipam.callAs('manager', 'POST', path, { text })),
+      '400 validation_error',
+    )
 })
 
 t.test('any reader can list countries, look one up and see its utilization', async t => {
   const ipam = await startIpam(t)
-  ipam.region(5, 23)
-  const { json } = await ipam.as('reader', 'GET', '/ipam/countries')
+  ipam.addRegion(5, 23)
+  const { json } = await ipam.callAs('reader', 'GET', '/ipam/countries')
   t.equal(json.length, 15)
   const us = {
     resource_id: 'US',
@@ -350,15 +359,15 @@ t.test('any reader can list countries, look one up and see its utilization', asy
   }
   t.strictSame(json[0], us)
   for (const name of ['US', 'us', 'United States', 'united%20states']) {
-    const read = await ipam.as('reader', 'GET', `/ipam/countries/${name}`)
+    const read = await ipam.callAs('reader', 'GET', `/ipam/countries/${name}`)
     t.strictSame(read.json, us, name)
   }
-  const asia = await ipam.as('reader', 'GET', '/ipam/countries?continent=asia')
+  const asia = await ipam.callAs('reader', 'GET', '/ipam/countries?continent=asia')
   t.strictSame(
     asia.json.map((country: { country_code: string }) => country.country_code),
     ['IN', 'SG', 'JP', 'KR'],
   )
-  const used = await ipam.as('reader', 'GET', '/ipam/countries/US/utilization')
+  const used = await ipam.callAs('reader', 'GET', '/ipam/countries/US/utilization')
   t.match(used.json, { total_capacity: 7936, allocated: 1, available: 7935 })
   t.equal(used.json.breakdown.length, 31)
   t.strictSame(used.json.breakdown[4], { x_octet: 5, allocated: 1, capacity: 256 })
@@ -374,8 +383,8 @@ t.test('an admin can add, update and delete a country', async t => {
     x_end: 231,
   }
   const path = '/ipam/countries'
-  t.equal(statusAndCode(await ipam.as('manager', 'POST', path, body)), '403 forbidden')
-  const made = await ipam.as('admin', 'POST', path, body)
+  t.equal(statusAndCode(await ipam.callAs('manager', 'POST', path, body)), '403 forbidden')
+  const made = await ipam.callAs('admin', 'POST', path, body)
   t.equal(made.headers.get('location'), `${path}/NZ`)
   t.match(made.json, { ...body, country_code: 'NZ', total_capacity: 512 })
   const etag = { 'if-match': String(made.headers.get('etag')) }
@@ -396,26 +405,26 @@ t.test('an admin can add, update and delete a country', async t => {
     ],
   ] as const
   for (const [wrong, refused, field] of rows) {
-    const answer = await ipam.as('admin', 'POST', path, wrong)
+    const answer = await ipam.callAs('admin', 'POST', path, wrong)
     t.equal(statusAndCode(answer), refused, JSON.stringify(wrong))
     if (field !== undefined) t.match(answer.json.details[field], /^Must (be|not)/, field)
     t.notMatch(answer.text, '[A-Za-z]', 'the error does not quote a regular expression')
   }
-  const changed = await ipam.as('admin', 'PATCH', `${path}/new%20zealand`, { x_end: 235 }, etag)
+  const changed = await ipam.callAs('admin', 'PATCH', `${path}/new%20zealand`, { x_end: 235 }, etag)
   t.match(changed.json, { country_code: 'NZ', x_start: 230, x_end: 235 })
   t.equal(
-    statusAndCode(await ipam.as('admin', 'DELETE', `${path}/NZ`, undefined, etag)),
+    statusAndCode(await ipam.callAs('admin', 'DELETE', `${path}/NZ`, undefined, etag)),
     '412 revision_mismatch',
   )
-  t.equal((await ipam.as('admin', 'DELETE', `${path}/NZ`)).status, 204)
-  t.equal(statusAndCode(await ipam.as('admin', 'GET', `${path}/NZ`)), '404 not_found')
-  t.equal(statusAndCode(await ipam.as('admin', 'DELETE', `${path}/NZ`)), '404 not_found')
+  t.equal((await ipam.callAs('admin', 'DELETE', `${path}/NZ`)).status, 204)
+  t.equal(statusAndCode(await ipam.callAs('admin', 'GET', `${path}/NZ`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.callAs('admin', 'DELETE', `${path}/NZ`)), '404 not_found')
 })
 
 t.test('a region whose X belongs to no country has null country fields', async t => {
   const ipam = await startIpam(t)
-  const path = `/ipam/regions/${ipam.uuid('region', ipam.region(0, 7))}`
-  t.match((await ipam.as('reader', 'GET', path)).json, {
+  const path = `/ipam/regions/${ipam.uuid('region', ipam.addRegion(0, 7))}`
+  t.match((await ipam.callAs('reader', 'GET', path)).json, {
     country: null,
     country_code: null,
     continent: null,

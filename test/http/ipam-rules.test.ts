@@ -1,19 +1,22 @@
 // Notification rules (utilization thresholds for regions or countries): creation, validation, updates and deletion.
 import t, { type Test } from 'tap'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/notifications/rules'
 
 async function startWithRegions(t: Test) {
   const ipam = await startIpam(t)
-  const regions = [ipam.uuid('region', ipam.region(5, 1)), ipam.uuid('region', ipam.region(5, 2))]
+  const regions = [
+    ipam.uuid('region', ipam.addRegion(5, 1)),
+    ipam.uuid('region', ipam.addRegion(5, 2)),
+  ]
   return { ipam, regions }
 }
 
-const createRule = (ipam: Ipam, conditions: object, more = {}) =>
-  ipam.as('reader', 'POST', PATH, { rule_name: 'High utilization', conditions, ...more })
-const listRules = async (ipam: Ipam, name = 'reader') =>
-  (await ipam.as(name, 'GET', PATH)).json.rules
+const createRule = (ipam: IpamHarness, conditions: object, more = {}) =>
+  ipam.callAs('reader', 'POST', PATH, { rule_name: 'High utilization', conditions, ...more })
+const listRules = async (ipam: IpamHarness, name = 'reader') =>
+  (await ipam.callAs(name, 'GET', PATH)).json.rules
 
 t.test('a rule has a threshold, the resources it watches, and a severity', async t => {
   const { ipam, regions } = await startWithRegions(t)
@@ -52,7 +55,7 @@ t.test('a rule has a threshold, the resources it watches, and a severity', async
 t.test('details name each invalid field once, including nested fields', async t => {
   const { ipam } = await startWithRegions(t)
   const detailsOf = async (body: object) =>
-    (await ipam.as('reader', 'POST', PATH, body)).json.details
+    (await ipam.callAs('reader', 'POST', PATH, body)).json.details
   t.strictSame(await detailsOf({ rule_name: 'Full', conditions: {} }), {
     'conditions.utilization_threshold': 'It is missing',
   })
@@ -121,7 +124,7 @@ t.test('an update keeps the fields it does not mention', async t => {
     resource_ids: [one],
   })
   const path = `${PATH}/${made.json.rule_id}`
-  const change = (body: object, name = 'reader') => ipam.as(name, 'PATCH', path, body)
+  const change = (body: object, name = 'reader') => ipam.callAs(name, 'PATCH', path, body)
   ipam.gateway.timeMs += 60_000
   const changed = await change({ is_active: false, conditions: { utilization_threshold: 90 } })
   t.strictSame(changed.json, { success: true, updated_at: '2025-11-12T10:01:00Z' })
@@ -159,10 +162,10 @@ t.test('a rule is deleted by whoever made it, or an admin', async t => {
   const conditions = { utilization_threshold: 80 }
   for (const name of ['reader', 'admin']) {
     const path = `${PATH}/${(await createRule(ipam, conditions)).json.rule_id}`
-    t.equal(statusAndCode(await ipam.as('other', 'DELETE', path)), '404 not_found')
-    t.equal((await ipam.as(name, 'DELETE', path)).status, 204, name)
-    t.equal(statusAndCode(await ipam.as(name, 'DELETE', path)), '404 not_found')
+    t.equal(statusAndCode(await ipam.callAs('other', 'DELETE', path)), '404 not_found')
+    t.equal((await ipam.callAs(name, 'DELETE', path)).status, 204, name)
+    t.equal(statusAndCode(await ipam.callAs(name, 'DELETE', path)), '404 not_found')
   }
-  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'DELETE', `${PATH}/none`)), '404 not_found')
   t.strictSame(await listRules(ipam), [])
 })

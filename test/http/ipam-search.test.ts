@@ -2,11 +2,11 @@
 // together.
 import t, { type Test } from 'tap'
 import { FinderBusyError } from '../../src/store/index.js'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000
 
-type World = { readonly ipam: Ipam; readonly regions: readonly number[] }
+type World = { readonly ipam: IpamHarness; readonly regions: readonly number[] }
 
 /**
  * Creates two regions in the US (10.5.23.0/24, 10.5.24.0/24) and one in GB (10.72.0.0/24), with hosts in each. The host
@@ -17,15 +17,15 @@ async function startWithRegions(t: Test): Promise<World> {
   const { gateway } = ipam
   gateway.timeMs -= DAY_MS
   const regions = [
-    ipam.region(5, 23, 'Production Network', ['environment=production']),
-    ipam.region(5, 24, 'Lab', ['environment=staging', 'wan']),
-    ipam.region(72, 0, 'Pre-Production', ['environment=test']),
+    ipam.addRegion(5, 23, 'Production Network', ['environment=production']),
+    ipam.addRegion(5, 24, 'Lab', ['environment=staging', 'wan']),
+    ipam.addRegion(72, 0, 'Pre-Production', ['environment=test']),
   ]
   const [production = 0, lab = 0, preProduction = 0] = regions
-  ipam.hosts(production, 'web', 'web-1', 'db-web')
+  ipam.addHosts(production, 'web', 'web-1', 'db-web')
   gateway.timeMs += DAY_MS
-  ipam.hosts(lab, 'web-2')
-  ipam.hosts(preProduction, 'db')
+  ipam.addHosts(lab, 'web-2')
+  ipam.addHosts(preProduction, 'db')
   gateway.apply({
     type: 'allocation.create',
     networkId: preProduction,
@@ -54,12 +54,12 @@ type Hit = {
 }
 const nameOf = ({ type, region_name, hostname }: Hit) => (type === 'host' ? hostname : region_name)
 
-const search = (ipam: Ipam, parameters: Record<string, string | number>) => {
+const search = (ipam: IpamHarness, parameters: Record<string, string | number>) => {
   const query = new URLSearchParams()
   for (const [name, value] of Object.entries(parameters)) query.set(name, String(value))
-  return ipam.as('reader', 'GET', `/ipam/search?${query}`)
+  return ipam.callAs('reader', 'GET', `/ipam/search?${query}`)
 }
-const foundNames = async (ipam: Ipam, parameters: Record<string, string | number>) => {
+const foundNames = async (ipam: IpamHarness, parameters: Record<string, string | number>) => {
   const { status, json, text } = await search(ipam, parameters)
   if (status !== 200) throw new Error(text)
   return json.results.map(nameOf)
@@ -353,7 +353,7 @@ t.test('pages of any size add up to the full list, in every sort order', async t
 t.test('a cached search is invalidated by a write', async t => {
   const { ipam, regions } = await startWithRegions(t)
   t.same(await foundNames(ipam, { hostname: 'fresh' }), [])
-  ipam.hosts(regions[0] ?? 0, 'fresh')
+  ipam.addHosts(regions[0] ?? 0, 'fresh')
   t.same(await foundNames(ipam, { hostname: 'fresh' }), ['fresh'])
   ipam.gateway.apply({
     type: 'region.retire',

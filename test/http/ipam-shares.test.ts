@@ -1,25 +1,26 @@
 // Shares (public links to a country, region or host): who creates them, what they show, and how views are counted.
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000
 
 async function begin(t: Test) {
   const ipam = await startIpam(t)
   // The region 10.5.23.0/24.
-  const regionId = ipam.region(5, 23, 'Production Network', ['environment=production', 'wan'])
-  const [hostId = 0] = ipam.hosts(regionId, 'db-1', 'db-2')
+  const regionId = ipam.addRegion(5, 23, 'Production Network', ['environment=production', 'wan'])
+  const [hostId = 0] = ipam.addHosts(regionId, 'db-1', 'db-2')
   const region = ipam.uuid('region', regionId)
   const host = ipam.uuid('host', hostId)
   return { ipam, region, host, regionId, hostId }
 }
 
 /** Creates a share as that user. */
-const share = (ipam: Ipam, body: object, username = 'reader', headers = {}) =>
-  ipam.as(username, 'POST', '/ipam/shares', body, headers)
+const share = (ipam: IpamHarness, body: object, username = 'reader', headers = {}) =>
+  ipam.callAs(username, 'POST', '/ipam/shares', body, headers)
 /** Follows a share's link without signing in. */
-const open = (ipam: Ipam, token: string) => ipam.office.harness.call('GET', `/ipam/shares/${token}`)
+const open = (ipam: IpamHarness, token: string) =>
+  ipam.office.harness.call('GET', `/ipam/shares/${token}`)
 
 t.test('any reader can create a share, valid for seven days by default', async t => {
   const { ipam, region } = await begin(t)
@@ -118,12 +119,12 @@ t.test('a link works until it expires, is revoked, or its resource or user is go
 
   const path = `/ipam/shares/${revoked.share_id}`
   t.equal(
-    statusAndCode(await ipam.as('other', 'DELETE', path)),
+    statusAndCode(await ipam.callAs('other', 'DELETE', path)),
     '404 not_found',
     "another user's share",
   )
-  t.equal((await ipam.as('reader', 'DELETE', path)).status, 204)
-  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', path)), '404 not_found', 'twice')
+  t.equal((await ipam.callAs('reader', 'DELETE', path)).status, 204)
+  t.equal(statusAndCode(await ipam.callAs('reader', 'DELETE', path)), '404 not_found', 'twice')
   t.equal(statusAndCode(await open(ipam, revoked.share_token)), '404 not_found', 'revoked')
 
   ipam.gateway.apply({ type: 'allocation.release', id: hostId, ifRevision: null })
@@ -152,7 +153,7 @@ t.test('a link works until it expires, is revoked, or its resource or user is go
 t.test('an admin may revoke what somebody else shares', async t => {
   const { ipam, region } = await begin(t)
   const { json } = await share(ipam, { resource_type: 'region', resource_id: region })
-  t.equal((await ipam.as('admin', 'DELETE', `/ipam/shares/${json.share_id}`)).status, 204)
+  t.equal((await ipam.callAs('admin', 'DELETE', `/ipam/shares/${json.share_id}`)).status, 204)
   t.equal(statusAndCode(await open(ipam, json.share_token)), '404 not_found')
 })
 
@@ -167,7 +168,7 @@ t.test('users list their own shares, newest first, with view counts', async t =>
   ipam.gateway.timeMs += 1000
   await open(ipam, first.share_token)
   await ipam.office.harness.call('HEAD', `/ipam/shares/${first.share_token}`)
-  const { json, headers } = await ipam.as('reader', 'GET', '/ipam/shares')
+  const { json, headers } = await ipam.callAs('reader', 'GET', '/ipam/shares')
   t.match(json.shares, [
     { share_id: second.share_id, view_count: 0, last_accessed: null, is_active: true },
     { share_id: first.share_id, view_count: 2, last_accessed: '2025-11-12T10:00:02Z' },
@@ -208,7 +209,7 @@ t.test(
       command.type === 'shares.viewed' ? command.views.map(({ count }) => count) : command.type,
     )
     t.strictSame(counts, [[1], [5]])
-    const { shares } = (await ipam.as('reader', 'GET', '/ipam/shares')).json
+    const { shares } = (await ipam.callAs('reader', 'GET', '/ipam/shares')).json
     t.equal(shares[0].view_count, 6)
   },
 )
@@ -243,7 +244,7 @@ t.test('a retry with the same Idempotency-Key returns the same link', async t =>
   t.equal(again.status, 201)
   t.equal(again.json.share_token, first.json.share_token)
   t.ok(again.headers.get('ipam-original-revision'))
-  await ipam.as('reader', 'DELETE', `/ipam/shares/${first.json.share_id}`)
+  await ipam.callAs('reader', 'DELETE', `/ipam/shares/${first.json.share_id}`)
   t.equal(
     statusAndCode(await share(ipam, body, 'reader', key)),
     '404 not_found',
@@ -290,19 +291,19 @@ t.test('an admin can list all users’ shares, a page at a time', async t => {
     shareIds.unshift((await share(ipam, body, name)).json.share_id)
   }
   const path = '/ipam/shares?all=true'
-  const { json } = await ipam.as('admin', 'GET', `${path}&page_size=2`)
+  const { json } = await ipam.callAs('admin', 'GET', `${path}&page_size=2`)
   t.match(json.shares, [
     { share_id: shareIds[0], created_by: 'manager' },
     { share_id: shareIds[1], created_by: 'other' },
   ])
   t.equal(json.shares.length, 2)
   t.match(json.pagination, { page: 1, total_count: 3, total_pages: 2, has_next: true })
-  const second = (await ipam.as('admin', 'GET', `${path}&page_size=2&page=2`)).json
+  const second = (await ipam.callAs('admin', 'GET', `${path}&page_size=2&page=2`)).json
   t.match(second.shares, [{ share_id: shareIds[2], created_by: 'reader' }])
   t.equal(second.shares.length, 1)
-  t.equal(statusAndCode(await ipam.as('manager', 'GET', path)), '403 forbidden')
-  const own = (await ipam.as('admin', 'GET', '/ipam/shares?all=false')).json
+  t.equal(statusAndCode(await ipam.callAs('manager', 'GET', path)), '403 forbidden')
+  const own = (await ipam.callAs('admin', 'GET', '/ipam/shares?all=false')).json
   t.strictSame(own, { shares: [] }, 'one’s own list is not paged')
-  const paged = await ipam.as('reader', 'GET', '/ipam/shares?page=1')
+  const paged = await ipam.callAs('reader', 'GET', '/ipam/shares?page=1')
   t.strictSame(paged.json.details, { page: 'It can only be used with all=true' })
 })

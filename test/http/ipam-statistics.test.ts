@@ -1,6 +1,6 @@
 // `/ipam/statistics`: the dashboard, forecasts and trends, over regions and hosts created on known days.
 import t, { type Test } from 'tap'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000
 /** A Thursday. */
@@ -18,24 +18,24 @@ async function begin(t: Test) {
   const ipam = await startIpam(t)
   const { gateway } = ipam
   gateway.timeMs = FIRST_DAY_MS
-  const [busy, quiet] = [ipam.region(5, 23), ipam.region(72, 0)]
+  const [busy, quiet] = [ipam.addRegion(5, 23), ipam.addRegion(72, 0)]
   const hosts: number[] = []
   for (let day = 0; day < 10; day++) {
     gateway.timeMs = FIRST_DAY_MS + day * DAY_MS
-    hosts.push(...ipam.hosts(busy, `a-${day}`, `b-${day}`))
+    hosts.push(...ipam.addHosts(busy, `a-${day}`, `b-${day}`))
   }
   gateway.timeMs = NOW_MS
   return { ipam, busy, quiet, hosts }
 }
 
-const read = (ipam: Ipam, path: string, username = 'reader') =>
-  ipam.as(username, 'GET', `/ipam/statistics/${path}`)
+const read = (ipam: IpamHarness, path: string, username = 'reader') =>
+  ipam.callAs(username, 'GET', `/ipam/statistics/${path}`)
 
 /** Moves the clock to `timeMs` and signs in again before reading, since a token issued in the future is refused. */
-async function readOn(ipam: Ipam, timeMs: number, path: string) {
+async function readOn(ipam: IpamHarness, timeMs: number, path: string) {
   ipam.gateway.timeMs = timeMs
   const token = await ipam.office.token('reader')
-  return ipam.office.as(token, 'GET', `/ipam/statistics/${path}`)
+  return ipam.office.callWithToken(token, 'GET', `/ipam/statistics/${path}`)
 }
 
 t.test('the dashboard sums up all data', async t => {
@@ -74,10 +74,10 @@ t.test('a region that is 80 % full counts as a warning', async t => {
   const { ipam, quiet } = await begin(t)
   for (let batch = 0; batch < 4; batch++) {
     const names = Array.from({ length: 50 }, (_, at) => `h-${batch}-${at}`)
-    ipam.hosts(quiet, ...names)
+    ipam.addHosts(quiet, ...names)
   }
   t.equal((await read(ipam, 'dashboard')).json.capacity_warnings, 0, '200 of 254')
-  ipam.hosts(quiet, 'x-1', 'x-2', 'x-3', 'x-4')
+  ipam.addHosts(quiet, 'x-1', 'x-2', 'x-3', 'x-4')
   const { json } = await read(ipam, 'dashboard')
   t.equal(json.capacity_warnings, 1, '204 of 254')
   t.equal(json.top_countries[0].country_code, 'GB', 'the fullest first')
@@ -98,7 +98,7 @@ t.test('the dashboard is cached per user until the next write', async t => {
     '2025-11-12T10:01:00Z',
     'another user has a separate cache entry',
   )
-  ipam.hosts(quiet, 'new')
+  ipam.addHosts(quiet, 'new')
   const { json: second } = await read(ipam, 'dashboard')
   t.match(second, { total_hosts: 21, generated_at: '2025-11-12T10:01:00Z' }, 'a write is seen')
 })
@@ -144,7 +144,7 @@ t.test('a host, or a resource with too little history, gets no forecast', async 
     current_data_points,
     required_data_points: 10,
   })
-  ipam.hosts(quiet, 'one', 'two')
+  ipam.addHosts(quiet, 'one', 'two')
   const region = await read(ipam, `forecast/region/${ipam.uuid('region', quiet)}`)
   t.match(region, { status: 200, json: insufficient(2) })
   const host = await read(ipam, `forecast/host/${ipam.uuid('host', hosts[0] ?? 0)}`)
@@ -218,7 +218,7 @@ t.test('weekly and monthly buckets are dated by the first day of the week or mon
 
 t.test('trends can be filtered by resource type and country', async t => {
   const { ipam } = await begin(t)
-  ipam.region(240, 1, 'of no country')
+  ipam.addRegion(240, 1, 'of no country')
   const total = async (query: string) =>
     (await read(ipam, `trends?${query}`)).json.summary.total_allocations
   t.equal(await total(''), 23)
@@ -254,5 +254,5 @@ t.test('statistics need a sign-in, and are also served under /api/v1/ipam', asyn
   const { ipam } = await begin(t)
   const { harness } = ipam.office
   t.equal((await harness.call('GET', '/ipam/statistics/dashboard')).status, 401)
-  t.equal((await ipam.as('reader', 'GET', '/api/v1/ipam/statistics/dashboard')).status, 200)
+  t.equal((await ipam.callAs('reader', 'GET', '/api/v1/ipam/statistics/dashboard')).status, 200)
 })

@@ -1,7 +1,7 @@
 // `/ipam/webhooks`: creation (the secret is shown only once), updates, deletion, and the list of deliveries.
 import t from 'tap'
-import { WEBHOOK_SECRET } from '../../src/auth/index.js'
-import { type Ipam, startIpam, statusAndCode } from './ipam.js'
+import { WEBHOOK_SECRET_PURPOSE } from '../../src/auth/index.js'
+import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/webhooks'
 const request = {
@@ -10,10 +10,10 @@ const request = {
   description: 'Production monitoring',
 }
 
-const createWebhook = (ipam: Ipam, more = {}, headers = {}) =>
-  ipam.as('manager', 'POST', PATH, { ...request, ...more }, headers)
-const listWebhooks = async (ipam: Ipam, name = 'manager') =>
-  (await ipam.as(name, 'GET', PATH)).json.webhooks
+const createWebhook = (ipam: IpamHarness, more = {}, headers = {}) =>
+  ipam.callAs('manager', 'POST', PATH, { ...request, ...more }, headers)
+const listWebhooks = async (ipam: IpamHarness, name = 'manager') =>
+  (await ipam.callAs(name, 'GET', PATH)).json.webhooks
 
 t.test('the secret is returned only on creation, and stored encrypted', async t => {
   const ipam = await startIpam(t)
@@ -33,7 +33,7 @@ t.test('the secret is returned only on creation, and stored encrypted', async t 
   const { command } = ipam.gateway.submitsAsked.at(-1) ?? {}
   if (command?.type !== 'webhook.create') throw new Error('no webhook was submitted')
   t.notMatch(command.secret, created.json.secret_key)
-  t.equal(sealer.open(command.secret, WEBHOOK_SECRET), created.json.secret_key)
+  t.equal(sealer.open(command.secret, WEBHOOK_SECRET_PURPOSE), created.json.secret_key)
   const { secret_key: _, ...withoutSecret } = created.json
   t.strictSame(await listWebhooks(ipam), [withoutSecret])
   t.strictSame(await listWebhooks(ipam, 'reader'), [])
@@ -48,7 +48,7 @@ t.test('a retry with the same Idempotency-Key returns the same webhook and secre
   t.equal(again.status, 201)
   t.strictSame(again.json, first.json)
   t.equal((await listWebhooks(ipam)).length, 1)
-  await ipam.as('manager', 'DELETE', `${PATH}/${first.json.webhook_id}`)
+  await ipam.callAs('manager', 'DELETE', `${PATH}/${first.json.webhook_id}`)
   t.equal(
     statusAndCode(await createWebhook(ipam, {}, key)),
     '409 conflict',
@@ -77,7 +77,7 @@ t.test('an invalid URL or event list is refused', async t => {
       '400 validation_error',
       JSON.stringify(more),
     )
-  t.equal(statusAndCode(await ipam.as('reader', 'POST', PATH, request)), '403 forbidden')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'POST', PATH, request)), '403 forbidden')
   t.equal(statusAndCode(await ipam.office.harness.call('POST', PATH, request)), '401 unauthorized')
 })
 
@@ -85,7 +85,7 @@ t.test('a webhook can be partly updated, and switched off and on', async t => {
   const ipam = await startIpam(t)
   const { json } = await createWebhook(ipam)
   const path = `${PATH}/${json.webhook_id}`
-  const change = (body: object, name = 'manager') => ipam.as(name, 'PATCH', path, body)
+  const change = (body: object, name = 'manager') => ipam.callAs(name, 'PATCH', path, body)
   const off = await change({ is_active: false })
   t.match(off.json, { webhook_id: json.webhook_id, is_active: false, events: request.events })
   t.notOk('secret_key' in off.json)
@@ -101,7 +101,7 @@ t.test('a webhook can be partly updated, and switched off and on', async t => {
   t.equal((await change({ is_active: false }, 'admin')).status, 200)
   const unknownPath = `${PATH}/${ipam.uuid('webhook', 99)}`
   t.equal(
-    statusAndCode(await ipam.as('manager', 'PATCH', unknownPath, { is_active: true })),
+    statusAndCode(await ipam.callAs('manager', 'PATCH', unknownPath, { is_active: true })),
     '404 not_found',
   )
 })
@@ -110,7 +110,7 @@ t.test('delivery attempts are listed newest first, for the owner and admins', as
   const ipam = await startIpam(t)
   const { json } = await createWebhook(ipam)
   // Creating a region raises the event. Its position in history is the log index and the change's number `n` in it.
-  ipam.region(5, 1)
+  ipam.addRegion(5, 1)
   const position = { revision: ipam.gateway.store.appliedIndex(), n: 0 }
   const attempt = { position, event: 'region.created', responseMs: 145, retryMs: 2000 } as const
   const failed = { ...attempt, attempt: 1, statusCode: 500, error: 'HTTP 500' }
@@ -124,7 +124,7 @@ t.test('delivery attempts are listed newest first, for the owner and admins', as
     })
   }
   const path = `${PATH}/${json.webhook_id}/deliveries`
-  const page = (await ipam.as('manager', 'GET', path)).json
+  const page = (await ipam.callAs('manager', 'GET', path)).json
   t.match(page.deliveries, [
     {
       event_type: 'region.created',
@@ -140,26 +140,29 @@ t.test('delivery attempts are listed newest first, for the owner and admins', as
   t.match(id, /^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/)
   t.equal(id, otherId, 'attempts of one event share an id')
   t.match(page.pagination, { total_count: 2, total_pages: 1 })
-  t.match((await ipam.as('admin', 'GET', `${path}?page=2&page_size=1`)).json, {
+  t.match((await ipam.callAs('admin', 'GET', `${path}?page=2&page_size=1`)).json, {
     deliveries: [{ attempt_number: 1 }],
     pagination: { page: 2, has_prev: true },
   })
   t.match(await listWebhooks(ipam), [{ last_delivery: '2025-11-12T10:00:02Z', failure_count: 0 }])
   t.equal(
-    statusAndCode(await ipam.as('reader', 'GET', path)),
+    statusAndCode(await ipam.callAs('reader', 'GET', path)),
     '404 not_found',
     "another user's webhook",
   )
-  t.equal(statusAndCode(await ipam.as('manager', 'GET', `${PATH}/x/deliveries`)), '404 not_found')
+  t.equal(
+    statusAndCode(await ipam.callAs('manager', 'GET', `${PATH}/x/deliveries`)),
+    '404 not_found',
+  )
 })
 
 t.test('a deleted webhook is gone', async t => {
   const ipam = await startIpam(t)
   const path = `${PATH}/${(await createWebhook(ipam)).json.webhook_id}`
-  t.equal(statusAndCode(await ipam.as('reader', 'DELETE', path)), '403 forbidden')
-  t.equal((await ipam.as('manager', 'DELETE', path)).status, 204)
-  t.equal(statusAndCode(await ipam.as('manager', 'DELETE', path)), '404 not_found')
-  t.equal(statusAndCode(await ipam.as('manager', 'GET', `${path}/deliveries`)), '404 not_found')
+  t.equal(statusAndCode(await ipam.callAs('reader', 'DELETE', path)), '403 forbidden')
+  t.equal((await ipam.callAs('manager', 'DELETE', path)).status, 204)
+  t.equal(statusAndCode(await ipam.callAs('manager', 'DELETE', path)), '404 not_found')
+  t.equal(statusAndCode(await ipam.callAs('manager', 'GET', `${path}/deliveries`)), '404 not_found')
   t.strictSame(await listWebhooks(ipam), [])
 })
 
@@ -167,9 +170,9 @@ t.test('an admin can page through all webhooks, without their secrets', async t 
   const ipam = await startIpam(t)
   const { secret_key: _, ...first } = (await createWebhook(ipam)).json
   ipam.gateway.timeMs += 1000
-  const own = await ipam.as('admin', 'POST', PATH, request)
+  const own = await ipam.callAs('admin', 'POST', PATH, request)
   const path = `${PATH}?all=true`
-  const { json } = await ipam.as('admin', 'GET', `${path}&page=2&page_size=1`)
+  const { json } = await ipam.callAs('admin', 'GET', `${path}&page=2&page_size=1`)
   t.strictSame(json.webhooks, [first])
   t.equal(first.created_by, 'manager')
   t.match(json.pagination, { page: 2, page_size: 1, total_count: 2, has_next: false })
@@ -177,23 +180,23 @@ t.test('an admin can page through all webhooks, without their secrets', async t 
     (await listWebhooks(ipam, 'admin')).map(({ webhook_id }: { webhook_id: string }) => webhook_id),
     [own.json.webhook_id],
   )
-  t.equal(statusAndCode(await ipam.as('manager', 'GET', path)), '403 forbidden')
-  const paged = await ipam.as('manager', 'GET', `${PATH}?page_size=10`)
+  t.equal(statusAndCode(await ipam.callAs('manager', 'GET', path)), '403 forbidden')
+  const paged = await ipam.callAs('manager', 'GET', `${PATH}?page_size=10`)
   t.strictSame(paged.json.details, { page_size: 'It can only be used with all=true' })
 })
 
 t.test('whoever may change a webhook can send it a test, even while it is off', async t => {
   const ipam = await startIpam(t)
   const { webhook_id: id } = (await createWebhook(ipam)).json
-  await ipam.as('manager', 'PATCH', `${PATH}/${id}`, { is_active: false })
-  const delivered = await ipam.as('manager', 'POST', `${PATH}/${id}/test`)
+  await ipam.callAs('manager', 'PATCH', `${PATH}/${id}`, { is_active: false })
+  const delivered = await ipam.callAs('manager', 'POST', `${PATH}/${id}/test`)
   t.strictSame(delivered.json, { status_code: 204, response_time_ms: 12, error_message: null })
   ipam.office.harness.testDeliveryError = 'the connection was refused'
-  t.strictSame((await ipam.as('admin', 'POST', `${PATH}/${id}/test`)).json, {
+  t.strictSame((await ipam.callAs('admin', 'POST', `${PATH}/${id}/test`)).json, {
     ...{ status_code: null, response_time_ms: null },
     error_message: 'the connection was refused',
   })
   t.strictSame(ipam.office.harness.testDeliveries, [request.webhook_url, request.webhook_url])
-  t.equal((await ipam.as('reader', 'POST', `${PATH}/${id}/test`)).status, 403)
-  t.equal((await ipam.as('manager', 'POST', `${PATH}/none/test`)).status, 404)
+  t.equal((await ipam.callAs('reader', 'POST', `${PATH}/${id}/test`)).status, 403)
+  t.equal((await ipam.callAs('manager', 'POST', `${PATH}/none/test`)).status, 404)
 })

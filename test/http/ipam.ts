@@ -6,14 +6,14 @@ import type { HttpOptions } from '../../src/http/index.js'
 import { uuidFromId } from '../../src/lib/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { Harness, type Reply } from './harness.js'
-import { type Office, startOffice } from './office.js'
+import { type OfficeHarness, startOffice } from './office.js'
 
-export class Ipam {
+export class IpamHarness {
   readonly tokens: { readonly [name: string]: string }
 
   constructor(
     /** The underlying harness for the `/api` endpoints, which holds the server and its users. */
-    readonly office: Office<StoreGateway>,
+    readonly office: OfficeHarness<StoreGateway>,
     tokens: { readonly [name: string]: string },
   ) {
     this.tokens = tokens
@@ -27,7 +27,7 @@ export class Ipam {
    * Creates the region 10.X.Y.0/24.
    * @returns the id of its network
    */
-  region(x: number, y: number, name = `Region ${x}.${y}`, tags: readonly string[] = []): number {
+  addRegion(x: number, y: number, name = `Region ${x}.${y}`, tags: readonly string[] = []): number {
     const outcome = this.gateway.apply({
       type: 'region.create',
       place: { cidr: `10.${x}.${y}.0/24` },
@@ -41,7 +41,7 @@ export class Ipam {
    * Creates hosts at the lowest free addresses of a region.
    * @returns the ids of their allocations
    */
-  hosts(regionId: number, ...hostnames: string[]): number[] {
+  addHosts(regionId: number, ...hostnames: string[]): number[] {
     const outcome = this.gateway.apply({
       type: 'hosts.create',
       regionId,
@@ -61,23 +61,23 @@ export class Ipam {
   }
 
   /** Sends a request as the named user. */
-  as(name: string, method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
-    return this.office.as(this.tokens[name] ?? '', method, path, body, headers)
+  callAs(name: string, method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
+    return this.office.callWithToken(this.tokens[name] ?? '', method, path, body, headers)
   }
 }
 
 /** Starts a server with four signed-in users: admin, manager, and reader and other (both with the role "user"). */
-export async function startIpam(t: Test, options: Partial<HttpOptions> = {}): Promise<Ipam> {
+export async function startIpam(t: Test, options: Partial<HttpOptions> = {}): Promise<IpamHarness> {
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
   const harness = new Harness(gateway)
   harness.sealer = new Sealer('a secret that all nodes of a test share', systemRandom)
   const office = await startOffice(t, options, harness)
-  await office.add('other', 'user')
+  await office.addUser('other', 'user')
   const tokens: { [name: string]: string } = {}
   for (const name of ['admin', 'manager', 'reader', 'other'])
     tokens[name] = await office.token(name)
-  return new Ipam(office, tokens)
+  return new IpamHarness(office, tokens)
 }
 
 /** The status and error code of an `/ipam` error response, such as "404 not_found". */

@@ -1,20 +1,20 @@
 // Allocating, reserving and releasing addresses through `/api/ips` (part of the "office" API).
 import t from 'tap'
-import type { Office } from './office.js'
+import type { OfficeHarness } from './office.js'
 import { startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/ips'
 const NOW = '2024-01-15T10:30:00Z'
 
-async function startWithSubnet(t: Parameters<typeof startOffice>[0]): Promise<Office> {
+async function startWithSubnet(t: Parameters<typeof startOffice>[0]): Promise<OfficeHarness> {
   const office = await startOffice(t)
   const body = { network: '10.0.0.0/29', gateway: '10.0.0.1' }
-  await office.as(await office.token('manager'), 'POST', '/api/subnets', body)
+  await office.callWithToken(await office.token('manager'), 'POST', '/api/subnets', body)
   return office
 }
 
-const allocate = (office: Office, token: string, body: object = {}, headers = {}) =>
-  office.as(token, 'POST', `${PATH}/allocate`, { subnet_id: 1, ...body }, headers)
+const allocate = (office: OfficeHarness, token: string, body: object = {}, headers = {}) =>
+  office.callWithToken(token, 'POST', `${PATH}/allocate`, { subnet_id: 1, ...body }, headers)
 
 t.test('the lowest free address is allocated, or the one that is asked for', async t => {
   const office = await startWithSubnet(t)
@@ -70,7 +70,7 @@ t.test(
       ...details,
     })
     t.match(created.json, { mac_address: 'aa:bb:cc:dd:ee:ff', ...details })
-    t.match((await office.as(manager, 'GET', `${PATH}/${created.json.ip}`)).json, {
+    t.match((await office.callWithToken(manager, 'GET', `${PATH}/${created.json.ip}`)).json, {
       mac_address: 'aa:bb:cc:dd:ee:ff',
       allocated_by: null,
       ...details,
@@ -112,7 +112,7 @@ t.test('a taken address is not handed out again, whoever holds it', async t => {
   const office = await startWithSubnet(t)
   const [manager, admin] = [await office.token('manager'), await office.token('admin')]
   await allocate(office, manager, { hostname: 'web' })
-  await office.as(admin, 'PUT', `${PATH}/10.0.0.3/reserve`)
+  await office.callWithToken(admin, 'PUT', `${PATH}/10.0.0.3/reserve`)
   for (const [ip_address, holder] of [
     ['10.0.0.1', { kind: 'gateway', id: 1 }],
     ['10.0.0.2', { kind: 'allocation', id: 1, hostname: 'web' }],
@@ -122,7 +122,7 @@ t.test('a taken address is not handed out again, whoever holds it', async t => {
     t.equal(statusAndCode(answer), '422 IP_ALREADY_ALLOCATED', ip_address)
     t.equal(answer.json.error.message, 'IP地址已被分配')
     t.match(answer.json.error.details, { holder }, ip_address)
-    const reserved = await office.as(manager, 'PUT', `${PATH}/${ip_address}/reserve`)
+    const reserved = await office.callWithToken(manager, 'PUT', `${PATH}/${ip_address}/reserve`)
     t.equal(statusAndCode(reserved), '422 IP_ALREADY_ALLOCATED', ip_address)
   }
   t.match((await allocate(office, manager)).json, { ip_address: '10.0.0.4' })
@@ -142,7 +142,7 @@ t.test('a taken address is not handed out again, whoever holds it', async t => {
 t.test('an invalid allocation or reservation is refused with the field and the reason', async t => {
   const office = await startWithSubnet(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', '/api/subnets', { network: '10.0.0.4/31' })
+  await office.callWithToken(manager, 'POST', '/api/subnets', { network: '10.0.0.4/31' })
   const zh = { 'accept-language': 'zh' }
   for (const [body, code, field, reason] of [
     [{ ip_address: '10.0.0.256' }, '422 INVALID_IP_FORMAT', 'ip_address', '256超过255'],
@@ -181,7 +181,7 @@ t.test('an invalid allocation or reservation is refused with the field and the r
   ] as const)
     t.equal(statusAndCode(await allocate(office, manager, body)), code, JSON.stringify(body))
   const reserve = (ip: string, body: object = {}, headers = zh) =>
-    office.as(manager, 'PUT', `${PATH}/${ip}/reserve`, body, headers)
+    office.callWithToken(manager, 'PUT', `${PATH}/${ip}/reserve`, body, headers)
   t.equal(statusAndCode(await reserve('10.0.0')), '422 INVALID_IP_FORMAT')
   t.equal(statusAndCode(await reserve('192.0.2.1')), '404 RESOURCE_NOT_FOUND')
   t.equal(statusAndCode(await reserve('10.0.0.7')), '422 IP_NOT_USABLE')
@@ -192,7 +192,7 @@ t.test('an invalid allocation or reservation is refused with the field and the r
       reason: '必须是形如2026-12-31T23:59:59Z的时间',
     },
   )
-  const conditional = await office.as(
+  const conditional = await office.callWithToken(
     manager,
     'PUT',
     `${PATH}/10.0.0.2/reserve`,
@@ -204,14 +204,14 @@ t.test('an invalid allocation or reservation is refused with the field and the r
 
 t.test('only its holder or an admin can release a reservation', async t => {
   const office = await startWithSubnet(t)
-  await office.add('other', 'manager')
+  await office.addUser('other', 'manager')
   const [manager, other, admin] = [
     await office.token('manager'),
     await office.token('other'),
     await office.token('admin'),
   ]
   const body = { reason: '为新服务器预留', reserved_until: '2024-12-31T23:59:59Z' }
-  const reserved = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/reserve`, body, {
+  const reserved = await office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.2/reserve`, body, {
     'accept-language': 'zh',
   })
   t.match(reserved.json, {
@@ -225,8 +225,8 @@ t.test('only its holder or an admin can release a reservation', async t => {
     message: 'IP地址保留成功',
   })
   const { message: _message, ...fields } = reserved.json
-  t.strictSame((await office.as(manager, 'GET', `${PATH}/10.0.0.2`)).json, fields)
-  const byOtherUser = await office.as(
+  t.strictSame((await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.2`)).json, fields)
+  const byOtherUser = await office.callWithToken(
     other,
     'PUT',
     `${PATH}/10.0.0.2/release`,
@@ -235,14 +235,20 @@ t.test('only its holder or an admin can release a reservation', async t => {
   )
   t.equal(statusAndCode(byOtherUser), '422 IP_RESERVED_BY_OTHER')
   t.equal(byOtherUser.json.error.message, '该IP地址由其他用户保留，不能释放')
-  const freed = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, { reason: 'no need' })
+  const freed = await office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.2/release`, {
+    reason: 'no need',
+  })
   t.match(freed.json, {
     status: 'available',
     ip_address: '10.0.0.2',
     message: 'The IP address was released.',
   })
-  await office.as(other, 'PUT', `${PATH}/10.0.0.2/reserve`)
-  t.equal((await office.as(admin, 'PUT', `${PATH}/10.0.0.2/release`)).status, 200, 'an admin may')
+  await office.callWithToken(other, 'PUT', `${PATH}/10.0.0.2/reserve`)
+  t.equal(
+    (await office.callWithToken(admin, 'PUT', `${PATH}/10.0.0.2/release`)).status,
+    200,
+    'an admin may',
+  )
   t.match(await office.harness.call('GET', '/api/v1/audit?limit=1'), {
     json: [{ action: 'reservation_cancelled', resource: 'reservation-2', user: 'admin' }],
   })
@@ -252,10 +258,14 @@ t.test('only its holder or an admin can release a reservation', async t => {
     '2027-02-30T00:00:00Z',
     '2027-02-01T25:00:00Z',
   ]) {
-    const refused = await office.as(manager, 'PUT', `${PATH}/10.0.0.3/reserve`, { reserved_until })
+    const refused = await office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.3/reserve`, {
+      reserved_until,
+    })
     t.match(refused.json.error, { details: { field: 'reserved_until' } }, reserved_until)
   }
-  t.match((await office.as(manager, 'GET', `${PATH}/10.0.0.3`)).json, { status: 'available' })
+  t.match((await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.3`)).json, {
+    status: 'available',
+  })
 })
 
 t.test(
@@ -264,7 +274,7 @@ t.test(
     const office = await startWithSubnet(t)
     const manager = await office.token('manager')
     const release = (ip: string, headers = {}) =>
-      office.as(manager, 'PUT', `${PATH}/${ip}/release`, { reason: '设备下线' }, headers)
+      office.callWithToken(manager, 'PUT', `${PATH}/${ip}/release`, { reason: '设备下线' }, headers)
     const created = await allocate(office, manager)
     const stale = await release('10.0.0.2', { 'if-match': '"1"' })
     t.equal(statusAndCode(stale), '412 REVISION_MISMATCH')
@@ -318,12 +328,12 @@ t.test('each write needs its own permission, which readers lack', async t => {
   ] as const
   for (const [method, path, body, permission] of writes) {
     t.equal(
-      statusAndCode(await office.as(reader, method, path, body)),
+      statusAndCode(await office.callWithToken(reader, method, path, body)),
       '403 INSUFFICIENT_PERMISSIONS',
       path,
     )
     t.equal(statusAndCode(await office.harness.call(method, path, body)), '401 UNAUTHORIZED', path)
-    t.equal((await office.as(manager, method, path, body)).status, 200, path)
+    t.equal((await office.callWithToken(manager, method, path, body)).status, 200, path)
     t.match(office.harness.gateway.submitsAsked.at(-1)?.context.principal, { permission }, path)
   }
 })
@@ -338,16 +348,18 @@ t.test('a retry with the same idempotency key gets the same response', async t =
     ['PUT', `${PATH}/10.0.0.2/release`, { reason: 'r' }],
     ['PUT', `${PATH}/10.0.0.3/release`, undefined],
   ] as const) {
-    const first = await office.as(manager, method, path, body, key)
-    const again = await office.as(manager, method, path, body, key)
+    const first = await office.callWithToken(manager, method, path, body, key)
+    const again = await office.callWithToken(manager, method, path, body, key)
     t.strictSame([again.status, again.text], [200, first.text], path)
   }
   const other = { 'idempotency-key': 'k-2' }
-  const release = () => office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, {}, other)
+  const release = () => office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.2/release`, {}, other)
   t.equal(statusAndCode(await release()), '422 IP_NOT_ALLOCATED')
   await allocate(office, manager, { ip_address: '10.0.0.2' })
   t.equal(statusAndCode(await release()), '422 IP_NOT_ALLOCATED', 'refusals are replayed too')
-  t.match((await office.as(manager, 'GET', `${PATH}/10.0.0.2`)).json, { status: 'allocated' })
+  t.match((await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.2`)).json, {
+    status: 'allocated',
+  })
 })
 
 t.test('a release sees the latest state, even on a node that lags behind', async t => {
@@ -357,6 +369,6 @@ t.test('a release sees the latest state, even on a node that lags behind', async
   const { gateway } = office.harness
   // Committed, but not yet applied on this node.
   gateway.unapplied.push({ type: 'allocation.release', id: 1, ifRevision: null })
-  const answer = await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`)
+  const answer = await office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.2/release`)
   t.equal(statusAndCode(answer), '422 IP_NOT_ALLOCATED')
 })

@@ -5,16 +5,19 @@ import t from 'tap'
 import { addressOrders, FinderBusyError } from '../../src/store/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
-import { type Office, startOffice, statusAndCode } from './office.js'
+import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/ips'
 const NOW = '2024-01-15T10:30:00Z'
 
 /** Creates 10.0.0.0/28 with the gateway .1, .2 in a MAC conflict, .3 reserved, .4 on hold, and the range .5 to .6. */
-async function startWithAddresses(t: Parameters<typeof startOffice>[0]): Promise<Office> {
+async function startWithAddresses(t: Parameters<typeof startOffice>[0]): Promise<OfficeHarness> {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', '/api/subnets', { network: '10.0.0.0/28', gateway: '10.0.0.1' })
+  await office.callWithToken(manager, 'POST', '/api/subnets', {
+    network: '10.0.0.0/28',
+    gateway: '10.0.0.1',
+  })
   await office.harness.call('PATCH', '/api/v1/networks/net-1', { hold_hours: 24 })
   const web = {
     subnet_id: 1,
@@ -24,11 +27,16 @@ async function startWithAddresses(t: Parameters<typeof startOffice>[0]): Promise
     description: 'Front page',
     tags: ['env=prod'],
   }
-  await office.as(manager, 'POST', `${PATH}/allocate`, web)
+  await office.callWithToken(manager, 'POST', `${PATH}/allocate`, web)
   await office.harness.call('PATCH', '/api/v1/allocations/alloc-1', { mac_address: '001122334466' })
-  await office.as(manager, 'PUT', `${PATH}/10.0.0.3/reserve`, { reason: 'for the printer' })
-  await office.as(manager, 'POST', `${PATH}/allocate`, { subnet_id: 1, ip_address: '10.0.0.4' })
-  await office.as(manager, 'PUT', `${PATH}/10.0.0.4/release`)
+  await office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.3/reserve`, {
+    reason: 'for the printer',
+  })
+  await office.callWithToken(manager, 'POST', `${PATH}/allocate`, {
+    subnet_id: 1,
+    ip_address: '10.0.0.4',
+  })
+  await office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.4/release`)
   await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', count: 2 })
   return office
 }
@@ -41,7 +49,7 @@ const summarize = (rows: readonly Row[]) =>
 t.test('an address is shown with all that is known of it', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', '/api/subnets', { network: '10.0.0.0/29' })
+  await office.callWithToken(manager, 'POST', '/api/subnets', { network: '10.0.0.0/29' })
   const details = {
     mac_address: '00:11:22:33:44:55',
     hostname: 'server01',
@@ -52,8 +60,8 @@ t.test('an address is shown with all that is known of it', async t => {
     tags: ['production', 'web'],
     custom_fields: { department: 'IT部门' },
   }
-  await office.as(manager, 'POST', `${PATH}/allocate`, { subnet_id: 1, ...details })
-  const read = await office.as(manager, 'GET', `${PATH}/10.0.0.1`)
+  await office.callWithToken(manager, 'POST', `${PATH}/allocate`, { subnet_id: 1, ...details })
+  const read = await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.1`)
   t.strictSame(read.json, {
     id: 1,
     ip_address: '10.0.0.1',
@@ -66,8 +74,11 @@ t.test('an address is shown with all that is known of it', async t => {
     updated_at: NOW,
   })
   const ifNoneMatch = { 'if-none-match': String(read.headers.get('etag')) }
-  t.equal((await office.as(manager, 'GET', `${PATH}/10.0.0.1`, undefined, ifNoneMatch)).status, 304)
-  const free = await office.as(manager, 'GET', `${PATH}/10.0.0.2`)
+  t.equal(
+    (await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.1`, undefined, ifNoneMatch)).status,
+    304,
+  )
+  const free = await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.2`)
   t.match(free.json, { id: null, status: 'available', hostname: null, tags: [], created_at: NOW })
   t.equal(free.headers.get('etag'), null)
 })
@@ -75,7 +86,8 @@ t.test('an address is shown with all that is known of it', async t => {
 t.test('without a subnet only addresses in use are listed; with one, every address is', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
-  const rows = async (query: string) => (await office.as(reader, 'GET', `${PATH}${query}`)).json
+  const rows = async (query: string) =>
+    (await office.callWithToken(reader, 'GET', `${PATH}${query}`)).json
   const taken = [
     '1 allocated null',
     '2 conflict 1',
@@ -130,38 +142,38 @@ t.test('without a subnet only addresses in use are listed; with one, every addre
     ip_address: '10.0.0.5',
     end_ip_address: undefined,
   })
-  const ofSubnet = await office.as(reader, 'GET', '/api/subnets/1/ips?order=desc&size=3')
+  const ofSubnet = await office.callWithToken(reader, 'GET', '/api/subnets/1/ips?order=desc&size=3')
   t.strictSame(summarize(ofSubnet.json.data), all.toReversed().slice(0, 3))
 })
 
 t.test('the first page of a huge subnet is as quick as any, and counts are exact', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', '/api/subnets', {
+  await office.callWithToken(manager, 'POST', '/api/subnets', {
     network: '2001:db8::/64',
     gateway: '2001:db8::1',
   })
-  const page = await office.as(manager, 'GET', `${PATH}?subnet_id=1&size=2`)
+  const page = await office.callWithToken(manager, 'GET', `${PATH}?subnet_id=1&size=2`)
   t.match(page.text, '"total":18446744073709551615,"pages":9223372036854775808}')
   t.match(page.json.data, [
     { ip_address: '2001:db8::1', status: 'allocated', is_gateway: true, id: null },
     { ip_address: '2001:db8::2', status: 'available' },
   ])
-  const last = await office.as(manager, 'GET', '/api/subnets/1/ips?order=desc&size=1')
+  const last = await office.callWithToken(manager, 'GET', '/api/subnets/1/ips?order=desc&size=1')
   t.match(last.json.data, [{ ip_address: '2001:db8::ffff:ffff:ffff:ffff' }])
-  const taken = await office.as(manager, 'POST', `${PATH}/allocate`, {
+  const taken = await office.callWithToken(manager, 'POST', `${PATH}/allocate`, {
     subnet_id: 1,
     ip_address: '2001:DB8::A',
   })
   t.match(taken.json, { ip_address: '2001:db8::a', status: 'allocated' })
-  t.match((await office.as(manager, 'GET', `${PATH}/2001:db8:0::a`)).json, { id: 1 })
+  t.match((await office.callWithToken(manager, 'GET', `${PATH}/2001:db8:0::a`)).json, { id: 1 })
 })
 
 t.test('search is limited to the fields that the query names', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   const rows = async (query: string) =>
-    summarize((await office.as(reader, 'GET', `${PATH}/search${query}`)).json.data)
+    summarize((await office.callWithToken(reader, 'GET', `${PATH}/search${query}`)).json.data)
   const web = ['2 conflict 1']
   for (const [query, expected] of [
     ['?q=web', web],
@@ -182,16 +194,18 @@ t.test('a total that hits the counting limit is flagged as a minimum', async t =
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   office.harness.gateway.finder.countedMax = 2
-  const { json } = await office.as(reader, 'GET', `${PATH}?size=1`)
+  const { json } = await office.callWithToken(reader, 'GET', `${PATH}?size=1`)
   t.match(json, { pagination: { total: 2, pages: 2 }, total_is_minimum: true })
   // The search index is still being built, and is 40 % done.
   office.harness.gateway.finder.failure = new FinderBusyError(40)
-  const busy = await office.as(reader, 'GET', PATH, undefined, { 'accept-language': 'zh' })
+  const busy = await office.callWithToken(reader, 'GET', PATH, undefined, {
+    'accept-language': 'zh',
+  })
   t.equal(statusAndCode(busy), '503 SEARCH_NOT_READY')
   t.equal(busy.json.error.message, '搜索索引正在建立，请稍后再试')
   t.equal(busy.headers.get('retry-after'), '2')
   t.equal(
-    (await office.as(reader, 'GET', `${PATH}?subnet_id=1`)).status,
+    (await office.callWithToken(reader, 'GET', `${PATH}?subnet_id=1`)).status,
     200,
     'this list needs no search index',
   )
@@ -200,8 +214,8 @@ t.test('a total that hits the counting limit is flagged as a minimum', async t =
 t.test('the history of an address is listed newest first', async t => {
   const office = await startWithAddresses(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'PUT', `${PATH}/10.0.0.2/release`, { reason: '设备下线' })
-  const { json } = await office.as(manager, 'GET', `${PATH}/10.0.0.2/history`)
+  await office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.2/release`, { reason: '设备下线' })
+  const { json } = await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.2/history`)
   const user = { user_id: office.user('manager').id, user_name: 'manager', created_at: NOW }
   t.match(json.data, [
     {
@@ -235,26 +249,33 @@ t.test('the history of an address is listed newest first', async t => {
   ])
   t.equal(new Set(json.data.map(({ id }: { id: number }) => id)).size, 3)
   t.match(json.pagination, { page: 1, size: 50, total: 3, pages: 1 })
-  const second = await office.as(manager, 'GET', `${PATH}/10.0.0.2/history?page=2&size=2`)
+  const second = await office.callWithToken(
+    manager,
+    'GET',
+    `${PATH}/10.0.0.2/history?page=2&size=2`,
+  )
   t.strictSame(second.json.data, [json.data[2]])
-  const reserved = await office.as(manager, 'GET', `${PATH}/10.0.0.3/history`)
+  const reserved = await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.3/history`)
   t.match(reserved.json.data, [
     {
       action: 'reserve',
       new_values: { status: 'reserved', reason: 'for the printer', reserved_by: 'manager' },
     },
   ])
-  t.match((await office.as(manager, 'GET', `${PATH}/10.0.0.6/history`)).json.data, [
+  t.match((await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.6/history`)).json.data, [
     { action: 'allocate', new_values: { ip_address: '10.0.0.5', end_ip_address: '10.0.0.6' } },
   ])
-  t.strictSame((await office.as(manager, 'GET', `${PATH}/10.0.0.9/history`)).json.data, [])
+  t.strictSame(
+    (await office.callWithToken(manager, 'GET', `${PATH}/10.0.0.9/history`)).json.data,
+    [],
+  )
 })
 
 t.test('a conflict check reports who holds each address', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   const ip_addresses = [2, 1, 3, 4, 6, 7, 0].map(last => `10.0.0.${last}`)
-  const { json } = await office.as(reader, 'POST', `${PATH}/conflict-check`, {
+  const { json } = await office.callWithToken(reader, 'POST', `${PATH}/conflict-check`, {
     ip_addresses: [...ip_addresses, '192.0.2.1', '::1'],
   })
   t.match(
@@ -288,7 +309,9 @@ t.test('a conflict check reports who holds each address', async t => {
   await office.harness.call('PATCH', '/api/v1/allocations/alloc-1', {
     mac_address: '00:11:22:33:44:66',
   })
-  const settled = await office.as(reader, 'POST', `${PATH}/conflict-check`, { ip_addresses })
+  const settled = await office.callWithToken(reader, 'POST', `${PATH}/conflict-check`, {
+    ip_addresses,
+  })
   t.strictSame(settled.json.conflicts, [], 'confirming the MAC resolves the conflict')
 })
 
@@ -374,7 +397,9 @@ t.test('invalid parameters are refused and named, in the language asked for', as
       'IP地址格式不正确',
     ],
   ] as const) {
-    const answer = await office.as(reader, method, path, body, { 'accept-language': 'zh' })
+    const answer = await office.callWithToken(reader, method, path, body, {
+      'accept-language': 'zh',
+    })
     const row = `${method} ${path} ${JSON.stringify(body)}`
     t.equal(statusAndCode(answer), code, row)
     t.match(answer.json.error.details, { field, ...(zh === undefined ? {} : { reason: zh }) }, row)
@@ -386,7 +411,9 @@ t.test('invalid parameters are refused and named, in the language asked for', as
     [`${PATH}/192.0.2.1/history`, '404 RESOURCE_NOT_FOUND', 'IP地址不属于任何网段'],
     [`${PATH}/10.0.0.15`, '404 IP_NOT_USABLE', '该IP地址不可分配'],
   ] as const) {
-    const answer = await office.as(reader, 'GET', path, undefined, { 'accept-language': 'zh' })
+    const answer = await office.callWithToken(reader, 'GET', path, undefined, {
+      'accept-language': 'zh',
+    })
     t.equal(statusAndCode(answer), code, path)
     t.equal(answer.json.error.message, message, path)
     t.equal(statusAndCode(await office.harness.call('GET', path)), '401 UNAUTHORIZED', path)
@@ -401,19 +428,27 @@ t.test('addresses are sorted by each of their fields', async t => {
   // Three addresses, whose order by creation, by address and by text differs.
   for (const [n, octet] of [2, 3, 1].entries()) {
     const [token, text] = [n === 0 ? admin : manager, `text${4 - octet}`]
-    await office.as(token, 'POST', '/api/subnets', { network: `10.0.${octet}.0/24` })
+    await office.callWithToken(token, 'POST', '/api/subnets', { network: `10.0.${octet}.0/24` })
     const texts = ['hostname', 'device_type', 'location', 'assigned_to', 'description']
     const fields = Object.fromEntries(texts.map(field => [field, text]))
     const mac_address = `00:11:22:33:44:0${n}`
-    await office.as(token, 'POST', `${PATH}/allocate`, { subnet_id: n + 1, mac_address, ...fields })
+    await office.callWithToken(token, 'POST', `${PATH}/allocate`, {
+      subnet_id: n + 1,
+      mac_address,
+      ...fields,
+    })
     office.harness.gateway.timeMs += 1000
   }
   // Sort by status last: it needs a reservation, which lacks most of the other fields.
   for (const field of [...addressOrders.filter(name => name !== 'status'), 'status']) {
     if (field === 'status')
-      await office.as(manager, 'PUT', `${PATH}/10.0.1.9/reserve`, { reason: 'printer' })
+      await office.callWithToken(manager, 'PUT', `${PATH}/10.0.1.9/reserve`, { reason: 'printer' })
     const valuesBy = async (order: string): Promise<unknown[]> => {
-      const { json } = await office.as(manager, 'GET', `${PATH}?sort=${field}&order=${order}`)
+      const { json } = await office.callWithToken(
+        manager,
+        'GET',
+        `${PATH}?sort=${field}&order=${order}`,
+      )
       return json.data.map((row: { [field: string]: unknown }) => row[field])
     }
     const values = await valuesBy('asc')

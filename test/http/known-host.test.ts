@@ -28,7 +28,7 @@ function getWithHost(
 
 t.test('a server that needs no token accepts only its own host names', async t => {
   const office = await startOffice(t, {
-    hosts: ['ipam.internal.example.com'],
+    allowedHostNames: ['ipam.internal.example.com'],
     publicUrl: 'https://tools.example.com/ipam',
   })
   const { harness } = office

@@ -37,23 +37,23 @@ t.test('errors are translated, and Content-Language names the language', async t
       { permission: 'admin' },
     ],
     [
-      await office.as(token, 'GET', '/api/users', undefined, zh),
+      await office.callWithToken(token, 'GET', '/api/users', undefined, zh),
       '权限不足',
       { permission: 'admin' },
     ],
     [await office.harness.call('GET', '/api/nothing', undefined, zh), '资源不存在', {}],
     [
-      await office.as(token, 'PUT', '/api/auth/profile', { theme: 'blue' }, zh),
+      await office.callWithToken(token, 'PUT', '/api/auth/profile', { theme: 'blue' }, zh),
       '请求参数无效',
       { field: 'theme', reason: '必须是以下之一：light, dark' },
     ],
     [
-      await office.as(token, 'PUT', '/api/auth/profile', { email: 'nowhere' }, zh),
+      await office.callWithToken(token, 'PUT', '/api/auth/profile', { email: 'nowhere' }, zh),
       '请求参数无效',
       { field: 'email', reason: '邮箱格式不正确' },
     ],
     [
-      await office.as(token, 'PUT', '/api/auth/profile', { colour: 'x' }, zh),
+      await office.callWithToken(token, 'PUT', '/api/auth/profile', { colour: 'x' }, zh),
       '请求参数无效',
       { field: 'colour', reason: '未知字段' },
     ],

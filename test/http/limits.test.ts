@@ -1,12 +1,12 @@
 // The rate limiter without a server: counting requests in windows, and queueing those over the limit.
 import { Counter } from 'prom-client'
 import t, { type Test } from 'tap'
-import { rateLimitAddress } from '../../src/http/access/counted-address.js'
+import { rateLimitAddress } from '../../src/http/access/rate-limit-address.js'
 import type { Call } from '../../src/http/call.js'
-import { LimitQueues, WaitingRoom } from '../../src/http/limits/limit-queues.js'
+import { LimitQueues, QueuedRequestCap } from '../../src/http/limits/limit-queues.js'
 import { Limits } from '../../src/http/limits/limits.js'
 import { callerKey } from '../../src/http/limits/rule.js'
-import { type LimitStatus, Windows } from '../../src/http/limits/windows.js'
+import { type LimitStatus, WindowCounters } from '../../src/http/limits/windows.js'
 import { defaultHttpOptions } from '../../src/http/options.js'
 import { defineRoute } from '../../src/http/route.js'
 import type { Surface } from '../../src/http/surface.js'
@@ -47,13 +47,13 @@ const allowedFlags = (statuses: readonly LimitStatus[]) => statuses.map(({ allow
 
 /** `points` requests are allowed per window, and at most `waitingMax` may wait in all queues together. */
 function makeQueues(clock: ManualClock, points: number, waitingMax = 100, windowMs = HOUR) {
-  const windows = new Windows({ points, windowMs }, 100, clock)
-  return new LimitQueues(windows, new WaitingRoom(waitingMax), clock)
+  const windows = new WindowCounters({ points, windowMs }, 100, clock)
+  return new LimitQueues(windows, new QueuedRequestCap(waitingMax), clock)
 }
 
 t.test('a window starts with the first request and allows `points` requests', async t => {
   const clock = new ManualClock(t)
-  const windows = new Windows({ points: 2, windowMs: HOUR }, 100, clock)
+  const windows = new WindowCounters({ points: 2, windowMs: HOUR }, 100, clock)
   const newWindow = { points: 2, resetMs: HOUR }
   t.same(await windows.take('a'), { ...newWindow, allowed: true, remaining: 1 })
   clock.pass(1000)
@@ -66,7 +66,7 @@ t.test('a window starts with the first request and allows `points` requests', as
 
 t.test('the number of keys is limited; the least recently used is evicted', async t => {
   const clock = new ManualClock(t)
-  const windows = new Windows({ points: 1, windowMs: HOUR }, 3, clock)
+  const windows = new WindowCounters({ points: 1, windowMs: HOUR }, 3, clock)
   for (const key of ['a', 'b', 'c', 'a', 'd']) await windows.take(key)
   t.equal(windows.keyCount, 3)
   t.notOk((await windows.take('a')).allowed, 'a was used again, so it was not evicted')
@@ -77,7 +77,7 @@ t.test('the number of keys is limited; the least recently used is evicted', asyn
 
 t.test('keys whose window is over are not kept', async t => {
   const clock = new ManualClock(t)
-  const windows = new Windows({ points: 1, windowMs: HOUR }, 100, clock)
+  const windows = new WindowCounters({ points: 1, windowMs: HOUR }, 100, clock)
   for (let n = 0; n < 50; n++) await windows.take(`${n}`)
   clock.pass(HOUR + 1)
   await windows.take('new')

@@ -146,7 +146,7 @@ t.test(
   'the status shows the software and command version of each member and of the cluster',
   async t => {
     const harness = await start(t)
-    harness.programs.set(2, { program: '0.9.0', commandVersion: 1 })
+    harness.softwareVersions.set(2, { program: '0.9.0', commandVersion: 1 })
     t.match((await harness.call('GET', '/cluster/status')).json, {
       // A new cluster starts at the newest command version.
       command_version: COMMAND_VERSION,
@@ -203,7 +203,8 @@ t.test('leadership goes to the requested node, or else to the most up-to-date vo
   const harness = await start(t)
   const transfer = '/api/v1/cluster/transfer'
   const answer = harness.call('POST', transfer, { node_id: 3 })
-  while (harness.transfers.length === 0) await new Promise(resolve => setTimeout(resolve, 5))
+  while (harness.leadershipTransfers.length === 0)
+    await new Promise(resolve => setTimeout(resolve, 5))
   harness.raftStatus = { ...leaderlessFollower, leaderId: 3 }
   t.equal((await answer).status, 204)
   const view = harness.gateway.view
@@ -216,7 +217,7 @@ t.test('leadership goes to the requested node, or else to the most up-to-date vo
   t.equal((await harness.call('POST', transfer, { node_id: 3 })).status, 204, 'it leads already')
   harness.raftStatus = { ...leaderlessFollower, leaderId: 1 }
   t.equal((await harness.call('POST', transfer)).status, 204)
-  t.same(harness.transfers, [3, 1], 'node 2 is not a voter, so node 1 is chosen')
+  t.same(harness.leadershipTransfers, [3, 1], 'node 2 is not a voter, so node 1 is chosen')
   for (const [body, status] of [
     [{ node_id: 9 }, 404],
     [{ node_id: 2 }, 409],
@@ -232,12 +233,13 @@ t.test('a transfer request is repeated to a leader elected in the meantime', asy
   harness.raftStatus = { ...harness.raftStatus, term: 4, leaderId: 1 }
   const answer = harness.call('POST', '/api/v1/cluster/transfer', { node_id: 3 })
   const untilTransfers = async (times: number) => {
-    while (harness.transfers.length < times) await new Promise(resolve => setTimeout(resolve, 5))
+    while (harness.leadershipTransfers.length < times)
+      await new Promise(resolve => setTimeout(resolve, 5))
   }
   await untilTransfers(1)
   harness.raftStatus = { ...harness.raftStatus, term: 5, leaderId: 2 }
   await untilTransfers(2)
   harness.raftStatus = { ...harness.raftStatus, term: 6, leaderId: 3 }
   t.equal((await answer).status, 204)
-  t.same(harness.transfers, [3, 3])
+  t.same(harness.leadershipTransfers, [3, 3])
 })

@@ -1,6 +1,6 @@
 // Prefixes and addresses as NetBox's clients use them, over the real store.
 import t from 'tap'
-import { type NetBox, startNetBox } from './netbox.js'
+import { type NetBoxHarness, startNetBox } from './netbox.js'
 
 const IPS = 'ipam/ip-addresses/'
 const PREFIXES = 'ipam/prefixes/'
@@ -9,8 +9,8 @@ const PREFIXES = 'ipam/prefixes/'
 async function start(t: Parameters<typeof startNetBox>[0], body: object = {}) {
   const netbox = await startNetBox(t)
   const prefix = await netbox.create(PREFIXES, { prefix: '10.20.0.0/24', ...body })
-  const ask: NetBox['ask'] = (...args) => netbox.ask(...args)
-  const create: NetBox['create'] = (...args) => netbox.create(...args)
+  const ask: NetBoxHarness['callNetBoxApi'] = (...args) => netbox.callNetBoxApi(...args)
+  const create: NetBoxHarness['create'] = (...args) => netbox.create(...args)
   return { prefix, ask, create, free: `${PREFIXES}${prefix.id}/available-ips/`, netbox }
 }
 

@@ -9,7 +9,7 @@ t.test('a PUT of what GET returned changes nothing, for every kind of object', a
   const netbox = await startNetBox(t)
   const { office, token } = netbox
   // Include values that the NetBox API would refuse, normalize or hide.
-  await office.as(token, 'POST', '/api/subnets', { network: '10.0.0.0/24', vlan_id: 77 })
+  await office.callWithToken(token, 'POST', '/api/subnets', { network: '10.0.0.0/24', vlan_id: 77 })
   const tags = ['status=odd', 'büro', 'tenant=other', 'a']
   const lease = { network_id: 'net-1', hostname: 'Web', tags, ttl_hours: 2 }
   t.equal((await netbox.callNativeApi('POST', 'allocations', lease)).status, 201)
@@ -33,18 +33,21 @@ t.test('a PUT of what GET returned changes nothing, for every kind of object', a
   }
   for (const [kind, body] of Object.entries(kinds)) {
     await netbox.create(kind, body)
-    for (const { id } of (await netbox.ask('GET', kind)).json.results) {
-      const { json, headers } = await netbox.ask('GET', `${kind}/${id}`)
-      const back = await netbox.ask('PUT', `${kind}/${id}`, json)
+    for (const { id } of (await netbox.callNetBoxApi('GET', kind)).json.results) {
+      const { json, headers } = await netbox.callNetBoxApi('GET', `${kind}/${id}`)
+      const back = await netbox.callNetBoxApi('PUT', `${kind}/${id}`, json)
       t.same([back.json, back.headers.get('etag')], [json, headers.get('etag')], kind)
-      const changed = await netbox.ask('PUT', `${kind}/${id}`, { ...json, description: 'new' })
+      const changed = await netbox.callNetBoxApi('PUT', `${kind}/${id}`, {
+        ...json,
+        description: 'new',
+      })
       t.match(changed, { status: 200, json: { description: 'new' } }, kind)
     }
   }
-  t.equal((await office.as(token, 'GET', '/api/subnets/1')).json.vlan_id, 77)
-  const [range] = (await netbox.ask('GET', 'ipam/asn-ranges')).json.results
+  t.equal((await office.callWithToken(token, 'GET', '/api/subnets/1')).json.vlan_id, 77)
+  const [range] = (await netbox.callNetBoxApi('GET', 'ipam/asn-ranges')).json.results
   t.equal(
-    (await netbox.ask('PATCH', `ipam/asn-ranges/${range.id}`, { start: '64512' })).status,
+    (await netbox.callNetBoxApi('PATCH', `ipam/asn-ranges/${range.id}`, { start: '64512' })).status,
     200,
   )
 })
@@ -57,13 +60,16 @@ t.test(
       cidr: '10.0.0.0/24',
       tags: ['status=reserved', 'a', 'b'],
     })
-    const { headers } = await netbox.ask('PATCH', PREFIX, { is_pool: true })
+    const { headers } = await netbox.callNetBoxApi('PATCH', PREFIX, { is_pool: true })
     for (const body of [
       { tags: null, custom_fields: null, is_pool: null },
       { status: { value: 'reserved' } },
       { tags: [{ slug: 'b' }, { slug: 'a' }] },
     ])
-      t.equal((await netbox.ask('PATCH', PREFIX, body)).headers.get('etag'), headers.get('etag'))
+      t.equal(
+        (await netbox.callNetBoxApi('PATCH', PREFIX, body)).headers.get('etag'),
+        headers.get('etag'),
+      )
   },
 )
 
@@ -78,14 +84,15 @@ t.test(
     const [first, second] = ['2030-02-01T00:00:00Z', '2030-03-01T00:00:00Z'] as const
     await netbox.create(`${PREFIX}available-ips/`, withExpiry(first))
     t.equal(await leaseExpiry(), first)
-    const renew = () => netbox.ask('PATCH', IP, withExpiry(second), { 'idempotency-key': 'once' })
+    const renew = () =>
+      netbox.callNetBoxApi('PATCH', IP, withExpiry(second), { 'idempotency-key': 'once' })
     t.match((await renew()).json, withExpiry(second))
     t.match((await renew()).json, withExpiry(second), 'sent again')
     t.equal(await leaseExpiry(), second)
-    t.equal((await netbox.ask('PATCH', IP, withExpiry('2020-01-01'))).status, 400)
-    t.same((await netbox.ask('PATCH', IP, withExpiry(null))).json.custom_fields, {})
+    t.equal((await netbox.callNetBoxApi('PATCH', IP, withExpiry('2020-01-01'))).status, 400)
+    t.same((await netbox.callNetBoxApi('PATCH', IP, withExpiry(null))).json.custom_fields, {})
     await netbox.create('extras/custom-fields/', { name: 'expires' })
-    t.match((await netbox.ask('PATCH', IP, withExpiry(first))).json, withExpiry(first))
+    t.match((await netbox.callNetBoxApi('PATCH', IP, withExpiry(first))).json, withExpiry(first))
     t.equal(await leaseExpiry(), null)
   },
 )
@@ -94,20 +101,28 @@ t.test('an ETag changes with nested objects too, and If-Match is enforced', asyn
   const netbox = await startNetBox(t)
   const { id: vrf } = await netbox.create('ipam/vrfs/', { name: 'a' })
   await netbox.create('ipam/prefixes/', { prefix: '10.0.0.0/24', vrf })
-  const tagOf = async (path: string) => (await netbox.ask('GET', path)).headers.get('etag')
+  const tagOf = async (path: string) =>
+    (await netbox.callNetBoxApi('GET', path)).headers.get('etag')
   const tag = await tagOf(PREFIX)
-  await netbox.ask('PATCH', `ipam/vrfs/${vrf}/`, { name: 'b' })
-  t.equal((await netbox.ask('GET', PREFIX, undefined, { 'if-none-match': tag })).status, 200)
+  await netbox.callNetBoxApi('PATCH', `ipam/vrfs/${vrf}/`, { name: 'b' })
+  t.equal(
+    (await netbox.callNetBoxApi('GET', PREFIX, undefined, { 'if-none-match': tag })).status,
+    200,
+  )
   const move = (to: number | null) =>
-    netbox.ask('PATCH', PREFIX, { vrf: to }, { 'if-match': `"1", ${tag}` })
+    netbox.callNetBoxApi('PATCH', PREFIX, { vrf: to }, { 'if-match': `"1", ${tag}` })
   t.equal((await move(null)).status, 200)
   t.equal((await move(vrf)).status, 412)
   const field = await netbox.create('extras/custom-fields/', { name: 'rack' })
   const path = `extras/custom-fields/${field.id}/`
-  t.equal((await netbox.ask('DELETE', path, undefined, { 'if-match': '"1"' })).status, 412)
-  t.same((await netbox.ask('GET', path)).json, field)
   t.equal(
-    (await netbox.ask('DELETE', path, undefined, { 'if-match': await tagOf(path) })).status,
+    (await netbox.callNetBoxApi('DELETE', path, undefined, { 'if-match': '"1"' })).status,
+    412,
+  )
+  t.same((await netbox.callNetBoxApi('GET', path)).json, field)
+  t.equal(
+    (await netbox.callNetBoxApi('DELETE', path, undefined, { 'if-match': await tagOf(path) }))
+      .status,
     204,
   )
 })
@@ -117,7 +132,7 @@ t.test('a bulk request may not use a route distinguisher twice', async t => {
   const [path, rd] = ['ipam/vrfs/', '65000:1']
   const refused = { status: 400, json: [{}, { rd: [String] }] }
   t.match(
-    await netbox.ask(
+    await netbox.callNetBoxApi(
       'POST',
       path,
       ['a', 'b'].map(name => ({ name, rd })),
@@ -126,14 +141,14 @@ t.test('a bulk request may not use a route distinguisher twice', async t => {
   )
   await netbox.create(path, [{ name: 'a' }, { name: 'b' }])
   t.match(
-    await netbox.ask(
+    await netbox.callNetBoxApi(
       'PATCH',
       path,
       [2, 3].map(id => ({ id, rd })),
     ),
     refused,
   )
-  const renamed = await netbox.ask(
+  const renamed = await netbox.callNetBoxApi(
     'PATCH',
     path,
     [2, 3].map(id => ({ id, name: 'a' })),
@@ -141,7 +156,8 @@ t.test('a bulk request may not use a route distinguisher twice', async t => {
   t.match(renamed.json, [{}, { name: [String] }], 'the error is at the index of its item')
   for (const attempt of ['first', 'again'])
     t.equal(
-      (await netbox.ask('POST', path, { name: 'c', rd }, { 'idempotency-key': 'c' })).status,
+      (await netbox.callNetBoxApi('POST', path, { name: 'c', rd }, { 'idempotency-key': 'c' }))
+        .status,
       201,
       attempt,
     )

@@ -153,5 +153,5 @@ t.test('OPTIONS describes the fields, and a CORS preflight still works', async t
  * `office.harness.call` sends one without.
  */
 function bound(netbox: Awaited<ReturnType<typeof startNetBox>>) {
-  return { office: netbox.office, url: netbox.url, ask: netbox.ask.bind(netbox) }
+  return { office: netbox.office, url: netbox.url, ask: netbox.callNetBoxApi.bind(netbox) }
 }

@@ -13,7 +13,11 @@ t.test('filters compare normalized values', async t => {
     'ipam/prefixes/',
     cidrs.map(prefix => ({ prefix })),
   )
-  await netbox.ask('PATCH', 'ipam/prefixes/1/', { is_pool: true, vlan, description: 'Bu\u0308ro' })
+  await netbox.callNetBoxApi('PATCH', 'ipam/prefixes/1/', {
+    is_pool: true,
+    vlan,
+    description: 'Bu\u0308ro',
+  })
   const web = { dns_name: 'web-1', description: 'Büro', custom_fields: { mac: '02005e10002a' } }
   await netbox.create('ipam/prefixes/1/available-ips/', [web, {}])
   for (const [query, count] of Object.entries({
@@ -33,10 +37,10 @@ t.test('filters compare normalized values', async t => {
     'ip-addresses/?q=00-2A': 1,
     'ip-addresses/?q=0200.5e10.002a': 1,
   }))
-    t.equal((await netbox.ask('GET', `ipam/${query}`)).json.count, count, query)
+    t.equal((await netbox.callNetBoxApi('GET', `ipam/${query}`)).json.count, count, query)
   for (const query of ['typo=', 'created__gt=2027-02-30'])
-    t.equal((await netbox.ask('GET', `ipam/prefixes/?${query}`)).status, 400, query)
-  const { json } = await netbox.ask('GET', 'ipam/prefixes/?ordering=prefix&fields=prefix')
+    t.equal((await netbox.callNetBoxApi('GET', `ipam/prefixes/?${query}`)).status, 400, query)
+  const { json } = await netbox.callNetBoxApi('GET', 'ipam/prefixes/?ordering=prefix&fields=prefix')
   t.same(
     json.results,
     cidrs.map(prefix => ({ prefix })),
@@ -52,8 +56,11 @@ t.test('a tag is found even if the tag list, capped at TAGS_MAX, omits it', asyn
   }
   const slug = `tag-${TAGS_MAX}`
   for (const path of [`ipam/ip-addresses/?tag=${slug}`, `extras/tags/?slug=${slug}`])
-    t.equal((await netbox.ask('GET', path)).json.count, 1, path)
-  t.equal((await netbox.ask('PATCH', 'ipam/prefixes/1/', { tags: [{ slug }] })).status, 200)
+    t.equal((await netbox.callNetBoxApi('GET', path)).json.count, 1, path)
+  t.equal(
+    (await netbox.callNetBoxApi('PATCH', 'ipam/prefixes/1/', { tags: [{ slug }] })).status,
+    200,
+  )
 })
 
 t.test('an export by tag includes the VRFs, pools and numbers that have the tag', async t => {

@@ -43,19 +43,22 @@ t.test('every object has the fields that Go programs require', async t => {
   const netbox = await startNetBox(t)
   for (const { path, body, fields } of objects) {
     const created = await netbox.create(path, body)
-    const { json: list } = await netbox.ask('GET', path)
+    const { json: list } = await netbox.callNetBoxApi('GET', path)
     for (const object of [created, list.results[0]]) {
       t.same(missingIn(object, [...COMMON_FIELDS, ...fields]), [], path)
       t.ok(object.id <= INT32_MAX)
     }
     t.same(Object.keys(list), ['count', 'next', 'previous', 'results'])
     // Clients fetch this URL when a field is missing from the short form that is nested in other objects.
-    const { status } = await netbox.ask('GET', created.url.replace(`${netbox.url}/api/`, ''))
+    const { status } = await netbox.callNetBoxApi(
+      'GET',
+      created.url.replace(`${netbox.url}/api/`, ''),
+    )
     t.equal(status, 200, created.url)
   }
   const pathStart = 'ipam/prefixes/1/available-'
-  const [ip] = (await netbox.ask('GET', `${pathStart}ips/`)).json
-  const [block] = (await netbox.ask('GET', `${pathStart}prefixes/`)).json
+  const [ip] = (await netbox.callNetBoxApi('GET', `${pathStart}ips/`)).json
+  const [block] = (await netbox.callNetBoxApi('GET', `${pathStart}prefixes/`)).json
   t.same(missingIn(ip, ['family', 'address']), [])
   t.same(missingIn(block, ['family', 'prefix']), [])
 })

@@ -5,7 +5,7 @@ import { startNetBox } from './netbox.js'
 
 t.test('VLANs belong to a group with its own id range, or to none', async t => {
   const netbox = await startNetBox(t)
-  const ask = netbox.ask.bind(netbox)
+  const ask = netbox.callNetBoxApi.bind(netbox)
   await netbox.create('dcim/sites/', { name: 'HQ', slug: 'hq' })
   await netbox.create('ipam/roles/', { name: 'Servers', slug: 'servers' })
   const campus = await netbox.create('ipam/vlan-groups/', {
@@ -56,7 +56,7 @@ t.test('VLANs belong to a group with its own id range, or to none', async t => {
 
 t.test('AS numbers are unique across pools, and route targets must be well formed', async t => {
   const netbox = await startNetBox(t)
-  const ask = netbox.ask.bind(netbox)
+  const ask = netbox.callNetBoxApi.bind(netbox)
   await netbox.create('ipam/rirs/', { name: 'RFC 6996', slug: 'rfc-6996' })
   const range = await netbox.create('ipam/asn-ranges/', {
     ...{ name: 'Private', slug: 'private', start: 64512, end: 64600, rir: 1 },
@@ -86,10 +86,12 @@ t.test('a VRF keeps its route distinguisher, tenant and tags', async t => {
   const created = await netbox.create('ipam/vrfs/', body)
   t.match(created, { rd: '65000:1', tenant: { slug: 'acme' }, custom_fields: { floor: 3 } })
   t.match(created.tags, [{ slug: 'blue' }])
-  t.match(await netbox.ask('GET', 'ipam/vrfs/?tenant_id=1&rd=65000:1'), { json: { count: 1 } })
+  t.match(await netbox.callNetBoxApi('GET', 'ipam/vrfs/?tenant_id=1&rd=65000:1'), {
+    json: { count: 1 },
+  })
   const target = await netbox.create('ipam/route-targets/', { name: '65000:100' })
   const update = { rd: null, tags: [], import_targets: [target.id] }
-  const changed = await netbox.ask('PATCH', `ipam/vrfs/${created.id}/`, update)
+  const changed = await netbox.callNetBoxApi('PATCH', `ipam/vrfs/${created.id}/`, update)
   t.match(changed.json.import_targets, [{ name: '65000:100', id: target.id }])
   t.match(changed.json, { rd: null, tags: [], tenant: { slug: 'acme' } })
 })
@@ -103,17 +105,19 @@ t.test('a prefix references its VLAN, and a bulk create is all or nothing', asyn
   const created = await netbox.create('ipam/prefixes/', { prefix: '10.20.0.0/24', ...body })
   t.match(created, { vlan: { id: web.id, name: 'web', vid: 30 }, comments: 'x', is_pool: true })
   const path = `ipam/prefixes/${created.id}/`
-  t.match((await netbox.ask('PATCH', path, { vlan: other.id })).json, { vlan: { name: 'lab' } })
-  t.match((await netbox.ask('PATCH', path, { vlan: null })).json, { vlan: null })
+  t.match((await netbox.callNetBoxApi('PATCH', path, { vlan: other.id })).json, {
+    vlan: { name: 'lab' },
+  })
+  t.match((await netbox.callNetBoxApi('PATCH', path, { vlan: null })).json, { vlan: null })
 
   const twoPrefixes = (gateway: string) => [
     { prefix: '10.21.0.0/24', custom_fields: { gateway: '10.21.0.1' } },
     { prefix: '10.22.0.0/24', custom_fields: { gateway }, vlan: { vid: 30, name: 'web' } },
   ]
-  const wrong = await netbox.ask('POST', 'ipam/prefixes/', twoPrefixes('10.9.0.1'))
+  const wrong = await netbox.callNetBoxApi('POST', 'ipam/prefixes/', twoPrefixes('10.9.0.1'))
   t.equal(wrong.status, 400)
-  t.match(await netbox.ask('GET', 'ipam/prefixes/'), { json: { count: 1 } })
-  const right = await netbox.ask('POST', 'ipam/prefixes/', twoPrefixes('10.22.0.1'))
+  t.match(await netbox.callNetBoxApi('GET', 'ipam/prefixes/'), { json: { count: 1 } })
+  const right = await netbox.callNetBoxApi('POST', 'ipam/prefixes/', twoPrefixes('10.22.0.1'))
   t.match(right, { status: 201, json: [{ vlan: null }, { vlan: { name: 'web' } }] })
 })
 
@@ -122,6 +126,6 @@ t.test('a group has a tenant, and one VLAN gives it a utilization above zero', a
   const { id: tenant } = await netbox.create('tenancy/tenants/', { name: 'Acme' })
   const { id: group } = await netbox.create('ipam/vlan-groups/', { name: 'Campus', tenant })
   await netbox.create('ipam/vlans/', { vid: 3, name: 'web', group })
-  const { json } = await netbox.ask('GET', `ipam/vlan-groups/${group}/`)
+  const { json } = await netbox.callNetBoxApi('GET', `ipam/vlan-groups/${group}/`)
   t.same([json.utilization, json.tenant.id], ['0.02', tenant])
 })

@@ -7,7 +7,7 @@ t.test(
   'an aggregate is a network with an RIR; deleting it keeps a prefix that existed before',
   async t => {
     const netbox = await startNetBox(t)
-    const ask = netbox.ask.bind(netbox)
+    const ask = netbox.callNetBoxApi.bind(netbox)
     const rir = await netbox.create('ipam/rirs/', { name: 'RFC 1918', is_private: true })
     t.equal(rir.slug, 'rfc-1918')
     const body = { prefix: '10.0.0.0/8', rir: rir.id, date_added: '2026-03-01' }
@@ -32,7 +32,7 @@ t.test(
 
 t.test('one custom field can apply to both addresses and prefixes', async t => {
   const netbox = await startNetBox(t)
-  const ask = netbox.ask.bind(netbox)
+  const ask = netbox.callNetBoxApi.bind(netbox)
   const object_types = ['ipam.ipaddress', 'ipam.prefix']
   const definition = { type: 'integer', label: 'Floor', description: 'Where it stands' }
   const created = await netbox.create('extras/custom-fields/', {
@@ -81,8 +81,11 @@ t.test('device lists are empty, and Prometheus discovery lists active host names
     'virtualization/virtual-machines/',
     'tenancy/tenant-groups/',
   ]) {
-    t.match(await netbox.ask('GET', `${path}?limit=0`), { status: 200, json: { count: 0 } })
-    t.match(await netbox.ask('POST', path, { name: 'x' }), {
+    t.match(await netbox.callNetBoxApi('GET', `${path}?limit=0`), {
+      status: 200,
+      json: { count: 0 },
+    })
+    t.match(await netbox.callNetBoxApi('POST', path, { name: 'x' }), {
       status: 400,
       json: { detail: /not kept/ },
     })
@@ -98,7 +101,10 @@ t.test('device lists are empty, and Prometheus discovery lists active host names
     dns_name: 'old',
     status: 'reserved',
   })
-  const found = await netbox.ask('GET', 'plugins/prometheus-sd/ip-addresses/?status=active')
+  const found = await netbox.callNetBoxApi(
+    'GET',
+    'plugins/prometheus-sd/ip-addresses/?status=active',
+  )
   t.match(found.json, [
     {
       targets: ['web-1.example.com'],
@@ -144,7 +150,11 @@ t.test('an impossible date is refused', async t => {
     ['2028-02-29', 201],
   ])
     t.match(
-      await netbox.ask('POST', 'ipam/aggregates/', { prefix: '10.0.0.0/8', rir, date_added }),
+      await netbox.callNetBoxApi('POST', 'ipam/aggregates/', {
+        prefix: '10.0.0.0/8',
+        rir,
+        date_added,
+      }),
       { status },
     )
 })

@@ -1,6 +1,6 @@
 // Paging through NetBox addresses: links, offsets and id cursors all return the same rows.
 import t from 'tap'
-import { type NetBox, startNetBox } from './netbox.js'
+import { type NetBoxHarness, startNetBox } from './netbox.js'
 
 const IPS = 'ipam/ip-addresses/'
 
@@ -37,14 +37,14 @@ const addressesOf = ({ results }: Page) => results.map(({ address }) => address)
 
 /** Fetches all pages by following the `next` links, as clients do. @param afterPage runs after each page */
 async function fetchPages(
-  netbox: NetBox,
+  netbox: NetBoxHarness,
   query: string,
   afterPage = async () => {},
 ): Promise<Page[]> {
   const pages: Page[] = []
   let path: string | null = `${IPS}?${query}`
   while (path !== null) {
-    const page: Page = (await netbox.ask('GET', path)).json
+    const page: Page = (await netbox.callNetBoxApi('GET', path)).json
     pages.push(page)
     path = page.next?.replace(`${netbox.url}/api/`, '') ?? null
     await afterPage()
@@ -61,7 +61,7 @@ t.test('by links, by offset or by id, each address is returned once', async t =>
     // A new user agent each time, so that the server has no remembered position for this client.
     const headers = { 'user-agent': `client ${offset}` }
     const path = `${IPS}?limit=5&offset=${offset}`
-    const { json } = await netbox.ask('GET', path, undefined, headers)
+    const { json } = await netbox.callNetBoxApi('GET', path, undefined, headers)
     t.same(addressesOf(json), all.slice(offset, offset + 5), `from ${offset} on`)
   }
   const byId = (await fetchPages(netbox, 'start=1&limit=9')).flatMap(({ results }) => results)
@@ -122,15 +122,15 @@ t.test('a client that deletes what it has read misses nothing', async t => {
     const { netbox } = await startWithAddresses(t)
     const named = Array.from({ length: 17 }, (_, n) => ({ vid: n + 1, name: `name-${n}` }))
     if (!list.startsWith(IPS)) await netbox.create(list, named)
-    const all: Page = (await netbox.ask('GET', `${list}&limit=0`)).json
+    const all: Page = (await netbox.callNetBoxApi('GET', `${list}&limit=0`)).json
     const seen: Page['results'][number][] = []
     for (let path: string | undefined = `${list}&limit=5`; path !== undefined; ) {
       // Like pynetbox, fetch the second page by offset. Then follow links, with a new user agent to show that links
       // need no position remembered by the server.
       const headers = seen.length > 5 ? { 'user-agent': `client ${seen.length}` } : {}
-      const page: Page = (await netbox.ask('GET', path, undefined, headers)).json
+      const page: Page = (await netbox.callNetBoxApi('GET', path, undefined, headers)).json
       seen.push(...page.results)
-      t.equal((await netbox.ask('DELETE', list, page.results)).status, 204)
+      t.equal((await netbox.callNetBoxApi('DELETE', list, page.results)).status, 204)
       path = seen.length === 5 ? `${list}&limit=5&offset=5` : page.next?.split('/api/')[1]
     }
     t.same(seen, all.results, list)
@@ -140,7 +140,7 @@ t.test('a client that deletes what it has read misses nothing', async t => {
 t.test('in every sort order, an offset returns that slice of the full list', async t => {
   const { netbox, all } = await startWithAddresses(t)
   const rows = async (query: string) =>
-    addressesOf((await netbox.ask('GET', `${IPS}?${query}`)).json)
+    addressesOf((await netbox.callNetBoxApi('GET', `${IPS}?${query}`)).json)
   const parents = 'parent=10.0.3.0/24&parent=10.0.0.0/22&vrf_id=2&vrf_id=null'
   t.same(await rows('ordering=-address'), all.toReversed())
   t.same(await rows(parents), [...all.slice(0, 16), ...all.slice(0, 16)])
@@ -153,7 +153,7 @@ t.test('in every sort order, an offset returns that slice of the full list', asy
         query,
       )
   }
-  t.equal((await netbox.ask('GET', `${IPS}?offset=1&after=x`)).status, 400)
+  t.equal((await netbox.callNetBoxApi('GET', `${IPS}?offset=1&after=x`)).status, 400)
 })
 
 t.test('a question mark in a value does not cut the link to the next page', async t => {

@@ -19,36 +19,36 @@ t.test('a range takes its addresses, and no other may overlap it', async t => {
   t.equal(nextFree.address, '10.20.0.100/24')
 
   const overlap = { start_address: '10.20.0.90/24', end_address: '10.20.0.95/24', vrf }
-  t.match(await netbox.ask('POST', RANGES, overlap), {
+  t.match(await netbox.callNetBoxApi('POST', RANGES, overlap), {
     status: 400,
     json: { __all__: ['Defined addresses overlap with range 10.20.0.1-99/24 in VRF Mgmt'] },
   })
   const endNotAfterStart = { ...overlap, end_address: '10.20.0.90/24' }
-  t.match(await netbox.ask('POST', RANGES, endNotAfterStart), {
+  t.match(await netbox.callNetBoxApi('POST', RANGES, endNotAfterStart), {
     status: 400,
     json: { end_address: [String] },
   })
 
   const path = `${RANGES}${range.id}/`
   const replacement = { ...body, status: 'active', description: 'DHCP', mark_populated: false }
-  t.match(await netbox.ask('PUT', path, replacement), {
+  t.match(await netbox.callNetBoxApi('PUT', path, replacement), {
     status: 200,
     json: { description: 'DHCP', status: { value: 'active' }, mark_populated: false },
   })
-  t.equal((await netbox.ask('PATCH', path, { end_address: '10.20.0.50/24' })).status, 400)
-  t.same((await netbox.ask('GET', `${path}available-ips/`)).json, [])
-  t.equal((await netbox.ask('POST', `${path}available-ips/`, [{}])).status, 409)
+  t.equal((await netbox.callNetBoxApi('PATCH', path, { end_address: '10.20.0.50/24' })).status, 400)
+  t.same((await netbox.callNetBoxApi('GET', `${path}available-ips/`)).json, [])
+  t.equal((await netbox.callNetBoxApi('POST', `${path}available-ips/`, [{}])).status, 409)
 
   const countMatches = async (query: string) =>
-    (await netbox.ask('GET', `${RANGES}?${query}`)).json.count
+    (await netbox.callNetBoxApi('GET', `${RANGES}?${query}`)).json.count
   t.equal(await countMatches('contains=10.20.0.50'), 1)
   t.equal(await countMatches('contains=10.20.0.100'), 0)
   t.equal(await countMatches('start_address=10.20.0.1'), 1)
   t.equal(await countMatches(`parent=10.20.0.0/16&vrf_id=${vrf}&status=active`), 1)
   t.equal(await countMatches('vrf_id=null'), 0)
-  t.equal((await netbox.ask('GET', 'ipam/ip-addresses/')).json.count, 1)
-  t.equal((await netbox.ask('DELETE', path)).status, 204)
-  t.equal((await netbox.ask('GET', path)).status, 404)
+  t.equal((await netbox.callNetBoxApi('GET', 'ipam/ip-addresses/')).json.count, 1)
+  t.equal((await netbox.callNetBoxApi('DELETE', path)).status, 204)
+  t.equal((await netbox.callNetBoxApi('GET', path)).status, 404)
 })
 
 t.test(
@@ -59,11 +59,14 @@ t.test(
     await netbox.create('ipam/prefixes/', { prefix: '10.20.0.0/24', vrf: { rd: '1:1' } })
     const body = { start_address: '10.20.0.1/24', end_address: '10.20.0.9/24', vrf: null }
     const { id } = await netbox.create(RANGES, body)
-    t.match(await netbox.ask('PUT', `${RANGES}${id}/`, { ...body, vrf: a.id }), {
+    t.match(await netbox.callNetBoxApi('PUT', `${RANGES}${id}/`, { ...body, vrf: a.id }), {
       status: 200,
       json: { vrf: { id: a.id } },
     })
     await netbox.create('ipam/prefixes/', { prefix: '10.20.0.0/24', vrf: b.id })
-    t.match(await netbox.ask('POST', RANGES, body), { status: 400, json: { vrf: [/^Several/] } })
+    t.match(await netbox.callNetBoxApi('POST', RANGES, body), {
+      status: 400,
+      json: { vrf: [/^Several/] },
+    })
   },
 )

@@ -2,7 +2,7 @@
 // show no differences.
 import t from 'tap'
 import type { Reply } from './harness.js'
-import { type NetBox, startNetBox } from './netbox.js'
+import { type NetBoxHarness, startNetBox } from './netbox.js'
 
 type Attributes = { readonly [name: string]: unknown }
 type Json = Reply['json']
@@ -78,18 +78,22 @@ const vrf: Resource = {
  * Creates the resource, or updates it if `id` is given, as `terraform apply` does.
  * @returns its id
  */
-async function apply(netbox: NetBox, kind: Resource, wanted: Attributes, id?: number) {
+async function apply(netbox: NetBoxHarness, kind: Resource, wanted: Attributes, id?: number) {
   const reply =
     id === undefined
-      ? await netbox.ask('POST', kind.path, kind.body(wanted, false))
-      : await netbox.ask(kind.changeBy, `${kind.path}${id}/`, kind.body(wanted, true))
+      ? await netbox.callNetBoxApi('POST', kind.path, kind.body(wanted, false))
+      : await netbox.callNetBoxApi(kind.changeBy, `${kind.path}${id}/`, kind.body(wanted, true))
   if (reply.status > 201) throw new Error(`${kind.path}: ${reply.status} ${reply.text}`)
   return reply.json.id as number
 }
 
 /** What the next plan compares with the configuration. */
-async function readState(netbox: NetBox, kind: Resource, id: number): Promise<Attributes | null> {
-  const { status, json } = await netbox.ask('GET', `${kind.path}${id}/`)
+async function readState(
+  netbox: NetBoxHarness,
+  kind: Resource,
+  id: number,
+): Promise<Attributes | null> {
+  const { status, json } = await netbox.callNetBoxApi('GET', `${kind.path}${id}/`)
   return status === 404 ? null : kind.read(json)
 }
 
@@ -130,7 +134,7 @@ t.test('the state read back equals the configuration, also after updates', async
     [vrf, vrf_id],
   ] as const
   for (const [kind, id] of created) {
-    t.equal((await netbox.ask('DELETE', `${kind.path}${id}/`)).status, 204)
+    t.equal((await netbox.callNetBoxApi('DELETE', `${kind.path}${id}/`)).status, 204)
     t.equal(await readState(netbox, kind, id), null)
   }
 })

@@ -2,13 +2,13 @@
 import type { Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
-import { OpenApiValidator } from './documented.js'
 import { Harness, type Reply } from './harness.js'
-import { type Office, startOffice } from './office.js'
+import { type OfficeHarness, startOffice } from './office.js'
+import { OpenApiValidator } from './openapi-validator.js'
 
-export class NetBox {
+export class NetBoxHarness {
   constructor(
-    readonly office: Office<StoreGateway>,
+    readonly office: OfficeHarness<StoreGateway>,
     readonly token: string,
   ) {}
 
@@ -16,7 +16,7 @@ export class NetBox {
    * Sends a request to the NetBox API.
    * @param path relative to `/api/`
    */
-  ask(method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
+  callNetBoxApi(method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
     const authorization = `Token ${this.token}`
     return this.office.harness.call(method, `/api/${path}`, body, { authorization, ...headers })
   }
@@ -35,7 +35,7 @@ export class NetBox {
    * @throws unless the response is 201
    */
   async create(path: string, body: object): Promise<Reply['json']> {
-    const { status, json, text } = await this.ask('POST', path, body)
+    const { status, json, text } = await this.callNetBoxApi('POST', path, body)
     if (status !== 201) throw new Error(`POST ${path}: ${status} ${text}`)
     return json
   }
@@ -50,14 +50,14 @@ export async function startNetBox(
   t: Test,
   options: Partial<HttpOptions> = {},
   role = 'manager',
-): Promise<NetBox> {
+): Promise<NetBoxHarness> {
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
   const harness = new Harness(gateway)
   const office = await startOffice(t, { auth: 'required', ...options }, harness)
-  const { token } = await office.permanentToken(await office.token(role))
-  office.harness.documented = await OpenApiValidator.at(
+  const { token } = await office.createPermanentToken(await office.token(role))
+  office.harness.openApiValidator = await OpenApiValidator.at(
     `${office.harness.url}/api/schema/?format=json`,
   )
-  return new NetBox(office, token)
+  return new NetBoxHarness(office, token)
 }

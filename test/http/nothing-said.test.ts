@@ -5,8 +5,8 @@ import { startIpam } from './ipam.js'
 
 t.test('every filter of every list may be empty', async t => {
   const ipam = await startIpam(t)
-  ipam.hosts(ipam.region(5, 23), 'a')
-  const { document } = ipam.office.harness.documented ?? {}
+  ipam.addHosts(ipam.addRegion(5, 23), 'a')
+  const { document } = ipam.office.harness.openApiValidator ?? {}
   const lists = Object.entries(document?.paths ?? {}).filter(
     ([path, { get }]) => get !== undefined && !path.includes('{') && !path.endsWith('/watch'),
   )
@@ -19,8 +19,8 @@ t.test('every filter of every list may be empty', async t => {
       continue
     const query = optional.map(({ name }) => `${name}=`).join('&')
     const [plain, empty] = [
-      await ipam.as('admin', 'GET', path),
-      await ipam.as('admin', 'GET', `${path}?${query}`),
+      await ipam.callAs('admin', 'GET', path),
+      await ipam.callAs('admin', 'GET', `${path}?${query}`),
     ]
     t.equal(empty.status, plain.status, `${path}?${query}: ${empty.text.slice(0, 200)}`)
     tried++
@@ -28,20 +28,20 @@ t.test('every filter of every list may be empty', async t => {
   t.ok(tried > 20, `${tried} lists`)
   const filters = { subnet_id: '', start_date: '', end_date: null }
   const request = { report_type: 'utilization', format: 'json', filters }
-  t.equal((await ipam.as('admin', 'POST', '/api/reports/export', request)).status, 200)
-  const wrong = await ipam.as('admin', 'GET', '/api/subnets?colour=')
+  t.equal((await ipam.callAs('admin', 'POST', '/api/reports/export', request)).status, 200)
+  const wrong = await ipam.callAs('admin', 'GET', '/api/subnets?colour=')
   t.equal(wrong.status, 422, 'an unknown parameter is refused even when empty')
 })
 
 t.test('enum values in filters are case-insensitive', async t => {
   const ipam = await startIpam(t)
-  ipam.region(5, 23)
+  ipam.addRegion(5, 23)
   for (const [path, wanted] of [
     ['/ipam/regions?status=active', 1],
     ['/ipam/regions?status=RESERVED', 0],
     ['/api/subnets?sort=Network&order=DESC', 1],
   ] as const) {
-    const { json, text } = await ipam.as('manager', 'GET', path)
+    const { json, text } = await ipam.callAs('manager', 'GET', path)
     t.equal((json.results ?? json.data)?.length, wanted, `${path}: ${text.slice(0, 200)}`)
   }
 })
@@ -72,21 +72,21 @@ t.test('null for an optional field is as if it were left out', async t => {
       { country: 'US', cidr: null, x_octet: null, y_octet: null, region_name: 'a', tags: null },
     ],
   ] as const) {
-    const created = await ipam.as('manager', 'POST', path, body)
+    const created = await ipam.callAs('manager', 'POST', path, body)
     t.ok(created.status < 300, `${path}: ${created.text}`)
   }
   for (const [path, body] of [
     ['/api/v1/networks/net-1', { hold_hours: null }],
     ['/api/v1/allocations/alloc-1', { custom_fields: null }],
   ] as const) {
-    const before = await ipam.as('manager', 'GET', path)
-    const same = await ipam.as('manager', 'PATCH', path, body)
+    const before = await ipam.callAs('manager', 'GET', path)
+    const same = await ipam.callAs('manager', 'PATCH', path, body)
     t.strictSame([same.status, same.json], [200, before.json], `${path} stays as it is`)
   }
-  const users = await ipam.as('admin', 'PUT', '/api/users/3', { role: null, theme: 'dark' })
+  const users = await ipam.callAs('admin', 'PUT', '/api/users/3', { role: null, theme: 'dark' })
   t.match(users.json, { theme: 'dark', role: 'user' })
-  const missing = await ipam.as('manager', 'POST', '/api/v1/networks', { cidr: null })
+  const missing = await ipam.callAs('manager', 'POST', '/api/v1/networks', { cidr: null })
   t.equal(missing.status, 400)
-  const required = await ipam.as('manager', 'POST', '/api/subnets', { network: null })
+  const required = await ipam.callAs('manager', 'POST', '/api/subnets', { network: null })
   t.match(required.json.error.details, { field: 'network' })
 })

@@ -1,23 +1,23 @@
-// The audit log and alerts in the `/api` endpoints (the "office" API). `fill` creates the sample data.
+// The audit log and alerts in the `/api` endpoints (the "office" API). `addSampleData` creates the sample data.
 import t from 'tap'
 import { FinderBusyError } from '../../src/store/index.js'
-import { type Office, PASSWORD, startOffice, statusAndCode } from './office.js'
-import { apply, DAY_MS, fill } from './office-reports-samples.js'
+import { type OfficeHarness, PASSWORD, startOffice, statusAndCode } from './office.js'
+import { addSampleData, apply, DAY_MS } from './office-reports-samples.js'
 
 const LOGS = '/api/audit-logs'
 const ALERTS = '/api/reports/alerts'
 
 type Entry = { readonly [field: string]: unknown }
 
-async function entries(office: Office, token: string, query: string): Promise<Entry[]> {
-  const { status, json, text } = await office.as(token, 'GET', LOGS + query)
+async function entries(office: OfficeHarness, token: string, query: string): Promise<Entry[]> {
+  const { status, json, text } = await office.callWithToken(token, 'GET', LOGS + query)
   if (status !== 200) throw new Error(text)
   return json.data
 }
 
 t.test('an audit entry has the user, action, client address, and old and new values', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const manager = await office.token('manager')
   const [release, ...more] = await entries(office, manager, '?entity_type=ip&action=release')
   t.strictSame(more, [])
@@ -49,7 +49,7 @@ t.test('an audit entry has the user, action, client address, and old and new val
 
 t.test('each entry has its own id, and later entries have higher ones', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const ids = (await entries(office, await office.token('admin'), '?size=1000')).map(({ id }) =>
     Number(id),
   )
@@ -62,7 +62,7 @@ t.test('each entry has its own id, and later entries have higher ones', async t 
 
 t.test('date filters are inclusive, and accept times to the second', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const manager = await office.token('manager')
   const countOf = async (query: string) =>
     (await entries(office, manager, `?entity_type=ip&${query}`)).length
@@ -78,9 +78,13 @@ t.test('date filters are inclusive, and accept times to the second', async t => 
 
 t.test('the audit log is paged', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const manager = await office.token('manager')
-  const { json } = await office.as(manager, 'GET', `${LOGS}?entity_type=ip&size=4&page=2`)
+  const { json } = await office.callWithToken(
+    manager,
+    'GET',
+    `${LOGS}?entity_type=ip&size=4&page=2`,
+  )
   t.equal(json.data.length, 2)
   t.strictSame(json.pagination, { page: 2, size: 4, total: 6, pages: 2 })
 })
@@ -89,8 +93,11 @@ t.test('only managers and admins read the audit log; wrong filters are refused',
   const office = await startOffice(t)
   t.equal(statusAndCode(await office.harness.call('GET', LOGS)), '401 UNAUTHORIZED')
   const reader = await office.token('reader')
-  t.equal(statusAndCode(await office.as(reader, 'GET', LOGS)), '403 INSUFFICIENT_PERMISSIONS')
-  t.equal((await office.as(await office.token('admin'), 'GET', LOGS)).status, 200)
+  t.equal(
+    statusAndCode(await office.callWithToken(reader, 'GET', LOGS)),
+    '403 INSUFFICIENT_PERMISSIONS',
+  )
+  t.equal((await office.callWithToken(await office.token('admin'), 'GET', LOGS)).status, 200)
   const manager = await office.token('manager')
   for (const [query, field, reason] of [
     ['action=destroy', 'action', /^it must be one of CREATE, /],
@@ -99,12 +106,16 @@ t.test('only managers and admins read the audit log; wrong filters are refused',
     ['end_date=2024-01-01T25:00:00Z', 'end_date', /or a time like/],
     ['user_id=0', 'user_id', /must be >= 1/],
   ] as const) {
-    const answer = await office.as(manager, 'GET', `${LOGS}?${query}`)
+    const answer = await office.callWithToken(manager, 'GET', `${LOGS}?${query}`)
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', query)
     t.match(answer.json.error.details, { field, reason }, query)
   }
   office.harness.gateway.finder.failure = new FinderBusyError(40)
-  t.equal((await office.as(manager, 'GET', LOGS)).status, 503, 'the index is being built')
+  t.equal(
+    (await office.callWithToken(manager, 'GET', LOGS)).status,
+    503,
+    'the index is being built',
+  )
 })
 
 t.test('nothing that is secret is in the audit log', async t => {
@@ -112,14 +123,14 @@ t.test('nothing that is secret is in the audit log', async t => {
   const admin = await office.token('admin')
   const secret = 'a password of the mail server'
   const config = { smtp_host: 'mail.example.com', smtp_password: secret }
-  await office.as(admin, 'PUT', '/api/system/config', config)
-  const { token } = await office.permanentToken(admin)
+  await office.callWithToken(admin, 'PUT', '/api/system/config', config)
+  const { token } = await office.createPermanentToken(admin)
   const password = 'another long password'
   const change = { old_password: PASSWORD, new_password: password }
-  await office.as(admin, 'PUT', '/api/auth/password', change)
+  await office.callWithToken(admin, 'PUT', '/api/auth/password', change)
   await office.login('reader', 'a wrong password')
   const manager = await office.token('manager')
-  const { text } = await office.as(manager, 'GET', `${LOGS}?size=1000`)
+  const { text } = await office.callWithToken(manager, 'GET', `${LOGS}?size=1000`)
   for (const action of ['CREATE', 'LOGIN', 'LOGIN_FAILED', 'UPDATE', 'CHANGE_PASSWORD'])
     t.ok(text.includes(`"${action}"`), `${action} is there`)
   for (const hidden of [secret, token, PASSWORD, password, 'a wrong password', manager, '$argon2'])
@@ -127,7 +138,7 @@ t.test('nothing that is secret is in the audit log', async t => {
 })
 
 /** Raises two alerts: a full network, and a lease with one day left. */
-async function raiseAlerts(office: Office): Promise<void> {
+async function raiseAlerts(office: OfficeHarness): Promise<void> {
   await office.harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/29' })
   await office.harness.call('POST', '/api/v1/allocations', {
     network_id: 'net-1',
@@ -139,7 +150,7 @@ async function raiseAlerts(office: Office): Promise<void> {
 }
 
 /** Raises or resolves the alerts of network 1 and allocation 1, as the leader's job would. */
-function review(office: Office): void {
+function review(office: OfficeHarness): void {
   const subjects = { networkIds: [1], allocationIds: [1], forgetBeforeMs: 0 }
   apply(office, { type: 'alerts.review', ...subjects })
 }
@@ -148,7 +159,7 @@ t.test('open alerts are listed in the reader’s language', async t => {
   const office = await startOffice(t)
   await raiseAlerts(office)
   const reader = await office.token('reader')
-  const { json } = await office.as(reader, 'GET', ALERTS)
+  const { json } = await office.callWithToken(reader, 'GET', ALERTS)
   t.strictSame(json.pagination, { page: 1, size: 50, total: 2, pages: 1 })
   const byType = new Map(json.data.map((alert: Entry) => [alert.type, alert]))
   t.strictSame(byType.get('utilization'), {
@@ -170,7 +181,9 @@ t.test('open alerts are listed in the reader’s language', async t => {
     value: 1,
     alert_message: 'The allocation of 10.0.0.1 ends at 2024-02-14T10:30:00Z.',
   })
-  const zh = await office.as(reader, 'GET', ALERTS, undefined, { 'accept-language': 'zh' })
+  const zh = await office.callWithToken(reader, 'GET', ALERTS, undefined, {
+    'accept-language': 'zh',
+  })
   t.strictSame(
     zh.json.data.map((alert: Entry) => alert.alert_message).sort(),
     ['10.0.0.1的分配将于2024-02-14T10:30:00Z到期', '网段10.0.0.0/29的使用率已达100.00%'].sort(),
@@ -185,7 +198,7 @@ t.test('alerts are filtered by status and severity, and paged', async t => {
   review(office)
   const reader = await office.token('reader')
   const totalAndTypes = async (query: string) => {
-    const { json } = await office.as(reader, 'GET', ALERTS + query)
+    const { json } = await office.callWithToken(reader, 'GET', ALERTS + query)
     return [json.pagination.total, ...json.data.map((alert: Entry) => alert.type)]
   }
   t.strictSame(await totalAndTypes(''), [1, 'expiry'])
@@ -195,6 +208,6 @@ t.test('alerts are filtered by status and severity, and paged', async t => {
   t.strictSame(await totalAndTypes('?status=all&size=1&page=3'), [2])
   t.strictSame(await totalAndTypes('?status=all&severity=critical'), [1, 'utilization'])
   t.strictSame(await totalAndTypes('?severity=low'), [0])
-  const { json } = await office.as(reader, 'GET', `${ALERTS}?status=resolved`)
+  const { json } = await office.callWithToken(reader, 'GET', `${ALERTS}?status=resolved`)
   t.match(json.data[0], { is_resolved: true, resolved_at: '2024-02-13T10:31:00Z' })
 })

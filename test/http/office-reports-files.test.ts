@@ -1,18 +1,23 @@
 // Reports as CSV and PDF files: their contents, file names and fonts.
-// `fill` creates the sample networks, allocations and reservation, and leaves the clock at 2024-01-16.
+// `addSampleData` creates the sample networks, allocations and reservation, and leaves the clock at 2024-01-16.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import type { Office } from './office.js'
+import type { OfficeHarness } from './office.js'
 import { startOffice } from './office.js'
-import { fill } from './office-reports-samples.js'
+import { addSampleData } from './office-reports-samples.js'
 
 const UTILIZATION = '/api/reports/utilization'
 const INVENTORY = '/api/reports/inventory'
 const zh = { 'accept-language': 'zh-CN' }
 
 /** Fetches a response as bytes; the harness would decode it as text. */
-async function download(office: Office, token: string, path: string, init: RequestInit = {}) {
+async function download(
+  office: OfficeHarness,
+  token: string,
+  path: string,
+  init: RequestInit = {},
+) {
   const headers = { authorization: `Bearer ${token}`, ...(init.headers as object) }
   const response = await fetch(office.harness.url + path, { ...init, headers })
   const bytes = Buffer.from(await response.arrayBuffer())
@@ -23,7 +28,7 @@ const isPdf = (bytes: Buffer) => bytes.subarray(0, 5).toString() === '%PDF-'
 
 t.test('CSV has fixed columns, and spreadsheet formulas are escaped', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const reader = await office.token('reader')
   const { headers, bytes } = await download(office, reader, `${INVENTORY}?format=csv`)
   t.equal(headers.get('content-type'), 'text/csv; charset=utf-8; header=present')
@@ -68,7 +73,7 @@ t.test(
 
 t.test('an export is sent as an attachment, for every report and format', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const manager = await office.token('manager')
   for (const report_type of ['utilization', 'inventory'])
     for (const format of ['json', 'csv', 'pdf']) {
@@ -87,18 +92,18 @@ t.test('an export is sent as an attachment, for every report and format', async 
 
 t.test('a utilization export with filters is a PDF', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const manager = await office.token('manager')
   const filters = { subnet_id: 1, start_date: '2024-01-01', end_date: '2024-01-31' }
   const body = { report_type: 'utilization', format: 'pdf', filters }
-  const answer = await office.as(manager, 'POST', '/api/reports/export', body)
+  const answer = await office.callWithToken(manager, 'POST', '/api/reports/export', body)
   t.equal(answer.status, 200)
   t.equal(answer.headers.get('content-type'), 'application/pdf')
 })
 
 t.test('a PDF in Chinese embeds a font', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const reader = await office.token('reader')
   for (const path of [UTILIZATION, INVENTORY]) {
     const { bytes } = await download(office, reader, `${path}?format=pdf`, { headers: zh })
@@ -112,7 +117,7 @@ t.test('an unreadable font and missing glyphs are logged', async t => {
   const fontPath = join(t.testdir(), 'no-font.ttf')
   writeFileSync(fontPath, 'this is no font')
   const office = await startOffice(t, { reports: { fontPath, pdfsMax: 2, pdfRowsMax: 100 } })
-  await fill(office)
+  await addSampleData(office)
   // Characters for private use, which no font has.
   const description = '\u{F0000}\u{F0001}'
   await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', description })
@@ -127,7 +132,7 @@ t.test('an unreadable font and missing glyphs are logged', async t => {
 
 t.test('PDFs beyond the concurrency limit are refused', async t => {
   const office = await startOffice(t, { reports: { fontPath: null, pdfsMax: 1, pdfRowsMax: 1 } })
-  await fill(office)
+  await addSampleData(office)
   const reader = await office.token('reader')
   const path = `${INVENTORY}?format=pdf`
   const answers = await Promise.all([1, 2, 3].map(() => download(office, reader, path)))

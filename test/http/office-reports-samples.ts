@@ -1,6 +1,6 @@
 // Sample data for the tests of reports and the audit log.
 import type { Command } from '../../src/ledger/index.js'
-import type { Office } from './office.js'
+import type { OfficeHarness } from './office.js'
 
 export const DAY_MS = 86_400_000
 
@@ -8,7 +8,7 @@ export const DAY_MS = 86_400_000
  * Creates 192.168.1.0/24 with a gateway, single addresses and a range, and an IPv6 network. A day later, on 2024-01-16,
  * it allocates one more address, releases the manager's allocation and reserves an address.
  */
-export async function fill(office: Office): Promise<void> {
+export async function addSampleData(office: OfficeHarness): Promise<void> {
   const { gateway } = office.harness
   const subnet = { gateway: '192.168.1.1', vlanId: 100, location: null, customFields: {} }
   const network = { vrf: 'default', cidr: '192.168.1.0/24', description: 'office', tags: [] }
@@ -27,7 +27,7 @@ export async function fill(office: Office): Promise<void> {
   await allocate(office, { count: 4 })
   const manager = await office.token('manager')
   const managersAllocation = { network_id: 'net-1', hostname: 'mine' }
-  await office.as(manager, 'POST', '/api/v1/allocations', managersAllocation)
+  await office.callWithToken(manager, 'POST', '/api/v1/allocations', managersAllocation)
   gateway.timeMs += DAY_MS
   await allocate(office, {})
   apply(office, { type: 'allocation.release', id: 3, ifRevision: null })
@@ -36,12 +36,12 @@ export async function fill(office: Office): Promise<void> {
   apply(office, { type: 'reservation.create', uid: 'uid-1', vrf: 'default', ip, ...fields })
 }
 
-export function apply({ harness }: Office, command: Command): void {
+export function apply({ harness }: OfficeHarness, command: Command): void {
   const outcome = harness.gateway.apply(command)
   if (!outcome.ok) throw new Error(JSON.stringify(outcome))
 }
 
-async function allocate({ harness }: Office, body: object): Promise<void> {
+async function allocate({ harness }: OfficeHarness, body: object): Promise<void> {
   const { status, text } = await harness.call('POST', '/api/v1/allocations', {
     network_id: 'net-1',
     ...body,

@@ -1,10 +1,10 @@
-// The `/api/reports` endpoints: what the reports contain, and who may read and export them. `fill` creates the sample
+// The `/api/reports` endpoints: what the reports contain, and who may read and export them. `addSampleData` creates the sample
 // data.
 import t from 'tap'
 import { defaultHttpOptions } from '../../src/http/index.js'
 import { FinderBusyError } from '../../src/store/index.js'
-import { type Office, startOffice, statusAndCode } from './office.js'
-import { apply, fill } from './office-reports-samples.js'
+import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
+import { addSampleData, apply } from './office-reports-samples.js'
 
 const DASHBOARD = '/api/reports/dashboard'
 const UTILIZATION = '/api/reports/utilization'
@@ -30,7 +30,7 @@ t.test(
       const body = { network_id: `net-${n + 1}`, count: 2 }
       t.equal((await office.harness.call('POST', '/api/v1/allocations', body)).status, 201)
     }
-    const { json } = await office.as(await office.token('reader'), 'GET', DASHBOARD)
+    const { json } = await office.callWithToken(await office.token('reader'), 'GET', DASHBOARD)
     t.strictSame(
       json.subnet_utilization.map(({ network }: { network: string }) => network),
       ['10.0.1.0/24', '10.0.0.0/31', '10.0.0.4/30'],
@@ -40,8 +40,8 @@ t.test(
 
 t.test('the dashboard has the sums, the fullest subnets, and what happened last', async t => {
   const office = await startOffice(t)
-  await fill(office)
-  const { json } = await office.as(await office.token('reader'), 'GET', DASHBOARD)
+  await addSampleData(office)
+  const { json } = await office.callWithToken(await office.token('reader'), 'GET', DASHBOARD)
   t.strictSame(json.summary, sums, 'addresses count IPv4 only; subnets count both families')
   t.match(json.subnet_utilization[0], {
     subnet_id: 1,
@@ -69,7 +69,7 @@ t.test('the dashboard has the sums, the fullest subnets, and what happened last'
 
 t.test('the dashboard is cached until the next write', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const reader = await office.token('reader')
   let computations = 0
   const { reads } = office.harness.gateway.store
@@ -78,19 +78,19 @@ t.test('the dashboard is cached until the next write', async t => {
     computations += 1
     return inTreeOrder(vrfId)
   }
-  const before = await office.as(reader, 'GET', DASHBOARD)
-  t.equal((await office.as(reader, 'GET', DASHBOARD)).text, before.text)
+  const before = await office.callWithToken(reader, 'GET', DASHBOARD)
+  t.equal((await office.callWithToken(reader, 'GET', DASHBOARD)).text, before.text)
   t.equal(computations, 1)
   apply(office, { type: 'allocation.release', id: 4, ifRevision: null })
-  t.equal((await office.as(reader, 'GET', DASHBOARD)).json.summary.allocated_ips, 6)
+  t.equal((await office.callWithToken(reader, 'GET', DASHBOARD)).json.summary.allocated_ips, 6)
   t.equal(computations, 2)
 })
 
 t.test('utilization: every subnet, the sums, and each day of the period', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const reader = await office.token('reader')
-  const { json } = await office.as(reader, 'GET', UTILIZATION)
+  const { json } = await office.callWithToken(reader, 'GET', UTILIZATION)
   t.strictSame(json.subnet_details[0], {
     subnet_id: 1,
     network: '192.168.1.0/24',
@@ -111,10 +111,10 @@ t.test('utilization: every subnet, the sums, and each day of the period', async 
     { date: '2024-01-15', allocated: 3, released: 0 },
     { date: '2024-01-16', allocated: 1, released: 1 },
   ])
-  const { text } = await office.as(reader, 'GET', UTILIZATION)
+  const { text } = await office.callWithToken(reader, 'GET', UTILIZATION)
   t.match(text, /"total_ips":18446744073709551615,/, 'exact to the last digit')
   const day = '?subnet_id=1&start_date=2024-01-15&end_date=2024-01-15'
-  const one = (await office.as(reader, 'GET', UTILIZATION + day)).json
+  const one = (await office.callWithToken(reader, 'GET', UTILIZATION + day)).json
   t.match(one.summary, { total_subnets: 1, allocated_in_period: 3, released_in_period: 0 })
   t.equal(one.subnet_details.length, 1)
   t.strictSame(one.allocation_trends, [{ date: '2024-01-15', allocated: 3, released: 0 }])
@@ -122,9 +122,9 @@ t.test('utilization: every subnet, the sums, and each day of the period', async 
 
 t.test('inventory: one entry for each gateway, allocation and reservation', async t => {
   const office = await startOffice(t)
-  await fill(office)
+  await addSampleData(office)
   const reader = await office.token('reader')
-  const { json } = await office.as(reader, 'GET', INVENTORY)
+  const { json } = await office.callWithToken(reader, 'GET', INVENTORY)
   t.equal(json.total_count, 5)
   t.strictSame(
     json.ip_addresses.map((entry: Record<string, string>) => [
@@ -160,7 +160,7 @@ t.test('inventory: one entry for each gateway, allocation and reservation', asyn
   t.equal(json.ip_addresses[0].device_type, 'gateway')
   t.match(json.ip_addresses[4], { assigned_to: 'system', description: 'for later' })
   const countOf = async (query: string) =>
-    (await office.as(reader, 'GET', INVENTORY + query)).json.total_count
+    (await office.callWithToken(reader, 'GET', INVENTORY + query)).json.total_count
   t.equal(await countOf('?status=reserved'), 1)
   t.equal(await countOf('?status=allocated&subnet_id=1'), 4)
   t.equal(await countOf('?subnet_id=2'), 0)
@@ -171,7 +171,7 @@ t.test('an inventory longer than a page is complete, each entry once', async t =
   await office.harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/23' })
   for (let count = 0; count < 300; count++)
     await office.harness.call('POST', '/api/v1/allocations', { network_id: 'net-1' })
-  const { json } = await office.as(await office.token('reader'), 'GET', INVENTORY)
+  const { json } = await office.callWithToken(await office.token('reader'), 'GET', INVENTORY)
   t.equal(json.total_count, 300)
   const addresses = json.ip_addresses.map((entry: Record<string, string>) => entry.ip_address)
   t.equal(new Set(addresses).size, 300)
@@ -181,10 +181,13 @@ t.test('an inventory longer than a page is complete, each entry once', async t =
 t.test('an empty ledger has empty reports', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
-  t.match((await office.as(reader, 'GET', INVENTORY)).json, { ip_addresses: [], total_count: 0 })
-  const { json } = await office.as(reader, 'GET', UTILIZATION)
+  t.match((await office.callWithToken(reader, 'GET', INVENTORY)).json, {
+    ip_addresses: [],
+    total_count: 0,
+  })
+  const { json } = await office.callWithToken(reader, 'GET', UTILIZATION)
   t.match(json, { subnet_details: [], summary: { total_subnets: 0, utilization: 0 } })
-  t.match((await office.as(reader, 'GET', DASHBOARD)).json, { recent_activities: [] })
+  t.match((await office.callWithToken(reader, 'GET', DASHBOARD)).json, { recent_activities: [] })
 })
 
 const exportRequest = { report_type: 'inventory', format: 'csv' }
@@ -193,16 +196,16 @@ t.test('everybody reads reports; only managers and admins export them', async t 
   const office = await startOffice(t)
   const reader = await office.token('reader')
   for (const path of [DASHBOARD, UTILIZATION, INVENTORY, '/api/reports/alerts']) {
-    t.equal((await office.as(reader, 'GET', path)).status, 200, path)
+    t.equal((await office.callWithToken(reader, 'GET', path)).status, 200, path)
     t.equal(statusAndCode(await office.harness.call('GET', path)), '401 UNAUTHORIZED', path)
   }
   t.equal(
-    statusAndCode(await office.as(reader, 'POST', EXPORT, exportRequest)),
+    statusAndCode(await office.callWithToken(reader, 'POST', EXPORT, exportRequest)),
     '403 INSUFFICIENT_PERMISSIONS',
   )
   for (const name of ['manager', 'admin'])
     t.equal(
-      (await office.as(await office.token(name), 'POST', EXPORT, exportRequest)).status,
+      (await office.callWithToken(await office.token(name), 'POST', EXPORT, exportRequest)).status,
       200,
       name,
     )
@@ -220,10 +223,10 @@ t.test('exports are limited to two a minute', async t => {
   const manager = await office.token('manager')
   const statuses: number[] = []
   for (let count = 0; count < 3; count++)
-    statuses.push((await office.as(manager, 'POST', EXPORT, exportRequest)).status)
+    statuses.push((await office.callWithToken(manager, 'POST', EXPORT, exportRequest)).status)
   t.strictSame(statuses, [200, 200, 429])
   t.equal(
-    (await office.as(manager, 'GET', INVENTORY)).status,
+    (await office.callWithToken(manager, 'GET', INVENTORY)).status,
     200,
     'the export limit does not apply to reading a report',
   )
@@ -264,20 +267,26 @@ t.test('an invalid parameter is refused and named, in both languages', async t =
   const office = await startOffice(t)
   const reader = await office.token('reader')
   for (const [path, field, english, chinese] of invalidRequests) {
-    const answer = await office.as(reader, 'GET', path)
+    const answer = await office.callWithToken(reader, 'GET', path)
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', path)
     t.match(answer.json.error.details, { field, reason: english }, path)
-    const zh = await office.as(reader, 'GET', path, undefined, { 'accept-language': 'zh' })
+    const zh = await office.callWithToken(reader, 'GET', path, undefined, {
+      'accept-language': 'zh',
+    })
     t.strictSame(zh.json.error.details, { field, reason: chinese }, path)
   }
   for (const path of [UTILIZATION, INVENTORY])
     for (const format of ['json', 'csv', 'pdf']) {
-      const answer = await office.as(reader, 'GET', `${path}?subnet_id=7&format=${format}`)
+      const answer = await office.callWithToken(
+        reader,
+        'GET',
+        `${path}?subnet_id=7&format=${format}`,
+      )
       t.equal(statusAndCode(answer), '404 SUBNET_NOT_FOUND', `${path} ${format}`)
     }
   const manager = await office.token('manager')
   const filters = { start_date: '2024-01-01' }
-  const answer = await office.as(manager, 'POST', EXPORT, { ...exportRequest, filters })
+  const answer = await office.callWithToken(manager, 'POST', EXPORT, { ...exportRequest, filters })
   t.match(
     answer.json.error.details,
     { field: 'filters.start_date' },
@@ -286,14 +295,14 @@ t.test('an invalid parameter is refused and named, in both languages', async t =
 })
 
 t.test('while the search index is rebuilt, only what needs it answers 503', async t => {
-  const office: Office = await startOffice(t)
+  const office: OfficeHarness = await startOffice(t)
   office.harness.gateway.finder.failure = new FinderBusyError(40)
   const reader = await office.token('reader')
   for (const format of ['json', 'csv', 'pdf']) {
-    const answer = await office.as(reader, 'GET', `${UTILIZATION}?format=${format}`)
+    const answer = await office.callWithToken(reader, 'GET', `${UTILIZATION}?format=${format}`)
     t.equal(answer.status, 503, format)
     t.ok(answer.headers.get('retry-after'))
   }
   for (const path of [DASHBOARD, INVENTORY])
-    t.equal((await office.as(reader, 'GET', path)).status, 200, path)
+    t.equal((await office.callWithToken(reader, 'GET', path)).status, 200, path)
 })

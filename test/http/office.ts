@@ -10,7 +10,7 @@ import { Harness, type Reply, type TestGateway } from './harness.js'
 export const PASSWORD = 'correct horse battery'
 
 /** Wraps the HTTP harness with helpers to add users, sign in and send authenticated requests. */
-export class Office<Gateway extends TestGateway = FakeGateway> {
+export class OfficeHarness<Gateway extends TestGateway = FakeGateway> {
   constructor(readonly harness: Harness<Gateway>) {}
 
   get identities() {
@@ -18,7 +18,7 @@ export class Office<Gateway extends TestGateway = FakeGateway> {
   }
 
   /** Adds a user with `PASSWORD`, directly in the ledger rather than over HTTP. */
-  async add(username: string, role: Role): Promise<User> {
+  async addUser(username: string, role: Role): Promise<User> {
     const passwordHash = await this.harness.hasher.hash(PASSWORD)
     const email = `${username}@example.com`
     this.harness.gateway.apply({
@@ -50,15 +50,21 @@ export class Office<Gateway extends TestGateway = FakeGateway> {
   }
 
   /** Creates a permanent (API) token for the owner of the access token. */
-  async permanentToken(
+  async createPermanentToken(
     token: string,
     body: object = {},
   ): Promise<{ token: string; token_id: string }> {
-    return (await this.as(token, 'POST', '/api/auth/permanent-tokens', body)).json
+    return (await this.callWithToken(token, 'POST', '/api/auth/permanent-tokens', body)).json
   }
 
   /** Sends a request with a bearer token. */
-  as(token: string, method: string, path: string, body?: unknown, headers = {}): Promise<Reply> {
+  callWithToken(
+    token: string,
+    method: string,
+    path: string,
+    body?: unknown,
+    headers = {},
+  ): Promise<Reply> {
     return this.harness.call(method, path, body, { authorization: `Bearer ${token}`, ...headers })
   }
 }
@@ -68,23 +74,23 @@ export function startOffice(
   t: Test,
   options?: Partial<HttpOptions>,
   harness?: Harness,
-): Promise<Office>
+): Promise<OfficeHarness>
 export function startOffice<Gateway extends TestGateway>(
   t: Test,
   options: Partial<HttpOptions>,
   harness: Harness<Gateway>,
-): Promise<Office<Gateway>>
+): Promise<OfficeHarness<Gateway>>
 export async function startOffice(
   t: Test,
   options: Partial<HttpOptions> = {},
   harness = new Harness(),
-): Promise<Office> {
-  const office = new Office(await harness.start(options))
+): Promise<OfficeHarness> {
+  const office = new OfficeHarness(await harness.start(options))
   t.teardown(() => office.harness.server.close())
   rotateKey(office.harness)
-  await office.add('admin', 'admin')
-  await office.add('manager', 'manager')
-  await office.add('reader', 'user')
+  await office.addUser('admin', 'admin')
+  await office.addUser('manager', 'manager')
+  await office.addUser('reader', 'user')
   return office
 }
 

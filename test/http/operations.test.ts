@@ -41,7 +41,7 @@ t.test('readyz names every check and the first that fails; health agrees with it
     database: null,
   }
   for (const name of Object.keys(failures))
-    harness.checks.push({ name, check: () => failures[name] ?? null })
+    harness.readinessChecks.push({ name, check: () => failures[name] ?? null })
   const ready = await harness.call('GET', '/readyz?verbose')
   t.equal(ready.status, 200)
   t.equal(ready.text, '[+]serving ok\n[+]started ok\n[+]leader ok\n[+]database ok\nready\n')

@@ -1,6 +1,6 @@
 // Paging by page number while rows are added and removed: a row that exists throughout appears exactly once.
 import t from 'tap'
-import { type Ipam, startIpam } from './ipam.js'
+import { type IpamHarness, startIpam } from './ipam.js'
 
 type Row = { readonly [field: string]: string | number }
 
@@ -9,11 +9,16 @@ type Row = { readonly [field: string]: string | number }
  * @param list the response field that holds the rows
  * @param between called before each page after the first
  */
-async function walk(ipam: Ipam, path: string, list: string, between: (page: number) => void) {
+async function walk(
+  ipam: IpamHarness,
+  path: string,
+  list: string,
+  between: (page: number) => void,
+) {
   const rows: Row[] = []
   for (let page = 1, pages = 1; page <= pages && page < 20; page++) {
     if (page > 1) between(page)
-    const { json, text } = await ipam.as('manager', 'GET', `${path}&page=${page}`)
+    const { json, text } = await ipam.callAs('manager', 'GET', `${path}&page=${page}`)
     if (json?.[list] === undefined) throw new Error(text)
     rows.push(...json[list])
     pages = json.pagination.pages ?? json.pagination.total_pages
@@ -25,12 +30,12 @@ t.test('rows inserted before the current page cause no repeats on the next', asy
   const ipam = await startIpam(t)
   for (let y = 0; y < 12; y++) {
     ipam.gateway.timeMs += 1000
-    ipam.region(5, y)
+    ipam.addRegion(5, y)
   }
   const addTwoRegions = (page: number) => {
     ipam.gateway.timeMs += 1000
-    ipam.region(6, page * 2)
-    ipam.region(6, page * 2 + 1)
+    ipam.addRegion(6, page * 2)
+    ipam.addRegion(6, page * 2 + 1)
   }
   const regions = await walk(ipam, '/ipam/regions?page_size=5', 'results', addTwoRegions)
   const old = regions.map(({ cidr }) => cidr).filter(cidr => String(cidr).startsWith('10.5.'))
@@ -48,7 +53,7 @@ t.test('rows inserted before the current page cause no repeats on the next', asy
 t.test('rows deleted before the current page cause none to be skipped', async t => {
   const ipam = await startIpam(t)
   for (let n = 1; n <= 23; n++)
-    await ipam.as('manager', 'POST', '/api/subnets', { network: `10.7.${n}.0/24` })
+    await ipam.callAs('manager', 'POST', '/api/subnets', { network: `10.7.${n}.0/24` })
   const gone = new Set<string | number>()
   const subnets = await walk(ipam, '/api/subnets?size=5', 'data', page => {
     for (const id of [page * 2 - 3, page * 2 - 2]) {
@@ -62,7 +67,7 @@ t.test('rows deleted before the current page cause none to be skipped', async t 
     ids.filter(id => !gone.has(id)),
     stayed,
   )
-  const ips = await ipam.as('manager', 'GET', '/api/subnets/23/ips?size=3&page=2')
+  const ips = await ipam.callAs('manager', 'GET', '/api/subnets/23/ips?size=3&page=2')
   t.equal(ips.json.data.length, 3, 'a page can also be requested on its own')
 })
 
@@ -82,14 +87,14 @@ type List = {
 }
 
 /** Every list that has numbered pages. */
-async function pagedLists(ipam: Ipam): Promise<List[]> {
+async function pagedLists(ipam: IpamHarness): Promise<List[]> {
   const as = async (method: string, path: string, body?: object) => {
-    const reply = await ipam.as('manager', method, path, body)
+    const reply = await ipam.callAs('manager', method, path, body)
     if (reply.status >= 300) throw new Error(`${method} ${path}: ${reply.text}`)
     return reply.json
   }
-  const regionId = ipam.region(5, 23)
-  const [host = 0] = ipam.hosts(regionId, 'commented')
+  const regionId = ipam.addRegion(5, 23)
+  const [host = 0] = ipam.addHosts(regionId, 'commented')
   const region = `/ipam/regions/${ipam.uuid('region', regionId)}`
   const hostPath = `/ipam/hosts/${ipam.uuid('host', host)}`
   const addComment = (path: string) => (n: number) =>
@@ -103,7 +108,7 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
   const { webhook_id } = await as('POST', '/ipam/webhooks', hook)
   const subnet = await as('POST', '/api/subnets', { network: '192.168.1.0/24' })
   const addDelivery = (n: number) => {
-    ipam.region(9, n)
+    ipam.addRegion(9, n)
     const position = { revision: ipam.gateway.store.appliedIndex(), n: 0 }
     const attemptFields = {
       event: 'region.created',
@@ -132,7 +137,7 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
     {
       name: '/ipam/hosts',
       ...{ list: 'results', id: 'host_id' },
-      more: n => ipam.hosts(regionId, `h${n}`),
+      more: n => ipam.addHosts(regionId, `h${n}`),
       less: ({ host_id }) => as('DELETE', `/ipam/hosts/${host_id}?reason=x`),
     },
     {
@@ -142,7 +147,7 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
     },
     {
       name: '/ipam/regions',
-      ...{ list: 'results', id: 'region_id', more: n => ipam.region(6, n) },
+      ...{ list: 'results', id: 'region_id', more: n => ipam.addRegion(6, n) },
     },
     {
       name: '/ipam/regions/{id}/comments',
@@ -162,7 +167,7 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
     {
       name: '/ipam/search',
       path: '/ipam/search?region_name=found&sort_by=created_at:desc',
-      ...{ list: 'results', id: 'region_id', more: n => ipam.region(8, n, `found ${n}`) },
+      ...{ list: 'results', id: 'region_id', more: n => ipam.addRegion(8, n, `found ${n}`) },
     },
     {
       name: '/ipam/shares',
@@ -174,8 +179,8 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
       name: '/ipam/notifications',
       ...{ list: 'notifications', id: 'notification_id' },
       more: n => {
-        const resourceId = ipam.region(11, n)
-        ipam.hosts(resourceId, 'a')
+        const resourceId = ipam.addRegion(11, n)
+        ipam.addHosts(resourceId, 'a')
         const crossing = { ruleId: 1, resourceType: 'region', resourceId } as const
         ipam.gateway.apply({ type: 'rules.review', crossings: [crossing] })
       },
@@ -213,7 +218,7 @@ async function pagedLists(ipam: Ipam): Promise<List[]> {
       less: ({ id }) => as('DELETE', `/api/subnets/${id}`),
     },
     { name: '/api/reports/alerts', ...{ list: 'data', id: 'id', more: addAlert } },
-    { name: '/api/audit-logs', ...{ list: 'data', id: 'id', more: n => ipam.region(10, n) } },
+    { name: '/api/audit-logs', ...{ list: 'data', id: 'id', more: n => ipam.addRegion(10, n) } },
   ]
 }
 
@@ -232,7 +237,7 @@ t.test('in every list, each row that remains appears exactly once', async t => {
     const urlWith = (query: string) => `${path}${path.includes('?') ? '&' : '?'}${query}`
     const pageSize = name.startsWith('/ipam') ? 'page_size' : 'size'
     const read = async (query: string) => {
-      const { json, text } = await ipam.as(username, 'GET', urlWith(query))
+      const { json, text } = await ipam.callAs(username, 'GET', urlWith(query))
       if (json?.[list] === undefined) throw new Error(`${name}: ${text}`)
       return json
     }
@@ -257,7 +262,7 @@ t.test('in every list, each row that remains appears exactly once', async t => {
     t.strictSame([...seen].sort(), [...stayed].sort(), name)
     t.ok(stayed.length >= size, `${name}: ${stayed.length} rows stayed`)
   }
-  const paths = Object.entries(ipam.office.harness.documented?.document.paths ?? {})
+  const paths = Object.entries(ipam.office.harness.openApiValidator?.document.paths ?? {})
   for (const [path, { get }] of paths)
     if (get?.parameters?.some(({ name }) => name === 'page'))
       t.ok(

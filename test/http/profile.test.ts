@@ -9,7 +9,7 @@ const TOKENS = '/api/auth/permanent-tokens'
 t.test('a profile is read, and updated with If-Match', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
-  const read = await office.as(token, 'GET', PROFILE)
+  const read = await office.callWithToken(token, 'GET', PROFILE)
   t.strictSame(read.json, {
     id: 3,
     username: 'reader',
@@ -21,17 +21,18 @@ t.test('a profile is read, and updated with If-Match', async t => {
   })
   const etag = String(read.headers.get('etag'))
   t.equal(
-    (await office.as(token, 'GET', PROFILE, undefined, { 'if-none-match': etag })).status,
+    (await office.callWithToken(token, 'GET', PROFILE, undefined, { 'if-none-match': etag }))
+      .status,
     304,
   )
   const update = { email: 'new@example.com', theme: 'dark' }
-  const changed = await office.as(token, 'PUT', PROFILE, update, { 'if-match': etag })
+  const changed = await office.callWithToken(token, 'PUT', PROFILE, update, { 'if-match': etag })
   t.match(changed, { status: 200, json: { ...update, username: 'reader' } })
   t.equal(
-    statusAndCode(await office.as(token, 'PUT', PROFILE, update, { 'if-match': etag })),
+    statusAndCode(await office.callWithToken(token, 'PUT', PROFILE, update, { 'if-match': etag })),
     '412 REVISION_MISMATCH',
   )
-  t.match((await office.as(token, 'PUT', PROFILE, { theme: 'light' })).json, {
+  t.match((await office.callWithToken(token, 'PUT', PROFILE, { theme: 'light' })).json, {
     email: 'new@example.com',
   })
   const [change] = office.harness.gateway.rows.changes().slice(-1)
@@ -47,7 +48,7 @@ t.test('an invalid profile update is refused, naming the field', async t => {
     [{ role: 'admin' }, 'role'],
     [{}, undefined],
   ] as const) {
-    const answer = await office.as(token, 'PUT', PROFILE, body)
+    const answer = await office.callWithToken(token, 'PUT', PROFILE, body)
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', JSON.stringify(body))
     t.equal(answer.json.error.details.field, field ?? 'body')
   }
@@ -57,17 +58,17 @@ t.test('an invalid profile update is refused, naming the field', async t => {
 t.test('a password change revokes all access tokens and returns a new one', async t => {
   const office = await startOffice(t)
   const [one, other] = [await office.token('reader'), await office.token('reader')]
-  const { token: permanent } = await office.permanentToken(one)
+  const { token: permanent } = await office.createPermanentToken(one)
   const body = { old_password: PASSWORD, new_password: 'a new password' }
-  const answer = await office.as(one, 'PUT', '/api/auth/password', body)
+  const answer = await office.callWithToken(one, 'PUT', '/api/auth/password', body)
   t.match(answer, {
     status: 200,
     json: { message: 'The password was changed.', token_type: 'bearer' },
   })
   for (const token of [one, other])
-    t.equal(statusAndCode(await office.as(token, 'GET', PROFILE)), '401 TOKEN_REVOKED')
+    t.equal(statusAndCode(await office.callWithToken(token, 'GET', PROFILE)), '401 TOKEN_REVOKED')
   for (const token of [answer.json.access_token, permanent])
-    t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
+    t.equal((await office.callWithToken(token, 'GET', PROFILE)).status, 200)
   t.equal(statusAndCode(await office.login('reader')), '401 INVALID_CREDENTIALS')
   t.equal((await office.login('reader', 'a new password')).status, 200)
 })
@@ -76,7 +77,7 @@ t.test('wrong old passwords are rate-limited like failed logins', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   const change = (old_password: string, new_password = 'a new password') =>
-    office.as(token, 'PUT', '/api/auth/password', { old_password, new_password })
+    office.callWithToken(token, 'PUT', '/api/auth/password', { old_password, new_password })
   for (let n = 0; n < 5; n++) {
     const answer = await change('wrong')
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST')
@@ -100,7 +101,7 @@ t.test('an invalid new password is refused with the reason, and never echoed', a
     ['x'.repeat(600), 'it must have at most 512 characters'],
     [12345678, 'it must be string'],
   ] as const) {
-    const answer = await office.as(token, 'PUT', '/api/auth/password', {
+    const answer = await office.callWithToken(token, 'PUT', '/api/auth/password', {
       old_password: PASSWORD,
       new_password,
     })
@@ -118,7 +119,7 @@ t.test('a permanent token is shown once, listed, and revoked', async t => {
     ip_restrictions: ['127.0.0.1', '10.0.0.0/8', '::1'],
     expires_at: '2024-01-16T10:30:00.000Z',
   }
-  const created = await office.as(access, 'POST', TOKENS, request)
+  const created = await office.callWithToken(access, 'POST', TOKENS, request)
   t.equal(created.status, 201)
   const { token, ...metadata } = created.json
   t.match(token, /^ipam_[0-9A-Za-z]{49}$/)
@@ -133,16 +134,16 @@ t.test('a permanent token is shown once, listed, and revoked', async t => {
   })
   t.equal(created.headers.get('location'), `${TOKENS}/pt_1`)
   for (const expires_at of ['2027-02-30T00:00:00Z', '2024-01-15T10:30:00Z']) {
-    const refused = await office.as(access, 'POST', TOKENS, { expires_at })
+    const refused = await office.callWithToken(access, 'POST', TOKENS, { expires_at })
     t.match(refused.json.error, { details: { field: 'expires_at' } }, expires_at)
   }
   t.match(created.headers.get('cache-control'), 'no-store')
-  t.strictSame((await office.as(token, 'GET', TOKENS)).json, { data: [metadata] })
-  t.equal((await office.as(access, 'DELETE', `${TOKENS}/pt_1`)).status, 200)
-  t.equal(statusAndCode(await office.as(token, 'GET', TOKENS)), '401 TOKEN_INVALID')
-  t.strictSame((await office.as(access, 'GET', TOKENS)).json, { data: [] })
+  t.strictSame((await office.callWithToken(token, 'GET', TOKENS)).json, { data: [metadata] })
+  t.equal((await office.callWithToken(access, 'DELETE', `${TOKENS}/pt_1`)).status, 200)
+  t.equal(statusAndCode(await office.callWithToken(token, 'GET', TOKENS)), '401 TOKEN_INVALID')
+  t.strictSame((await office.callWithToken(access, 'GET', TOKENS)).json, { data: [] })
   t.equal(
-    statusAndCode(await office.as(access, 'DELETE', `${TOKENS}/pt_1`)),
+    statusAndCode(await office.callWithToken(access, 'DELETE', `${TOKENS}/pt_1`)),
     '404 RESOURCE_NOT_FOUND',
   )
 })
@@ -152,15 +153,20 @@ t.test(
   async t => {
     const office = await startOffice(t)
     const access = await office.token('manager')
-    const { token } = await office.permanentToken(access, {
+    const { token } = await office.createPermanentToken(access, {
       expires_at: '2024-01-15T11:00:00+00:00',
     })
-    t.equal(statusAndCode(await office.as(token, 'POST', TOKENS, {})), '403 ACCESS_TOKEN_NEEDED')
-    office.harness.gateway.timeMs += 30 * 60_000 + 1
-    t.equal(statusAndCode(await office.as(token, 'GET', TOKENS)), '401 TOKEN_EXPIRED')
-    const restricted = await office.permanentToken(access, { ip_restrictions: ['10.0.0.0/8'] })
     t.equal(
-      statusAndCode(await office.as(restricted.token, 'GET', TOKENS)),
+      statusAndCode(await office.callWithToken(token, 'POST', TOKENS, {})),
+      '403 ACCESS_TOKEN_NEEDED',
+    )
+    office.harness.gateway.timeMs += 30 * 60_000 + 1
+    t.equal(statusAndCode(await office.callWithToken(token, 'GET', TOKENS)), '401 TOKEN_EXPIRED')
+    const restricted = await office.createPermanentToken(access, {
+      ip_restrictions: ['10.0.0.0/8'],
+    })
+    t.equal(
+      statusAndCode(await office.callWithToken(restricted.token, 'GET', TOKENS)),
       '403 ADDRESS_NOT_ALLOWED',
     )
   },
@@ -177,7 +183,7 @@ t.test('an invalid token request is refused, naming the field', async t => {
     [{ expires_at: 'tomorrow' }, 'expires_at'],
     [{ description: 'a\u0000b' }, 'description'],
   ] as const) {
-    const answer = await office.as(access, 'POST', TOKENS, body)
+    const answer = await office.callWithToken(access, 'POST', TOKENS, body)
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', JSON.stringify(body))
     t.equal(answer.json.error.details.field, field)
   }
@@ -190,21 +196,31 @@ t.test('only admins can list or revoke the permanent tokens of others', async t 
     await office.token('manager'),
     await office.token('reader'),
   ]
-  const { token_id } = await office.permanentToken(manager)
+  const { token_id } = await office.createPermanentToken(manager)
   const path = `${TOKENS}?user_id=${office.user('manager').id}`
-  t.equal((await office.as(admin, 'GET', path)).json.data[0].token_id, token_id)
-  t.equal((await office.as(manager, 'GET', path)).status, 200, 'users may pass their own id')
-  t.equal(statusAndCode(await office.as(reader, 'GET', path)), '403 INSUFFICIENT_PERMISSIONS')
+  t.equal((await office.callWithToken(admin, 'GET', path)).json.data[0].token_id, token_id)
   t.equal(
-    statusAndCode(await office.as(admin, 'GET', `${TOKENS}?user_id=99`)),
+    (await office.callWithToken(manager, 'GET', path)).status,
+    200,
+    'users may pass their own id',
+  )
+  t.equal(
+    statusAndCode(await office.callWithToken(reader, 'GET', path)),
+    '403 INSUFFICIENT_PERMISSIONS',
+  )
+  t.equal(
+    statusAndCode(await office.callWithToken(admin, 'GET', `${TOKENS}?user_id=99`)),
     '404 RESOURCE_NOT_FOUND',
   )
   const tokenPath = `${TOKENS}/${token_id}`
-  t.equal(statusAndCode(await office.as(reader, 'DELETE', tokenPath)), '404 RESOURCE_NOT_FOUND')
-  t.equal((await office.as(admin, 'DELETE', tokenPath)).status, 200)
+  t.equal(
+    statusAndCode(await office.callWithToken(reader, 'DELETE', tokenPath)),
+    '404 RESOURCE_NOT_FOUND',
+  )
+  t.equal((await office.callWithToken(admin, 'DELETE', tokenPath)).status, 200)
   for (const text of ['1', 'pt_0', 'pt_x', 'alloc-1'])
     t.equal(
-      statusAndCode(await office.as(admin, 'DELETE', `${TOKENS}/${text}`)),
+      statusAndCode(await office.callWithToken(admin, 'DELETE', `${TOKENS}/${text}`)),
       '404 RESOURCE_NOT_FOUND',
     )
 })
@@ -213,10 +229,10 @@ t.test('a retried request does not reveal the token a second time', async t => {
   const office = await startOffice(t)
   const access = await office.token('manager')
   const key = { 'idempotency-key': 'k-1' }
-  const first = await office.as(access, 'POST', TOKENS, { description: 'x' }, key)
+  const first = await office.callWithToken(access, 'POST', TOKENS, { description: 'x' }, key)
   t.equal(first.status, 201)
-  const again = await office.as(access, 'POST', TOKENS, { description: 'x' }, key)
+  const again = await office.callWithToken(access, 'POST', TOKENS, { description: 'x' }, key)
   t.equal(statusAndCode(again), '409 TOKEN_SHOWN_BEFORE')
   t.equal(again.json.error.details.token_id, first.json.token_id)
-  t.equal((await office.as(access, 'GET', TOKENS)).json.data.length, 1)
+  t.equal((await office.callWithToken(access, 'GET', TOKENS)).json.data.length, 1)
 })

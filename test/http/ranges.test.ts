@@ -1,10 +1,10 @@
 // Ranges with a given first and last address, reserved CIDRs and link-local gateways, over HTTP and the CLI.
 import t, { type Test } from 'tap'
 import { ipam } from '../support/command-line.js'
-import { startImports } from '../support/import-server.js'
+import { startImportServer } from '../support/import-server.js'
 
 async function start(t: Test) {
-  const { harness } = await startImports(t)
+  const { harness } = await startImportServer(t)
   const runCli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: harness.url })
   await runCli('network add 10.0.0.0/24')
   return { harness, runCli }

@@ -1,7 +1,7 @@
 // The rate limits of the `/api` endpoints (the "office" API), as clients see them.
 import t, { type Test } from 'tap'
 import { defaultHttpOptions, type LimitOptions } from '../../src/http/index.js'
-import { type Office, startOffice, statusAndCode } from './office.js'
+import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
 
 const PROFILE = '/api/auth/profile'
 /** A window so long that it never ends during a test, unless the test moves the clock. */
@@ -12,7 +12,7 @@ function startWithLimit(
   t: Test,
   points: number,
   more: Partial<LimitOptions> = {},
-): Promise<Office> {
+): Promise<OfficeHarness> {
   const api = { points, windowMs: HOUR }
   return startOffice(t, { limits: { ...defaultHttpOptions.limits, api, ...more } })
 }
@@ -22,18 +22,20 @@ const remaining = ({ headers }: { headers: Headers }) => headers.get('x-ratelimi
 t.test('every response has rate-limit headers; over the limit it is a 429', async t => {
   const office = await startWithLimit(t, 3)
   const token = await office.token('manager')
-  const first = await office.as(token, 'GET', PROFILE)
+  const first = await office.callWithToken(token, 'GET', PROFILE)
   t.equal(first.status, 200)
   t.equal(first.headers.get('x-ratelimit-limit'), '3')
   t.equal(remaining(first), '2', "the login counted against the client's IP address, not the user")
   const resetSeconds = Number(first.headers.get('x-ratelimit-reset'))
   const maxSeconds = Math.ceil((office.harness.gateway.timeMs + HOUR) / 1000)
   t.ok(resetSeconds > maxSeconds - 3600 && resetSeconds <= maxSeconds, `${resetSeconds}`)
-  const refused = await office.as(token, 'GET', '/api/users/999')
+  const refused = await office.callWithToken(token, 'GET', '/api/users/999')
   t.match([refused.status, remaining(refused)], [403, '1'], 'refused requests count too')
-  t.equal((await office.as(token, 'PUT', PROFILE, { theme: 'dark' })).status, 200)
+  t.equal((await office.callWithToken(token, 'PUT', PROFILE, { theme: 'dark' })).status, 200)
 
-  const over = await office.as(token, 'GET', PROFILE, undefined, { 'accept-language': 'zh' })
+  const over = await office.callWithToken(token, 'GET', PROFILE, undefined, {
+    'accept-language': 'zh',
+  })
   t.equal(statusAndCode(over), '429 RATE_LIMITED')
   t.match(over.json.error, { message: '请求过于频繁，请稍后再试', details: { limit: 'api' } })
   t.equal(remaining(over), '0')
@@ -41,7 +43,11 @@ t.test('every response has rate-limit headers; over the limit it is a 429', asyn
   t.ok(seconds >= 1 && seconds <= 3600, `Retry-After: ${seconds}`)
 
   const other = await office.token('reader')
-  t.equal((await office.as(other, 'GET', PROFILE)).status, 200, 'another user, the same address')
+  t.equal(
+    (await office.callWithToken(other, 'GET', PROFILE)).status,
+    200,
+    'another user, the same address',
+  )
   t.match(
     (await office.harness.call('GET', '/metrics')).text,
     /http_rate_limited_total\{rule="api"\} 1\n/,
@@ -51,19 +57,19 @@ t.test('every response has rate-limit headers; over the limit it is a 429', asyn
 t.test('a request without a valid token counts against its address', async t => {
   const office = await startWithLimit(t, 5)
   const token = await office.token('manager')
-  const bad = await office.as(`${token.slice(0, -4)}AAAA`, 'GET', PROFILE)
+  const bad = await office.callWithToken(`${token.slice(0, -4)}AAAA`, 'GET', PROFILE)
   t.match([bad.status, remaining(bad)], [401, '3'])
   t.match(remaining(await office.harness.call('GET', PROFILE)), '2', 'no token at all')
   const badTimeout = { 'request-timeout': 'soon' }
   t.match(
-    remaining(await office.as(token, 'GET', PROFILE, undefined, badTimeout)),
+    remaining(await office.callWithToken(token, 'GET', PROFILE, undefined, badTimeout)),
     '1',
     'refused before authentication',
   )
   t.match(remaining(await office.login('manager', 'wrong one')), '0')
   t.equal(statusAndCode(await office.login('manager')), '429 RATE_LIMITED')
   t.equal(statusAndCode(await office.harness.call('GET', PROFILE)), '429 RATE_LIMITED')
-  const { status, headers } = await office.as(token, 'GET', PROFILE)
+  const { status, headers } = await office.callWithToken(token, 'GET', PROFILE)
   t.match(
     [status, headers.get('x-ratelimit-remaining')],
     [200, '4'],
@@ -87,11 +93,11 @@ t.test('/api/v1, probes and health checks have no limits', async t => {
   const office = await startWithLimit(t, 1)
   const { harness } = office
   const token = await office.token('manager')
-  t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
-  t.equal((await office.as(token, 'GET', PROFILE)).status, 429)
+  t.equal((await office.callWithToken(token, 'GET', PROFILE)).status, 200)
+  t.equal((await office.callWithToken(token, 'GET', PROFILE)).status, 429)
   for (const path of ['/api/health', '/api/v1/networks', '/api/v1/ip-pools', '/health', '/livez'])
     for (let n = 0; n < 3; n++) {
-      const answer = await office.as(token, 'GET', path)
+      const answer = await office.callWithToken(token, 'GET', path)
       t.match([answer.status, remaining(answer)], [200, null], path)
     }
   t.equal(
@@ -105,7 +111,7 @@ t.test('with limits off, nothing is refused and no headers are sent', async t =>
   const office = await startWithLimit(t, 1, { enabled: false })
   const token = await office.token('manager')
   for (let n = 0; n < 5; n++) {
-    const answer = await office.as(token, 'GET', PROFILE)
+    const answer = await office.callWithToken(token, 'GET', PROFILE)
     t.match([answer.status, remaining(answer)], [200, null])
   }
 })
@@ -113,9 +119,9 @@ t.test('with limits off, nothing is refused and no headers are sent', async t =>
 t.test('a request does not wait longer than its Request-Timeout', async t => {
   const office = await startWithLimit(t, 1, { waitMs: HOUR })
   const token = await office.token('manager')
-  t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
+  t.equal((await office.callWithToken(token, 'GET', PROFILE)).status, 200)
   const shortTimeout = { 'request-timeout': '1' }
-  const answer = await office.as(token, 'GET', PROFILE, undefined, shortTimeout)
+  const answer = await office.callWithToken(token, 'GET', PROFILE, undefined, shortTimeout)
   t.equal(statusAndCode(answer), '429 RATE_LIMITED')
 })
 
@@ -126,19 +132,19 @@ t.test('a request over the limit waits, and is served in the next window', async
   const startedMs = Date.now()
   let aheadMs = 0
   t.intercept(Date, 'now', { value: () => startedMs + aheadMs })
-  t.equal((await office.as(token, 'GET', PROFILE)).status, 200)
+  t.equal((await office.callWithToken(token, 'GET', PROFILE)).status, 200)
   aheadMs = HOUR - 200_000
   // Capture the server's timers, to fire them by hand.
   const timers: (() => void)[] = []
-  const { after } = harness
-  harness.after = (_delayMs, callback) => {
+  const { setTimer } = harness
+  harness.setTimer = (_delayMs, callback) => {
     timers.push(callback)
     return () => undefined
   }
   const longTimeout = { 'request-timeout': '300' }
-  const waiting = office.as(token, 'GET', PROFILE, undefined, longTimeout)
+  const waiting = office.callWithToken(token, 'GET', PROFILE, undefined, longTimeout)
   while (timers.length === 0) await new Promise(setImmediate)
-  const next = await office.as(token, 'GET', PROFILE, undefined, longTimeout)
+  const next = await office.callWithToken(token, 'GET', PROFILE, undefined, longTimeout)
   t.equal(
     statusAndCode(next),
     '429 RATE_LIMITED',
@@ -146,6 +152,6 @@ t.test('a request over the limit waits, and is served in the next window', async
   )
   aheadMs = HOUR + 10
   for (const fire of timers) fire()
-  harness.after = after
+  harness.setTimer = setTimer
   t.match([(await waiting).status, remaining(await waiting)], [200, '0'])
 })

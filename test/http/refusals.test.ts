@@ -1,7 +1,7 @@
 // Error responses under `/api/v1`: invalid input, and the status, message and reason code of every refusal (a command
 // that the ledger rejects).
 import t from 'tap'
-import { messageOf, refusals, statusOf } from '../../src/http/refusals/refusals.js'
+import { refusalMessage, refusalStatus, refusals } from '../../src/http/refusals/refusals.js'
 import { formatId } from '../../src/http/request/ids.js'
 import type { Refusal } from '../../src/ledger/index.js'
 import { harnessStarter } from './harness.js'
@@ -346,19 +346,19 @@ const officeOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
 
 t.test('every refusal has a status, a full sentence and a reason code', async t => {
   const harness = await start(t)
-  // `documented` validates each response against the OpenAPI document; null turns that off.
-  const { documented } = harness
+  // `openApiValidator` validates each response against the OpenAPI document; null turns that off.
+  const { openApiValidator } = harness
   for (const refusal of Object.values(samples)) {
-    const message = messageOf(refusal, formatId)
+    const message = refusalMessage(refusal, formatId)
     t.match(message, /^[A-Z1-9].*\.$/s, refusal.code)
-    harness.documented = officeOnly.has(refusal.code) ? null : documented
+    harness.openApiValidator = officeOnly.has(refusal.code) ? null : openApiValidator
     harness.gateway.submit = async () => ({ revision: 9, originalRevision: 9, ok: false, refusal })
     const answer = await harness.call('PATCH', '/api/v1/allocations/alloc-1', { description: 'x' })
-    t.equal(answer.status, statusOf(refusal, {}), refusal.code)
+    t.equal(answer.status, refusalStatus(refusal, {}), refusal.code)
     t.equal(answer.headers.get('ipam-revision'), '9')
     t.match(answer.json, { error: message, code: answer.status, reason: refusal.code })
   }
-  t.equal(statusOf(samples['step-refused'], {}), 412, 'a step has the status of its refusal')
-  t.equal(statusOf(samples['address-taken'], { 'address-taken': 422 }), 422)
+  t.equal(refusalStatus(samples['step-refused'], {}), 412, 'a step has the status of its refusal')
+  t.equal(refusalStatus(samples['address-taken'], { 'address-taken': 422 }), 422)
   t.same(Object.keys(refusals).sort(), Object.keys(samples).sort())
 })

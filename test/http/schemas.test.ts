@@ -2,7 +2,7 @@
 import type { TSchema } from '@sinclair/typebox'
 import fastJson from 'fast-json-stringify'
 import t from 'tap'
-import { queryOf } from '../../src/http/endpoint.js'
+import { querySchemaOf } from '../../src/http/endpoint.js'
 import { compileCheck } from '../../src/http/request/validation.js'
 import { coreSurface } from '../../src/http/surfaces/core/surface.js'
 import { ipamSurface } from '../../src/http/surfaces/ipam/surface.js'
@@ -25,7 +25,7 @@ function errorOf(use: () => unknown): unknown {
 
 t.test('every body and query compiles, strictly', async t => {
   for (const route of routes) {
-    for (const schema of [route.body, queryOf(route)]) {
+    for (const schema of [route.body, querySchemaOf(route)]) {
       if (schema === null) continue
       // Schemas compile on first use. A 400 for the empty input still shows that this one compiled.
       const error = errorOf(() => compileCheck(schema, 'body')({}))

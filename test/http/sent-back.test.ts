@@ -1,6 +1,6 @@
 // A resource returned by GET can be sent back with PUT or PATCH: read-only fields are accepted if unchanged.
 import t from 'tap'
-import { type Ipam, startIpam } from './ipam.js'
+import { type IpamHarness, startIpam } from './ipam.js'
 
 type Json = { readonly [field: string]: unknown }
 type Row = {
@@ -9,7 +9,7 @@ type Row = {
   /** The one field to change. */
   readonly change: Json
   /** Fetches the resource, if a GET of `path` does not. */
-  readonly read?: (ipam: Ipam) => Promise<Json>
+  readonly read?: (ipam: IpamHarness) => Promise<Json>
   /** A field that must refuse the value 'another', usually because it is read-only; '' for none. */
   readonly fixed: string
 }
@@ -23,13 +23,13 @@ const actionEndpoints = [
 ]
 
 /** Creates one resource of every kind, some with values that only another API would accept. */
-async function createResources(ipam: Ipam): Promise<Row[]> {
+async function createResources(ipam: IpamHarness): Promise<Row[]> {
   const manager = (method: string, path: string, body?: object) =>
-    ipam.as('manager', method, path, body).then(reply => {
+    ipam.callAs('manager', method, path, body).then(reply => {
       if (reply.status >= 300) throw new Error(`${method} ${path}: ${reply.text}`)
       return reply.json
     })
-  const region = ipam.uuid('region', ipam.region(5, 23, 'Production', ['a=b', 'über=1/2']))
+  const region = ipam.uuid('region', ipam.addRegion(5, 23, 'Production', ['a=b', 'über=1/2']))
   const subnet = await manager('POST', '/api/subnets', {
     network: '192.168.7.0/24',
     gateway: '192.168.7.1',
@@ -70,12 +70,12 @@ async function createResources(ipam: Ipam): Promise<Row[]> {
   })
   await manager('POST', '/ipam/preferences/filters', { name: 'mine', criteria: { x: 5 } })
   // Add a host to the region and have the rule evaluated, which creates a notification.
-  ipam.hosts(1, 'a')
+  ipam.addHosts(1, 'a')
   ipam.gateway.apply({
     type: 'rules.review',
     crossings: [{ ruleId: 1, resourceType: 'region', resourceId: 1 }],
   })
-  const notices = async () => (await ipam.as('manager', 'GET', '/ipam/notifications')).json
+  const notices = async () => (await ipam.callAs('manager', 'GET', '/ipam/notifications')).json
   const [notice] = (await notices()).notifications
   const user = `/api/users/${ipam.office.user('reader').id}`
   return [
@@ -154,14 +154,15 @@ async function createResources(ipam: Ipam): Promise<Row[]> {
       method: 'PATCH',
       path: `/ipam/notifications/rules/${rule.rule_id}`,
       read: async client =>
-        (await client.as('manager', 'GET', '/ipam/notifications/rules')).json.rules[0],
+        (await client.callAs('manager', 'GET', '/ipam/notifications/rules')).json.rules[0],
       change: { severity: 'critical' },
       fixed: 'created_at',
     },
     {
       method: 'PATCH',
       path: `/ipam/webhooks/${webhook.webhook_id}`,
-      read: async client => (await client.as('manager', 'GET', '/ipam/webhooks')).json.webhooks[0],
+      read: async client =>
+        (await client.callAs('manager', 'GET', '/ipam/webhooks')).json.webhooks[0],
       change: { is_active: false },
       fixed: 'created_by',
     },
@@ -183,20 +184,23 @@ t.test('every resource can be sent back as it was read, with one field changed',
   for (const { method, path, change, fixed, read } of rows) {
     const username = adminOnlyPaths.some(prefix => path.startsWith(prefix)) ? 'admin' : 'manager'
     const fetchCurrent = async () =>
-      (await read?.(ipam)) ?? (await ipam.as(username, 'GET', path)).json
-    const same = await ipam.as(username, method, path, await fetchCurrent())
+      (await read?.(ipam)) ?? (await ipam.callAs(username, 'GET', path)).json
+    const same = await ipam.callAs(username, method, path, await fetchCurrent())
     t.equal(same.status, 200, `${method} ${path} unchanged: ${same.text}`)
-    const changed = await ipam.as(username, method, path, { ...(await fetchCurrent()), ...change })
+    const changed = await ipam.callAs(username, method, path, {
+      ...(await fetchCurrent()),
+      ...change,
+    })
     t.equal(changed.status, 200, `${method} ${path}: ${changed.text}`)
     const updated = await fetchCurrent()
     t.match(updated, change, path)
     if (fixed === '') continue
-    const other = await ipam.as(username, method, path, { ...updated, [fixed]: 'another' })
+    const other = await ipam.callAs(username, method, path, { ...updated, [fixed]: 'another' })
     t.ok([400, 422].includes(other.status), `${method} ${path} with another ${fixed}`)
     t.match(other.text, fixed)
   }
   // Every PUT and PATCH in the OpenAPI document must have a row above.
-  const { document } = ipam.office.harness.documented ?? {}
+  const { document } = ipam.office.harness.openApiValidator ?? {}
   for (const [pattern, operations] of Object.entries(document?.paths ?? {}))
     for (const method of ['put', 'patch']) {
       const name = `${method.toUpperCase()} ${pattern}`
@@ -214,19 +218,19 @@ t.test(
   async t => {
     const ipam = await startIpam(t)
     const path = '/api/subnets/1'
-    await ipam.as('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
-    const first = (await ipam.as('manager', 'GET', path)).json
+    await ipam.callAs('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
+    const first = (await ipam.callAs('manager', 'GET', path)).json
     ipam.gateway.timeMs += 5000
-    await ipam.as('manager', 'PUT', path, { location: 'x' })
+    await ipam.callAs('manager', 'PUT', path, { location: 'x' })
     const created_at = new Date(first.created_at).toISOString()
-    const again = await ipam.as('manager', 'PUT', path, { ...first, created_at, location: 'y' })
+    const again = await ipam.callAs('manager', 'PUT', path, { ...first, created_at, location: 'y' })
     t.match(again.json, { location: 'y' })
     t.not(again.json.updated_at, first.updated_at)
     for (const updated_at of ['2001-01-01T00:00:00Z', '2999-01-01T00:00:00Z', 'x', 5]) {
-      const refused = await ipam.as('manager', 'PUT', path, { updated_at })
+      const refused = await ipam.callAs('manager', 'PUT', path, { updated_at })
       t.match(refused.json.error, { code: 'INVALID_REQUEST', details: { field: 'updated_at' } })
     }
-    const { error } = (await ipam.as('manager', 'PUT', path, { id: 7, total_ips: 3 })).json
+    const { error } = (await ipam.callAs('manager', 'PUT', path, { id: 7, total_ips: 3 })).json
     t.match(error.message, /id, total_ips/, 'all of them are named')
   },
 )
@@ -235,11 +239,14 @@ t.test(
   'sending a host back with status Released works only if nothing else is changed',
   async t => {
     const ipam = await startIpam(t)
-    const [id = 0] = ipam.hosts(ipam.region(5, 23), 'a')
+    const [id = 0] = ipam.addHosts(ipam.addRegion(5, 23), 'a')
     const path = `/ipam/hosts/${ipam.uuid('host', id)}`
-    const host = (await ipam.as('manager', 'GET', path)).json
+    const host = (await ipam.callAs('manager', 'GET', path)).json
     const other = { ...host, status: 'Released', owner: 'x' }
-    t.equal((await ipam.as('manager', 'PATCH', path, other)).status, 400)
-    t.equal((await ipam.as('manager', 'PATCH', path, { ...host, status: 'Released' })).status, 200)
+    t.equal((await ipam.callAs('manager', 'PATCH', path, other)).status, 400)
+    t.equal(
+      (await ipam.callAs('manager', 'PATCH', path, { ...host, status: 'Released' })).status,
+      200,
+    )
   },
 )

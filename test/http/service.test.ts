@@ -38,7 +38,7 @@ t.test(
 
 t.test('while the node is not ready, browsers get a page of links without scripts', async t => {
   const harness = await start(t)
-  harness.checks.push({ name: 'leader', check: () => 'no leader' })
+  harness.readinessChecks.push({ name: 'leader', check: () => 'no leader' })
   const { text, headers } = await harness.call('GET', '/', undefined, { accept: CHROME })
   const linked = [...text.matchAll(/href="([^"]+)"/g)].map(([, path]) => path ?? '')
   for (const path of ['/docs', '/redoc', '/openapi.json', '/metrics', '/readyz'])
@@ -54,7 +54,7 @@ t.test('health reports the state of the database, and fails whenever readyz does
   const harness = await start(t)
   const failures: { [name: string]: string | null } = { leader: null, database: null }
   for (const name of Object.keys(failures))
-    harness.checks.push({ name, check: () => failures[name] ?? null })
+    harness.readinessChecks.push({ name, check: () => failures[name] ?? null })
   t.equal(
     (await harness.call('GET', '/health')).text,
     '{"status":"healthy","database":"connected"}',

@@ -1,11 +1,11 @@
-// `Shortcuts` is a fast route lookup in front of Express's Router. Whatever it finds, the Router must find too, with
+// `FastRouteTable` is a fast route lookup in front of Express's Router. Whatever it finds, the Router must find too, with
 // the same parameters.
 import { Router } from 'express'
 import fc from 'fast-check'
 import t from 'tap'
 import type { RoutedRequest } from '../../src/http/call.js'
 import type { Endpoint } from '../../src/http/endpoint.js'
-import { Shortcuts } from '../../src/http/shortcuts.js'
+import { FastRouteTable } from '../../src/http/fast-route-table.js'
 
 const routes = [
   ['GET', '/api/networks'],
@@ -19,7 +19,7 @@ const routes = [
   ['GET', '/livez'],
 ] as const
 
-const shortcuts = new Shortcuts()
+const shortcuts = new FastRouteTable()
 const router = Router({ caseSensitive: true })
 let found: { name: string; params: object } | null = null
 for (const [method, path] of routes) {

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { argon2Defaults, nativeArgon2, TooBusyError } from '../../src/auth/index.js'
 import { Harness } from './harness.js'
-import { Office, PASSWORD, rotateKey, startOffice, statusAndCode } from './office.js'
+import { OfficeHarness, PASSWORD, rotateKey, startOffice, statusAndCode } from './office.js'
 
 const MINUTE = 60_000
 
@@ -39,7 +39,7 @@ t.test(
   'a wrong password, an unknown user and a deactivated one get the same response, and each costs one hash',
   async t => {
     const office = await startOffice(t)
-    const gone = await office.add('gone', 'user')
+    const gone = await office.addUser('gone', 'user')
     const command = { type: 'user.update', id: gone.id, ifRevision: null } as const
     office.harness.gateway.apply({ ...command, set: { isActive: false } })
     const answers = []
@@ -49,10 +49,14 @@ t.test(
       ['gone', PASSWORD],
       ['', ''],
     ] as const) {
-      const before = office.harness.verifications
+      const before = office.harness.passwordVerifications
       const { status, text, headers } = await office.login(name, password)
       answers.push(`${status} ${text} ${headers.get('www-authenticate')}`)
-      t.equal(office.harness.verifications - before, 1, `one password is verified for "${name}"`)
+      t.equal(
+        office.harness.passwordVerifications - before,
+        1,
+        `one password is verified for "${name}"`,
+      )
     }
     t.equal(new Set(answers).size, 1)
     t.match(answers[0], /^401 .*INVALID_CREDENTIALS/)
@@ -62,7 +66,7 @@ t.test(
 t.test('an overlong password is refused without hashing', async t => {
   const office = await startOffice(t)
   t.equal(statusAndCode(await office.login('admin', 'x'.repeat(513))), '422 INVALID_REQUEST')
-  t.equal(office.harness.verifications, 0)
+  t.equal(office.harness.passwordVerifications, 0)
 })
 
 t.test(
@@ -76,11 +80,11 @@ t.test(
           '401 INVALID_CREDENTIALS',
           `${n}`,
         )
-      const before = office.harness.verifications
+      const before = office.harness.passwordVerifications
       const answer = await office.login(name)
       t.equal(statusAndCode(answer), '429 RATE_LIMITED')
       t.equal(answer.headers.get('retry-after'), '60')
-      t.equal(office.harness.verifications, before, 'no password is verified')
+      t.equal(office.harness.passwordVerifications, before, 'no password is verified')
     }
     t.equal((await office.login('admin')).status, 200, 'other names are unaffected')
     office.harness.gateway.timeMs += MINUTE + 1
@@ -139,12 +143,12 @@ t.test('an admin unlocks a user by setting is_active', async t => {
   for (let n = 0; n < 2; n++) await office.login('reader', 'wrong one')
   t.equal(statusAndCode(await office.login('reader')), '429 RATE_LIMITED')
   const path = `/api/users/${office.user('reader').id}`
-  t.equal((await office.as(token, 'PUT', path, { is_active: true })).status, 200)
+  t.equal((await office.callWithToken(token, 'PUT', path, { is_active: true })).status, 200)
   t.equal((await office.login('reader')).status, 200)
 })
 
 t.test('a login waits until a signing key and a user exist', async t => {
-  const office = new Office(await new Harness().start())
+  const office = new OfficeHarness(await new Harness().start())
   t.teardown(() => office.harness.server.close())
   const shortTimeout = { 'request-timeout': '0.2' }
   const answer = await office.login('admin', PASSWORD, shortTimeout)
@@ -154,7 +158,7 @@ t.test('a login waits until a signing key and a user exist', async t => {
   // Creates the first signing key.
   rotateKey(office.harness)
   t.equal(statusAndCode(await office.login('admin', PASSWORD, shortTimeout)), '503 NO_USERS_YET')
-  await office.add('admin', 'admin')
+  await office.addUser('admin', 'admin')
   t.equal((await waitingLogin).status, 200)
 })
 
@@ -168,7 +172,7 @@ t.test('a hash with outdated parameters is replaced at the next login', async t 
   t.not(renewed, old)
   const token = await office.token('old')
   t.equal(office.user('old').passwordHash, renewed, 'the next login does not replace it again')
-  t.equal((await office.as(token, 'GET', '/api/auth/profile')).status, 200)
+  t.equal((await office.callWithToken(token, 'GET', '/api/auth/profile')).status, 200)
 })
 
 t.test('a login fails if the password is changed while it is in progress', async t => {
@@ -195,37 +199,49 @@ t.test('when the password hasher is overloaded, a login is a 503 with Retry-Afte
 t.test('logging out revokes only the token that was used', async t => {
   const office = await startOffice(t)
   const [one, other] = [await office.token('admin'), await office.token('admin')]
-  const answer = await office.as(one, 'POST', '/api/auth/logout', undefined, {
+  const answer = await office.callWithToken(one, 'POST', '/api/auth/logout', undefined, {
     'accept-language': 'zh',
   })
   t.match(answer, { status: 200, json: { message: '登出成功' } })
-  t.equal(statusAndCode(await office.as(one, 'GET', '/api/auth/profile')), '401 TOKEN_REVOKED')
-  t.equal((await office.as(other, 'GET', '/api/auth/profile')).status, 200)
-  const { token } = await office.permanentToken(other)
   t.equal(
-    (await office.as(token, 'POST', '/api/auth/logout')).status,
+    statusAndCode(await office.callWithToken(one, 'GET', '/api/auth/profile')),
+    '401 TOKEN_REVOKED',
+  )
+  t.equal((await office.callWithToken(other, 'GET', '/api/auth/profile')).status, 200)
+  const { token } = await office.createPermanentToken(other)
+  t.equal(
+    (await office.callWithToken(token, 'POST', '/api/auth/logout')).status,
     200,
     'an API token can log out too',
   )
-  t.equal(statusAndCode(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_INVALID')
+  t.equal(
+    statusAndCode(await office.callWithToken(token, 'GET', '/api/auth/profile')),
+    '401 TOKEN_INVALID',
+  )
 })
 
 t.test('a valid token can be refreshed, and stays valid itself', async t => {
   const office = await startOffice(t)
   const token = await office.token('reader')
   office.harness.gateway.timeMs += 30 * MINUTE
-  const { status, json } = await office.as(token, 'POST', '/api/auth/refresh')
+  const { status, json } = await office.callWithToken(token, 'POST', '/api/auth/refresh')
   t.equal(status, 200)
   t.strictSame(Object.keys(json), ['access_token', 'token_type', 'expires_in'])
   t.not(json.access_token, token)
-  t.equal((await office.as(token, 'GET', '/api/auth/profile')).status, 200)
+  t.equal((await office.callWithToken(token, 'GET', '/api/auth/profile')).status, 200)
   office.harness.gateway.timeMs += 31 * MINUTE
-  t.equal(statusAndCode(await office.as(token, 'GET', '/api/auth/profile')), '401 TOKEN_EXPIRED')
-  t.equal(statusAndCode(await office.as(token, 'POST', '/api/auth/refresh')), '401 TOKEN_EXPIRED')
-  t.equal((await office.as(json.access_token, 'GET', '/api/auth/profile')).status, 200)
-  const { token: permanent } = await office.permanentToken(json.access_token)
   t.equal(
-    statusAndCode(await office.as(permanent, 'POST', '/api/auth/refresh')),
+    statusAndCode(await office.callWithToken(token, 'GET', '/api/auth/profile')),
+    '401 TOKEN_EXPIRED',
+  )
+  t.equal(
+    statusAndCode(await office.callWithToken(token, 'POST', '/api/auth/refresh')),
+    '401 TOKEN_EXPIRED',
+  )
+  t.equal((await office.callWithToken(json.access_token, 'GET', '/api/auth/profile')).status, 200)
+  const { token: permanent } = await office.createPermanentToken(json.access_token)
+  t.equal(
+    statusAndCode(await office.callWithToken(permanent, 'POST', '/api/auth/refresh')),
     '403 ACCESS_TOKEN_NEEDED',
   )
 })

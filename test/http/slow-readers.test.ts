@@ -5,7 +5,7 @@ import { readdirSync } from 'node:fs'
 import { connect } from 'node:net'
 import t, { type Test } from 'tap'
 import { readAhead } from '../../src/http/lists/read-ahead.js'
-import { copyOf } from '../support/fake-gateway.js'
+import { fakeSnapshot } from '../support/fake-gateway.js'
 import { type Harness, startHarness } from './harness.js'
 
 const STALL_MS = 1_500
@@ -35,7 +35,7 @@ async function withLongAnswers(t: Test): Promise<Harness> {
     const page = harness.gateway.rows.allocations()
     for (let sent = 0; sent < BYTES && !signal.aborted; sent += ROWS * ROW_BYTES) yield page
   }
-  harness.gateway.takeCopy = index => copyOf(index, randomBytes(BYTES))
+  harness.gateway.takeSnapshot = index => fakeSnapshot(index, randomBytes(BYTES))
   return harness
 }
 

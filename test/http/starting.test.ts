@@ -86,7 +86,7 @@ t.test('health probes are answered at once, and say why the node is not ready', 
     if (json !== null) before.set(path, shape(json))
   }
   // A failing readiness check keeps the probes at 503 after the start, so that the responses are comparable.
-  harness.checks.push({ name: 'node', check: () => 'waiting for nobody' })
+  harness.readinessChecks.push({ name: 'node', check: () => 'waiting for nobody' })
   await harness.serve()
   for (const [path, fields] of before)
     t.equal(

@@ -17,7 +17,7 @@ const branch = {
 t.test('a subnet is created, read, updated and deleted', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  const created = await office.as(manager, 'POST', PATH, branch)
+  const created = await office.callWithToken(manager, 'POST', PATH, branch)
   t.equal(created.status, 201)
   t.strictSame(created.json, {
     id: 1,
@@ -34,7 +34,7 @@ t.test('a subnet is created, read, updated and deleted', async t => {
     updated_at: NOW,
   })
   t.equal(created.headers.get('location'), `${PATH}/1`)
-  const read = await office.as(manager, 'GET', `${PATH}/1`)
+  const read = await office.callWithToken(manager, 'GET', `${PATH}/1`)
   t.strictSame(read.json, created.json)
   const etag = String(read.headers.get('etag'))
   t.equal(etag, created.headers.get('etag'))
@@ -45,7 +45,9 @@ t.test('a subnet is created, read, updated and deleted', async t => {
     location: '',
     tags: null,
   }
-  const changed = await office.as(manager, 'PUT', `${PATH}/1`, update, { 'if-match': etag })
+  const changed = await office.callWithToken(manager, 'PUT', `${PATH}/1`, update, {
+    'if-match': etag,
+  })
   t.strictSame(changed.json, {
     ...created.json,
     ...{ gateway: null, vlan_id: null, location: null, tags: [] },
@@ -55,18 +57,23 @@ t.test('a subnet is created, read, updated and deleted', async t => {
     ['PUT', { vlan_id: 7 }],
     ['DELETE', undefined],
   ] as const) {
-    const stale = await office.as(manager, method, `${PATH}/1`, body, { 'if-match': etag })
+    const stale = await office.callWithToken(manager, method, `${PATH}/1`, body, {
+      'if-match': etag,
+    })
     t.equal(statusAndCode(stale), '412 REVISION_MISMATCH', method)
   }
-  const gone = await office.as(manager, 'DELETE', `${PATH}/1`)
+  const gone = await office.callWithToken(manager, 'DELETE', `${PATH}/1`)
   t.strictSame([gone.status, gone.json], [200, { message: 'The subnet was deleted.' }])
-  t.equal(statusAndCode(await office.as(manager, 'GET', `${PATH}/1`)), '404 SUBNET_NOT_FOUND')
+  t.equal(
+    statusAndCode(await office.callWithToken(manager, 'GET', `${PATH}/1`)),
+    '404 SUBNET_NOT_FOUND',
+  )
 })
 
 t.test('a subnet is a network under /api/v1, and the other way round', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', PATH, { ...branch, custom_fields: { floor: 3 } })
+  await office.callWithToken(manager, 'POST', PATH, { ...branch, custom_fields: { floor: 3 } })
   t.match((await office.harness.call('GET', '/api/v1/networks/net-1')).json, {
     cidr: '192.168.2.0/24',
     description: '新办公网络',
@@ -81,16 +88,16 @@ t.test('a subnet is a network under /api/v1, and the other way round', async t =
     description: 'lab',
   })
   t.notOk('gateway' in plainNetwork.json)
-  t.match((await office.as(manager, 'GET', `${PATH}/2`)).json, {
+  t.match((await office.callWithToken(manager, 'GET', `${PATH}/2`)).json, {
     network: '2001:db8::/64',
     netmask: null,
     description: 'lab',
     gateway: null,
     created_by: null,
   })
-  const read = await office.as(manager, 'GET', `${PATH}/2`)
+  const read = await office.callWithToken(manager, 'GET', `${PATH}/2`)
   t.match(read.text, '"total_ips":18446744073709551615,', 'the count is not rounded')
-  const created = await office.as(manager, 'POST', PATH, {
+  const created = await office.callWithToken(manager, 'POST', PATH, {
     network: '2001:db8::/64',
     gateway: '2001:DB8:0:0::1',
   })
@@ -111,9 +118,9 @@ t.test('lists are filtered, sorted and paged', async t => {
     { network: '10.0.0.0/8', description: 'All' },
     { network: '2001:db8::/64', vlan_id: 7 },
   ])
-    t.equal((await office.as(manager, 'POST', PATH, body)).status, 201)
+    t.equal((await office.callWithToken(manager, 'POST', PATH, body)).status, 201)
   const idsOf = async (query: string) => {
-    const { json } = await office.as(reader, 'GET', `${PATH}${query}`)
+    const { json } = await office.callWithToken(reader, 'GET', `${PATH}${query}`)
     return json.data.map(({ id }: { id: number }) => id)
   }
   for (const [query, ids] of [
@@ -131,19 +138,19 @@ t.test('lists are filtered, sorted and paged', async t => {
     ['?tags=env=prod', []],
   ] as const)
     t.strictSame(await idsOf(query), ids, query)
-  const page = await office.as(reader, 'GET', `${PATH}?page=2&size=3`)
+  const page = await office.callWithToken(reader, 'GET', `${PATH}?page=2&size=3`)
   t.strictSame(page.json.pagination, { page: 2, size: 3, total: 4, pages: 2 })
 })
 
 t.test('validate says whether a subnet could be created, and lists overlaps', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', PATH, { network: '10.0.0.0/8' })
-  await office.as(manager, 'POST', PATH, { network: '10.1.0.0/24' })
+  await office.callWithToken(manager, 'POST', PATH, { network: '10.0.0.0/8' })
+  await office.callWithToken(manager, 'POST', PATH, { network: '10.1.0.0/24' })
   await office.harness.call('POST', '/api/v1/networks', { cidr: '10.2.0.0/16' })
   const reader = await office.token('reader')
   const verdict = async (network: string, headers = {}) =>
-    (await office.as(reader, 'POST', `${PATH}/validate`, { network }, headers)).json
+    (await office.callWithToken(reader, 'POST', `${PATH}/validate`, { network }, headers)).json
   t.match(await verdict('10.1.0.0/16'), {
     is_valid: true,
     overlapping_subnets: [
@@ -176,8 +183,8 @@ t.test('validate says whether a subnet could be created, and lists overlaps', as
 t.test('invalid fields are refused and named, in the language asked for', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', PATH, branch)
-  await office.as(manager, 'POST', '/api/custom-fields', {
+  await office.callWithToken(manager, 'POST', PATH, branch)
+  await office.callWithToken(manager, 'POST', '/api/custom-fields', {
     entity_type: 'subnet',
     field_name: 'floor',
     field_type: 'number',
@@ -251,7 +258,9 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     ['GET', `${PATH}?size=1001`, undefined, '422 INVALID_REQUEST', 'size', '不能大于1000'],
     ['GET', `${PATH}?page=0`, undefined, '422 INVALID_REQUEST', 'page', '不能小于1'],
   ] as const) {
-    const answer = await office.as(manager, method, path, body, { 'accept-language': 'zh' })
+    const answer = await office.callWithToken(manager, method, path, body, {
+      'accept-language': 'zh',
+    })
     const row = `${method} ${path} ${JSON.stringify(body)}`
     t.equal(statusAndCode(answer), code, row)
     t.strictSame(answer.json.error.details, { field, reason: chineseReason }, row)
@@ -277,14 +286,16 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     const requiredFields =
       body !== undefined && 'network' in body ? { custom_fields: { floor: 1 } } : {}
     const sent = body === undefined ? undefined : { ...body, ...requiredFields }
-    const answer = await office.as(manager, method, path, sent, { 'accept-language': 'zh' })
+    const answer = await office.callWithToken(manager, method, path, sent, {
+      'accept-language': 'zh',
+    })
     const row = `${method} ${path} ${JSON.stringify(body)}`
     t.equal(statusAndCode(answer), code, row)
     t.equal(answer.json.error.message, message, row)
-    const english = await office.as(manager, method, path, sent)
+    const english = await office.callWithToken(manager, method, path, sent)
     t.match(english.json.error.message, /^[A-Z0-9].*\.$/, row)
   }
-  const duplicate = await office.as(manager, 'POST', PATH, {
+  const duplicate = await office.callWithToken(manager, 'POST', PATH, {
     ...branch,
     custom_fields: { floor: 1 },
   })
@@ -297,15 +308,15 @@ t.test('invalid fields are refused and named, in the language asked for', async 
 t.test('a subnet with allocations or reservations cannot be deleted', async t => {
   const office = await startOffice(t)
   const manager = await office.token('manager')
-  await office.as(manager, 'POST', PATH, branch)
-  await office.as(manager, 'POST', '/api/ips/allocate', { subnet_id: 1 })
-  await office.as(manager, 'PUT', '/api/ips/192.168.2.9/reserve')
-  const answer = await office.as(manager, 'DELETE', `${PATH}/1`, undefined, {
+  await office.callWithToken(manager, 'POST', PATH, branch)
+  await office.callWithToken(manager, 'POST', '/api/ips/allocate', { subnet_id: 1 })
+  await office.callWithToken(manager, 'PUT', '/api/ips/192.168.2.9/reserve')
+  const answer = await office.callWithToken(manager, 'DELETE', `${PATH}/1`, undefined, {
     'accept-language': 'zh',
   })
   t.equal(statusAndCode(answer), '409 SUBNET_NOT_EMPTY')
   t.equal(answer.json.error.message, '网段中仍有已分配或保留的IP地址')
-  const english = await office.as(manager, 'DELETE', `${PATH}/1`)
+  const english = await office.callWithToken(manager, 'DELETE', `${PATH}/1`)
   t.match(english.json.error, {
     message: 'Network 1 has 1 active allocation and 1 active reservation; release them first.',
     details: { allocations: 1, reservations: 1 },
@@ -320,7 +331,7 @@ t.test(
     const reader = await office.token('reader')
     await office.harness.call('POST', '/api/v1/vrfs', { name: 'red' })
     await office.harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24', vrf: 'red' })
-    await office.as(manager, 'POST', PATH, branch)
+    await office.callWithToken(manager, 'POST', PATH, branch)
     // `submitsAsked` records the submitted commands; each names the permission that its caller needs.
     t.match(office.harness.gateway.submitsAsked.at(-1)?.context.principal, { permission: 'update' })
     for (const [method, path, body] of [
@@ -329,7 +340,7 @@ t.test(
       ['GET', `${PATH}/2/ips`, undefined],
       ['POST', `${PATH}/validate`, { network: '10.0.0.0/8' }],
     ] as const) {
-      t.equal((await office.as(reader, method, path, body)).status, 200, path)
+      t.equal((await office.callWithToken(reader, method, path, body)).status, 200, path)
       t.equal(
         statusAndCode(await office.harness.call(method, path, body)),
         '401 UNAUTHORIZED',
@@ -341,11 +352,11 @@ t.test(
       ['PUT', `${PATH}/2`, { vlan_id: 1 }],
       ['DELETE', `${PATH}/2`, undefined],
     ] as const) {
-      const answer = await office.as(reader, method, path, body)
+      const answer = await office.callWithToken(reader, method, path, body)
       t.equal(statusAndCode(answer), '403 INSUFFICIENT_PERMISSIONS', `${method} ${path}`)
       t.equal(statusAndCode(await office.harness.call(method, path, body)), '401 UNAUTHORIZED')
     }
-    t.equal((await office.as(reader, 'GET', PATH)).json.pagination.total, 1)
+    t.equal((await office.callWithToken(reader, 'GET', PATH)).json.pagination.total, 1)
     for (const [method, path, body] of [
       ['GET', `${PATH}/1`, undefined],
       ['GET', '/api/ips?subnet_id=1', undefined],
@@ -354,7 +365,7 @@ t.test(
       ['POST', '/api/ips/allocate', { subnet_id: 1 }],
     ] as const)
       t.equal(
-        statusAndCode(await office.as(manager, method, path, body)),
+        statusAndCode(await office.callWithToken(manager, method, path, body)),
         '404 SUBNET_NOT_FOUND',
         path,
       )
@@ -365,15 +376,15 @@ t.test('a retry with the same idempotency key gets the same response', async t =
   const office = await startOffice(t)
   const manager = await office.token('manager')
   const key = { 'idempotency-key': 'k-1' }
-  const first = await office.as(manager, 'POST', PATH, branch, key)
-  const again = await office.as(manager, 'POST', PATH, branch, key)
+  const first = await office.callWithToken(manager, 'POST', PATH, branch, key)
+  const again = await office.callWithToken(manager, 'POST', PATH, branch, key)
   t.strictSame([again.status, again.text], [201, first.text])
   for (const [method, body] of [
     ['PUT', { vlan_id: 5 }],
     ['DELETE', undefined],
   ] as const) {
-    const one = await office.as(manager, method, `${PATH}/1`, body, key)
-    const two = await office.as(manager, method, `${PATH}/1`, body, key)
+    const one = await office.callWithToken(manager, method, `${PATH}/1`, body, key)
+    const two = await office.callWithToken(manager, method, `${PATH}/1`, body, key)
     t.strictSame([two.status, two.text], [200, one.text], method)
   }
 })
@@ -388,7 +399,7 @@ t.test('searching thousands of subnets does not block other requests', async t =
     gateway.apply({ type: 'network.create', place: { cidr }, ...facts })
   }
   const [{ json }, liveness] = await Promise.all([
-    office.as(reader, 'GET', `${PATH}?search=10.19.13&size=2`),
+    office.callWithToken(reader, 'GET', `${PATH}?search=10.19.13&size=2`),
     office.harness.call('GET', '/livez'),
   ])
   t.equal(liveness.status, 200)
@@ -400,7 +411,7 @@ t.test('the error for a gateway outside a new subnet speaks of "the new network"
   const office = await startOffice(t)
   const token = await office.token('admin')
   const body = { network: '192.168.9.0/24', gateway: '192.168.1.1' }
-  const answer = await office.as(token, 'POST', '/api/subnets', body)
+  const answer = await office.callWithToken(token, 'POST', '/api/subnets', body)
   t.match(answer, {
     status: 422,
     json: { error: { message: 'Address 192.168.1.1 is not in the new network.' } },

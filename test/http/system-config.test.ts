@@ -1,7 +1,7 @@
 // `/api/system/config`: the settings are for admins only, and the SMTP password is never revealed.
 // `office` is a test server with the users admin, manager and reader; `office.as(token, ...)` sends a request to it.
 import t from 'tap'
-import { Sealer, SMTP_PASSWORD, systemRandom } from '../../src/auth/index.js'
+import { Sealer, SMTP_PASSWORD_PURPOSE, systemRandom } from '../../src/auth/index.js'
 import { Harness } from './harness.js'
 import { startOffice, statusAndCode } from './office.js'
 
@@ -27,16 +27,16 @@ const example = {
 t.test('settings have defaults, can be partly updated, and are reset by null', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
-  const fresh = await office.as(admin, 'GET', PATH)
+  const fresh = await office.callWithToken(admin, 'GET', PATH)
   t.strictSame([fresh.status, fresh.json], [200, defaults])
   const ifMatch = { 'if-match': String(fresh.headers.get('etag')) }
-  const changed = await office.as(admin, 'PUT', PATH, example, ifMatch)
+  const changed = await office.callWithToken(admin, 'PUT', PATH, example, ifMatch)
   t.strictSame([changed.status, changed.json], [200, { ...defaults, ...example }])
   t.equal(
-    statusAndCode(await office.as(admin, 'PUT', PATH, example, ifMatch)),
+    statusAndCode(await office.callWithToken(admin, 'PUT', PATH, example, ifMatch)),
     '412 REVISION_MISMATCH',
   )
-  const changedAgain = await office.as(admin, 'PUT', PATH, {
+  const changedAgain = await office.callWithToken(admin, 'PUT', PATH, {
     backup_retention_days: 7,
     smtp_host: null,
   })
@@ -46,11 +46,11 @@ t.test('settings have defaults, can be partly updated, and are reset by null', a
     backup_retention_days: 7,
     smtp_host: null,
   })
-  const read = await office.as(admin, 'GET', PATH)
+  const read = await office.callWithToken(admin, 'GET', PATH)
   t.strictSame(read.json, changedAgain.json)
   t.equal(read.headers.get('etag'), changedAgain.headers.get('etag'))
   const ifNoneMatch = { 'if-none-match': String(read.headers.get('etag')) }
-  t.equal((await office.as(admin, 'GET', PATH, undefined, ifNoneMatch)).status, 304)
+  t.equal((await office.callWithToken(admin, 'GET', PATH, undefined, ifNoneMatch)).status, 304)
 })
 
 t.test(
@@ -58,13 +58,13 @@ t.test(
   async t => {
     const office = await startOffice(t)
     const admin = await office.token('admin')
-    await office.as(admin, 'PUT', PATH, { smtp_user: 'ipam', smtp_password: 'hunter2' })
-    const { json } = await office.as(admin, 'GET', PATH)
+    await office.callWithToken(admin, 'PUT', PATH, { smtp_user: 'ipam', smtp_password: 'hunter2' })
+    const { json } = await office.callWithToken(admin, 'GET', PATH)
     t.match(json, { smtp_user: 'ipam', smtp_password: '********' })
-    t.strictSame((await office.as(admin, 'PUT', PATH, json)).json, json)
+    t.strictSame((await office.callWithToken(admin, 'PUT', PATH, json)).json, json)
     const settings = () => office.harness.gateway.ledger.catalogue().settings()
     t.equal(settings().smtpPassword, 'hunter2')
-    const cleared = await office.as(admin, 'PUT', PATH, { smtp_password: null })
+    const cleared = await office.callWithToken(admin, 'PUT', PATH, { smtp_password: null })
     t.equal(cleared.json.smtp_password, null)
     t.equal(settings().smtpPassword, null)
   },
@@ -81,19 +81,21 @@ t.test(
     const settings = () => gateway.ledger.catalogue().settings()
     for (const password of ['hunter2', '\u{1f511}'.repeat(512), 'sealed.1.no.thing']) {
       const update = { smtp_password: password }
-      const changed = await office.as(admin, 'PUT', PATH, update, { 'idempotency-key': 'k-1' })
+      const changed = await office.callWithToken(admin, 'PUT', PATH, update, {
+        'idempotency-key': 'k-1',
+      })
       t.match(changed, { status: 200, json: { smtp_password: '********' } }, changed.text)
       const stored = settings().smtpPassword as string
       t.equal(
-        sealer.open(stored, SMTP_PASSWORD),
+        sealer.open(stored, SMTP_PASSWORD_PURPOSE),
         'hunter2',
         'the idempotency key replays the first request',
       )
-      t.equal((await office.as(admin, 'PUT', PATH, update)).status, 200)
-      t.equal(sealer.open(settings().smtpPassword as string, SMTP_PASSWORD), password)
-      await office.as(admin, 'PUT', PATH, { smtp_password: '********' })
+      t.equal((await office.callWithToken(admin, 'PUT', PATH, update)).status, 200)
+      t.equal(sealer.open(settings().smtpPassword as string, SMTP_PASSWORD_PURPOSE), password)
+      await office.callWithToken(admin, 'PUT', PATH, { smtp_password: '********' })
       t.equal(
-        sealer.open(settings().smtpPassword as string, SMTP_PASSWORD),
+        sealer.open(settings().smtpPassword as string, SMTP_PASSWORD_PURPOSE),
         password,
         'the mask changes nothing',
       )
@@ -101,7 +103,9 @@ t.test(
       gateway.apply({ ...UPDATE, set: { smtpPassword: stored } })
     }
     t.notMatch(JSON.stringify(gateway.submitsAsked), 'hunter2')
-    const tooLong = await office.as(admin, 'PUT', PATH, { smtp_password: 'x'.repeat(513) })
+    const tooLong = await office.callWithToken(admin, 'PUT', PATH, {
+      smtp_password: 'x'.repeat(513),
+    })
     t.equal(statusAndCode(tooLong), '422 INVALID_REQUEST')
   },
 )
@@ -111,7 +115,7 @@ t.test('only admins read and change the settings', async t => {
   for (const name of ['manager', 'reader']) {
     const token = await office.token(name)
     for (const [method, body] of [['GET'], ['PUT', example]] as const) {
-      const answer = await office.as(token, method, PATH, body)
+      const answer = await office.callWithToken(token, method, PATH, body)
       t.equal(statusAndCode(answer), '403 INSUFFICIENT_PERMISSIONS', `${name} ${method}`)
     }
   }
@@ -138,15 +142,15 @@ t.test('invalid fields are refused and named; a password is not echoed', async t
     [{ smtp_password: '' }, 'smtp_password'],
     [{ smtp_password: 5 }, 'smtp_password'],
   ] as const) {
-    const answer = await office.as(admin, 'PUT', PATH, body)
+    const answer = await office.callWithToken(admin, 'PUT', PATH, body)
     const row = JSON.stringify(body)
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', row)
     t.equal(answer.json.error.details.field, field ?? 'body', row)
     t.notMatch(answer.text, 'hunter2')
   }
-  t.strictSame((await office.as(admin, 'GET', PATH)).json, defaults)
+  t.strictSame((await office.callWithToken(admin, 'GET', PATH)).json, defaults)
   const zh = { 'accept-language': 'zh' }
-  const answer = await office.as(admin, 'PUT', PATH, { smtp_host: 'no host' }, zh)
+  const answer = await office.callWithToken(admin, 'PUT', PATH, { smtp_host: 'no host' }, zh)
   t.strictSame(answer.json.error.details, { field: 'smtp_host', reason: '必须是主机名或IP地址' })
 })
 
@@ -156,10 +160,14 @@ t.test('the password appears in no log, history, response or stored outcome', as
   const key = { 'idempotency-key': 'k-1' }
   const texts: string[] = []
   for (const password of ['hunter2-one', 'hunter2-two'])
-    texts.push((await office.as(admin, 'PUT', PATH, { smtp_password: password }, key)).text)
-  texts.push((await office.as(admin, 'GET', PATH)).text)
+    texts.push(
+      (await office.callWithToken(admin, 'PUT', PATH, { smtp_password: password }, key)).text,
+    )
+  texts.push((await office.callWithToken(admin, 'GET', PATH)).text)
   office.harness.gateway.failure = new Error('broken')
-  texts.push((await office.as(admin, 'PUT', PATH, { smtp_password: 'hunter2-three' })).text)
+  texts.push(
+    (await office.callWithToken(admin, 'PUT', PATH, { smtp_password: 'hunter2-three' })).text,
+  )
   const { rows } = office.harness.gateway
   const outcomes = rows.image().sessions.map(session => [...session.outcomes])
   const logged = JSON.stringify(office.harness.logged, (_, value) =>
@@ -172,10 +180,15 @@ t.test('the password appears in no log, history, response or stored outcome', as
 t.test('an admin can send a test mail, and gets the error if it fails', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
-  t.strictSame((await office.as(admin, 'POST', `${PATH}/test`)).json, { error_message: null })
+  t.strictSame((await office.callWithToken(admin, 'POST', `${PATH}/test`)).json, {
+    error_message: null,
+  })
   office.harness.testDeliveryError = 'smtp_host and alert_email are not set'
-  t.strictSame((await office.as(admin, 'POST', `${PATH}/test`)).json, {
+  t.strictSame((await office.callWithToken(admin, 'POST', `${PATH}/test`)).json, {
     error_message: 'smtp_host and alert_email are not set',
   })
-  t.equal((await office.as(await office.token('manager'), 'POST', `${PATH}/test`)).status, 403)
+  t.equal(
+    (await office.callWithToken(await office.token('manager'), 'POST', `${PATH}/test`)).status,
+    403,
+  )
 })

@@ -9,8 +9,9 @@ const asMap = { 'ü/ü': '', 'a b': '1+1', 'x,y': '', env: 'prod' }
 
 t.test('host tags and device types set through /api/v1 stay usable in the other APIs', async t => {
   const ipam = await startIpam(t)
-  ipam.region(5, 23)
-  const as = (method: string, path: string, body?: object) => ipam.as('manager', method, path, body)
+  ipam.addRegion(5, 23)
+  const as = (method: string, path: string, body?: object) =>
+    ipam.callAs('manager', method, path, body)
   const created = await as('POST', '/api/v1/allocations', {
     network_id: 'net-1',
     device_type: 'Toaster',
@@ -57,8 +58,9 @@ t.test('host tags and device types set through /api/v1 stay usable in the other 
 
 t.test('tags set on a region through /api/v1 stay usable in the other APIs', async t => {
   const ipam = await startIpam(t)
-  const as = (method: string, path: string, body?: object) => ipam.as('manager', method, path, body)
-  const region = `/ipam/regions/${ipam.uuid('region', ipam.region(5, 23))}`
+  const as = (method: string, path: string, body?: object) =>
+    ipam.callAs('manager', method, path, body)
+  const region = `/ipam/regions/${ipam.uuid('region', ipam.addRegion(5, 23))}`
   const network = '/api/v1/networks/net-1'
   t.strictSame((await as('PATCH', network, { tags })).json.tags, tags)
   t.strictSame((await as('GET', region)).json.tags, asMap)

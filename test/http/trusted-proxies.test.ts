@@ -38,7 +38,7 @@ t.test('history records the forwarded address only if the proxy is trusted', asy
     const office = await startOffice(t, { trustedProxies })
     const token = await office.token('admin')
     const headers = { 'x-forwarded-for': '203.0.113.7, 198.51.100.1' }
-    await office.as(token, 'POST', '/api/tags', { name: 'a' }, headers)
+    await office.callWithToken(token, 'POST', '/api/tags', { name: 'a' }, headers)
     // `submitsAsked` lists the commands submitted to the gateway, newest last.
     const { context } = office.harness.gateway.submitsAsked.at(-1) ?? {}
     t.equal(context?.origin.clientAddress, clientAddress)
@@ -57,7 +57,7 @@ t.test('a forwarded IPv4-mapped address is recorded as plain IPv4', async t => {
   const office = await startOffice(t, { trustedProxies: ['127.0.0.1'] })
   const token = await office.token('admin')
   const headers = { 'x-forwarded-for': '::ffff:198.51.100.1' }
-  await office.as(token, 'POST', '/api/tags', { name: 'a' }, headers)
+  await office.callWithToken(token, 'POST', '/api/tags', { name: 'a' }, headers)
   const { context } = office.harness.gateway.submitsAsked.at(-1) ?? {}
   t.equal(context?.origin.clientAddress, '198.51.100.1')
 })

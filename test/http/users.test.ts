@@ -13,7 +13,7 @@ const newcomer = {
 t.test('a user is created, read, updated and deleted', async t => {
   const office = await startOffice(t)
   const admin = await office.token('admin')
-  const created = await office.as(admin, 'POST', USERS, newcomer)
+  const created = await office.callWithToken(admin, 'POST', USERS, newcomer)
   t.equal(created.status, 201)
   t.strictSame(created.json, {
     id: 4,
@@ -28,29 +28,34 @@ t.test('a user is created, read, updated and deleted', async t => {
   })
   t.equal(created.headers.get('location'), `${USERS}/4`)
   t.equal((await office.login('newuser', 'password123')).status, 200)
-  const read = await office.as(admin, 'GET', `${USERS}/4`)
+  const read = await office.callWithToken(admin, 'GET', `${USERS}/4`)
   t.equal(read.json.last_login, '2024-01-15T10:30:00Z')
   const etag = String(read.headers.get('etag'))
   const update = { email: 'other@example.com', theme: 'dark', role: 'manager' }
-  t.match(await office.as(admin, 'PUT', `${USERS}/4`, update, { 'if-match': etag }), {
+  t.match(await office.callWithToken(admin, 'PUT', `${USERS}/4`, update, { 'if-match': etag }), {
     status: 200,
     json: update,
   })
   for (const method of ['PUT', 'DELETE']) {
     const body = method === 'PUT' ? update : undefined
-    const answer = await office.as(admin, method, `${USERS}/4`, body, { 'if-match': etag })
+    const answer = await office.callWithToken(admin, method, `${USERS}/4`, body, {
+      'if-match': etag,
+    })
     t.equal(statusAndCode(answer), '412 REVISION_MISMATCH')
   }
-  t.match((await office.as(admin, 'PUT', `${USERS}/4/role`, { role: 'user' })).json, {
+  t.match((await office.callWithToken(admin, 'PUT', `${USERS}/4/role`, { role: 'user' })).json, {
     role: 'user',
   })
-  const names = (await office.as(admin, 'GET', USERS)).json.data.map(
+  const names = (await office.callWithToken(admin, 'GET', USERS)).json.data.map(
     ({ username }: { username: string }) => username,
   )
   t.strictSame(names, ['admin', 'manager', 'reader', 'newuser'])
-  const gone = await office.as(admin, 'DELETE', `${USERS}/4`)
+  const gone = await office.callWithToken(admin, 'DELETE', `${USERS}/4`)
   t.match(gone, { status: 200, json: { message: 'The user was deleted.' } })
-  t.equal(statusAndCode(await office.as(admin, 'GET', `${USERS}/4`)), '404 RESOURCE_NOT_FOUND')
+  t.equal(
+    statusAndCode(await office.callWithToken(admin, 'GET', `${USERS}/4`)),
+    '404 RESOURCE_NOT_FOUND',
+  )
 })
 
 t.test('invalid fields are refused and named', async t => {
@@ -65,11 +70,14 @@ t.test('invalid fields are refused and named', async t => {
     [{ password: 'NEWUSERX', username: 'newuserx' }, 'password'],
     [{ is_active: true }, 'is_active'],
   ] as const) {
-    const answer = await office.as(admin, 'POST', USERS, { ...newcomer, ...override })
+    const answer = await office.callWithToken(admin, 'POST', USERS, { ...newcomer, ...override })
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', JSON.stringify(override))
     t.equal(answer.json.error.details.field, field)
   }
-  const twice = await office.as(admin, 'POST', USERS, { ...newcomer, username: 'Manager' })
+  const twice = await office.callWithToken(admin, 'POST', USERS, {
+    ...newcomer,
+    username: 'Manager',
+  })
   t.equal(statusAndCode(twice), '422 USER_EXISTS')
   t.equal(twice.json.error.details.existing_id, 2)
   for (const id of ['99', '0', 'x', 'user-1'])
@@ -81,7 +89,7 @@ t.test('invalid fields are refused and named', async t => {
       ['GET', '/permissions', undefined],
       ['DELETE', '', undefined],
     ] as const) {
-      const answer = await office.as(admin, method, `${USERS}/${id}${suffix}`, body)
+      const answer = await office.callWithToken(admin, method, `${USERS}/${id}${suffix}`, body)
       t.equal(statusAndCode(answer), '404 RESOURCE_NOT_FOUND', `${method} ${id}${suffix}`)
     }
 })
@@ -91,11 +99,20 @@ t.test(
   async t => {
     const office = await startOffice(t)
     const admin = await office.token('admin')
-    t.equal(statusAndCode(await office.as(admin, 'DELETE', `${USERS}/1`)), '409 OWN_ACCOUNT')
+    t.equal(
+      statusAndCode(await office.callWithToken(admin, 'DELETE', `${USERS}/1`)),
+      '409 OWN_ACCOUNT',
+    )
     const off = { is_active: false }
-    t.equal(statusAndCode(await office.as(admin, 'PUT', `${USERS}/1`, off)), '409 OWN_ACCOUNT')
+    t.equal(
+      statusAndCode(await office.callWithToken(admin, 'PUT', `${USERS}/1`, off)),
+      '409 OWN_ACCOUNT',
+    )
     const role = { role: 'user' }
-    t.equal(statusAndCode(await office.as(admin, 'PUT', `${USERS}/1/role`, role)), '409 LAST_ADMIN')
+    t.equal(
+      statusAndCode(await office.callWithToken(admin, 'PUT', `${USERS}/1/role`, role)),
+      '409 LAST_ADMIN',
+    )
   },
 )
 
@@ -104,19 +121,28 @@ t.test('a new password or a deactivation invalidates existing tokens', async t =
   const admin = await office.token('admin')
   const path = `${USERS}/3`
   const oldToken = await office.token('reader')
-  t.equal((await office.as(admin, 'PUT', path, { password: 'a new password' })).status, 200)
-  t.equal(statusAndCode(await office.as(oldToken, 'GET', path)), '401 TOKEN_REVOKED')
+  t.equal(
+    (await office.callWithToken(admin, 'PUT', path, { password: 'a new password' })).status,
+    200,
+  )
+  t.equal(statusAndCode(await office.callWithToken(oldToken, 'GET', path)), '401 TOKEN_REVOKED')
   const { json } = await office.login('reader', 'a new password')
-  t.equal((await office.as(admin, 'PUT', path, { is_active: false })).json.is_active, false)
-  t.equal(statusAndCode(await office.as(json.access_token, 'GET', path)), '401 USER_INACTIVE')
+  t.equal(
+    (await office.callWithToken(admin, 'PUT', path, { is_active: false })).json.is_active,
+    false,
+  )
+  t.equal(
+    statusAndCode(await office.callWithToken(json.access_token, 'GET', path)),
+    '401 USER_INACTIVE',
+  )
   t.equal(statusAndCode(await office.login('reader', 'a new password')), '401 INVALID_CREDENTIALS')
 })
 
 t.test('a non-admin can read only their own account and permissions', async t => {
   const office = await startOffice(t)
   const reader = await office.token('reader')
-  t.match((await office.as(reader, 'GET', `${USERS}/3`)).json, { username: 'reader' })
-  t.strictSame((await office.as(reader, 'GET', `${USERS}/3/permissions`)).json, {
+  t.match((await office.callWithToken(reader, 'GET', `${USERS}/3`)).json, { username: 'reader' })
+  t.strictSame((await office.callWithToken(reader, 'GET', `${USERS}/3/permissions`)).json, {
     user_id: 3,
     username: 'reader',
     role: 'user',
@@ -133,7 +159,7 @@ t.test('a non-admin can read only their own account and permissions', async t =>
     permissions: ['ipam:read'],
   })
   for (const path of [USERS, `${USERS}/1`, `${USERS}/1/permissions`, `${USERS}/99`]) {
-    const answer = await office.as(reader, 'GET', path)
+    const answer = await office.callWithToken(reader, 'GET', path)
     t.equal(statusAndCode(answer), '403 INSUFFICIENT_PERMISSIONS', path)
     t.equal(
       answer.headers.get('www-authenticate'),
@@ -148,19 +174,21 @@ t.test(
     const office = await startOffice(t)
     const admin = await office.token('admin')
     const key = { 'idempotency-key': 'k-1' }
-    const first = await office.as(admin, 'POST', USERS, newcomer, key)
-    const again = await office.as(admin, 'POST', USERS, newcomer, key)
+    const first = await office.callWithToken(admin, 'POST', USERS, newcomer, key)
+    const again = await office.callWithToken(admin, 'POST', USERS, newcomer, key)
     t.equal(again.text, first.text)
     t.ok(again.headers.get('ipam-original-revision'))
     const another = { ...newcomer, email: 'another@example.com' }
-    const reused = await office.as(admin, 'POST', USERS, another, key)
+    const reused = await office.callWithToken(admin, 'POST', USERS, another, key)
     t.equal(statusAndCode(reused), '422 IDEMPOTENCY_KEY_REUSED')
     // `submitsAsked` lists the commands submitted to the gateway; the last three are the requests above.
     const hashes = office.harness.gateway.submitsAsked
       .slice(-3)
       .map(({ context }) => context.idempotency?.requestHash)
     const withOtherPassword = { ...newcomer, password: 'another password' }
-    await office.as(admin, 'POST', USERS, withOtherPassword, { 'idempotency-key': 'k-2' })
+    await office.callWithToken(admin, 'POST', USERS, withOtherPassword, {
+      'idempotency-key': 'k-2',
+    })
     const { idempotency } = office.harness.gateway.submitsAsked.at(-1)?.context ?? {}
     t.equal(idempotency?.requestHash, hashes[0], 'it is the same whatever the password')
     t.not(hashes[2], hashes[0])
@@ -172,11 +200,23 @@ t.test('idempotency keys are scoped to the user', async t => {
   const key = { 'idempotency-key': 'k-1' }
   for (const name of ['admin', 'manager']) {
     const token = await office.token(name)
-    const answer = await office.as(token, 'PUT', '/api/auth/profile', { theme: 'dark' }, key)
+    const answer = await office.callWithToken(
+      token,
+      'PUT',
+      '/api/auth/profile',
+      { theme: 'dark' },
+      key,
+    )
     t.match(answer, { status: 200, json: { username: name } })
   }
   const secondToken = await office.token('admin')
-  const answer = await office.as(secondToken, 'PUT', '/api/auth/profile', { theme: 'dark' }, key)
+  const answer = await office.callWithToken(
+    secondToken,
+    'PUT',
+    '/api/auth/profile',
+    { theme: 'dark' },
+    key,
+  )
   t.ok(answer.headers.get('ipam-original-revision'), 'also with another token of the same user')
 })
 
@@ -185,9 +225,9 @@ t.test('passwords, tokens and hashes never appear in logs, history or responses'
   const admin = await office.token('admin')
   const texts: string[] = []
   const recordResponse = async (token: string, method: string, path: string, body?: unknown) => {
-    texts.push((await office.as(token, method, path, body)).text)
+    texts.push((await office.callWithToken(token, method, path, body)).text)
   }
-  const permanent = await office.permanentToken(admin, { description: 'x' })
+  const permanent = await office.createPermanentToken(admin, { description: 'x' })
   await office.login('admin', 'a wrong password')
   await recordResponse(admin, 'POST', USERS, newcomer)
   await recordResponse(admin, 'PUT', `${USERS}/4`, { password: 'a second password' })

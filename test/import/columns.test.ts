@@ -1,6 +1,6 @@
 // Tests how an import decides what a column means, given its header, its cells and the other columns.
 import t from 'tap'
-import { type Example, summaryOf } from './summary.js'
+import { type Example, summarizeRows } from './summary.js'
 
 /** Each example is a title, the text of a file, and the expected result: one summary line per item or skipped row. */
 const examples: readonly Example[] = [
@@ -247,5 +247,5 @@ const examples: readonly Example[] = [
 ]
 
 t.test('each column gets the right meaning', async t => {
-  for (const [name, file, rows] of examples) t.strictSame(summaryOf(file), rows, name)
+  for (const [name, file, rows] of examples) t.strictSame(summarizeRows(file), rows, name)
 })

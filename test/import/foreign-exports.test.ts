@@ -1,7 +1,7 @@
 // Tests importing the exports of NetBox 4.6 and phpIPAM 1.8: what is imported, and which columns are reported as
 // skipped.
 import t from 'tap'
-import { readFile } from './read.js'
+import { parseImportFile } from './read.js'
 
 const NETBOX_LAST_HEADERS = 'Created,Last updated'
 const NETBOX_TIMESTAMPS = '2026-01-02T03:04:05.678901+00:00,2026-01-02T03:04:05.678901+00:00'
@@ -150,7 +150,7 @@ const cases: readonly Case[] = [
 
 t.test('exports are imported, and skipped columns are reported', async t => {
   for (const { name, lines, rows, notes } of cases) {
-    const reading = readFile(Buffer.from(lines.join('\r\n')))
+    const reading = parseImportFile(Buffer.from(lines.join('\r\n')))
     const items = reading.rows.map(row => ('item' in row ? row.item : row))
     t.equal(items.length, rows.length, name)
     t.match(items, rows, name)

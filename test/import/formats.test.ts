@@ -1,8 +1,8 @@
 // Tests importing the configurations, command output and inventories of other programs.
 import t from 'tap'
-import { unescaped } from '../../src/import/line.js'
-import { readFile } from './read.js'
-import { type Example, summaryOf } from './summary.js'
+import { unescaped } from '../../src/import/table-row.js'
+import { parseImportFile } from './read.js'
+import { type Example, summarizeRows } from './summary.js'
 
 /**
  * Each is [name, file content, expected rows]. `knownOnly=true` marks an address that is imported only if it is in a
@@ -356,41 +356,41 @@ const examples: readonly Example[] = [
 ]
 
 t.test('each format is parsed into the expected rows', async t => {
-  for (const [name, file, rows] of examples) t.strictSame(summaryOf(file), rows, name)
+  for (const [name, file, rows] of examples) t.strictSame(summarizeRows(file), rows, name)
 })
 
 t.test('dnsmasq leases are imported on request', async t => {
   const file =
     '1893456000 00:11:22:33:44:55 10.0.0.5 laptop *\nduid 00:01:00:01\n0 1234 2001:db8::6 * 00:01'
-  t.strictSame(summaryOf(file, { leases: true }), [
+  t.strictSame(summarizeRows(file, { leases: true }), [
     'address 10.0.0.5 expiresMs=1893456000000 hostname=laptop mac=00:11:22:33:44:55 tags=status=dhcp',
     'address 2001:db8::6 tags=status=dhcp',
   ])
-  t.match(summaryOf(file), [/only on request/, /only on request/])
+  t.match(summarizeRows(file), [/only on request/, /only on request/])
 })
 
 t.test('included files are reported', async t => {
   const kea = '{"Dhcp4": {"subnet4": <?include "subnets.json"?>, "valid-lifetime": 60}}'
-  t.throws(() => summaryOf(kea), { message: /subnets.json is an included file/ })
-  const { notes } = readFile(Buffer.from('conf-dir=/etc/dnsmasq.d\ndhcp-host=nas,10.0.0.5'))
+  t.throws(() => summarizeRows(kea), { message: /subnets.json is an included file/ })
+  const { notes } = parseImportFile(Buffer.from('conf-dir=/etc/dnsmasq.d\ndhcp-host=nas,10.0.0.5'))
   t.same(notes, ['Row 1: /etc/dnsmasq.d is an included file; import it separately.'])
 })
 
 t.test('a mistyped router in a Kea subnet is reported', async t => {
   const subnet = { subnet: '10.0.0.0/24', 'option-data': [{ name: 'routers', data: '10.0.0' }] }
-  const { notes } = readFile(Buffer.from(JSON.stringify({ Dhcp4: { subnet4: [subnet] } })))
+  const { notes } = parseImportFile(Buffer.from(JSON.stringify({ Dhcp4: { subnet4: [subnet] } })))
   t.same(notes, ["The router of 10.0.0.0/24, '10.0.0', is not an address and is left out."])
 })
 
 t.test('damaged YAML is refused with the cause', async t => {
-  t.throws(() => summaryOf('hosts:\n  - ip: [10.0.0.1\n  - ip: 10.0.0.2'), {
+  t.throws(() => summarizeRows('hosts:\n  - ip: [10.0.0.1\n  - ip: 10.0.0.2'), {
     message: /YAML cannot be read.*line 3/,
   })
-  t.throws(() => summaryOf('a: &a\n  b: *a'), { message: /YAML cannot be read/ })
+  t.throws(() => summarizeRows('a: &a\n  b: *a'), { message: /YAML cannot be read/ })
 })
 
 t.test('a word that is also a property of every JavaScript object is plain text', async t => {
   const file = 'header-network,address*,netmask*\nnetwork,10.1.0.0,255.255.255.0\n__proto__,a,b\n'
-  t.same(summaryOf(file)[0], 'network 10.1.0.0/24')
+  t.same(summarizeRows(file)[0], 'network 10.1.0.0/24')
   t.equal(unescaped('&constructor; &amp;'), '&constructor; &')
 })

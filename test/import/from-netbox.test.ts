@@ -7,8 +7,8 @@ import t from 'tap'
 import { readNetBox } from '../../src/cli/netbox.js'
 import { startNetBox } from '../http/netbox.js'
 import { ipam } from '../support/command-line.js'
-import { startImports } from '../support/import-server.js'
-import { readFile } from './read.js'
+import { startImportServer } from '../support/import-server.js'
+import { parseImportFile } from './read.js'
 
 t.test("NetBox's data is imported, and a second import changes nothing", async t => {
   const netbox = await startNetBox(t)
@@ -21,7 +21,7 @@ t.test("NetBox's data is imported, and a second import changes nothing", async t
   await netbox.create('ipam/ip-addresses/', { ...web, custom_fields: { rack: 4 } })
   await netbox.create('ipam/vlans/', { vid: 30, name: 'web' })
 
-  const { harness } = await startImports(t)
+  const { harness } = await startImportServer(t)
   const runImport = (...more: string[]) => {
     const from = ['--from-netbox', `${netbox.url}/api/`, '--token', netbox.token]
     return ipam(['import', ...from, '--server', harness.url, ...more])
@@ -78,7 +78,7 @@ t.test("NetBox's sites, devices and VLANs become locations, tags and fields", t 
       },
     ],
   }
-  const { kind, rows } = readFile(Buffer.from(JSON.stringify({ netbox: lists })))
+  const { kind, rows } = parseImportFile(Buffer.from(JSON.stringify({ netbox: lists })))
   t.equal(kind, 'netbox')
   t.match(rows, [
     { item: { cidr: '10.1.0.0/24', vlanId: 30, location: 'HQ', tags: ['site=hq'] } },

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import t from 'tap'
 import { ipam } from '../support/command-line.js'
-import { startImports as start } from '../support/import-server.js'
+import { startImportServer as start } from '../support/import-server.js'
 import { StoreGateway } from '../support/store-gateway.js'
 
 /** A German spreadsheet: Netz = network, belegt = used, frei = free, reserviert = reserved. */

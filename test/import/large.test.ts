@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
-import { startImports } from '../support/import-server.js'
+import { startImportServer } from '../support/import-server.js'
 
 const hosts = (count: number, description = '') =>
   Array.from(
@@ -16,7 +16,7 @@ const hosts = (count: number, description = '') =>
   )
 
 async function importLines(t: Test, lines: readonly string[]) {
-  const server = await startImports(t)
+  const server = await startImportServer(t)
   const { json } = await server.ask('POST', '', lines.join('\n'))
   await server.ask('POST', `/${json.id}/apply`)
   const { summary } = await server.finished(json.id)
@@ -101,7 +101,7 @@ t.test(
 )
 
 t.test('the CLI preview shows a refused row from the end of a long file', async t => {
-  const { harness } = await startImports(t)
+  const { harness } = await startImportServer(t)
   const file = join(t.testdir(), 'long.csv')
   writeFileSync(file, ['IP,Hostname,Description', ...hosts(300), '10.0.0.300,typo,'].join('\n'))
   const { out } = await ipam(['import', file, '--dry-run'], { IPAM_SERVER: harness.url })

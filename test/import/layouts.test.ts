@@ -1,7 +1,7 @@
 // Tests importing tables with hand-made layouts.
 import workbooks from 'node-xlsx'
 import t from 'tap'
-import { type Example, summaryOf } from './summary.js'
+import { type Example, summarizeRows } from './summary.js'
 
 /** Each is a name, a file, and the rows expected from it. A note on a row follows it in parentheses. */
 const examples: readonly Example[] = [
@@ -197,7 +197,7 @@ const examples: readonly Example[] = [
 ]
 
 t.test('hand-made tables are parsed as their authors intended', async t => {
-  for (const [name, file, rows] of examples) t.strictSame(summaryOf(file), rows, name)
+  for (const [name, file, rows] of examples) t.strictSame(summarizeRows(file), rows, name)
 })
 
 t.test('the network in a sheet name completes abbreviated addresses', async t => {
@@ -207,7 +207,7 @@ t.test('the network in a sheet name completes abbreviated addresses', async t =>
     [0.1, 'typed as .10'],
   ]
   const book = workbooks.build([{ name: 'Office 10.0.7.0_24', data, options: {} }])
-  t.match(summaryOf(Buffer.from(book)), [
+  t.match(summarizeRows(Buffer.from(book)), [
     'address 10.0.7.5 hostname=a prefixLength=24',
     /^refused 0.1: the spreadsheet program changed/,
   ])
@@ -215,7 +215,7 @@ t.test('the network in a sheet name completes abbreviated addresses', async t =>
 
 t.test('a cell of the second of two tables side by side can be corrected', async t => {
   const cells = [{ sheet: null, row: 2, column: 'IP (2)', text: '10.0.1.3' }]
-  t.strictSame(summaryOf('IP,Name,,IP,Name\n10.0.0.1,a,,10.0.1.300,b', { cells }), [
+  t.strictSame(summarizeRows('IP,Name,,IP,Name\n10.0.0.1,a,,10.0.1.300,b', { cells }), [
     'address 10.0.0.1 hostname=a',
     'address 10.0.1.3 hostname=b',
   ])

@@ -1,11 +1,11 @@
 // Test helper: parses an import file and returns all of its rows in an array.
 import { type Choices, noChoices } from '../../src/import/choices.js'
-import { type Reading as FileInfo, readFile as readRows } from '../../src/import/read-file.js'
+import { type FileMetadata as FileInfo, readFile as readRows } from '../../src/import/read-file.js'
 import type { ParsedRow } from '../../src/import/rows.js'
 
-export type Reading = FileInfo & { readonly rows: readonly ParsedRow[] }
+export type ParsedFile = FileInfo & { readonly rows: readonly ParsedRow[] }
 
-export function readFile(bytes: Buffer, choices: Choices = noChoices): Reading {
+export function parseImportFile(bytes: Buffer, choices: Choices = noChoices): ParsedFile {
   const rows: ParsedRow[] = []
   return { ...readRows(bytes, choices, row => rows.push(row)), rows }
 }

@@ -5,7 +5,7 @@ import t from 'tap'
 import { readInThread } from '../../src/import/read-in-thread.js'
 import type { ParsedRow } from '../../src/import/rows.js'
 import { checkUnpacked } from '../../src/import/unpacked-size.js'
-import { readFile } from './read.js'
+import { parseImportFile } from './read.js'
 
 /** Summarizes a row in one line, which starts with its row number. */
 function summarize(row: ParsedRow): string {
@@ -22,7 +22,7 @@ function summarize(row: ParsedRow): string {
   return `${row.row} ${item.type} ${value}`
 }
 
-const read = (text: string | Buffer) => readFile(Buffer.from(text as string))
+const read = (text: string | Buffer) => parseImportFile(Buffer.from(text as string))
 const rowsOf = (text: string | Buffer) => read(text).rows.map(summarize)
 
 const officePlan = [
@@ -73,7 +73,7 @@ t.test('a workbook gives the same rows as the CSV', async t => {
     { name: 'Plan', data, options: {} },
     { name: 'Other', data: [['nothing', 'of ours']], options: {} },
   ])
-  const reading = readFile(Buffer.from(book))
+  const reading = parseImportFile(Buffer.from(book))
   t.equal(reading.kind, 'xlsx')
   t.same(reading.rows.map(summarize), expected)
   t.match(reading.notes, [/'Other'/])
@@ -88,7 +88,7 @@ t.test('cells that a spreadsheet program has changed are refused with the cause'
     ['="10.0.0.9"', 'd'],
   ]
   const book = workbooks.build([{ name: 'Plan', data, options: {} }])
-  t.match(readFile(Buffer.from(book)).rows.map(summarize), [
+  t.match(parseImportFile(Buffer.from(book)).rows.map(summarize), [
     /2 refused 10.1: the spreadsheet program changed this cell/,
     /3 refused 168427779: .* may stand for 10\.10\.1\.3/,
     /4 refused 2026-10-20: the spreadsheet program changed/,

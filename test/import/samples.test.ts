@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { readFile } from './read.js'
-import { countsOf, type Expected, reasonsOf, samples, samplesFolder } from './samples.js'
+import { parseImportFile } from './read.js'
+import { countRowsByType, type Expected, samples, samplesFolder, skipReasonsOf } from './samples.js'
 
 t.test('sample files from other programs give the expected rows', async t => {
   if (samplesFolder === null) {
@@ -11,11 +11,11 @@ t.test('sample files from other programs give the expected rows', async t => {
     return
   }
   for (const [file, { kind, rows, reasons = [] }] of Object.entries(samples)) {
-    const reading = readFile(readFileSync(join(samplesFolder, file)))
+    const reading = parseImportFile(readFileSync(join(samplesFolder, file)))
     t.equal(reading.kind, kind, file)
-    t.same(countsOf(reading.rows), rows, `${file}: imported rows`)
-    t.match(reasonsOf(reading.rows), reasons, `${file}: skipped rows`)
-    t.equal(reasonsOf(reading.rows).length, reasons.length, file)
+    t.same(countRowsByType(reading.rows), rows, `${file}: imported rows`)
+    t.match(skipReasonsOf(reading.rows), reasons, `${file}: skipped rows`)
+    t.equal(skipReasonsOf(reading.rows).length, reasons.length, file)
   }
 })
 
@@ -60,9 +60,9 @@ const small: readonly (readonly [name: string, text: string, expected: Expected]
 
 t.test('small inline examples give the expected rows', async t => {
   for (const [name, text, { kind, rows, reasons = [] }] of small) {
-    const reading = readFile(Buffer.from(text))
+    const reading = parseImportFile(Buffer.from(text))
     t.equal(reading.kind, kind, name)
-    t.same(countsOf(reading.rows), rows, name)
-    t.match(reasonsOf(reading.rows), reasons, name)
+    t.same(countRowsByType(reading.rows), rows, name)
+    t.match(skipReasonsOf(reading.rows), reasons, name)
   }
 })

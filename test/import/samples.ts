@@ -91,7 +91,7 @@ export const samples: { readonly [file: string]: Expected } = {
   },
 }
 
-export function countsOf(rows: readonly ParsedRow[]): Record<string, number> {
+export function countRowsByType(rows: readonly ParsedRow[]): Record<string, number> {
   const counts: Record<string, number> = {}
   for (const row of rows) {
     if ('item' in row) counts[row.item.type] = (counts[row.item.type] ?? 0) + 1
@@ -99,7 +99,7 @@ export function countsOf(rows: readonly ParsedRow[]): Record<string, number> {
   return counts
 }
 
-export const reasonsOf = (rows: readonly ParsedRow[]) =>
+export const skipReasonsOf = (rows: readonly ParsedRow[]) =>
   rows.flatMap(row => ('item' in row ? [] : [row.reason]))
 
 export function isAsExpected(
@@ -107,10 +107,10 @@ export function isAsExpected(
   expected: Expected,
 ): boolean {
   const { reasons = [] } = expected
-  const found = reasonsOf(rows)
+  const found = skipReasonsOf(rows)
   return (
     kind === expected.kind &&
-    isDeepStrictEqual(countsOf(rows), expected.rows) &&
+    isDeepStrictEqual(countRowsByType(rows), expected.rows) &&
     found.length === reasons.length &&
     reasons.every((reason, at) => reason.test(found[at] ?? ''))
   )

@@ -3,13 +3,13 @@ import workbooks from 'node-xlsx'
 import t from 'tap'
 import { type Choices, noChoices } from '../../src/import/choices.js'
 import type { Item } from '../../src/import/rows.js'
-import { type Reading, readFile } from './read.js'
+import { type ParsedFile, parseImportFile } from './read.js'
 
-const read = (file: string | Uint8Array, choices: Partial<Choices> = {}): Reading =>
-  readFile(Buffer.from(file as string), { ...noChoices, ...choices })
+const read = (file: string | Uint8Array, choices: Partial<Choices> = {}): ParsedFile =>
+  parseImportFile(Buffer.from(file as string), { ...noChoices, ...choices })
 
 /** The rows' items without their empty fields. */
-function itemsOf({ rows }: Reading): object[] {
+function itemsOf({ rows }: ParsedFile): object[] {
   const isSet = (value: unknown) =>
     value !== null &&
     value !== false &&
@@ -208,7 +208,7 @@ t.test('title rows, totals rows and range columns', t => {
 
 t.test('of two columns with the same meaning, the first with values is used', t => {
   const owners = (text: string) =>
-    readFile(Buffer.from(text)).rows.map(
+    parseImportFile(Buffer.from(text)).rows.map(
       row => 'item' in row && 'owner' in row.item && row.item.owner,
     )
   t.same(owners('IP,Owner,Tenant\n10.0.0.1,,Shop\n10.0.0.2,,Shop'), ['Shop', 'Shop'])

@@ -1,15 +1,15 @@
 // A file's rows as short lines of text, so that a test can compare every value.
 import { type Choices, noChoices } from '../../src/import/choices.js'
 import type { ParsedRow } from '../../src/import/rows.js'
-import { readFile } from './read.js'
+import { parseImportFile } from './read.js'
 
 export type Example = readonly [name: string, file: string, rows: readonly string[]]
 
 const unlistedFields = new Set(['type', 'ip', 'cidr', 'first', 'last', 'hasOwnMask'])
 
-export function summaryOf(file: string | Buffer, choices: Partial<Choices> = {}): string[] {
+export function summarizeRows(file: string | Buffer, choices: Partial<Choices> = {}): string[] {
   const bytes = typeof file === 'string' ? Buffer.from(file) : file
-  return readFile(bytes, { ...noChoices, ...choices }).rows.map(lineOf)
+  return parseImportFile(bytes, { ...noChoices, ...choices }).rows.map(lineOf)
 }
 
 /** The item's type, its address, CIDR or range, its non-empty fields in alphabetical order, then the row's notes. */

@@ -3,14 +3,14 @@
 // Usage: node dist/test/import/table.js [FILE...]. Without arguments, all sample files are used.
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { makePlan, type PlannedRow, type State } from '../../src/import/index.js'
+import { makePlan, type PlannedRow, type PlanningState } from '../../src/import/index.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import { FileRefused } from '../../src/import/refusal.js'
-import { type Reading, readFile } from './read.js'
+import { type ParsedFile, parseImportFile } from './read.js'
 import { isAsExpected, samples, samplesFolder } from './samples.js'
 
 /** The state of a new, empty cluster. */
-const emptyState: State = {
+const emptyState: PlanningState = {
   hasVrf: name => name === 'default',
   hasIpPool: () => false,
   hasExactReservation: () => false,
@@ -36,7 +36,7 @@ for (const { name, path } of files) print(tableRowOf(name, readFileSync(path)))
 
 function tableRowOf(name: string, bytes: Buffer): TableRow {
   try {
-    const reading = readFile(bytes)
+    const reading = parseImportFile(bytes)
     const rows = planOf(reading)
     const count = (...results: PlannedRow['result'][]) =>
       rows.filter(({ result }) => results.includes(result)).length
@@ -50,7 +50,7 @@ function tableRowOf(name: string, bytes: Buffer): TableRow {
   }
 }
 
-function planOf({ rows }: Reading): readonly PlannedRow[] {
+function planOf({ rows }: ParsedFile): readonly PlannedRow[] {
   const packer = new RowPacker()
   for (const row of rows) packer.add(row)
   return [...makePlan(new PackedRows(packer.finish()), emptyState)].filter(row => row !== null)

@@ -13,7 +13,7 @@ import {
   type Request,
 } from '../../src/ledger/index.js'
 import { MemoryRows } from '../support/memory-rows.js'
-import { onSqlite } from './on-sqlite.js'
+import { openSqliteRows } from './open-sqlite-rows.js'
 import { allocate, GENESIS, HOUR_MS, network, release, renew, World } from './world.js'
 
 const DAY_MS = 24 * HOUR_MS
@@ -179,7 +179,7 @@ t.test('on SQLite the ledger gives the same results, history and rows', async t 
   fc.assert(
     fc.property(histories, fc.integer({ min: 3, max: 9 }), (steps, reopenEvery) => {
       const { log, outcomes, rows } = play(steps, () => undefined)
-      const sqlite = onSqlite()
+      const sqlite = openSqliteRows()
       t.strictSame(replay(log, sqlite, reopenEvery), outcomes)
       t.strictSame(sqlite.changes(), rows.changes())
       for (const alert of rows.alerts.all()) t.strictSame(sqlite.rows.alerts.byKey(alert.id), alert)

@@ -2,8 +2,8 @@
 // and `clock.settle` decides whether leases get back the time the cluster was down (a standstill).
 import t, { type Test } from 'tap'
 import { type ClusterTime, type Command, Ledger } from '../../src/ledger/index.js'
-import { onSqlite } from './on-sqlite.js'
-import { region, share, TOKEN, worldOfUsers } from './personal.js'
+import { openSqliteRows } from './open-sqlite-rows.js'
+import { region, SHARE_TOKEN, share, worldOfUsers } from './user-data-commands.js'
 import { allocate, expire, HOUR_MS, network, release, renew, START_MS, World } from './world.js'
 
 const DAY_MS = 24 * HOUR_MS
@@ -29,7 +29,7 @@ const expiry = (world: World, id: number) => world.rows.allocation(id)?.expiresM
 
 /** Mirrors every request to a second ledger on SQLite, reloaded after each one, and compares the results. */
 function mirrorToSqlite(t: Test, world = new World()): World {
-  const sqlite = onSqlite()
+  const sqlite = openSqliteRows()
   let ledger = new Ledger(sqlite.rows)
   const apply = world.apply.bind(world)
   world.apply = request => {
@@ -184,7 +184,7 @@ t.test('tokens and shares keep their dates, unless a wrong clock set them', asyn
   const createToken = (hash: string) =>
     world.result({ type: 'api-token.create', userId: 1, hash, ...facts })
   const createShare = (n: number) => {
-    const request = world.request(share({ resourceId, token: `${TOKEN}${n}` }))
+    const request = world.request(share({ resourceId, token: `${SHARE_TOKEN}${n}` }))
     // User 1, signed in with an access token. `epoch` counts how often all of the user's sessions were ended.
     const principal = { kind: 'access', userId: 1, permission: 'read', tokenId: 'j', epoch: 0 }
     world.apply({ ...request, principal: principal as never })
@@ -203,7 +203,7 @@ t.test('tokens and shares keep their dates, unless a wrong clock set them', asyn
       createdMs: START_MS,
       expiresMs: START_MS + 30 * DAY_MS,
     })
-  const [first, second] = [1, 2].map(n => world.rows.personal.shares.byToken(`${TOKEN}${n}`))
+  const [first, second] = [1, 2].map(n => world.rows.personal.shares.byToken(`${SHARE_TOKEN}${n}`))
   t.equal(second?.expiresMs, first?.expiresMs)
 })
 

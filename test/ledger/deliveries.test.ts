@@ -3,13 +3,13 @@
 import * as fc from 'fast-check'
 import t, { type Test } from 'tap'
 import {
-  ATTEMPTS_MAX,
   type Command,
+  DELIVERY_ATTEMPTS_MAX,
   type DeliveryAttempt,
-  FAILURES_MAX,
   PENDING_MAX,
   REPORTED_ATTEMPTS_MAX,
   type ReportedAttempt,
+  WEBHOOK_FAILURES_MAX,
   type Webhook,
 } from '../../src/ledger/index.js'
 import { webhookRow } from '../support/ledger-rows-webhooks.js'
@@ -177,7 +177,7 @@ t.test('the cursor never moves back', async t => {
 })
 
 t.test('ten abandoned events in a row disable the webhook', async t => {
-  const world = worldOfWebhook({ failures: FAILURES_MAX - 1 })
+  const world = worldOfWebhook({ failures: WEBHOOK_FAILURES_MAX - 1 })
   recordAttempts(world, reportOf([failed(1), failed(2), failed(3)]))
   recordAttempts(world, reportOf([failed(1, 2), failed(2, 2)]))
   const attempts = [failed(1, 3), failed(2, 3), attempt(4), failed(5)]
@@ -240,7 +240,7 @@ t.test('an invalid attempt is refused with the field name', async t => {
     [reportsWith({ position: { revision: 2, n: -1 } }), 'position'],
     [reportsWith({ event: 'host.renamed' as 'host.updated' }), 'event'],
     [reportsWith({ attempt: 0 }), 'attempt'],
-    [reportsWith({ attempt: ATTEMPTS_MAX + 1 }), 'attempt'],
+    [reportsWith({ attempt: DELIVERY_ATTEMPTS_MAX + 1 }), 'attempt'],
     [reportsWith({ statusCode: 99 }), 'status_code'],
     [reportsWith({ statusCode: 1000 }), 'status_code'],
     [reportsWith({ responseMs: -1 }), 'response_ms'],
@@ -380,12 +380,12 @@ function isComplete(attempts: readonly DeliveryAttempt[], isEnabled: boolean): b
   const successes = attempts.filter(({ statusCode }) => statusCode === 200)
   const isInOrder = attempts.every(({ attempt }, index) => attempt === index + 1)
   const isDelivered = successes.length === 1 && attempts.at(-1) === successes[0]
-  const isGivenUp = successes.length === 0 && attempts.length === ATTEMPTS_MAX
+  const isGivenUp = successes.length === 0 && attempts.length === DELIVERY_ATTEMPTS_MAX
   return isInOrder && (isDelivered || isGivenUp || !isEnabled)
 }
 
 /** Events given up since the last success. */
 function failuresInARow(attempts: readonly DeliveryAttempt[]): number {
   const last = attempts.findLastIndex(({ statusCode }) => statusCode === 200)
-  return attempts.slice(last + 1).filter(({ attempt }) => attempt === ATTEMPTS_MAX).length
+  return attempts.slice(last + 1).filter(({ attempt }) => attempt === DELIVERY_ATTEMPTS_MAX).length
 }

@@ -1,14 +1,14 @@
 // Replaying the same log must give the same results and state, with or without restarts.
 import fc from 'fast-check'
 import t from 'tap'
-import { Ledger, type Outcome, type Placement, type Request } from '../../src/ledger/index.js'
+import { Ledger, type LogEntryStamp, type Outcome, type Request } from '../../src/ledger/index.js'
 import { MemoryRows } from '../support/memory-rows.js'
 import { History } from './history.js'
 import { histories } from './model-requests.js'
 import { GENESIS, World } from './world.js'
 
 /** `at` is the entry's log index and timestamp. */
-type Entry = { readonly request: Request; readonly at: Placement }
+type Entry = { readonly request: Request; readonly at: LogEntryStamp }
 
 /** Plays a random sequence of requests. Returns the log, the outcomes, the state and query results (`seen`). */
 function playAndRecord(steps: Parameters<History['play']>[0]) {

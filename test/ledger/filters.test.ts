@@ -2,7 +2,14 @@
 import t from 'tap'
 import { type Command, CRITERIA_BYTES_MAX, SAVED_FILTERS_MAX } from '../../src/ledger/index.js'
 import { asUser } from './office.js'
-import { ADMIN, ANNA, BEN, refusalFor, resultFor, worldOfUsers } from './personal.js'
+import {
+  ADMIN,
+  ANNA,
+  BEN,
+  refusalAsUser,
+  resultAsUser,
+  worldOfUsers,
+} from './user-data-commands.js'
 import { START_MS, type World } from './world.js'
 
 const createFilter = (set: Partial<Command<'filter.create'>> = {}): Command<'filter.create'> => ({
@@ -17,7 +24,7 @@ function remainingIds(world: World, userId: number): number[] {
 
 t.test('a filter is saved with its name; its criteria stay out of history', async t => {
   const world = worldOfUsers()
-  const made = resultFor(world, ANNA, createFilter({ name: 'x'.repeat(100) }), 'filter').filter
+  const made = resultAsUser(world, ANNA, createFilter({ name: 'x'.repeat(100) }), 'filter').filter
   t.strictSame(made, {
     id: 1,
     userId: ANNA,
@@ -34,10 +41,10 @@ t.test('a filter is saved with its name; its criteria stay out of history', asyn
 
 t.test("saving beyond the limit deletes the user's oldest filter", async t => {
   const world = worldOfUsers()
-  resultFor(world, BEN, createFilter(), 'filter')
-  for (let n = 0; n < SAVED_FILTERS_MAX; n += 1) resultFor(world, ANNA, createFilter(), 'filter')
+  resultAsUser(world, BEN, createFilter(), 'filter')
+  for (let n = 0; n < SAVED_FILTERS_MAX; n += 1) resultAsUser(world, ANNA, createFilter(), 'filter')
   t.equal(world.lastChanges().length, 1)
-  resultFor(world, ANNA, createFilter(), 'filter')
+  resultAsUser(world, ANNA, createFilter(), 'filter')
   t.match(world.lastChanges(), [
     { action: 'filter.deleted', entityId: 2, after: null },
     { action: 'filter.created', entityId: SAVED_FILTERS_MAX + 2 },
@@ -63,25 +70,25 @@ t.test('names and criteria out of bounds are refused', async t => {
     ['criteria', { criteria: `{"a":"${'x'.repeat(textBytesMax - 3)}\ud800"}` }],
   ] as const) {
     t.match(
-      refusalFor(world, ANNA, createFilter(set)),
+      refusalAsUser(world, ANNA, createFilter(set)),
       { code: 'invalid', field },
       JSON.stringify(set),
     )
   }
   t.strictSame(world.refusal(createFilter()), { code: 'not-signed-in' })
   t.strictSame(remainingIds(world, ANNA), [])
-  resultFor(world, ANNA, createFilter(criteria('x'.repeat(textBytesMax))), 'filter')
+  resultAsUser(world, ANNA, createFilter(criteria('x'.repeat(textBytesMax))), 'filter')
 })
 
 t.test('only its owner or an admin can delete a filter; others get not-found', async t => {
   const world = worldOfUsers()
-  for (let n = 0; n < 2; n += 1) resultFor(world, ANNA, createFilter(), 'filter')
+  for (let n = 0; n < 2; n += 1) resultAsUser(world, ANNA, createFilter(), 'filter')
   const notFound = { code: 'personal-not-found', noun: 'filter', id: 1 }
-  t.strictSame(refusalFor(world, BEN, deleteFilter(1)), notFound)
+  t.strictSame(refusalAsUser(world, BEN, deleteFilter(1)), notFound)
   t.strictSame(world.refusal(deleteFilter(1)), { code: 'not-signed-in' })
   t.ok(asUser(world, ANNA, deleteFilter(1)).ok)
   t.match(world.lastChanges(), [{ action: 'filter.deleted', before: { id: 1 }, after: null }])
-  t.strictSame(refusalFor(world, ANNA, deleteFilter(1)), notFound)
+  t.strictSame(refusalAsUser(world, ANNA, deleteFilter(1)), notFound)
   t.ok(asUser(world, ADMIN, deleteFilter(2)).ok)
   t.strictSame(remainingIds(world, ANNA), [])
 })

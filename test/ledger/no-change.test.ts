@@ -3,8 +3,8 @@
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { asUser, subnet, updateSubnet } from './office.js'
-import { merge, region, rule, worldOfUsers } from './personal.js'
 import { hosts, updateHost, updateRegion } from './regions-world.js'
+import { mergePreferences, region, rule, worldOfUsers } from './user-data-commands.js'
 import { allocate, HOUR_MS, network, number, numberPool, pool, renew, type World } from './world.js'
 
 const ADMIN = 1
@@ -12,7 +12,7 @@ const ADMIN = 1
 const firstEntity = { id: 1, ifRevision: null }
 
 /**
- * Creates one entity of each type, with some fields set. `rule` creates a notification rule, and `merge` patches the
+ * Creates one entity of each type, with some fields set. `rule` creates a notification rule, and `mergePreferences` patches the
  * user's preferences.
  * @param version the command version
  */
@@ -36,7 +36,7 @@ function worldWithEverything(version: number): World {
       ...({ type: 'webhook.create', url: 'https://example.com/', secret: 'a secret' } as const),
       ...({ events: ['region.created'], description: null } as const),
     },
-    merge({ theme: { dark: true }, revision: 1 }),
+    mergePreferences({ theme: { dark: true }, revision: 1 }),
     { type: 'settings.update', ifRevision: null, set: { smtpHost: 'mail.example.com' } },
     allocate(4, { count: 1 }, { hostname: 'db' }),
   ] satisfies Command[]) {
@@ -64,7 +64,7 @@ const edits: readonly Command[] = [
   { type: 'user.update', ...firstEntity, id: 2, set: { role: 'user', isActive: true } },
   { type: 'settings.update', ifRevision: null, set: { smtpHost: 'mail.example.com' } },
   { type: 'rule.update', id: 1, set: { resourceIds: [1], isActive: true } },
-  merge({ theme: { dark: true } }),
+  mergePreferences({ theme: { dark: true } }),
 ]
 
 t.test('an update to the current values leaves no trace', async t => {
@@ -107,8 +107,8 @@ t.test('any single difference counts as a change', async t => {
     { type: 'network.update', ...firstEntity, id: 4, set: { tags: ['b=c', 'a'] } },
     { type: 'tag.update', ...firstEntity, set: { description: '' } },
     updateSubnet(2, { customFields: { revision: 'c' } }),
-    merge({ revision: 2 }),
-    merge({ theme: null }),
+    mergePreferences({ revision: 2 }),
+    mergePreferences({ theme: null }),
     renew(2, HOUR_MS),
   ] satisfies Command[]) {
     t.match(asUser(world, ADMIN, command), { ok: true })
@@ -123,7 +123,9 @@ t.test('a no-op update does not store default settings or empty preferences', as
     result: { settings: { smtpPort: 587, revision: 0 } },
   })
   t.strictSame(world.lastChanges(), [])
-  t.match(asUser(world, ADMIN, merge({ gone: null })), { result: { updatedMs: world.timeMs } })
+  t.match(asUser(world, ADMIN, mergePreferences({ gone: null })), {
+    result: { updatedMs: world.timeMs },
+  })
   t.strictSame(world.lastChanges(), [])
   t.equal(world.rows.preferences.byKey(ADMIN), null)
 })

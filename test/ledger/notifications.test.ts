@@ -2,7 +2,16 @@
 import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { asUser } from './office.js'
-import { ADMIN, ANNA, BEN, refusalFor, region, resultFor, rule, worldOfUsers } from './personal.js'
+import {
+  ADMIN,
+  ANNA,
+  BEN,
+  refusalAsUser,
+  region,
+  resultAsUser,
+  rule,
+  worldOfUsers,
+} from './user-data-commands.js'
 import { START_MS, type World } from './world.js'
 
 const read = (id: number, isRead = true): Command => ({ type: 'notification.read', id, isRead })
@@ -16,7 +25,7 @@ function worldWithNotifications(): World {
     const { id: resourceId } = region(world, cidr)
     return { ruleId: 1, resourceType: 'region', resourceId } as const
   })
-  resultFor(world, ANNA, rule({ threshold: 0 }), 'rule')
+  resultAsUser(world, ANNA, rule({ threshold: 0 }), 'rule')
   world.result({ type: 'rules.review', crossings })
   return world
 }
@@ -25,7 +34,7 @@ t.test('a notification is marked read and unread; repeating that changes nothing
   const world = worldWithNotifications()
   const unread = world.rows.personal.notifications.byKey(1)
   world.timeMs += 5
-  const first = resultFor(world, ANNA, read(1), 'notification').notification
+  const first = resultAsUser(world, ANNA, read(1), 'notification').notification
   t.strictSame(first, { ...unread, readMs: START_MS + 5, revision: world.revision })
   t.match(world.lastChanges(), [
     {
@@ -34,11 +43,11 @@ t.test('a notification is marked read and unread; repeating that changes nothing
     },
   ])
   world.timeMs += 5
-  t.strictSame(resultFor(world, ANNA, read(1), 'notification').notification, first)
+  t.strictSame(resultAsUser(world, ANNA, read(1), 'notification').notification, first)
   t.strictSame(world.lastChanges(), [])
-  const again = resultFor(world, ANNA, read(1, false), 'notification').notification
+  const again = resultAsUser(world, ANNA, read(1, false), 'notification').notification
   t.strictSame(again, { ...unread, revision: world.revision })
-  resultFor(world, ANNA, read(1, false), 'notification')
+  resultAsUser(world, ANNA, read(1, false), 'notification')
   t.strictSame(world.lastChanges(), [])
   t.equal(world.rows.personal.notifications.byKey(2)?.readMs, null)
 })
@@ -47,13 +56,13 @@ t.test('only its owner can mark a notification read; an admin may also delete it
   const world = worldWithNotifications()
   const notFound = { code: 'personal-not-found', noun: 'notification', id: 1 }
   for (const command of [read(1), deletion(1)]) {
-    t.strictSame(refusalFor(world, BEN, command), notFound)
+    t.strictSame(refusalAsUser(world, BEN, command), notFound)
     t.strictSame(world.refusal(command), { code: 'not-signed-in' })
   }
-  t.strictSame(refusalFor(world, ADMIN, read(1)), notFound)
+  t.strictSame(refusalAsUser(world, ADMIN, read(1)), notFound)
   t.ok(asUser(world, ANNA, deletion(1)).ok)
   t.match(world.lastChanges(), [{ action: 'notification.deleted', before: { id: 1 }, after: null }])
-  t.strictSame(refusalFor(world, ANNA, deletion(1)), notFound)
+  t.strictSame(refusalAsUser(world, ANNA, deletion(1)), notFound)
   t.ok(asUser(world, ADMIN, deletion(2)).ok)
   t.equal(world.rows.personal.notifications.count(ANNA), 0)
 })

@@ -3,7 +3,14 @@ import * as fc from 'fast-check'
 import t from 'tap'
 import { PREFERENCES_BYTES_MAX } from '../../src/ledger/index.js'
 import { type Json, type JsonObject, mergeJson, utf8Bytes } from '../../src/ledger/personal/json.js'
-import { ANNA, BEN, merge, refusalFor, resultFor, worldOfUsers } from './personal.js'
+import {
+  ANNA,
+  BEN,
+  mergePreferences,
+  refusalAsUser,
+  resultAsUser,
+  worldOfUsers,
+} from './user-data-commands.js'
 import { START_MS, type World } from './world.js'
 
 function document(world: World, userId = ANNA): string | undefined {
@@ -12,7 +19,7 @@ function document(world: World, userId = ANNA): string | undefined {
 
 /** Merges the patches into Anna's preferences. @returns her document afterwards */
 function applyPatches(world: World, ...patches: unknown[]): string | undefined {
-  for (const patch of patches) resultFor(world, ANNA, merge(patch), 'preferences')
+  for (const patch of patches) resultAsUser(world, ANNA, mergePreferences(patch), 'preferences')
   return document(world)
 }
 
@@ -49,7 +56,7 @@ t.test('keys such as __proto__ are treated as plain data', async t => {
   const world = worldOfUsers()
   const patch = '{"__proto__":{"isAdmin":true},"constructor":{"prototype":{"x":1}},"toString":null}'
   for (let times = 0; times < 2; times += 1)
-    resultFor(world, ANNA, { type: 'preferences.merge', patch }, 'preferences')
+    resultAsUser(world, ANNA, { type: 'preferences.merge', patch }, 'preferences')
   t.equal(document(world), '{"__proto__":{"isAdmin":true},"constructor":{"prototype":{"x":1}}}')
   t.equal(({} as Record<string, unknown>).isAdmin, undefined)
   t.equal(({} as Record<string, unknown>).x, undefined)
@@ -57,7 +64,7 @@ t.test('keys such as __proto__ are treated as plain data', async t => {
 
 t.test('each user has one document; history records only its size', async t => {
   const world = worldOfUsers()
-  const { updatedMs } = resultFor(world, ANNA, merge({ secret: 'ü' }), 'preferences')
+  const { updatedMs } = resultAsUser(world, ANNA, mergePreferences({ secret: 'ü' }), 'preferences')
   t.equal(updatedMs, START_MS)
   t.equal(document(world, BEN), undefined)
   t.match(world.lastChanges(), [
@@ -75,7 +82,7 @@ t.test('each user has one document; history records only its size', async t => {
     { before: { user_id: ANNA, bytes: 15, revision }, after: { bytes: 2 } },
   ])
   t.notMatch(JSON.stringify(world.rows.changes()), 'secret')
-  t.strictSame(world.refusal(merge({})), { code: 'not-signed-in' })
+  t.strictSame(world.refusal(mergePreferences({})), { code: 'not-signed-in' })
 })
 
 t.test('the document size is limited, in UTF-8 bytes', async t => {
@@ -85,9 +92,12 @@ t.test('the document size is limited, in UTF-8 bytes', async t => {
   applyPatches(world, { a: 'ü'.repeat(textBytesMax / 2) })
   t.equal(utf8Bytes(document(world) ?? ''), overhead + 2 * Math.floor(textBytesMax / 2))
   const refused = { code: 'invalid', field: 'preferences' }
-  t.match(refusalFor(world, ANNA, merge({ b: 'x'.repeat(20) })), refused)
-  t.match(refusalFor(world, ANNA, merge({ a: '\u{1f310}'.repeat(textBytesMax / 4 + 1) })), refused)
-  t.match(refusalFor(world, ANNA, merge({ a: 'x'.repeat(textBytesMax + 1) })), {
+  t.match(refusalAsUser(world, ANNA, mergePreferences({ b: 'x'.repeat(20) })), refused)
+  t.match(
+    refusalAsUser(world, ANNA, mergePreferences({ a: '\u{1f310}'.repeat(textBytesMax / 4 + 1) })),
+    refused,
+  )
+  t.match(refusalAsUser(world, ANNA, mergePreferences({ a: 'x'.repeat(textBytesMax + 1) })), {
     ...{ ...refused, value: String(PREFERENCES_BYTES_MAX + 1) },
   })
   t.equal(applyPatches(world, { a: 'x'.repeat(textBytesMax) })?.length, PREFERENCES_BYTES_MAX)
@@ -96,15 +106,18 @@ t.test('the document size is limited, in UTF-8 bytes', async t => {
 t.test('a patch must be a JSON object that round-trips and is not nested too deeply', async t => {
   const world = worldOfUsers()
   for (const patch of ['', '{', '[]', 'null', '1', '"a"', '{"a":1e999}', '{"a":[-1e400]}']) {
-    const refusal = refusalFor(world, ANNA, { type: 'preferences.merge', patch })
+    const refusal = refusalAsUser(world, ANNA, { type: 'preferences.merge', patch })
     t.match(refusal, { code: 'invalid', field: 'preferences' }, patch)
   }
   const mergeText = (patch: string) => ({ type: 'preferences.merge', patch }) as const
-  t.match(refusalFor(world, ANNA, mergeText(nested(21))), { reason: /20 deep/ })
-  t.match(refusalFor(world, ANNA, mergeText(`{"a":${'['.repeat(25_000)}${']'.repeat(25_000)}}`)), {
-    ...{ reason: /20 deep/ },
-  })
-  resultFor(world, ANNA, mergeText(nested(20)), 'preferences')
+  t.match(refusalAsUser(world, ANNA, mergeText(nested(21))), { reason: /20 deep/ })
+  t.match(
+    refusalAsUser(world, ANNA, mergeText(`{"a":${'['.repeat(25_000)}${']'.repeat(25_000)}}`)),
+    {
+      ...{ reason: /20 deep/ },
+    },
+  )
+  resultAsUser(world, ANNA, mergeText(nested(20)), 'preferences')
   t.equal(document(world), nested(20))
 })
 

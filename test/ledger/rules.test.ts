@@ -4,27 +4,27 @@
 import t from 'tap'
 import {
   type Command,
-  CROSSINGS_OF_REVIEW_MAX,
+  CROSSINGS_PER_REVIEW_MAX,
   type Crossing,
-  isCrossed,
+  isThresholdReached,
   NOTIFICATIONS_MAX,
   type NotificationRule,
   RULE_RESOURCES_MAX,
   RULES_MAX,
-  watches,
+  ruleAppliesTo,
 } from '../../src/ledger/index.js'
 import { asUser } from './office.js'
 import {
   ADMIN,
   ANNA,
   BEN,
-  merge,
-  refusalFor,
+  mergePreferences,
+  refusalAsUser,
   region,
-  resultFor,
+  resultAsUser,
   rule,
   worldOfUsers,
-} from './personal.js'
+} from './user-data-commands.js'
 import { allocate, deleteNetwork, release, START_MS, type World } from './world.js'
 
 /** Id of India, which covers 10.148.0.0 to 10.177.255.255. */
@@ -47,7 +47,7 @@ function createRule(
   set: Partial<Command<'rule.create'>> = {},
   userId = ANNA,
 ): NotificationRule {
-  return resultFor(world, userId, rule(set), 'rule').rule
+  return resultAsUser(world, userId, rule(set), 'rule').rule
 }
 
 /** Runs a review and returns the number of history records it wrote: 2 for a notification and its rule's update. */
@@ -96,7 +96,7 @@ t.test('a rule is created, updated and deleted, each with a history record', asy
     { action: 'rule.created', before: null, after: { resource_ids: ['1', '2'], threshold: 8500 } },
   ])
   world.timeMs += 5
-  const changed = resultFor(world, ANNA, update(1, { threshold: 9000 }), 'rule').rule
+  const changed = resultAsUser(world, ANNA, update(1, { threshold: 9000 }), 'rule').rule
   t.strictSame(changed, {
     ...rule,
     ...{ threshold: 9000, updatedMs: START_MS + 5, revision: world.revision },
@@ -128,8 +128,8 @@ t.test('invalid rules are refused on creation and on update', async t => {
     ['resourceType', { resourceIds: [id] }],
   ] as const) {
     const wanted = { code: 'invalid', field }
-    t.match(refusalFor(world, ANNA, rule(set)), wanted, JSON.stringify(set))
-    t.match(refusalFor(world, ANNA, update(1, set)), wanted, JSON.stringify(set))
+    t.match(refusalAsUser(world, ANNA, rule(set)), wanted, JSON.stringify(set))
+    t.match(refusalAsUser(world, ANNA, update(1, set)), wanted, JSON.stringify(set))
   }
   for (const [resourceType, wrong] of [
     ['region', 99],
@@ -137,8 +137,8 @@ t.test('invalid rules are refused on creation and on update', async t => {
   ] as const) {
     const set = { resourceType, resourceIds: [wrong] }
     const wanted = { code: 'resource-not-found', resourceType, id: wrong }
-    t.strictSame(refusalFor(world, ANNA, rule(set)), wanted)
-    t.strictSame(refusalFor(world, ANNA, update(1, set)), wanted)
+    t.strictSame(refusalAsUser(world, ANNA, rule(set)), wanted)
+    t.strictSame(refusalAsUser(world, ANNA, update(1, set)), wanted)
   }
   t.equal(world.rows.personal.rules.byKey(2), null)
 })
@@ -148,15 +148,15 @@ t.test('a rule can still be updated after a resource it watches is deleted', asy
   const id = regionWith(world, '10.5.23.0/24', 0)
   createRule(world, { resourceType: 'region', resourceIds: [id] })
   world.result(deleteNetwork(id))
-  t.equal(resultFor(world, ANNA, update(1, { name: 'b' }), 'rule').rule.name, 'b')
+  t.equal(resultAsUser(world, ANNA, update(1, { name: 'b' }), 'rule').rule.name, 'b')
   const set = { resourceIds: [id] }
-  t.match(refusalFor(world, ANNA, update(1, set)), { code: 'resource-not-found' })
+  t.match(refusalAsUser(world, ANNA, update(1, set)), { code: 'resource-not-found' })
 })
 
 t.test('the number of rules per user is limited', async t => {
   const world = worldOfUsers()
   for (let n = 0; n < RULES_MAX; n += 1) createRule(world)
-  t.strictSame(refusalFor(world, ANNA, rule()), {
+  t.strictSame(refusalAsUser(world, ANNA, rule()), {
     ...{ code: 'too-many-personal', noun: 'rules', max: RULES_MAX },
   })
   t.equal(createRule(world, {}, BEN).id, RULES_MAX + 1)
@@ -167,11 +167,11 @@ t.test('a rule belongs to its user; an admin may delete it', async t => {
   createRule(world)
   const notFound = { code: 'personal-not-found', noun: 'rule', id: 1 }
   for (const command of [update(1, { isActive: false }), deletion(1)]) {
-    t.strictSame(refusalFor(world, BEN, command), notFound)
+    t.strictSame(refusalAsUser(world, BEN, command), notFound)
     t.strictSame(world.refusal(command), { code: 'not-signed-in' })
   }
   t.strictSame(world.refusal(rule()), { code: 'not-signed-in' })
-  t.strictSame(refusalFor(world, ADMIN, update(1, { isActive: false })), notFound)
+  t.strictSame(refusalAsUser(world, ADMIN, update(1, { isActive: false })), notFound)
   t.ok(asUser(world, ADMIN, deletion(1)).ok)
 })
 
@@ -268,9 +268,9 @@ t.test('a rule ignores unwatched or missing resources, and is silent when inacti
     ),
     0,
   )
-  resultFor(world, ANNA, update(1, { isActive: false }), 'rule')
+  resultAsUser(world, ANNA, update(1, { isActive: false }), 'rule')
   t.equal(runReview(world, regionCrossing(one)), 0)
-  resultFor(world, ANNA, update(1, { isActive: true }), 'rule')
+  resultAsUser(world, ANNA, update(1, { isActive: true }), 'rule')
   t.equal(runReview(world, regionCrossing(one)), 2)
 })
 
@@ -287,7 +287,7 @@ t.test('re-enabling or retargeting a rule notifies again; renaming it does not',
     [{ resourceType: 'region' }, 2],
     [{ resourceType: 'region', resourceIds: [id] }, 2],
   ] as const) {
-    resultFor(world, ANNA, update(1, set), 'rule')
+    resultAsUser(world, ANNA, update(1, set), 'rule')
     t.equal(runReview(world, regionCrossing(id)), changes, JSON.stringify(set))
   }
 })
@@ -306,9 +306,14 @@ t.test('a deleted region causes no notification, and its crossing is dropped', a
 t.test('with in-app notifications off, the rule triggers but notifies nobody', async t => {
   const world = worldOfUsers()
   const id = regionWith(world, '10.1.0.0/24', 254)
-  // `merge` builds the command that patches a user's preferences.
+  // `mergePreferences` builds the command that patches a user's preferences.
   const setInAppEnabled = (in_app_enabled: unknown) =>
-    resultFor(world, ANNA, merge({ notification_settings: { in_app_enabled } }), 'preferences')
+    resultAsUser(
+      world,
+      ANNA,
+      mergePreferences({ notification_settings: { in_app_enabled } }),
+      'preferences',
+    )
   setInAppEnabled(false)
   createRule(world)
   t.equal(runReview(world, regionCrossing(id)), 1)
@@ -319,7 +324,7 @@ t.test('with in-app notifications off, the rule triggers but notifies nobody', a
     const { id: ruleId } = createRule(world)
     t.equal(runReview(world, regionCrossing(id, ruleId)), 2, String(other))
   }
-  resultFor(world, ANNA, merge({ notification_settings: 'none' }), 'preferences')
+  resultAsUser(world, ANNA, mergePreferences({ notification_settings: 'none' }), 'preferences')
   const { id: ruleId } = createRule(world)
   t.equal(runReview(world, regionCrossing(id, ruleId)), 2)
 })
@@ -338,7 +343,7 @@ t.test('beyond the limit, the oldest notification is deleted', async t => {
   for (let n = 0; n < NOTIFICATIONS_MAX; n += 1) {
     if (n < 11) createRule(world, { threshold: n })
     for (const on of [false, true])
-      resultFor(world, ANNA, update((n % 11) + 1, { isActive: on }), 'rule')
+      resultAsUser(world, ANNA, update((n % 11) + 1, { isActive: on }), 'rule')
     runReview(world, regionCrossing(id, (n % 11) + 1))
   }
   t.equal(world.rows.personal.notifications.count(ANNA), NOTIFICATIONS_MAX)
@@ -353,22 +358,22 @@ t.test('beyond the limit, the oldest notification is deleted', async t => {
 
 t.test('the number of crossings per review is limited', async t => {
   const world = worldOfUsers()
-  const many = Array.from({ length: CROSSINGS_OF_REVIEW_MAX + 1 }, (_, n) => regionCrossing(n))
+  const many = Array.from({ length: CROSSINGS_PER_REVIEW_MAX + 1 }, (_, n) => regionCrossing(n))
   t.strictSame(world.refusal(review(...many)), {
     code: 'too-many-rows',
-    ...{ rows: CROSSINGS_OF_REVIEW_MAX + 1, rowsMax: CROSSINGS_OF_REVIEW_MAX },
+    ...{ rows: CROSSINGS_PER_REVIEW_MAX + 1, rowsMax: CROSSINGS_PER_REVIEW_MAX },
   })
   t.equal(runReview(world, ...many.slice(1)), 0)
 })
 
 t.test('watches and isCrossed give callers the checks that the ledger uses', async t => {
   const watched = { isActive: true, resourceType: 'region', resourceIds: [3] } as const
-  t.ok(watches(watched, 'region', 3))
-  t.notOk(watches(watched, 'region', 4))
-  t.notOk(watches(watched, 'country', 3))
-  t.notOk(watches({ ...watched, isActive: false }, 'region', 3))
+  t.ok(ruleAppliesTo(watched, 'region', 3))
+  t.notOk(ruleAppliesTo(watched, 'region', 4))
+  t.notOk(ruleAppliesTo(watched, 'country', 3))
+  t.notOk(ruleAppliesTo({ ...watched, isActive: false }, 'region', 3))
   const all = { isActive: true, resourceType: null, resourceIds: [] }
-  t.ok(watches(all, 'region', 9) && watches(all, 'country', 9))
-  t.ok(isCrossed({ threshold: 8500 }, 8500))
-  t.notOk(isCrossed({ threshold: 8500 }, 8499))
+  t.ok(ruleAppliesTo(all, 'region', 9) && ruleAppliesTo(all, 'country', 9))
+  t.ok(isThresholdReached({ threshold: 8500 }, 8500))
+  t.notOk(isThresholdReached({ threshold: 8500 }, 8499))
 })

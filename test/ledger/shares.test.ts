@@ -1,31 +1,35 @@
 // Shares: expiring links, identified by a secret token, to a country, a region (a 10.X.Y.0/24 network) or a host.
 import t from 'tap'
-import { SHARE_TTL_MS_MAX, SHARES_MAX, VIEWS_OF_COMMAND_MAX } from '../../src/ledger/index.js'
+import {
+  SHARE_TTL_MS_MAX,
+  SHARE_VIEWS_PER_COMMAND_MAX,
+  SHARES_MAX,
+} from '../../src/ledger/index.js'
 import { asUser } from './office.js'
 import {
   ADMIN,
   ANNA,
   BEN,
-  refusalFor,
+  refusalAsUser,
   region,
-  resultFor,
+  resultAsUser,
+  SHARE_TOKEN,
   share,
-  TOKEN,
   worldOfUsers,
-} from './personal.js'
+} from './user-data-commands.js'
 import { allocate, block, pool, release, START_MS, type World } from './world.js'
 
-const token = (n: number) => `${TOKEN}${n}`
+const token = (n: number) => `${SHARE_TOKEN}${n}`
 
 function createShare(world: World, userId: number, n = 0) {
-  return resultFor(world, userId, share({ token: token(n) }), 'share').share
+  return resultAsUser(world, userId, share({ token: token(n) }), 'share').share
 }
 
 t.test('a share has an expiry, and its token is in neither the result nor history', async t => {
   const world = worldOfUsers()
   const { id: resourceId } = region(world, '10.5.23.0/24')
   const command = share({ resourceId, description: 'für “ü”' })
-  const made = resultFor(world, ANNA, command, 'share').share
+  const made = resultAsUser(world, ANNA, command, 'share').share
   t.strictSame(made, {
     id: 1,
     resourceType: 'region',
@@ -39,10 +43,10 @@ t.test('a share has an expiry, and its token is in neither the result nor histor
     expiresMs: START_MS + 60_000,
     revision: world.revision,
   })
-  t.strictSame(world.rows.personal.shares.byToken(TOKEN), { ...made, token: TOKEN })
+  t.strictSame(world.rows.personal.shares.byToken(SHARE_TOKEN), { ...made, token: SHARE_TOKEN })
   const [change] = world.lastChanges()
   t.match(change, { action: 'share.created', entityId: 1, before: null, after: { id: 1 } })
-  t.notMatch(JSON.stringify(world.rows.changes()), TOKEN)
+  t.notMatch(JSON.stringify(world.rows.changes()), SHARE_TOKEN)
 })
 
 t.test('only existing countries, regions and hosts can be shared', async t => {
@@ -71,7 +75,7 @@ t.test('only existing countries, regions and hosts can be shared', async t => {
     shareOf('host', 99),
   ]) {
     const { resourceType, resourceId: id } = command
-    t.strictSame(refusalFor(world, ANNA, command), {
+    t.strictSame(refusalAsUser(world, ANNA, command), {
       ...{ code: 'resource-not-found', resourceType, id },
     })
   }
@@ -83,7 +87,7 @@ t.test('a block cannot be shared as a host', async t => {
   region(world, '10.5.23.0/24')
   world.block(block('p', 28))
   const command = share({ resourceType: 'host', resourceId: 1 })
-  t.match(refusalFor(world, ANNA, command), { code: 'resource-not-found' })
+  t.match(refusalAsUser(world, ANNA, command), { code: 'resource-not-found' })
 })
 
 t.test('tokens, times and descriptions out of bounds are refused', async t => {
@@ -92,19 +96,22 @@ t.test('tokens, times and descriptions out of bounds are refused', async t => {
   for (const [field, set] of [
     ['token', { token: 'short' }],
     ['token', { token: 'a'.repeat(101) }],
-    ['token', { token: `${TOKEN}/` }],
-    ['token', { token: `${TOKEN}\n` }],
+    ['token', { token: `${SHARE_TOKEN}/` }],
+    ['token', { token: `${SHARE_TOKEN}\n` }],
     ['ttlMs', { ttlMs: 0 }],
     ['ttlMs', { ttlMs: 1.5 }],
     ['ttlMs', { ttlMs: SHARE_TTL_MS_MAX + 1 }],
     ['description', { description: 'x'.repeat(501) }],
   ] as const) {
-    const refusal = refusalFor(world, ANNA, share(set))
+    const refusal = refusalAsUser(world, ANNA, share(set))
     t.match(refusal, { code: 'invalid', field }, JSON.stringify(set))
-    t.notMatch(JSON.stringify(refusal), TOKEN)
+    t.notMatch(JSON.stringify(refusal), SHARE_TOKEN)
   }
   t.equal(createShare(world, ANNA).id, 1, 'the refused commands created no share')
-  t.match(refusalFor(world, BEN, share({ token: token(0) })), { code: 'invalid', field: 'token' })
+  t.match(refusalAsUser(world, BEN, share({ token: token(0) })), {
+    code: 'invalid',
+    field: 'token',
+  })
   const longest = share({ token: token(1), ttlMs: SHARE_TTL_MS_MAX, description: 'x'.repeat(500) })
   t.ok(asUser(world, ANNA, longest).ok)
 })
@@ -114,7 +121,7 @@ t.test('the number of shares per user is limited', async t => {
   region(world, '10.5.23.0/24')
   for (let n = 0; n < SHARES_MAX; n += 1) createShare(world, ANNA, n)
   const more = share({ token: token(SHARES_MAX) })
-  t.strictSame(refusalFor(world, ANNA, more), {
+  t.strictSame(refusalAsUser(world, ANNA, more), {
     ...{ code: 'too-many-personal', noun: 'shares', max: SHARES_MAX },
   })
   t.ok(asUser(world, BEN, more).ok)
@@ -126,8 +133,8 @@ t.test('only its owner or an admin can revoke a share; others get not-found', as
   for (const n of [1, 2]) createShare(world, ANNA, n)
   const revoke = (id: number) => ({ type: 'share.revoke', id }) as const
   const notFound = (id: number) => ({ code: 'personal-not-found', noun: 'share', id })
-  t.strictSame(refusalFor(world, BEN, revoke(1)), notFound(1))
-  t.strictSame(refusalFor(world, ADMIN, revoke(9)), notFound(9))
+  t.strictSame(refusalAsUser(world, BEN, revoke(1)), notFound(1))
+  t.strictSame(refusalAsUser(world, ADMIN, revoke(9)), notFound(9))
   t.strictSame(world.refusal(revoke(1)), { code: 'not-signed-in' })
   t.strictSame(world.refusal(share()), { code: 'not-signed-in' })
   t.ok(asUser(world, ANNA, revoke(1)).ok)
@@ -136,7 +143,7 @@ t.test('only its owner or an admin can revoke a share; others get not-found', as
   ])
   t.equal(world.rows.personal.shares.byToken(token(1)), null)
   t.ok(asUser(world, ADMIN, revoke(2)).ok)
-  t.strictSame(refusalFor(world, ANNA, revoke(2)), notFound(2))
+  t.strictSame(refusalAsUser(world, ANNA, revoke(2)), notFound(2))
 })
 
 t.test('views are counted without history; unknown shares are ignored', async t => {
@@ -160,6 +167,9 @@ t.test('views are counted without history; unknown shares are ignored', async t 
   world.result(viewed([view(1, Number.MAX_SAFE_INTEGER)]))
   t.equal(world.rows.personal.shares.byKey(1)?.viewCount, Number.MAX_SAFE_INTEGER)
   // One more entry than a single command may carry.
-  const many = Array.from({ length: VIEWS_OF_COMMAND_MAX + 1 }, () => view(9, 1))
-  t.match(world.refusal(viewed(many)), { code: 'too-many-rows', rows: VIEWS_OF_COMMAND_MAX + 1 })
+  const many = Array.from({ length: SHARE_VIEWS_PER_COMMAND_MAX + 1 }, () => view(9, 1))
+  t.match(world.refusal(viewed(many)), {
+    code: 'too-many-rows',
+    rows: SHARE_VIEWS_PER_COMMAND_MAX + 1,
+  })
 })

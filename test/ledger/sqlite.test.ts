@@ -6,7 +6,7 @@ import t from 'tap'
 import { Ledger, type Request } from '../../src/ledger/index.js'
 import { History } from './history.js'
 import { histories } from './model-requests.js'
-import { onSqlite } from './on-sqlite.js'
+import { openSqliteRows } from './open-sqlite-rows.js'
 import { GENESIS, World } from './world.js'
 
 t.test('on SQLite the ledger gives the same results and history as in memory', async t => {
@@ -14,7 +14,7 @@ t.test('on SQLite the ledger gives the same results and history as in memory', a
   fc.assert(
     fc.property(histories, steps => {
       const world = new World(false)
-      const sqlite = onSqlite()
+      const sqlite = openSqliteRows()
       let ledger = new Ledger(sqlite.rows)
       const send = (request: Request) => {
         const expected = world.apply(request)

@@ -1,8 +1,8 @@
-// `TallyHistogram`, a cheaper histogram, must produce the same /metrics output as prom-client's Histogram.
+// `FastHistogram`, a cheaper histogram, must produce the same /metrics output as prom-client's Histogram.
 import fc from 'fast-check'
 import { Histogram, type Metric, Registry } from 'prom-client'
 import t from 'tap'
-import { TallyHistogram } from '../../src/lib/index.js'
+import { FastHistogram } from '../../src/lib/index.js'
 
 t.test('its output equals prom-client’s for any observations', async t => {
   const value = fc.double({ min: 0, max: 20, noNaN: true })
@@ -12,7 +12,7 @@ t.test('its output equals prom-client’s for any observations', async t => {
       const bounds = [0.5, 1, 10]
       const common = { name: 'seconds', help: 'Seconds.' }
       const [ours, theirs] = [new Registry(), new Registry()]
-      const tallyHistogram = new TallyHistogram({ ...common, bounds })
+      const tallyHistogram = new FastHistogram({ ...common, bounds })
       ours.registerMetric(tallyHistogram as unknown as Metric)
       const histogram = new Histogram({
         ...common,
@@ -20,7 +20,7 @@ t.test('its output equals prom-client’s for any observations', async t => {
         labelNames: ['kind'],
         registers: [theirs],
       })
-      const byKind = new Map<string, ReturnType<TallyHistogram['add']>>()
+      const byKind = new Map<string, ReturnType<FastHistogram['add']>>()
       for (const [kind, seconds] of observations) {
         const series = byKind.get(kind) ?? tallyHistogram.add({ kind })
         byKind.set(kind, series)
@@ -34,7 +34,7 @@ t.test('its output equals prom-client’s for any observations', async t => {
 })
 
 t.test('a value equal to a bound counts in that bucket', async t => {
-  const tallyHistogram = new TallyHistogram({ name: 'n', help: 'h', bounds: [1, 2] })
+  const tallyHistogram = new FastHistogram({ name: 'n', help: 'h', bounds: [1, 2] })
   const series = tallyHistogram.add({})
   for (const value of [1, 2, 3]) series.observe(value)
   const { values } = await tallyHistogram.get()

@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t from 'tap'
-import { type NetBox, startNetBox } from '../http/netbox.js'
+import { type NetBoxHarness, startNetBox } from '../http/netbox.js'
 
 /** Installed by Debian's package `ansible`. */
 const COLLECTION = '/usr/lib/python3/dist-packages/ansible_collections/netbox/netbox'
@@ -72,7 +72,10 @@ type TaskResult = { readonly changed: boolean; readonly failed?: boolean; readon
 type Step = { readonly task: Task; readonly state: 'present' | 'absent'; readonly check?: boolean }
 
 /** Runs a playbook. @returns the messages of the tasks that report a change @throws Error if a task fails */
-async function play({ url, token }: NetBox, steps: readonly Step[]): Promise<readonly string[]> {
+async function play(
+  { url, token }: NetBoxHarness,
+  steps: readonly Step[],
+): Promise<readonly string[]> {
   const tasks = steps.map(({ task: [module, data, extraOptions], state, check = false }) => ({
     name: module,
     check_mode: check,

@@ -2,11 +2,11 @@
 import t from 'tap'
 import { startNetBox } from '../http/netbox.js'
 import { PASSWORD } from '../http/office.js'
-import { runPython, withoutPynetbox } from './python.js'
+import { pynetboxSkipReason, runPython } from './python.js'
 
 t.test(
   'pynetbox signs in and manages tags, tenants and VLANs',
-  { skip: withoutPynetbox },
+  { skip: pynetboxSkipReason },
   async t => {
     const { url } = await startNetBox(t)
     t.equal(await runPython('catalogue.py', [url, 'manager', PASSWORD]), 'done\n')

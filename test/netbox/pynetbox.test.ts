@@ -1,9 +1,9 @@
 // Runs a typical script with the real pynetbox client. The assertions are in calls.py.
 import t from 'tap'
 import { startNetBox } from '../http/netbox.js'
-import { runPython, withoutPynetbox } from './python.js'
+import { pynetboxSkipReason, runPython } from './python.js'
 
-t.test('pynetbox allocates, lists, renames and releases', { skip: withoutPynetbox }, async t => {
+t.test('pynetbox allocates, lists, renames and releases', { skip: pynetboxSkipReason }, async t => {
   const { url, token } = await startNetBox(t)
   t.equal(await runPython('calls.py', [url, token]), 'done\n')
 })

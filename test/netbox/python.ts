@@ -7,7 +7,7 @@ import { projectRoot } from '../support/processes.js'
 const PYTHON = '/usr/bin/python3'
 
 /** The reason to skip tests that need pynetbox, or false if it is installed. */
-export const withoutPynetbox: string | false =
+export const pynetboxSkipReason: string | false =
   spawnSync(PYTHON, ['-c', 'import pynetbox']).status !== 0 && 'python3-pynetbox is missing'
 
 /** @param name a script in test/netbox @returns its standard output @throws Error if the script fails */

@@ -3,14 +3,14 @@ import t from 'tap'
 import { leaderAmong, startCluster } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
-import { runPython, withoutPynetbox } from './python.js'
+import { pynetboxSkipReason, runPython } from './python.js'
 
 const THREADS = 64
 const ADDRESSES_PER_THREAD = 2
 
 t.test(
   'no two pynetbox threads get the same address, even if the leader is killed',
-  { skip: withoutPynetbox },
+  { skip: pynetboxSkipReason },
   async t => {
     const { daemons, urls } = await startCluster(t)
     const [url = ''] = urls

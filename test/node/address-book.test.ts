@@ -6,16 +6,20 @@ import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { loadConfig } from '../../src/config/index.js'
 import type { ClusterIdentity, Member } from '../../src/ledger/index.js'
-import { Closing } from '../../src/node/closing.js'
-import { type Joining, type MembersState, prepareJoining } from '../../src/node/joining.js'
+import { CleanupStack } from '../../src/node/cleanup-stack.js'
+import {
+  type ClusterConnection,
+  createClusterConnection,
+  type MembersState,
+} from '../../src/node/cluster-connection.js'
 import { openLog } from '../../src/node/open-log-and-state.js'
 import { WsTransport } from '../../src/raft/index.js'
 import { SimClock } from '../support/sim-clock.js'
 
 const silentLog = { debug() {}, info() {}, warn() {}, error() {} }
 
-/** Node 1 of three configured nodes, before it has connected to any peer. `Joining` is its means of reaching them. */
-async function joinNode1(t: Test): Promise<Joining> {
+/** Node 1 of three configured nodes, before it has connected to any peer. `ClusterConnection` is its means of reaching them. */
+async function joinNode1(t: Test): Promise<ClusterConnection> {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-address-book-'))
   const secretFile = join(directory, 'secret')
   writeFileSync(secretFile, 'a secret for tests only, long enough')
@@ -36,14 +40,14 @@ async function joinNode1(t: Test): Promise<Joining> {
       data_dir: join(directory, 'data'),
     },
   })
-  const closing = new Closing()
+  const closing = new CleanupStack()
   t.teardown(async () => {
     await closing.run(silentLog)
     rmSync(directory, { recursive: true, force: true })
   })
   const nodeLog = await openLog(config, silentLog, closing)
   const clock = new SimClock().node()
-  return prepareJoining(config, nodeLog, { clock, random: Math.random, log: silentLog })
+  return createClusterConnection(config, nodeLog, { clock, random: Math.random, log: silentLog })
 }
 
 /** A fake replicated state whose address book the test controls. */
@@ -91,12 +95,12 @@ class FakeState implements MembersState {
   }
 }
 
-function transportOf({ transport }: Joining): WsTransport {
+function transportOf({ transport }: ClusterConnection): WsTransport {
   if (transport instanceof WsTransport) return transport
   throw new Error('a node of three has a peer link')
 }
 
-function dialed(joining: Joining): Record<number, string> {
+function dialed(joining: ClusterConnection): Record<number, string> {
   const { links } = transportOf(joining)
   return Object.fromEntries(links.map(link => [link.nodeId, link.raftAddress]))
 }
@@ -153,12 +157,12 @@ t.test('a removed node is no longer dialed, and a node notices its own removal',
   const book = new FakeState()
   joining.useState(book)
   book.apply({ 1: 'a:1', 2: 'b:1', 3: 'c:1' })
-  t.equal(joining.removed(), null)
+  t.equal(joining.removalReason(), null)
   book.apply({ 1: 'a:1', 3: 'c:1' }, [2])
   t.strictSame(dialed(joining), { 3: 'c:1' }, 'even though it is configured')
   book.apply({ 3: 'c:1', 4: '' }, [1, 2])
   t.strictSame(dialed(joining), { 3: 'c:1' }, 'a node without an address is not dialed')
-  t.match(joining.removed(), /was removed/)
+  t.match(joining.removalReason(), /was removed/)
 })
 
 t.test('a node lists itself among the connected nodes', async t => {

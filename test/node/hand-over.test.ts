@@ -1,6 +1,6 @@
 // A stopping leader first transfers its leadership. Runs on virtual time.
 import t from 'tap'
-import { handOver } from '../../src/node/hand-over.js'
+import { handOverLeadership } from '../../src/node/hand-over.js'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 
 const ELECTION_MS = 400
@@ -12,11 +12,12 @@ const ELECTION_MS = 400
 async function timeHandOver(cluster: RaftCluster, node: ClusterNode): Promise<number> {
   const startedMs = cluster.clock.nowMs
   let done = false
-  void handOver({ electionMs: ELECTION_MS }, { raft: node.driver, clock: node.process }).then(
-    () => {
-      done = true
-    },
-  )
+  void handOverLeadership(
+    { electionMs: ELECTION_MS },
+    { raft: node.driver, clock: node.process },
+  ).then(() => {
+    done = true
+  })
   await cluster.clock.runUntil(() => done)
   return cluster.clock.nowMs - startedMs
 }
@@ -25,7 +26,7 @@ t.test('when the hand-over returns, another node is the leader', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('first')
-  await cluster.applied('first')
+  await cluster.waitUntilApplied('first')
   const tookMs = await timeHandOver(cluster, leader)
   t.ok(tookMs < ELECTION_MS, `${tookMs} ms, less than an election timeout`)
   const { role, leaderId } = leader.driver.roleStatus()
@@ -37,12 +38,12 @@ t.test('when the first candidate does not take over, the next one does', async t
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('first')
-  await cluster.applied('first')
+  await cluster.waitUntilApplied('first')
   const [unreachable, successor] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
   // Give one follower the longest log, so that it is chosen first, and then cut it off.
   cluster.network.cut(leader.nodeId, successor.nodeId)
   leader.propose('only there')
-  await cluster.applied('only there', [leader, unreachable])
+  await cluster.waitUntilApplied('only there', [leader, unreachable])
   cluster.network.heal()
   cluster.network.cut(leader.nodeId, unreachable.nodeId)
   const tookMs = await timeHandOver(cluster, leader)

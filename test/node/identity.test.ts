@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t from 'tap'
 import { loadConfig } from '../../src/config/index.js'
-import { checkFirstPassword, firstPasswordOf } from '../../src/node/identity.js'
+import { checkFirstPassword, firstAdminPasswordReader } from '../../src/node/identity.js'
 import { openNode } from '../../src/node/index.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-node-'))
@@ -25,7 +25,7 @@ t.test('no password, a valid one, or a missing file: the node starts', async t =
     [gone, undefined],
   ] as const) {
     const environment = { IPAM_ADMIN_PASSWORD: variable }
-    const password = firstPasswordOf({ adminPasswordFile: file }, environment)
+    const password = firstAdminPasswordReader({ adminPasswordFile: file }, environment)
     t.doesNotThrow(() => checkFirstPassword(password))
   }
 })
@@ -44,6 +44,6 @@ t.test('an invalid password aborts the start before anything is opened', async t
       "The first admin's password from IPAM_ADMIN_PASSWORD is refused: a password is not one character repeated.",
   })
   const file = passwordFile('short')
-  const fromFile = firstPasswordOf({ adminPasswordFile: file }, {})
+  const fromFile = firstAdminPasswordReader({ adminPasswordFile: file }, {})
   t.throws(() => checkFirstPassword(fromFile), { message: /password is refused: .* 8 characters/ })
 })

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { HttpMetrics } from '../../src/http/metrics.js'
-import { comparisonMetrics } from '../../src/node/comparison.js'
+import { comparisonMetrics } from '../../src/node/divergence-monitor.js'
 import {
   addNodeGauges,
   addWebhookGauge,
@@ -108,7 +108,7 @@ t.test('the Raft driver reports snapshot progress on both sender and receiver', 
   if (lagging === undefined) throw new Error('three nodes have a follower')
   await lagging.crash()
   while (leader.driver.status().firstIndex < 30)
-    await cluster.outcome(leader.submit(allocate(networkId, 'host')))
+    await cluster.runUntilSettled(leader.submit(allocate(networkId, 'host')))
   await lagging.start()
   await cluster.clock.runUntil(() => leader.driver.snapshotsUnderWay().sending.length > 0)
   t.match(leader.driver.snapshotsUnderWay().sending, [{ nodeId: lagging.nodeId }])

@@ -83,7 +83,7 @@ async function identityIn(t: Test, directory: string) {
   const clusterUuid = store.reads.cluster()?.clusterUuid ?? ''
   const identities = store.reads.identities()
   const keys = new KeyRing(new Sealer(SECRET, systemRandom), systemRandom)
-  const signingKeys = () => keys.opened(identities.signingKeys())
+  const signingKeys = () => keys.decryptKeys(identities.signingKeys())
   const [user, key] = [identities.userNamed('admin'), newestKey(signingKeys(), Date.now())]
   if (user === null) throw new Error('there is no admin')
   const request = key === null ? null : { user, key, clusterUuid, nowMs: Date.now() }

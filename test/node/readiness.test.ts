@@ -1,6 +1,6 @@
 // The reasons that a node gives for not being ready yet.
 import t from 'tap'
-import { describeWait } from '../../src/node/joining.js'
+import { describeWait } from '../../src/node/cluster-connection.js'
 import { readinessChecks } from '../../src/node/readiness.js'
 import type { ClusterBootstrap } from '../../src/raft/index.js'
 
@@ -27,7 +27,7 @@ t.test('a node without a copy of the state says so, rather than how far behind i
     raft: { status: () => status } as never,
     store: { appliedIndex: () => appliedIndex, reads: { changesBefore: () => [] } } as never,
     clock: { monotonicMs: () => 0 } as never,
-    unavailable: () => null,
+    unavailableReason: () => null,
   })
   const failure = () => checks.flatMap(({ check }) => check() ?? [])
   t.strictSame(failure(), ['waiting for its copy of the state'])

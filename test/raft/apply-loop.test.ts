@@ -110,7 +110,7 @@ t.test('nodes that apply one entry per turn lose none while more arrive', async 
     leader.propose(text)
     if (position % 20 === 0) await cluster.clock.run(1)
   }
-  await cluster.applied('command 199')
+  await cluster.waitUntilApplied('command 199')
   for (const node of cluster.nodes) t.same(node.state.texts, expected)
 })
 
@@ -125,7 +125,7 @@ t.test('proposals made during an apply do not displace the remaining slices', as
     if (entries.length > 0 && answers < 20) leader.propose(`answer ${++answers}`)
   }
   for (let number = 0; number < 40; number++) leader.propose(`command ${number}`)
-  await cluster.applied('answer 20')
+  await cluster.waitUntilApplied('answer 20')
   for (const node of cluster.nodes) {
     t.same(node.fatal, [])
     t.equal(node.state.texts.length, 60)

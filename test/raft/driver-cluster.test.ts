@@ -1,6 +1,6 @@
 // Three real Raft drivers and cores in virtual time: elections, replication and node failures. Commands are strings;
 // `state.texts` lists those that a node has applied. `cluster.leader(term)` waits for a leader of a later term, and
-// `cluster.outcome(promise)` advances the time until the promise settles.
+// `cluster.runUntilSettled(promise)` advances the time until the promise settles.
 import t from 'tap'
 import { RaftCluster } from '../support/raft-cluster.js'
 
@@ -8,7 +8,7 @@ t.test('three nodes elect one leader, and what it accepts is applied everywhere'
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   t.equal(leader.propose('first'), 'accepted')
-  await cluster.applied('first')
+  await cluster.waitUntilApplied('first')
   for (const node of cluster.nodes) {
     t.same(node.state.texts, ['first'])
     t.equal(node.driver.status().leaderId, leader.nodeId)
@@ -27,7 +27,7 @@ t.test('commands proposed during a disk write are batched into the next one', as
   const cluster = await new RaftCluster({ diskMs: 20 }).start()
   const leader = await cluster.leader()
   leader.propose('settled')
-  await cluster.applied('settled')
+  await cluster.waitUntilApplied('settled')
   const batchesBefore = leader.disk.batches.length
   leader.propose('opens a write')
   await cluster.clock.run(1)
@@ -35,7 +35,7 @@ t.test('commands proposed during a disk write are batched into the next one', as
     t.equal(leader.propose(`command ${number}`), 'accepted')
     await cluster.clock.run(0.1)
   }
-  await cluster.applied('command 99')
+  await cluster.waitUntilApplied('command 99')
   const batches = leader.disk.batches.slice(batchesBefore)
   t.same(
     batches.map(batch => batch.entries.length),
@@ -47,7 +47,7 @@ t.test('commands proposed in one event loop turn reach each follower in one fram
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('settled')
-  await cluster.applied('settled')
+  await cluster.waitUntilApplied('settled')
   await cluster.clock.run(5)
   const entryCounts: number[] = []
   cluster.network.onSend = (from, _, messages) => {
@@ -56,7 +56,7 @@ t.test('commands proposed in one event loop turn reach each follower in one fram
         entryCounts.push(message.entries.length)
   }
   for (let number = 0; number < 50; number++) leader.propose(`command ${number}`)
-  await cluster.applied('command 49')
+  await cluster.waitUntilApplied('command 49')
   t.same(entryCounts, [50, 50])
 })
 
@@ -64,14 +64,14 @@ t.test('when the leader is killed the others go on, without waiting for a timeou
   const cluster = await new RaftCluster().start()
   const first = await cluster.leader()
   first.propose('before')
-  await cluster.applied('before')
+  await cluster.waitUntilApplied('before')
   first.crash()
   const killedMs = cluster.clock.nowMs
   const second = await cluster.leader(first.driver.status().term)
   t.ok(cluster.clock.nowMs - killedMs < 400, 'less than the shortest election timeout')
   second.propose('after')
   const survivors = cluster.followersOf(first)
-  await cluster.applied('after', survivors)
+  await cluster.waitUntilApplied('after', survivors)
   for (const node of survivors) t.same(node.state.texts, ['before', 'after'])
 })
 
@@ -79,16 +79,16 @@ t.test('a killed node comes back from its disk and catches up', async t => {
   const cluster = await new RaftCluster().start()
   const first = await cluster.leader()
   first.propose('before')
-  await cluster.applied('before')
+  await cluster.waitUntilApplied('before')
   first.crash()
   const second = await cluster.leader(first.driver.status().term)
   second.propose('while it was away')
-  await cluster.applied('while it was away', cluster.followersOf(first))
+  await cluster.waitUntilApplied('while it was away', cluster.followersOf(first))
   // Discard its applied state, so that it has to rebuild it from the log.
   first.state.durable = 0
-  first.state.fallBack()
+  first.state.dropUndurableState()
   await first.start()
-  await cluster.applied('while it was away')
+  await cluster.waitUntilApplied('while it was away')
   t.same(first.state.texts, ['before', 'while it was away'])
 })
 
@@ -96,13 +96,13 @@ t.test('a cluster that loses power keeps everything it applied', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   for (let number = 0; number < 20; number++) leader.propose(`command ${number}`)
-  await cluster.applied('command 19', [leader])
+  await cluster.waitUntilApplied('command 19', [leader])
   // The applied state survives only up to index 5; the rest must come from the log.
   for (const node of cluster.nodes) node.state.durable = 5
   for (const node of cluster.nodes) node.crash()
   for (const node of cluster.nodes) await node.start()
   await cluster.leader()
-  await cluster.applied('command 19')
+  await cluster.waitUntilApplied('command 19')
   const expected = Array.from({ length: 20 }, (_, number) => `command ${number}`)
   for (const node of cluster.nodes) t.same(node.state.texts, expected)
 })
@@ -113,8 +113,8 @@ t.test('the only voter leads at once, and again after a restart', async t => {
   await cluster.leader()
   t.ok(cluster.clock.nowMs < 50, 'long before an election timeout')
   node.propose('alone')
-  await cluster.applied('alone')
-  t.equal(await cluster.outcome(node.readIndex(100)), node.driver.status().commit)
+  await cluster.waitUntilApplied('alone')
+  t.equal(await cluster.runUntilSettled(node.readIndex(100)), node.driver.status().commit)
   node.crash()
   const downMs = cluster.clock.nowMs
   await node.start()
@@ -155,9 +155,9 @@ t.test('a stopped node refuses everything, sends nothing and has closed its log'
   const reading = leader.readIndex(1_000_000)
   await cluster.clock.run(0)
   await Promise.all([
-    t.rejects(cluster.outcome(waiting), { code: 'stopped' }),
-    t.rejects(cluster.outcome(reading), { code: 'stopped' }),
-    cluster.outcome(leader.driver.stop()),
+    t.rejects(cluster.runUntilSettled(waiting), { code: 'stopped' }),
+    t.rejects(cluster.runUntilSettled(reading), { code: 'stopped' }),
+    cluster.runUntilSettled(leader.driver.stop()),
   ])
   t.same(statuses, ['follower of 0'], 'leader id 0 means no leader')
   t.equal(leader.propose('too late'), 'not-leader')

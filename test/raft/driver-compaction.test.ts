@@ -1,7 +1,7 @@
 // Tests log compaction with snapshot transfer off: leader and followers cut (discard) only entries that every member
 // has. `tailEntries` of those are kept anyway, and nothing is cut until `compactEntries` can be.
 import t from 'tap'
-import { compactionCut } from '../../src/raft/compaction.js'
+import { nextCompactionIndex } from '../../src/raft/compaction.js'
 import { RaftCluster } from '../support/raft-cluster.js'
 
 const OPTIONS = { driver: { compactEntries: 20, tailEntries: 5 } }
@@ -13,7 +13,7 @@ async function proposeMany(cluster: RaftCluster, count: number): Promise<void> {
     await cluster.clock.run(5)
   }
   const living = cluster.nodes.filter(node => node.alive)
-  await cluster.applied(`command ${count - 1}`, living)
+  await cluster.waitUntilApplied(`command ${count - 1}`, living)
   await cluster.clock.run(500)
 }
 
@@ -42,7 +42,7 @@ t.test('entries that a stopped member lacks are kept by all others until it is b
   // Whichever node leads next still has the entries that the stopped member lacks.
   leader.crash()
   await dead.start()
-  await cluster.applied('command 99', [dead])
+  await cluster.waitUntilApplied('command 99', [dead])
   t.same(dead.fatal, [])
   await leader.start()
   await cluster.leader()
@@ -63,7 +63,7 @@ t.test('the log is not cut beyond the state’s durable index', async t => {
   }
   for (const node of cluster.nodes) node.crash()
   for (const node of cluster.nodes) await node.start()
-  await cluster.applied('command 99')
+  await cluster.waitUntilApplied('command 99')
   for (const node of cluster.nodes) t.equal(node.state.texts.length, 100)
 })
 
@@ -73,27 +73,38 @@ t.test(
     const options = { compactEntries: 10, tailEntries: 5 }
     // `held` is the last index that a lagging follower has; null if no follower is waited for.
     const facts = { bytes: 0, firstIndex: 1, applied: 100, durable: 100, held: 100 }
-    t.equal(compactionCut(facts, options), 95)
-    t.equal(compactionCut({ ...facts, held: null }, options), 95, 'nobody is waited for')
-    t.equal(compactionCut({ ...facts, applied: 50 }, options), 45)
-    t.equal(compactionCut({ ...facts, durable: 40 }, options), 35)
-    t.equal(compactionCut({ ...facts, held: 30 }, options), 25)
-    t.equal(compactionCut({ ...facts, held: 15 }, options), 10, 'just enough entries to compact')
-    t.equal(compactionCut({ ...facts, held: 14 }, options), null, 'too few entries to compact')
+    t.equal(nextCompactionIndex(facts, options), 95)
+    t.equal(nextCompactionIndex({ ...facts, held: null }, options), 95, 'nobody is waited for')
+    t.equal(nextCompactionIndex({ ...facts, applied: 50 }, options), 45)
+    t.equal(nextCompactionIndex({ ...facts, durable: 40 }, options), 35)
+    t.equal(nextCompactionIndex({ ...facts, held: 30 }, options), 25)
+    t.equal(
+      nextCompactionIndex({ ...facts, held: 15 }, options),
+      10,
+      'just enough entries to compact',
+    )
+    t.equal(
+      nextCompactionIndex({ ...facts, held: 14 }, options),
+      null,
+      'too few entries to compact',
+    )
     const usual = { compactEntries: 50_000, tailEntries: 10_000 }
     const heavy = { ...facts, bytes: 100 << 20 }
-    t.equal(compactionCut(facts, usual), null)
+    t.equal(nextCompactionIndex(facts, usual), null)
     t.equal(
-      compactionCut(heavy, usual),
+      nextCompactionIndex(heavy, usual),
       66,
       'a log that is large in bytes is cut early, and a third is kept',
     )
     t.equal(
-      compactionCut({ ...heavy, durable: 40 }, usual),
+      nextCompactionIndex({ ...heavy, durable: 40 }, usual),
       null,
       'entries that are not durable are never cut',
     )
-    t.equal(compactionCut({ ...facts, held: 0 }, options), null)
-    t.equal(compactionCut({ ...facts, firstIndex: 96 }, { ...options, compactEntries: 0 }), null)
+    t.equal(nextCompactionIndex({ ...facts, held: 0 }, options), null)
+    t.equal(
+      nextCompactionIndex({ ...facts, firstIndex: 96 }, { ...options, compactEntries: 0 }),
+      null,
+    )
   },
 )

@@ -8,7 +8,7 @@ async function startCluster(): Promise<{ cluster: RaftCluster; leader: ClusterNo
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('before')
-  await cluster.applied('before')
+  await cluster.waitUntilApplied('before')
   await cluster.clock.run(100)
   return { cluster, leader }
 }
@@ -20,7 +20,7 @@ t.test(
     const { term } = hung.driver.status()
     hung.disk.hang()
     hung.propose('only on the others')
-    await cluster.applied('only on the others', cluster.followersOf(hung))
+    await cluster.waitUntilApplied('only on the others', cluster.followersOf(hung))
     await cluster.clock.run(STALL_MS / 2)
     t.equal(hung.driver.status().role, 'leader', 'a slow write alone is no reason to hand over')
     await cluster.clock.run(STALL_MS)
@@ -31,14 +31,14 @@ t.test(
     t.ok(hung.driver.status().diskWaitMs >= STALL_MS)
     t.ok(hung.logged('the log disk is not responding'))
     next.propose('goes on')
-    await cluster.applied('goes on', cluster.followersOf(hung))
+    await cluster.waitUntilApplied('goes on', cluster.followersOf(hung))
     t.notOk(
       hung.state.texts.includes('only on the others'),
       'it applies nothing that its own disk lacks',
     )
 
     hung.disk.stopHanging()
-    await cluster.applied('goes on')
+    await cluster.waitUntilApplied('goes on')
     t.match(hung.driver.status(), { diskStalled: false, diskWaitMs: 0 })
     t.ok(hung.logged('the log disk is responding again'))
     t.equal(hung.counts.diskStalls, 1)
@@ -54,7 +54,7 @@ t.test('a follower whose disk hangs does not campaign when its leader is gone', 
   if (hung === undefined || other === undefined) throw new Error('three nodes, two followers')
   hung.disk.hang()
   leader.propose('after')
-  await cluster.applied('after', [leader, other])
+  await cluster.waitUntilApplied('after', [leader, other])
   await cluster.clock.run(2 * STALL_MS)
   t.match(hung.driver.status(), { diskStalled: true, leaderId: leader.nodeId })
   const sent: string[] = []
@@ -76,9 +76,9 @@ t.test('a leader whose disk hangs stays leader if no other node could be elected
   leader.propose('waits for all disks')
   await cluster.clock.run(5_000)
   t.match(leader.driver.status(), { role: 'leader', diskStalled: true })
-  t.ok((await cluster.outcome(leader.readIndex(1_000))) > 0, 'it still answers reads')
+  t.ok((await cluster.runUntilSettled(leader.readIndex(1_000))) > 0, 'it still answers reads')
   for (const node of cluster.nodes) node.disk.stopHanging()
-  await cluster.applied('waits for all disks')
+  await cluster.waitUntilApplied('waits for all disks')
 
   const [down, other] = cluster.followersOf(leader)
   if (down === undefined || other === undefined) throw new Error('three nodes, two followers')
@@ -88,7 +88,7 @@ t.test('a leader whose disk hangs stays leader if no other node could be elected
   await cluster.clock.run(5_000)
   t.match(leader.driver.status(), { role: 'leader', diskStalled: true })
   leader.disk.stopHanging()
-  await cluster.applied('of one disk', [leader, other])
+  await cluster.waitUntilApplied('of one disk', [leader, other])
 })
 
 t.test('a paused process does not report a disk stall', async t => {
@@ -101,7 +101,7 @@ t.test('a paused process does not report a disk stall', async t => {
     follower.process.pause()
     await cluster.clock.run(10 * STALL_MS)
     follower.process.resume()
-    await cluster.applied(`before nap ${nap}`)
+    await cluster.waitUntilApplied(`before nap ${nap}`)
   }
   t.ok(follower.counts.stalls > 0, 'the pauses were detected')
   t.equal(follower.counts.diskStalls, 0)
@@ -126,5 +126,5 @@ t.test('a hanging compaction also counts as a disk stall', async t => {
   await cluster.clock.run(1_000)
   t.equal(follower.counts.diskStalls, 1)
   follower.disk.stopHanging()
-  await cluster.applied('behind the cut')
+  await cluster.waitUntilApplied('behind the cut')
 })

@@ -17,12 +17,12 @@ t.test('a follower whose disk fails acknowledges nothing, and the others go on',
   const [broken, healthy] = cluster.followersOf(leader)
   if (broken === undefined || healthy === undefined) throw new Error('three nodes, two followers')
   leader.propose('before')
-  await cluster.applied('before')
+  await cluster.waitUntilApplied('before')
   await cluster.clock.run(100)
   broken.disk.failWith(new Error('no space left on device'))
   const sent = watchMessagesOf(cluster, broken)
   leader.propose('after')
-  await cluster.applied('after', [leader, healthy])
+  await cluster.waitUntilApplied('after', [leader, healthy])
   await cluster.clock.run(2_000)
   t.notOk(sent.includes('append-response'), 'the entry was not acknowledged')
   t.same(
@@ -40,13 +40,13 @@ t.test('a leader whose disk fails steps down, and the others go on without it', 
   const cluster = await new RaftCluster().start()
   const broken = await cluster.leader()
   broken.propose('before')
-  await cluster.applied('before')
+  await cluster.waitUntilApplied('before')
   const statuses: string[] = []
   broken.driver.onStatus(({ role, leaderId }) => statuses.push(`${role} of ${leaderId}`))
   broken.disk.failWith(new Error('input/output error'))
   const waiting = broken.driver.waitApplied(1_000, 1_000_000)
   t.equal(broken.propose('never synced here'), 'accepted')
-  await t.rejects(cluster.outcome(waiting), { code: 'stopped' })
+  await t.rejects(cluster.runUntilSettled(waiting), { code: 'stopped' })
   await t.rejects(broken.readIndex(1_000), { code: 'stopped' })
   t.equal(broken.propose('after'), 'not-leader')
   t.equal(broken.driver.status().role, 'follower')
@@ -54,13 +54,13 @@ t.test('a leader whose disk fails steps down, and the others go on without it', 
   t.same(statuses, ['follower of 0'])
   const next = await cluster.leader(broken.driver.status().term)
   next.propose('goes on')
-  await cluster.applied('goes on', cluster.followersOf(broken))
+  await cluster.waitUntilApplied('goes on', cluster.followersOf(broken))
   t.notOk(
     broken.state.texts.includes('never synced here'),
     'it does not apply an entry that it could not write to disk',
   )
   t.equal(broken.fatal.length, 1)
-  await cluster.outcome(broken.driver.stop())
+  await cluster.runUntilSettled(broken.driver.stop())
   t.equal(broken.fatal.length, 1, 'closing the broken store reports no second error')
 })
 
@@ -71,7 +71,7 @@ t.test('a state machine that throws stops its node before it can diverge', async
   if (broken === undefined || healthy === undefined) throw new Error('three nodes, two followers')
   broken.state.failure = new Error('a rule is broken')
   leader.propose('poison')
-  await cluster.applied('poison', [leader, healthy])
+  await cluster.waitUntilApplied('poison', [leader, healthy])
   await cluster.clock.run(1_000)
   t.same(
     broken.fatal.map(error => error.message),
@@ -88,7 +88,7 @@ t.test(
     const [victim] = cluster.followersOf(leader)
     if (victim === undefined) throw new Error('three nodes have a follower')
     leader.propose('before')
-    await cluster.applied('before')
+    await cluster.waitUntilApplied('before')
     const { term } = leader.driver.status()
     const heartbeat = { type: 'heartbeat', from: leader.nodeId, to: victim.nodeId, term } as const
     leader.transport.send(victim.nodeId, [

@@ -128,7 +128,7 @@ class Scenario {
     await cluster.clock.run(3_000)
     const leader = await cluster.leader()
     leader.propose('the last')
-    await cluster.applied('the last')
+    await cluster.waitUntilApplied('the last')
     await settle()
     this.#observe()
     for (const { nodeId, state } of cluster.nodes) {

@@ -27,16 +27,18 @@ async function clusterWithSpare(): Promise<{ cluster: RaftCluster; leader: Clust
   const cluster = await new RaftCluster({ spareIds: [4] }).start()
   const leader = await cluster.leader()
   leader.propose('before')
-  await cluster.applied('before', [leader])
+  await cluster.waitUntilApplied('before', [leader])
   return { cluster, leader }
 }
 
 t.test('a learner is added, catches up, and becomes a voter', async t => {
   const { cluster, leader } = await clusterWithSpare()
-  await cluster.outcome(requestChange(leader, change('auto', { type: 'learner', nodeId: 4 })))
+  await cluster.runUntilSettled(
+    requestChange(leader, change('auto', { type: 'learner', nodeId: 4 })),
+  )
   t.same(leader.driver.status().membership.learners, [4])
-  await cluster.applied('before')
-  await cluster.outcome(requestChange(leader, change('auto', { type: 'voter', nodeId: 4 })))
+  await cluster.waitUntilApplied('before')
+  await cluster.runUntilSettled(requestChange(leader, change('auto', { type: 'voter', nodeId: 4 })))
   t.same(leader.driver.status().membership.voters, [1, 2, 3, 4])
   t.same(
     leader.state.applied.membership,
@@ -54,20 +56,22 @@ t.test('replacing a voter resolves only after the joint configuration has been l
     { type: 'voter', nodeId: 4 },
     { type: 'remove', nodeId: replaced.nodeId },
   )
-  await cluster.outcome(requestChange(leader, replace))
+  await cluster.runUntilSettled(requestChange(leader, replace))
   const { membership } = leader.driver.status()
   t.same(membership.votersOutgoing, [])
   t.notOk(membership.voters.includes(replaced.nodeId))
   t.ok(membership.voters.includes(4))
   leader.propose('with the new one')
-  await cluster.applied('with the new one', [cluster.node(4)])
+  await cluster.waitUntilApplied('with the new one', [cluster.node(4)])
 })
 
 t.test('an explicit joint configuration is entered, and left by a second change', async t => {
   const { cluster, leader } = await clusterWithSpare()
-  await cluster.outcome(requestChange(leader, change('explicit', { type: 'voter', nodeId: 4 })))
+  await cluster.runUntilSettled(
+    requestChange(leader, change('explicit', { type: 'voter', nodeId: 4 })),
+  )
   t.same(leader.driver.status().membership.votersOutgoing, [1, 2, 3])
-  await cluster.outcome(requestChange(leader, change('auto')))
+  await cluster.runUntilSettled(requestChange(leader, change('auto')))
   t.same(leader.driver.status().membership.votersOutgoing, [])
 })
 
@@ -90,7 +94,7 @@ t.test(
       code: 'change-refused',
       message: /another change/,
     })
-    await cluster.outcome(first)
+    await cluster.runUntilSettled(first)
     const removeAll = change(
       'auto',
       ...[1, 2, 3].map(nodeId => ({ type: 'remove', nodeId }) as const),
@@ -109,7 +113,7 @@ t.test('a change that a new leader overwrote is reported as lost, not as done', 
   const newLeader = await cluster.leader(leader.driver.status().term)
   newLeader.propose('instead')
   cluster.network.heal()
-  await t.rejects(cluster.outcome(lost), { code: 'no-leader' })
+  await t.rejects(cluster.runUntilSettled(lost), { code: 'no-leader' })
   t.same(leader.driver.status().membership.learners, [])
 })
 
@@ -117,5 +121,5 @@ t.test('a change without a quorum ends at its deadline', async t => {
   const { cluster, leader } = await clusterWithSpare()
   for (const node of cluster.followersOf(leader)) node.crash()
   const withoutQuorum = requestChange(leader, change('auto', { type: 'learner', nodeId: 4 }), 300)
-  await t.rejects(cluster.outcome(withoutQuorum), { code: 'deadline' })
+  await t.rejects(cluster.runUntilSettled(withoutQuorum), { code: 'deadline' })
 })

@@ -9,7 +9,7 @@ async function read(cluster: RaftCluster, node: ClusterNode, timeoutMs: number):
     .readIndex(true, deadlineMs)
     .then(index => node.driver.waitApplied(index, deadlineMs))
     .then(() => node.state.texts)
-  return cluster.outcome(state)
+  return cluster.runUntilSettled(state)
 }
 
 t.test('a read on any node sees every write acknowledged before it', async t => {
@@ -17,7 +17,7 @@ t.test('a read on any node sees every write acknowledged before it', async t => 
   const leader = await cluster.leader()
   for (let number = 0; number < 5; number++) {
     leader.propose(`command ${number}`)
-    await cluster.applied(`command ${number}`, [leader])
+    await cluster.waitUntilApplied(`command ${number}`, [leader])
     for (const node of cluster.nodes)
       t.ok((await read(cluster, node, 1_000)).includes(`command ${number}`), `node ${node.nodeId}`)
   }
@@ -33,7 +33,7 @@ t.test('reads of one event loop turn share one request to the leader', async t =
       if (message.type === 'read-index') contexts.push(message.context)
   }
   const reads = Array.from({ length: 100 }, () => follower.readIndex(1_000))
-  const indices = await cluster.outcome(Promise.all(reads))
+  const indices = await cluster.runUntilSettled(Promise.all(reads))
   t.equal(contexts.length, 1)
   t.equal(new Set(indices).size, 1)
 })
@@ -42,19 +42,19 @@ t.test('a leader that is cut off serves no linearizable read, and steps down', a
   const cluster = await new RaftCluster().start()
   const oldLeader = await cluster.leader()
   oldLeader.propose('old')
-  await cluster.applied('old')
+  await cluster.waitUntilApplied('old')
   cluster.network.isolate(oldLeader.nodeId)
   const longRead = oldLeader.readIndex(5_000)
   const shortRead = oldLeader.readIndex(50)
   await t.rejects(
-    cluster.outcome(shortRead),
+    cluster.runUntilSettled(shortRead),
     { code: 'deadline' },
     'it still believes that it leads',
   )
   const newLeader = await cluster.leader(oldLeader.driver.status().term)
   newLeader.propose('new')
-  await cluster.applied('new', cluster.followersOf(oldLeader))
-  await t.rejects(cluster.outcome(longRead), { code: 'no-leader' })
+  await cluster.waitUntilApplied('new', cluster.followersOf(oldLeader))
+  await t.rejects(cluster.runUntilSettled(longRead), { code: 'no-leader' })
   t.not(oldLeader.driver.status().role, 'leader')
   cluster.network.heal()
   t.same(await read(cluster, oldLeader, 5_000), ['old', 'new'])
@@ -64,11 +64,11 @@ t.test('a leader stopped for ten seconds serves no stale read when it wakes', as
   const cluster = await new RaftCluster().start()
   const oldLeader = await cluster.leader()
   oldLeader.propose('old')
-  await cluster.applied('old')
+  await cluster.waitUntilApplied('old')
   oldLeader.process.pause()
   const newLeader = await cluster.leader(oldLeader.driver.status().term)
   newLeader.propose('new')
-  await cluster.applied('new', cluster.followersOf(oldLeader))
+  await cluster.waitUntilApplied('new', cluster.followersOf(oldLeader))
   await cluster.clock.run(10_000)
   oldLeader.process.resume()
   // The read is its first input after waking, before it has heard of the new leader.
@@ -83,17 +83,17 @@ t.test('reads begun before or during a pause see at least the state at their sta
   const cluster = await new RaftCluster().start()
   const oldLeader = await cluster.leader()
   oldLeader.propose('old')
-  await cluster.applied('old')
+  await cluster.waitUntilApplied('old')
   const reading = read(cluster, oldLeader, 60_000)
   await cluster.clock.run(1)
   oldLeader.process.pause()
   const newLeader = await cluster.leader(oldLeader.driver.status().term)
   newLeader.propose('new')
-  await cluster.applied('new', cluster.followersOf(oldLeader))
+  await cluster.waitUntilApplied('new', cluster.followersOf(oldLeader))
   const readDuringPause = oldLeader.readIndex(60_000)
   oldLeader.process.resume()
   t.ok((await reading).includes('old'))
-  const index = await cluster.outcome(readDuringPause)
+  const index = await cluster.runUntilSettled(readDuringPause)
   t.ok(
     index >= (newLeader.state.commands.at(-1)?.index ?? 0),
     'a read begun during the pause sees the new write',
@@ -104,7 +104,7 @@ t.test('reads that wait through an election are answered by the new leader', asy
   const cluster = await new RaftCluster().start()
   const oldLeader = await cluster.leader()
   oldLeader.propose('old')
-  await cluster.applied('old')
+  await cluster.waitUntilApplied('old')
   const [follower] = cluster.followersOf(oldLeader)
   if (follower === undefined) throw new Error('three nodes have a follower')
   oldLeader.crash()
@@ -125,7 +125,7 @@ t.test('a read is retried if its request was lost', async t => {
   const reading = follower.readIndex(5_000)
   await cluster.clock.run(150)
   cluster.network.heal()
-  await cluster.outcome(reading)
+  await cluster.runUntilSettled(reading)
   t.equal(contexts.size, 2, 'the retry has a new request id (context)')
 })
 
@@ -133,15 +133,18 @@ t.test('a read without a quorum check still needs a leader', async t => {
   const cluster = await new RaftCluster().start()
   const leader = await cluster.leader()
   leader.propose('old')
-  await cluster.applied('old')
+  await cluster.waitUntilApplied('old')
   await cluster.clock.run(100)
   const [follower] = cluster.followersOf(leader)
   const { commit } = leader.driver.status()
-  t.equal(await cluster.outcome(leader.readIndex(1_000, false)), commit)
-  t.equal(await cluster.outcome(follower?.readIndex(1_000, false) ?? Promise.resolve(0)), commit)
+  t.equal(await cluster.runUntilSettled(leader.readIndex(1_000, false)), commit)
+  t.equal(
+    await cluster.runUntilSettled(follower?.readIndex(1_000, false) ?? Promise.resolve(0)),
+    commit,
+  )
   for (const node of cluster.followersOf(leader)) node.crash()
   await cluster.clock.run(1_000)
-  await t.rejects(cluster.outcome(leader.readIndex(500, false)), { code: 'no-leader' })
+  await t.rejects(cluster.runUntilSettled(leader.readIndex(500, false)), { code: 'no-leader' })
 })
 
 t.test('a node knows how long ago it heard from its leader', async t => {
@@ -149,7 +152,7 @@ t.test('a node knows how long ago it heard from its leader', async t => {
   t.equal(cluster.node(1).driver.status().leaderHeardMs, null, 'never')
   const leader = await cluster.leader()
   leader.propose('told')
-  await cluster.applied('told')
+  await cluster.waitUntilApplied('told')
   await cluster.clock.run(100)
   const [follower] = cluster.followersOf(leader)
   if (follower === undefined) throw new Error('three nodes have a follower')

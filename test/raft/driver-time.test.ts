@@ -21,7 +21,7 @@ t.test('a follower paused for a minute starts no election when it wakes', async 
     await cluster.clock.run(sleepMs)
     leader.propose(`after ${sleepMs}`)
     sleeper.process.resume()
-    await cluster.applied(`after ${sleepMs}`)
+    await cluster.waitUntilApplied(`after ${sleepMs}`)
     await cluster.clock.run(1_000)
     t.same(votes, [], `asleep for ${sleepMs} ms`)
     t.equal(leader.driver.status().term, term)
@@ -38,7 +38,7 @@ t.test('nodes that were all paused together keep their leader', async t => {
   await cluster.clock.run(HOUR_MS)
   for (const node of cluster.nodes) node.process.resume()
   leader.propose('awake')
-  await cluster.applied('awake')
+  await cluster.waitUntilApplied('awake')
   t.equal(leader.driver.status().term, term)
 })
 
@@ -53,7 +53,7 @@ t.test('one clock that is hours off, even the leader’s, does not affect timest
         leader.propose(`by ${leader.nodeId}`)
         await cluster.clock.run(200)
         leader.propose(`again by ${leader.nodeId}`)
-        await cluster.applied(`again by ${leader.nodeId}`)
+        await cluster.waitUntilApplied(`again by ${leader.nodeId}`)
         leader.driver.transferLeadership((leader.nodeId % 3) + 1)
         // Waits for a leader of a later term.
         await cluster.leader(leader.driver.status().term)
@@ -77,7 +77,7 @@ t.test('a new cluster whose first two clocks disagree waits for the third', asyn
   await cluster.node(3).start()
   await cluster.clock.run(3_000)
   t.equal(first.propose('first'), 'accepted')
-  await cluster.applied('first')
+  await cluster.waitUntilApplied('first')
   const timeMs = first.state.commands.at(-1)?.timeMs ?? 0
   t.ok(
     Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000,
@@ -93,7 +93,7 @@ t.test('if the third node never starts, the cluster uses the earlier of two cloc
   const leader = await cluster.leader()
   await cluster.clock.run(11_000)
   t.equal(leader.propose('first'), 'accepted')
-  await cluster.applied('first', two)
+  await cluster.waitUntilApplied('first', two)
   const timeMs = leader.state.commands.at(-1)?.timeMs ?? 0
   t.ok(Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000)
 })
@@ -103,7 +103,7 @@ t.test('with one node down, cluster time ignores a jump of the leader’s clock'
     const cluster = await new RaftCluster().start()
     const old = await cluster.leader()
     old.propose('before')
-    await cluster.applied('before')
+    await cluster.waitUntilApplied('before')
     const { term } = old.driver.status()
     old.crash()
     await cluster.clock.run(5_000)
@@ -128,7 +128,7 @@ t.test('a leader whose clock alone is hours fast does not stamp entries with it'
   // Propose at the first moment the new leader accepts commands.
   for (let ms = 0; ms < 1_000 && three.propose('at once') !== 'accepted'; ms++)
     await cluster.clock.run(1)
-  await cluster.applied('at once')
+  await cluster.waitUntilApplied('at once')
   const timeMs = three.state.commands.at(-1)?.timeMs ?? 0
   t.ok(Math.abs(SIM_EPOCH_MS + cluster.clock.nowMs - timeMs) < 10_000)
 })
@@ -150,14 +150,14 @@ t.test('when all clocks jump, back or ahead, entry timestamps do not jump', asyn
     const cluster = await new RaftCluster().start()
     const leader = await cluster.leader()
     leader.propose('before')
-    await cluster.applied('before')
+    await cluster.waitUntilApplied('before')
     const startedMs = cluster.clock.nowMs
     for (const node of cluster.nodes) node.process.wallOffsetMs = jumpMs
     await cluster.clock.run(5_000)
     leader.driver.transferLeadership((leader.nodeId % 3) + 1)
     const successor = await cluster.leader(leader.driver.status().term)
     successor.propose('after')
-    await cluster.applied('after')
+    await cluster.waitUntilApplied('after')
     const [before, after] = successor.state.commands
     const passedMs = (after?.timeMs ?? 0) - (before?.timeMs ?? 0)
     t.ok(

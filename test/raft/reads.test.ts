@@ -2,20 +2,20 @@
 // In `wait(quorum, deadlineMs)`, `quorum` makes the leader confirm that it still leads. A request's `context` is its
 // id, and an answer with index 0 is a refusal.
 import t from 'tap'
-import { Reads } from '../../src/raft/reads.js'
+import { ReadIndexBatcher } from '../../src/raft/read-index-batcher.js'
 import { SimClock, settle } from '../support/sim-clock.js'
 
 function createReads(options: { callersMax?: number; requestsMax?: number; random?: number } = {}) {
   const clock = new SimClock()
   const requests: { context: number; quorum: boolean }[] = []
-  const reads = new Reads(
+  const reads = new ReadIndexBatcher(
     {
       retryMs: 200,
       callersMax: options.callersMax ?? 100,
       requestsMax: options.requestsMax ?? 2,
     },
     {
-      ask: (context, quorum) => requests.push({ context, quorum }),
+      requestReadIndex: (context, quorum) => requests.push({ context, quorum }),
       clock: clock.node(),
       random: () => options.random ?? 0,
     },
@@ -54,9 +54,9 @@ t.test(
       requests.map(({ quorum }) => quorum),
       [false, true],
     )
-    reads.answer({ context: contextAt(1), index: 7 })
+    reads.handleReadState({ context: contextAt(1), index: 7 })
     t.same(await states(waiting), ['7', 'waits', '7'])
-    reads.answer({ context: contextAt(0), index: 5 })
+    reads.handleReadState({ context: contextAt(0), index: 5 })
     t.same(await states(waiting), ['7', '5', '7'])
   },
 )
@@ -67,11 +67,11 @@ t.test('a caller never shares a request that was sent before it arrived', async 
   const early = reads.wait(true, 1_000)
   reads.flush()
   const late = reads.wait(true, 1_000)
-  reads.answer({ context: contextAt(0), index: 7 })
+  reads.handleReadState({ context: contextAt(0), index: 7 })
   t.same(await states([early, late]), ['7', 'waits'])
   reads.flush()
   t.equal(requests.length, 2)
-  reads.answer({ context: contextAt(1), index: 9 })
+  reads.handleReadState({ context: contextAt(1), index: 9 })
   t.same(await states([early, late]), ['7', '9'])
 })
 
@@ -80,14 +80,14 @@ t.test('a refused request is retried after a delay', async t => {
   reads.leaderChanged(2)
   const waiting = reads.wait(true, 1_000)
   reads.flush()
-  reads.answer({ context: contextAt(0), index: 0 })
+  reads.handleReadState({ context: contextAt(0), index: 0 })
   reads.flush()
   t.equal(requests.length, 1)
   await clock.run(200)
   reads.flush()
   t.equal(requests.length, 2)
   t.not(contextAt(0), contextAt(1))
-  reads.answer({ context: contextAt(1), index: 3 })
+  reads.handleReadState({ context: contextAt(1), index: 3 })
   t.same(await states([waiting]), ['3'])
 })
 
@@ -103,9 +103,9 @@ t.test('a lost request is retried, and a late answer to the first is ignored', a
   reads.expire(200)
   reads.flush()
   t.equal(requests.length, 2)
-  reads.answer({ context: contextAt(0), index: 3 })
+  reads.handleReadState({ context: contextAt(0), index: 3 })
   t.same(await states([waiting]), ['waits'])
-  reads.answer({ context: contextAt(1), index: 4 })
+  reads.handleReadState({ context: contextAt(1), index: 4 })
   t.same(await states([waiting]), ['4'])
 })
 
@@ -114,7 +114,7 @@ t.test('pending and refused requests go to a new leader at once', async t => {
   reads.leaderChanged(2)
   const refused = reads.wait(true, 1_000)
   reads.flush()
-  reads.answer({ context: contextAt(0), index: 0 })
+  reads.handleReadState({ context: contextAt(0), index: 0 })
   const open = reads.wait(false, 1_000)
   reads.flush()
   reads.leaderChanged(0)
@@ -123,8 +123,8 @@ t.test('pending and refused requests go to a new leader at once', async t => {
   reads.leaderChanged(3)
   reads.flush()
   t.equal(requests.length, 4)
-  reads.answer({ context: contextAt(2), index: 8 })
-  reads.answer({ context: contextAt(3), index: 9 })
+  reads.handleReadState({ context: contextAt(2), index: 8 })
+  reads.handleReadState({ context: contextAt(3), index: 9 })
   t.same(await states([refused, open]), ['9', '8'])
 })
 
@@ -137,10 +137,10 @@ t.test('requests in flight are limited, and later callers share the next', async
     reads.flush()
   }
   t.equal(requests.length, 2)
-  reads.answer({ context: contextAt(0), index: 1 })
+  reads.handleReadState({ context: contextAt(0), index: 1 })
   reads.flush()
   t.equal(requests.length, 3)
-  reads.answer({ context: contextAt(2), index: 3 })
+  reads.handleReadState({ context: contextAt(2), index: 3 })
   t.same(await states(waiting), ['1', 'waits', '3', '3', '3'])
 })
 
@@ -172,7 +172,7 @@ t.test('the number of waiting callers is limited, and any outcome frees a slot',
   ])
   reads.flush()
   reads.expire(100)
-  reads.answer({ context: contextAt(-1), index: 1 })
+  reads.handleReadState({ context: contextAt(-1), index: 1 })
   const second = [reads.wait(true, 1_000), reads.wait(true, 1_000)]
   t.same(await states([...first, ...second]), ['deadline', '1', 'waits', 'waits', 'waits'])
   t.same(await states([reads.wait(true, 1_000)]), ['overloaded'])

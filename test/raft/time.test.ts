@@ -47,7 +47,7 @@ t.test('a stall yields only a few ticks, after pending messages are handled', as
   ticks.length = 0
   process.pause()
   let ticksBeforeMessage = -1
-  process.arrive(5, () => {
+  process.scheduleIo(5, () => {
     ticksBeforeMessage = total()
   })
   await clock.run(3_600_000)
@@ -67,7 +67,7 @@ t.test('a stopped ticker ticks no more, even if it was about to', async t => {
   process.pause()
   await clock.run(1_000)
   process.resume()
-  process.arrive(0, () => ticker.stop())
+  process.scheduleIo(0, () => ticker.stop())
   await clock.run(1_000)
   t.same(ticks, [])
 })
@@ -79,11 +79,11 @@ function members(voters: number[], votersOutgoing: number[] = []): Membership {
 
 t.test('entry time is the lower median of the voters, learners not counted', async t => {
   const clock = new SimClock()
-  // Node 1, whose wall clock is 500 ms ahead. `heard` reports another node's clock to it.
+  // Node 1, whose wall clock is 500 ms ahead. `recordPeerClock` reports another node's clock to it.
   const entryClock = new EntryClock(1, clock.node(500))
-  entryClock.heard(2, SIM_EPOCH_MS + 9_000)
-  entryClock.heard(3, SIM_EPOCH_MS + 100)
-  entryClock.heard(9, SIM_EPOCH_MS + 50)
+  entryClock.recordPeerClock(2, SIM_EPOCH_MS + 9_000)
+  entryClock.recordPeerClock(3, SIM_EPOCH_MS + 100)
+  entryClock.recordPeerClock(9, SIM_EPOCH_MS + 50)
   t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 500)
   t.equal(entryClock.timeMs(members([1, 2])), SIM_EPOCH_MS + 500, 'the lower of two')
   t.equal(
@@ -107,16 +107,16 @@ t.test('voters with unknown clocks are left out once a majority is known', async
     SIM_EPOCH_MS + 500,
     'only the node’s own clock is known',
   )
-  entryClock.heard(2, SIM_EPOCH_MS + 100)
+  entryClock.recordPeerClock(2, SIM_EPOCH_MS + 100)
   t.equal(entryClock.timeMs(members([1, 2, 3])), SIM_EPOCH_MS + 100, 'two of three are known')
   t.equal(
     entryClock.timeMs(members([1, 2, 3, 4, 5])),
     SIM_EPOCH_MS + 100,
     'only two of five are known, so the slowest is used',
   )
-  entryClock.heard(3, 0)
-  entryClock.heard(3, undefined)
-  entryClock.heard(3, Number.NaN)
+  entryClock.recordPeerClock(3, 0)
+  entryClock.recordPeerClock(3, undefined)
+  entryClock.recordPeerClock(3, Number.NaN)
   t.equal(
     entryClock.timeMs(members([1, 2, 3, 4, 5])),
     SIM_EPOCH_MS + 100,
@@ -132,7 +132,7 @@ t.test(
   async t => {
     const clock = new SimClock()
     const entryClock = new EntryClock(4, clock.node(3_600_000))
-    entryClock.heard(3, SIM_EPOCH_MS + 100)
+    entryClock.recordPeerClock(3, SIM_EPOCH_MS + 100)
     entryClock.retain(members([2, 4]))
     t.equal(
       entryClock.timeMs(members([2, 4])),
@@ -141,7 +141,7 @@ t.test(
     )
     await clock.run(1_000)
     t.equal(entryClock.timeMs(members([2, 4])), SIM_EPOCH_MS + 1_100, 'and time goes on')
-    entryClock.heard(2, SIM_EPOCH_MS + 1_200)
+    entryClock.recordPeerClock(2, SIM_EPOCH_MS + 1_200)
     t.equal(
       entryClock.timeMs(members([2, 4])),
       SIM_EPOCH_MS + 1_200,
@@ -152,7 +152,7 @@ t.test(
 
 t.test('a leader that is no longer a voter does not rely on its own clock alone', async t => {
   const entryClock = new EntryClock(1, new SimClock().node(4_000))
-  for (const id of [2, 3, 9]) entryClock.heard(id, SIM_EPOCH_MS + 10 * id)
+  for (const id of [2, 3, 9]) entryClock.recordPeerClock(id, SIM_EPOCH_MS + 10 * id)
   entryClock.retain(members([9, 7, 8]))
   const timeMs = entryClock.timeMs(members([9, 7, 8]))
   t.equal(timeMs, SIM_EPOCH_MS + 20, 'without a majority, the slowest known clock is used')
@@ -160,7 +160,7 @@ t.test('a leader that is no longer a voter does not rely on its own clock alone'
 
 t.test('a learner’s clock counts as soon as it becomes a voter', async t => {
   const entryClock = new EntryClock(1, new SimClock().node(4_000))
-  entryClock.heard(9, SIM_EPOCH_MS + 50)
+  entryClock.recordPeerClock(9, SIM_EPOCH_MS + 50)
   entryClock.retain(members([1, 2]))
   t.equal(entryClock.timeMs(members([1, 9, 2])), SIM_EPOCH_MS + 50, 'it is not forgotten')
 })
@@ -175,7 +175,8 @@ t.test('if a majority of clocks is right, entry time lies within their range', a
         position < wrongCount ? wrongOffset + position : offset,
       )
       const entryClock = new EntryClock(1, new SimClock().node(all[0] ?? 0))
-      for (const id of voters.slice(1)) entryClock.heard(id, SIM_EPOCH_MS + (all[id - 1] ?? 0))
+      for (const id of voters.slice(1))
+        entryClock.recordPeerClock(id, SIM_EPOCH_MS + (all[id - 1] ?? 0))
       const offsetMs = entryClock.timeMs(members(voters)) - SIM_EPOCH_MS
       return offsetMs >= -1_000 && offsetMs <= 1_000
     }),

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t from 'tap'
 import { makePdf } from '../../src/reports/index.js'
-import { chinese, english, renderPdf, rowsOf } from './samples.js'
+import { chinese, english, renderPdf, sampleRows } from './samples.js'
 
 const noPoppler = spawnSync('pdftotext', ['-v']).error === undefined ? false : 'no pdftotext here'
 const directory = mkdtempSync(join(tmpdir(), 'ipam-pdf-'))
@@ -24,13 +24,13 @@ function textOf(file: Buffer): string {
 }
 
 t.test('a report has as many pages as its rows need', async t => {
-  const short = await renderPdf(english, rowsOf(3, 'office'), null)
+  const short = await renderPdf(english, sampleRows(3, 'office'), null)
   t.equal(short.file.subarray(0, 5).toString(), '%PDF-')
   t.match(short.file.subarray(-6).toString(), /%%EOF/)
   t.equal(pageCount(short.file), 1)
   t.strictSame(short.outcome, { lost: 0, fontFailure: null })
   t.notOk(hasEmbeddedFont(short.file), 'Latin text needs only the standard PDF fonts')
-  t.ok(pageCount((await renderPdf(english, rowsOf(500, 'office'), null)).file) > 5)
+  t.ok(pageCount((await renderPdf(english, sampleRows(500, 'office'), null)).file) > 5)
 })
 
 t.test('an empty table shows a note instead of rows', { skip: noPoppler }, async t => {
@@ -38,7 +38,7 @@ t.test('an empty table shows a note instead of rows', { skip: noPoppler }, async
 })
 
 t.test('each page has the headings and its number', { skip: noPoppler }, async t => {
-  const { file } = await renderPdf(english, rowsOf(120, 'office'), null)
+  const { file } = await renderPdf(english, sampleRows(120, 'office'), null)
   const pages = textOf(file).split('\f').slice(0, -1)
   t.equal(pages.length, pageCount(file))
   pages.forEach((page, index) => {
@@ -53,7 +53,7 @@ t.test('each page has the headings and its number', { skip: noPoppler }, async t
 })
 
 t.test('long text is wrapped, and truncated after a few lines', { skip: noPoppler }, async t => {
-  const text = textOf((await renderPdf(english, rowsOf(1, 'word '.repeat(500)), null)).file)
+  const text = textOf((await renderPdf(english, sampleRows(1, 'word '.repeat(500)), null)).file)
   t.match(text, /word word/)
   t.match(text, /…/)
   t.ok((text.match(/word/g)?.length ?? 0) < 100)
@@ -92,7 +92,11 @@ t.test('Chinese, Greek, Cyrillic and accented text is rendered with the bundled 
 })
 
 t.test('characters that no font has become question marks, with a note', async t => {
-  const { file, outcome } = await renderPdf(english, rowsOf(2, '\u{F0000}\u{F0001} office'), null)
+  const { file, outcome } = await renderPdf(
+    english,
+    sampleRows(2, '\u{F0000}\u{F0001} office'),
+    null,
+  )
   t.strictSame(outcome, { lost: 4, fontFailure: null })
   if (noPoppler !== false) return
   t.match(textOf(file), /\?\? office/)
@@ -102,7 +106,7 @@ t.test('characters that no font has become question marks, with a note', async t
 t.test('an invalid font file is reported, and the bundled fonts are used', async t => {
   const path = join(directory, 'no-font.ttf')
   writeFileSync(path, 'this is no font')
-  const { file, outcome } = await renderPdf(english, rowsOf(1, '办公'), path)
+  const { file, outcome } = await renderPdf(english, sampleRows(1, '办公'), path)
   t.equal(pageCount(file), 1)
   t.equal(outcome.lost, 0, 'the bundled fonts have the characters')
   t.match(outcome.fontFailure, /Error/)
@@ -115,7 +119,7 @@ t.test('an aborted report stops, and reads no more rows', async t => {
     for (;;) {
       batches += 1
       if (batches === 3) controller.abort()
-      yield rowsOf(10, 'office')
+      yield sampleRows(10, 'office')
     }
   }
   const request = { document: english, fontPath: null, rows: rows(), signal: controller.signal }

@@ -59,7 +59,7 @@ export const chinese: ReportDocument = {
   ],
 }
 
-export function rowsOf(count: number, description: string): Row[] {
+export function sampleRows(count: number, description: string): Row[] {
   return Array.from({ length: count }, (_, index) => [
     `10.${index >> 8}.${index & 255}.0/24`,
     description,

@@ -2,7 +2,7 @@
 // until one violates an invariant. --seed S replays one and prints its whole trace; --mutation NAME plants a bug first.
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
-import { plant } from './mutations/plant.js'
+import { installMutation } from './mutations/install-mutation.js'
 import { ProcessRunner, type SeedRunner } from './runner.js'
 import { simulate } from './simulate.js'
 
@@ -24,9 +24,9 @@ const jobs = Math.min(numberOf(values.jobs) ?? availableParallelism(), seeds)
 
 /** A single seed runs in this process, where a debugger can see it. Several seeds run in child processes. */
 async function createRunners(): Promise<readonly SeedRunner[]> {
-  plant(mutation)
+  installMutation(mutation)
   if (singleSeed === null) return Array.from({ length: jobs }, () => new ProcessRunner(mutation))
-  // Imported only after `plant`, so that its loader hooks can patch the product's modules.
+  // Imported only after `installMutation`, so that its loader hooks can patch the product's modules.
   const { runSeed } = await import('./run-seed.js')
   return [{ run: runSeed, close: () => {} }]
 }

@@ -69,7 +69,7 @@ export type Plan = {
 
 const FAULTY_MS = 6_000
 
-export function drawPlan(seed: number, random: () => number): Plan {
+export function randomPlan(seed: number, random: () => number): Plan {
   const dice = random()
   const members = dice < 0.25 ? 'raft' : dice < 0.55 ? 'book' : 'fixed'
   const large = members === 'fixed' && random() < 0.3

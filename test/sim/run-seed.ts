@@ -1,6 +1,6 @@
 // Each seed runs three simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
-// is the main one, with reliable disks, and PutBackSimulation restores disks from older backups.
-import { PutBackSimulation } from './put-back/put-back-simulation.js'
+// is the main one, with reliable disks, and RestoreSimulation restores disks from older backups.
+import { RestoreSimulation } from './put-back/put-back-simulation.js'
 import { type SeedReport, Totals } from './report.js'
 import { Simulation } from './simulation.js'
 import { ClockSimulation } from './wrong-clocks/clock-simulation.js'
@@ -10,7 +10,7 @@ export async function runSeed(seed: number): Promise<SeedReport> {
   const totals = new Totals()
   const trace: string[] = []
   let findings: readonly string[] = []
-  for (const SimulationClass of [ClockSimulation, Simulation, PutBackSimulation]) {
+  for (const SimulationClass of [ClockSimulation, Simulation, RestoreSimulation]) {
     const report = await new SimulationClass(seed).run()
     totals.add(report)
     trace.push(...report.trace)

@@ -3,7 +3,7 @@
 import t from 'tap'
 import { createNetwork } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
-import { drawPlan } from './plan.js'
+import { randomPlan } from './plan.js'
 import { emptyReport, type SeedReport } from './report.js'
 import { ProcessRunner } from './runner.js'
 import { simulate } from './simulate.js'
@@ -42,7 +42,7 @@ t.test('the same seed gives the same trace', async t => {
 })
 
 t.test('clients do not get stuck on nodes that are not members', async t => {
-  const plan = drawPlan(1, seededRandom(1))
+  const plan = randomPlan(1, seededRandom(1))
   // 'book': members are changed through the replicated member list, as in production.
   const world = new World({ ...plan, members: 'book', nodeIds: [1, 2, 3], spareIds: [4, 5, 6] })
   await world.begin()
@@ -59,7 +59,7 @@ t.test('clients do not get stuck on nodes that are not members', async t => {
   world.asksMembersOnly = true
   t.same([...pickedIds()].sort(), [1, 2, 3], 'with asksMembersOnly they pick only members')
   // Clean up. 'log' means that only the log survives, so the state need not be saved.
-  for (const node of world.living) await node.crash('log')
+  for (const node of world.runningNodes) await node.crash('log')
 })
 
 t.test('findings from parallel runners are reported in seed order', async t => {

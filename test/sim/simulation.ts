@@ -8,9 +8,9 @@ import { watch } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
 import { Administrator } from './clients/administrator.js'
 import { Roamer } from './clients/roamer.js'
-import { drawPlan } from './plan.js'
+import { randomPlan } from './plan.js'
 import type { SeedReport } from './report.js'
-import { checkImage } from './watch/state-check.js'
+import { checkDatabaseBytes } from './watch/state-check.js'
 import { Faults } from './world/faults.js'
 import type { SimulatedNode } from './world/sim-node.js'
 import { World } from './world/world.js'
@@ -42,7 +42,7 @@ export class Simulation {
 
   constructor(seed: number) {
     // The plan has its own random generator, so that changing the plan does not shift the run's random numbers.
-    const plan = drawPlan(seed, seededRandom(-1 - seed))
+    const plan = randomPlan(seed, seededRandom(-1 - seed))
     this.#world = new World(plan)
     this.#faults = new Faults(this.#world)
     this.#roamers = Array.from(
@@ -64,7 +64,7 @@ export class Simulation {
       findings.report(error instanceof Error ? (error.stack ?? error.message) : String(error))
     }
     // Clean up. 'log' means that only the log survives, so the state need not be saved.
-    for (const node of this.#world.living) await node.crash('log')
+    for (const node of this.#world.runningNodes) await node.crash('log')
     return this.#report()
   }
 
@@ -75,12 +75,12 @@ export class Simulation {
   async #runWithFaults(): Promise<void> {
     const { clock, plan, random } = this.#world
     for (let passedMs = 0; passedMs < plan.faultyMs && !this.#hasFindings; passedMs += STEP_MS) {
-      if (random() < plan.faultRate) await this.#faults.strike()
+      if (random() < plan.faultRate) await this.#faults.injectOrRepair()
       for (const client of [...this.#clients, ...this.#roamers]) client.step()
       // 'book': members are changed through the replicated member list, as in production.
       if (plan.members === 'book') await this.#administrator.step()
-      if (random() < plan.readRate) for (const node of this.#world.living) this.#read(node)
-      for (const node of this.#world.living) if (random() < CHECKPOINT_RATE) node.checkpoint()
+      if (random() < plan.readRate) for (const node of this.#world.runningNodes) this.#read(node)
+      for (const node of this.#world.runningNodes) if (random() < CHECKPOINT_RATE) node.checkpoint()
       await clock.run(STEP_MS)
       this.#reportStoppedNodes()
     }
@@ -122,7 +122,7 @@ export class Simulation {
     if (unmet.length > 0 || leader === undefined) return unmet
     const { store, driver } = leader
     // The last condition: no webhook delivery is outstanding.
-    return world.observer.webhooks.owed(store.reads, driver.entryTimeMs())
+    return world.observer.webhooks.outstandingDeliveries(store.reads, driver.entryTimeMs())
   }
 
   /** Checks that all states are equal and consistent, and that they match what clients were told. */
@@ -134,20 +134,20 @@ export class Simulation {
     const { ledger, webhooks } = this.#world.observer
     for (const node of members)
       findings.guard(() => {
-        // `look` and `hasAll` compare the node with the reference model.
-        node.look()
-        ledger.hasAll(node.nodeId, node.store.reads)
+        // `checkAgainstModel` and `checkMatchesModel` compare the node with the reference model.
+        node.checkAgainstModel()
+        ledger.checkMatchesModel(node.nodeId, node.store.reads)
         // The world creates two webhooks, with ids 1 and 2.
-        webhooks.inOrder(node.store.reads, [1, 2])
+        webhooks.checkDeliveryOrder(node.store.reads, [1, 2])
       })
     // Run the checks of `ipam check` on a serialized state. All states are equal, so one is enough.
     const image = members[0]?.store.serialize()
-    if (image !== undefined) checkImage(image).forEach(findings.report)
+    if (image !== undefined) checkDatabaseBytes(image).forEach(findings.report)
     const { membership } = this.#world.observer.members
     for (const nodeId of ledger.removed)
       if (membership.voters.includes(nodeId)) findings.report(`removed node ${nodeId} votes`)
     for (const roamer of this.#roamers) roamer.findings().forEach(findings.report)
-    this.#world.claims.findings().forEach(findings.report)
+    this.#world.claimsHistory.findings().forEach(findings.report)
     const rows = members[0]?.allocations() ?? []
     for (const claim of this.#claims) {
       const named = rows.filter(({ hostname }) => hostname === claim.hostname)
@@ -157,7 +157,7 @@ export class Simulation {
 
   /** Reports every node that stopped for any reason other than an injected disk error. */
   #reportStoppedNodes(): void {
-    for (const node of this.#world.living) {
+    for (const node of this.#world.runningNodes) {
       // No disk is rolled back in this simulation, so any history conflict is a false alarm.
       for (const conflict of node.record.conflicts)
         this.#world.findings.report(`node ${node.nodeId} suspects ${JSON.stringify(conflict)}`)
@@ -180,8 +180,8 @@ export class Simulation {
         pick: world.pickNode,
         report: world.findings.report,
         claims: this.#claims,
-        onBegin: world.claims.begins,
-        onEnd: world.claims.ended,
+        onBegin: world.claimsHistory.recordStart,
+        onEnd: world.claimsHistory.recordEnd,
       },
     )
   }
@@ -200,13 +200,13 @@ export class Simulation {
     level: ReadContext['level'],
     minRevision: number,
   ): Promise<void> {
-    const { clock, claims, networkId, random } = this.#world
+    const { clock, claimsHistory, networkId, random } = this.#world
     const startedMs = clock.nowMs
     const isRecorded = level === 'linearizable' && random() < RECORDED_RATE
     // This also compares the result with the reference model.
-    const read = await node.readAndLook(level, minRevision)
+    const read = await node.readAndCheck(level, minRevision)
     if (isRecorded)
-      claims.listed(
+      claimsHistory.recordRead(
         startedMs,
         read.revision,
         read.claims.filter(claim => claim.networkId === networkId),
@@ -223,16 +223,18 @@ export class Simulation {
   }
 
   #report(): SeedReport {
-    const { plan, findings, trace, network, observer, nodes, meddled } = this.#world
-    // `meddled` counts the faults injected into snapshot streams, by kind.
-    const streams = [...meddled].map(([what, count]) => [`stream: ${what}`, count] as const)
+    const { plan, findings, trace, network, observer, nodes, streamFaultCounts } = this.#world
+    // `streamFaultCounts` counts the faults injected into snapshot streams, by kind.
+    const streams = [...streamFaultCounts].map(
+      ([what, count]) => [`stream: ${what}`, count] as const,
+    )
     return {
       seed: plan.seed,
       findings: findings.list,
       trace: trace.lines,
       events: {
-        // `led` is the set of terms that had a leader.
-        elections: observer.led.size,
+        // `termsWithLeader` is the set of terms that had a leader.
+        elections: observer.termsWithLeader.size,
         'snapshots installed': nodes.reduce((sum, { installs }) => sum + installs, 0),
         'membership changes': observer.members.changes,
         'members wished for': this.#administrator.counts.wishes,
@@ -241,13 +243,13 @@ export class Simulation {
         ...Object.fromEntries(this.#roamerCounts()),
         ...observer.ledger.tally(),
         ...observer.webhooks.counts,
-        'histories undecided': this.#world.claims.counts.undecided,
+        'histories undecided': this.#world.claimsHistory.counts.undecided,
         'entries committed': observer.ledger.index,
       },
       checks: {
         ...observer.history.counts,
         ...this.#claimCounts,
-        linearized: this.#world.claims.counts.linearized,
+        linearized: this.#world.claimsHistory.counts.linearized,
       },
       faults: {
         ...Object.fromEntries(this.#faults.counts),

@@ -1,9 +1,9 @@
 // A process that runs one simulation for each seed it is sent, one at a time. Its optional argument names a deliberate
 // bug (a mutation) to inject first.
-import { plant } from './mutations/plant.js'
+import { installMutation } from './mutations/install-mutation.js'
 
-plant(process.argv[2] ?? null)
-// Imported only after `plant`, so that its loader hooks can patch the product's modules.
+installMutation(process.argv[2] ?? null)
+// Imported only after `installMutation`, so that its loader hooks can patch the product's modules.
 const { runSeed } = await import('./run-seed.js')
 
 process.on('message', async seed => {

@@ -1,9 +1,9 @@
 // `ipam check` on tags, custom fields and settings. It compares rows with their history ("Change 2.0" is the first
-// record of revision 2). `checkAfter` runs the check after damaging the state with an SQL statement.
+// record of revision 2). `checkDamagedCopy` runs the check after damaging the state with an SQL statement.
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
-import { checkAfter, stateAfter } from './damaged-state.js'
+import { checkDamagedCopy, dataDirectoryAfter } from './damaged-state.js'
 import { genesis, neverAborted, openStore } from './support.js'
 
 const createField = (fieldName: string, fieldOptions: readonly string[] | null): Command => ({
@@ -35,7 +35,7 @@ const commands: readonly Command[] = [
   },
 ]
 
-const makeState = (t: Test) => stateAfter(t, commands)
+const makeState = (t: Test) => dataDirectoryAfter(t, commands)
 
 t.test('an intact state passes, and is the same after a reopen', async t => {
   const directory = await makeState(t)
@@ -83,7 +83,7 @@ t.test('a row that contradicts its history is reported', async t => {
     [
       "INSERT INTO tags (id, name, created_ms, updated_ms, revision) VALUES (4, 'x', 1, 1, 1)",
       'counters',
-      /^The highest tag has id 4, and the sequence stands at 3/,
+      /^The highest tag has id 4, but the id counter is only 3/,
     ],
     [
       'UPDATE custom_fields SET is_required = 0 WHERE id = 1',
@@ -103,7 +103,7 @@ t.test('a row that contradicts its history is reported', async t => {
     ['UPDATE settings SET smtp_port = 25', 'history', /^settings 1 has smtp_port 25/],
     ['DELETE FROM settings', 'history', /^settings 1 is missing/],
   ] as const) {
-    const { ok, findings } = checkAfter(t, intactDirectory, sql)
+    const { ok, findings } = checkDamagedCopy(t, intactDirectory, sql)
     t.equal(ok, false, sql)
     const found = findings.some(finding => finding.area === area && message.test(finding.message))
     t.ok(found, `${sql}: ${JSON.stringify(findings)}`)
@@ -123,6 +123,6 @@ t.test('any edit changes the hash of the state', async t => {
     'DELETE FROM settings',
     'UPDATE state SET last_tag_id = 7',
     'UPDATE state SET last_custom_field_id = 7',
-  ].map(sql => checkAfter(t, intactDirectory, sql).stateHash)
+  ].map(sql => checkDamagedCopy(t, intactDirectory, sql).stateHash)
   t.equal(new Set([stateHash, ...hashes]).size, hashes.length + 1)
 })

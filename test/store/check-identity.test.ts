@@ -3,7 +3,7 @@
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
-import { checkAfter, stateAfter } from './damaged-state.js'
+import { checkDamagedCopy, dataDirectoryAfter } from './damaged-state.js'
 import { genesis, neverAborted, openStore, START_MS } from './support.js'
 
 const TTL_MS = 3_600_000
@@ -43,7 +43,8 @@ const commands: readonly Command[] = [
 ]
 
 /** @returns a data directory in which `commands` and `more` have been applied */
-const makeState = (t: Test, more: readonly Command[] = []) => stateAfter(t, [...commands, ...more])
+const makeState = (t: Test, more: readonly Command[] = []) =>
+  dataDirectoryAfter(t, [...commands, ...more])
 
 t.test('an intact state passes, and is the same after a reopen', async t => {
   const directory = await makeState(t)
@@ -69,7 +70,7 @@ t.test('tokens removed along with their user are not reported', async t => {
 
 t.test('a row that contradicts its history is reported', async t => {
   const intact = await makeState(t)
-  // `checkAfter` runs the SQL on a copy of the directory, and checks that. Roles are stored as numbers; 0 is admin.
+  // `checkDamagedCopy` runs the SQL on a copy of the directory, and checks that. Roles are stored as numbers; 0 is admin.
   for (const [sql, area, message] of [
     [
       'UPDATE users SET role = 0 WHERE id = 2',
@@ -99,7 +100,7 @@ t.test('a row that contradicts its history is reported', async t => {
     [
       'UPDATE state SET last_user_id = 1',
       'counters',
-      /^The highest user has id 2, and the sequence stands at 1/,
+      /^The highest user has id 2, but the id counter is only 1/,
     ],
     [
       'UPDATE api_tokens SET revision = 99',
@@ -107,7 +108,7 @@ t.test('a row that contradicts its history is reported', async t => {
       /^One api-token has revision 99, beyond the applied index 9/,
     ],
   ] as const) {
-    const { ok, findings } = checkAfter(t, intact, sql)
+    const { ok, findings } = checkDamagedCopy(t, intact, sql)
     t.equal(ok, false, sql)
     const found = findings.some(finding => finding.area === area && message.test(finding.message))
     t.ok(found, `${sql}: ${JSON.stringify(findings)}`)
@@ -129,6 +130,6 @@ t.test('any edit changes the hash of the state', async t => {
     'DELETE FROM login_failures',
     'UPDATE login_failures SET count = 0',
     'UPDATE state SET last_api_token_id = 7',
-  ].map(sql => checkAfter(t, intact, sql).stateHash)
+  ].map(sql => checkDamagedCopy(t, intact, sql).stateHash)
   t.equal(new Set([stateHash, ...hashes]).size, hashes.length + 1)
 })

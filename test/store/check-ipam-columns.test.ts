@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
-import { checkAfter } from './damaged-state.js'
+import { checkDamagedCopy } from './damaged-state.js'
 import { EntryMaker, genesis, openStore, temporaryDirectory } from './support.js'
 
 const ANN = 1
@@ -81,7 +81,7 @@ async function makeState(t: Test): Promise<string> {
 t.test('unreadable and impossible column values are reported', async t => {
   const directory = await makeState(t)
   t.strictSame(checkState(directory).findings, [])
-  // `checkAfter` runs the SQL on a copy of the state, then checks the copy.
+  // `checkDamagedCopy` runs the SQL on a copy of the state, then checks the copy.
   for (const [sql, expectedFinding] of [
     [
       'UPDATE preferences SET document = \'{"a":1]\'',
@@ -131,5 +131,5 @@ t.test('unreadable and impossible column values are reported', async t => {
       /Network 2 is a region with the same name/,
     ],
   ] as const)
-    t.match(JSON.stringify(checkAfter(t, directory, sql).findings), expectedFinding, sql)
+    t.match(JSON.stringify(checkDamagedCopy(t, directory, sql).findings), expectedFinding, sql)
 })

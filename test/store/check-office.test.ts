@@ -2,8 +2,8 @@
 // ("Change 3.0" is the first record of revision 3, and "left" introduces the value that it recorded).
 import t, { type Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
-import { checkAfter, stateAfter } from './damaged-state.js'
-import { review, sampleCommands } from './office.js'
+import { checkDamagedCopy, dataDirectoryAfter } from './damaged-state.js'
+import { reviewAlerts, sampleCommands } from './sample-commands.js'
 import {
   createAllocation,
   EntryMaker,
@@ -13,7 +13,7 @@ import {
   START_MS,
 } from './support.js'
 
-const makeState = (t: Test) => stateAfter(t, sampleCommands)
+const makeState = (t: Test) => dataDirectoryAfter(t, sampleCommands)
 
 t.test('a sound state passes, and is the same after a reopen', async t => {
   const directory = await makeState(t)
@@ -50,8 +50,10 @@ t.test('a deleted alert is not reported', async t => {
   store.apply([
     entries.command(releaseAllocation(5)),
     // The first review resolves the alert of network 3; the second deletes resolved alerts.
-    entries.command(review([3])),
-    entries.command({ ...review([]), forgetBeforeMs: START_MS * 2 } as ReturnType<typeof review>),
+    entries.command(reviewAlerts([3])),
+    entries.command({ ...reviewAlerts([]), forgetBeforeMs: START_MS * 2 } as ReturnType<
+      typeof reviewAlerts
+    >),
   ])
   t.equal(store.reads.alert(1), null)
   await store.close()
@@ -178,7 +180,7 @@ t.test('an edited row is reported', async t => {
     [
       insertReservation(4000, 1, '20'),
       'counters',
-      /^The highest reservation has id 4000, and the sequence stands at 4/,
+      /^The highest reservation has id 4000, but the id counter is only 4/,
     ],
     [insertReservation(4000, 1, '20'), 'history', /^1 rows of kind reservation have no history/],
     [
@@ -270,7 +272,7 @@ t.test('an edited row is reported', async t => {
     ],
     ['UPDATE state SET last_alert_id = 1', 'counters', /^The highest alert has id 2/],
   ] as const) {
-    const { ok, findings } = checkAfter(t, undamaged, sql)
+    const { ok, findings } = checkDamagedCopy(t, undamaged, sql)
     t.equal(ok, false, sql)
     const found = findings.some(finding => finding.area === area && message.test(finding.message))
     t.ok(found, `${sql}: ${JSON.stringify(findings)}`)
@@ -295,6 +297,6 @@ t.test('any edit changes the hash of the state', async t => {
     'UPDATE alerts SET figure = 5 WHERE id = 1',
     'UPDATE state SET last_reservation_id = 70',
     'UPDATE state SET last_alert_id = 70',
-  ].map(sql => checkAfter(t, undamaged, sql).stateHash)
+  ].map(sql => checkDamagedCopy(t, undamaged, sql).stateHash)
   t.equal(new Set([stateHash, ...hashes]).size, hashes.length + 1)
 })

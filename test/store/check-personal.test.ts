@@ -4,7 +4,7 @@ import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
-import { checkAfter, STATE_FILE } from './damaged-state.js'
+import { checkDamagedCopy, STATE_FILE } from './damaged-state.js'
 import { EntryMaker, genesis, openStore, START_MS, temporaryDirectory } from './support.js'
 
 const DAY_MS = 86_400_000
@@ -55,7 +55,7 @@ async function makeState(t: Test, ...more: readonly (readonly [Command, number])
 t.test('a valid state passes, and an edited row is reported', async t => {
   const directory = await makeState(t)
   t.strictSame(checkState(directory).findings, [])
-  // `checkAfter` runs the SQL on a copy of the directory, and checks that copy.
+  // `checkDamagedCopy` runs the SQL on a copy of the directory, and checks that copy.
   for (const [sql, expectedFinding] of [
     ['UPDATE shares SET resource_id = 9 WHERE id = 1', /share 1 has resource_id 9/],
     ['UPDATE preferences SET document = \'{"a":""}\'', /preferences 1 has bytes 8/],
@@ -68,14 +68,14 @@ t.test('a valid state passes, and an edited row is reported', async t => {
     ['DELETE FROM notification_rules', /rule 1 is missing/],
     ['UPDATE state SET last_rule_id = 0', /highest rule has id 1/],
   ] as const)
-    t.match(JSON.stringify(checkAfter(t, directory, sql).findings), expectedFinding, sql)
+    t.match(JSON.stringify(checkDamagedCopy(t, directory, sql).findings), expectedFinding, sql)
 })
 
 t.test('view counts are not checked, because history does not record them', async t => {
   const directory = await makeState(t)
   t.equal(
     JSON.stringify(
-      checkAfter(t, directory, 'UPDATE shares SET view_count = 9 WHERE id = 1').findings,
+      checkDamagedCopy(t, directory, 'UPDATE shares SET view_count = 9 WHERE id = 1').findings,
     ),
     '[]',
   )

@@ -225,22 +225,22 @@ const damages: readonly Damage[] = [
   {
     sql: 'UPDATE state SET last_block_id = 2',
     area: 'counters',
-    message: /^The highest block has id 3, and the sequence stands at 2/,
+    message: /^The highest block has id 3, but the id counter is only 2/,
   },
   {
     sql: 'UPDATE state SET last_pool_id = 1',
     area: 'counters',
-    message: /^The highest pool has id 2, and the sequence stands at 1/,
+    message: /^The highest pool has id 2, but the id counter is only 1/,
   },
   {
     sql: 'UPDATE state SET last_number_pool_id = 0',
     area: 'counters',
-    message: /^The highest number-pool has id 3, and the sequence stands at 0/,
+    message: /^The highest number-pool has id 3, but the id counter is only 0/,
   },
   {
     sql: 'UPDATE state SET last_number_id = 3',
     area: 'counters',
-    message: /^The highest number has id 4, and the sequence stands at 3/,
+    message: /^The highest number has id 4, but the id counter is only 3/,
   },
   {
     sql: 'UPDATE number_claims SET revision = 99 WHERE id = 2',

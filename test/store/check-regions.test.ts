@@ -7,9 +7,9 @@ import {
   checkState,
   checkStateFile,
   readOfflineState,
-  refoundState,
+  resetStateForNewCluster,
 } from '../../src/store/index.js'
-import { assertDamageFound, STATE_FILE, stateAfter } from './damaged-state.js'
+import { assertDamageFound, dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 import {
   createAllocation,
   EntryMaker,
@@ -56,7 +56,7 @@ const commands: readonly Command[] = [
   { type: 'allocation.release', id: 2, ifRevision: null, reason: 'gone' },
 ]
 
-const makeState = (t: Test) => stateAfter(t, commands)
+const makeState = (t: Test) => dataDirectoryAfter(t, commands)
 
 t.test('an undamaged state passes the check, and is the same after a reopen', async t => {
   const directory = await makeState(t)
@@ -151,7 +151,7 @@ t.test('a cluster restored twice keeps its original UUID namespace', async t => 
   for (const clusterUuid of ['second', 'third']) {
     // As a restore does, rewrite the state as that of a new cluster with one member.
     const refounding = { clusterUuid, member, removed: [], effectsOff: false, termAbove: 0 }
-    refoundState(path, { action: 'cluster.restored', ...refounding })
+    resetStateForNewCluster(path, { action: 'cluster.restored', ...refounding })
     t.match(readOfflineState(directory)?.cluster, { clusterUuid, idSpace: originalUuid })
   }
   t.strictSame(checkStateFile(path).findings, [])

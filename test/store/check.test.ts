@@ -159,7 +159,7 @@ const damages: readonly Damage[] = [
   {
     sql: `UPDATE state SET last_allocation_id = 5`,
     area: 'counters',
-    message: /^The highest allocation has id 6, and the sequence stands at 5/,
+    message: /^The highest allocation has id 6, but the id counter is only 5/,
   },
   {
     sql: 'UPDATE state SET applied_index = 13',

@@ -3,7 +3,7 @@
 import t from 'tap'
 import type { Command, Principal, Request } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
-import { packAs, unpackAs } from '../../src/store/codec/packed.js'
+import { packWithFormat, unpackWithFormat } from '../../src/store/codec/packed.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 
 /** Wraps a command in the log. `session`, `sequence` and `awaitedFrom` detect retries, and do not matter here. */
@@ -94,9 +94,9 @@ t.test('a request has format 1, or format 2 with its principal as the last field
   ] as const) {
     const bytes = encodeRequest({ ...sample, principal: caller as Principal })
     t.equal(bytes[0], 2)
-    const fields = unpackAs(2, bytes, 'A request') as unknown[]
+    const fields = unpackWithFormat(2, bytes, 'A request') as unknown[]
     t.strictSame(fields.at(-1), encodedPrincipal)
-    t.strictSame(fields.slice(0, -1), unpackAs(1, anonymousBytes, 'A request'))
+    t.strictSame(fields.slice(0, -1), unpackWithFormat(1, anonymousBytes, 'A request'))
   }
 })
 
@@ -127,7 +127,7 @@ t.test('a request that other nodes could not decode is refused before it is logg
 
 t.test('a corrupt principal throws a readable error', async t => {
   const request = { ...sample, principal: signedIn() as Principal }
-  const fields = unpackAs(2, encodeRequest(request), 'A request') as unknown[]
+  const fields = unpackWithFormat(2, encodeRequest(request), 'A request') as unknown[]
   for (const encodedPrincipal of [
     [],
     [7, 3],
@@ -137,7 +137,7 @@ t.test('a corrupt principal throws a readable error', async t => {
     'jti',
     5,
   ]) {
-    const bytes = packAs(2, [...fields.slice(0, -1), encodedPrincipal])
+    const bytes = packWithFormat(2, [...fields.slice(0, -1), encodedPrincipal])
     t.throws(() => decodeRequest(bytes), /\.$/, JSON.stringify(encodedPrincipal))
   }
 })

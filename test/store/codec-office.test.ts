@@ -5,7 +5,7 @@ import t from 'tap'
 import type { Command, Request, Reservation, Result } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { decodeOutcome, outcomeFields } from '../../src/store/codec/outcome-codec.js'
-import { packAs } from '../../src/store/codec/packed.js'
+import { packWithFormat } from '../../src/store/codec/packed.js'
 import { encodeRequest } from '../../src/store/index.js'
 import { reservationRow } from '../support/ledger-rows-reservations.js'
 import {
@@ -239,7 +239,7 @@ t.test('a corrupt facet throws a readable error', async t => {
   const networkFields = fieldsOf({ type: 'network', network })
   // An encoded outcome whose network has `last` in place of its facet fields.
   const withLast = (...last: unknown[]) =>
-    packAs(1, [1, 1, true, [...networkFields.slice(0, 12), ...last]])
+    packWithFormat(1, [1, 1, true, [...networkFields.slice(0, 12), ...last]])
   for (const [last, message] of [
     [[null], /ends after 13 fields/],
     [[null, 5], /is not a list of fields/],

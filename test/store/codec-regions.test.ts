@@ -2,7 +2,7 @@
 import t from 'tap'
 import { type Change, type Command, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
-import { lineOf, parseChangeLine } from '../../src/store/tables/change-line.js'
+import { parseChangeLine, serializeChange } from '../../src/store/tables/change-encoding.js'
 import { changeRow } from '../support/ledger-rows-samples.js'
 
 t.test('host details round-trip, and need command version 6', async t => {
@@ -51,11 +51,11 @@ t.test('a history record appends its region id after the user id, only if it has
     ['both', 13, { ...change, origin: userOrigin, regionId: 4 }],
   ]
   for (const [what, fieldCount, row] of rows) {
-    const line = lineOf(row)
+    const line = serializeChange(row)
     t.equal(JSON.parse(line).length, fieldCount, what)
     t.strictSame(parseChangeLine(line), row, what)
   }
   // Element 11 is the user id.
-  t.equal(JSON.parse(lineOf({ ...change, regionId: 4 }))[11], null)
+  t.equal(JSON.parse(serializeChange({ ...change, regionId: 4 }))[11], null)
   t.throws(() => parseChangeLine(JSON.stringify([...Array(14)])), /11 to 13 fields/)
 })

@@ -9,7 +9,7 @@ import {
 } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { decodeOutcome, outcomeFields } from '../../src/store/codec/outcome-codec.js'
-import { packAs } from '../../src/store/codec/packed.js'
+import { packWithFormat } from '../../src/store/codec/packed.js'
 import { encodeRequest } from '../../src/store/index.js'
 
 /** Wraps a command in the log. `session`, `sequence` and `awaitedFrom` detect retries, and do not matter here. */
@@ -116,5 +116,5 @@ t.test('outcomes keep their stored encoding', async t => {
     6,
   ])
   const damaged = [1, 1, true, [62, 1, 2, 2, 1, ['a'], [['k', 9]], [7], 4, 5, null, 6]]
-  t.throws(() => decodeOutcome(packAs(1, damaged)), /should be a list of texts or nulls/)
+  t.throws(() => decodeOutcome(packWithFormat(1, damaged)), /should be a list of texts or nulls/)
 })

@@ -24,7 +24,7 @@ import {
   encodeOutcomes,
   outcomeFields,
 } from '../../src/store/codec/outcome-codec.js'
-import { pack, packAs, unpack } from '../../src/store/codec/packed.js'
+import { pack, packWithFormat, unpack } from '../../src/store/codec/packed.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
 
@@ -701,5 +701,5 @@ t.test('results without pool fields keep their older, shorter encoding', async t
 t.test('an outcome with nested transactions throws', async t => {
   // An outcome is [revision, original revision, ok, result]; 10 is the code of a transaction's result.
   const nested = [1, 1, true, [10, [[10, []]]]]
-  t.throws(() => decodeOutcome(packAs(1, nested)), /has the unknown result 10/)
+  t.throws(() => decodeOutcome(packWithFormat(1, nested)), /has the unknown result 10/)
 })

@@ -11,7 +11,7 @@ import { EntryMaker, openStore, temporaryDirectory } from './support.js'
 export const STATE_FILE = join('state', '0-0', 'state.db')
 
 /** @returns the data directory of a stopped node that has applied the commands */
-export async function stateAfter(t: Test, commands: readonly Command[]): Promise<string> {
+export async function dataDirectoryAfter(t: Test, commands: readonly Command[]): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   const entries = new EntryMaker()
@@ -21,7 +21,7 @@ export async function stateAfter(t: Test, commands: readonly Command[]): Promise
 }
 
 /** Copies the valid data directory, runs the SQL on the copy, and returns the check's report. */
-export function checkAfter(t: Test, validDirectory: string, sql: string): CheckReport {
+export function checkDamagedCopy(t: Test, validDirectory: string, sql: string): CheckReport {
   const directory = temporaryDirectory(t)
   cpSync(validDirectory, directory, { recursive: true })
   const db = openDatabase(join(directory, STATE_FILE), { mode: 'write', cacheBytes: 1 << 20 })
@@ -44,7 +44,7 @@ export function assertDamageFound(
   validDirectory: string,
   { sql, area, message }: Damage,
 ): void {
-  const { ok, findings } = checkAfter(t, validDirectory, sql)
+  const { ok, findings } = checkDamagedCopy(t, validDirectory, sql)
   t.equal(ok, false, sql)
   const found = findings.some(finding => finding.area === area && message.test(finding.message))
   t.ok(found, `${sql}: ${JSON.stringify(findings)}`)

@@ -4,7 +4,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { currentState } from '../../src/store/layout.js'
+import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
 import { createNetwork, EntryMaker, genesis, openStore, temporaryDirectory } from './support.js'
 
@@ -27,7 +27,7 @@ function showsLocks(directory: string): boolean {
 }
 
 function assertLocked(t: Test, directory: string, what: string): void {
-  t.ok(isLocked(currentState(directory) ?? ''), what)
+  t.ok(isLocked(currentDatabasePath(directory) ?? ''), what)
 }
 
 const skip = showsLocks(temporaryDirectory(t)) ? false : 'this system does not list its locks'

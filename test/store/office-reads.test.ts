@@ -7,8 +7,8 @@ import type { Occupant } from '../../src/store/index.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
-import { allocationRow, detailsOf, ended } from '../support/ledger-rows-samples.js'
-import { reserve, review, sampleCommands, update } from './office.js'
+import { allocationRow, detailsOf, releasedFields } from '../support/ledger-rows-samples.js'
+import { reserve, reviewAlerts, sampleCommands, updateMac } from './sample-commands.js'
 import { createAllocation, EntryMaker, openStore, releaseAllocation, START_MS } from './support.js'
 
 const DAY_MS = 86_400_000
@@ -126,9 +126,12 @@ t.test('alerts come newest first, and open ones in id order', async t => {
   t.match(reads.alert(1), { kind: 'utilization', networkId: 3, severity: 'critical' })
   t.match(reads.alert(2), { kind: 'conflict', allocationId: 1, severity: 'high' })
   t.equal(reads.alert(3), null)
-  // `review(networkIds, allocationIds)` raises and resolves their alerts. By this time, lease 2 ends within a week.
+  // `reviewAlerts(networkIds, allocationIds)` raises and resolves their alerts. By this time, lease 2 ends within a week.
   const expiry = { timeMs: START_MS + 2 * DAY_MS }
-  store.apply([entries.command(releaseAllocation(5)), entries.command(review([3], [2]), expiry)])
+  store.apply([
+    entries.command(releaseAllocation(5)),
+    entries.command(reviewAlerts([3], [2]), expiry),
+  ])
   t.strictSame(page(true), [3, 2])
   t.strictSame(page(false), [3, 2, 1], 'resolved ones too')
   t.strictSame(page(false, 3, 1), [2])
@@ -146,12 +149,12 @@ t.test('alerts are listed for mailing until marked as sent', async t => {
   store.apply([
     entries.command({ type: 'settings.update', ifRevision: null, set: mail }),
     entries.command(releaseAllocation(5)),
-    entries.command(review([3])),
+    entries.command(reviewAlerts([3])),
     entries.command(createAllocation(3)),
-    entries.command(review([3])),
-    entries.command(update(2, 'aabbcc000003')),
-    entries.command(update(2, 'aabbcc000004')),
-    entries.command(review([], [2])),
+    entries.command(reviewAlerts([3])),
+    entries.command(updateMac(2, 'aabbcc000003')),
+    entries.command(updateMac(2, 'aabbcc000004')),
+    entries.command(reviewAlerts([], [2])),
   ])
   t.strictSame(ids(reads.alertsToMail(9)), [3, 4])
   t.strictSame(ids(reads.alertsToMail(1)), [3])
@@ -178,7 +181,7 @@ t.test('expiring leases are paged in (time, id) order', async t => {
   ] as const) {
     rows.insertAllocation(allocationRow({ id, first: BigInt(id), expiresMs, networkId }))
   }
-  rows.insertAllocation(allocationRow({ id: 6, first: 6n, expiresMs: 9, ...ended(99) }))
+  rows.insertAllocation(allocationRow({ id: 6, first: 6n, expiresMs: 9, ...releasedFields(99) }))
   // The arguments: the latest expiry time, the cursor to continue after, and the limit.
   t.strictSame(ids(pages.expiringPage(9, null, 9)), [])
   t.strictSame(ids(pages.expiringPage(30, null, 9)), [2, 3, 1])
@@ -205,7 +208,7 @@ t.test('live allocations with a MAC conflict are paged by id', async t => {
     rows.insertAllocation(allocationRow({ id, first: BigInt(id), networkId, details }))
   }
   rows.insertAllocation(allocationRow({ id: 4, first: 4n, details: detailsOf({ mac: 'a' }) }))
-  rows.insertAllocation(allocationRow({ id: 5, first: 5n, details, ...ended(99) }))
+  rows.insertAllocation(allocationRow({ id: 5, first: 5n, details, ...releasedFields(99) }))
   rows.insertAllocation(allocationRow({ id: 6, first: 6n }))
   const page = (afterId: number, limit = 9) => ids(pages.inConflict({ afterId, limit }))
   t.strictSame(page(0), [1, 2, 3])

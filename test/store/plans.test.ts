@@ -1,10 +1,10 @@
 // SQLite query plans: every hot-path and paging statement uses an index, with no full table scan and no sort.
 import t from 'tap'
 import { Ledger } from '../../src/ledger/index.js'
-import { readImage } from '../../src/store/image.js'
+import { readLedgerImage } from '../../src/store/ledger-image.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { type Database, openDatabase } from '../../src/store/open.js'
-import { Pages } from '../../src/store/pages.js'
+import { PageQueries } from '../../src/store/page-queries.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { hashState } from '../../src/store/scan/state-hash.js'
 import { SqliteReads } from '../../src/store/sqlite-reads.js'
@@ -51,7 +51,7 @@ t.test('query plans use indexes, and neither scan nor sort', async t => {
   migrate(db)
   const prepared = recordStatements(db)
   const rows = new SqliteRows(db)
-  new Pages(db)
+  new PageQueries(db)
   new SqliteReads(db, { ledger: new Ledger(rows), state: rows.state })
   t.ok(prepared.length > 40, 'the statements were recorded')
   // The imports table has at most 50 rows, so it may be scanned.
@@ -84,7 +84,7 @@ t.test(
     const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
     migrate(db)
     // What the ledger loads into memory at startup.
-    const image = readImage(db)
+    const image = readLedgerImage(db)
     const prepared = recordStatements(db)
     const paged = [image.claims(), image.numberClaims()].flatMap(rows => [...rows])
     const hashing = hashState(db)

@@ -5,8 +5,8 @@ import Database from 'better-sqlite3'
 import * as fc from 'fast-check'
 import t from 'tap'
 import { imageOf, kinds, type RecordDescription, snakeCase } from '../../src/ledger/index.js'
-import { Fields } from '../../src/store/codec/fields.js'
-import { StoredRecord } from '../../src/store/records/stored-record.js'
+import { FieldReader } from '../../src/store/codec/field-reader.js'
+import { RecordCodec } from '../../src/store/records/record-codec.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
 import { openStore, temporaryDirectory } from './support.js'
 
@@ -19,7 +19,7 @@ const tables: Readonly<Record<string, RecordDescription<any, any>>> = Object.fro
 const ERROR_LABEL = 'A test'
 
 for (const [table, description] of Object.entries(tables)) {
-  const record = new StoredRecord(description)
+  const record = new RecordCodec(description)
   const values = arbitraryOf(description)
 
   t.test(`${table}: rows and packed fields round-trip`, async t => {
@@ -30,7 +30,7 @@ for (const [table, description] of Object.entries(tables)) {
         const withoutSecrets = Object.fromEntries(
           Object.entries(value).filter(([name]) => !secrets.includes(name)),
         )
-        t.strictSame(record.read(new Fields(record.pack(value), ERROR_LABEL)), withoutSecrets)
+        t.strictSame(record.read(new FieldReader(record.pack(value), ERROR_LABEL)), withoutSecrets)
         const image = imageOf(description, value)
         t.strictSame(JSON.parse(JSON.stringify(image)), image, 'the history form is plain JSON')
       }),
@@ -40,8 +40,7 @@ for (const [table, description] of Object.entries(tables)) {
 
   // Fields added by later releases may be absent, so only the original ones are corrupted below.
   const requiredFieldCount = description.fields.filter(
-    ([, { form, isSecret, addedLater: later }]) =>
-      form !== 'constant' && !isSecret && later === null,
+    ([, { form, isSecret, addedLater }]) => form !== 'constant' && !isSecret && addedLater === null,
   ).length
 
   t.test(`${table}: a missing or wrongly typed field throws`, async t => {
@@ -50,10 +49,13 @@ for (const [table, description] of Object.entries(tables)) {
         const packed = record.pack(value)
         const at = pick % Math.min(packed.length, requiredFieldCount)
         t.throws(
-          () => record.read(new Fields(packed.with(at, { no: 'field' }), ERROR_LABEL)),
+          () => record.read(new FieldReader(packed.with(at, { no: 'field' }), ERROR_LABEL)),
           /damaged/,
         )
-        t.throws(() => record.read(new Fields(packed.slice(0, at), ERROR_LABEL)), /it ends after/)
+        t.throws(
+          () => record.read(new FieldReader(packed.slice(0, at), ERROR_LABEL)),
+          /it ends after/,
+        )
       }),
       { numRuns: 30 },
     )
@@ -67,6 +69,6 @@ t.test('each description has the same columns as its table', async t => {
   t.teardown(() => db.close())
   for (const [table, description] of Object.entries(tables)) {
     const columns = db.prepare<[], string>(`SELECT name FROM pragma_table_info('${table}')`).pluck()
-    t.same(new StoredRecord(description).columns.split(', ').sort(), columns.all().sort(), table)
+    t.same(new RecordCodec(description).columns.split(', ').sort(), columns.all().sort(), table)
   }
 })

@@ -46,7 +46,7 @@ function openWithSamples(t: Parameters<typeof openRows>[0]) {
 }
 
 t.test(
-  'the list shows reservations in 10.0.0.0/8, newest first, except hidden or cancelled ones',
+  'lists /32 and /24 reservations of the default VRF in 10.0.0.0/8, newest first, unless hidden or cancelled',
   async t => {
     const { pages } = openWithSamples(t)
     const ids = (set: Partial<ReservationFilter>, skip = 0, limit = 99) => {

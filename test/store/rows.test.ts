@@ -1,10 +1,10 @@
 // Runs the shared test suite for the ledger's storage interface (LedgerRows) on the SQLite implementation.
 import t from 'tap'
-import { readImage } from '../../src/store/image.js'
+import { readLedgerImage } from '../../src/store/ledger-image.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
-import { parseChangeLine } from '../../src/store/tables/change-line.js'
+import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
 import type { ChangeRaw } from '../../src/store/tables/change-rows.js'
 import { testLedgerRows } from '../support/ledger-rows-suite.js'
 
@@ -19,7 +19,7 @@ testLedgerRows(t, () => {
     image: () => {
       rows.state.appliedIndex += 1
       rows.flush()
-      return readImage(db)
+      return readLedgerImage(db)
     },
     changes: () => {
       const select = db.prepare<[], ChangeRaw>('SELECT * FROM changes ORDER BY position')

@@ -58,7 +58,7 @@ export async function openStore(
 const ORIGIN = { actor: 'alice', clientAddress: '192.0.2.7', userAgent: 'test' }
 
 /** Optional overrides for an entry and the request in it. */
-export type EntrySet = {
+export type EntryOverrides = {
   readonly timeMs?: number
   readonly nodeId?: number
   /** The lowest sequence number that the sender still awaits a response for. Older outcomes are discarded. */
@@ -88,7 +88,7 @@ export class EntryMaker {
     this.#index = afterIndex
   }
 
-  command(command: Command, overrides: EntrySet = {}): ApplyEntry {
+  command(command: Command, overrides: EntryOverrides = {}): ApplyEntry {
     const sequence = ++this.#sequence
     const principal = overrides.userId === undefined ? null : signedIn(overrides.userId)
     const data = encodeRequest({

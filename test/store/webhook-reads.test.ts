@@ -138,7 +138,7 @@ t.test('attempts are listed newest first with a total; pending ones can be read'
   // Log entry i is stamped START_MS + i, and the second report above is entry 14.
   const at = START_MS + 14
   t.strictSame(
-    [at - 1, at, at + 1].map(ms => reads.webhooks.attemptsSince(2, ms)),
+    [at - 1, at, at + 1].map(ms => reads.webhooks.attemptCountSince(2, ms)),
     [4, 1, 0],
   )
   t.strictSame(reads.webhooks.pendingDeliveries(2), [

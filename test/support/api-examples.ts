@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import type { Test } from 'tap'
 import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
-import { endWithTest, temporaryDirectory } from '../system/cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { type Daemon, makeCluster } from './processes.js'
 
 export const ADMIN = { username: 'admin', password: 'only for this test' }
@@ -33,7 +33,7 @@ export function apiExamples({ tags, paths }: OpenApiDocument): ApiExample[] {
 }
 
 /** Starts a one-node cluster rather than a standalone node, so that the examples that change members work too. */
-export async function startNewSystem(t: Test): Promise<Daemon> {
+export async function startOneNodeCluster(t: Test): Promise<Daemon> {
   const [daemon] = await makeCluster({
     directory: temporaryDirectory(t),
     nodes: 1,
@@ -46,7 +46,7 @@ export async function startNewSystem(t: Test): Promise<Daemon> {
     },
   })
   if (daemon === undefined) throw new Error('A cluster of one has a node.')
-  endWithTest(t, [daemon])
+  killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
   return daemon
@@ -56,7 +56,7 @@ export async function startNewSystem(t: Test): Promise<Daemon> {
  * Starts stub servers for the hosts that the examples add as new members.
  * @returns a function that replaces those host names in a request body with the stubs' addresses
  */
-export async function startNewMachines(t: Test): Promise<(body: string) => string> {
+export async function startMemberStubs(t: Test): Promise<(body: string) => string> {
   const addresses = new Map<string, string>()
   for (const name of ['node4.example.com:5004', 'node5.example.com:5005']) {
     const server = createServer(socket => socket.destroy())

@@ -64,7 +64,7 @@ export class FakeGateway implements GatewayView {
   /** Commands that are committed but not yet applied here. The next write or consistent read applies them. */
   readonly unapplied: Command[] = []
   /** Milliseconds since this node last heard from a leader. */
-  leaderHeardMs = 0
+  msSinceLeaderContact = 0
   /** The context of every read, newest last. */
   readonly readsAsked: ReadContext[] = []
   /** Every submitted command with its context, newest last. */
@@ -72,8 +72,8 @@ export class FakeGateway implements GatewayView {
   /** Awaited before each batch of a scan, so that a test can slow it down. */
   beforeSlice: () => Promise<void> = () => Promise.resolve()
   /** Produces a snapshot that covers at least `leastIndex`; empty unless a test replaces this function. */
-  takeCopy: (leastIndex: number) => SnapshotSource | Promise<SnapshotSource> = index =>
-    copyOf(index, new Uint8Array(0))
+  takeSnapshot: (leastIndex: number) => SnapshotSource | Promise<SnapshotSource> = index =>
+    fakeSnapshot(index, new Uint8Array(0))
   #revision = 0
   #oldestRevision = 0
   readonly #listeners = new Set<(requests: readonly AppliedRequest[]) => void>()
@@ -91,7 +91,7 @@ export class FakeGateway implements GatewayView {
         this.#listeners.add(listener)
         return () => this.#listeners.delete(listener)
       },
-      take: async leastIndex => this.takeCopy(leastIndex),
+      take: async leastIndex => this.takeSnapshot(leastIndex),
     }
     const members = [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd-1' }]
     const context = {
@@ -114,7 +114,7 @@ export class FakeGateway implements GatewayView {
     this.readsAsked.push(context)
     if (this.failure !== null) throw this.failure
     if (context.level !== 'none') this.#catchUp()
-    else if (this.leaderHeardMs > (context.freshnessMs ?? Number.POSITIVE_INFINITY))
+    else if (this.msSinceLeaderContact > (context.freshnessMs ?? Number.POSITIVE_INFINITY))
       throw new GatewayError('too-stale', 'known', 'this node last heard from a leader long ago')
     return this.#revision
   }
@@ -315,7 +315,7 @@ function isLive({ status }: NumberClaim): boolean {
 }
 
 /** A fake snapshot at `index` whose content is `bytes`. */
-export function copyOf(index: number, bytes: Uint8Array): SnapshotSource {
+export function fakeSnapshot(index: number, bytes: Uint8Array): SnapshotSource {
   const membership = { voters: [1], votersOutgoing: [], learners: [], learnersNext: [] }
   const mark = { index, term: 3, timeMs: START_MS, membership: { ...membership, autoLeave: false } }
   const sha256 = createHash('sha256').update(bytes).digest('hex')

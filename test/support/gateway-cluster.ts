@@ -19,8 +19,12 @@ import { memberIds, type RaftNodeOptions } from '../../src/raft/core/index.js'
 import type { SnapshotMark, SnapshotStore } from '../../src/raft/index.js'
 import { Store } from '../../src/store/index.js'
 import { MemoryDisk } from './memory-log-store.js'
-import { NodeRecord } from './node-record.js'
-import { RaftLife, type RaftLifeDependencies, type RaftLifeOptions } from './raft-life.js'
+import { NodeDiagnostics } from './node-diagnostics.js'
+import {
+  RaftInstance,
+  type RaftInstanceDependencies,
+  type RaftInstanceOptions,
+} from './raft-instance.js'
 import { type ClusterOptions, SimCluster, type SimWorld } from './sim-cluster.js'
 
 export type GatewayClusterOptions = ClusterOptions & { readonly gateway: Partial<GatewayOptions> }
@@ -48,8 +52,10 @@ export class GatewayCluster extends SimCluster<GatewayNode> {
       dataUuid: `data-${nodeId}`,
     }))
     const clusterUuid = 'b5c0c2f4-0000-4000-8000-000000000001'
-    await this.outcome(leader.submit({ type: 'genesis', clusterId: 1, clusterUuid, members }))
-    const outcome = await this.outcome(leader.submit(createNetwork(cidr)))
+    await this.runUntilSettled(
+      leader.submit({ type: 'genesis', clusterId: 1, clusterUuid, members }),
+    )
+    const outcome = await this.runUntilSettled(leader.submit(createNetwork(cidr)))
     if (!outcome.ok || outcome.result.type !== 'network') throw new Error('no network was made')
     await this.waitUntilCaughtUp()
     return { networkId: outcome.result.network.id }
@@ -71,7 +77,7 @@ export class GatewayCluster extends SimCluster<GatewayNode> {
 export class GatewayNode {
   readonly disk = new MemoryDisk()
   /** The node's log lines, errors and metrics, across restarts. */
-  readonly record = new NodeRecord()
+  readonly record = new NodeDiagnostics()
   readonly #gatewayOptions: Partial<GatewayOptions>
   wallOffsetMs = 0
   /** Raft core options for this node's next start. They override the cluster's. */
@@ -82,13 +88,13 @@ export class GatewayNode {
   /** The highest command version that this node believes every member supports. */
   versionLimit = COMMAND_VERSION
   /** While set, receiving a snapshot fails with this error, as on a full disk. */
-  noRoom: Error | null = null
+  diskFullError: Error | null = null
   /** How many times the node has started. Identifies its current session. */
-  starts = 0
+  startCount = 0
   store!: Store
   gateway!: Gateway
   /** The Raft parts of the current run, from start to crash. */
-  #life!: RaftLife
+  #life!: RaftInstance
   /** The state file as a crash left it. */
   #savedState: Uint8Array | undefined
 
@@ -119,9 +125,9 @@ export class GatewayNode {
 
   async start(): Promise<void> {
     const { nodeId, wallOffsetMs, core, world, disk, record } = this
-    this.starts += 1
+    this.startCount += 1
     this.store = await this.#openStore()
-    this.#life = this.newLife(
+    this.#life = this.newRaftInstance(
       { nodeId, wallOffsetMs, core },
       {
         world,
@@ -133,7 +139,7 @@ export class GatewayNode {
       },
     )
     this.gateway = new Gateway(
-      { ...gatewayDefaults, ...this.#gatewayOptions, nodeId, sessionStart: this.starts },
+      { ...gatewayDefaults, ...this.#gatewayOptions, nodeId, sessionStart: this.startCount },
       {
         raft: this.driver,
         store: this.store,
@@ -148,8 +154,11 @@ export class GatewayNode {
   }
 
   /** Creates the Raft parts for one run of the node. Subclasses override it to observe or alter them. */
-  protected newLife(options: RaftLifeOptions, dependencies: RaftLifeDependencies): RaftLife {
-    return new RaftLife(options, dependencies)
+  protected newRaftInstance(
+    options: RaftInstanceOptions,
+    dependencies: RaftInstanceDependencies,
+  ): RaftInstance {
+    return new RaftInstance(options, dependencies)
   }
 
   /**
@@ -173,13 +182,17 @@ export class GatewayNode {
    * Backs up log, state and identity while the node is running.
    * @returns a function that restores the backup, leaving the node stopped and ready to start
    */
-  copy(): () => Promise<void> {
-    const [state, starts, restoreDisk] = [this.store.serialize(), this.starts, this.disk.copy()]
+  backUp(): () => Promise<void> {
+    const [state, starts, restoreDisk] = [
+      this.store.serialize(),
+      this.startCount,
+      this.disk.backUp(),
+    ]
     return async () => {
       if (this.alive) await this.crash()
       restoreDisk()
       this.#savedState = state
-      this.starts = starts
+      this.startCount = starts
     }
   }
 
@@ -219,7 +232,7 @@ export class GatewayNode {
     return {
       take: leastIndex => store.take(leastIndex),
       receive: async header => {
-        if (this.noRoom !== null) throw this.noRoom
+        if (this.diskFullError !== null) throw this.diskFullError
         return store.receive(header)
       },
       install: async mark => {

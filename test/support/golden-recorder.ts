@@ -43,17 +43,17 @@ export class GoldenRecorder {
   }
 
   /** A random integer in [0, end). */
-  below(end: number): number {
+  randomIntBelow(end: number): number {
     return Math.floor(this.#random() * end)
   }
 
   pick<T>(items: readonly T[]): T {
-    return items[this.below(items.length)] as T
+    return items[this.randomIntBelow(items.length)] as T
   }
 
   /** Returns `value` one time in three, otherwise null. */
   maybe<T>(value: T): T | null {
-    return this.below(3) === 0 ? value : null
+    return this.randomIntBelow(3) === 0 ? value : null
   }
 
   /** The first entries of every cluster. */
@@ -64,10 +64,11 @@ export class GoldenRecorder {
 
   /** Appends the command as a request from a random node. @param key its idempotency key */
   add(command: Command, key: string | null = null): void {
-    const nodeId = 1 + this.below(3)
+    const nodeId = 1 + this.randomIntBelow(3)
     // One request in fifty is a retry of an old one.
     const next = (this.#sequences.get(nodeId) ?? 0) + 1
-    const sequence = this.below(50) === 0 ? Math.max(1, next - 1 - this.below(30)) : next
+    const sequence =
+      this.randomIntBelow(50) === 0 ? Math.max(1, next - 1 - this.randomIntBelow(30)) : next
     if (sequence === next) this.#sequences.set(nodeId, next)
     const data = encodeRequest({
       version: commandVersionOf(command),
@@ -97,7 +98,7 @@ export class GoldenRecorder {
   }
 
   push(kind: ApplyEntry['kind'], data: Uint8Array, learners: number[] | null = null): void {
-    this.timeMs += this.below(20_000)
+    this.timeMs += this.randomIntBelow(20_000)
     const membership = learners === null ? null : membershipWithLearners(learners)
     const { timeMs } = this
     const index = this.entries.length + 1
@@ -109,7 +110,7 @@ export class GoldenRecorder {
  * Writes fixture `number`. If it exists, REWRITE=1 is required, and only the expected result is recomputed. Until its
  * command version is released, RECORD=1 records the entries again.
  */
-export async function keepGoldenLog(
+export async function writeGoldenFixture(
   number: number,
   record: () => readonly ApplyEntry[],
   { isReleased = true }: { readonly isReleased?: boolean } = {},

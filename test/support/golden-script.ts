@@ -55,19 +55,19 @@ export class GoldenScript {
 
   /** Runs the command. @throws if it is refused */
   run(command: Command, caller: Caller = {}): Result {
-    const outcome = this.ask(command, caller)
+    const outcome = this.tryRun(command, caller)
     if (outcome.ok) return outcome.result
     throw this.#unexpectedOutcome(command, outcome)
   }
 
   /** Runs the command. @throws unless it is refused with `code` */
   expectRefusal(code: Refusal['code'], command: Command, caller: Caller = {}): void {
-    const outcome = this.ask(command, caller)
+    const outcome = this.tryRun(command, caller)
     if (outcome.ok || outcome.refusal.code !== code) throw this.#unexpectedOutcome(command, outcome)
   }
 
   /** Runs the command and returns its outcome, even if that is a refusal. */
-  ask(command: Command, { principal = null, actor, idempotency = null }: Caller = {}): Outcome {
+  tryRun(command: Command, { principal = null, actor, idempotency = null }: Caller = {}): Outcome {
     const nodeId = 1 + (this.entries.length % 3)
     const sequence = (this.#sequences.get(nodeId) ?? 0) + 1
     this.#sequences.set(nodeId, sequence)

@@ -7,7 +7,7 @@ import { Harness, type Reply } from '../http/harness.js'
 import { StoreGateway } from './store-gateway.js'
 
 /** @param gateway existing state to start from; default: empty */
-export async function startImports(t: Test, gateway?: StoreGateway) {
+export async function startImportServer(t: Test, gateway?: StoreGateway) {
   const storeGateway = gateway ?? (await StoreGateway.open())
   const harness = await new Harness<StoreGateway>(storeGateway).start()
   const job = new ImportJob(

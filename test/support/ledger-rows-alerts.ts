@@ -1,6 +1,6 @@
 // Contract tests for every implementation of AlertRows: open alerts are found by subject, and old ones are deleted.
 import type { Alert } from '../../src/ledger/index.js'
-import { ids, MANY, type WithRows } from './ledger-rows-samples.js'
+import { HIGH_LIMIT, ids, type WithRows } from './ledger-rows-samples.js'
 
 /**
  * An open alert for a network that is 81.23 % full. `figure` is the utilization in hundredths of a percent, or the
@@ -74,13 +74,13 @@ export function testAlertRows(withRows: WithRows): void {
       rows.alerts.save(alertRow({ id, networkId: id, resolvedMs }))
     }
     const remaining = () => [1, 2, 3, 4, 5].filter(id => rows.alerts.byKey(id) !== null)
-    t.equal(rows.forgetAlerts(10, MANY), 0, 'the cutoff is exclusive')
+    t.equal(rows.forgetAlerts(10, HIGH_LIMIT), 0, 'the cutoff is exclusive')
     t.equal(rows.forgetAlerts(30, 1), 1)
     t.strictSame(remaining(), [1, 3, 4, 5])
     t.equal(rows.forgetAlerts(30, 1), 1)
     t.strictSame(remaining(), [1, 4, 5])
-    t.equal(rows.forgetAlerts(99, MANY), 2)
+    t.equal(rows.forgetAlerts(99, HIGH_LIMIT), 2)
     t.strictSame(remaining(), [4], 'an open one stays')
-    t.equal(rows.forgetAlerts(99, MANY), 0)
+    t.equal(rows.forgetAlerts(99, HIGH_LIMIT), 0)
   })
 }

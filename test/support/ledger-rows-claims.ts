@@ -8,10 +8,10 @@ import {
   changeRow,
   claimIds,
   detailsOf,
-  ended,
+  HIGH_LIMIT,
   IPV6_LAST,
   ids,
-  MANY,
+  releasedFields,
   type WithRows,
 } from './ledger-rows-samples.js'
 
@@ -58,7 +58,7 @@ export function testAllocations(withRows: WithRows): void {
       for (const stored of [row, { ...block, first: row.first + 10n, last: row.last + 10n }]) {
         rows.insertAllocation(stored)
         t.strictSame(rows.allocation(stored.id), stored)
-        for (const end of [ended(900), ended(null)]) {
+        for (const end of [releasedFields(900), releasedFields(null)]) {
           rows.updateAllocation({ ...stored, ...end })
           t.strictSame(rows.allocation(stored.id), { ...stored, ...end })
         }
@@ -69,13 +69,13 @@ export function testAllocations(withRows: WithRows): void {
   withRows('an ended allocation can be restored', (t, { rows }) => {
     const live = allocationRow({ id: 1, first: 9n, hostname: 'web', details: detailsOf() })
     rows.insertAllocation(live)
-    for (const end of [ended(null), ended(900)]) {
+    for (const end of [releasedFields(null), releasedFields(900)]) {
       rows.updateAllocation({ ...live, ...end })
       rows.updateAllocation(live)
       t.strictSame(rows.allocation(1), live)
-      t.strictSame(rows.claimsIn(1, 9n, 9n, MANY), [live])
+      t.strictSame(rows.claimsIn(1, 9n, 9n, HIGH_LIMIT), [live])
       const past = { fromRevision: 0, fromId: 0, beforeRevision: Number.MAX_SAFE_INTEGER }
-      t.strictSame(rows.pastAllocations(past, MANY), [])
+      t.strictSame(rows.pastAllocations(past, HIGH_LIMIT), [])
     }
   })
 
@@ -84,13 +84,19 @@ export function testAllocations(withRows: WithRows): void {
     rows.insertAllocation(plain)
     for (const details of [detailsOf({ mac: 'a', formerMacs: ['b'] }), detailsOf(), null]) {
       rows.updateAllocation({ ...plain, details })
-      t.strictSame(rows.claimsIn(1, 9n, 9n, MANY), [{ ...plain, details }])
+      t.strictSame(rows.claimsIn(1, 9n, 9n, HIGH_LIMIT), [{ ...plain, details }])
     }
   })
 
   withRows('an update replaces the whole row', (t, { rows }) => {
     rows.insertAllocation(allocationRow({ id: 1, first: 9n, hostname: 'old', expiresMs: 10 }))
-    const moved = allocationRow({ id: 1, first: 9n, networkId: 2, tags: ['x'], ...ended(77) })
+    const moved = allocationRow({
+      id: 1,
+      first: 9n,
+      networkId: 2,
+      tags: ['x'],
+      ...releasedFields(77),
+    })
     rows.updateAllocation(moved)
     t.strictSame(rows.allocation(1), moved)
   })
@@ -105,15 +111,15 @@ export function testClaims(withRows: WithRows): void {
       rows.insertAllocation(allocationRow({ id: 3, first: 20n }))
       rows.insertAllocation(allocationRow({ id: 4, first: 15n, networkId: 2 }))
       const cases: [bigint, bigint, number, number[]][] = [
-        [0n, 9n, MANY, []],
-        [0n, 10n, MANY, [2]],
-        [12n, 13n, MANY, [2]],
-        [19n, 20n, MANY, [2, 3]],
-        [20n, 20n, MANY, [3]],
-        [21n, 29n, MANY, []],
-        [39n, 0xffffffffn, MANY, [1]],
-        [40n, 0xffffffffn, MANY, []],
-        [0n, 0xffffffffn, MANY, [2, 3, 1]],
+        [0n, 9n, HIGH_LIMIT, []],
+        [0n, 10n, HIGH_LIMIT, [2]],
+        [12n, 13n, HIGH_LIMIT, [2]],
+        [19n, 20n, HIGH_LIMIT, [2, 3]],
+        [20n, 20n, HIGH_LIMIT, [3]],
+        [21n, 29n, HIGH_LIMIT, []],
+        [39n, 0xffffffffn, HIGH_LIMIT, [1]],
+        [40n, 0xffffffffn, HIGH_LIMIT, []],
+        [0n, 0xffffffffn, HIGH_LIMIT, [2, 3, 1]],
         [0n, 0xffffffffn, 2, [2, 3]],
         [11n, 0xffffffffn, 1, [2]],
       ]
@@ -124,8 +130,8 @@ export function testClaims(withRows: WithRows): void {
           `${first}..${last}, ${limit}`,
         )
       }
-      t.strictSame(ids(rows.claimsIn(2, 0n, 99n, MANY)), [4])
-      t.strictSame(ids(rows.claimsIn(3, 0n, 99n, MANY)), [])
+      t.strictSame(ids(rows.claimsIn(2, 0n, 99n, HIGH_LIMIT)), [4])
+      t.strictSame(ids(rows.claimsIn(3, 0n, 99n, HIGH_LIMIT)), [])
     },
   )
 
@@ -134,19 +140,19 @@ export function testClaims(withRows: WithRows): void {
     firsts.forEach((first, at) => {
       rows.insertAllocation(allocationRow({ id: at + 1, family: 6, first }))
     })
-    t.strictSame(ids(rows.claimsIn(1, 0n, IPV6_LAST, MANY)), [2, 6, 7, 5, 4, 3, 1])
-    t.strictSame(rows.claimsIn(1, IPV6_LAST, IPV6_LAST, MANY), [rows.allocation(1)])
+    t.strictSame(ids(rows.claimsIn(1, 0n, IPV6_LAST, HIGH_LIMIT)), [2, 6, 7, 5, 4, 3, 1])
+    t.strictSame(rows.claimsIn(1, IPV6_LAST, IPV6_LAST, HIGH_LIMIT), [rows.allocation(1)])
   })
 
   withRows('a released allocation is found only while it is on hold', (t, { rows, image }) => {
     rows.insertAllocation(allocationRow({ id: 1, first: 10n }))
     rows.insertAllocation(allocationRow({ id: 2, first: 11n }))
-    rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...ended(900) }))
-    rows.updateAllocation(allocationRow({ id: 2, first: 11n, ...ended(null) }))
-    t.strictSame(ids(rows.claimsIn(1, 0n, 99n, MANY)), [1])
+    rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...releasedFields(900) }))
+    rows.updateAllocation(allocationRow({ id: 2, first: 11n, ...releasedFields(null) }))
+    t.strictSame(ids(rows.claimsIn(1, 0n, 99n, HIGH_LIMIT)), [1])
     t.strictSame(claimIds(image()), [1])
-    rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...ended(null) }))
-    t.strictSame(ids(rows.claimsIn(1, 0n, 99n, MANY)), [])
+    rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...releasedFields(null) }))
+    t.strictSame(ids(rows.claimsIn(1, 0n, 99n, HIGH_LIMIT)), [])
     t.strictSame(claimIds(image()), [])
     t.equal(rows.allocation(1)?.status, 'released', 'the released row is kept')
   })
@@ -155,28 +161,28 @@ export function testClaims(withRows: WithRows): void {
     rows.insertAllocation(allocationRow({ id: 1, first: 10n, networkId: 2 }))
     rows.insertAllocation(allocationRow({ id: 2, first: 8n, networkId: 2 }))
     rows.updateAllocation(allocationRow({ id: 2, first: 8n, networkId: 3 }))
-    t.strictSame(ids(rows.claimsIn(2, 0n, 99n, MANY)), [1])
-    t.strictSame(ids(rows.claimsIn(3, 0n, 99n, MANY)), [2])
+    t.strictSame(ids(rows.claimsIn(2, 0n, 99n, HIGH_LIMIT)), [1])
+    t.strictSame(ids(rows.claimsIn(3, 0n, 99n, HIGH_LIMIT)), [2])
     t.strictSame(claimIds(image()), [1, 2])
   })
 
   withRows('a released address may be claimed again', (t, { rows }) => {
-    rows.insertAllocation(allocationRow({ id: 1, first: 10n, ...ended(null) }))
-    rows.insertAllocation(allocationRow({ id: 2, first: 10n, ...ended(null) }))
+    rows.insertAllocation(allocationRow({ id: 1, first: 10n, ...releasedFields(null) }))
+    rows.insertAllocation(allocationRow({ id: 2, first: 10n, ...releasedFields(null) }))
     rows.insertAllocation(allocationRow({ id: 3, first: 10n }))
-    t.strictSame(ids(rows.claimsIn(1, 10n, 10n, MANY)), [3])
+    t.strictSame(ids(rows.claimsIn(1, 10n, 10n, HIGH_LIMIT)), [3])
   })
 
   withRows('highestClaim considers only live claims of the given network', (t, { rows }) => {
     t.equal(rows.highestClaim(1), null)
     rows.insertAllocation(allocationRow({ id: 1, first: 10n }))
     rows.insertAllocation(allocationRow({ id: 2, first: 20n, last: 29n, kind: 'run' }))
-    rows.insertAllocation(allocationRow({ id: 3, first: 30n, ...ended(900) }))
-    rows.insertAllocation(allocationRow({ id: 4, first: 40n, ...ended(null) }))
+    rows.insertAllocation(allocationRow({ id: 3, first: 30n, ...releasedFields(900) }))
+    rows.insertAllocation(allocationRow({ id: 4, first: 40n, ...releasedFields(null) }))
     rows.insertAllocation(allocationRow({ id: 5, first: 50n, networkId: 2 }))
     t.strictSame(rows.highestClaim(1), rows.allocation(2))
     rows.updateAllocation(
-      allocationRow({ id: 2, first: 20n, last: 29n, kind: 'run', ...ended(null) }),
+      allocationRow({ id: 2, first: 20n, last: 29n, kind: 'run', ...releasedFields(null) }),
     )
     t.equal(rows.highestClaim(1)?.id, 1)
   })
@@ -185,7 +191,9 @@ export function testClaims(withRows: WithRows): void {
     'the image gives claims in (network, address) order with the fields needed at startup',
     (t, { rows, image }) => {
       rows.insertAllocation(allocationRow({ id: 1, first: 10n, networkId: 11 }))
-      rows.insertAllocation(allocationRow({ id: 2, first: 9n, networkId: 2, ...ended(900) }))
+      rows.insertAllocation(
+        allocationRow({ id: 2, first: 9n, networkId: 2, ...releasedFields(900) }),
+      )
       rows.insertAllocation(
         allocationRow({
           id: 3,
@@ -197,7 +205,9 @@ export function testClaims(withRows: WithRows): void {
         }),
       )
       rows.insertAllocation(allocationRow({ id: 4, first: 1n << 100n, networkId: 2, family: 6 }))
-      rows.insertAllocation(allocationRow({ id: 5, first: 8n, networkId: 2, ...ended(null) }))
+      rows.insertAllocation(
+        allocationRow({ id: 5, first: 8n, networkId: 2, ...releasedFields(null) }),
+      )
       const found = [...image().claims()].map(({ id, networkId, first, last, kind, status }) => {
         return { id, networkId, first, last, kind, status }
       })
@@ -225,26 +235,30 @@ export function testDueClaims(withRows: WithRows): void {
     due.forEach((expiresMs, at) => {
       rows.insertAllocation(allocationRow({ id: at + 1, first: BigInt(at), expiresMs }))
     })
-    rows.updateAllocation(allocationRow({ id: 7, first: 6n, expiresMs: 100, ...ended(900) }))
-    t.strictSame(ids(rows.expiredClaims(200, MANY)), [2, 4, 3])
+    rows.updateAllocation(
+      allocationRow({ id: 7, first: 6n, expiresMs: 100, ...releasedFields(900) }),
+    )
+    t.strictSame(ids(rows.expiredClaims(200, HIGH_LIMIT)), [2, 4, 3])
     t.strictSame(ids(rows.expiredClaims(200, 2)), [2, 4])
-    t.strictSame(ids(rows.expiredClaims(99, MANY)), [])
+    t.strictSame(ids(rows.expiredClaims(99, HIGH_LIMIT)), [])
     rows.updateAllocation(allocationRow({ id: 2, first: 1n, expiresMs: 500 }))
-    t.strictSame(ids(rows.expiredClaims(200, MANY)), [4, 3])
+    t.strictSame(ids(rows.expiredClaims(200, HIGH_LIMIT)), [4, 3])
     t.strictSame(rows.expiredClaims(200, 1), [rows.allocation(4)])
   })
 
   withRows('holds that are over come in (time, id) order', (t, { rows }) => {
     const holdEnds = [300, 100, 200, 100, null]
     holdEnds.forEach((heldUntilMs, at) => {
-      rows.insertAllocation(allocationRow({ id: at + 1, first: BigInt(at), ...ended(heldUntilMs) }))
+      rows.insertAllocation(
+        allocationRow({ id: at + 1, first: BigInt(at), ...releasedFields(heldUntilMs) }),
+      )
     })
     rows.insertAllocation(allocationRow({ id: 6, first: 6n, expiresMs: 50 }))
-    t.strictSame(ids(rows.endedHolds(200, MANY)), [2, 4, 3])
+    t.strictSame(ids(rows.endedHolds(200, HIGH_LIMIT)), [2, 4, 3])
     t.strictSame(ids(rows.endedHolds(200, 1)), [2])
-    rows.updateAllocation(allocationRow({ id: 2, first: 1n, ...ended(null) }))
-    t.strictSame(ids(rows.endedHolds(99, MANY)), [])
-    t.strictSame(ids(rows.endedHolds(1000, MANY)), [4, 3, 1])
+    rows.updateAllocation(allocationRow({ id: 2, first: 1n, ...releasedFields(null) }))
+    t.strictSame(ids(rows.endedHolds(99, HIGH_LIMIT)), [])
+    t.strictSame(ids(rows.endedHolds(1000, HIGH_LIMIT)), [4, 3, 1])
   })
 }
 
@@ -276,16 +290,18 @@ export function testSavepoint(withRows: WithRows): void {
       )
       rows.atomically(() => {
         writeSome(rows)
-        rows.updateAllocation(allocationRow({ id: 1, first: 1n, ...ended(50) }))
-        rows.updateAllocation(allocationRow({ id: 2, first: 90n, networkId: 8, ...ended(null) }))
-        t.strictSame(ids(rows.endedHolds(50, MANY)), [1])
+        rows.updateAllocation(allocationRow({ id: 1, first: 1n, ...releasedFields(50) }))
+        rows.updateAllocation(
+          allocationRow({ id: 2, first: 90n, networkId: 8, ...releasedFields(null) }),
+        )
+        t.strictSame(ids(rows.endedHolds(50, HIGH_LIMIT)), [1])
         return false
       })
       t.equal(rows.allocation(3), null)
       t.equal(rows.allocation(1)?.status, 'allocated')
-      t.strictSame(ids(rows.claimsIn(1, 0n, 99n, MANY)), [1, 2])
-      t.strictSame(ids(rows.expiredClaims(5, MANY)), [2])
-      t.strictSame(ids(rows.endedHolds(50, MANY)), [])
+      t.strictSame(ids(rows.claimsIn(1, 0n, 99n, HIGH_LIMIT)), [1, 2])
+      t.strictSame(ids(rows.expiredClaims(5, HIGH_LIMIT)), [2])
+      t.strictSame(ids(rows.endedHolds(50, HIGH_LIMIT)), [])
       t.strictSame(claimIds(image()), [1, 2])
       t.equal(changes().length, 1)
       t.equal(rows.changeCount(), 1)

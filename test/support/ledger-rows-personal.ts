@@ -8,7 +8,7 @@ import type {
   SavedFilter,
   Share,
 } from '../../src/ledger/index.js'
-import { ids, MANY, type WithRows } from './ledger-rows-samples.js'
+import { HIGH_LIMIT, ids, type WithRows } from './ledger-rows-samples.js'
 import { attemptRow, jobRow, userRow } from './ledger-rows-webhooks.js'
 
 export function shareRow(overrides: Partial<Share> & { id: number }): Share {
@@ -136,8 +136,8 @@ function testPreferences(withRows: WithRows): void {
     t.strictSame(personal.filters.byKey(2), filterRow({ id: 2, name: '“2”' }))
     t.strictSame(ids(personal.filters.oldest(1, 2)), [1, 2])
     personal.filters.delete(1)
-    t.strictSame(ids(personal.filters.oldest(1, MANY)), [2, 3])
-    t.strictSame(ids(personal.filters.oldest(2, MANY)), [4])
+    t.strictSame(ids(personal.filters.oldest(1, HIGH_LIMIT)), [2, 3])
+    t.strictSame(ids(personal.filters.oldest(2, HIGH_LIMIT)), [4])
     t.equal(personal.filters.byKey(1), null)
   })
 }
@@ -232,7 +232,10 @@ function testTidy(withRows: WithRows): void {
       [1, 2, 3].filter(id => personal.notifications.byKey(id) !== null),
       [1, 2, 3].filter(id => personal.shares.byKey(id) !== null),
     ]
-    t.equal(personal.tidyPersonal({ ...KEEP_ALL, notificationsMs: 10, sharesMs: 10 }, MANY), 0)
+    t.equal(
+      personal.tidyPersonal({ ...KEEP_ALL, notificationsMs: 10, sharesMs: 10 }, HIGH_LIMIT),
+      0,
+    )
     t.equal(personal.tidyPersonal({ ...KEEP_ALL, notificationsMs: 21, sharesMs: 11 }, 1), 1)
     t.strictSame(left(), [
       [1, 3],
@@ -240,7 +243,7 @@ function testTidy(withRows: WithRows): void {
     ])
     t.equal(personal.tidyPersonal({ ...KEEP_ALL, notificationsMs: 21, sharesMs: 11 }, 2), 2)
     t.strictSame(left(), [[1], [1, 3]])
-    t.equal(personal.tidyPersonal({ ...KEEP_ALL, sharesMs: 99 }, MANY), 2)
+    t.equal(personal.tidyPersonal({ ...KEEP_ALL, sharesMs: 99 }, HIGH_LIMIT), 2)
     t.strictSame(left(), [[1], []])
   })
 
@@ -249,11 +252,11 @@ function testTidy(withRows: WithRows): void {
     for (const userId of [1, 2, 3]) saveOneOfEach(rows, userId)
     rows.users.delete(2)
     t.equal(rows.personal.tidyPersonal(KEEP_ALL, 2), 2)
-    t.equal(rows.personal.tidyPersonal(KEEP_ALL, MANY), 4)
+    t.equal(rows.personal.tidyPersonal(KEEP_ALL, HIGH_LIMIT), 4)
     t.strictSame(whichRowsExist(rows, 1), [true, true, true, true, true, true])
     t.strictSame(whichRowsExist(rows, 2), [false, false, false, false, false, false])
     t.strictSame(whichRowsExist(rows, 3), [true, true, true, true, true, true])
-    t.equal(rows.personal.tidyPersonal(KEEP_ALL, MANY), 0)
+    t.equal(rows.personal.tidyPersonal(KEEP_ALL, HIGH_LIMIT), 0)
   })
 
   withRows('the crossings of a deleted rule are removed', (t, { rows }) => {
@@ -267,7 +270,7 @@ function testTidy(withRows: WithRows): void {
       [personal.crossings.has(crossing(1)), personal.crossings.has(crossing(1, 9))],
       [...[false, true]],
     )
-    t.equal(personal.tidyPersonal(KEEP_ALL, MANY), 1)
+    t.equal(personal.tidyPersonal(KEEP_ALL, HIGH_LIMIT), 1)
     t.ok(personal.crossings.has(crossing(2)))
   })
 

@@ -1,16 +1,16 @@
 // Contract tests for pools in LedgerRows: blocks, ended allocations, number pools and their numbers, pending deletions.
 // `image()` returns what a ledger loads at startup. `ended(900)` marks an allocation as released and on hold until time
 // 900, and `ended(null)` as released without a hold.
-import type { Deletion, LedgerImage, LedgerRows } from '../../src/ledger/index.js'
+import type { LedgerImage, LedgerRows, PendingPoolDeletion } from '../../src/ledger/index.js'
 import {
   allocationRow,
-  ended,
+  HIGH_LIMIT,
   ids,
-  MANY,
   networkRow,
   numberPoolRow,
   numberRow,
   poolFacet,
+  releasedFields,
   type WithRows,
 } from './ledger-rows-samples.js'
 
@@ -37,27 +37,27 @@ export function testBlocks(withRows: WithRows): void {
       rows.insertAllocation(allocationRow({ id: 5, first: 20n }))
       rows.insertAllocation(allocationRow({ id: 6, first: 21n, last: 24n, kind: 'run' }))
       rows.insertAllocation({ ...block(7, 1, 28n), networkId: 2 })
-      t.strictSame(ids(rows.liveBlocks(1, MANY)), [2, 4, 3, 1])
+      t.strictSame(ids(rows.liveBlocks(1, HIGH_LIMIT)), [2, 4, 3, 1])
       t.strictSame(ids(rows.liveBlocks(1, 3)), [2, 4, 3])
-      t.strictSame(rows.liveBlocks(2, MANY), [{ ...block(7, 1, 28n), networkId: 2 }])
-      t.strictSame(rows.liveBlocks(3, MANY), [])
+      t.strictSame(rows.liveBlocks(2, HIGH_LIMIT), [{ ...block(7, 1, 28n), networkId: 2 }])
+      t.strictSame(rows.liveBlocks(3, HIGH_LIMIT), [])
     },
   )
 
   withRows('a block that ended or is on hold is no longer live', (t, { rows }) => {
     for (const id of [1, 2, 3]) rows.insertAllocation(block(id, id, BigInt(id * 4)))
-    rows.updateAllocation({ ...block(1, 1, 4n), ...ended(null) })
-    rows.updateAllocation({ ...block(3, 3, 12n), ...ended(900) })
-    t.strictSame(ids(rows.liveBlocks(1, MANY)), [2])
+    rows.updateAllocation({ ...block(1, 1, 4n), ...releasedFields(null) })
+    rows.updateAllocation({ ...block(3, 3, 12n), ...releasedFields(900) })
+    t.strictSame(ids(rows.liveBlocks(1, HIGH_LIMIT)), [2])
     rows.updateAllocation(block(2, 12, 8n))
-    t.strictSame(rows.liveBlocks(1, MANY), [block(2, 12, 8n)], 'the blockId can be updated')
+    t.strictSame(rows.liveBlocks(1, HIGH_LIMIT), [block(2, 12, 8n)], 'the blockId can be updated')
   })
 
   withRows('the blocks of a deleted network are still found', (t, { rows, image }) => {
     rows.networks.save(networkRow({ id: 1, pool: poolFacet({ id: 1 }) }))
     rows.insertAllocation(block(1, 1, 0n))
     rows.networks.delete(1)
-    t.strictSame(ids(rows.liveBlocks(1, MANY)), [1])
+    t.strictSame(ids(rows.liveBlocks(1, HIGH_LIMIT)), [1])
     t.strictSame(
       [...image().claims()].map(claim => claim.id),
       [1],
@@ -70,7 +70,14 @@ export function testEndedClaims(withRows: WithRows): void {
     'ended claims are listed in (revision, id) order, with their ranges',
     (t, { rows, image }) => {
       const past = (id: number, revision: number, first: bigint) =>
-        allocationRow({ id, first, last: first + 1n, kind: 'run', revision, ...ended(null) })
+        allocationRow({
+          id,
+          first,
+          last: first + 1n,
+          kind: 'run',
+          revision,
+          ...releasedFields(null),
+        })
       rows.insertAllocation(past(1, 9, 30n))
       rows.insertAllocation(past(2, 5, 20n))
       rows.insertAllocation(past(4, 7, 10n))
@@ -78,7 +85,9 @@ export function testEndedClaims(withRows: WithRows): void {
       rows.insertAllocation({ ...past(5, 8, 50n), status: 'expired' })
       rows.insertAllocation({ ...past(6, 8, 60n), networkId: 2 })
       rows.insertAllocation(allocationRow({ id: 7, first: 70n, revision: 8 }))
-      rows.insertAllocation(allocationRow({ id: 8, first: 80n, revision: 8, ...ended(900) }))
+      rows.insertAllocation(
+        allocationRow({ id: 8, first: 80n, revision: 8, ...releasedFields(900) }),
+      )
       t.strictSame(endedIds(image(), 1, 0), [2, 3, 4, 5, 1])
       t.strictSame(endedIds(image(), 1, 7), [3, 4, 5, 1])
       t.strictSame(endedIds(image(), 1, 10), [])
@@ -96,9 +105,13 @@ export function testEndedClaims(withRows: WithRows): void {
     'a held claim counts as ended from the revision that ends the hold',
     (t, { rows, image }) => {
       rows.insertAllocation(allocationRow({ id: 1, first: 1n, revision: 4 }))
-      rows.updateAllocation(allocationRow({ id: 1, first: 1n, revision: 6, ...ended(900) }))
+      rows.updateAllocation(
+        allocationRow({ id: 1, first: 1n, revision: 6, ...releasedFields(900) }),
+      )
       t.strictSame(endedIds(image(), 1, 0), [])
-      rows.updateAllocation(allocationRow({ id: 1, first: 1n, revision: 8, ...ended(null) }))
+      rows.updateAllocation(
+        allocationRow({ id: 1, first: 1n, revision: 8, ...releasedFields(null) }),
+      )
       t.strictSame(endedIds(image(), 1, 8), [1])
     },
   )
@@ -148,10 +161,10 @@ export function testNumbers(withRows: WithRows): void {
     rows.insertNumberClaim(numberRow({ id: 5, value: 1, poolId: 11 }))
     rows.insertNumberClaim(numberRow({ id: 6, value: 2, poolId: 2 }))
     rows.updateNumberClaim(numberRow({ id: 3, value: 9, status: 'released', releasedMs: 4 }))
-    t.strictSame(ids(rows.numberClaims(1, MANY)), [1, 2, 4])
+    t.strictSame(ids(rows.numberClaims(1, HIGH_LIMIT)), [1, 2, 4])
     t.strictSame(ids(rows.numberClaims(1, 2)), [1, 2])
-    t.strictSame(rows.numberClaims(2, MANY), [numberRow({ id: 6, value: 2, poolId: 2 })])
-    t.strictSame(rows.numberClaims(3, MANY), [])
+    t.strictSame(rows.numberClaims(2, HIGH_LIMIT), [numberRow({ id: 6, value: 2, poolId: 2 })])
+    t.strictSame(rows.numberClaims(3, HIGH_LIMIT), [])
     const expected = ['2: 1 7', '4: 1 8', '1: 1 50', '6: 2 2', '5: 11 1']
     t.strictSame(numberTexts(image()), expected, 'the image lists them by (pool, value)')
     t.strictSame(numberTexts(image()), expected, 'and can be read again')
@@ -161,16 +174,16 @@ export function testNumbers(withRows: WithRows): void {
     rows.numberPools.save(numberPoolRow({ id: 1 }))
     rows.insertNumberClaim(numberRow({ id: 1, value: 7 }))
     rows.numberPools.delete(1)
-    t.strictSame(ids(rows.numberClaims(1, MANY)), [1])
+    t.strictSame(ids(rows.numberClaims(1, HIGH_LIMIT)), [1])
     t.strictSame(numberTexts(image()), ['1: 1 7'])
   })
 }
 
 export function testDeletions(withRows: WithRows): void {
-  const networkDeletion = (networkId: number, revision: number): Deletion => {
+  const networkDeletion = (networkId: number, revision: number): PendingPoolDeletion => {
     return { kind: 'network', networkId, timeMs: 50, revision }
   }
-  const numberPoolDeletion = (id: number, revision: number): Deletion => {
+  const numberPoolDeletion = (id: number, revision: number): PendingPoolDeletion => {
     return { kind: 'number-pool', pool: numberPoolRow({ id }), timeMs: 60, revision }
   }
 
@@ -182,12 +195,12 @@ export function testDeletions(withRows: WithRows): void {
       networkDeletion(2, 5),
     ]
     for (const deletion of [d, c, b, a]) rows.saveDeletion(deletion)
-    t.strictSame(rows.deletions(MANY), [a, b, c, d])
+    t.strictSame(rows.deletions(HIGH_LIMIT), [a, b, c, d])
     t.strictSame(rows.deletions(2), [a, b])
     t.strictSame(image().deletions, [a, b, c, d])
     rows.endDeletion(a)
     rows.endDeletion(c)
-    t.strictSame(rows.deletions(MANY), [b, d])
+    t.strictSame(rows.deletions(HIGH_LIMIT), [b, d])
     t.strictSame(image().deletions, [b, d])
   })
 
@@ -219,7 +232,7 @@ export function testDeletions(withRows: WithRows): void {
     })
     t.strictSame(currentState(), expected)
     t.strictSame(rows.numberClaim(1, 1), numberRow({ id: 1, value: 1 }))
-    t.strictSame(rows.deletions(MANY), [networkDeletion(1, 1)])
+    t.strictSame(rows.deletions(HIGH_LIMIT), [networkDeletion(1, 1)])
     t.strictSame([rows.nextId('pool'), rows.nextId('block')], [2, 2])
     t.strictSame([rows.nextId('number-pool'), rows.nextId('number')], [2, 2])
   })

@@ -4,8 +4,8 @@ import type { Comment, Country, HostFacts, RegionFacet } from '../../src/ledger/
 import {
   allocationRow,
   detailsOf,
-  ended,
   networkRow,
+  releasedFields,
   subnetFacet,
   type WithRows,
 } from './ledger-rows-samples.js'
@@ -96,7 +96,7 @@ export function testRegionRows(withRows: WithRows): void {
     insert(2, { hostname: 'run', kind: 'run', networkId: 4 })
     insert(3, { hostname: 'block', kind: 'block', prefixLength: 32, networkId: 4 })
     // Released, and on hold until the given time.
-    insert(4, { hostname: 'held', ...ended(2_000_000_000_000), networkId: 4 })
+    insert(4, { hostname: 'held', ...releasedFields(2_000_000_000_000), networkId: 4 })
     insert(5, { hostname: null, networkId: 4 })
     insert(6, { hostname: 'other', networkId: 5 })
     t.strictSame(rows.regions.hostNames(4), [
@@ -128,7 +128,7 @@ export function testRegionRows(withRows: WithRows): void {
     const live = allocationRow({ id: 1, first: 1n, details: detailsOf({ host: hostFacts }) })
     rows.insertAllocation(live)
     t.strictSame(rows.allocation(1), live)
-    const released = { ...live, ...ended(null) }
+    const released = { ...live, ...releasedFields(null) }
     rows.updateAllocation(released)
     t.strictSame(rows.allocation(1), released)
     rows.insertAllocation(allocationRow({ id: 2, first: 2n, details: detailsOf() }))

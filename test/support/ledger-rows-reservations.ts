@@ -1,7 +1,7 @@
 // Contract tests for every implementation of ReservationRows: active reservations are found by address and by expiry
 // time, ended ones only by id.
 import type { LedgerImage, LedgerRows, Reservation } from '../../src/ledger/index.js'
-import { IPV6_LAST, ids, MANY, type WithRows } from './ledger-rows-samples.js'
+import { HIGH_LIMIT, IPV6_LAST, ids, type WithRows } from './ledger-rows-samples.js'
 
 export function reservationRow(
   set: Partial<Reservation> & { id: number; first: bigint },
@@ -73,18 +73,18 @@ export function testReservationRows(withRows: WithRows): void {
       rows.insertReservation(reservationRow({ id, first, networkId }))
     }
     for (const [first, last, limit, expected] of [
-      [0n, 9n, MANY, []],
-      [0n, 10n, MANY, [2]],
-      [11n, 29n, MANY, [3]],
-      [10n, 30n, MANY, [2, 3, 1]],
+      [0n, 9n, HIGH_LIMIT, []],
+      [0n, 10n, HIGH_LIMIT, [2]],
+      [11n, 29n, HIGH_LIMIT, [3]],
+      [10n, 30n, HIGH_LIMIT, [2, 3, 1]],
       [0n, IPV6_LAST, 2, [2, 3]],
-      [31n, IPV6_LAST, MANY, []],
+      [31n, IPV6_LAST, HIGH_LIMIT, []],
     ] as const) {
       const found = rows.reservationsIn(1, first, last, limit)
       t.strictSame(ids(found), expected, `${first}..${last}, ${limit}`)
     }
-    t.strictSame(rows.reservationsIn(2, 0n, 99n, MANY), [rows.reservation(4)])
-    t.strictSame(rows.reservationsIn(3, 0n, 99n, MANY), [])
+    t.strictSame(rows.reservationsIn(2, 0n, 99n, HIGH_LIMIT), [rows.reservation(4)])
+    t.strictSame(rows.reservationsIn(3, 0n, 99n, HIGH_LIMIT), [])
   })
 
   withRows(
@@ -103,20 +103,20 @@ export function testReservationRows(withRows: WithRows): void {
       put(6, 12n, 30, 2)
       put(7, 48n, 29)
       for (const [first, last, limit, expected] of [
-        [16n, 16n, MANY, [1, 2]],
-        [17n, 17n, MANY, [1]],
-        [31n, 31n, MANY, [1, 3]],
-        [32n, 32n, MANY, [4]],
-        [4n, 15n, MANY, []],
-        [3n, 16n, MANY, [5, 1, 2]],
-        [20n, 50n, MANY, [1, 3, 4, 7]],
-        [0n, IPV6_LAST, MANY, [5, 1, 2, 3, 4, 7]],
+        [16n, 16n, HIGH_LIMIT, [1, 2]],
+        [17n, 17n, HIGH_LIMIT, [1]],
+        [31n, 31n, HIGH_LIMIT, [1, 3]],
+        [32n, 32n, HIGH_LIMIT, [4]],
+        [4n, 15n, HIGH_LIMIT, []],
+        [3n, 16n, HIGH_LIMIT, [5, 1, 2]],
+        [20n, 50n, HIGH_LIMIT, [1, 3, 4, 7]],
+        [0n, IPV6_LAST, HIGH_LIMIT, [5, 1, 2, 3, 4, 7]],
         [20n, 50n, 2, [1, 3]],
         [20n, 50n, 1, [1]],
         [16n, 50n, 1, [1]],
         [20n, 50n, 0, []],
-        [33n, 47n, MANY, []],
-        [56n, IPV6_LAST, MANY, []],
+        [33n, 47n, HIGH_LIMIT, []],
+        [56n, IPV6_LAST, HIGH_LIMIT, []],
       ] as const) {
         const found = rows.reservationsIn(1, first, last, limit)
         t.strictSame(ids(found), expected, `${first}..${last}, ${limit}`)
@@ -140,8 +140,12 @@ export function testReservationRows(withRows: WithRows): void {
       put(4, { first: 0n, prefixLength: 120, family: 6 })
       put(5, { first: 20n, networkId: 9 })
       put(6, { first: 24n, vrfId: 2 })
-      const found = (first: bigint, last: bigint, set: Partial<AddressScope> = {}, limit = MANY) =>
-        ids(rows.reservationsOutside({ vrfId: 1, family: 4, first, last, ...set }, limit))
+      const found = (
+        first: bigint,
+        last: bigint,
+        set: Partial<AddressScope> = {},
+        limit = HIGH_LIMIT,
+      ) => ids(rows.reservationsOutside({ vrfId: 1, family: 4, first, last, ...set }, limit))
       t.strictSame(found(20n, 30n), [1])
       t.strictSame(found(0n, IPV6_LAST), [1, 2])
       t.strictSame(found(0n, IPV6_LAST, {}, 1), [1])
@@ -157,7 +161,7 @@ export function testReservationRows(withRows: WithRows): void {
       const moved = reservationRow({ id: 1, first: 16n, prefixLength: 28, networkId: 9 })
       rows.updateReservation(moved)
       t.strictSame(found(0n, 99n), [2])
-      t.strictSame(rows.reservationsIn(9, 17n, 17n, MANY), [moved])
+      t.strictSame(rows.reservationsIn(9, 17n, 17n, HIGH_LIMIT), [moved])
     },
   )
 
@@ -166,14 +170,14 @@ export function testReservationRows(withRows: WithRows): void {
     firsts.forEach((first, at) => {
       rows.insertReservation(reservationRow({ id: at + 1, family: 6, first }))
     })
-    t.strictSame(ids(rows.reservationsIn(1, 0n, IPV6_LAST, MANY)), [2, 5, 6, 4, 3, 1])
+    t.strictSame(ids(rows.reservationsIn(1, 0n, IPV6_LAST, HIGH_LIMIT)), [2, 5, 6, 4, 3, 1])
   })
 
   withRows('a moved reservation is found in its new network only', (t, { rows, image }) => {
     rows.insertReservation(reservationRow({ id: 1, first: 10n }))
     rows.updateReservation(reservationRow({ id: 1, first: 10n, networkId: 2, revision: 9 }))
-    t.strictSame(ids(rows.reservationsIn(1, 0n, 99n, MANY)), [])
-    t.strictSame(rows.reservationsIn(2, 0n, 99n, MANY), [
+    t.strictSame(ids(rows.reservationsIn(1, 0n, 99n, HIGH_LIMIT)), [])
+    t.strictSame(rows.reservationsIn(2, 0n, 99n, HIGH_LIMIT), [
       reservationRow({ id: 1, first: 10n, networkId: 2, revision: 9 }),
     ])
     t.strictSame(keysOf(image()), [{ id: 1, networkId: 2, first: 10n }])
@@ -194,12 +198,12 @@ export function testReservationRows(withRows: WithRows): void {
       rows.updateReservation(row)
       t.strictSame(rows.reservation(row.id), row)
     }
-    t.strictSame(ids(rows.reservationsIn(1, 0n, 99n, MANY)), [1])
-    t.strictSame(ids(rows.dueReservations(60, MANY)), [1])
+    t.strictSame(ids(rows.reservationsIn(1, 0n, 99n, HIGH_LIMIT)), [1])
+    t.strictSame(ids(rows.dueReservations(60, HIGH_LIMIT)), [1])
     t.strictSame(keysOf(image()), [{ id: 1, networkId: 1, first: 1n }])
     rows.insertReservation(reservationRow({ id: 5, first: 2n }))
     t.strictSame(
-      ids(rows.reservationsIn(1, 2n, 2n, MANY)),
+      ids(rows.reservationsIn(1, 2n, 2n, HIGH_LIMIT)),
       [5],
       'its address may be reserved again',
     )
@@ -212,7 +216,7 @@ export function testReservationRows(withRows: WithRows): void {
     rows.updateReservation(converted)
     rows.updateReservation({ ...converted, isHidden: true, revision: 12 })
     t.strictSame(rows.reservation(1), { ...converted, isHidden: true, revision: 12 })
-    t.strictSame(ids(rows.dueReservations(Number.MAX_SAFE_INTEGER, MANY)), [])
+    t.strictSame(ids(rows.dueReservations(Number.MAX_SAFE_INTEGER, HIGH_LIMIT)), [])
   })
 
   withRows('updating a missing reservation throws', (t, { rows }) => {
@@ -233,11 +237,11 @@ export function testReservationRows(withRows: WithRows): void {
     ] as const) {
       rows.insertReservation(reservationRow({ id, first: BigInt(id), expiresMs }))
     }
-    t.strictSame(ids(rows.dueReservations(9, MANY)), [])
-    t.strictSame(ids(rows.dueReservations(30, MANY)), [2, 3, 1])
+    t.strictSame(ids(rows.dueReservations(9, HIGH_LIMIT)), [])
+    t.strictSame(ids(rows.dueReservations(30, HIGH_LIMIT)), [2, 3, 1])
     t.strictSame(ids(rows.dueReservations(99, 2)), [2, 3])
     rows.updateReservation(reservationRow({ id: 2, first: 2n, expiresMs: 40 }))
-    t.strictSame(ids(rows.dueReservations(99, MANY)), [3, 1, 5, 2])
+    t.strictSame(ids(rows.dueReservations(99, HIGH_LIMIT)), [3, 1, 5, 2])
   })
 
   withRows('the startup image has the active reservations in id order', (t, { rows, image }) => {

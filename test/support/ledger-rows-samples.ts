@@ -31,7 +31,7 @@ export type WithRows = (name: string, body: (t: Test, fixture: RowsUnderTest) =>
 
 export const IPV6_LAST = (1n << 128n) - 1n
 /** A limit higher than any test's row count. */
-export const MANY = 1000
+export const HIGH_LIMIT = 1000
 
 export function allocationRow(
   overrides: Partial<Allocation> & { id: number; first: bigint },
@@ -60,7 +60,7 @@ export function allocationRow(
 }
 
 /** The fields of a released allocation. `heldUntilMs` is null if it is not on hold. */
-export const ended = (heldUntilMs: number | null) =>
+export const releasedFields = (heldUntilMs: number | null) =>
   ({ status: 'released', releasedMs: 1_700_000_000_500, heldUntilMs }) as const
 
 export function networkRow(overrides: Partial<Network> & { id: number }): Network {
@@ -153,7 +153,7 @@ export function numberRow(
 }
 
 /** The outcome of a successful allocation command. */
-export function granted(revision: number, allocation: Allocation): Outcome {
+export function allocatedOutcome(revision: number, allocation: Allocation): Outcome {
   return {
     revision,
     originalRevision: revision,

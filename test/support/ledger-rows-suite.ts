@@ -12,11 +12,11 @@ import { testBlocks, testDeletions, testEndedClaims, testNumbers } from './ledge
 import { testRegionRows } from './ledger-rows-regions.js'
 import { testReservationRows } from './ledger-rows-reservations.js'
 import {
+  allocatedOutcome,
   allocationRow,
   changeRow,
-  granted,
+  HIGH_LIMIT,
   IPV6_LAST,
-  MANY,
   networkRow,
   poolFacet,
   type RowsFactory,
@@ -210,7 +210,7 @@ function testHistory(withRows: WithRows): void {
         rows.addChange(changeRow({ revision: at, n: 1, timeMs: at * 10 }))
       }
       const left = () => changes().map(change => [change.revision, change.n])
-      const prune = (beforeMs: number, limit = MANY) =>
+      const prune = (beforeMs: number, limit = HIGH_LIMIT) =>
         rows.pruneChanges({ beforeMs, excess: 0, limit })
       t.equal(prune(10), 0, 'the cutoff is exclusive')
       t.equal(prune(31, 3), 3)
@@ -239,17 +239,17 @@ function testHistory(withRows: WithRows): void {
         rows.addChange(changeRow({ revision: at, n: 0, timeMs: at * 10 }))
       }
       const oldest = () => changes()[0]?.revision
-      t.equal(rows.pruneChanges({ beforeMs: 0, excess: 2, limit: MANY }), 2)
+      t.equal(rows.pruneChanges({ beforeMs: 0, excess: 2, limit: HIGH_LIMIT }), 2)
       t.equal(oldest(), 3)
       t.equal(
-        rows.pruneChanges({ beforeMs: 51, excess: 1, limit: MANY }),
+        rows.pruneChanges({ beforeMs: 51, excess: 1, limit: HIGH_LIMIT }),
         3,
         'all that are too old are pruned, even beyond the excess',
       )
       t.equal(rows.pruneChanges({ beforeMs: 61, excess: 2, limit: 1 }), 1)
       t.equal(oldest(), 7)
       t.equal(
-        rows.pruneChanges({ beforeMs: 0, excess: 9, limit: MANY }),
+        rows.pruneChanges({ beforeMs: 0, excess: 9, limit: HIGH_LIMIT }),
         2,
         'an excess above the row count prunes every row',
       )
@@ -271,7 +271,7 @@ function testSessions(withRows: WithRows): void {
     last: IPV6_LAST,
     kind: 'run',
   })
-  const success = (revision: number) => granted(revision, { ...ipv6Range, revision })
+  const success = (revision: number) => allocatedOutcome(revision, { ...ipv6Range, revision })
   const refused: Outcome = {
     revision: 9,
     originalRevision: 4,
@@ -346,7 +346,10 @@ function testIdempotency(withRows: WithRows): void {
     scopeHash,
     requestHash: `r-${scopeHash}`,
     timeMs,
-    outcome: granted(4, allocationRow({ id: 1, family: 6, first: IPV6_LAST, tags: ['x'] })),
+    outcome: allocatedOutcome(
+      4,
+      allocationRow({ id: 1, family: 6, first: IPV6_LAST, tags: ['x'] }),
+    ),
   })
 
   withRows('an idempotency record is found by its scope', (t, { rows }) => {
@@ -365,7 +368,7 @@ function testIdempotency(withRows: WithRows): void {
       rows.saveIdempotencyRecord(record(scope, timeMs))
     }
     const left = () => ['a', 'b', 'c', 'd'].filter(scope => rows.idempotencyRecord(scope) !== null)
-    const prune = (beforeMs: number, limit = MANY) =>
+    const prune = (beforeMs: number, limit = HIGH_LIMIT) =>
       rows.pruneIdempotency({ beforeMs, excess: 0, limit })
     t.equal(rows.idempotencyCount(), 4)
     t.equal(prune(10), 0)
@@ -382,20 +385,20 @@ function testIdempotency(withRows: WithRows): void {
     }
     const left = () =>
       ['a', 'b', 'c', 'd', 'e', 'f'].filter(scope => rows.idempotencyRecord(scope) !== null)
-    t.equal(rows.pruneIdempotency({ beforeMs: 0, excess: 1, limit: MANY }), 1)
+    t.equal(rows.pruneIdempotency({ beforeMs: 0, excess: 1, limit: HIGH_LIMIT }), 1)
     t.strictSame(
       left(),
       ['b', 'c', 'd', 'e', 'f'],
       'at equal times the lower scope is pruned first',
     )
     t.equal(
-      rows.pruneIdempotency({ beforeMs: 21, excess: 1, limit: MANY }),
+      rows.pruneIdempotency({ beforeMs: 21, excess: 1, limit: HIGH_LIMIT }),
       2,
       'all that are too old are pruned, even beyond the excess',
     )
     t.equal(rows.pruneIdempotency({ beforeMs: 31, excess: 3, limit: 2 }), 2)
     t.strictSame(left(), ['c'])
-    t.equal(rows.pruneIdempotency({ beforeMs: 0, excess: 9, limit: MANY }), 1)
+    t.equal(rows.pruneIdempotency({ beforeMs: 0, excess: 9, limit: HIGH_LIMIT }), 1)
     t.equal(rows.idempotencyCount(), 0)
     t.equal(rows.pruneIdempotency({ beforeMs: 0, excess: 9, limit: 0 }), 0)
   })

@@ -7,7 +7,7 @@ import type {
   User,
   Webhook,
 } from '../../src/ledger/index.js'
-import { MANY, type WithRows } from './ledger-rows-samples.js'
+import { HIGH_LIMIT, type WithRows } from './ledger-rows-samples.js'
 
 export function webhookRow(set: Partial<Webhook> & { id: number }): Webhook {
   return {
@@ -86,7 +86,11 @@ export function userRow(id: number): User {
 }
 
 /** Runs the cleanup with cutoffs for deliveries and jobs only. @returns how many rows it deleted */
-function tidy(rows: LedgerRows, before: { deliveriesMs?: number; jobsMs?: number }, limit = MANY) {
+function tidy(
+  rows: LedgerRows,
+  before: { deliveriesMs?: number; jobsMs?: number },
+  limit = HIGH_LIMIT,
+) {
   const none = { notificationsMs: 0, sharesMs: 0, deliveriesMs: 0, jobsMs: 0 }
   return rows.personal.tidyPersonal({ ...none, ...before }, limit)
 }

@@ -8,7 +8,7 @@ import {
 } from 'smtp-server'
 
 /** A mail as the server received it. */
-export type TakenMail = {
+export type ReceivedMail = {
   readonly from: string
   readonly to: readonly string[]
   readonly messageId: string
@@ -27,10 +27,10 @@ export type SmtpRefusal = { readonly code: number; readonly text: string }
 
 export class MailServer {
   /** The accepted mails, in order of acceptance. */
-  readonly taken: TakenMail[] = []
+  readonly acceptedMails: ReceivedMail[] = []
   connections = 0
   /** Called with each complete mail. Returns a refusal, or null to accept it. */
-  judge: (mail: TakenMail) => Promise<SmtpRefusal | null> | SmtpRefusal | null = () => null
+  judge: (mail: ReceivedMail) => Promise<SmtpRefusal | null> | SmtpRefusal | null = () => null
   /** Called for each RCPT command. Returns a refusal, or null to accept the recipient. */
   judgeRecipient: (address: string) => SmtpRefusal | null = () => null
   readonly #options: SMTPServerOptions
@@ -89,7 +89,7 @@ export class MailServer {
       atMs: Date.now(),
     }
     const refusal = await this.judge(mail)
-    if (refusal === null) this.taken.push(mail)
+    if (refusal === null) this.acceptedMails.push(mail)
     return asError(refusal)
   }
 }
@@ -99,7 +99,7 @@ function asError(refusal: SmtpRefusal | null): (Error & { responseCode: number }
   return Object.assign(new Error(refusal.text), { responseCode: refusal.code })
 }
 
-function parseMail(raw: string): Pick<TakenMail, 'messageId' | 'subject' | 'text' | 'headers'> {
+function parseMail(raw: string): Pick<ReceivedMail, 'messageId' | 'subject' | 'text' | 'headers'> {
   const end = raw.indexOf('\r\n\r\n')
   const headers = new Map(
     raw

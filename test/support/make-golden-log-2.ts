@@ -2,7 +2,7 @@
 // pools, numbers and transactions. It includes large deletions, which `sweep` commands finish between other writes.
 // Run: node --import tsx test/support/make-golden-log-2.ts
 import type { Command, TransactionStep } from '../../src/ledger/index.js'
-import { GoldenRecorder, keepGoldenLog } from './golden-recorder.js'
+import { GoldenRecorder, writeGoldenFixture } from './golden-recorder.js'
 
 const RANDOM_ENTRIES = 1500
 /** More than the delete command itself removes, so that `sweep` has to finish the job. */
@@ -11,7 +11,7 @@ const STEPS_PER_TRANSACTION = 400
 
 const recorder = new GoldenRecorder(20_261_126)
 const { entries } = recorder
-const random = (end: number) => recorder.below(end)
+const random = (end: number) => recorder.randomIntBelow(end)
 const pick = <T>(items: readonly T[]): T => recorder.pick(items)
 const maybe = <T>(value: T): T | null => recorder.maybe(value)
 
@@ -279,4 +279,4 @@ function record(): typeof entries {
   return entries
 }
 
-await keepGoldenLog(2, record)
+await writeGoldenFixture(2, record)

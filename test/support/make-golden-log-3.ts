@@ -10,7 +10,7 @@ import { identities } from './golden-chapters/identities.js'
 import { members } from './golden-chapters/members.js'
 import { reservations } from './golden-chapters/reservations.js'
 import { subnets } from './golden-chapters/subnets.js'
-import { keepGoldenLog } from './golden-recorder.js'
+import { writeGoldenFixture } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
 
 const script = new GoldenScript()
@@ -33,4 +33,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await keepGoldenLog(3, record)
+await writeGoldenFixture(3, record)

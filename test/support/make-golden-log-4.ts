@@ -8,7 +8,7 @@ import { personal } from './golden-chapters/personal.js'
 import { regions } from './golden-chapters/regions.js'
 import { reservedRanges } from './golden-chapters/reserved-ranges.js'
 import { tagging, webhooks } from './golden-chapters/webhooks.js'
-import { keepGoldenLog } from './golden-recorder.js'
+import { writeGoldenFixture } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
 
 const script = new GoldenScript()
@@ -29,4 +29,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await keepGoldenLog(4, record)
+await writeGoldenFixture(4, record)

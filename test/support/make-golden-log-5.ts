@@ -4,13 +4,13 @@
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { clock } from './golden-chapters/clock.js'
 import { identities } from './golden-chapters/identities.js'
-import { imports, namedNumbers, networkForms } from './golden-chapters/imports.js'
+import { imports, namedNumbers, networkReshaping } from './golden-chapters/imports.js'
 import { personal } from './golden-chapters/personal.js'
 import { regions } from './golden-chapters/regions.js'
 import { reservedRanges } from './golden-chapters/reserved-ranges.js'
 import { version7Options } from './golden-chapters/version-7-options.js'
 import { tagging, webhooks } from './golden-chapters/webhooks.js'
-import { keepGoldenLog } from './golden-recorder.js'
+import { writeGoldenFixture } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
 
 function record(): readonly ApplyEntry[] {
@@ -29,9 +29,9 @@ function record(): readonly ApplyEntry[] {
   script.restart()
   personal(script, users)
   imports(script, users)
-  networkForms(script)
+  networkReshaping(script)
   namedNumbers(script)
   return script.entries
 }
 
-await keepGoldenLog(5, record)
+await writeGoldenFixture(5, record)

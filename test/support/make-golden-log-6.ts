@@ -6,11 +6,16 @@
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { details } from './golden-chapters/details.js'
 import { identities } from './golden-chapters/identities.js'
-import { importedPrefixes, imports, namedNumbers, networkForms } from './golden-chapters/imports.js'
+import {
+  importedPrefixes,
+  imports,
+  namedNumbers,
+  networkReshaping,
+} from './golden-chapters/imports.js'
 import { regions } from './golden-chapters/regions.js'
 import { version7Options } from './golden-chapters/version-7-options.js'
 import { tagging, webhooks } from './golden-chapters/webhooks.js'
-import { keepGoldenLog } from './golden-recorder.js'
+import { writeGoldenFixture } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
 
 function record(): readonly ApplyEntry[] {
@@ -26,10 +31,10 @@ function record(): readonly ApplyEntry[] {
   tagging(script, users)
   script.restart()
   imports(script, users)
-  networkForms(script)
+  networkReshaping(script)
   namedNumbers(script)
   importedPrefixes(script)
   return script.entries
 }
 
-await keepGoldenLog(6, record, { isReleased: false })
+await writeGoldenFixture(6, record, { isReleased: false })

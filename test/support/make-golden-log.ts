@@ -2,13 +2,13 @@
 // is generated only once, from a fixed seed, and has every command that predates pools.
 // Run: node --import tsx test/support/make-golden-log.ts
 import type { Command } from '../../src/ledger/index.js'
-import { GoldenRecorder, keepGoldenLog } from './golden-recorder.js'
+import { GoldenRecorder, writeGoldenFixture } from './golden-recorder.js'
 
 const RANDOM_ENTRIES = 1200
 
 const recorder = new GoldenRecorder(20_261_123)
 const { entries, startMs } = recorder
-const randomBelow = (end: number) => recorder.below(end)
+const randomBelow = (end: number) => recorder.randomIntBelow(end)
 const pick = <T>(items: readonly T[]): T => recorder.pick(items)
 /** The value one time in three, otherwise null. */
 const maybe = <T>(value: T): T | null => recorder.maybe(value)
@@ -204,4 +204,4 @@ function record(): typeof entries {
   return entries
 }
 
-await keepGoldenLog(1, record)
+await writeGoldenFixture(1, record)

@@ -5,7 +5,7 @@ import {
   type Alert,
   type Allocation,
   type Cidr,
-  familyLast,
+  highestAddressOf,
   isSingleAddress,
   type Ledger,
   lastAddress,
@@ -221,7 +221,7 @@ function reservedParts(reservations: readonly Reservation[], queried: AddressRan
   const excluded = reservations.filter(isSingleAddress).map(networkRange)
   const outside = [
     { first: 0n, last: queried.first - 1n },
-    { first: queried.last + 1n, last: familyLast(6) },
+    { first: queried.last + 1n, last: highestAddressOf(6) },
   ]
   return reservations.flatMap((reservation): Occupant[] => {
     if (isSingleAddress(reservation)) return [{ kind: 'reservation', reservation }]

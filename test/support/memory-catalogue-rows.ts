@@ -1,10 +1,10 @@
 // The part of MemoryRows, the ledger's in-memory storage for tests, that keeps users, tokens and the "catalogue": tags,
 // custom fields and settings. The tables come from the base class. An `…Image` is all of their rows, read at once.
 import type {
-  CatalogueImage,
   CatalogueRows,
-  IdentityImage,
   Settings,
+  StoredCatalogue,
+  StoredIdentities,
 } from '../../src/ledger/index.js'
 import { MemoryPlainRows } from './memory-record-rows.js'
 
@@ -19,7 +19,7 @@ export class MemoryCatalogueRows extends MemoryPlainRows implements CatalogueRow
     return this.users.map.has(id)
   }
 
-  identity(): IdentityImage {
+  identity(): StoredIdentities {
     return {
       users: this.users.all(),
       apiTokens: this.apiTokens.all(),
@@ -29,7 +29,7 @@ export class MemoryCatalogueRows extends MemoryPlainRows implements CatalogueRow
     }
   }
 
-  catalogue(): CatalogueImage {
+  catalogue(): StoredCatalogue {
     return {
       tags: this.tags.all(),
       customFields: this.customFields.all(),

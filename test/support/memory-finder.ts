@@ -4,8 +4,8 @@ import {
   addressBits,
   type Change,
   DEFAULT_VRF_ID,
-  familyLast,
   formatAddress,
+  highestAddressOf,
   parseAddress,
 } from '../../src/ledger/index.js'
 import { addressCountOf } from '../../src/store/finder/region-day-table.js'
@@ -16,7 +16,7 @@ import type {
   ChangeRow,
   DayCount,
   Finder,
-  Found,
+  FinderResult,
   Occupant,
   OtherVrfQuery,
   SearchField,
@@ -35,7 +35,7 @@ export class MemoryFinder implements Finder {
 
   constructor(readonly reads: MemoryAddressReads) {}
 
-  async addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>> {
+  async addresses(query: AddressQuery, signal: AbortSignal): Promise<FinderResult<Occupant>> {
     this.#throwIfFailing(signal)
     const found = this.#occupants(query.networkId)
       // `isClaimed` asks to leave gateways out.
@@ -47,7 +47,7 @@ export class MemoryFinder implements Finder {
   }
 
   /** Searches the VRFs other than the default one. */
-  async elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
+  async searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
     this.#throwIfFailing(signal)
     return [...this.reads.ledger.vrfs()]
       .filter(({ id }) => id !== DEFAULT_VRF_ID)
@@ -58,7 +58,7 @@ export class MemoryFinder implements Finder {
       .slice(0, query.limit)
   }
 
-  async changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>> {
+  async changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>> {
     this.#throwIfFailing(signal)
     const found = this.reads.rows
       .changes()
@@ -106,10 +106,13 @@ export class MemoryFinder implements Finder {
   #occupants(networkId: number | null, vrfId = DEFAULT_VRF_ID): Occupant[] {
     return [...this.reads.networksInTreeOrder(vrfId)]
       .filter(({ id }) => networkId === null || id === networkId)
-      .flatMap(({ id, family }) => this.reads.occupants(id, 0n, familyLast(family), ALL))
+      .flatMap(({ id, family }) => this.reads.occupants(id, 0n, highestAddressOf(family), ALL))
   }
 
-  #page<Row>(rows: readonly Row[], { skip, limit }: { skip: number; limit: number }): Found<Row> {
+  #page<Row>(
+    rows: readonly Row[],
+    { skip, limit }: { skip: number; limit: number },
+  ): FinderResult<Row> {
     return {
       rows: rows.slice(skip, skip + limit),
       total: Math.min(rows.length, this.countedMax),

@@ -49,7 +49,7 @@ export class MemoryDisk {
   }
 
   /** Backs up the disk. @returns a function that restores the backup; call it only while the disk is not open */
-  copy(): () => void {
+  backUp(): () => void {
     const { hardState, entries, compacted } = this.synced
     const [kept, installing] = [[...entries], this.installing]
     return () => {

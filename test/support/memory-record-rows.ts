@@ -1,5 +1,9 @@
 // RecordRows in plain Maps: a generic table by key, and the base classes of tables that need more queries.
-import { type PlainRows, plainKinds, type RecordRows } from '../../src/ledger/index.js'
+import {
+  type GenericEntityRows,
+  genericEntityKinds,
+  type RecordRows,
+} from '../../src/ledger/index.js'
 
 export class MemoryRecordRows<Value, Key extends number | string = number>
   implements RecordRows<Value, Key>
@@ -30,7 +34,10 @@ export class MemoryRecordRows<Value, Key extends number | string = number>
 }
 
 type MemoryPlain = {
-  readonly [Name in keyof PlainRows]: PlainRows[Name] extends RecordRows<infer Value, infer Key>
+  readonly [Name in keyof GenericEntityRows]: GenericEntityRows[Name] extends RecordRows<
+    infer Value,
+    infer Key
+  >
     ? MemoryRecordRows<Value, Key & (number | string)>
     : never
 } & {
@@ -39,14 +46,14 @@ type MemoryPlain = {
 }
 
 /**
- * Has one table (`rows.tags` and so on) per entry of `plainKinds`: the record types that are simply read, saved and
+ * Has one table (`rows.tags` and so on) per entry of `genericEntityKinds`: the record types that are simply read, saved and
  * deleted by their first field.
  */
 export const MemoryPlainRows = class {
   readonly #tables: MemoryRecordRows<unknown>[] = []
 
   constructor() {
-    for (const [name, { fields }] of Object.entries(plainKinds)) {
+    for (const [name, { fields }] of Object.entries(genericEntityKinds)) {
       const keyField = fields[0]?.[0] ?? ''
       const rows = new MemoryRecordRows<unknown>(value => Reflect.get(value as object, keyField))
       this.#tables.push(rows)

@@ -3,16 +3,16 @@ import type {
   Allocation,
   Change,
   ClusterIdentity,
-  Deletion,
+  EndedAllocation,
   EndedClaim,
   IdempotencyRecord,
   LedgerImage,
   LedgerRows,
   NumberClaim,
   Outcome,
-  PastAllocation,
-  PastRange,
-  PruneSlice,
+  PendingPoolDeletion,
+  PruneBatch,
+  PruneScanRange,
   Reservation,
   Sequence,
   SessionState,
@@ -42,7 +42,7 @@ type Tables = {
   /** Pool id → its live claims by value; an index over `numberClaims`. */
   liveNumbers: Map<number, Map<number, NumberClaim>>
   /** Deleted pools whose claims are still being released. */
-  deletions: Map<string, Deletion>
+  deletions: Map<string, PendingPoolDeletion>
   changes: Change[]
   sessions: Map<number, Session>
   idempotency: Map<string, IdempotencyRecord>
@@ -157,15 +157,15 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return live.sort((a, b) => a.id - b.id).slice(0, limit)
   }
 
-  saveDeletion(deletion: Deletion): void {
+  saveDeletion(deletion: PendingPoolDeletion): void {
     this.tables.deletions.set(deletionKey(deletion), deletion)
   }
 
-  endDeletion(deletion: Deletion): void {
+  endDeletion(deletion: PendingPoolDeletion): void {
     this.tables.deletions.delete(deletionKey(deletion))
   }
 
-  deletions(limit: number): Deletion[] {
+  deletions(limit: number): PendingPoolDeletion[] {
     return [...this.tables.deletions.values()].sort(inDeletionOrder).slice(0, limit)
   }
 
@@ -206,11 +206,11 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return this.tables.idempotency.size
   }
 
-  pruneChanges(slice: PruneSlice): number {
+  pruneChanges(slice: PruneBatch): number {
     return this.tables.changes.splice(0, countToPrune(this.tables.changes, slice)).length
   }
 
-  pruneIdempotency(slice: PruneSlice): number {
+  pruneIdempotency(slice: PruneBatch): number {
     const records = [...this.tables.idempotency.values()].sort(
       (a, b) => a.timeMs - b.timeMs || (a.scopeHash < b.scopeHash ? -1 : 1),
     )
@@ -225,7 +225,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
       if (record.timeMs > latestMs) idempotency.set(key, { ...record, timeMs: latestMs })
   }
 
-  pastAllocations(range: PastRange, limit: number): PastAllocation[] {
+  pastAllocations(range: PruneScanRange, limit: number): EndedAllocation[] {
     const { fromRevision, fromId, beforeRevision } = range
     return [...this.tables.allocations.values()]
       .filter(row => row.status !== 'allocated' && row.heldUntilMs === null)
@@ -394,15 +394,15 @@ function keyOfReservation({ id, networkId, family, first, prefixLength }: Reserv
   return networkId === null ? [] : [{ id, networkId, family, first, prefixLength }]
 }
 
-function deletionKey(deletion: Deletion): string {
+function deletionKey(deletion: PendingPoolDeletion): string {
   return `${deletion.kind} ${deletedId(deletion)}`
 }
 
-function deletedId(deletion: Deletion): number {
+function deletedId(deletion: PendingPoolDeletion): number {
   return deletion.kind === 'network' ? deletion.networkId : deletion.pool.id
 }
 
-function inDeletionOrder(a: Deletion, b: Deletion): number {
+function inDeletionOrder(a: PendingPoolDeletion, b: PendingPoolDeletion): number {
   if (a.revision !== b.revision) return a.revision - b.revision
   if (a.kind !== b.kind) return a.kind < b.kind ? -1 : 1
   return deletedId(a) - deletedId(b)
@@ -416,7 +416,7 @@ function sessionState([nodeId, session]: [number, Session]): SessionState {
 /** How many rows to prune: those older than `beforeMs`, or the oldest `excess` if that is more, up to `limit`. */
 function countToPrune(
   oldestFirst: readonly { readonly timeMs: number }[],
-  slice: PruneSlice,
+  slice: PruneBatch,
 ): number {
   const { beforeMs, excess, limit } = slice
   const older = oldestFirst.filter(({ timeMs }) => timeMs < beforeMs).length

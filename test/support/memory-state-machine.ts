@@ -71,7 +71,7 @@ export class MemoryStateMachine implements StateMachine {
   }
 
   /** @returns a function that restores the current state */
-  copy(): () => void {
+  backUp(): () => void {
     const { commands, memberships } = this
     const applied = this.#applied
     return () => {
@@ -82,7 +82,7 @@ export class MemoryStateMachine implements StateMachine {
   }
 
   /** Simulates a power cut: drops everything that was not durable. */
-  fallBack(): void {
+  dropUndurableState(): void {
     const durable = this.durableIndex()
     this.#applied = this.#positionsByIndex.get(durable) ?? { index: 0, term: 0, timeMs: 0 }
     this.commands = this.commands.filter(command => command.index <= durable)

@@ -2,13 +2,13 @@
 import { type Deferred, deferred } from '../../src/lib/index.js'
 import type { NodeId, PeerStream, SnapshotStreams } from '../../src/raft/index.js'
 import type { MemoryNetwork } from './memory-transport.js'
-import type { SimNode } from './sim-clock.js'
+import type { SimProcess } from './sim-clock.js'
 
 /** For each network, the current listener of each node. */
 const listeners = new WeakMap<MemoryNetwork, Map<NodeId, MemoryStreams>>()
 
 /** Maps a received frame to the frames delivered instead, so a test can drop, duplicate or corrupt it. */
-export type Meddle = (frame: Uint8Array) => readonly Uint8Array[]
+export type FrameTamperer = (frame: Uint8Array) => readonly Uint8Array[]
 
 /** How long it takes both ends of a stream to notice that the connection is lost. */
 const BREAK_MS = 20
@@ -16,14 +16,14 @@ const BREAK_MS = 20
 export class MemoryStreams implements SnapshotStreams {
   onStream: SnapshotStreams['onStream'] = (_, stream) => stream.close()
   /** Applied to every frame that arrives at this node. */
-  meddle: Meddle = frame => [frame]
+  tamperWithFrame: FrameTamperer = frame => [frame]
   readonly #ends = new Set<StreamEnd>()
   #openedCount = 0
 
   constructor(
     readonly network: MemoryNetwork,
     readonly nodeId: NodeId,
-    readonly process: SimNode,
+    readonly process: SimProcess,
   ) {
     const known = listeners.get(network) ?? new Map<NodeId, MemoryStreams>()
     listeners.set(network, known.set(nodeId, this))
@@ -74,7 +74,7 @@ class StreamEnd implements PeerStream {
     streams.opened(this)
   }
 
-  get process(): SimNode {
+  get process(): SimProcess {
     return this.#streams.process
   }
 
@@ -98,7 +98,7 @@ class StreamEnd implements PeerStream {
     if (number !== this.#arrivedCount) this.break(new Error('a frame was lost'))
     else {
       this.#arrivedCount += 1
-      this.#frames.push(...this.#streams.meddle(frame))
+      this.#frames.push(...this.#streams.tamperWithFrame(frame))
       if (this.#frames.length > 0) this.#wake()
     }
   }

@@ -2,7 +2,7 @@
 import type { Message, NodeId } from '../../src/raft/core/index.js'
 import { isReport } from '../../src/raft/history/report.js'
 import type { PeerAddress, Transport, TransportHandlers } from '../../src/raft/ports.js'
-import type { SimNode } from './sim-clock.js'
+import type { SimProcess } from './sim-clock.js'
 
 export type NetworkOptions = {
   readonly random: () => number
@@ -48,7 +48,7 @@ export class MemoryNetwork {
     }
   }
 
-  transport(nodeId: NodeId, process: SimNode): MemoryTransport {
+  transport(nodeId: NodeId, process: SimProcess): MemoryTransport {
     const transport = new MemoryTransport(this, nodeId, process)
     this.#transports.set(nodeId, transport)
     return transport
@@ -79,14 +79,14 @@ export class MemoryNetwork {
   }
 
   /** The process died, so the kernel closes its sockets. */
-  vanish(nodeId: NodeId): void {
+  closeSocketsOf(nodeId: NodeId): void {
     this.#transports.delete(nodeId)
     this.refresh()
   }
 
   /** Reinstates a transport that another one with the same node id had replaced. The next `refresh` reconnects it. */
-  putBack(transport: MemoryTransport): void {
-    this.vanish(transport.nodeId)
+  reinstate(transport: MemoryTransport): void {
+    this.closeSocketsOf(transport.nodeId)
     this.#transports.set(transport.nodeId, transport)
     for (const to of transport.peers)
       this.#arrive(transport, 0, handlers => handlers.onPeer(to, 'disconnected'))
@@ -154,7 +154,7 @@ export class MemoryNetwork {
   }
 
   #arrive(target: MemoryTransport, delayMs: number, deliver: Deliver): void {
-    target.process.arrive(delayMs, () => {
+    target.process.scheduleIo(delayMs, () => {
       if (target.running) deliver(target.handlers)
     })
   }
@@ -181,7 +181,7 @@ export class MemoryTransport implements Transport {
   constructor(
     readonly network: MemoryNetwork,
     readonly nodeId: NodeId,
-    readonly process: SimNode,
+    readonly process: SimProcess,
   ) {}
 
   setPeers(peers: readonly PeerAddress[]): void {

@@ -1,8 +1,8 @@
 // A simulated cluster for Raft tests: real drivers and cores in one process, with simulated time, network and disks.
 import { MemoryDisk } from './memory-log-store.js'
 import { MemoryStateMachine } from './memory-state-machine.js'
-import { NodeRecord } from './node-record.js'
-import { RaftLife } from './raft-life.js'
+import { NodeDiagnostics } from './node-diagnostics.js'
+import { RaftInstance } from './raft-instance.js'
 import { type ClusterOptions, SimCluster, type SimWorld } from './sim-cluster.js'
 
 export class RaftCluster extends SimCluster<ClusterNode> {
@@ -11,7 +11,7 @@ export class RaftCluster extends SimCluster<ClusterNode> {
   }
 
   /** Waits until the command is applied on all the nodes. */
-  async applied(text: string, nodes: readonly ClusterNode[] = this.nodes): Promise<void> {
+  async waitUntilApplied(text: string, nodes: readonly ClusterNode[] = this.nodes): Promise<void> {
     await this.clock.runUntil(() => nodes.every(node => node.state.texts.includes(text)))
   }
 }
@@ -20,12 +20,12 @@ export class ClusterNode {
   readonly disk: MemoryDisk
   readonly state: MemoryStateMachine
   /** The node's log lines, errors and metrics, across restarts. */
-  readonly record = new NodeRecord()
+  readonly record = new NodeDiagnostics()
   /** How far the node's wall clock is off. */
   wallOffsetMs = 0
   alive = false
   /** The current run of the node, from start to crash. */
-  #life!: RaftLife
+  #life!: RaftInstance
 
   constructor(
     readonly world: SimWorld,
@@ -72,7 +72,7 @@ export class ClusterNode {
 
   async start(): Promise<void> {
     const { nodeId, wallOffsetMs, world, disk, state, record } = this
-    this.#life = new RaftLife(
+    this.#life = new RaftInstance(
       { nodeId, wallOffsetMs, core: {} },
       { world, disk, stateMachine: state, record },
     )
@@ -85,12 +85,12 @@ export class ClusterNode {
     this.alive = false
     this.#life.end()
     // Drops the state that was not yet durable.
-    this.state.fallBack()
+    this.state.dropUndurableState()
   }
 
   /** Backs up the running node. @returns a function that restores the backup, leaving the node stopped */
-  copy(): () => void {
-    const restorers = [this.disk.copy(), this.state.copy()]
+  backUp(): () => void {
+    const restorers = [this.disk.backUp(), this.state.backUp()]
     return () => {
       if (this.alive) this.crash()
       for (const restore of restorers) restore()
@@ -107,11 +107,11 @@ export class ClusterNode {
     twin.disk.write({ ...this.disk.synced, sync: true })
     process.suspend()
     this.alive = false
-    world.network.vanish(this.nodeId)
+    world.network.closeSocketsOf(this.nodeId)
     await twin.start()
     return async () => {
       twin.crash()
-      world.network.putBack(transport)
+      world.network.reinstate(transport)
       process.resume()
       this.alive = true
       await world.clock.run(1)

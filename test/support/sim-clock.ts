@@ -9,7 +9,7 @@ type SimEvent = {
   readonly atMs: number
   readonly phase: Phase
   readonly sequence: number
-  readonly owner: SimNode | null
+  readonly owner: SimProcess | null
   callback: (() => void) | null
 }
 
@@ -25,12 +25,17 @@ export class SimClock {
   readonly #heap: SimEvent[] = []
 
   /** One process's view of time. @param wallOffsetMs how far its wall clock is off. */
-  node(wallOffsetMs = 0): SimNode {
-    return new SimNode(this, wallOffsetMs)
+  node(wallOffsetMs = 0): SimProcess {
+    return new SimProcess(this, wallOffsetMs)
   }
 
   /** @param owner the event's process. The event waits while that is paused, and is dropped if it has died. */
-  schedule(delayMs: number, phase: Phase, owner: SimNode | null, callback: () => void): SimEvent {
+  schedule(
+    delayMs: number,
+    phase: Phase,
+    owner: SimProcess | null,
+    callback: () => void,
+  ): SimEvent {
     const event: SimEvent = {
       atMs: this.nowMs + Math.max(0, delayMs),
       phase,
@@ -112,7 +117,7 @@ export class SimClock {
 }
 
 /** One process: it can be stopped as by SIGSTOP, and it can die. */
-export class SimNode implements Clock {
+export class SimProcess implements Clock {
   dead = false
   /** Time since boot, including time spent suspended. */
   readonly uptimeMs = (): number => this.clock.nowMs
@@ -157,7 +162,7 @@ export class SimNode implements Clock {
   }
 
   /** Schedules an I/O event for this process. Used by the fake disk and network. */
-  arrive(delayMs: number, callback: () => void): void {
+  scheduleIo(delayMs: number, callback: () => void): void {
     this.clock.schedule(delayMs, PHASE.arrival, this, callback)
   }
 

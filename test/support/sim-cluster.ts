@@ -99,7 +99,7 @@ export class SimCluster<Member extends SimMember> implements SimWorld {
   }
 
   /** Waits for a promise while virtual time goes on. */
-  async outcome<T>(promise: Promise<T>, limitMs = 60_000): Promise<T> {
+  async runUntilSettled<T>(promise: Promise<T>, limitMs = 60_000): Promise<T> {
     let done = false
     const finish = () => {
       done = true

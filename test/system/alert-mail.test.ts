@@ -81,15 +81,15 @@ async function fillSubnets({ admin, urls }: MailSetup, round: number): Promise<v
 async function killLeaderWhileMailing(setup: MailSetup, round: number): Promise<string> {
   const { daemons, admin, server } = setup
   const leader = await leaderAmong(daemons, { headers: bearer(admin) })
-  // `server.taken` lists the mails accepted so far. How many more come before the kill varies by round.
-  const killAfterMails = server.taken.length + 1 + ((round * 5) % (SUBNETS_PER_KILL - 1))
+  // `server.acceptedMails` lists the mails accepted so far. How many more come before the kill varies by round.
+  const killAfterMails = server.acceptedMails.length + 1 + ((round * 5) % (SUBNETS_PER_KILL - 1))
   const killDelayMs = KILL_DELAYS_MS[round % KILL_DELAYS_MS.length] as number
   // Hold back all mail replies until the subnets are filled, so that the kill does not break those requests.
   const filled = deferred<void>()
   let killed = false
   server.judge = async () => {
     await filled.promise
-    if (server.taken.length + 1 >= killAfterMails && !killed) {
+    if (server.acceptedMails.length + 1 >= killAfterMails && !killed) {
       killed = true
       setTimeout(() => leader.signal('SIGKILL'), killDelayMs)
     }
@@ -101,7 +101,7 @@ async function killLeaderWhileMailing(setup: MailSetup, round: number): Promise<
   await leader.exited()
   // Let the mail server finish accepting the mail in progress, although its sender is dead.
   await pause(REPLY_DELAY_MS_MAX + 50)
-  const last = server.taken.at(-1)?.messageId ?? ''
+  const last = server.acceptedMails.at(-1)?.messageId ?? ''
   server.judge = () => null
   leader.start()
   await leader.ready()
@@ -132,7 +132,7 @@ t.test(`every alert arrives while ${KILLS} leaders are killed`, async t => {
   t.equal(alerts.length, KILLS * SUBNETS_PER_KILL, 'an alert for each subnet')
   t.ok(alerts.every(({ severity }) => severity === 'critical'))
   t.strictSame(alertIds(server), new Set(alerts.map(({ id }) => id)), 'a mail for each alert')
-  const duplicates = server.taken
+  const duplicates = server.acceptedMails
     .map(({ messageId }) => messageId)
     .filter((messageId, at, all) => all.indexOf(messageId) !== at)
   t.ok(duplicates.length <= KILLS, 'at most one duplicate for each killed leader')
@@ -141,14 +141,16 @@ t.test(`every alert arrives while ${KILLS} leaders are killed`, async t => {
     [],
     'only the last mail of a killed leader is duplicated',
   )
-  t.ok(server.taken.every(({ user }) => user === 'ipam'))
+  t.ok(server.acceptedMails.every(({ user }) => user === 'ipam'))
   for (const daemon of setup.daemons) t.notMatch(logOf(daemon), SMTP_PASSWORD)
   t.comment(
-    `${KILLS} leaders killed: ${alerts.length} alerts, ${server.taken.length} mails, ${duplicates.length} duplicates`,
+    `${KILLS} leaders killed: ${alerts.length} alerts, ${server.acceptedMails.length} mails, ${duplicates.length} duplicates`,
   )
 })
 
 /** The ids of the alerts for which a mail has arrived. */
-function alertIds({ taken }: MailServer): ReadonlySet<number> {
-  return new Set(taken.map(({ headers }) => Number.parseInt(headers.get('x-ipam-alert') ?? '', 10)))
+function alertIds({ acceptedMails }: MailServer): ReadonlySet<number> {
+  return new Set(
+    acceptedMails.map(({ headers }) => Number.parseInt(headers.get('x-ipam-alert') ?? '', 10)),
+  )
 }

@@ -7,7 +7,7 @@ import { notInService } from './http.js'
 /** Pause after every node has failed in a row, as all may be down for a while. */
 const ALL_DOWN_PAUSE_MS = 50
 
-export type Acknowledged = {
+export type AcknowledgedAllocation = {
   readonly id: string
   readonly ip: string
   readonly hostname: string
@@ -15,7 +15,7 @@ export type Acknowledged = {
 }
 
 export type ClientReport = {
-  readonly allocations: readonly Acknowledged[]
+  readonly allocations: readonly AcknowledgedAllocation[]
   /** Requests repeated on another node, because the connection broke or the node was still starting. */
   readonly retries: number
   /** Error responses; tests expect none. */
@@ -29,11 +29,11 @@ export type ClientTask = {
   readonly networkId: string
   /** Pause between two allocations; default: none. */
   readonly pauseMs?: number
-  readonly onAllocated?: (one: Acknowledged) => void
+  readonly onAllocated?: (one: AcknowledgedAllocation) => void
 }
 
 export async function allocateUntil(signal: AbortSignal, task: ClientTask): Promise<ClientReport> {
-  const allocations: Acknowledged[] = []
+  const allocations: AcknowledgedAllocation[] = []
   const failures: string[] = []
   let retries = 0
   let node = task.first
@@ -57,7 +57,7 @@ export async function allocateUntil(signal: AbortSignal, task: ClientTask): Prom
       else {
         const { id, ip, hostname } = answer
         allocations.push({ id, ip, hostname, atMs: performance.now() })
-        task.onAllocated?.(allocations.at(-1) as Acknowledged)
+        task.onAllocated?.(allocations.at(-1) as AcknowledgedAllocation)
       }
       break
     }
@@ -81,7 +81,7 @@ async function allocate(url: string, networkId: string, key: string): Promise<An
     const text = await response.text()
     if (notInService(response.status, text)) return { type: 'broken' }
     if (response.status !== 201) return { type: 'refused', text: `${response.status} ${text}` }
-    const { id, ip, hostname } = JSON.parse(text) as Omit<Acknowledged, 'atMs'>
+    const { id, ip, hostname } = JSON.parse(text) as Omit<AcknowledgedAllocation, 'atMs'>
     return { type: 'done', id, ip, hostname }
   } catch {
     return { type: 'broken' }

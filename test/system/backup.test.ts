@@ -4,8 +4,8 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
-import { stateHashes } from './cluster-facts.js'
-import { endWithTest, logOf, startCluster } from './cluster-of-three.js'
+import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
+import { stateHashes } from './cluster-queries.js'
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { until } from './until.js'
@@ -65,7 +65,7 @@ t.test('a backup taken under load can be checked and restored', async t => {
   })
   const restoredNode = withDataDirectory(first, restoredDirectory)
   const joining = withDataDirectory(second, join(directory, 'restored-2'))
-  endWithTest(t, [restoredNode, joining])
+  killOnTeardown(t, [restoredNode, joining])
   restoredNode.start()
   await restoredNode.ready()
   await checkNothingLost(t, [restoredNode.url], earlierAllocations)

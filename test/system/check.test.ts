@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { openDatabase } from '../../src/store/open.js'
 import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
-import { endWithTest, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 
 /** @returns the data directory of a stopped node with a network, allocations and releases */
@@ -19,7 +19,7 @@ async function makeDirectory(t: Test): Promise<string> {
     logFile: join(directory, 'log'),
     args: ['--data-dir', data, '--listen', `127.0.0.1:${port}`],
   })
-  endWithTest(t, [daemon])
+  killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
   const network = await createNetwork(daemon.url, '10.0.0.0/24')

@@ -20,7 +20,7 @@ export async function startCluster(
 ): Promise<ClusterOfThree> {
   const directory = temporaryDirectory(t)
   const daemons = (await makeCluster({ directory, nodes: 3 })).map(customize)
-  endWithTest(t, daemons)
+  killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()
   await Promise.all(daemons.map(daemon => daemon.ready()))
   return { directory, daemons, urls: daemons.map(daemon => daemon.url) }
@@ -32,13 +32,13 @@ export function withSmallLog({ options }: Daemon): Daemon {
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
 }
 
-export type Newcomer = { readonly daemon: Daemon; readonly peerAddress: string }
+export type JoiningNode = { readonly daemon: Daemon; readonly peerAddress: string }
 
 /** Prepares, but does not start, a node that is not in the configuration file and will run with --join. */
-export async function newcomer(
+export async function prepareJoiningNode(
   { directory, daemons }: Pick<ClusterOfThree, 'directory' | 'daemons'>,
   nodeId: number,
-): Promise<Newcomer> {
+): Promise<JoiningNode> {
   const [apiPort, raftPort] = await freePorts(2)
   const { environment } = (daemons[0] as Daemon).options
   const daemon = new Daemon({
@@ -65,7 +65,7 @@ export function temporaryDirectory(t: Test): string {
 }
 
 /** Kills the daemons when the test ends. Teardowns run in reverse order, so this precedes removing their directory. */
-export function endWithTest(t: Test, daemons: readonly Daemon[]): void {
+export function killOnTeardown(t: Test, daemons: readonly Daemon[]): void {
   t.teardown(async () => {
     await Promise.all(daemons.map(daemon => daemon.end('SIGKILL')))
   })

@@ -2,7 +2,7 @@
 // immediately visible on the others.
 import t, { type Test } from 'tap'
 import { call, createNetwork } from './http.js'
-import { isTaken, NpmProgram } from './npm-program.js'
+import { isPortInUse, NpmProgram } from './npm-program.js'
 import { until } from './until.js'
 import { runWorkflow } from './workflow.js'
 import { checkWorkflow } from './workflow-checks.js'
@@ -16,14 +16,14 @@ t.test('npm run cluster starts three nodes that form one cluster', async t => {
   const urls = ports.map(port => `http://127.0.0.1:${port}`)
   const portArguments = first === STANDARD_PORT ? [] : ['--', '--port', String(first)]
   const program = new NpmProgram(t, ['run', 'cluster', ...portArguments])
-  const [, leader] = await program.prints(/^node (\d) leads$/m)
+  const [, leader] = await program.waitForOutput(/^node (\d) leads$/m)
   const pids = await Promise.all(
     ports.map(async (port, position) => {
       const line = new RegExp(
         `^node ${position + 1}: http://127\\.0\\.0\\.1:${port}, process (\\d+)$`,
         'm',
       )
-      return Number((await program.prints(line))[1])
+      return Number((await program.waitForOutput(line))[1])
     }),
   )
   for (const url of urls)
@@ -42,20 +42,22 @@ t.test('npm run cluster starts three nodes that form one cluster', async t => {
   await t.test('a second cluster needs its own ports', t => checkSecondCluster(t, first))
   await t.test('the cluster survives a killed leader', async t => {
     process.kill(pids[Number(leader) - 1] as number, 'SIGKILL')
-    await program.prints(new RegExp(`^node ${leader} ended \\(killed\\); the others go on$`, 'm'))
+    await program.waitForOutput(
+      new RegExp(`^node ${leader} ended \\(killed\\); the others go on$`, 'm'),
+    )
     const [one, other] = urls.filter((_, position) => position !== Number(leader) - 1)
     const network = await createNetwork(one as string, '10.250.0.0/24')
     t.equal((await call(other as string, `/api/v1/networks/${network.id}`)).status, 200)
-    await program.prints(new RegExp(`^node [^${leader}] leads$`, 'm'))
+    await program.waitForOutput(new RegExp(`^node [^${leader}] leads$`, 'm'))
   })
   await program.interrupt()
-  for (const port of ports) t.notOk(await isTaken(port), `${port} is free again`)
+  for (const port of ports) t.notOk(await isPortInUse(port), `${port} is free again`)
 })
 
 /** The first of three consecutive free ports, from `wanted` upwards. Another cluster may be running on this machine. */
 async function findThreeFreePorts(wanted: number): Promise<number> {
   for (let first = wanted; ; first += 10) {
-    const taken = await Promise.all([first, first + 1, first + 2].map(isTaken))
+    const taken = await Promise.all([first, first + 1, first + 2].map(isPortInUse))
     if (!taken.includes(true)) return first
   }
 }
@@ -65,14 +67,14 @@ async function findThreeFreePorts(wanted: number): Promise<number> {
  */
 async function checkSecondCluster(t: Test, takenPort: number): Promise<void> {
   const refused = new NpmProgram(t, ['run', 'cluster', '--', '--port', String(takenPort)])
-  t.equal(await refused.ended(), 1)
+  t.equal(await refused.waitForExit(), 1)
   t.match(refused.printed, `127.0.0.1:${takenPort} is taken`)
   t.match(refused.printed, /npm run cluster -- --listen 127\.0\.0\.1:\d+/)
   t.notMatch(refused.printed, /leads/)
 
   const first = await findThreeFreePorts(takenPort + 10)
   const second = new NpmProgram(t, ['run', 'cluster', '--', '--listen', `127.0.0.1:${first}`])
-  await second.prints(/^node \d leads$/m)
+  await second.waitForOutput(/^node \d leads$/m)
   const idOf = async (port: number): Promise<unknown> => {
     const { body } = await call(`http://127.0.0.1:${port}`, '/api/v1/cluster/status')
     return (body as { cluster_id: number }).cluster_id

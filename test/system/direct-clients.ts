@@ -23,9 +23,9 @@ export type ClientStats = {
   /** Responses with an error status, and the node that sent each. */
   readonly refusals: readonly string[]
   /** The number of failed connections, by error code. */
-  readonly broken: { readonly [code: string]: number }
+  readonly connectionFailures: { readonly [code: string]: number }
   /** For each kind of request, the longest wait for a response in ms, including retries on other nodes. */
-  readonly pauses: { readonly [request: string]: number }
+  readonly longestWaitsMs: { readonly [request: string]: number }
 }
 
 export class DirectClients {
@@ -57,8 +57,8 @@ export class DirectClients {
     const stats = {
       answers: this.#answers,
       refusals: this.#refusals,
-      broken: this.#broken,
-      pauses: this.#pauses,
+      connectionFailures: this.#broken,
+      longestWaitsMs: this.#pauses,
     }
     this.#answers = 0
     this.#refusals = []

@@ -65,14 +65,16 @@ function tlsEnvironment(t: Test): { readonly [name: string]: string } {
   return { IPAM_HTTP_TLS_CERT: cert, IPAM_HTTP_TLS_KEY: key }
 }
 
-/** `broken` counts failed connections by error code. */
-const describe = ({ answers, broken }: ClientStats) =>
-  `${answers} answers, connections ${JSON.stringify(broken)}`
+/** `connectionFailures` counts failed connections by error code. */
+const describe = ({ answers, connectionFailures }: ClientStats) =>
+  `${answers} answers, connections ${JSON.stringify(connectionFailures)}`
 
 /** For each kind of request, prints the median and maximum over all restarts of the longest wait for a response. */
 function reportPauses(t: Test, what: string, all: readonly ClientStats[]): void {
-  for (const request of Object.keys(all[0]?.pauses ?? {})) {
-    const pauses = all.map(stats => stats.pauses[request] ?? 0).sort((left, right) => left - right)
+  for (const request of Object.keys(all[0]?.longestWaitsMs ?? {})) {
+    const pauses = all
+      .map(stats => stats.longestWaitsMs[request] ?? 0)
+      .sort((left, right) => left - right)
     const median = pauses[pauses.length >> 1]
     t.comment(`${what}, longest pause of ${request}: p50 ${median} ms, max ${pauses.at(-1)} ms`)
   }
@@ -95,7 +97,7 @@ export async function restartAll(t: Test, scheme: Scheme): Promise<void> {
       const isHarmless = (code: string) =>
         code === 'ECONNREFUSED' || code.endsWith('kept connection')
       t.same(
-        Object.keys(stats.broken).filter(code => !isHarmless(code)),
+        Object.keys(stats.connectionFailures).filter(code => !isHarmless(code)),
         [],
         'every request that a node accepted gets a response',
       )

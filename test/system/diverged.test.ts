@@ -1,7 +1,7 @@
 // Tests divergence detection: one byte of a node's state is altered. The cluster detects it, and that node stops
 // serving and refuses to restart.
 import t from 'tap'
-import { currentState } from '../../src/store/layout.js'
+import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
 import { leaderAmong, logOf, startCluster } from './cluster-of-three.js'
@@ -41,7 +41,7 @@ t.test(
     const leader = await leaderAmong(daemons)
     const divergedNode = daemons.find(daemon => daemon !== leader) as Daemon
     await divergedNode.end('SIGTERM')
-    const db = openDatabase(currentState(dataDirectoryOf(divergedNode)) as string, {
+    const db = openDatabase(currentDatabasePath(dataDirectoryOf(divergedNode)) as string, {
       mode: 'write',
       cacheBytes: 1 << 20,
     })

@@ -5,11 +5,11 @@ import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { freePorts, projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from './cluster-of-three.js'
+import { bashBlocks } from './doc-code-blocks.js'
 import { call } from './http.js'
-import { bashBlocks } from './manual.js'
-import { isTaken, NpmProgram } from './npm-program.js'
+import { isPortInUse, NpmProgram } from './npm-program.js'
 import { runBash, runWorkflow, WORKFLOW_PORT, workflowText } from './workflow.js'
-import { checkTraces, checkWorkflow } from './workflow-checks.js'
+import { checkAfterCleanup, checkWorkflow } from './workflow-checks.js'
 
 /** The API specifications, which are optional and outside the repository. */
 const SPECIFICATIONS = join(projectRoot(), '..', 'shared', 'seeds')
@@ -20,7 +20,7 @@ const PASSWORD_LINE = /^ipam: sign in as admin with the password \w{20}$/m
 
 /** 8080, as in the documentation. If that port is in use, another is chosen and substituted in the commands. */
 async function choosePort(t: Test): Promise<number> {
-  if (!(await isTaken(WORKFLOW_PORT))) return WORKFLOW_PORT
+  if (!(await isPortInUse(WORKFLOW_PORT))) return WORKFLOW_PORT
   const [port] = await freePorts(1)
   t.comment(`port ${WORKFLOW_PORT} is taken on this machine: ${port} is put in its place`)
   return Number(port)
@@ -33,7 +33,7 @@ async function npmStart(
   const port = await choosePort(t)
   const listen = port === WORKFLOW_PORT ? {} : { IPAM_LISTEN: `127.0.0.1:${port}` }
   const program = new NpmProgram(t, ['start'], { IPAM_DATA_DIR: dataDirectory, ...listen })
-  await program.prints(/^docs: /m)
+  await program.waitForOutput(/^docs: /m)
   return { program, port }
 }
 
@@ -55,10 +55,10 @@ t.test('npm start serves the example workflow, and keeps its data across a resta
   const { program, port } = await npmStart(t, dataDirectory)
   const url = `http://127.0.0.1:${port}`
   t.match(program.printed, `ipam: node 1 at ${url}, data in ${dataDirectory}`)
-  await program.prints(PASSWORD_LINE)
+  await program.waitForOutput(PASSWORD_LINE)
   await checkWorkflow(t, await runWorkflow(port), { url })
 
-  const [, suggestedCommand] = await program.prints(/^try: {2}(curl .*)$/m)
+  const [, suggestedCommand] = await program.waitForOutput(/^try: {2}(curl .*)$/m)
   const tried = await runBash(suggestedCommand as string)
   t.match(
     JSON.parse(tried.printed),
@@ -68,13 +68,13 @@ t.test('npm start serves the example workflow, and keeps its data across a resta
   const before = await readAllData(url)
   await program.interrupt()
   t.match(program.printed, 'SIGINT: finishing requests in progress')
-  t.notOk(await isTaken(port), 'Ctrl-C stops the daemon along with npm')
+  t.notOk(await isPortInUse(port), 'Ctrl-C stops the daemon along with npm')
 
   const again = await npmStart(t, dataDirectory)
   const urlAgain = `http://127.0.0.1:${again.port}`
   t.same(await readAllData(urlAgain), before, 'after a restart everything is still there')
   // The workflow deleted its network, but the released allocation and the history remain.
-  await checkTraces(t, { url: urlAgain, networkId: 'net-1', allocationId: 'alloc-1' })
+  await checkAfterCleanup(t, { url: urlAgain, networkId: 'net-1', allocationId: 'alloc-1' })
   const next = await call(urlAgain, '/api/v1/networks', {
     method: 'POST',
     body: { cidr: '10.9.0.0/24' },

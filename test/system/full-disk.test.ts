@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
-import { endWithTest, logOf, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, logOf, temporaryDirectory } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { fillDisk, mountDisk } from './small-disk.js'
 import { until } from './until.js'
@@ -110,7 +110,7 @@ async function startOnDisk(t: Test, bytes: number): Promise<NodeOnDisk | null> {
     logFile: join(directory, 'node.log'),
     args: ['--data-dir', join(disk, 'data'), '--listen', `127.0.0.1:${port}`],
   })
-  endWithTest(t, [daemon])
+  killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
   return { daemon, url, disk }

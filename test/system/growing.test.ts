@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
-import { stateHashes } from './cluster-facts.js'
-import { endWithTest, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
+import { stateHashes } from './cluster-queries.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 
@@ -54,7 +54,7 @@ t.test('a standalone node becomes a cluster and is then replaced', async t => {
     environment: {},
     args: first.options.args.filter(arg => arg !== '--peer-listen' && arg !== peer(1)),
   })
-  endWithTest(t, [standalone, ...daemons])
+  killOnTeardown(t, [standalone, ...daemons])
   standalone.start()
   await standalone.ready()
   const network = await createNetwork(standalone.url, '10.0.0.0/24')

@@ -1,11 +1,16 @@
 // Tests membership changes behind HAProxy: a fourth node joins by snapshot, a fifth replaces a follower, and the leader
 // is removed. Clients that send idempotency keys notice nothing.
 import t from 'tap'
+import { runClusterCommand } from '../support/cluster-command.js'
 import { hasHaproxy } from '../support/haproxy.js'
-import { ipamCluster } from '../support/ipam-cluster.js'
 import { Daemon } from '../support/processes.js'
-import { appliedIndexOf, metricOf } from './cluster-facts.js'
-import { endWithTest, leaderAmong, newcomer, startCluster } from './cluster-of-three.js'
+import {
+  killOnTeardown,
+  leaderAmong,
+  prepareJoiningNode,
+  startCluster,
+} from './cluster-of-three.js'
+import { appliedIndexOf, metricOf } from './cluster-queries.js'
 import { haproxyFor } from './haproxy.js'
 import { createNetwork } from './http.js'
 import { until } from './until.js'
@@ -24,9 +29,9 @@ t.test(
       return new Daemon({ ...options, environment })
     })
     const { daemons } = cluster
-    const fourth = await newcomer(cluster, 4)
-    const fifth = await newcomer(cluster, 5)
-    endWithTest(t, [fourth.daemon, fifth.daemon])
+    const fourth = await prepareJoiningNode(cluster, 4)
+    const fifth = await prepareJoiningNode(cluster, 5)
+    killOnTeardown(t, [fourth.daemon, fifth.daemon])
     const everyone = [...daemons, fourth.daemon, fifth.daemon]
     const proxyUrl = await haproxyFor(
       t,
@@ -41,7 +46,10 @@ t.test(
     const members = new Map(daemons.map((daemon, position) => [position + 1, daemon]))
 
     fourth.daemon.start()
-    t.match(await ipamCluster(proxyUrl, ['add', '4', fourth.peerAddress]), /4 is a voting member/)
+    t.match(
+      await runClusterCommand(proxyUrl, ['add', '4', fourth.peerAddress]),
+      /4 is a voting member/,
+    )
     await fourth.daemon.ready()
     members.set(4, fourth.daemon)
     t.equal(await metricOf(fourth.daemon.url, 'raft_snapshots_installed_total'), 1)
@@ -49,7 +57,7 @@ t.test(
     const leader = await leaderAmong([...members.values()])
     const [oldId, old] = [...members].find(([, daemon]) => daemon !== leader) as [number, Daemon]
     fifth.daemon.start()
-    await ipamCluster(proxyUrl, ['replace', String(oldId), '5', fifth.peerAddress])
+    await runClusterCommand(proxyUrl, ['replace', String(oldId), '5', fifth.peerAddress])
     await fifth.daemon.ready()
     members.delete(oldId)
     members.set(5, fifth.daemon)
@@ -60,7 +68,7 @@ t.test(
       number,
       Daemon,
     ]
-    await ipamCluster(proxyUrl, ['remove', String(leaderId)])
+    await runClusterCommand(proxyUrl, ['remove', String(leaderId)])
     members.delete(leaderId)
     t.equal(await currentLeader.end('SIGTERM'), 0)
 

@@ -3,7 +3,7 @@
 import { existsSync, rmSync } from 'node:fs'
 import t from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
-import { endWithTest, logOf, startCluster } from './cluster-of-three.js'
+import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { checkNothingLost, startWriters } from './writers.js'
@@ -43,7 +43,7 @@ t.test('a node that lost its disk is replaced at its own address', async t => {
   await lost.end('SIGKILL')
   rmSync(dataDirectoryOf(lost), { recursive: true })
   const replacement = renumbered(lost, 4, address)
-  endWithTest(t, [replacement])
+  killOnTeardown(t, [replacement])
   replacement.start()
   const command = ['cluster', 'replace', '3', '4', address, '--server', first.url]
   const { code, text } = await runIpam(...command, '--timeout', '100')

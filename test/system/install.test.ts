@@ -2,8 +2,8 @@
 import { join } from 'node:path'
 import t from 'tap'
 import { projectRoot } from '../support/processes.js'
+import { ALLOW_SCRIPTS, checkInstallAndRun, FAST_BUILD } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
-import { ALLOW_SCRIPTS, FAST_BUILD, installsAndRuns } from './installed.js'
 import { runBash } from './workflow.js'
 
 const PACKAGE_BYTES_MAX = 3 * 1024 * 1024
@@ -30,5 +30,5 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
     [],
     'it contains no tests, source maps or TypeScript sources',
   )
-  await installsAndRuns(t, directory, `${ALLOW_SCRIPTS} '${file}'`)
+  await checkInstallAndRun(t, directory, `${ALLOW_SCRIPTS} '${file}'`)
 })

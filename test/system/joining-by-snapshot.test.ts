@@ -4,15 +4,15 @@ import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import { type Daemon, ipamProgram } from '../support/processes.js'
-import { appliedIndexOf, metricOf } from './cluster-facts.js'
 import {
-  endWithTest,
+  killOnTeardown,
   leaderAmong,
   logOf,
-  newcomer,
+  prepareJoiningNode,
   startCluster,
   withSmallLog,
 } from './cluster-of-three.js'
+import { appliedIndexOf, metricOf } from './cluster-queries.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
@@ -46,8 +46,8 @@ t.test('a node that joins after log compaction starts from a snapshot', async t 
     return firsts.every(first => first > 1)
   })
 
-  const { daemon: joiner, peerAddress } = await newcomer(cluster, 4)
-  endWithTest(t, [joiner])
+  const { daemon: joiner, peerAddress } = await prepareJoiningNode(cluster, 4)
+  killOnTeardown(t, [joiner])
   joiner.start()
   const body = { node_id: 4, addr: peerAddress }
   const added = await call(leader.url, '/api/v1/cluster/nodes', { method: 'POST', body })

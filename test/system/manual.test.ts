@@ -10,9 +10,9 @@ import {
   ipamProgram,
   projectRoot,
 } from '../support/processes.js'
-import { endWithTest, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
+import { bashBlocks, codeBlocks, plainBlocks } from './doc-code-blocks.js'
 import { createNetwork } from './http.js'
-import { bashBlocks, codeBlocks, plainBlocks } from './manual.js'
 import { until } from './until.js'
 import { runBash } from './workflow.js'
 
@@ -41,7 +41,7 @@ t.test('everyday commands from the manual work', async t => {
     logFile: join(directory, 'node.log'),
     args: ['--data-dir', join(directory, 'data'), '--listen', `127.0.0.1:${port}`],
   })
-  endWithTest(t, [daemon])
+  killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
   const ipam = (line: string, server = url): Promise<BashResult> =>
@@ -128,7 +128,7 @@ t.test('every HTTP example of the manual succeeds', async t => {
     args: ['--data-dir', join(directory, 'data'), '--listen', `127.0.0.1:${port}`],
     environment: { IPAM_ADMIN_PASSWORD: password },
   })
-  endWithTest(t, [daemon])
+  killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
   const script = [...bashBlocks('docs/http-api.md'), ...bashBlocks('docs/webhooks.md')]
@@ -215,7 +215,7 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
         environment: { IPAM_ADMIN_PASSWORD: password },
       }),
   )
-  endWithTest(t, daemons)
+  killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()
 
   const balancerScript = blockWith('docs/deploy.md', 'bash', 'IPAM_FRONT=')

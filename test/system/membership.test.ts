@@ -2,7 +2,12 @@
 // removed.
 import t from 'tap'
 import type { Daemon } from '../support/processes.js'
-import { endWithTest, leaderAmong, newcomer, startCluster } from './cluster-of-three.js'
+import {
+  killOnTeardown,
+  leaderAmong,
+  prepareJoiningNode,
+  startCluster,
+} from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
@@ -36,8 +41,8 @@ t.test(
     const cluster = await startCluster(t)
     const { daemons, urls } = cluster
     const network = await createNetwork(urls[0] as string, '10.0.0.0/16')
-    const { daemon: joiner, peerAddress } = await newcomer(cluster, 4)
-    endWithTest(t, [joiner])
+    const { daemon: joiner, peerAddress } = await prepareJoiningNode(cluster, 4)
+    killOnTeardown(t, [joiner])
     joiner.start()
     await until(
       'the joining node is up',

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { freePorts, ipamProgram } from '../support/processes.js'
-import { type Acknowledged, allocateUntil } from './allocating-client.js'
+import { type AcknowledgedAllocation, allocateUntil } from './allocating-client.js'
 import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
 import { call, createNetwork } from './http.js'
 import { until } from './until.js'
@@ -31,10 +31,10 @@ t.test(
     const { id: networkId } = await createNetwork(url, '10.0.0.0/16')
     const resolver = await startNameServer(t, cluster)
 
-    const unresolved = new Set<Acknowledged>()
-    const all: Acknowledged[] = []
+    const unresolved = new Set<AcknowledgedAllocation>()
+    const all: AcknowledgedAllocation[] = []
     const stop = new AbortController()
-    const onAllocated = (one: Acknowledged) => {
+    const onAllocated = (one: AcknowledgedAllocation) => {
       unresolved.add(one)
       if (all.push(one) >= NAMES) stop.abort()
     }
@@ -87,9 +87,9 @@ t.test(
 /** The allocations whose host name resolves to the right address. */
 async function resolvable(
   resolver: Resolver,
-  allocations: readonly Acknowledged[],
-): Promise<Acknowledged[]> {
-  const found: Acknowledged[] = []
+  allocations: readonly AcknowledgedAllocation[],
+): Promise<AcknowledgedAllocation[]> {
+  const found: AcknowledgedAllocation[] = []
   for (let at = 0; at < allocations.length; at += CONCURRENT_QUERIES_MAX) {
     const batch = allocations.slice(at, at + CONCURRENT_QUERIES_MAX)
     const answers = await Promise.all(batch.map(({ hostname }) => addressesOf(resolver, hostname)))

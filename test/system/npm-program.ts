@@ -43,7 +43,7 @@ export class NpmProgram {
   }
 
   /** Waits until the output matches the pattern. */
-  async prints(pattern: RegExp): Promise<RegExpExecArray> {
+  async waitForOutput(pattern: RegExp): Promise<RegExpExecArray> {
     try {
       return await until(`${pattern} is printed`, () => pattern.exec(this.#printed))
     } catch (error) {
@@ -52,7 +52,7 @@ export class NpmProgram {
   }
 
   /** Waits until the program exits by itself. @returns its exit code */
-  async ended(): Promise<number | null> {
+  async waitForExit(): Promise<number | null> {
     await this.#exited
     return this.#child.exitCode
   }
@@ -74,7 +74,7 @@ export class NpmProgram {
 }
 
 /** Whether something listens on this local port. */
-export function isTaken(port: number): Promise<boolean> {
+export function isPortInUse(port: number): Promise<boolean> {
   return new Promise(resolve => {
     const socket = connect(port, '127.0.0.1')
     const answer = (taken: boolean) => {

@@ -1,7 +1,7 @@
 // Tests killing nodes with SIGKILL: each in turn while clients write, then two of three, then all at once.
 import t, { type Test } from 'tap'
 import type { Daemon } from '../support/processes.js'
-import type { Acknowledged } from './allocating-client.js'
+import type { AcknowledgedAllocation } from './allocating-client.js'
 import { leaderAmong, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { checkNothingLost, startWriters } from './writers.js'
@@ -11,7 +11,7 @@ const CLIENTS = 6
 t.test('each node in turn, two of three and all three are killed, and nothing is lost', async t => {
   const { daemons, urls } = await startCluster(t)
   const network = await createNetwork(urls[0] as string, '10.0.0.0/16')
-  const acknowledged: Acknowledged[] = []
+  const acknowledged: AcknowledgedAllocation[] = []
 
   await t.test('each node in turn, the leader first', async t => {
     const writers = startWriters({ urls, networkId: network.id, clients: CLIENTS })

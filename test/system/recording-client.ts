@@ -2,7 +2,7 @@
 // connection breaks or the node is still starting, it retries on the next node.
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Listed, Operation } from '../history/operation.js'
+import type { ListedAllocation, Operation } from '../history/operation.js'
 import { type HistoryRecorder, revisionOf } from '../history/recorder.js'
 import { notInService } from './http.js'
 
@@ -19,8 +19,8 @@ export type RecordingTask = {
   readonly networkId: string
   readonly recorder: HistoryRecorder
   readonly random: () => number
-  /** Allocations that any client may read. A `Listed` is an allocation's id and address. */
-  readonly shared: Listed[]
+  /** Allocations that any client may read. A `ListedAllocation` is an allocation's id and address. */
+  readonly shared: ListedAllocation[]
 }
 
 type Reply = { readonly status: number; readonly headers: Headers; readonly body: unknown }
@@ -28,12 +28,12 @@ type Reply = { readonly status: number; readonly headers: Headers; readonly body
 /** @returns the error responses; tests expect none */
 export async function recordUntil(signal: AbortSignal, task: RecordingTask): Promise<string[]> {
   const failures: string[] = []
-  const ownAllocations: Listed[] = []
+  const ownAllocations: ListedAllocation[] = []
   while (!signal.aborted) {
     const roll = task.random()
     if (roll < 0.4 || ownAllocations.length === 0) await allocate(task, ownAllocations, failures)
     else if (roll < 0.8) await read(task, failures)
-    else await release(task, ownAllocations.shift() as Listed, failures)
+    else await release(task, ownAllocations.shift() as ListedAllocation, failures)
     if (ownAllocations.length > OWN_MAX) ownAllocations.shift()
   }
   return failures
@@ -41,7 +41,7 @@ export async function recordUntil(signal: AbortSignal, task: RecordingTask): Pro
 
 async function allocate(
   task: RecordingTask,
-  ownAllocations: Listed[],
+  ownAllocations: ListedAllocation[],
   failures: string[],
 ): Promise<void> {
   const path = '/api/v1/allocations'
@@ -50,14 +50,18 @@ async function allocate(
     failures.push(`${reply.status} ${JSON.stringify(reply.body)}`)
     return
   }
-  const { id, ip } = reply.body as Listed
+  const { id, ip } = reply.body as ListedAllocation
   ownAllocations.push({ id, ip })
   task.shared.push({ id, ip })
   if (task.shared.length > SHARED_MAX) task.shared.shift()
   task.recorder.add({ ...times, op: 'allocate', outcome: 'ok', answer: { id, ip } })
 }
 
-async function release(task: RecordingTask, { id }: Listed, failures: string[]): Promise<void> {
+async function release(
+  task: RecordingTask,
+  { id }: ListedAllocation,
+  failures: string[],
+): Promise<void> {
   const { reply, times } = await sendWithRetry(task, `/api/v1/allocations/${id}/release`, {})
   if (reply.status === 204) task.recorder.add({ ...times, op: 'release', outcome: 'ok', id })
   else failures.push(`${reply.status} ${JSON.stringify(reply.body)}`)
@@ -141,7 +145,7 @@ export async function recordLists(task: Omit<RecordingTask, 'random' | 'shared'>
   for (const url of urls) {
     const from = recorder.now()
     const response = await fetch(`${url}/api/v1/allocations?network_id=${network}`)
-    const listed = (await response.json()) as Listed[]
+    const listed = (await response.json()) as ListedAllocation[]
     const answer = listed.map(({ id, ip }) => ({ id, ip }))
     const revision = revisionOf(response.headers)
     const times = { network, client, from, to: recorder.now(), revision }

@@ -12,7 +12,7 @@ import {
 import { readIdentity, replaceIdentity } from '../../src/raft/index.js'
 import { REVISIONS_SKIPPED } from '../../src/store/index.js'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
-import { endWithTest, logOf, startCluster } from './cluster-of-three.js'
+import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { until } from './until.js'
@@ -83,7 +83,7 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
   )
   await returning.daemon.end('SIGTERM')
   const fresh = await newcomer(daemon, directory)
-  endWithTest(t, [fresh.daemon])
+  killOnTeardown(t, [fresh.daemon])
   fresh.daemon.start()
   const added = await runIpam('cluster', 'add', '4', fresh.peer, '--server', daemon.url)
   t.match(added, { code: 0 }, added.text)

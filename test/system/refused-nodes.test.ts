@@ -6,7 +6,7 @@ import t, { type Test } from 'tap'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import {
   type ClusterOfThree,
-  endWithTest,
+  killOnTeardown,
   logOf,
   startCluster,
   statusOf,
@@ -52,7 +52,7 @@ async function checkSecondDaemon(t: Test, { directory, daemons }: ClusterOfThree
       ...['--listen', `127.0.0.1:${apiPort}`, '--peer-listen', `127.0.0.1:${peerPort}`],
     ],
   })
-  endWithTest(t, [second])
+  killOnTeardown(t, [second])
   const { pid } = first
   second.start()
   t.equal(await second.exited(), 1, 'it ends with exit code 1')
@@ -82,7 +82,7 @@ async function checkWrongSecret(
     ...third.options,
     environment: { IPAM_SECRET_FILE: secretFile },
   })
-  endWithTest(t, [misconfigured])
+  killOnTeardown(t, [misconfigured])
   misconfigured.start()
   for (const daemon of [misconfigured, first, second])
     await until(`${daemon.url} says that a secret is wrong`, () =>

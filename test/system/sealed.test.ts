@@ -3,15 +3,15 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { Sealer, SMTP_PASSWORD, systemRandom } from '../../src/auth/index.js'
+import { Sealer, SMTP_PASSWORD_PURPOSE, systemRandom } from '../../src/auth/index.js'
 import { signingKeyPurpose } from '../../src/auth/sealer.js'
 import { isSealed } from '../../src/ledger/index.js'
-import { readIdentity } from '../../src/store/image.js'
-import { currentState } from '../../src/store/layout.js'
+import { currentDatabasePath } from '../../src/store/directory-layout.js'
+import { readIdentity } from '../../src/store/ledger-image.js'
 import { openDatabase } from '../../src/store/open.js'
 import { readSettings } from '../../src/store/tables/catalogue-rows.js'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
-import { endWithTest, logOf, startCluster, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, logOf, startCluster, temporaryDirectory } from './cluster-of-three.js'
 import { call } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { callAs, signIn } from './signed-in.js'
@@ -45,7 +45,7 @@ async function setMailPassword(url: string, token: string): Promise<void> {
 
 /** The sealed secrets in a stopped node's state; keys oldest first. */
 function secretsOf(daemon: Daemon) {
-  const path = currentState(dataDirectoryOf(daemon))
+  const path = currentDatabasePath(dataDirectoryOf(daemon))
   if (path === null) throw new Error('the node has a state')
   const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
   const { signingKeys } = readIdentity(db)
@@ -81,7 +81,7 @@ t.test('no log, state or backup has a signing key or the mail password in plaint
   for (const daemon of daemons) {
     const { keys, mailPassword } = secretsOf(daemon)
     // `open` decrypts. Its second argument is not a password, but a label for what the secret is used for.
-    t.equal(sealer.open(mailPassword, SMTP_PASSWORD), MAIL_PASSWORD)
+    t.equal(sealer.open(mailPassword, SMTP_PASSWORD_PURPOSE), MAIL_PASSWORD)
     t.ok(keys.length > 0)
     for (const { id, secret } of keys) {
       t.ok(isSealed(secret))
@@ -126,7 +126,11 @@ t.test('after the secret is changed, users must sign in again, on every node', a
   const sealer = new Sealer(newSecret, systemRandom)
   for (const daemon of daemons) {
     const { keys, mailPassword } = secretsOf(daemon)
-    t.equal(sealer.open(mailPassword, SMTP_PASSWORD), null, 'the mail password must be set again')
+    t.equal(
+      sealer.open(mailPassword, SMTP_PASSWORD_PURPOSE),
+      null,
+      'the mail password must be set again',
+    )
     t.strictSame(
       keys.map(({ id, secret }) => sealer.open(secret, signingKeyPurpose(id)) !== null),
       [false, true],
@@ -156,7 +160,7 @@ t.test('a standalone node generates a secret, and reseals when it becomes a clus
   const standalone = nodeOf(1, `${api}`)
   const first = nodeOf(1, `${api}`, ['--peer-listen', `${raft}`])
   const second = nodeOf(2, `${otherApi}`, ['--peer-listen', `${otherRaft}`, '--join'])
-  endWithTest(t, [standalone, first, second])
+  killOnTeardown(t, [standalone, first, second])
 
   standalone.start()
   await standalone.ready()
@@ -193,7 +197,10 @@ t.test('a standalone node generates a secret, and reseals when it becomes a clus
   for (const daemon of [second, first]) await daemon.end('SIGTERM')
   for (const daemon of [first, second]) {
     const { keys, mailPassword } = secretsOf(daemon)
-    t.equal(new Sealer(SECRET, systemRandom).open(mailPassword, SMTP_PASSWORD), MAIL_PASSWORD)
+    t.equal(
+      new Sealer(SECRET, systemRandom).open(mailPassword, SMTP_PASSWORD_PURPOSE),
+      MAIL_PASSWORD,
+    )
     t.strictSame(
       keys.map(({ secret, retiresMs }) => [isSealed(secret), retiresMs === null]),
       [[true, true]],

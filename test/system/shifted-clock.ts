@@ -10,15 +10,15 @@ export function withClockShifted(daemon: Daemon, byMs: number): Daemon {
   return withDate(daemon, `const shiftMs = ${byMs}`)
 }
 
-export type MovingClock = {
+export type AdjustableClock = {
   /** Sets the clock's offset. Running daemons pick it up within 50 ms. */
   shift(byMs: number): void
   /** Gives a daemon this clock. */
-  on(daemon: Daemon): Daemon
+  applyTo(daemon: Daemon): Daemon
 }
 
 /** A clock whose offset can be changed at run time. @param file where the offset is stored for the daemons to poll */
-export function movingClock(file: string, byMs = 0): MovingClock {
+export function adjustableClock(file: string, byMs = 0): AdjustableClock {
   const shift = (ms: number) => writeFileSync(file, String(ms))
   shift(byMs)
   const script = [
@@ -28,7 +28,7 @@ export function movingClock(file: string, byMs = 0): MovingClock {
     'look()',
     'setInterval(look, 50).unref()',
   ].join('\n')
-  return { shift, on: daemon => withDate(daemon, script) }
+  return { shift, applyTo: daemon => withDate(daemon, script) }
 }
 
 /** @param script JavaScript that declares the variable `shiftMs` */

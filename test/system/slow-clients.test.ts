@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net'
 import { join } from 'node:path'
 import t from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
-import { endWithTest, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 
@@ -32,7 +32,7 @@ t.test('10,000 connections with slow headers do not block other clients', async 
     logFile: join(directory, 'node.log'),
     args: ['--data-dir', join(directory, 'data'), '--listen', `127.0.0.1:${port}`],
   })
-  endWithTest(t, [daemon])
+  killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
   const network = await createNetwork(url, '10.0.0.0/16')

@@ -5,7 +5,7 @@ import type { TLSSocket } from 'node:tls'
 import t, { type Test } from 'tap'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { Daemon, makeCluster } from '../support/processes.js'
-import { endWithTest, logOf, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, logOf, temporaryDirectory } from './cluster-of-three.js'
 import { until } from './until.js'
 
 const CLIENTS = 16
@@ -48,7 +48,7 @@ async function startEncrypted(t: Test) {
   const daemons = (await makeCluster({ directory, nodes: 3, environment })).map(
     ({ options }) => new Daemon({ ...options, url: options.url.replace('http:', 'https:') }),
   )
-  endWithTest(t, daemons)
+  killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()
   const caPem = readFileSync(ca, 'utf8')
   const agent = new Agent({ ca: caPem })

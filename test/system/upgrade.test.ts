@@ -4,10 +4,10 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
-import { endWithTest, startCluster, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, startCluster, temporaryDirectory } from './cluster-of-three.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
-import { movingClock } from './shifted-clock.js'
+import { adjustableClock } from './shifted-clock.js'
 import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
@@ -32,15 +32,15 @@ function withCurrentVersion({ options: { program: _, ...options } }: Daemon): Da
 
 t.test('three nodes are upgraded one by one while clients write', { skip }, async t => {
   const directory = temporaryDirectory(t)
-  // A fake wall clock: `on` gives it to a daemon, and `shift` sets its offset from the real time.
-  const clock = movingClock(join(directory, 'clock'))
-  const { daemons, urls } = await startCluster(t, daemon => withOlderVersion(clock.on(daemon)))
+  // A fake wall clock: `applyTo` gives it to a daemon, and `shift` sets its offset from the real time.
+  const clock = adjustableClock(join(directory, 'clock'))
+  const { daemons, urls } = await startCluster(t, daemon => withOlderVersion(clock.applyTo(daemon)))
   const { id } = await createNetwork(urls[0] as string, '10.0.0.0/12')
   const lease = await allocate(urls[0] as string, { network_id: id, ttl_hours: 5 })
   const writers = startWriters({ urls, networkId: id, clients: CLIENTS })
   t.teardown(() => writers.stop())
   const upgraded = daemons.map(withCurrentVersion)
-  endWithTest(t, upgraded)
+  killOnTeardown(t, upgraded)
   for (const [at, daemon] of daemons.entries()) {
     await daemon.end('SIGTERM')
     upgraded[at]?.start()
@@ -76,9 +76,9 @@ t.test(
   async t => {
     for (const shiftMs of [0, 10 * YEAR_MS]) {
       const directory = temporaryDirectory(t)
-      const clock = movingClock(join(directory, 'clock'), shiftMs)
-      const oldDaemon = withOlderVersion(clock.on(await standalone(directory, 'data')))
-      endWithTest(t, [oldDaemon])
+      const clock = adjustableClock(join(directory, 'clock'), shiftMs)
+      const oldDaemon = withOlderVersion(clock.applyTo(await standalone(directory, 'data')))
+      killOnTeardown(t, [oldDaemon])
       oldDaemon.start()
       await oldDaemon.ready()
       const { id } = await createNetwork(oldDaemon.url, '10.0.0.0/24')
@@ -99,7 +99,7 @@ t.test(
         withCurrentVersion(oldDaemon),
         await standalone(directory, 'restored'),
       ]) {
-        endWithTest(t, [daemon])
+        killOnTeardown(t, [daemon])
         daemon.start()
         await daemon.ready()
         await checkTimeCorrected(t, daemon, { networkId: id, lease })

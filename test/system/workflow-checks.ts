@@ -36,11 +36,11 @@ export async function checkWorkflow(
     last_allocated: '10.0.0.1',
   })
   t.notMatch(rest.join(''), /error/, 'nothing was refused')
-  await checkTraces(t, { url, networkId, allocationId })
+  await checkAfterCleanup(t, { url, networkId, allocationId })
 }
 
 /** Checks what remains after the example has cleaned up: the released allocation and the history. */
-export async function checkTraces(
+export async function checkAfterCleanup(
   t: Test,
   { url, networkId, allocationId }: { url: string; networkId: string; allocationId: string },
 ): Promise<void> {

@@ -28,9 +28,9 @@ export type WorkflowRun = {
 export async function runWorkflow(port: number): Promise<WorkflowRun> {
   const text = workflowText().replaceAll(`localhost:${WORKFLOW_PORT}`, `localhost:${port}`)
   const printVariables = `printf '%s\\0' "$NETWORK" "$NETWORK_ID" "$ALLOCATION" "$ALLOCATION_ID" "$IP" >&3`
-  const { exitCode, printed, told } = await runBash(`${text}\n${printVariables}\n`)
+  const { exitCode, printed, fd3Output } = await runBash(`${text}\n${printVariables}\n`)
   const [network = '', networkId = '', allocation = '', allocationId = '', ip = ''] =
-    told.split('\0')
+    fd3Output.split('\0')
   return {
     exitCode,
     printed,
@@ -46,7 +46,7 @@ export async function runWorkflow(port: number): Promise<WorkflowRun> {
 export async function runBash(
   script: string,
   options: { readonly directory?: string } = {},
-): Promise<{ exitCode: number; printed: string; errors: string; told: string }> {
+): Promise<{ exitCode: number; printed: string; errors: string; fd3Output: string }> {
   const child = spawn('bash', ['-c', script], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     env: environmentWithoutTestHooks(),
@@ -63,7 +63,7 @@ export async function runBash(
     child.once('close', code => resolve(code ?? -1))
   })
   const [printed = '', errors = '', told = ''] = texts
-  return { exitCode, printed, errors, told }
+  return { exitCode, printed, errors, fd3Output: told }
 }
 
 /** The environment without the test runner's loaders in NODE_OPTIONS, so that programs run as they are shipped. */

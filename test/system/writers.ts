@@ -1,7 +1,11 @@
 // Runs many allocating clients at once, spread over the nodes, and checks that nothing they were given is lost.
 import type { Test } from 'tap'
-import { type Acknowledged, allocateUntil, type ClientReport } from './allocating-client.js'
-import { listAllocations, stateHashes } from './cluster-facts.js'
+import {
+  type AcknowledgedAllocation,
+  allocateUntil,
+  type ClientReport,
+} from './allocating-client.js'
+import { listAllocations, stateHashes } from './cluster-queries.js'
 
 export type Writers = {
   /** Waits for the requests in flight. @returns one report per client */
@@ -30,7 +34,7 @@ export function startWriters(options: {
 export async function checkNothingLost(
   t: Test,
   urls: readonly string[],
-  acknowledged: readonly Pick<Acknowledged, 'id' | 'ip'>[],
+  acknowledged: readonly Pick<AcknowledgedAllocation, 'id' | 'ip'>[],
 ): Promise<void> {
   t.ok(acknowledged.length > 0, 'addresses were allocated')
   t.equal(new Set(acknowledged.map(({ ip }) => ip)).size, acknowledged.length, 'no address twice')

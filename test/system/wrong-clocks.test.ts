@@ -3,10 +3,10 @@
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
-import { endWithTest, logOf, startCluster, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, logOf, startCluster, temporaryDirectory } from './cluster-of-three.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
-import { type MovingClock, movingClock } from './shifted-clock.js'
+import { type AdjustableClock, adjustableClock } from './shifted-clock.js'
 import { until } from './until.js'
 
 const HOUR_MS = 3_600_000
@@ -15,14 +15,14 @@ const ONE_SECOND_IN_HOURS = 1 / 3600
 /** Far more than a busy machine needs, and far less than the clock errors. */
 const TOLERANCE_MS = 10 * 60_000
 
-type Node = { readonly daemon: Daemon; readonly clock: MovingClock; readonly directory: string }
+type Node = { readonly daemon: Daemon; readonly clock: AdjustableClock; readonly directory: string }
 
 async function startNode(t: Test, shiftMs = 0): Promise<Node> {
   const directory = temporaryDirectory(t)
-  const clock = movingClock(join(directory, 'clock'), shiftMs)
-  // `clock.on` makes the daemon use this adjustable clock.
-  const daemon = clock.on(await newDaemon(directory, 'data'))
-  endWithTest(t, [daemon])
+  const clock = adjustableClock(join(directory, 'clock'), shiftMs)
+  // `clock.applyTo` makes the daemon use this adjustable clock.
+  const daemon = clock.applyTo(await newDaemon(directory, 'data'))
+  killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
   return { daemon, clock, directory }
@@ -95,7 +95,7 @@ t.test(
     const restored = await newDaemon(directory, 'restored')
     const dataDirectory = join(directory, 'restored')
     t.match(await runIpam('restore', file, '--data-dir', dataDirectory), { code: 0 })
-    endWithTest(t, [restored])
+    killOnTeardown(t, [restored])
     restored.start()
     await restored.ready()
     await call(restored.url, '/api/v1/effects', { method: 'POST', body: { enabled: true } })
@@ -127,8 +127,8 @@ t.test('leases that expired while the node was down are released by ipam clock c
 })
 
 t.test('a recovered node detects the downtime since its cluster stopped', async t => {
-  const clock = movingClock(join(temporaryDirectory(t), 'clock'))
-  const { daemons } = await startCluster(t, clock.on)
+  const clock = adjustableClock(join(temporaryDirectory(t), 'clock'))
+  const { daemons } = await startCluster(t, clock.applyTo)
   const [survivor] = daemons as [Daemon]
   const { id } = await createNetwork(survivor.url, '10.0.0.0/24')
   const short = await allocate(survivor.url, { network_id: id, ttl_hours: 5 })

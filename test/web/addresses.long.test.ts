@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core'
 import t from 'tap'
 import { until } from '../system/until.js'
-import { findingsOf } from './axe.js'
+import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 const TAB_STOPS_MAX = 60
@@ -239,7 +239,7 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
         await page.goto(`${world.daemon.url}/ui/${path}`)
         await page.locator('.loading, .waiting').first().waitFor({ state: 'detached' })
         await open(page)
-        t.strictSame(await findingsOf(page), [], `${path} ${colorScheme}`)
+        t.strictSame(await accessibilityViolations(page), [], `${path} ${colorScheme}`)
       }
     }
   })

@@ -6,8 +6,8 @@ import {
   ADMIN,
   type ApiExample,
   apiExamples,
-  startNewMachines,
-  startNewSystem,
+  startMemberStubs,
+  startOneNodeCluster,
 } from '../support/api-examples.js'
 import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser } from './world.js'
@@ -20,9 +20,9 @@ const SECONDS_MAX = Number(process.env.API_PAGE_SECONDS ?? 60)
 t.setTimeout(SECONDS_MAX * 1000 + 600_000)
 
 t.test('every example of the API page works unmodified', { skip: noBrowser }, async t => {
-  const daemon = await startNewSystem(t)
+  const daemon = await startOneNodeCluster(t)
   // Starts stub servers for the nodes that the examples add to the cluster.
-  const withStubAddresses = await startNewMachines(t)
+  const withStubAddresses = await startMemberStubs(t)
   const page = await (await BrowserFixture.attachTo(t, daemon)).open(t)
   page.setDefaultTimeout(TIMEOUT_MS)
   const { request } = page.context()

@@ -16,7 +16,7 @@ type Finding = {
 }
 
 /** @returns one line for each serious or critical violation */
-export async function findingsOf(page: Page): Promise<string[]> {
+export async function accessibilityViolations(page: Page): Promise<string[]> {
   await page.evaluate(axeSource)
   const runAxe = `axe.run({ runOnly: ${JSON.stringify(TAGS)} }).then(({ violations }) => violations)`
   const violations = (await page.evaluate(runAxe)) as Finding[]

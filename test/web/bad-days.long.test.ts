@@ -2,7 +2,7 @@
 import t from 'tap'
 import { hasHaproxy, startHaproxy } from '../support/haproxy.js'
 import { Daemon, makeCluster } from '../support/processes.js'
-import { endWithTest, leaderAmong, temporaryDirectory } from '../system/cluster-of-three.js'
+import { killOnTeardown, leaderAmong, temporaryDirectory } from '../system/cluster-of-three.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const DAY_MS = 86_400_000
@@ -108,7 +108,7 @@ t.test(
     const directory = temporaryDirectory(t)
     const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
     const daemons = await makeCluster({ directory, nodes: 3, environment })
-    endWithTest(t, daemons)
+    killOnTeardown(t, daemons)
     for (const daemon of daemons) daemon.start()
     await Promise.all(daemons.map(daemon => daemon.ready()))
     const balancer = await startHaproxy(daemons.map(({ url }) => url))

@@ -1,7 +1,7 @@
 // Tests the web console's basic flows in a real browser against a real node: sign-in, allocating, undo and permissions.
 // In a page's URL, `?a=` selects an address.
 import t from 'tap'
-import { findingsOf } from './axe.js'
+import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
@@ -147,7 +147,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
         await page.goto(`${url}/ui/${path}`)
         await page.getByRole('heading').first().waitFor()
         await page.locator('.loading').waitFor({ state: 'detached' })
-        t.strictSame(await findingsOf(page), [], `${path} ${colorScheme}`)
+        t.strictSame(await accessibilityViolations(page), [], `${path} ${colorScheme}`)
       }
     }
   })

@@ -4,7 +4,11 @@ import { promisify } from 'node:util'
 import t from 'tap'
 import { makeCluster } from '../support/processes.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
-import { endWithTest, newcomer, temporaryDirectory } from '../system/cluster-of-three.js'
+import {
+  killOnTeardown,
+  prepareJoiningNode,
+  temporaryDirectory,
+} from '../system/cluster-of-three.js'
 import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
@@ -14,7 +18,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
   const directory = temporaryDirectory(t)
   const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
   const daemons = await makeCluster({ directory, nodes: 3, environment })
-  endWithTest(t, daemons)
+  killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()
   await Promise.all(daemons.map(daemon => daemon.ready()))
   const [first] = daemons
@@ -29,8 +33,8 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
   }))
   await fixture.post('api/v1/allocations/bulk', { steps })
   // Node 4 runs with --join, and is not a member until the first test adds it.
-  const { daemon: joiner, peerAddress } = await newcomer({ directory, daemons }, 4)
-  endWithTest(t, [joiner])
+  const { daemon: joiner, peerAddress } = await prepareJoiningNode({ directory, daemons }, 4)
+  killOnTeardown(t, [joiner])
   joiner.start()
   const page = await fixture.openAs(t, 'admin', 'cluster')
 

@@ -10,7 +10,7 @@ export class CalledEndpoints {
   readonly #requested = new Set<string>()
 
   /** Records the requests that this browser context makes from now on. */
-  follow(context: BrowserContext): void {
+  recordRequests(context: BrowserContext): void {
     context.on('request', request => {
       const { pathname, protocol } = new URL(request.url())
       if (protocol.startsWith('http') && !CONSOLE_FILES.test(pathname))

@@ -2,21 +2,25 @@
 // real nodes.
 import t from 'tap'
 import { makeCluster } from '../support/processes.js'
-import { endWithTest, newcomer, temporaryDirectory } from '../system/cluster-of-three.js'
+import {
+  killOnTeardown,
+  prepareJoiningNode,
+  temporaryDirectory,
+} from '../system/cluster-of-three.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 t.test('cluster membership in the web console', { skip: noBrowser }, async t => {
   const directory = temporaryDirectory(t)
   const environment = { IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
   const daemons = await makeCluster({ directory, nodes: 3, environment })
-  endWithTest(t, daemons)
+  killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()
   await Promise.all(daemons.map(daemon => daemon.ready()))
   const [first] = daemons
   if (!first) throw new Error('there is no node')
   const world = await BrowserFixture.attachTo(t, first)
-  const { daemon: joiner, peerAddress } = await newcomer({ directory, daemons }, 4)
-  endWithTest(t, [joiner])
+  const { daemon: joiner, peerAddress } = await prepareJoiningNode({ directory, daemons }, 4)
+  killOnTeardown(t, [joiner])
   joiner.start()
   const page = await world.openAs(t, 'admin', 'cluster')
   const row = (node: number, text = '') =>

@@ -4,7 +4,7 @@ import { build } from 'esbuild'
 import { projectRoot } from '../support/processes.js'
 
 /** @param file relative to src/web @returns the module's exports */
-export async function webModule<Exports>(file: string): Promise<Exports> {
+export async function importWebModule<Exports>(file: string): Promise<Exports> {
   const entry = join(projectRoot(), 'src', 'web', file)
   const options = { bundle: true, write: false, format: 'esm' } as const
   const { outputFiles } = await build({ ...options, entryPoints: [entry] })

@@ -1,6 +1,6 @@
 // Tests the console's network logic without a browser: the "nearly full" rule, filtering and address parsing.
 import t from 'tap'
-import { webModule } from './module.js'
+import { importWebModule } from './module.js'
 
 type Usage = { readonly cidr: string; readonly used: number; readonly free: number }
 type TreeModule = {
@@ -20,8 +20,8 @@ const defaults = {
 }
 
 t.test('full networks are flagged as nearly full, but point-to-point links are not', async t => {
-  const { readNetwork } = await webModule<TreeModule>('networks/tree.ts')
-  const { isNearlyFull } = await webModule<StripModule>('networks/strip.ts')
+  const { readNetwork } = await importWebModule<TreeModule>('networks/tree.ts')
+  const { isNearlyFull } = await importWebModule<StripModule>('networks/usage-bar.ts')
   const cases: readonly [Usage, boolean][] = [
     [{ cidr: '10.0.0.0/32', used: 1, free: 0 }, false],
     [{ cidr: '10.0.0.0/31', used: 2, free: 0 }, false],
@@ -38,7 +38,7 @@ t.test('full networks are flagged as nearly full, but point-to-point links are n
 })
 
 t.test('the filter ignores case and Unicode normalization', async t => {
-  const { readNetwork, matcherOf } = await webModule<TreeModule>('networks/tree.ts')
+  const { readNetwork, matcherOf } = await importWebModule<TreeModule>('networks/tree.ts')
   const network = { ...defaults, cidr: '10.0.0.0/24', used: 0, free: 254 }
   for (const [name, filter] of [
     ['Caf\u00e9', 'cafe\u0301'],
@@ -49,7 +49,7 @@ t.test('the filter ignores case and Unicode normalization', async t => {
 
 t.test('a mistyped IPv6 address is rejected', async t => {
   type CidrModule = { parseAddress(text: string): { value: bigint } | undefined }
-  const { parseAddress } = await webModule<CidrModule>('networks/cidr.ts')
+  const { parseAddress } = await importWebModule<CidrModule>('networks/cidr.ts')
   t.equal(parseAddress('2001:db8::1')?.value, 0x2001_0db8_0000_0000_0000_0000_0000_0001n)
   for (const text of ['2001:db8::1::2', '2001:db8::12345', '2001:db8:::1'])
     t.equal(parseAddress(text), undefined, text)

@@ -2,9 +2,9 @@
 // documented endpoints.
 import type { Page } from 'playwright-core'
 import t from 'tap'
-import { findingsOf } from './axe.js'
+import { accessibilityViolations } from './axe.js'
 import { CalledEndpoints } from './endpoints.js'
-import { unreachedIn } from './keys.js'
+import { keyboardAccessProblems } from './keyboard-access.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 const paths = [
@@ -49,10 +49,10 @@ t.test('all pages other than the network pages', { skip: noBrowser }, async t =>
   for (const colorScheme of ['light', 'dark']) {
     await t.test(`axe finds no serious violations, ${colorScheme}`, async t => {
       const page = await world.openAs(t, 'admin', 'pools', { colorScheme })
-      endpoints.follow(page.context())
+      endpoints.recordRequests(page.context())
       for (const path of allPaths) {
         await navigate(page, path)
-        t.strictSame(await findingsOf(page), [], path)
+        t.strictSame(await accessibilityViolations(page), [], path)
       }
     })
   }
@@ -61,7 +61,7 @@ t.test('all pages other than the network pages', { skip: noBrowser }, async t =>
     const page = await world.openAs(t, 'admin', 'pools')
     for (const path of allPaths) {
       await navigate(page, path)
-      t.strictSame(await unreachedIn(page), [], path)
+      t.strictSame(await keyboardAccessProblems(page), [], path)
     }
   })
 

@@ -2,8 +2,8 @@
 import { Command, Option } from 'commander'
 import type { AllocationAnswer, NetworkAnswer } from '../api.js'
 import type { Client } from '../client.js'
-import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
-import { allocationId, networkId } from '../names.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { resolveAllocationId, resolveNetworkId } from '../names.js'
 import { type Column, show, showList } from '../output.js'
 import { commaSeparated, positiveNumber, wholeNumber } from '../parse.js'
 
@@ -35,7 +35,7 @@ function rangeOf(allocation: AllocationAnswer): string {
 }
 
 export function allocateCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('allocate'))
+  const command = withClientOptions(new Command('allocate'))
     .requiredOption('-n, --network <id>', 'network to take from: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the CIDR in')
     .option('-k, --count <n>', 'number of consecutive addresses', wholeNumber)
@@ -49,7 +49,7 @@ export function allocateCommand(io: ProcessIo): Command {
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
     const body = {
-      network_id: await networkId(client, options.network, options.vrf),
+      network_id: await resolveNetworkId(client, options.network, options.vrf),
       count: options.count,
       ...parseRange(options.ip),
       prefix_length: options.prefixLength,
@@ -76,7 +76,7 @@ function parseRange(text: string | undefined): { readonly ip?: string; readonly 
 }
 
 export function releaseCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('release'))
+  const command = withClientOptions(new Command('release'))
     .argument('<id-or-ip>', 'such as alloc-7, 10.0.0.5 or 10.0.0.8/30')
     .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the address in')
@@ -84,7 +84,7 @@ export function releaseCommand(io: ProcessIo): Command {
   type Options = { network?: string; vrf?: string; revision?: number }
   return command.action(async (name: string, options: Options) => {
     const { client, output } = contextOf(command, io)
-    const id = await allocationId(client, name, options)
+    const id = await resolveAllocationId(client, name, options)
     await client.call({
       method: 'POST',
       path: `${PATH}/${encodeURIComponent(id)}/release`,
@@ -107,7 +107,7 @@ type ListOptions = {
 }
 
 export function listCommand(io: ProcessIo): Command {
-  const command = listOptions(new Command('list'))
+  const command = withListOptions(new Command('list'))
     .option('-n, --network <id>', 'only in this network: its id or its CIDR')
     .option('--vrf <name>', 'only in this VRF')
     .option(
@@ -145,7 +145,7 @@ export function listCommand(io: ProcessIo): Command {
 
 async function findAllocations(client: Client, options: ListOptions): Promise<AllocationAnswer[]> {
   const { network, vrf, ip, status } = options
-  const id = network && (await networkId(client, network, vrf))
+  const id = network && (await resolveNetworkId(client, network, vrf))
   const wantsEnded = status !== undefined && status !== 'allocated'
   const query = {
     network_id: id,
@@ -158,7 +158,7 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Al
   const rows =
     conflict || expiresBefore
       ? await client
-          .pages<AllocationAnswer>(PATH, { conflict, expires_before: expiresBefore })
+          .fetchAllPages<AllocationAnswer>(PATH, { conflict, expires_before: expiresBefore })
           .then(all => all.filter(row => !id || row.network_id === id))
       : await client.call<AllocationAnswer[]>({ method: 'GET', path: PATH, query })
   // This request fails if the network does not exist, which would otherwise look like an empty list.

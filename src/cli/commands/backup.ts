@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BackupHeader, BackupReader } from '../../backup/index.js'
 import { type Stream, UnreachableError } from '../client.js'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { show } from '../output.js'
 import { openTemporaryFile } from '../temporary-file.js'
 
@@ -16,7 +16,7 @@ type BackupOptions = { readonly force?: boolean; readonly level: string }
 const PROGRESS_MS = 500
 
 export function backupCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('backup'))
+  const command = withClientOptions(new Command('backup'))
     .argument('<file>', 'file to write; - for standard output')
     .option('--force', 'overwrite an existing file')
     .option(

@@ -2,7 +2,7 @@
 import { Argument, Command } from 'commander'
 import { roughDuration } from '../../lib/index.js'
 import type { ClockAnswer } from '../api.js'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { show } from '../output.js'
 
 const HELP = `
@@ -11,7 +11,7 @@ const HELP = `
   keep    extend leases and reservations made before the outage by its length`
 
 export function clockCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('clock'))
+  const command = withClientOptions(new Command('clock'))
     .addArgument(new Argument('[action]').choices(['status', 'count', 'keep']).default('status'))
     .addHelpText('after', HELP)
   return command.action(async (action: 'status' | 'count' | 'keep') => {

@@ -1,7 +1,7 @@
 // ipam cluster: shows the members and the leader.
 import { Command } from 'commander'
 import type { ClusterStatusAnswer } from '../api.js'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { type Column, show } from '../output.js'
 import { table } from '../table.js'
 import { describeClock } from './clock.js'
@@ -29,7 +29,7 @@ const columns: readonly Column<Member>[] = [
 ]
 
 export function clusterCommand(io: ProcessIo): Command {
-  const status = clientOptions(new Command('status')).description(
+  const status = withClientOptions(new Command('status')).description(
     'members, leader, term and commit index',
   )
   status.action(async () => {

@@ -1,13 +1,13 @@
 // ipam effects [on | off]: switches the background jobs ("effects") that expire leases and prune history. They are off
 // after a restore.
 import { Argument, Command } from 'commander'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { show } from '../output.js'
 
 type EffectsAnswer = { readonly enabled: boolean }
 
 export function effectsCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('effects')).addArgument(
+  const command = withClientOptions(new Command('effects')).addArgument(
     new Argument('[state]', 'omit to show whether effects are on').choices(['on', 'off']),
   )
   return command.action(async (state: 'on' | 'off' | undefined) => {

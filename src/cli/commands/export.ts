@@ -14,7 +14,7 @@ import {
   type Stream,
   UnreachableError,
 } from '../client.js'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { UsageError } from '../errors.js'
 import { resolveNetworkOption } from '../names.js'
 import { openTemporaryFile } from '../temporary-file.js'
@@ -42,7 +42,7 @@ type Options = {
 }
 
 export function exportCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('export'))
+  const command = withClientOptions(new Command('export'))
     .argument('[file]', 'file to write; default: standard output')
     .addOption(
       new Option('--format <name>', 'default: taken from the file name, otherwise csv').choices(

@@ -5,11 +5,11 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Command, Option } from 'commander'
 import { IMPORT_BYTES_MAX } from '../../lib/index.js'
 import type { Client } from '../client.js'
-import { clientOptions, contextOf, type ProcessIo, readCa } from '../context.js'
+import { contextOf, type ProcessIo, readCa, withClientOptions } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
 import { type Column, isHumanReadable, type Output, showList } from '../output.js'
-import { readAnswer } from '../password.js'
+import { promptLine } from '../password.js'
 
 const PATH = '/api/v1/imports'
 /** A large file takes a while to upload and parse. */
@@ -74,7 +74,7 @@ const columns: readonly Column<Row>[] = [
 ]
 
 export function importCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('import'))
+  const command = withClientOptions(new Command('import'))
     .argument('[file]', 'CSV, XLSX, XLS, or a file written by another program')
     .option(
       '--from-netbox <url>',
@@ -247,7 +247,7 @@ async function confirm(io: ProcessIo, steps: number): Promise<boolean> {
     throw new UsageError(
       'nothing was written: --yes imports without asking, --dry-run only previews',
     )
-  const answer = await readAnswer(io, `Make ${steps} changes? yes or no`, 'no')
+  const answer = await promptLine(io, `Make ${steps} changes? yes or no`, 'no')
   return /^y(es)?$/i.test(answer)
 }
 

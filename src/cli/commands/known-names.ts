@@ -1,7 +1,7 @@
 // ipam __names KIND: prints existing names, one per line. Used only by the completion scripts.
 import { Argument, Command } from 'commander'
 import type { Client } from '../client.js'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { readProfiles } from '../profiles.js'
 
 /** More candidates than this are useless for tab completion. */
@@ -30,7 +30,7 @@ const nameSources: { readonly [kind: string]: NameSource } = {
 }
 
 export function namesCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('__names')).addArgument(
+  const command = withClientOptions(new Command('__names')).addArgument(
     new Argument('<kind>').choices([...Object.keys(nameSources), 'profiles']),
   )
   return command.action(async (kind: string) => {

@@ -3,11 +3,17 @@ import { hostname } from 'node:os'
 import { Command } from 'commander'
 import type { LoginAnswer, TokenAnswer } from '../api.js'
 import type { Client } from '../client.js'
-import { clientOf, clientOptions, contextOf, type Environment, type ProcessIo } from '../context.js'
+import {
+  clientOf,
+  contextOf,
+  type Environment,
+  type ProcessIo,
+  withClientOptions,
+} from '../context.js'
 import { UsageError } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
-import { readAnswer, readPassword } from '../password.js'
+import { promptLine, readPassword } from '../password.js'
 import {
   type Profile,
   type Profiles,
@@ -24,7 +30,7 @@ const DAY_MS = 86_400_000
 type LoginOptions = { readonly user?: string; readonly days: number }
 
 export function loginCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('login'))
+  const command = withClientOptions(new Command('login'))
     .argument('[profile]', `name to save the profile under (default: ${DEFAULT_NAME})`)
     .option('-u, --user <name>', 'user to sign in as; prompts if omitted')
     .option(
@@ -74,7 +80,7 @@ async function signIn(
   options: LoginOptions & { readonly oldProfile: Profile | null; readonly io: ProcessIo },
 ): Promise<Credentials> {
   const { oldProfile, io, days } = options
-  const user = options.user ?? (await readAnswer(io, 'User name', oldProfile?.user ?? 'admin'))
+  const user = options.user ?? (await promptLine(io, 'User name', oldProfile?.user ?? 'admin'))
   const password = await readPassword(io, `Password for ${user}`)
   const { access_token: accessToken } = await client.call<LoginAnswer>({
     method: 'POST',
@@ -110,7 +116,7 @@ function revoke(client: Client, tokenId: string): Promise<boolean> {
 }
 
 export function logoutCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('logout')).argument(
+  const command = withClientOptions(new Command('logout')).argument(
     '[profile]',
     'default: the current one',
   )
@@ -147,7 +153,7 @@ const columns: readonly Column<ProfileRow>[] = [
 
 export function profileCommand(io: ProcessIo): Command {
   const { environment, stderr } = io
-  const list = clientOptions(new Command('list')).description(
+  const list = withClientOptions(new Command('list')).description(
     'list the profiles saved by ipam login',
   )
   list.action(async () => {

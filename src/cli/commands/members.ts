@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import type { ClusterStatusAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
 import { RefusedError } from '../client.js'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { show } from '../output.js'
 import { positiveNumber, wholeNumber } from '../parse.js'
 
@@ -52,7 +52,7 @@ export function memberCommands(io: ProcessIo): Command[] {
 }
 
 function memberCommand(name: string): Command {
-  return clientOptions(new Command(name))
+  return withClientOptions(new Command(name))
     .option('--no-wait', 'return as soon as the change has started')
     .option(
       '--timeout <seconds>',

@@ -1,12 +1,12 @@
 // ipam network: add, list, show, stats, delete. `reshapeCommands` adds resize, split, merge and move.
 import { Command } from 'commander'
 import type { NetworkAnswer } from '../api.js'
-import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
-import { networkId } from '../names.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { resolveNetworkId } from '../names.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
-import { namedNetwork, PATH, pathOf } from './named-network.js'
-import { reshapeCommands } from './network-forms.js'
+import { NETWORKS_PATH, resolveNetworkPath, withNetworkArgument } from './network-argument.js'
+import { reshapeCommands } from './network-reshape.js'
 
 /** `wide`: shown only with `-o wide`. In a narrow terminal, `text` columns are cut and `optional` ones dropped. */
 const columns: readonly Column<NetworkAnswer>[] = [
@@ -28,12 +28,14 @@ export function networkCommand(io: ProcessIo): Command {
     ['show', '', 'show one network'],
     ['stats', '/stats', 'how full a network is'],
   ] as const) {
-    // `namedNetwork` adds the <id|cidr> argument and --vrf.
-    const command = namedNetwork(clientOptions(new Command(name)).description(description))
+    // `withNetworkArgument` adds the <id|cidr> argument and --vrf.
+    const command = withNetworkArgument(
+      withClientOptions(new Command(name)).description(description),
+    )
     network.addCommand(
       command.action(async (name: string, { vrf }: { vrf?: string }) => {
         const { client, output } = contextOf(command, io)
-        const path = `${await pathOf(client, name, vrf)}${suffix}`
+        const path = `${await resolveNetworkPath(client, name, vrf)}${suffix}`
         await show(output, await client.call<object>({ method: 'GET', path }), formatFields)
       }),
     )
@@ -43,7 +45,7 @@ export function networkCommand(io: ProcessIo): Command {
 }
 
 function addCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('add'))
+  const command = withClientOptions(new Command('add'))
     .description('add a network: a CIDR, or the next free child of a parent')
     .argument('[cidr]', 'such as 10.0.0.0/16 or 2001:db8::/48')
     .option('-d, --description <text>')
@@ -59,7 +61,7 @@ function addCommand(io: ProcessIo): Command {
     const isParentCidr = parent?.includes('/') === true
     const body = {
       cidr,
-      parent: parent && (await networkId(client, parent, vrf)),
+      parent: parent && (await resolveNetworkId(client, parent, vrf)),
       prefix_length: options.prefixLength,
       description: options.description,
       tags: options.tags,
@@ -67,13 +69,13 @@ function addCommand(io: ProcessIo): Command {
       vrf: isParentCidr ? undefined : vrf,
       hold_hours: options.holdHours,
     }
-    const answer = await client.call<NetworkAnswer>({ method: 'POST', path: PATH, body })
+    const answer = await client.call<NetworkAnswer>({ method: 'POST', path: NETWORKS_PATH, body })
     await show(output, answer, network => `Network ${network.cidr} added as ${network.id}.`)
   })
 }
 
 function listCommand(io: ProcessIo): Command {
-  const command = listOptions(new Command('list'))
+  const command = withListOptions(new Command('list'))
     .description('list all networks of a VRF')
     .option('--vrf <name>', 'address space (default: default)')
     .option('--cidr <cidr>', 'only with this CIDR, in all VRFs unless one is named')
@@ -82,7 +84,7 @@ function listCommand(io: ProcessIo): Command {
     const { vrf, cidr } = query
     const answer = await client.call<NetworkAnswer[]>({
       method: 'GET',
-      path: PATH,
+      path: NETWORKS_PATH,
       query: { vrf, cidr },
     })
     await showList(output, { answer, rows: answer, columns, emptyText: 'No networks found.' })
@@ -90,13 +92,13 @@ function listCommand(io: ProcessIo): Command {
 }
 
 function deleteCommand(io: ProcessIo): Command {
-  const command = namedNetwork(clientOptions(new Command('delete'))).description(
+  const command = withNetworkArgument(withClientOptions(new Command('delete'))).description(
     'delete a network that has no live allocations',
   )
   return command.action(async (name: string, { vrf }: { vrf?: string }) => {
     const { client, output } = contextOf(command, io)
-    const id = await networkId(client, name, vrf)
-    await client.call({ method: 'DELETE', path: `${PATH}/${encodeURIComponent(id)}` })
+    const id = await resolveNetworkId(client, name, vrf)
+    await client.call({ method: 'DELETE', path: `${NETWORKS_PATH}/${encodeURIComponent(id)}` })
     await show(output, { deleted: id }, () => `Network ${name} deleted.`)
   })
 }

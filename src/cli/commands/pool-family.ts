@@ -1,7 +1,7 @@
 // Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
 // path, the arguments and the output columns.
 import { Argument, Command } from 'commander'
-import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 
 /** Builds a request body from a commander action's parameters: the positional arguments, then the options. */
@@ -34,7 +34,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
 ): Command {
   const group = new Command(family.command)
   const addSubcommand = (name: string, description: string): Command => {
-    const addOptions = name === 'list' ? listOptions : clientOptions
+    const addOptions = name === 'list' ? withListOptions : withClientOptions
     const command = addOptions(new Command(name)).description(description)
     group.addCommand(command)
     return command

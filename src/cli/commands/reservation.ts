@@ -1,6 +1,6 @@
 // ipam reservation: sets addresses and CIDRs aside for later use.
 import { Command } from 'commander'
-import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { positiveNumber } from '../parse.js'
 
@@ -34,7 +34,7 @@ export function reservationCommand(io: ProcessIo): Command {
 }
 
 function addCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('add'))
+  const command = withClientOptions(new Command('add'))
     .description('keep an address or a CIDR from being handed out')
     .argument('<ip-or-cidr>', 'such as 10.0.0.5 or 10.0.0.64/26')
     .option('--vrf <name>')
@@ -55,16 +55,16 @@ function addCommand(io: ProcessIo): Command {
 }
 
 function listCommand(io: ProcessIo): Command {
-  const command = listOptions(new Command('list')).description('list what is reserved now')
+  const command = withListOptions(new Command('list')).description('list what is reserved now')
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
-    const rows = await client.pages<Reservation>(PATH)
+    const rows = await client.fetchAllPages<Reservation>(PATH)
     await showList(output, { answer: rows, rows, columns, emptyText: 'No reservations found.' })
   })
 }
 
 function cancelCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('cancel'))
+  const command = withClientOptions(new Command('cancel'))
     .description('end a reservation')
     .argument('<id>', 'such as reservation-7')
   return command.action(async (id: string) => {

@@ -1,6 +1,6 @@
 // ipam search: finds addresses and networks, as the console's search does.
 import { Command } from 'commander'
-import { contextOf, listOptions, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withListOptions } from '../context.js'
 import { type Column, showList } from '../output.js'
 
 /** The server's maximum number of results. */
@@ -34,7 +34,7 @@ const columns: readonly Column<Match>[] = [
 ]
 
 export function searchCommand(io: ProcessIo): Command {
-  const command = listOptions(new Command('search')).argument(
+  const command = withListOptions(new Command('search')).argument(
     '<words...>',
     `parts of an address, name, MAC, description or tag; shows the best ${LIMIT} matches`,
   )

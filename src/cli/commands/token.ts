@@ -2,7 +2,7 @@
 import { Command } from 'commander'
 import type { LoginAnswer, TokenAnswer } from '../api.js'
 import { type Client, RefusedError } from '../client.js'
-import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
 import { readPassword } from '../password.js'
@@ -81,7 +81,7 @@ function revokeCommand(io: ProcessIo): Command {
 }
 
 function withUserOption(command: Command): Command {
-  const options = command.name() === 'list' ? listOptions : clientOptions
+  const options = command.name() === 'list' ? withListOptions : withClientOptions
   return options(command).option(
     '-u, --user <name>',
     'sign in with a password first (asked for, or IPAM_PASSWORD), instead of by --token',

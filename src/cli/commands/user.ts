@@ -2,7 +2,7 @@
 import { Argument, Command, Option } from 'commander'
 import type { UserAnswer } from '../api.js'
 import { type Client, RefusedError } from '../client.js'
-import { clientOptions, contextOf, listOptions, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { readNewPassword } from '../password.js'
 
@@ -38,7 +38,7 @@ export function userCommand(io: ProcessIo): Command {
 }
 
 function addCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('add'))
+  const command = withClientOptions(new Command('add'))
     .description('add a user; the password is asked for, or taken from IPAM_PASSWORD')
     .addArgument(nameArgument())
     .requiredOption('-e, --email <address>')
@@ -54,7 +54,7 @@ function addCommand(io: ProcessIo): Command {
 }
 
 function listCommand(io: ProcessIo): Command {
-  const command = listOptions(new Command('list')).description('list all users')
+  const command = withListOptions(new Command('list')).description('list all users')
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
     const answer = await client.call<{ data: UserAnswer[] }>({ method: 'GET', path: PATH })
@@ -70,7 +70,7 @@ function listCommand(io: ProcessIo): Command {
 }
 
 function passwdCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('passwd'))
+  const command = withClientOptions(new Command('passwd'))
     .description('set a new password and end sessions that used the old one')
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
@@ -83,7 +83,7 @@ function passwdCommand(io: ProcessIo): Command {
 }
 
 function roleCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('role'))
+  const command = withClientOptions(new Command('role'))
     .description('give a user another role')
     .addArgument(nameArgument())
     .addArgument(new Argument('<role>').choices(ROLES))
@@ -100,7 +100,7 @@ function setActiveCommand(
   isActive: boolean,
   io: ProcessIo,
 ): Command {
-  const command = clientOptions(new Command(verb))
+  const command = withClientOptions(new Command(verb))
     .description(description)
     .addArgument(nameArgument())
   return command.action(async (name: string) => {
@@ -111,7 +111,7 @@ function setActiveCommand(
 }
 
 function deleteCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('delete'))
+  const command = withClientOptions(new Command('delete'))
     .description('delete a user and all their tokens')
     .addArgument(nameArgument())
   return command.action(async (name: string) => {

@@ -1,14 +1,14 @@
 // ipam version: prints the version of this program and, if reachable, of the server.
 import { Command } from 'commander'
-import { programCommit, programVersion } from '../../lib/index.js'
+import { programCommit, softwareVersion } from '../../lib/index.js'
 import type { VersionAnswer } from '../api.js'
 import { UnreachableError } from '../client.js'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { describeProgram, withCommit } from '../describe-program.js'
 import { show } from '../output.js'
 
 export function versionCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('version'))
+  const command = withClientOptions(new Command('version'))
   return command.action(async () => {
     const { client, output, servers } = contextOf(command, io)
     const answer = await client
@@ -21,7 +21,7 @@ export function versionCommand(io: ProcessIo): Command {
       })
     const server = answer?.version ?? null
     const commits = { program_commit: programCommit, server_commit: answer?.commit ?? null }
-    await show(output, { program: programVersion, server, ...commits }, () =>
+    await show(output, { program: softwareVersion, server, ...commits }, () =>
       [
         describeProgram(),
         answer === null

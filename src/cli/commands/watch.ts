@@ -1,14 +1,14 @@
 // ipam watch: prints changes live, starting at any revision, with no gaps or duplicates across reconnects.
 import { Command } from 'commander'
 import { ChangeStream, type WatchEvent } from '../change-stream.js'
-import { clientOptions, contextOf, type ProcessIo } from '../context.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { formatCell, isHumanReadable, type Output, show } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { escapeControls } from '../plain-text.js'
 import { truncateLine } from '../table.js'
 
 export function watchCommand(io: ProcessIo): Command {
-  const command = clientOptions(new Command('watch')).option(
+  const command = withClientOptions(new Command('watch')).option(
     '--from <revision>',
     'from this revision on (default: from now)',
     wholeNumber,

@@ -2,7 +2,7 @@
 // start switched off.
 import { existsSync } from 'node:fs'
 import { Command } from 'commander'
-import type { Restored } from '../../node/index.js'
+import type { RestoreResult } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { nodeIdOf } from './node-id.js'
 
@@ -23,7 +23,7 @@ export function restoreCommand({ stdout }: ProcessIo): Command {
     })
 }
 
-function json({ header, report, clusterUuid, index }: Restored): string {
+function json({ header, report, clusterUuid, index }: RestoreResult): string {
   const { clusterId } = header
   const from = { cluster_uuid: header.clusterUuid, index: header.index, term: header.term }
   const summary = { cluster_id: clusterId, cluster_uuid: clusterUuid, index, effects: false }
@@ -31,7 +31,7 @@ function json({ header, report, clusterUuid, index }: Restored): string {
 }
 
 function describe(
-  { header, report, clusterUuid, index, hasSecret }: Restored,
+  { header, report, clusterUuid, index, hasSecret }: RestoreResult,
   options: RestoreOptions,
 ): string {
   const { networks, allocations, liveClaims } = report.verified

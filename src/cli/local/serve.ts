@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import {
   type Config,
   ConfigError,
-  describeEffective,
+  formatEffectiveConfig,
   formatHostPort,
   loadConfig,
   type OptionKey,
@@ -12,7 +12,7 @@ import {
 import type { IpamNode } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { exposedSecretWarnings } from './exposed-secrets.js'
-import { explainStart } from './start-failure.js'
+import { explainStartFailure } from './start-failure.js'
 import { tellSystemd } from './tell-systemd.js'
 
 type ServeOptions = {
@@ -50,7 +50,7 @@ async function serve(
   const { config, values } = load(file, options, environment)
   for (const warning of exposedSecretWarnings(values)) stderr(warning)
   if (options.check) {
-    stdout(describeEffective(values))
+    stdout(formatEffectiveConfig(values))
     return
   }
   const stop = stopSignal()
@@ -61,7 +61,10 @@ async function serve(
   // SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node.
   process.on('SIGHUP', () => node?.reload())
   node = await openNode(config, nodeEnvironment).catch((error: unknown) => {
-    throw new CommandError(explainStart(error as Error, config, environment), exitCodes.refused)
+    throw new CommandError(
+      explainStartFailure(error as Error, config, environment),
+      exitCodes.refused,
+    )
   })
   printBanner(config, node, stdout)
   void node.ready.then(() => tellSystemd(environment, stderr))
@@ -100,7 +103,7 @@ function printBanner(config: Config, node: IpamNode, stdout: (text: string) => v
   const name = config.nodes.find(({ nodeId }) => nodeId === config.nodeId)?.apiAddress ?? address
   const url = config.httpTls === null ? `http://${address}` : `https://${name}`
   const firstCommand =
-    config.authCore === 'open'
+    config.coreAuthMode === 'open'
       ? `curl -s -X POST ${url}/api/v1/networks -H 'Content-Type: application/json' -d '{"cidr": "10.0.0.0/24"}'`
       : `ipam login --server ${url} --user admin`
   stdout(

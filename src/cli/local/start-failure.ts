@@ -11,7 +11,7 @@ const PERMISSION_ERROR_CODES = ['EACCES', 'EPERM', 'EROFS']
 const PERMISSION_HINT =
   '\nThis user cannot write there: choose another directory with --data-dir, or give it to this user.'
 
-export function explainStart(
+export function explainStartFailure(
   error: Error,
   config: Config,
   environment: ProcessIo['environment'],

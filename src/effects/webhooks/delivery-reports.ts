@@ -8,7 +8,7 @@ import {
   REPORTED_ATTEMPTS_MAX,
   type ReportedAttempt,
 } from '../../ledger/index.js'
-import { stepContext } from '../step.js'
+import { jobSubmitContext } from '../job-commands.js'
 
 /** One webhook's finished attempts and its cursor (`seen`): the history position up to which events were attempted. */
 type Report = Command<'deliveries.record'>['reports'][number]
@@ -98,8 +98,8 @@ export class DeliveryReports {
   /** If a batch is refused, its reports are resubmitted singly, so that a bad one does not block the others. */
   async #submit(reports: readonly Report[]): Promise<void> {
     const { gateway, onRecorded, onRefused, log } = this.#dependencies
-    // `stepContext` submits it as the system user, like every command of a background job.
-    const outcome = await gateway.submit({ type: 'deliveries.record', reports }, stepContext)
+    // `jobSubmitContext` submits it as the system user, like every command of a background job.
+    const outcome = await gateway.submit({ type: 'deliveries.record', reports }, jobSubmitContext)
     const [first, ...others] = reports
     if (outcome.ok || first === undefined) return onRecorded(reports)
     if (others.length > 0) {

@@ -7,7 +7,7 @@ import type {
   RegionPayload,
   WebhookPayload,
 } from '../../ledger/index.js'
-import { programVersion, uuidFromId } from '../../lib/index.js'
+import { softwareVersion, uuidFromId } from '../../lib/index.js'
 
 export type PayloadContext = {
   /** Namespace for deriving UUIDs from numeric ids. */
@@ -19,7 +19,11 @@ export type PayloadContext = {
 /**
  * Apart from the country code, the body depends only on the history entry (`change`), so retries send the same bytes.
  */
-export function bodyOf(change: Change, payload: WebhookPayload, context: PayloadContext): Buffer {
+export function buildWebhookBody(
+  change: Change,
+  payload: WebhookPayload,
+  context: PayloadContext,
+): Buffer {
   const { userId } = change.origin
   const body = {
     event_type: payload.event,
@@ -31,7 +35,7 @@ export function bodyOf(change: Change, payload: WebhookPayload, context: Payload
 }
 
 /** `delivery.secret` is the full secret, exactly as shown to the webhook's owner. */
-export function headersOf(
+export function buildWebhookHeaders(
   body: Buffer,
   delivery: {
     readonly event: string
@@ -43,7 +47,7 @@ export function headersOf(
   return {
     'Content-Type': 'application/json',
     'Content-Length': String(body.length),
-    'User-Agent': `ipam/${programVersion}`,
+    'User-Agent': `ipam/${softwareVersion}`,
     'X-IPAM-Event': delivery.event,
     'X-IPAM-Signature': `sha256=${createHmac('sha256', delivery.secret).update(body).digest('hex')}`,
     'X-IPAM-Delivery': delivery.deliveryId,

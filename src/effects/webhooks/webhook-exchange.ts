@@ -29,7 +29,7 @@ export type OutgoingRequest = {
  * @returns the status, once the response is complete or has reached the size limit
  * @throws request errors, or the abort reason of `signal`
  */
-export async function exchange(
+export async function sendHttpRequest(
   client: ProtocolClient,
   outgoing: OutgoingRequest,
   signal: AbortSignal,

@@ -11,9 +11,9 @@ import type {
   HistoryPosition,
   ReportedAttempt,
 } from '../../ledger/index.js'
+import { runLoggingErrors } from '../job-commands.js'
 import { LeaderGracePeriod } from '../leader-grace-period.js'
-import { Rounds } from '../rounds.js'
-import { attempt } from '../step.js'
+import { RepeatingTask } from '../repeating-task.js'
 import { DeliveryReports } from './delivery-reports.js'
 import type { Delivery, WebhookQueue } from './webhook-queue.js'
 import { type WebhookQueueReads, WebhookQueues } from './webhook-queues.js'
@@ -87,7 +87,7 @@ export type WebhookJobReads = WebhookQueueReads & {
       webhookId: number,
       window: { readonly skip: number; readonly limit: number },
     ): { readonly rows: readonly DeliveryAttempt[] }
-    attemptsSince(webhookId: number, sinceMs: number): number
+    attemptCountSince(webhookId: number, sinceMs: number): number
   }
 }
 
@@ -108,7 +108,7 @@ const UNREPORTED_MS_MAX = 30_000
 export class WebhookJob {
   readonly #options: WebhookJobOptions
   readonly #dependencies: WebhookJobDependencies
-  readonly #rounds: Rounds
+  readonly #rounds: RepeatingTask
   readonly #gracePeriod: LeaderGracePeriod
   readonly #queues: WebhookQueues
   readonly #reports: DeliveryReports
@@ -137,7 +137,7 @@ export class WebhookJob {
         onRefused: report => this.#onRefused(report),
       },
     )
-    this.#rounds = new Rounds(dependencies, {
+    this.#rounds = new RepeatingTask(dependencies, {
       pauseMs: options.everyMs,
       work: () => this.#poll(),
       warning: ROUND_FAILED_WARNING,
@@ -235,7 +235,7 @@ export class WebhookJob {
 
   #hasQuota(queue: WebhookQueue): boolean {
     const { reads, entryTimeMs, clock } = this.#dependencies
-    const attemptCount = reads.webhooks.attemptsSince(
+    const attemptCount = reads.webhooks.attemptCountSince(
       queue.id,
       Math.max(0, entryTimeMs() - HOUR_MS),
     )
@@ -271,7 +271,7 @@ export class WebhookJob {
     this.#runningAttempts.add(work)
     const startMore = () => work.then(() => this.#startAttempts())
     // `attempt` runs a function and logs its failure. It has nothing to do with delivery attempts.
-    void attempt(startMore, this.#dependencies.log, ROUND_FAILED_WARNING)
+    void runLoggingErrors(startMore, this.#dependencies.log, ROUND_FAILED_WARNING)
   }
 
   /** Never rejects. */

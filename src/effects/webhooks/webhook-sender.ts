@@ -1,9 +1,9 @@
 // One delivery attempt: builds the signed request from a history entry (a change), and turns the response into an
 // attempt record.
 import {
-  ATTEMPTS_MAX,
   type Change,
   comparePositions,
+  DELIVERY_ATTEMPTS_MAX,
   type DeliveryAttempt,
   type HistoryPosition,
   type ReportedAttempt,
@@ -14,7 +14,7 @@ import {
   webhookEventsOf,
 } from '../../ledger/index.js'
 import { deliveryUuid } from '../../lib/index.js'
-import { bodyOf, headersOf, type PayloadContext } from './webhook-body.js'
+import { buildWebhookBody, buildWebhookHeaders, type PayloadContext } from './webhook-body.js'
 import { type Delivery, retryDelayMs } from './webhook-queue.js'
 import type { WebhookAnswer, WebhookPost, WebhookTransport } from './webhook-transport.js'
 
@@ -81,12 +81,12 @@ function buildRequest(
   { change, payload, secret }: { change: Change; payload: WebhookPayload; secret: string },
   { context }: WebhookSenderDependencies,
 ): WebhookPost {
-  const body = bodyOf(change, payload, context)
+  const body = buildWebhookBody(change, payload, context)
   const deliveryId = deliveryUuid(context.idSpace, id, position)
   return {
     url,
     body,
-    headers: headersOf(body, { event: payload.event, secret, deliveryId, attempt }),
+    headers: buildWebhookHeaders(body, { event: payload.event, secret, deliveryId, attempt }),
   }
 }
 
@@ -114,6 +114,7 @@ export async function sendDelivery(
     statusCode,
     error,
     responseMs: statusCode === null ? null : Math.round(clock.monotonicMs() - startMs),
-    retryMs: error === null || attempt === ATTEMPTS_MAX ? 0 : retryDelayMs(retryMs, attempt),
+    retryMs:
+      error === null || attempt === DELIVERY_ATTEMPTS_MAX ? 0 : retryDelayMs(retryMs, attempt),
   }
 }

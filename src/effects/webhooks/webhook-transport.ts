@@ -9,7 +9,7 @@ import {
   RefusedTargetError,
 } from './delivery-errors.js'
 import type { TargetPolicy } from './target-policy.js'
-import { exchange, type OutgoingRequest, type ProtocolClient } from './webhook-exchange.js'
+import { type OutgoingRequest, type ProtocolClient, sendHttpRequest } from './webhook-exchange.js'
 
 export type WebhookPost = {
   readonly url: string
@@ -52,7 +52,7 @@ export function openWebhookTransport(options: WebhookTransportOptions): WebhookT
         const client = await clientFor(url.protocol)
         const request: OutgoingRequest = { url, headers, body, lookup: lookupWith(policy) }
         const statusCode = await withDeadline(signal, timeoutMs, deadline =>
-          exchange(client, request, deadline),
+          sendHttpRequest(client, request, deadline),
         )
         return { statusCode, error: describeAnswer(statusCode) }
       } catch (error) {

@@ -1,6 +1,6 @@
 // CSV files for NetBox's bulk import, one per object type. NetBox rejects unknown tags, tenants and VLANs, so those
 // values go in the comments column.
-import { type Entry, type EntryField, type EntryKind, textOf } from '../entry.js'
+import { type Entry, type EntryField, type EntryKind, entryFieldText } from '../entry.js'
 import type { Format } from '../format.js'
 import { BYTE_ORDER_MARK, type Cells, csvText } from './table.js'
 
@@ -47,7 +47,8 @@ function netboxFormat(
 }
 
 export const netboxVrfs = netboxFormat(['vrf'], ['name', 'description', 'comments'], () => ({
-  rowsOf: entry => (entry.vrf === 'default' ? [] : [[textOf(entry, 'vrf'), ...textCells(entry)]]),
+  rowsOf: entry =>
+    entry.vrf === 'default' ? [] : [[entryFieldText(entry, 'vrf'), ...textCells(entry)]],
 }))
 
 /** Includes allocated blocks, unless a network has the same CIDR: NetBox rejects duplicate prefixes. */
@@ -108,7 +109,7 @@ export const netboxAddresses = netboxFormat(
         }
         const address = withMaskLength(entry, 'address')
         if (gateway?.[0] === address && gateway[2] === vrfOf(entry)) gateway = null
-        const name = textOf(entry, 'hostname')
+        const name = entryFieldText(entry, 'hostname')
         return [[address, 'active', vrfOf(entry), name, ...textCells(entry)]]
       },
       flush,
@@ -140,17 +141,17 @@ function withMaskLength(entry: Entry, field: 'gateway' | 'address' | 'last_addre
 }
 
 function vrfOf(entry: Entry): string | null {
-  return entry.vrf === 'default' ? null : textOf(entry, 'vrf')
+  return entry.vrf === 'default' ? null : entryFieldText(entry, 'vrf')
 }
 
 /** The description and comments cells. */
 function textCells(entry: Entry): Cells {
-  const text = textOf(entry, 'description') ?? ''
+  const text = entryFieldText(entry, 'description') ?? ''
   const [line = ''] = text.split('\n')
   const characters = [...line]
   const fitsDescription = line === text && characters.length <= DESCRIPTION_MAX
   const fieldLines = Object.entries(fieldLabels)
-    .map(([field, label]) => [label, textOf(entry, field as EntryField)])
+    .map(([field, label]) => [label, entryFieldText(entry, field as EntryField)])
     .filter(([, value]) => value !== null && value !== '')
     .map(([label, value]) => `${label}: ${value}`)
   const customFieldLines = Object.entries(entry.custom_fields ?? {}).map(

@@ -8,7 +8,7 @@ import type { Call } from '../call.js'
 import type { Route } from '../route.js'
 import { type Caller, requireStillAuthorized, stronger } from './caller.js'
 import { clientAddressOf } from './client-address.js'
-import { refuseCrossSite } from './foreign-page.js'
+import { refuseCrossSite } from './cross-site.js'
 import { requireKnownHost } from './known-host.js'
 import { isLoopback } from './loopback.js'
 import { renewSession, sessionTokenOf } from './session-cookie.js'
@@ -39,8 +39,8 @@ export async function requirePermission(call: Call, permission: LedgerPermission
   if (endpoint === null || !needsToken(call, endpoint.route)) return
   if (caller === null) throw unauthorized(permission)
   call.permission = stronger(call.permission, permission)
-  // The role may be stale. `awaitNewest` catches up with the leader, and throws if the permission is still missing.
-  if (!permits(caller.user.role, permission)) await call.awaitNewest()
+  // The role may be stale. `awaitLinearizableRead` catches up with the leader, and throws if the permission is still missing.
+  if (!permits(caller.user.role, permission)) await call.awaitLinearizableRead()
 }
 
 /** @throws as `authorize` */
@@ -99,7 +99,7 @@ async function callerOf(call: Call, token: string): Promise<Caller> {
   const bearer = { text: token, clientAddress: clientAddressOf(call) }
   let result = await authenticate(bearer, app.authContext, app.nowMs())
   if ('code' in result && mayBeStale(result)) {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     result = await authenticate(bearer, app.authContext, app.nowMs())
   }
   if (!('code' in result)) return result
@@ -125,11 +125,11 @@ function mayBeStale(failure: AuthenticationFailure): boolean {
  * the leader now. GET requests, such as status, still work without a leader.
  */
 async function verifyOnLocalRoute(call: Call, route: Route): Promise<void> {
-  if (route.method !== 'GET') return call.awaitNewest()
+  if (route.method !== 'GET') return call.awaitLinearizableRead()
   const { app } = call
   if (app.raft.status().leaderId === 0) return
   try {
-    await call.awaitNewest(Math.min(call.timeoutMs, LOCAL_ROUTE_VERIFY_MS))
+    await call.awaitLinearizableRead(Math.min(call.timeoutMs, LOCAL_ROUTE_VERIFY_MS))
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error
     requireStillAuthorized(call)

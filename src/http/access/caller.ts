@@ -79,7 +79,7 @@ export function identityView(store: StoreView, keys: KeyRing): IdentityView {
     },
     user: id => identities().user(id),
     apiTokenByHash: hash => identities().apiTokenByHash(hash),
-    signingKeys: () => keys.opened(identities().signingKeys()),
+    signingKeys: () => keys.decryptKeys(identities().signingKeys()),
     isRevoked: tokenId => identities().isRevoked(tokenId),
   }
 }

@@ -13,8 +13,8 @@ export function requireKnownHost({ request, app }: Call): void {
   if (host === undefined) return
   const name = hostnameOf(host)
   if (isIP(name) !== 0 || !name.includes('.') || name.endsWith('.localhost')) return
-  const { hosts, publicUrl } = app.options
-  if (hosts.includes(name)) return
+  const { allowedHostNames, publicUrl } = app.options
+  if (allowedHostNames.includes(name)) return
   if (publicUrl !== null && new URL(publicUrl).hostname === name) return
   throw new ApiError(
     403,

@@ -10,9 +10,9 @@ import { Refused } from '../answer/fail.js'
 import type { App } from '../app.js'
 import type { Call } from '../call.js'
 import { withSignal } from '../call-signal.js'
-import { resultOf, submitInternal } from '../commands/submit.js'
+import { expectResult, submitInternal } from '../commands/submit.js'
 import { clientAddressOf } from './client-address.js'
-import { rateLimitAddress } from './counted-address.js'
+import { rateLimitAddress } from './rate-limit-address.js'
 
 /** @throws ApiError 401, 429, 503; TooBusyError */
 export async function signIn(
@@ -20,7 +20,7 @@ export async function signIn(
   { username, password }: { readonly username: string; readonly password: string },
 ): Promise<{ readonly user: User; readonly token: IssuedToken }> {
   // A linearizable read, so that a recent password change or lockout is seen.
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   await awaitBootstrap(call)
   requireSigningKey(call)
   const account = call.app.store.reads.identities().userNamed(username)
@@ -101,7 +101,7 @@ async function countFailure(call: Call, { username, user }: Attempt): Promise<nu
         windowMs: lockMs,
       }),
   ])
-  return resultOf(outcome.result, 'login').failures
+  return expectResult(outcome.result, 'login').failures
 }
 
 /**
@@ -116,7 +116,7 @@ async function recordLogin(call: Call, user: User, password: string): Promise<Us
   const failuresKey = nameAndAddressKey(call, username)
   const command = { type: 'login.record', userId, failuresKey, renewedHash } as const
   try {
-    const { user: updated } = resultOf(
+    const { user: updated } = expectResult(
       (await submitInternal(call, command, username)).result,
       'user',
     )

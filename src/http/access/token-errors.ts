@@ -48,7 +48,7 @@ const REALM = 'Bearer realm="ipam"'
 const reasonsWithoutToken: ReadonlySet<string> = new Set(['unauthorized', 'invalid-credentials'])
 
 /** The WWW-Authenticate header for a 401 (RFC 9110, 15.5.2); for a 403, it names the required permission. */
-export function challengeOf({ status, reason, fields }: ApiError): readonly string[] {
+export function wwwAuthenticateHeader({ status, reason, fields }: ApiError): readonly string[] {
   if (status === 401)
     return [
       'WWW-Authenticate',

@@ -42,7 +42,7 @@ export class ApiError extends Error {
 }
 
 /** 400 about one named field and the value it had. */
-export function invalid(field: string, value: unknown, why: string): ApiError {
+export function invalidValueError(field: string, value: unknown, why: string): ApiError {
   const message = `Invalid value ${quoted(value)} for ${field}: ${why}.`
   return new ApiError(400, 'invalid', message, { field, value: valueField(value) }, [], why)
 }

@@ -4,9 +4,9 @@ import { TooBusyError } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
 import type { Refusal } from '../../ledger/index.js'
 import { FinderBusyError, ScanError } from '../../store/index.js'
-import { challengeOf } from '../access/token-errors.js'
+import { wwwAuthenticateHeader } from '../access/token-errors.js'
 import type { Call } from '../call.js'
-import { fieldsOf, messageOf, statusOf } from '../refusals/refusals.js'
+import { refusalFields, refusalMessage, refusalStatus } from '../refusals/refusals.js'
 import { ClientGone } from '../request/body.js'
 import type { Surface } from '../surface.js'
 import { ApiError } from './api-error.js'
@@ -26,7 +26,7 @@ export class Refused extends Error {
 }
 
 /** Sends the error as the response. Never throws, as nobody is left to catch it. */
-export function fail(call: Call, error: unknown): void {
+export function sendFailure(call: Call, error: unknown): void {
   try {
     answerError(call, error)
   } catch (sendError) {
@@ -54,7 +54,7 @@ function answerError(call: Call, error: unknown): void {
   send(call, {
     status: apiError.status,
     body: call.surface.envelope(apiError, call.language),
-    headers: [...apiError.headers, ...challengeOf(apiError)],
+    headers: [...apiError.headers, ...wwwAuthenticateHeader(apiError)],
   })
 }
 
@@ -70,8 +70,11 @@ function withApiSpecificStatus(error: ApiError, surface: Surface): ApiError {
   return new ApiError(status, reason, message, fields, headers, clause)
 }
 
-function apiSpecificStatus(error: ApiError, { statuses, takesTokenScheme }: Surface): number {
-  if (isInvalid(error)) return statuses.invalid ?? 400
+function apiSpecificStatus(
+  error: ApiError,
+  { statusOverrides, takesTokenScheme }: Surface,
+): number {
+  if (isInvalid(error)) return statusOverrides.invalid ?? 400
   // NetBox clients, which use `Authorization: Token`, expect 403 instead of 401.
   return error.status === 401 && takesTokenScheme ? 403 : error.status
 }
@@ -139,10 +142,10 @@ function refusalError(call: Call, { refusal, headers }: Refused): ApiError {
     typeof surface.idFormat === 'function' ? surface.idFormat(call) : surface.idFormat
   const retry = retryableCodes.has(refusal.code) ? ['Retry-After', '1'] : []
   return new ApiError(
-    statusOf(refusal, surface.statuses),
+    refusalStatus(refusal, surface.statusOverrides),
     refusal.code,
-    messageOf(refusal, idFormat),
-    fieldsOf(refusal, idFormat),
+    refusalMessage(refusal, idFormat),
+    refusalFields(refusal, idFormat),
     [...headers, ...retry],
     refusal.code === 'invalid' ? refusal.reason : null,
   )

@@ -6,7 +6,10 @@ export function publicPathOf(publicUrl: string | null): string {
 }
 
 /** Prefixes the URLs in `Location` and `Link`. @param headers a flat name/value list */
-export function linkedHeaders(headers: readonly string[], publicPath: string): readonly string[] {
+export function prefixHeaderUrls(
+  headers: readonly string[],
+  publicPath: string,
+): readonly string[] {
   if (publicPath === '') return headers
   return headers.map((text, index) => {
     // Values are at odd indexes, each after its name.
@@ -18,6 +21,6 @@ export function linkedHeaders(headers: readonly string[], publicPath: string): r
 }
 
 /** Prefixes the links and asset URLs in an HTML page. */
-export function linkedPage(html: string, publicPath: string): string {
+export function prefixPageUrls(html: string, publicPath: string): string {
   return publicPath === '' ? html : html.replaceAll(/ (href|src)="\//g, ` $1="${publicPath}/`)
 }

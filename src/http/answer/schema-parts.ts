@@ -5,7 +5,7 @@ import type { NameCodes } from '../../ledger/index.js'
 import { ERROR_CLAUSE } from '../request/validation.js'
 
 /** Rejects unknown fields. */
-export const strict = { additionalProperties: false }
+export const noExtraFields = { additionalProperties: false }
 
 const TAGS_PER_OBJECT_MAX = 64
 const TAG_CHARS_MAX = 100
@@ -25,15 +25,15 @@ export const NAME_CHARS_MAX = 100
  * Options for one line of text: no control characters or unpaired surrogates, so that every node and file keeps it
  * unchanged.
  */
-export const line = (minLength: number, maxLength: number) => ({
+export const singleLineOptions = (minLength: number, maxLength: number) => ({
   minLength,
   maxLength,
   pattern: '^[^\\p{Cc}\\p{Cs}]*$',
   [ERROR_CLAUSE]: 'it must be text without control characters',
 })
 
-export const timestamp = { pattern: '^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$' }
-export const timestampOrNull = Type.String({ ...timestamp, nullable: true })
+export const timestampOptions = { pattern: '^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$' }
+export const nullableTimestampSchema = Type.String({ ...timestampOptions, nullable: true })
 export const stringOrNull = Type.String({ nullable: true })
 
 export const description = Type.String({
@@ -51,7 +51,7 @@ export const hostname = Type.String({
   nullable: true,
 })
 
-export const tags = Type.Array(Type.String(line(1, TAG_CHARS_MAX)), {
+export const tags = Type.Array(Type.String(singleLineOptions(1, TAG_CHARS_MAX)), {
   maxItems: TAGS_PER_OBJECT_MAX,
   nullable: true,
   description: '`key` or `key=value`.',
@@ -68,20 +68,20 @@ export const prefixLength = Type.Integer({ minimum: 0, maximum: 128 })
 
 export const revision = Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })
 
-export const idText = (example: string) =>
+export const idSchema = (example: string) =>
   Type.String({ minLength: 1, maxLength: 64, examples: [example] })
 
 /** Any non-control characters. `.` and `..` are excluded because clients normalize them away in URL paths. */
 export const poolName = Type.String({
-  ...line(1, NAME_CHARS_MAX),
+  ...singleLineOptions(1, NAME_CHARS_MAX),
   pattern: '^(?!\\.{1,2}$)[^\\p{Cc}\\p{Cs}]*$',
   [ERROR_CLAUSE]: 'it must be text without control characters, and not . or ..',
   examples: ['datacenter-mgmt'],
 })
 
 /** Who an allocation is for. */
-export const holder = Type.String({
-  ...line(0, HOLDER_CHARS_MAX),
+export const allocatedToSchema = Type.String({
+  ...singleLineOptions(0, HOLDER_CHARS_MAX),
   nullable: true,
   description: 'The client or service using it.',
   examples: ['router-01'],
@@ -102,14 +102,14 @@ export const adminValue = Type.String({
 export const rangeNumber = Type.Integer({ minimum: 0, maximum: NUMBER_MAX })
 
 /** A number in its pool's notation. */
-export const numberText = Type.String({
+export const poolNumberSchema = Type.String({
   minLength: 1,
   maxLength: 200,
   examples: ['65000:1000'],
 })
 
 /** Machine-readable error fields common to all surfaces. */
-export const errorFields = {
+export const errorFieldSchemas = {
   reason: Type.Optional(Type.String({ description: 'Machine-readable error type.' })),
   field: Type.Optional(Type.String({ description: 'Which field or parameter was wrong.' })),
   value: Type.Optional(Type.String({ description: 'Its value as JSON, at most 100 characters.' })),
@@ -125,7 +125,7 @@ export const errorFields = {
 export const listOf = <Item extends TSchema>(item: Item) => Type.Array(item)
 
 /** An enum schema for one of the state machine's lists of names (src/ledger/records/names.ts). */
-export const nameIn = <Name extends string>(
+export const enumSchemaOf = <Name extends string>(
   list: NameCodes<Name>,
   notes: { readonly description?: string } = {},
 ) => Type.Unsafe<Name>(Type.String({ enum: [...list.names], ...notes }))

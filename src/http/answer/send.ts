@@ -1,7 +1,7 @@
 // Writes a complete response: the common headers, then the route's own, then the body.
 import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
-import { linkedHeaders } from './public-path.js'
+import { prefixHeaderUrls } from './public-path.js'
 
 const JSON_TYPE = 'application/json; charset=utf-8'
 
@@ -28,14 +28,14 @@ export function sendText(
     fixedHeaders,
     headers?.includes('Cache-Control') ? null : 'no-cache',
   )
-  // `linkedHeaders` puts the public path prefix in front of the URLs in Location and Link.
-  if (headers !== undefined) allHeaders.push(...linkedHeaders(headers, call.app.publicPath))
+  // `prefixHeaderUrls` puts the public path prefix in front of the URLs in Location and Link.
+  if (headers !== undefined) allHeaders.push(...prefixHeaderUrls(headers, call.app.publicPath))
   if (body !== null)
     allHeaders.push('Content-Type', type, 'Content-Length', String(Buffer.byteLength(body)))
   response.writeHead(status, allHeaders)
   if (body === null) response.end()
   else response.end(body)
-  countAnswer(call, status)
+  recordResponseMetrics(call, status)
 }
 
 /** Headers common to all responses, as a flat name/value list. @param cacheControl null if the caller sets it itself */
@@ -50,13 +50,13 @@ export function commonHeaders(
     'X-Request-Id',
     call.requestId,
     'IPAM-Leader',
-    app.leaderText,
+    app.leaderHeaderValue,
     'IPAM-Revision',
     // -1 means that the route set no revision.
     String(call.revision < 0 ? app.store.appliedIndex() : call.revision),
   )
   if (cacheControl !== null) headers.push('Cache-Control', cacheControl)
-  if (call.surface.speaksLanguages)
+  if (call.surface.localizesMessages)
     headers.push('Content-Language', call.language, 'Vary', 'Accept-Language')
   if (call.surface.headers !== undefined) headers.push(...call.surface.headers)
   if (call.extraHeaders !== null) headers.push(...call.extraHeaders)
@@ -65,10 +65,16 @@ export function commonHeaders(
 }
 
 /** Records metrics. Call once per response, after writing it. */
-export function countAnswer(call: Call, status: number): void {
+export function recordResponseMetrics(call: Call, status: number): void {
   const { app, endpoint } = call
   const elapsedMs = app.clock.monotonicMs() - call.startedMs
-  if (endpoint === null) app.metrics.unrouted(call.request.method ?? '', status, elapsedMs)
+  if (endpoint === null) app.metrics.recordUnrouted(call.request.method ?? '', status, elapsedMs)
   else
-    app.metrics.answered(endpoint.metrics, endpoint.route.method, endpoint.path, status, elapsedMs)
+    app.metrics.recordResponse(
+      endpoint.metrics,
+      endpoint.route.method,
+      endpoint.path,
+      status,
+      elapsedMs,
+    )
 }

@@ -2,9 +2,9 @@
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
 import { jsonWriter } from './json-writer.js'
 import {
-  strict,
-  timestamp as timePattern,
-  timestampOrNull as timeTextOrNull,
+  noExtraFields,
+  timestampOptions as timePattern,
+  nullableTimestampSchema as timeTextOrNull,
 } from './schema-parts.js'
 import { timestamp, timestampOrNull } from './timestamps.js'
 
@@ -39,7 +39,7 @@ export function view<Source, Context = undefined>(
   const fieldEntries = Object.entries(fields)
   const schema = Type.Object(
     Object.fromEntries(fieldEntries.map(([name, [schema]]) => [name, schema])),
-    { ...(title === null ? {} : { title }), ...notes, ...strict },
+    { ...(title === null ? {} : { title }), ...notes, ...noExtraFields },
   )
   const toObject = compileRenderer(fields) as View<Source, Context>['toObject']
   const stringify = jsonWriter(schema)
@@ -63,14 +63,16 @@ function compileRenderer<Source, Context>(
 }
 
 /** A timestamp field, from a getter that returns epoch milliseconds. */
-export function time<Source, Context>(getTimeMs: (source: Source, context: Context) => number) {
+export function timestampField<Source, Context>(
+  getTimeMs: (source: Source, context: Context) => number,
+) {
   return [
     Type.String(timePattern),
     (source: Source, context: Context) => timestamp(getTimeMs(source, context)),
   ] as const
 }
 
-export function timeOrNull<Source, Context>(
+export function nullableTimestampField<Source, Context>(
   getTimeMs: (source: Source, context: Context) => number | null,
 ) {
   return [

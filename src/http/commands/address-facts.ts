@@ -7,7 +7,7 @@ import type {
   CustomFieldChanges,
   CustomFields,
 } from '../../ledger/index.js'
-import { line, stringOrNull } from '../answer/schema-parts.js'
+import { singleLineOptions, stringOrNull } from '../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../request/validation.js'
 
 const MAC_CHARS_MAX = 17
@@ -22,7 +22,7 @@ export const macAddress = Type.String({
   description: 'Twelve hexadecimal digits, optionally separated by `:`, `-` or `.`.',
   examples: ['00:11:22:33:44:55'],
 })
-export const location = Type.String({ ...line(0, LOCATION_CHARS_MAX), nullable: true })
+export const location = Type.String({ ...singleLineOptions(0, LOCATION_CHARS_MAX), nullable: true })
 
 export const customFields = Type.Unsafe<CustomFieldChanges>(
   Type.Object(
@@ -60,12 +60,16 @@ export const vlanId = Type.Integer({
 export const factInputSchemas = {
   mac_address: Type.Optional(macAddress),
   device_type: Type.Optional(
-    Type.String({ ...line(0, DEVICE_TYPE_CHARS_MAX), nullable: true, examples: ['server'] }),
+    Type.String({
+      ...singleLineOptions(0, DEVICE_TYPE_CHARS_MAX),
+      nullable: true,
+      examples: ['server'],
+    }),
   ),
   location: Type.Optional(location),
   assigned_to: Type.Optional(
     Type.String({
-      ...line(0, ASSIGNED_TO_CHARS_MAX),
+      ...singleLineOptions(0, ASSIGNED_TO_CHARS_MAX),
       nullable: true,
       description: 'The person or service using it.',
     }),

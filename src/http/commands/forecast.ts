@@ -47,7 +47,7 @@ export type Forecast = {
 
 /** @returns null when there is too little data */
 export function forecastOf({ days, today, capacity, used }: Series): Forecast | null {
-  const points = pointsOf(days)
+  const points = countDataPoints(days)
   const daysWithAllocations = days.filter(({ hostsAllocated }) => hostsAllocated > 0)
   const [first, last] = [daysWithAllocations[0]?.day ?? 0, daysWithAllocations.at(-1)?.day ?? 0]
   if (points < POINTS_MIN || last - first < SPAN_DAYS_MIN) return null
@@ -64,7 +64,7 @@ export function forecastOf({ days, today, capacity, used }: Series): Forecast | 
   }
 }
 
-export function pointsOf(days: readonly Day[]): number {
+export function countDataPoints(days: readonly Day[]): number {
   return days.reduce((sum, { hostsAllocated }) => sum + hostsAllocated, 0)
 }
 

@@ -10,7 +10,10 @@ type NewNumberPool = {
   readonly range_end: number
 }
 
-export function createNumberPool(kind: string, body: NewNumberPool): Command<'number-pool.create'> {
+export function createNumberPoolCommand(
+  kind: string,
+  body: NewNumberPool,
+): Command<'number-pool.create'> {
   return {
     type: 'number-pool.create',
     name: body.name,
@@ -31,7 +34,7 @@ type NewNumber = {
 }
 
 /** @param pool the pool's name or, in a transaction, a reference to the step that creates it */
-export function allocateNumber<Pool>(pool: Pool, body: NewNumber) {
+export function allocateNumberCommand<Pool>(pool: Pool, body: NewNumber) {
   return {
     type: 'number.allocate' as const,
     pool,

@@ -1,6 +1,6 @@
 // Builds state machine commands from address pool requests, for /api/v1/ip-pools and for transactions.
 import { type Command, type Family, type PlacementStrategy, parseCidr } from '../../ledger/index.js'
-import { ApiError, invalid, quoted } from '../answer/api-error.js'
+import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
 import { ttlMs } from '../answer/timestamps.js'
 
 type NewPool = {
@@ -10,7 +10,7 @@ type NewPool = {
 }
 
 /** @param cidr a CIDR validated by `checkedCidr` or, in a transaction, a reference to an earlier step */
-export function createPool<CidrOrStep>(body: NewPool, cidr: CidrOrStep) {
+export function createPoolCommand<CidrOrStep>(body: NewPool, cidr: CidrOrStep) {
   return {
     type: 'pool.create' as const,
     name: body.name,
@@ -35,7 +35,11 @@ export function checkedCidr(cidr: string, poolType: string | undefined, prefix: 
       { field: `${prefix}cidr`, value: cidr },
     )
   if (poolType !== undefined && poolType !== poolTypeOf(parsed.family))
-    throw invalid(`${prefix}pool_type`, poolType, `${cidr} is ${poolTypeOf(parsed.family)}`)
+    throw invalidValueError(
+      `${prefix}pool_type`,
+      poolType,
+      `${cidr} is ${poolTypeOf(parsed.family)}`,
+    )
   return cidr
 }
 
@@ -49,7 +53,7 @@ type NewBlock = {
 }
 
 /** @param pool the pool's name or, in a transaction, a reference to the step that creates it */
-export function allocateBlock<Pool>(pool: Pool, body: NewBlock) {
+export function allocateBlockCommand<Pool>(pool: Pool, body: NewBlock) {
   return {
     type: 'block.allocate' as const,
     pool,

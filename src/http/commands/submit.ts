@@ -90,19 +90,22 @@ function resultOrThrow(call: Call, outcome: Outcome): CommandResult {
 export type ResultOf<Type extends Result['type']> = Extract<Result, { readonly type: Type }>
 
 /** @throws Error when the result is of another type, which is a bug */
-export function resultOf<Type extends Result['type']>(result: Result, type: Type): ResultOf<Type> {
+export function expectResult<Type extends Result['type']>(
+  result: Result,
+  type: Type,
+): ResultOf<Type> {
   if (result.type === type) return result as ResultOf<Type>
   throw new Error(`The ledger returned ${result.type} where ${type} was expected.`)
 }
 
 export function expectAllocation(result: Result): Allocation {
-  return resultOf(result, 'allocation').allocation
+  return expectResult(result, 'allocation').allocation
 }
 
 export function expectNetwork(result: Result): Network {
-  return resultOf(result, 'network').network
+  return expectResult(result, 'network').network
 }
 
 export function expectVrf(result: Result): Vrf {
-  return resultOf(result, 'vrf').vrf
+  return expectResult(result, 'vrf').vrf
 }

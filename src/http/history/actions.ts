@@ -21,7 +21,7 @@ type ActionNames = {
   | { readonly event?: never }
 )
 
-export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
+export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
   'cluster.created': {
     office: 'CREATE',
     event: 'cluster_created',
@@ -240,45 +240,46 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
     office: 'RESERVE',
     addressHistory: 'reserve',
     event: 'reservation_created',
-    details: image => `Reserved ${reservedOf(image)} for ${image.holder}`,
+    details: image => `Reserved ${reservedRangeText(image)} for ${image.holder}`,
   },
   'reservation.moved': {
     office: 'MOVE',
     addressHistory: 'move',
     event: 'reservation_moved',
     details: image =>
-      `Moved the reservation of ${reservedOf(image)} to network ${formatId.network(Number(image.network_id))}`,
+      `Moved the reservation of ${reservedRangeText(image)} to network ${formatId.network(Number(image.network_id))}`,
   },
   'reservation.renewed': {
     office: 'RENEW',
     event: 'reservation_renewed',
     details: image =>
-      `The reservation of ${reservedOf(image)} for ${image.holder} ends ${typeof image.expires_at === 'string' ? wholeSeconds(image.expires_at) : 'never'}`,
+      `The reservation of ${reservedRangeText(image)} for ${image.holder} ends ${typeof image.expires_at === 'string' ? wholeSeconds(image.expires_at) : 'never'}`,
   },
   'reservation.expired': {
     office: 'EXPIRE',
     addressHistory: 'expire',
     event: 'reservation_expired',
-    details: image => `The reservation of ${reservedOf(image)} for ${image.holder} expired`,
+    details: image => `The reservation of ${reservedRangeText(image)} for ${image.holder} expired`,
   },
   'reservation.converted': {
     office: 'ALLOCATE',
     addressHistory: 'convert',
     event: 'reservation_converted',
     details: image =>
-      `${image.made_network_id === undefined ? 'Allocated' : 'Made a region of'} ${reservedOf(image)}, which was reserved for ${image.holder}`,
+      `${image.made_network_id === undefined ? 'Allocated' : 'Made a region of'} ${reservedRangeText(image)}, which was reserved for ${image.holder}`,
   },
   'reservation.cancelled': {
     office: 'RELEASE',
     addressHistory: 'release',
     event: 'reservation_cancelled',
-    details: image => `Cancelled the reservation of ${reservedOf(image)} for ${image.holder}`,
+    details: image =>
+      `Cancelled the reservation of ${reservedRangeText(image)} for ${image.holder}`,
   },
   'reservation.dismissed': {
     office: 'DISMISS',
     event: 'reservation_dismissed',
     details: image =>
-      `Hid the ${image.status} reservation of ${reservedOf(image)} for ${image.holder}`,
+      `Hid the ${image.status} reservation of ${reservedRangeText(image)} for ${image.holder}`,
   },
   'country.created': { office: 'CREATE' },
   'country.updated': { office: 'UPDATE' },
@@ -309,7 +310,7 @@ export const actions: { readonly [Action in ChangeAction]: ActionNames } = {
 }
 
 /** Entity names in the audit log of /api, which files reservations under their address. */
-export const officeEntities: { readonly [Kind in EntityKind]: string } = {
+export const officeEntityNames: { readonly [Kind in EntityKind]: string } = {
   cluster: 'cluster',
   vrf: 'vrf',
   network: 'subnet',
@@ -339,7 +340,7 @@ function downtimeOf({ seconds }: Image): string {
 }
 
 /** What a reservation covers: an address or a CIDR. */
-export function reservedOf(image: Image): string {
+export function reservedRangeText(image: Image): string {
   return String(image.cidr ?? image.ip)
 }
 

@@ -4,19 +4,19 @@ import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { ClientGone } from '../request/body.js'
 import type { LimitQueues } from './limit-queues.js'
-import type { LimitRule, RefusalWords } from './rule.js'
+import type { LimitRule, RateLimitMessage } from './rule.js'
 import type { LimitStatus } from './windows.js'
 
 /** A rate limit with its runtime state. The rule allows `points` requests per window. */
-export type LimitInForce = {
+export type ActiveRateLimit = {
   readonly rule: LimitRule
   readonly queues: LimitQueues
   readonly refusedCounter: Counter.Internal
 }
 
-export class Gate {
+export class RateLimitGate {
   constructor(
-    readonly limits: readonly LimitInForce[],
+    readonly limits: readonly ActiveRateLimit[],
     /** Maximum time a request may be queued. */
     readonly waitMs: number,
   ) {}
@@ -74,7 +74,7 @@ function rateLimitError(rule: LimitRule, { resetMs }: LimitStatus): ApiError {
   return new ApiError(429, 'rate-limited', message, fields, ['Retry-After', String(retrySeconds)])
 }
 
-function defaultRefusal({ name, points, windowMs }: LimitRule): RefusalWords {
+function defaultRefusal({ name, points, windowMs }: LimitRule): RateLimitMessage {
   const window = windowMs === 1000 ? 'a second' : `${windowMs / 1000} seconds`
   const message = `Too many requests: at most ${points} within ${window} (limit ${name}). Wait before you try again.`
   return { message, fields: { limit: name } }

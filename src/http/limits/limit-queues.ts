@@ -1,7 +1,7 @@
 // Makes a request that exceeds its rate limit wait for the next time window, if that window has room for it.
 // Requests with the same key count together, and each window allows `points` requests.
 import type { HttpClock } from '../ports.js'
-import type { LimitStatus, Windows } from './windows.js'
+import type { LimitStatus, WindowCounters } from './windows.js'
 
 /** Timers may fire up to this much before the window ends. */
 const TIMER_SLACK_MS = 2
@@ -13,7 +13,7 @@ type Queue = {
 }
 
 /** Caps the number of queued requests across all rate limits. */
-export class WaitingRoom {
+export class QueuedRequestCap {
   #waitingCount = 0
 
   constructor(readonly capacity: number) {}
@@ -36,8 +36,8 @@ export class LimitQueues {
   readonly #queues = new Map<string, Queue>()
 
   constructor(
-    readonly windows: Windows,
-    readonly room: WaitingRoom,
+    readonly windows: WindowCounters,
+    readonly room: QueuedRequestCap,
     readonly clock: Pick<HttpClock, 'monotonicMs' | 'after'>,
   ) {}
 

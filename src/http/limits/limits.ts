@@ -1,30 +1,30 @@
-// Builds each route's rate limits from the rules of its surface (the API that it belongs to). A `Gate` applies
+// Builds each route's rate limits from the rules of its surface (the API that it belongs to). A `RateLimitGate` applies
 // all the limits of one route.
 import type { Counter } from 'prom-client'
 import type { LimitOptions } from '../options.js'
 import type { HttpClock } from '../ports.js'
 import type { Route } from '../route.js'
 import type { Surface } from '../surface.js'
-import { Gate, type LimitInForce } from './gate.js'
-import { LimitQueues, WaitingRoom } from './limit-queues.js'
+import { type ActiveRateLimit, RateLimitGate } from './gate.js'
+import { LimitQueues, QueuedRequestCap } from './limit-queues.js'
 import type { LimitRule } from './rule.js'
-import { Windows } from './windows.js'
+import { WindowCounters } from './windows.js'
 
 export class Limits {
   /** Caps how many requests may wait, across all limits. */
-  readonly #waitingRoom: WaitingRoom
-  readonly #bySurface = new Map<Surface, readonly LimitInForce[]>()
+  readonly #waitingRoom: QueuedRequestCap
+  readonly #bySurface = new Map<Surface, readonly ActiveRateLimit[]>()
 
   constructor(
     readonly options: LimitOptions,
     /** `limited` is the metric that counts refused requests. */
     readonly dependencies: { readonly clock: HttpClock; readonly limited: Counter<'rule'> },
   ) {
-    this.#waitingRoom = new WaitingRoom(options.waitersMax)
+    this.#waitingRoom = new QueuedRequestCap(options.waitersMax)
   }
 
   /** @returns null if the route has no limits @throws Error if it names a limit that its surface does not define */
-  gateOf(surface: Surface, route: Route): Gate | null {
+  gateOf(surface: Surface, route: Route): RateLimitGate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || route.unlimited === true || !enabled) return null
     const routeLimits = this.#limitsOf(surface, surface.limits).filter(({ rule }) =>
@@ -34,21 +34,21 @@ export class Limits {
       throw new Error(
         `Route ${route.id} uses limit ${route.limit}, which ${surface.name} does not define.`,
       )
-    return new Gate(routeLimits, waitMs)
+    return new RateLimitGate(routeLimits, waitMs)
   }
 
   /** The limits for requests that match no route. @returns null if there are none */
-  unroutedGateOf(surface: Surface): Gate | null {
+  unroutedGateOf(surface: Surface): RateLimitGate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || !enabled) return null
     const rules = this.#limitsOf(surface, surface.limits)
-    return new Gate(
+    return new RateLimitGate(
       rules.filter(({ rule }) => rule.routes === 'all'),
       waitMs,
     )
   }
 
-  #limitsOf(surface: Surface, rulesOf: NonNullable<Surface['limits']>): readonly LimitInForce[] {
+  #limitsOf(surface: Surface, rulesOf: NonNullable<Surface['limits']>): readonly ActiveRateLimit[] {
     const cached = this.#bySurface.get(surface)
     if (cached !== undefined) return cached
     const limits = rulesOf(this.options).map(rule => this.#createLimit(rule))
@@ -56,9 +56,9 @@ export class Limits {
     return limits
   }
 
-  #createLimit(rule: LimitRule): LimitInForce {
+  #createLimit(rule: LimitRule): ActiveRateLimit {
     const { clock, limited } = this.dependencies
-    const windows = new Windows(rule, this.options.keysMax, clock)
+    const windows = new WindowCounters(rule, this.options.keysMax, clock)
     return {
       rule,
       queues: new LimitQueues(windows, this.#waitingRoom, clock),

@@ -1,7 +1,7 @@
 // Declarative rate limit rules; each API has a table of them.
 
 import { clientAddressOf } from '../access/client-address.js'
-import { rateLimitAddress } from '../access/counted-address.js'
+import { rateLimitAddress } from '../access/rate-limit-address.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
@@ -21,10 +21,10 @@ export type LimitRule = Allowance & {
   /** 429 at once instead of waiting. */
   readonly refusesAtOnce?: true
   /** Replaces the default 429 message. @param retrySeconds time until the next window */
-  readonly refusal?: (retrySeconds: number) => RefusalWords
+  readonly refusal?: (retrySeconds: number) => RateLimitMessage
 }
 
-export type RefusalWords = { readonly message: string; readonly fields: ErrorFields }
+export type RateLimitMessage = { readonly message: string; readonly fields: ErrorFields }
 
 /** Keys by user, or by address if there is no valid token. */
 export function callerKey(call: Call): string {

@@ -13,7 +13,7 @@ export type LimitStatus = {
   readonly resetMs: number
 }
 
-export class Windows {
+export class WindowCounters {
   readonly #limiter: RateLimiterMemory
   /** Key → time of its last request, oldest first. */
   readonly #lastRequestMs = new Map<string, number>()

@@ -2,7 +2,7 @@
 import type { Call } from '../call.js'
 import { notFound } from '../request/ids.js'
 
-export const changesOfAddress = {
+export const addressChangeFilter = {
   userId: null,
   actions: null,
   entities: ['allocation', 'reservation', 'network'],
@@ -15,7 +15,10 @@ export const changesOfAddress = {
  * @param name undefined for the default VRF
  * @throws ApiError 404
  */
-export function inVrf({ app }: Call, name: string | undefined): { readonly vrfId?: number } {
+export function vrfHistoryFilter(
+  { app }: Call,
+  name: string | undefined,
+): { readonly vrfId?: number } {
   if (name === undefined) return {}
   return { vrfId: (app.store.reads.vrfNamed(name) ?? notFound('VRF', name)).id }
 }

@@ -1,9 +1,9 @@
 // Sends lists as JSON arrays. Without `limit` the whole list is sent; with it, one page and a link to the next.
 import { Type } from '@sinclair/typebox'
 import type { CountedSlice } from '../../store/index.js'
-import { ApiError, invalid } from '../answer/api-error.js'
-import { writeAtPace } from '../answer/client-pace.js'
-import { commonHeaders, countAnswer } from '../answer/send.js'
+import { ApiError, invalidValueError } from '../answer/api-error.js'
+import { writeWithBackpressure } from '../answer/backpressure.js'
+import { commonHeaders, recordResponseMetrics } from '../answer/send.js'
 import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
 import { readAhead } from './read-ahead.js'
@@ -63,8 +63,8 @@ export async function answerList<T>(
     return pageAnswer(call, query, source, body => `[${body}]`)
   const firstItems = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
   if (firstItems.length <= SHORT_LIST_MAX)
-    return { status: 200, body: `[${listedText(firstItems, source)}]` }
-  await stream(call, signal => listChunks(source, signal), [])
+    return { status: 200, body: `[${commaSeparatedJson(firstItems, source)}]` }
+  await streamResponse(call, signal => listChunks(source, signal), [])
   return null
 }
 
@@ -83,8 +83,8 @@ export async function answerInnerList<T>(
     return pageAnswer(call, query, source, wrap, headers)
   const firstItems = source.page({ afterId: 0, limit: SHORT_LIST_MAX + 1 })
   if (firstItems.length <= SHORT_LIST_MAX)
-    return { status: 200, body: wrap(listedText(firstItems, source)), headers }
-  await stream(call, signal => innerListChunks(source, signal), headers)
+    return { status: 200, body: wrap(commaSeparatedJson(firstItems, source)), headers }
+  await streamResponse(call, signal => innerListChunks(source, signal), headers)
   return null
 }
 
@@ -108,7 +108,7 @@ function pageAnswer<T>(
   const headers = [...extraHeaders]
   if (items.length > limit && last !== undefined)
     headers.push('Link', `<${nextUrl(call, writeCursor(source.idOf(last)), limit)}>; rel="next"`)
-  return { status: 200, body: wrap(listedText(pageItems, source)), headers }
+  return { status: 200, body: wrap(commaSeparatedJson(pageItems, source)), headers }
 }
 
 /** Cursors are opaque to clients: the id after which the page starts. */
@@ -119,7 +119,7 @@ function writeCursor(afterId: number): string {
 function readCursor(cursor: string): number {
   const digits = /^after:(\d{1,15})$/.exec(Buffer.from(cursor, 'base64url').toString('latin1'))?.[1]
   if (digits === undefined)
-    throw invalid('cursor', cursor, 'it must come from a Link header sent by this server')
+    throw invalidValueError('cursor', cursor, 'it must come from a Link header sent by this server')
   return Number(digits)
 }
 
@@ -137,7 +137,7 @@ export function nextUrl(call: Call, cursor: string, limit: number): string {
 }
 
 /** The items as comma-separated JSON, without the brackets. */
-export function listedText<T>(items: readonly T[], source: PageSource<T>): string {
+export function commaSeparatedJson<T>(items: readonly T[], source: PageSource<T>): string {
   let text = ''
   for (const item of items) {
     const element = source.render(item)
@@ -153,7 +153,7 @@ export async function* rowsOf<T>(slices: AsyncIterable<CountedSlice<T>>) {
 async function* listChunks<T>(source: ListSource<T>, signal: AbortSignal) {
   let separator = '['
   for await (const items of source.scan(signal)) {
-    const text = listedText(items, source)
+    const text = commaSeparatedJson(items, source)
     if (text === '') continue
     yield separator + text
     separator = ','
@@ -164,7 +164,7 @@ async function* listChunks<T>(source: ListSource<T>, signal: AbortSignal) {
 async function* innerListChunks<T>(source: InnerListSource<T>, signal: AbortSignal) {
   let isHeadSent = false
   for await (const { total, rows } of source.scan(signal)) {
-    const text = listedText(rows, source)
+    const text = commaSeparatedJson(rows, source)
     if (text === '') continue
     yield (isHeadSent ? ',' : source.head(total)) + text
     isHeadSent = true
@@ -178,7 +178,7 @@ const JSON_TYPE = 'application/json; charset=utf-8'
  * Streams chunks with backpressure. On failure, drops the connection so a partial response does not look complete.
  * @param type Content-Type
  */
-export async function stream(
+export async function streamResponse(
   call: Call,
   chunks: (signal: AbortSignal) => AsyncIterable<string | Uint8Array>,
   headers: readonly string[],
@@ -186,15 +186,15 @@ export async function stream(
 ): Promise<void> {
   const { app, response } = call
   // `app.lists` counts the responses that are being streamed.
-  if (app.lists >= app.options.listsMax)
+  if (app.streamingListCount >= app.options.listsMax)
     throw new ApiError(
       503,
       'overloaded',
-      `${app.lists} long lists are already being sent; try again, or ask for pages with limit.`,
+      `${app.streamingListCount} long lists are already being sent; try again, or ask for pages with limit.`,
       { outcome: 'known' },
       ['Retry-After', '1'],
     )
-  app.lists++
+  app.streamingListCount++
   const controller = new AbortController()
   const { signal } = controller
   const abort = () => controller.abort()
@@ -204,11 +204,11 @@ export async function stream(
       signal.throwIfAborted()
       if (!response.headersSent) startList(call, headers, type)
       if (call.request.method === 'HEAD') break
-      await writeAtPace(call, chunk)
+      await writeWithBackpressure(call, chunk)
       signal.throwIfAborted()
     }
     response.end()
-    countAnswer(call, 200)
+    recordResponseMetrics(call, 200)
   } catch (error) {
     if (!signal.aborted) throw error
     // The client is gone.
@@ -216,7 +216,7 @@ export async function stream(
   } finally {
     response.off('close', abort)
     abort()
-    app.lists--
+    app.streamingListCount--
   }
 }
 

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { ApiError } from '../answer/api-error.js'
-import { linkedPage } from '../answer/public-path.js'
+import { prefixPageUrls } from '../answer/public-path.js'
 import { sendText } from '../answer/send.js'
 import type { Call } from '../call.js'
 import type { HttpOptions } from '../options.js'
@@ -11,7 +11,7 @@ import { defineRoute, type Route } from '../route.js'
 import type { Surface } from '../surface.js'
 import { uuidOf } from '../surfaces/ipam/uuids.js'
 import { docsScript } from './docs-script.js'
-import { about, groups } from './groups.js'
+import { apiIntroduction, groups } from './groups.js'
 import { type OpenApiDocument, openApiDocument } from './openapi.js'
 import { referencePage } from './reference-page.js'
 
@@ -54,7 +54,7 @@ export function documentationRoutes(
 ): Route[] {
   let cached: OpenApiDocument | null = null
   const documentFor = (call: Call) => {
-    const info = { title: 'IPAM', version, description: about, groups }
+    const info = { title: 'IPAM', version, description: apiIntroduction, groups }
     cached ??= openApiDocument(surfaces, info, options, (kind, id) => uuidOf(call, kind, id))
     return cached
   }
@@ -91,7 +91,7 @@ function documentRoute(
     answers: { 200: { description: summary, type: type.split(';', 1)[0] ?? type } },
     handle: call => {
       const body = render(call)
-      sendPage(call, type === HTML ? linkedPage(body, call.app.publicPath) : body, type)
+      sendPage(call, type === HTML ? prefixPageUrls(body, call.app.publicPath) : body, type)
       return null
     },
   })

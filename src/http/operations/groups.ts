@@ -1,5 +1,5 @@
 // The documentation's endpoint groups in reading order, and an introduction to the server's APIs ("surfaces").
-import type { Surface, TagNote } from '../surface.js'
+import type { OpenApiTag, Surface } from '../surface.js'
 
 export const groups: readonly string[] = [
   'Networks',
@@ -42,7 +42,7 @@ export const groups: readonly string[] = [
   'Health',
 ]
 
-export const about = `Hands out IP addresses and prefixes, replicated by Raft.
+export const apiIntroduction = `Hands out IP addresses and prefixes, replicated by Raft.
 
 For new programs choose \`/api/v1\`: networks, addresses, pools, and the cluster itself.
 
@@ -60,7 +60,10 @@ const BASE_PATH = /^\/(?:api\/v1|api|ipam)(?=\/)/
  * Describes each group by its base path, plus the description that its API gives it.
  * @param order group names in reading order; any other groups follow in the order of their routes
  */
-export function groupNotes(surfaces: readonly Surface[], order: readonly string[]): TagNote[] {
+export function describeGroups(
+  surfaces: readonly Surface[],
+  order: readonly string[],
+): OpenApiTag[] {
   const notes = surfaces.flatMap(surface => surface.tags)
   const routes = surfaces.flatMap(surface => surface.routes)
   const tags = routes.map(({ tag }) => tag)

@@ -1,12 +1,12 @@
 // The OpenAPI 3.1 document, built from the same route tables and schemas that requests are validated against.
 import type { TSchema } from '@sinclair/typebox'
 import { publicPathOf } from '../answer/public-path.js'
-import { queryOf } from '../endpoint.js'
+import { querySchemaOf } from '../endpoint.js'
 import type { HttpOptions } from '../options.js'
-import { ERROR_CLAUSE, FILTERS } from '../request/validation.js'
+import { ERROR_CLAUSE, FILTERS_KEYWORD } from '../request/validation.js'
 import type { AnswerNote, Example, MakeUuid, Route } from '../route.js'
-import type { Surface, TagNote } from '../surface.js'
-import { groupNotes } from './groups.js'
+import type { OpenApiTag, Surface } from '../surface.js'
+import { describeGroups } from './groups.js'
 
 export type Json = { [key: string]: unknown }
 
@@ -41,7 +41,7 @@ export type OpenApiDocument = {
   openapi: string
   info: Json
   servers: { url: string }[]
-  tags: TagNote[]
+  tags: OpenApiTag[]
   paths: { [path: string]: { [method: string]: OpenApiOperation } }
   components: { schemas: { [name: string]: Json }; securitySchemes: { [name: string]: Json } }
 }
@@ -79,7 +79,7 @@ export function openApiDocument(
       license: { name: 'Apache-2.0', identifier: 'Apache-2.0' },
     },
     servers: [{ url: publicPathOf(publicUrl) || '/' }],
-    tags: groupNotes(surfaces, groups),
+    tags: describeGroups(surfaces, groups),
     paths: {},
     components: { schemas: {}, securitySchemes: { bearer } },
   }
@@ -210,12 +210,12 @@ function supportsIfNoneMatch(route: Route): boolean {
   return route.tagged ?? route.paths[0].endsWith('/:id')
 }
 
-function errorStatuses(route: Route, { statuses, limits }: Surface): number[] {
+function errorStatuses(route: Route, { statusOverrides, limits }: Surface): number[] {
   if (route.permission === 'open' && route.body === null) return [500]
   const writeStatuses = route.method === 'GET' ? [] : [409, 413, 415, 422]
   const conditional = route.conditional === true ? [412] : []
   // Each surface has its own status for invalid input.
-  const invalid = statuses.invalid ?? 400
+  const invalid = statusOverrides.invalid ?? 400
   const limited = limits === undefined || route.unlimited === true ? [] : [429]
   return [400, invalid, 401, 403, 404, ...writeStatuses, ...conditional, ...limited, 500, 503]
 }
@@ -227,7 +227,7 @@ function parametersOf(route: Route, schemas: Schemas, examples: Examples): OpenA
     const example = examples.ofParameter(path, index + text.length)
     parameters.push({ name, in: 'path', required: true, schema: { type: 'string' }, ...example })
   }
-  const query = queryOf(route)
+  const query = querySchemaOf(route)
   for (const [name, schema] of Object.entries(query?.properties ?? {})) {
     const required = (query?.required as string[] | undefined)?.includes(name) ?? false
     parameters.push({ name, in: 'query', required, schema: schemaOrReference(schema, schemas) })
@@ -268,7 +268,7 @@ function toJsonSchema(schema: TSchema, schemas: Schemas): Json {
   const json: Json = {}
   for (const [key, value] of Object.entries(schema)) {
     // These keywords are not standard JSON Schema.
-    if (key === 'nullable' || key === ERROR_CLAUSE || key === FILTERS) continue
+    if (key === 'nullable' || key === ERROR_CLAUSE || key === FILTERS_KEYWORD) continue
     if (key === 'properties')
       json[key] = Object.fromEntries(
         Object.entries(value as { [name: string]: TSchema }).map(([name, property]) => [

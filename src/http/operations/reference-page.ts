@@ -1,5 +1,5 @@
 // The OpenAPI document as one HTML page, without a script: for reading, searching and printing.
-import { escaped } from '../answer/html.js'
+import { escapeHtml } from '../answer/html.js'
 import type { Json, OpenApiDocument, OpenApiOperation, OpenApiParameter } from './openapi.js'
 
 const style = `
@@ -28,15 +28,15 @@ export function referencePage(document: OpenApiDocument): string {
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 <style>${style}</style>
 </head>
 <body>
-<h1>${escaped(title)}</h1>
+<h1>${escapeHtml(title)}</h1>
 ${String(document.info.description).split('\n\n').map(paragraph).join('')}
 <p>Machine-readable: <a href="/openapi.json">openapi.json</a>. To try it out: <a href="/docs">docs</a>.</p>
-<nav>${groups.map(({ tag, operations: groupOperations }) => `<h3>${escaped(tag)}</h3><ul>${groupOperations.map(contentsLine).join('')}</ul>`).join('')}</nav>
-${groups.map(({ tag, note, operations: groupOperations }) => `<h2>${escaped(tag)}</h2>${note === '' ? '' : `<pre>${escaped(note)}</pre>`}${groupOperations.map(operationSection).join('')}`).join('\n')}
+<nav>${groups.map(({ tag, operations: groupOperations }) => `<h3>${escapeHtml(tag)}</h3><ul>${groupOperations.map(contentsLine).join('')}</ul>`).join('')}</nav>
+${groups.map(({ tag, note, operations: groupOperations }) => `<h2>${escapeHtml(tag)}</h2>${note === '' ? '' : `<pre>${escapeHtml(note)}</pre>`}${groupOperations.map(operationSection).join('')}`).join('\n')}
 <h2>Schemas</h2>
 ${Object.entries(document.components.schemas).map(schemaSection).join('\n')}
 </body>
@@ -44,7 +44,7 @@ ${Object.entries(document.components.schemas).map(schemaSection).join('\n')}
 `
 }
 
-const paragraph = (text: string) => `<p>${escaped(text)}</p>`
+const paragraph = (text: string) => `<p>${escapeHtml(text)}</p>`
 
 type OperationAtPath = {
   readonly path: string
@@ -53,7 +53,7 @@ type OperationAtPath = {
 }
 
 function contentsLine({ path, method, operation }: OperationAtPath): string {
-  return `<li><a href="#${operation.operationId}"><code>${method.toUpperCase()} ${escaped(path)}</code></a> ${escaped(operation.summary)}</li>`
+  return `<li><a href="#${operation.operationId}"><code>${method.toUpperCase()} ${escapeHtml(path)}</code></a> ${escapeHtml(operation.summary)}</li>`
 }
 
 function operationSection({ path, method, operation }: OperationAtPath): string {
@@ -61,30 +61,30 @@ function operationSection({ path, method, operation }: OperationAtPath): string 
   const responses = Object.entries(operation.responses).map(([status, response]) => {
     const content = Object.entries(response.content ?? {})
     const shapes = content.map(([type, { schema }]) => `${type}: ${schemaSummary(schema as Json)}`)
-    return `<tr><td>${status}</td><td>${escaped(response.description)}</td><td>${shapes.join('<br>')}</td></tr>`
+    return `<tr><td>${status}</td><td>${escapeHtml(response.description)}</td><td>${shapes.join('<br>')}</td></tr>`
   })
   return `<section id="${operation.operationId}">
-<h3><code><span class="method">${method.toUpperCase()}</span>${escaped(path)}</code></h3>
-<p>${escaped(operation.summary)}.${operation.description === undefined ? '' : ` ${escaped(operation.description)}`}</p>
+<h3><code><span class="method">${method.toUpperCase()}</span>${escapeHtml(path)}</code></h3>
+<p>${escapeHtml(operation.summary)}.${operation.description === undefined ? '' : ` ${escapeHtml(operation.description)}`}</p>
 ${operation.parameters.length === 0 ? '' : `<table>${operation.parameters.map(parameterRow).join('')}</table>`}
-${body === undefined ? '' : `<p>Body: ${schemaSummary(body.schema as Json)}</p><pre>${escaped(JSON.stringify(body.example, null, 2))}</pre>`}
+${body === undefined ? '' : `<p>Body: ${schemaSummary(body.schema as Json)}</p><pre>${escapeHtml(JSON.stringify(body.example, null, 2))}</pre>`}
 <table><tr><th>Status</th><th>Meaning</th><th>Body</th></tr>${responses.join('')}</table>
 </section>`
 }
 
 function parameterRow(parameter: OpenApiParameter): string {
   const description = parameter.description ?? parameter.schema.description ?? ''
-  return `<tr><td><code>${escaped(parameter.name)}</code></td><td>${parameter.in}</td><td>${schemaSummary(parameter.schema)}</td><td>${escaped(String(description))}</td></tr>`
+  return `<tr><td><code>${escapeHtml(parameter.name)}</code></td><td>${parameter.in}</td><td>${schemaSummary(parameter.schema)}</td><td>${escapeHtml(String(description))}</td></tr>`
 }
 
 function schemaSection([name, schema]: [string, Json]): string {
   const required = (schema.required as string[] | undefined) ?? []
   const rows = Object.entries((schema.properties as { [name: string]: Json }) ?? {}).map(
     ([field, property]) =>
-      `<tr><td><code>${escaped(field)}</code></td><td>${required.includes(field) ? 'required' : ''}</td><td>${schemaSummary(property)}</td><td>${escaped(String(property.description ?? ''))}</td></tr>`,
+      `<tr><td><code>${escapeHtml(field)}</code></td><td>${required.includes(field) ? 'required' : ''}</td><td>${schemaSummary(property)}</td><td>${escapeHtml(String(property.description ?? ''))}</td></tr>`,
   )
-  return `<section id="schema-${name}"><h3>${escaped(name)}</h3>
-<p>${escaped(String(schema.description ?? ''))}</p>
+  return `<section id="schema-${name}"><h3>${escapeHtml(name)}</h3>
+<p>${escapeHtml(String(schema.description ?? ''))}</p>
 <table>${rows.join('')}</table></section>`
 }
 
@@ -92,7 +92,7 @@ function schemaSection([name, schema]: [string, Json]): string {
 function schemaSummary(schema: Json): string {
   if (typeof schema.$ref === 'string') {
     const name = schema.$ref.split('/').at(-1) ?? ''
-    return `<a href="#schema-${name}">${escaped(name)}</a>`
+    return `<a href="#schema-${name}">${escapeHtml(name)}</a>`
   }
   if (Array.isArray(schema.anyOf)) return (schema.anyOf as Json[]).map(schemaSummary).join(' or ')
   if (schema.type === 'array') return `array of ${schemaSummary((schema.items as Json) ?? {})}`
@@ -101,5 +101,5 @@ function schemaSummary(schema: Json): string {
     .filter(key => schema[key] !== undefined)
     .map(key => `${key} ${schema[key]}`)
   const values = Array.isArray(schema.enum) ? [schema.enum.join(' | ')] : []
-  return escaped([type, ...limits, ...values].join(', '))
+  return escapeHtml([type, ...limits, ...values].join(', '))
 }

@@ -1,7 +1,13 @@
 // Status and messages for each refusal (rejected command) about allocations and their addresses.
 // `spell` formats ids as the API in use writes them, e.g. `net-12` or `12`.
 import { wholeSeconds } from '../answer/timestamps.js'
-import { counted, holderFields, holderText, type IdFormat, type Refusals } from './refusal-table.js'
+import {
+  countWithNoun,
+  holderFields,
+  holderText,
+  type IdFormat,
+  type Refusals,
+} from './refusal-table.js'
 
 export const allocationRefusals = {
   'allocation-not-found': {
@@ -19,7 +25,7 @@ export const allocationRefusals = {
   'hold-due': {
     status: 409,
     english: ({ id, hours }, spell) =>
-      `Allocation ${spell.allocation(id)} is released with a hold of ${counted(hours, 'hour')}: only its creator can skip the hold, within ten minutes and before anything else happens to it.`,
+      `Allocation ${spell.allocation(id)} is released with a hold of ${countWithNoun(hours, 'hour')}: only its creator can skip the hold, within ten minutes and before anything else happens to it.`,
     chinese: '只有刚刚分配该地址的用户才能立即释放，请按常规释放',
   },
   'lease-over': {

@@ -2,7 +2,7 @@
 // `spell` formats an id the way the requested API writes it, such as `net-12` or `12`. A `holder` is the allocation,
 // hold, reservation or gateway that occupies an address.
 import type { Refusal } from '../../ledger/index.js'
-import { counted, holderFields, holderText, type Refusals } from './refusal-table.js'
+import { countWithNoun, holderFields, holderText, type Refusals } from './refusal-table.js'
 
 export const networkRefusals = {
   'vrf-not-found': {
@@ -19,7 +19,7 @@ export const networkRefusals = {
   'vrf-in-use': {
     status: 409,
     english: ({ id, networks }, spell) =>
-      `VRF ${spell.vrf(id)} still has ${counted(networks, 'network')}; delete them first.`,
+      `VRF ${spell.vrf(id)} still has ${countWithNoun(networks, 'network')}; delete them first.`,
     chinese: 'VRF中仍有网段',
   },
   'vrf-fixed': {
@@ -109,7 +109,8 @@ function usageText({
   reservations = 0,
 }: Extract<Refusal, { code: 'network-in-use' }>): string {
   const parts = []
-  if (allocations > 0 || reservations === 0) parts.push(counted(allocations, 'active allocation'))
-  if (reservations > 0) parts.push(counted(reservations, 'active reservation'))
+  if (allocations > 0 || reservations === 0)
+    parts.push(countWithNoun(allocations, 'active allocation'))
+  if (reservations > 0) parts.push(countWithNoun(reservations, 'active reservation'))
   return parts.join(' and ')
 }

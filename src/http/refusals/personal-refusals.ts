@@ -1,10 +1,13 @@
 // Status and messages for each refusal (rejected command) about items that belong to one user, such as saved filters
 // and webhooks. The "not found" messages use the wording of the /ipam API.
 import type { ResourceType } from '../../ledger/index.js'
-import type { IdFormat, OtherNoun, Refusals } from './refusal-table.js'
+import type { ExtraEntityKind, IdFormat, Refusals } from './refusal-table.js'
 
 const nouns: {
-  readonly [Noun in Exclude<OtherNoun, 'user' | 'tag' | 'custom-field' | 'reservation'>]: string
+  readonly [Noun in Exclude<
+    ExtraEntityKind,
+    'user' | 'tag' | 'custom-field' | 'reservation'
+  >]: string
 } = {
   share: 'Share',
   filter: 'Filter',

@@ -1,7 +1,7 @@
 // Status and messages for each refusal (rejected command) about address and number pools. Messages start with the
 // wording that clients of the pool API expect, followed by details. `spell` formats ids as the calling API writes them.
 import type { PoolKind } from '../../ledger/index.js'
-import { counted, type Refusals } from './refusal-table.js'
+import { countWithNoun, type Refusals } from './refusal-table.js'
 
 const poolNoun: { readonly [Kind in PoolKind]: string } = { ip: 'IP pool', number: 'number pool' }
 
@@ -27,7 +27,7 @@ export const poolRefusals = {
   'pool-in-use': {
     status: 409,
     english: ({ pool, allocations }) =>
-      `Addresses are allocated directly in pool '${pool}' (${counted(allocations, 'active allocation')}) and would not be released with it; release them first.`,
+      `Addresses are allocated directly in pool '${pool}' (${countWithNoun(allocations, 'active allocation')}) and would not be released with it; release them first.`,
     chinese: '资源池正在使用',
     fields: ({ allocations }) => ({ allocations }),
   },

@@ -10,11 +10,11 @@ export type IdFormat = {
   network(id: number): string | number
   allocation(id: number): string | number
   pool(kind: PoolKind, id: number): string | number
-  other(noun: OtherNoun, id: number): string | number
+  other(noun: ExtraEntityKind, id: number): string | number
 }
 
 /** Entity types that only some APIs have. */
-export type OtherNoun =
+export type ExtraEntityKind =
   | 'user'
   | 'tag'
   | 'custom-field'
@@ -37,7 +37,7 @@ export type RefusalTable = {
 export type Refusals = Partial<RefusalTable>
 
 /** `1 host`, `2 hosts`. */
-export function counted(count: number, noun: string): string {
+export function countWithNoun(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`
 }
 

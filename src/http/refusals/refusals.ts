@@ -45,10 +45,10 @@ export const refusals: RefusalTable = {
   'step-refused': {
     status: 409,
     english: (refusal, idFormat) =>
-      `Step ${refusal.step} was refused, so nothing was done. ${messageOf(refusal.refusal, idFormat)}`,
+      `Step ${refusal.step} was refused, so nothing was done. ${refusalMessage(refusal.refusal, idFormat)}`,
     chinese: '某一步骤被拒绝，未做任何更改',
     fields: (refusal, idFormat) => ({
-      ...fieldsOf(refusal.refusal, idFormat),
+      ...refusalFields(refusal.refusal, idFormat),
       step: refusal.step,
       step_reason: refusal.refusal.code,
     }),
@@ -76,16 +76,16 @@ export const refusals: RefusalTable = {
 export type StatusOverrides = { readonly [Code in Refusal['code']]?: number }
 
 /** A bulk operation takes the status of its refused step. */
-export function statusOf(refusal: Refusal, overrides: StatusOverrides): number {
-  if (refusal.code === 'step-refused') return statusOf(refusal.refusal, overrides)
+export function refusalStatus(refusal: Refusal, overrides: StatusOverrides): number {
+  if (refusal.code === 'step-refused') return refusalStatus(refusal.refusal, overrides)
   return overrides[refusal.code] ?? refusals[refusal.code].status
 }
 
-export function messageOf(refusal: Refusal, idFormat: IdFormat): string {
+export function refusalMessage(refusal: Refusal, idFormat: IdFormat): string {
   // The cast is safe: the table's type ties each entry to its code.
   return refusals[refusal.code].english(refusal as never, idFormat)
 }
 
-export function fieldsOf(refusal: Refusal, idFormat: IdFormat): ErrorFields {
+export function refusalFields(refusal: Refusal, idFormat: IdFormat): ErrorFields {
   return refusals[refusal.code].fields?.(refusal as never, idFormat) ?? {}
 }

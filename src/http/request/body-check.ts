@@ -2,8 +2,8 @@
 // echoed back unchanged from GET.
 import type { TSchema } from '@sinclair/typebox'
 import type { Call } from '../call.js'
-import { type Shown, withoutSentBack } from './sent-back.js'
-import { type Check, compileCheck, FILTERS, wrongFields } from './validation.js'
+import { dropUnchangedReadOnlyFields, type Shown } from './sent-back.js'
+import { type Check, compileCheck, FILTERS_KEYWORD, wrongFields } from './validation.js'
 
 export class BodyCheck {
   readonly #check: Check
@@ -41,7 +41,7 @@ export class BodyCheck {
   async #withoutEchoedFields(call: Call, body: unknown) {
     if (this.shown === null || !isObject(body)) return null
     const invalidFields = wrongFields(this.schema, body)
-    return withoutSentBack(call, body, invalidFields, this.shown, this.schema)
+    return dropUnchangedReadOnlyFields(call, body, invalidFields, this.shown, this.schema)
   }
 }
 
@@ -62,7 +62,7 @@ export function withoutNulls(schema: TSchema, value: unknown): unknown {
     return items.every((item, index) => item === value[index]) ? value : items
   }
   if (!isObject(value)) return value
-  const { properties = {}, required = [], [FILTERS]: isFilters = false } = schema
+  const { properties = {}, required = [], [FILTERS_KEYWORD]: isFilters = false } = schema
   const entries = Object.entries(value)
   const cleaned = entries.flatMap(([name, member]): [string, unknown][] => {
     const property = Object.hasOwn(properties, name) ? properties[name] : undefined

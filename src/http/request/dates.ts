@@ -1,6 +1,6 @@
 // Dates and times in filters: YYYY-MM-DD, or a full ISO 8601 timestamp for history queries.
 import { Type } from '@sinclair/typebox'
-import { invalid } from '../answer/api-error.js'
+import { invalidValueError } from '../answer/api-error.js'
 import { ERROR_CLAUSE } from './validation.js'
 
 export const DAY_MS = 86_400_000
@@ -14,7 +14,7 @@ const INVALID_EXPIRY = 'it must be a time like 2026-12-31T23:59:59Z'
 const INVALID_DAY_OR_TIME = 'it must be a day like 2024-01-31 or a time like 2024-01-31T23:59:59Z'
 
 /** Schema of a filter that takes a date. ERROR_CLAUSE sets the message for text that does not match the pattern. */
-export const dayText = Type.String({
+export const dateSchema = Type.String({
   pattern: `^${DAY}$`,
   [ERROR_CLAUSE]: INVALID_DAY,
   description: 'A date (UTC), inclusive.',
@@ -22,7 +22,7 @@ export const dayText = Type.String({
 })
 
 /** Schema of a filter that takes a date or a time. */
-export const momentText = Type.String({
+export const dateOrTimeSchema = Type.String({
   pattern: `^${DAY}(?:${QUERY_TIME_OF_DAY})?$`,
   [ERROR_CLAUSE]: INVALID_DAY_OR_TIME,
   description: 'A date (UTC) or time, inclusive.',
@@ -30,7 +30,7 @@ export const momentText = Type.String({
 })
 
 /** Schema of an expiry time. */
-export const endText = (description: string) =>
+export const expiryTimeSchema = (description: string) =>
   Type.String({
     pattern: `^${DAY}${TIME_OF_DAY}$`,
     [ERROR_CLAUSE]: INVALID_EXPIRY,
@@ -46,33 +46,34 @@ export function parseFutureTime(field: string, text: string, nowMs: number): num
   // Called only to reject a day that does not exist.
   midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), INVALID_EXPIRY)
   const timeMs = Date.parse(text)
-  if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX) throw invalid(field, text, INVALID_EXPIRY)
-  if (timeMs <= nowMs) throw invalid(field, text, 'it must be in the future')
+  if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX)
+    throw invalidValueError(field, text, INVALID_EXPIRY)
+  if (timeMs <= nowMs) throw invalidValueError(field, text, 'it must be in the future')
   return timeMs
 }
 
 /** @returns days since 1970-01-01 @throws ApiError 400 when the calendar has no such day */
-export function dayOf(field: string, text: string): number {
+export function parseEpochDay(field: string, text: string): number {
   return Math.floor(midnightOf(field, text, INVALID_DAY) / DAY_MS)
 }
 
 /** Formats days since 1970-01-01 as YYYY-MM-DD. */
-export function dayName(day: number): string {
+export function formatEpochDay(day: number): string {
   return new Date(day * DAY_MS).toISOString().slice(0, 10)
 }
 
 /** @returns the first millisecond of the day or time @throws ApiError 400 */
-export function beginOf(field: string, text: string): number {
+export function parsePeriodStartMs(field: string, text: string): number {
   const dayMs = midnightOf(field, text.slice(0, 'YYYY-MM-DD'.length), INVALID_DAY_OR_TIME)
   if (!text.includes('T')) return dayMs
   const timeMs = Date.parse(text.replace(' ', '+'))
-  if (Number.isNaN(timeMs)) throw invalid(field, text, INVALID_DAY_OR_TIME)
+  if (Number.isNaN(timeMs)) throw invalidValueError(field, text, INVALID_DAY_OR_TIME)
   return timeMs
 }
 
 /** @returns the first millisecond after the day or time @throws ApiError 400 */
-export function endOf(field: string, text: string): number {
-  const beginMs = beginOf(field, text)
+export function parsePeriodEndMs(field: string, text: string): number {
+  const beginMs = parsePeriodStartMs(field, text)
   if (!text.includes('T')) return beginMs + DAY_MS
   // A time without a fraction covers the whole second.
   return beginMs + (text.includes('.') ? 1 : SECOND_MS)
@@ -82,6 +83,6 @@ export function endOf(field: string, text: string): number {
 function midnightOf(field: string, text: string, reason: string): number {
   const timeMs = Date.parse(`${text}T00:00:00Z`)
   if (Number.isNaN(timeMs) || new Date(timeMs).toISOString().slice(0, 10) !== text)
-    throw invalid(field, text, reason)
+    throw invalidValueError(field, text, reason)
   return timeMs
 }

@@ -12,7 +12,7 @@ export const formatId = {
 } satisfies IdFormat
 
 /** The id format of /api: bare integers, except for VRFs. */
-export const plainIds: IdFormat = {
+export const plainIdFormat: IdFormat = {
   vrf: id => `vrf-${id}`,
   network: id => id,
   allocation: id => id,
@@ -47,7 +47,7 @@ export function requireId(entity: EntityName, text: string): number {
 }
 
 /** Parses an id, or passes through a reference to a transaction step. @throws ApiError 404 */
-export function idOrStep<Ref>(entity: EntityName, id: string | Ref): number | Ref {
+export function requireIdOrStepRef<Ref>(entity: EntityName, id: string | Ref): number | Ref {
   return typeof id === 'string' ? requireId(entity, id) : id
 }
 

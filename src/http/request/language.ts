@@ -3,7 +3,7 @@
 export type Language = 'en' | 'zh'
 
 /** A message in every supported language. */
-export type Wording = { readonly [L in Language]: string }
+export type LocalizedText = { readonly [L in Language]: string }
 
 /** @param header Accept-Language @param locale the fallback if it lists no supported language */
 export function languageOf(header: string | undefined, locale: Language): Language {

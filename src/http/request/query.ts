@@ -2,7 +2,7 @@
 // silently ignored.
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
 import type { ReadContext, ReadLevel } from '../../gateway/index.js'
-import { ApiError, invalid, quoted } from '../answer/api-error.js'
+import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
 import { type Check, compileCheck, ERROR_CLAUSE } from './validation.js'
 
 export type Query = { readonly [name: string]: string | number | boolean }
@@ -23,7 +23,7 @@ export function compileQuery(schema: TObject | null): QueryParser {
       // Forms also submit empty fields; treat them as absent.
       if (text.trim() === '') continue
       if (Object.hasOwn(query, name))
-        throw invalid(name, text, 'the parameter may be given only once')
+        throw invalidValueError(name, text, 'the parameter may be given only once')
       query[name] = parseValue(name, text, property)
     }
     check?.(query)
@@ -42,13 +42,13 @@ function unknownParameter(name: string, known: string[]): ApiError {
 
 function parseValue(name: string, text: string, schema: TSchema): string | number | boolean {
   if (schema.type === 'integer') {
-    if (!/^-?\d{1,16}$/.test(text)) throw invalid(name, text, 'it must be a whole number')
+    if (!/^-?\d{1,16}$/.test(text)) throw invalidValueError(name, text, 'it must be a whole number')
     return Number(text)
   }
   if (schema.type === 'boolean') {
     if (text === 'true' || text === '1') return true
     if (text === 'false' || text === '0') return false
-    throw invalid(name, text, 'it must be true or false')
+    throw invalidValueError(name, text, 'it must be true or false')
   }
   // Enum values are case-insensitive.
   const enumValues: readonly string[] = schema.enum ?? []
@@ -58,7 +58,7 @@ function parseValue(name: string, text: string, schema: TSchema): string | numbe
 const levels: readonly ReadLevel[] = ['linearizable', 'weak', 'none']
 
 /** The read consistency parameters, accepted by every route that reads the replicated state. */
-export const readParameters = {
+export const consistencyParameters = {
   level: Type.Optional(
     Type.String({
       enum: [...levels],
@@ -90,7 +90,7 @@ export function readContextOf(query: Query, timeoutMs: number): ReadContext {
   const level = (query.level ?? 'linearizable') as ReadLevel
   const freshness = query.freshness as string | undefined
   if (freshness !== undefined && level !== 'none')
-    throw invalid('freshness', freshness, 'it can only be used with level=none')
+    throw invalidValueError('freshness', freshness, 'it can only be used with level=none')
   return {
     level,
     freshnessMs: freshness === undefined ? null : durationMs(freshness),

@@ -1,7 +1,7 @@
 // Parses X-Request-Id, Request-Timeout, Idempotency-Key, If-Match and If-None-Match.
 import { createHash } from 'node:crypto'
 import type { IdempotencyKey } from '../../ledger/index.js'
-import { ApiError, invalid } from '../answer/api-error.js'
+import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 
 const VISIBLE_ASCII = /^[\x21-\x7e]{1,255}$/
@@ -23,7 +23,7 @@ export function requestIdOf(header: string | string[] | undefined): string {
 }
 
 /** Applies Request-Timeout, minus any time spent waiting for the node to start. @throws ApiError 400 */
-export function takeTimeout(call: Call): void {
+export function applyRequestTimeout(call: Call): void {
   const { request, app } = call
   const timeoutMs = timeoutMsOf(request.headers['request-timeout'])
   if (timeoutMs !== null) call.timeoutMs = timeoutMs
@@ -38,7 +38,7 @@ export function timeoutMsOf(header: string | string[] | undefined): number | nul
   const text = String(header)
   const seconds = /^\d{1,3}(\.\d{1,3})?$/.test(text) ? Number(text) : Number.NaN
   if (!(seconds >= TIMEOUT_SECONDS_MIN && seconds <= TIMEOUT_SECONDS_MAX))
-    throw invalid(
+    throw invalidValueError(
       'Request-Timeout',
       text,
       `it must be seconds from ${TIMEOUT_SECONDS_MIN} to ${TIMEOUT_SECONDS_MAX}`,
@@ -55,7 +55,7 @@ export function idempotencyOf(call: Call, scope: string, body: unknown): Idempot
   const key = call.header('idempotency-key')
   if (key === undefined) return null
   if (!VISIBLE_ASCII.test(key))
-    throw invalid('Idempotency-Key', key, 'it must be 1 to 255 visible ASCII characters')
+    throw invalidValueError('Idempotency-Key', key, 'it must be 1 to 255 visible ASCII characters')
   const path = (call.request.url ?? '').split('?', 1)[0] ?? ''
   return {
     scopeHash: sha256(`${scope}\n${call.request.method}\n${path}\n${key}`),
@@ -117,7 +117,11 @@ export function ifMatchTags(call: Call): readonly string[] | null {
   const text = call.header('if-match')?.trim()
   if (text === undefined || text === '*') return null
   if (!ENTITY_TAGS.test(text))
-    throw invalid('If-Match', text, 'it must be an entity tag in quotes, as in ETag, or *')
+    throw invalidValueError(
+      'If-Match',
+      text,
+      'it must be an entity tag in quotes, as in ETag, or *',
+    )
   return text.match(/(?:W\/)?"[^"]*"/g) ?? []
 }
 

@@ -1,6 +1,6 @@
 // Lets clients send back what GET returned: an update may include read-only fields if they are unchanged.
 import type { TSchema } from '@sinclair/typebox'
-import { ApiError, invalid } from '../answer/api-error.js'
+import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
 
@@ -39,7 +39,7 @@ const READ_ONLY_CLAUSE = 'it cannot be changed: leave it out, or send it as it i
  * fields, and `changed` is what still needs validating: `remaining` without the unchanged entries of its maps.
  * @throws ApiError 400 naming any read-only fields that were changed
  */
-export async function withoutSentBack(
+export async function dropUnchangedReadOnlyFields(
   call: Call,
   body: Json,
   invalidFields: readonly string[],
@@ -73,7 +73,7 @@ function newEntries(sent: unknown, stored: unknown): unknown {
 
 function readOnlyError(body: Json, fields: readonly string[]): ApiError {
   const [first = ''] = fields
-  const error = invalid(first, body[first], READ_ONLY_CLAUSE)
+  const error = invalidValueError(first, body[first], READ_ONLY_CLAUSE)
   const message =
     fields.length === 1
       ? error.message

@@ -1,12 +1,18 @@
 // Validates values against TypeBox schemas with Ajv, producing messages that name the field and value.
 import type { TSchema } from '@sinclair/typebox'
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv'
-import { ApiError, type Clauses, invalid, invalidSecret, quoted } from '../answer/api-error.js'
+import {
+  ApiError,
+  type Clauses,
+  invalidSecret,
+  invalidValueError,
+  quoted,
+} from '../answer/api-error.js'
 
 /** Custom schema keyword: what to report if a pattern or range fails, as a clause like 'it must be a host name'. */
 export const ERROR_CLAUSE = 'says'
 /** Custom schema keyword: the fields are filters, so an empty string counts as absent. */
-export const FILTERS = 'filters'
+export const FILTERS_KEYWORD = 'filters'
 
 const MISSING = 'it is missing'
 const UNKNOWN = 'it is not known here'
@@ -19,7 +25,7 @@ const ajv = new Ajv({
   meta: false,
   validateSchema: false,
 })
-ajv.addVocabulary([ERROR_CLAUSE, FILTERS])
+ajv.addVocabulary([ERROR_CLAUSE, FILTERS_KEYWORD])
 
 /** @throws ApiError 400 */
 export type Check = (value: unknown) => void
@@ -33,7 +39,7 @@ export function compileCheck(schema: TSchema, rootName: string): Check {
     const errors = validate.errors ?? []
     // For anyOf, only the last error is helpful.
     const error = errors.at(-1)?.keyword === 'anyOf' ? errors.at(-1) : errors[0]
-    if (error === undefined) throw invalid(rootName, value, 'it is not valid')
+    if (error === undefined) throw invalidValueError(rootName, value, 'it is not valid')
     throw toApiError(error, rootName).withClauses(() => clausesOf(schema, value))
   }
 }
@@ -99,7 +105,9 @@ function toApiError(error: ErrorObject, rootName: string): ApiError {
     }
     default: {
       const isSecret = (error.parentSchema as TSchema).writeOnly === true
-      return isSecret ? invalidSecret(field, why) : invalid(field || rootName, error.data, why)
+      return isSecret
+        ? invalidSecret(field, why)
+        : invalidValueError(field || rootName, error.data, why)
     }
   }
 }

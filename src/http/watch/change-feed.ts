@@ -56,7 +56,7 @@ export class ChangeFeed {
   }
 
   /** The next page of events after a position. @throws whatever `requireRetained` throws if that history was pruned */
-  after(position: ChangePosition): FeedPage {
+  pageAfter(position: ChangePosition): FeedPage {
     if (isAfter(this.#tailStart, position)) return this.#fromStore(position)
     const first = this.#firstAfter(position)
     return pageOf(this.#tail.slice(first, first + PAGE_ROWS), position)

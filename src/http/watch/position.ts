@@ -2,7 +2,7 @@
 // the change's index within that revision; -1 means before its first change.
 
 import type { ChangePosition } from '../../store/index.js'
-import { ApiError, invalid } from '../answer/api-error.js'
+import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { App } from '../app.js'
 
 /** The value of `n` for the position after the last change of a revision. */
@@ -27,7 +27,7 @@ export function positionId({ revision, n }: ChangePosition): string {
 /** @returns the position after which to send events @throws ApiError 400, or 410 if that history was pruned */
 export function startPosition(app: App, start: WatchStart): ChangePosition {
   const position = positionOf(app, start)
-  requireKept(app, position)
+  requireHistoryRetained(app, position)
   return position
 }
 
@@ -35,7 +35,7 @@ function positionOf(app: App, { from, after }: WatchStart): ChangePosition {
   if (after !== undefined) {
     const [, revision, n] = /^(\d{1,15})\.(\d{1,9})$/.exec(after) ?? []
     if (revision === undefined || n === undefined)
-      throw invalid('Last-Event-ID', after, 'it must be the id of an event, revision.n')
+      throw invalidValueError('Last-Event-ID', after, 'it must be the id of an event, revision.n')
     const isWhole = Number(n) === ID_WHOLE_REVISION
     return { revision: Number(revision), n: isWhole ? WHOLE_REVISION : Number(n) }
   }
@@ -44,7 +44,7 @@ function positionOf(app: App, { from, after }: WatchStart): ChangePosition {
 }
 
 /** @throws ApiError 410 if changes after the position have been pruned */
-export function requireKept(app: App, position: ChangePosition): void {
+export function requireHistoryRetained(app: App, position: ChangePosition): void {
   const oldest = app.store.reads.oldestRevision()
   const firstWanted = position.n === WHOLE_REVISION ? position.revision + 1 : position.revision
   if (firstWanted >= oldest) return

@@ -5,7 +5,7 @@ import type { ChangePosition } from '../../store/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { App } from '../app.js'
 import { ChangeFeed, type RenderChange } from './change-feed.js'
-import { requireKept, startPosition, type WatchStart } from './position.js'
+import { requireHistoryRetained, startPosition, type WatchStart } from './position.js'
 import { Watcher, type WatchSink } from './watcher.js'
 
 export class WatchHub {
@@ -17,8 +17,10 @@ export class WatchHub {
     readonly app: App,
     render: RenderChange,
   ) {
-    // `requireKept` throws a 410 if the changes after a position have been pruned from history.
-    this.#feed = new ChangeFeed(app.store, render, position => requireKept(app, position))
+    // `requireHistoryRetained` throws a 410 if the changes after a position have been pruned from history.
+    this.#feed = new ChangeFeed(app.store, render, position =>
+      requireHistoryRetained(app, position),
+    )
   }
 
   /**
@@ -49,11 +51,11 @@ export class WatchHub {
 
   /** @throws ApiError 503 */
   #requireCapacity(): void {
-    if (this.app.watchers < this.app.options.watchersMax) return
+    if (this.app.watcherCount < this.app.options.watchersMax) return
     throw new ApiError(
       503,
       'overloaded',
-      `There are already ${this.app.watchers} watchers, which is the most this node serves; try another node.`,
+      `There are already ${this.app.watcherCount} watchers, which is the most this node serves; try another node.`,
       { outcome: 'known' },
       ['Retry-After', '5'],
     )

@@ -38,7 +38,7 @@ export class Watcher {
     readonly sink: WatchClient,
   ) {
     this.#position = position
-    app.watchers++
+    app.watcherCount++
     app.metrics.watchers.inc()
     this.#unsubscribe = feed.subscribe(() => this.#pump())
     this.#scheduleHeartbeat()
@@ -51,7 +51,7 @@ export class Watcher {
     this.#ended = true
     this.#cancelTimer()
     this.#unsubscribe()
-    this.app.watchers--
+    this.app.watcherCount--
     this.app.metrics.watchers.dec()
   }
 
@@ -64,7 +64,7 @@ export class Watcher {
   #pump(): void {
     if (this.#ended || this.#blocked || !this.#checkAuthorized()) return
     try {
-      const page = this.feed.after(this.#position)
+      const page = this.feed.pageAfter(this.#position)
       this.#position = page.position
       if (page.events.length > 0 && !this.sink.write(page.events, () => this.#onDrain()))
         this.#block()

@@ -1,7 +1,7 @@
 // Sends the change stream over WebSocket: the same JSON as the server-sent events, one message per change. Client
 // messages are ignored.
 import { type WebSocket, WebSocketServer } from 'ws'
-import { countAnswer } from '../answer/send.js'
+import { recordResponseMetrics } from '../answer/send.js'
 import type { Call, Upgrade } from '../call.js'
 import type { HttpClock } from '../ports.js'
 import { WATCH_CLOSE_GRACE_MS } from './event-stream.js'
@@ -44,7 +44,7 @@ export function acceptWebSocket(
   })
   const [webSocket] = opened
   // Records the response in the HTTP metrics.
-  countAnswer(call, webSocket === undefined ? 400 : 101)
+  recordResponseMetrics(call, webSocket === undefined ? 400 : 101)
   webSocket?.on('close', onClose)
   // An unhandled 'error' would crash the process. The 'close' event that follows does the cleanup.
   webSocket?.on('error', () => undefined)

@@ -1,5 +1,5 @@
 // Reads the JSON output of `aws ec2 describe-subnets`, `describe-vpcs` and `get-ipam-resource-cidrs`.
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
 import { objectsIn, parseJson, stringsIn } from './json-values.js'
@@ -25,7 +25,12 @@ export const awsSubnets: TextFormat = {
 }
 
 /** Reads a subnet, VPC or IPAM resource. VPCs may overlap, so each gets its own VRF if there are several. */
-function readSubnet(subnet: Resource, row: number, hasSeveralVpcs: boolean, rows: Rows): void {
+function readSubnet(
+  subnet: Resource,
+  row: number,
+  hasSeveralVpcs: boolean,
+  rows: RowEmitter,
+): void {
   const cidrs = cidrsOf(subnet)
   if (cidrs.length === 0) {
     rows.refuse(row, 'network', '', 'it has no CIDR')

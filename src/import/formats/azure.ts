@@ -1,6 +1,6 @@
 // Reads the JSON output of `az network vnet list`, `vnet show` and `vnet subnet list`, or of Azure's REST API.
 import { networkRange, parseCidr } from '../../ledger/index.js'
-import type { NetworkItem, Rows } from '../rows.js'
+import type { NetworkItem, RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
 import {
@@ -51,7 +51,7 @@ function readResource(
   row: number,
   resource: JsonObject,
   common: Partial<NetworkItem>,
-  rows: Rows,
+  rows: RowEmitter,
 ): void {
   const tags = Object.entries(objectsIn(resource.tags)[0] ?? {}).map(
     ([key, value]) => `${key}=${value}`,

@@ -2,7 +2,7 @@
 import { readAddress } from '../address-cell.js'
 import { readMac } from '../mac-cell.js'
 import { FileRefused } from '../refusal.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { addScope, type Scope } from './scopes.js'
 
@@ -42,7 +42,7 @@ export const dhcpdLeases: TextFormat = {
   },
 }
 
-function readLease(ip: string, lease: Statement, rows: Rows): void {
+function readLease(ip: string, lease: Statement, rows: RowEmitter): void {
   const state = find(lease, 'binding')?.words[2] ?? 'active'
   if (state !== 'active') {
     rows.leaveOut(lease.row, 'address', ip, `a DHCP lease that is ${state}`)
@@ -63,7 +63,7 @@ function leaseEndMs([, first = '', day = '', time = '']: readonly string[]): num
   return Number.isNaN(ms) ? null : ms
 }
 
-function readConf(statements: readonly Statement[], scope: Scope | null, rows: Rows): void {
+function readConf(statements: readonly Statement[], scope: Scope | null, rows: RowEmitter): void {
   for (const statement of statements) {
     const { row, words, inside } = statement
     const [word, first = '', second = '', third = ''] = words
@@ -88,7 +88,7 @@ function readConf(statements: readonly Statement[], scope: Scope | null, rows: R
   }
 }
 
-function readHost(host: Statement, rows: Rows): void {
+function readHost(host: Statement, rows: RowEmitter): void {
   // Prefer `option host-name`; the name in the `host` declaration is then only a label.
   const named = host.inside?.find(({ words }) => words[1] === 'host-name')
   const name = named?.words.at(-1) ?? host.words[1] ?? null

@@ -3,7 +3,7 @@ import { readAddress, readMask } from '../address-cell.js'
 import { cidrOf, contains } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 import { addDynamicRange, addReservation } from './scopes.js'
 
@@ -85,7 +85,7 @@ function gatewayOf({ name, values }: Option): string[] {
 }
 
 /** `[tags,]start[,end or mode][,mask[,broadcast]][,lease time]`; without a mask, the network is unknown. */
-function readRange({ row, values }: Option, gateways: readonly string[], rows: Rows): void {
+function readRange({ row, values }: Option, gateways: readonly string[], rows: RowEmitter): void {
   const [first = '', ...others] = values.slice(
     // Skip the leading tags: start at the first value that looks like an IPv4 or IPv6 address.
     values.findIndex(value => /^[\d.]{7}|^[0-9a-f]{0,4}:[0-9a-f]{0,4}(?::|$)/i.test(value)),
@@ -107,7 +107,7 @@ function readRange({ row, values }: Option, gateways: readonly string[], rows: R
   else if (cidr === null) rows.leaveOut(row, 'range', first, 'it has neither an end nor a mask')
 }
 
-function readHost(row: number, values: readonly string[], rows: Rows): void {
+function readHost(row: number, values: readonly string[], rows: RowEmitter): void {
   const hostname = values.find(isName) ?? null
   const { mac } = readMac(values.find(value => MAC.test(value)) ?? '')
   const addresses = values.filter(value => NUMERIC.test(value) && !SETTING.test(value))
@@ -121,7 +121,7 @@ function readHost(row: number, values: readonly string[], rows: Rows): void {
 }
 
 /** A DNS name may point to an external host, so its address is imported only into a known network (`knownOnly`). */
-function readNames(row: number, values: readonly string[], rows: Rows): void {
+function readNames(row: number, values: readonly string[], rows: RowEmitter): void {
   const [hostname = null, ...aliases] = values.filter(
     value => value !== '' && !isAddress(value) && isName(value),
   )

@@ -1,5 +1,5 @@
 // Interfaces for detecting and reading formats other than plain tables. `read` adds what it finds to `rows`.
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import { isEmptyRow, type SheetRow } from '../sheet.js'
 
 export type TextFormat = {
@@ -8,7 +8,7 @@ export type TextFormat = {
   /** Whether the text looks like this format. */
   recognizes(text: string): boolean
   /** @throws FileRefused */
-  read(text: string, rows: Rows): void
+  read(text: string, rows: RowEmitter): void
 }
 /** A format whose files are first split into rows and cells. */
 export type TableFormat = {
@@ -16,7 +16,7 @@ export type TableFormat = {
   readonly kind: string
   /** Whether the rows look like this format. */
   recognizes(lines: readonly SheetRow[]): boolean
-  read(lines: readonly SheetRow[], rows: Rows): void
+  read(lines: readonly SheetRow[], rows: RowEmitter): void
 }
 
 /** How far to search for the header, as title rows may precede it. */

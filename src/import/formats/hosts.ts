@@ -2,7 +2,7 @@
 import { readAddress, readAddresses } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
-import { placeholderOf } from '../status-words.js'
+import { statusFromHostname } from '../status-words.js'
 import type { TextFormat } from './format.js'
 
 const LOCAL_ADDRESS = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\w\w:)/i
@@ -51,7 +51,7 @@ export const hosts: TextFormat = {
           rows.refuse(row, 'address', excerptOf(address), 'it is not a single address')
         continue
       }
-      if (placeholderOf(names.join(' ')) === 'free' && comment === '') {
+      if (statusFromHostname(names.join(' ')) === 'free' && comment === '') {
         rows.leaveOut(row, 'address', ip, 'the file marks it as free')
         continue
       }

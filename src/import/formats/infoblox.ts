@@ -1,16 +1,16 @@
 // Infoblox NIOS CSV, which mixes object types: a `header-NAME` row defines the columns of the `NAME` rows.
 import { rangeOf, readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
-import { vrfOf } from '../line.js'
 import { readMac } from '../mac-cell.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import { type SheetRow, textOf } from '../sheet.js'
+import { vrfOf } from '../table-row.js'
 import { readVlan } from '../vlan-cell.js'
 import { isTotal, normalizeWord } from '../words.js'
 import { findHeaderRow, type TableFormat } from './format.js'
 
 type Fields = ReadonlyMap<string, string>
-type Reader = (fields: Fields, row: number, rows: Rows) => void
+type Reader = (fields: Fields, row: number, rows: RowEmitter) => void
 
 const isHeaderRow = ({ cells }: SheetRow) => /^header[-_ ]/i.test(textOf(cells[0]))
 

@@ -1,8 +1,8 @@
 // Generic JSON, as any API might return: each list of objects is read as a table.
-import { keyMeanings, type Meaning, meaningOf } from '../header-words.js'
+import { type ColumnMeaning, keyMeanings, meaningOf } from '../header-words.js'
 import { COLUMNS_MAX, SHEETS_MAX } from '../limits.js'
 import { FileRefused, tooLarge } from '../refusal.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import type { Cell, Sheet } from '../sheet.js'
 import { readTables } from '../tables.js'
 import type { TextFormat } from './format.js'
@@ -22,7 +22,7 @@ export const json: TextFormat = {
 type Lists = Map<string, JsonObject[]>
 
 /** @throws FileRefused */
-export function readLists(document: unknown, rows: Rows): void {
+export function readLists(document: unknown, rows: RowEmitter): void {
   const lists: Lists = new Map()
   collect('', document, 0, lists)
   if (lists.size === 0)
@@ -91,7 +91,7 @@ function plainAddressesIn(key: string, value: object): JsonObject[] {
 
 const isAddressText = (value: unknown) => typeof value === 'string' && STARTS_AS_ADDRESS.test(value)
 /** Whether a column of this name identifies what a table lists, as "ip" or "network" does. */
-const isKeyColumn = (name: string) => keyMeanings.has(meaningOf(name) as Meaning)
+const isKeyColumn = (name: string) => keyMeanings.has(meaningOf(name) as ColumnMeaning)
 
 /** Whether the value is an object with an address under such a name. */
 function hasAddressKey(value: unknown): boolean {

@@ -2,7 +2,7 @@
 import { readAddress } from '../address-cell.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { type JsonObject, objectsIn, parseJson, stringIn, stringsIn } from './json-values.js'
 import { addNetwork, addReservation, addScope, endsOfPool, type Reservation } from './scopes.js'
@@ -34,7 +34,7 @@ class KeaReader {
   /** The row number for the import's report. JSON has no rows, so subnets, pools and reservations are numbered. */
   #row = 0
 
-  constructor(readonly rows: Rows) {}
+  constructor(readonly rows: RowEmitter) {}
 
   readServer(server: JsonObject): void {
     for (const group of [server, ...objectsIn(server['shared-networks'])])

@@ -4,7 +4,7 @@ import { readAddress, readAddresses } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import { readVlan } from '../vlan-cell.js'
 import { numberedLines, type TextFormat } from './format.js'
 import { addDynamicRange, addNetwork, addReservation, endsOfPool } from './scopes.js'
@@ -121,13 +121,17 @@ function unescaped(text: string): string {
   )
 }
 
-function isEnabled({ row, values }: Entry, rows: Rows): boolean {
+function isEnabled({ row, values }: Entry, rows: RowEmitter): boolean {
   if (values.get('disabled') !== 'yes') return true
   rows.leaveOut(row, 'address', excerptOf(values.get('address') ?? ''), 'it is disabled')
   return false
 }
 
-function readInterface({ row, values }: Entry, { vlanOf, added, names }: Router, rows: Rows): void {
+function readInterface(
+  { row, values }: Entry,
+  { vlanOf, added, names }: Router,
+  rows: RowEmitter,
+): void {
   const text = values.get('address') ?? ''
   const [parsed] = readAddresses(text.includes(':') && !text.includes('/') ? `${text}/64` : text)
   if (values.has('from-pool'))
@@ -156,7 +160,7 @@ function readInterface({ row, values }: Entry, { vlanOf, added, names }: Router,
   }
 }
 
-function readLease({ row, values }: Entry, names: Names, rows: Rows): void {
+function readLease({ row, values }: Entry, names: Names, rows: RowEmitter): void {
   const ip = values.get('address') ?? ''
   const { mac } = readMac(values.get('mac-address') ?? '')
   // The address may be the name of a pool.
@@ -168,7 +172,7 @@ function readLease({ row, values }: Entry, names: Names, rows: Rows): void {
     )
 }
 
-function readPool({ row, values }: Entry, rows: Rows): void {
+function readPool({ row, values }: Entry, rows: RowEmitter): void {
   for (const range of values.get('ranges')?.split(',') ?? [])
     addDynamicRange(endsOfPool(row, range, range), rows)
 }
@@ -180,7 +184,7 @@ function readPool({ row, values }: Entry, rows: Rows): void {
 function readDnsRecord(
   { row, values }: Entry,
   taken: ReadonlySet<string | undefined>,
-  rows: Rows,
+  rows: RowEmitter,
 ): void {
   const ip = readAddress(values.get('address') ?? '')
   if (ip === null) return

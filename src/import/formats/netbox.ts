@@ -1,7 +1,7 @@
 // NetBox API data as collected by `ipam import --from-netbox`: one list per endpoint, with empty values omitted.
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
-import type { Fields, Rows } from '../rows.js'
+import type { Fields, RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { parseJson } from './json-values.js'
 
@@ -35,7 +35,7 @@ type NetboxObject = {
 }
 
 const readers: {
-  readonly [endpoint: string]: (object: NetboxObject, row: number, rows: Rows) => void
+  readonly [endpoint: string]: (object: NetboxObject, row: number, rows: RowEmitter) => void
 } = {
   'ipam/vrfs': ({ name = '', rd, ...object }, row, rows) => {
     const { vrf: _unusedVrf, customFields, ...common } = commonFieldsOf(object, {})
@@ -67,7 +67,7 @@ export const netboxApi: TextFormat = {
   },
 }
 
-function readPrefix(object: NetboxObject, row: number, rows: Rows): void {
+function readPrefix(object: NetboxObject, row: number, rows: RowEmitter): void {
   const { prefix = '', vlan, role, rir, site, scope, scope_type: scopeType } = object
   const cidr = cidrOf(prefix)
   if (cidr === null) {
@@ -82,7 +82,7 @@ function readPrefix(object: NetboxObject, row: number, rows: Rows): void {
   rows.network(row, { cidr, vrf, description, tags, customFields, ...placement })
 }
 
-function readRange(object: NetboxObject, row: number, rows: Rows): void {
+function readRange(object: NetboxObject, row: number, rows: RowEmitter): void {
   const [[first, length], [last]] = [
     splitAddress(object.start_address),
     splitAddress(object.end_address),
@@ -94,7 +94,7 @@ function readRange(object: NetboxObject, row: number, rows: Rows): void {
   else rows.range(row, { ...common, first, last, prefixLength: length })
 }
 
-function readIpAddress(object: NetboxObject, row: number, rows: Rows): void {
+function readIpAddress(object: NetboxObject, row: number, rows: RowEmitter): void {
   const { address = '', dns_name: hostname = null, assigned_object: assignedObject } = object
   const [ip, prefixLength] = splitAddress(address)
   if (ip === null) {
@@ -120,7 +120,7 @@ type Numbered = NetboxObject & {
   readonly pool?: string | undefined
 }
 
-function readNumber(kind: 'vlan' | 'asn', object: Numbered, row: number, rows: Rows): void {
+function readNumber(kind: 'vlan' | 'asn', object: Numbered, row: number, rows: RowEmitter): void {
   const { value, pool = null, name = null, role, site, rir } = object
   const links = { role: role?.slug, site: site?.slug, rir: rir?.slug }
   const { vrf: _unusedVrf, ...common } = commonFieldsOf(object, links)

@@ -1,8 +1,8 @@
 // Windows DHCP lease listings: `netsh dhcp server … scope … show clients 1` and `show reservedip`.
 import { readAddress } from '../address-cell.js'
-import { type DayOrder, inferDayOrder, readMoment } from '../date-cell.js'
+import { type DayOrder, inferDayOrder, readDateCell } from '../date-cell.js'
 import { readMac } from '../mac-cell.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
 
 const IP = '(\\d{1,3}(?:\\.\\d{1,3}){3})'
@@ -36,12 +36,12 @@ export const netshClients: TextFormat = {
   },
 }
 
-function readClient(line: string, row: number, order: DayOrder | null, rows: Rows): void {
+function readClient(line: string, row: number, order: DayOrder | null, rows: RowEmitter): void {
   const [, address = '', , id = '', expiryText = '', type, name = ''] = CLIENT.exec(line) ?? []
   const ip = readAddress(address)
   if (ip === null) return
   const client = { ip, mac: readMac(id).mac, hostname: name.trim().replace(/\.$/, '') || null }
-  const expiry = readMoment(expiryText, order)
+  const expiry = readDateCell(expiryText, order)
   if (/r/i.test(type ?? '') || /^inactive$/i.test(expiryText))
     rows.address(row, { ...client, tags: ['status=reserved'] })
   else if ('ms' in expiry) rows.lease(row, { ...client, expiresMs: expiry.ms })

@@ -2,7 +2,7 @@
 // A `Record` is one table row, and its `row` is its line number in the dump.
 import { formatAddress } from '../../ledger/index.js'
 import { cidrOf } from '../cidr-cell.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import { statusOf } from '../status-words.js'
 import type { TextFormat } from './format.js'
 import { type Record, tablesOf } from './sql.js'
@@ -89,7 +89,7 @@ type AddressContext = {
 function readAddressRecord(
   address: Record,
   { vrf, word: statusText, devices, subnet }: AddressContext,
-  rows: Rows,
+  rows: RowEmitter,
 ): void {
   const ip = formatDecimalAddress(address.get('ip_addr'))
   const hostname = address.get('hostname')

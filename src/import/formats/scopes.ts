@@ -10,10 +10,10 @@ import {
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
-import type { NetworkItem, Rows } from '../rows.js'
+import type { NetworkItem, RowEmitter } from '../rows.js'
 
 /** A range's first and last address as written in the file, not yet validated. */
-export type Ends = { readonly row: number; readonly first: string; readonly last: string }
+export type RawRange = { readonly row: number; readonly first: string; readonly last: string }
 export type Reservation = {
   readonly row: number
   readonly ip: string
@@ -27,15 +27,15 @@ export type Scope = {
   readonly mask: string
   readonly name: string
   readonly comment: string
-  readonly ranges: Ends[]
-  readonly exclusions: Ends[]
+  readonly ranges: RawRange[]
+  readonly exclusions: RawRange[]
   readonly reservations: Reservation[]
   gateway: string | null
 }
 
 type ParsedRange = { readonly family: Family; readonly first: bigint; readonly last: bigint }
 
-export function addScope(scope: Scope, rows: Rows): void {
+export function addScope(scope: Scope, rows: RowEmitter): void {
   const { row, name, comment, gateway } = scope
   const cidr = cidrOf(`${scope.address}/${scope.mask}`)
   if (cidr === null) {
@@ -64,14 +64,14 @@ export function addNetwork(
   row: number,
   text: string,
   fields: Partial<NetworkItem>,
-  rows: Rows,
+  rows: RowEmitter,
 ): void {
   const cidr = cidrOf(text)
   if (cidr === null) rows.refuse(row, 'network', excerptOf(text), 'it is not a network')
   else rows.network(row, { ...fields, cidr })
 }
 
-export function addReservation({ row, ip, ...facts }: Reservation, rows: Rows): void {
+export function addReservation({ row, ip, ...facts }: Reservation, rows: RowEmitter): void {
   const address = readAddress(ip)
   if (address === null) rows.refuse(row, 'address', ip, 'it is not an address')
   else rows.address(row, { ip: address, ...facts, tags: ['status=reserved'] })
@@ -81,7 +81,7 @@ export function addReservation({ row, ip, ...facts }: Reservation, rows: Rows): 
  * The first and last address of a DHCP pool, written as `first - last` or as a CIDR. A CIDR is trimmed to exclude the
  * subnet's network and broadcast addresses.
  */
-export function endsOfPool(row: number, pool: string, subnet: string): Ends {
+export function endsOfPool(row: number, pool: string, subnet: string): RawRange {
   const [cidr, subnetCidr] = [parseCidr(pool.replaceAll(' ', '')), parseCidr(subnet)]
   if (!pool.includes('/') || 'reason' in cidr || 'reason' in subnetCidr) {
     const [first = '', last = first] = pool.split('-').map(end => end.trim())
@@ -94,7 +94,11 @@ export function endsOfPool(row: number, pool: string, subnet: string): Ends {
 }
 
 /** Adds the range, split around the holes. @param holes exclusions, reservations and the gateway, in ascending order */
-export function addDynamicRange(range: Ends, rows: Rows, holes: readonly ParsedRange[] = []): void {
+export function addDynamicRange(
+  range: RawRange,
+  rows: RowEmitter,
+  holes: readonly ParsedRange[] = [],
+): void {
   const whole = parseRange(range)
   if (whole === null) {
     rows.refuse(
@@ -115,14 +119,14 @@ export function addDynamicRange(range: Ends, rows: Rows, holes: readonly ParsedR
   }
 }
 
-function addDhcpRange(row: number, { family, first, last }: ParsedRange, rows: Rows): void {
+function addDhcpRange(row: number, { family, first, last }: ParsedRange, rows: RowEmitter): void {
   const common = { description: 'DHCP', tags: ['status=dhcp'] }
   const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
   if (from === to) rows.address(row, { ip: from, ...common })
   else rows.range(row, { first: from, last: to, ...common })
 }
 
-function parseRange({ first, last }: Ends): ParsedRange | null {
+function parseRange({ first, last }: RawRange): ParsedRange | null {
   const [from, to] = [parseAddress(first), parseAddress(last)]
   if (from === null || from.family !== to?.family || to.value < from.value) return null
   return { family: from.family, first: from.value, last: to.value }

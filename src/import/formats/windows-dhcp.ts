@@ -1,10 +1,10 @@
 // The XML written by PowerShell's Export-DhcpServer.
 import { readAddress } from '../address-cell.js'
-import { readMoment } from '../date-cell.js'
+import { readDateCell } from '../date-cell.js'
 import { readMac } from '../mac-cell.js'
-import type { Rows } from '../rows.js'
+import type { RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
-import { addScope, type Ends } from './scopes.js'
+import { addScope, type RawRange } from './scopes.js'
 import { type Element, parseXml } from './xml.js'
 
 const ROUTER_OPTION_ID = '3'
@@ -42,11 +42,11 @@ export const windowsDhcp: TextFormat = {
 }
 
 /** Skips leases that belong to reservations, which are imported separately. */
-function readLease(lease: Element, rows: Rows): void {
+function readLease(lease: Element, rows: RowEmitter): void {
   const ip = readAddress(lease.textOf('IPAddress'))
   const state = lease.textOf('AddressState')
   if (ip === null || /reserv/i.test(state)) return
-  const end = readMoment(lease.textOf('LeaseExpiryTime'), 'month-first')
+  const end = readDateCell(lease.textOf('LeaseExpiryTime'), 'month-first')
   if (/declined|expired/i.test(state))
     rows.leaveOut(lease.row, 'address', ip, `a lease that is ${state.toLowerCase()}`)
   else
@@ -58,7 +58,7 @@ function readLease(lease: Element, rows: Rows): void {
     })
 }
 
-function rangeOf(element: Element): Ends {
+function rangeOf(element: Element): RawRange {
   const { row } = element
   return { row, first: element.textOf('StartRange'), last: element.textOf('EndRange') }
 }

@@ -1,5 +1,5 @@
 // Plans a file's addresses, reservations and ranges: finds each one's network and detects duplicates. A network is
-// either `known` (it already exists) or `made` (this import creates it). Each row gets a verdict: `add`, `change`,
+// either `known` (it already exists) or `made` (this import creates it). Each row gets a verdict: `add`, `changeVerdict`,
 // `same` (nothing to do), `leftOut` or `refused`.
 import { isDeepStrictEqual } from 'node:util'
 import {
@@ -17,27 +17,35 @@ import {
 import type { PackedRows } from '../packed-rows.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
-import { addressFrom, compareAddress } from './filling.js'
-import { defaultNetworkFor, type EnclosingNetwork, type Networks } from './networks.js'
-import type { Prefixes } from './prefixes.js'
-import { Ranges, splitAroundHoles } from './ranges.js'
+import { addressFrom, compareAddress } from './merge-fields.js'
+import { defaultNetworkFor, type EnclosingNetwork, type NetworkPlanner } from './networks.js'
+import { holderWords, nameOf, overlapVerdict, rangeText } from './overlaps.js'
+import type { PrefixPlanner } from './prefixes.js'
+import { PlannedRanges, splitAroundHoles } from './ranges.js'
 import { claimStep, networkStep, reserveStep } from './steps.js'
-import { holderWords, nameOf, overlapVerdict, rangeText } from './taken.js'
-import type { Holder, MergeMode, PlannedRow, State } from './types.js'
-import { add, change, leftOut, plannedRow, refused, same, type Verdict } from './verdict.js'
+import type { Holder, MergeMode, PlannedRow, PlanningState } from './types.js'
+import {
+  addVerdict,
+  changeVerdict,
+  leftOut,
+  plannedRow,
+  refused,
+  unchangedVerdict,
+  type Verdict,
+} from './verdict.js'
 
 type Item = AddressItem | RangeItem | ReservationItem
 
 /** In this file, `wanted` is a parsed row that asks for something to be imported, and `at` is its index. */
-export class Addresses {
+export class AddressPlanner {
   readonly #index = new AddressIndex()
-  readonly #ranges = new Map<string, Ranges>()
-  readonly state: State
-  readonly networks: Networks
+  readonly #ranges = new Map<string, PlannedRanges>()
+  readonly state: PlanningState
+  readonly networks: NetworkPlanner
 
   constructor(
     readonly rows: PackedRows,
-    readonly prefixes: Prefixes,
+    readonly prefixes: PrefixPlanner,
     readonly mergeMode: MergeMode,
   ) {
     this.state = prefixes.state
@@ -121,7 +129,7 @@ export class Addresses {
     if (blockRow !== null) return refused(`it lies in the block of row ${blockRow}`)
     const [holder] = 'known' in network ? this.state.holders(network.known, range, 1) : []
     if (holder === undefined) {
-      return add(
+      return addVerdict(
         item.type === 'address'
           ? claimStep(vrf, withMask(item, network.cidr))
           : reserveStep(vrf, item),
@@ -140,11 +148,12 @@ export class Addresses {
     const cidr = () => formatCidr(network.cidr)
     if ('known' in network) {
       const { id, subnet } = network.known
-      if (subnet?.gateway === address.value) return same(`it is the gateway of ${cidr()}`)
+      if (subnet?.gateway === address.value)
+        return unchangedVerdict(`it is the gateway of ${cidr()}`)
       if (!item.isGateway || (subnet?.gateway ?? null) !== null) return null
       const set = { gateway: item.ip }
       const command = { type: 'subnet.update', id, ifRevision: null, set } as const
-      return change({ phase: 'address', command }, [
+      return changeVerdict({ phase: 'address', command }, [
         { field: `gateway of ${cidr()}`, from: null, to: item.ip },
       ])
     }
@@ -157,7 +166,7 @@ export class Addresses {
       description: [description, gatewayNote].filter(Boolean).join('\n') || null,
       subnet: { ...subnet, gateway: item.ip },
     }
-    return same(`it becomes the gateway of ${cidr()}, not a host`)
+    return unchangedVerdict(`it becomes the gateway of ${cidr()}, not a host`)
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
@@ -173,7 +182,7 @@ export class Addresses {
     if (fault !== null) return [plannedRow(wanted, refused(fault))]
     const pieces = splitAroundHoles(range, this.#holes(vrf, range, network))
     if (pieces.length === 0)
-      return [plannedRow(wanted, same('all of its addresses have rows of their own'))]
+      return [plannedRow(wanted, unchangedVerdict('all of its addresses have rows of their own'))]
     const isWhole =
       pieces.length === 1 && pieces[0]?.first === value && pieces[0].last === range.last
     const note = isWhole ? [] : ['without addresses that have rows of their own']
@@ -217,14 +226,14 @@ export class Addresses {
   ): Verdict {
     const first = addressFrom(item.first)
     const key = `${vrf} ${first.family}`
-    const ranges = this.#ranges.get(key) ?? new Ranges()
+    const ranges = this.#ranges.get(key) ?? new PlannedRanges()
     this.#ranges.set(key, ranges)
     const overlappingRow = ranges.take({ ...range, row })
     if (overlappingRow !== null)
       return refused(`some of it is in the range of row ${overlappingRow}`)
     const [holder] = 'known' in network ? this.state.holders(network.known, range, 1) : []
     return holder === undefined
-      ? add(claimStep(vrf, item))
+      ? addVerdict(claimStep(vrf, item))
       : overlapVerdict(holder, first.family, range)
   }
 }
@@ -248,14 +257,14 @@ function verdictForExisting(
   const { set, changes, kept } = compareAddress(allocation, item, mergeMode)
   if (set !== null) {
     const command = { type: 'allocation.update', id: allocation.id, ifRevision: null, set } as const
-    return change({ phase: 'address', command }, changes, kept)
+    return changeVerdict({ phase: 'address', command }, changes, kept)
   }
-  return kept.length === 0 ? same() : leftOut(`it already exists: ${kept.join('; ')}`)
+  return kept.length === 0 ? unchangedVerdict() : leftOut(`it already exists: ${kept.join('; ')}`)
 }
 
 /** An exact duplicate counts as unchanged; a conflicting one is refused. */
 function verdictForDuplicate(seen: ItemRow, { row, item }: ItemRow): Verdict {
-  if (isDeepStrictEqual(seen.item, item)) return same(`row ${seen.row} says the same`)
+  if (isDeepStrictEqual(seen.item, item)) return unchangedVerdict(`row ${seen.row} says the same`)
   const names = [nameIn(seen.item), nameIn(item)]
   return refused(
     `rows ${seen.row} and ${row} both have it, as ${names[0]} and as ${names[1]}; the first one counts`,
@@ -273,7 +282,7 @@ function verdictForUnavailable(
   { type }: Item,
 ): Verdict {
   return kind === 'reservation' && type === 'reservation'
-    ? same()
+    ? unchangedVerdict()
     : refused(`it is ${holderWords[kind]}`)
 }
 

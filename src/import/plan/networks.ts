@@ -14,7 +14,7 @@ import {
 import { OTHER_ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
-import type { State } from './types.js'
+import type { PlanningState } from './types.js'
 
 /** Default prefix lengths, for addresses whose network the file does not give. */
 const DEFAULT_PREFIX_LENGTH = { 4: 24, 6: 64 } as const
@@ -29,7 +29,7 @@ export type EnclosingNetwork =
   | { readonly cidr: Cidr; readonly known: Network }
   | { readonly cidr: Cidr; readonly made: NewNetwork }
 
-export class Networks {
+export class NetworkPlanner {
   /** By VRF, then by CIDR. */
   readonly #newNetworks = new Map<string, Map<string, NewNetwork>>()
   /** Prefix lengths of the new networks, longest first. */
@@ -40,7 +40,7 @@ export class Networks {
   #count = 0
 
   /** @param state what exists before the import */
-  constructor(readonly state: State) {}
+  constructor(readonly state: PlanningState) {}
 
   /** @throws FileRefused */
   add(vrf: string, made: NewNetwork): void {
@@ -57,7 +57,7 @@ export class Networks {
   }
 
   /** The network with this CIDR that the import creates, or null. */
-  made(vrf: string, cidr: string): NewNetwork | null {
+  findPlanned(vrf: string, cidr: string): NewNetwork | null {
     return this.#newNetworks.get(vrf)?.get(cidr) ?? null
   }
 

@@ -3,8 +3,8 @@
 import { isReservedNumber, type NumberKind, type RouteFormat } from '../../ledger/index.js'
 import type { ItemRow, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
-import type { NumberPoolView, PlannedRow, State } from './types.js'
-import { add, plannedRow, refused, same, type Verdict } from './verdict.js'
+import type { NumberPoolView, PlannedRow, PlanningState } from './types.js'
+import { addVerdict, plannedRow, refused, unchangedVerdict, type Verdict } from './verdict.js'
 
 const poolBase = { type: 'pool', description: null, administrator: null, format: null } as const
 /**
@@ -17,20 +17,20 @@ const defaultPools: { readonly [Kind in NumberKind]?: PoolItem } = {
 }
 
 export class NumberPlan {
-  readonly #state: State
+  readonly #state: PlanningState
   /** Names of the pools this import creates. */
   readonly #newPoolNames = new Set<string>()
   /** Kind and value → the first row with that number. */
   readonly #firstRowByNumber = new Map<string, number>()
 
-  constructor(state: State) {
+  constructor(state: PlanningState) {
     this.#state = state
   }
 
   pool(item: PoolItem): Verdict {
-    if (this.#newPoolNames.has(item.name)) return same('the file has it twice')
+    if (this.#newPoolNames.has(item.name)) return unchangedVerdict('the file has it twice')
     const known = this.#state.numbers(item.kind).some(({ pool }) => pool === item.name)
-    if (known) return same()
+    if (known) return unchangedVerdict()
     this.#newPoolNames.add(item.name)
     const { name, description, kind, administrator, first, last } = item
     const command = {
@@ -45,7 +45,7 @@ export class NumberPlan {
       ...detailsOf(item),
     }
     // Pools are created in the same phase as networks, before any number is allocated.
-    return add({ phase: 'network', command })
+    return addVerdict({ phase: 'network', command })
   }
 
   /** @returns the planned row, preceded by one for its pool if that must be created */
@@ -61,7 +61,7 @@ export class NumberPlan {
     const number = Number(value.slice(value.lastIndexOf(':') + 1))
     const pool = this.#poolOf(item, number)
     if (pool?.isAllocated(number))
-      return [plannedRow(fileRow, same(`pool ${pool.pool} has given it out`))]
+      return [plannedRow(fileRow, unchangedVerdict(`pool ${pool.pool} has given it out`))]
     if (isReservedNumber({ kind }, number))
       return [plannedRow(fileRow, refused('it is a reserved AS number, which nobody may use'))]
     // A value must be unique across all pools of its kind.
@@ -84,7 +84,7 @@ export class NumberPlan {
         ...detailsOf(item),
       },
     } as const
-    const row = plannedRow(fileRow, add(step))
+    const row = plannedRow(fileRow, addVerdict(step))
     if (pool !== undefined || this.#newPoolNames.has(name)) return [row]
     if (defaultPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
       return [plannedRow(fileRow, refused(`no pool covers the number ${value}`))]

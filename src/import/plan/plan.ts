@@ -3,16 +3,24 @@
 import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
 import type { PackedRows } from '../packed-rows.js'
 import { emptyNetwork, type Item, type ItemRow, type NetworkItem, type VrfItem } from '../rows.js'
-import { Addresses } from './addresses.js'
+import { AddressPlanner } from './addresses.js'
 import { detailsOf } from './details.js'
-import { addressFrom, compareNetwork } from './filling.js'
-import { cidrFrom, mayBeGateway, Networks } from './networks.js'
+import { addressFrom, compareNetwork } from './merge-fields.js'
+import { cidrFrom, mayBeGateway, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
-import { Prefixes } from './prefixes.js'
+import { checkAgainstAllocations } from './overlaps.js'
+import { PrefixPlanner } from './prefixes.js'
 import { networkStep } from './steps.js'
-import { checkAgainstAllocations } from './taken.js'
-import type { PlannedRow, PlanOptions, State } from './types.js'
-import { add, change, leftOut, plannedRow, refused, same, type Verdict } from './verdict.js'
+import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
+import {
+  addVerdict,
+  changeVerdict,
+  leftOut,
+  plannedRow,
+  refused,
+  unchangedVerdict,
+  type Verdict,
+} from './verdict.js'
 
 const defaultOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 
@@ -25,7 +33,7 @@ const earlyTypes: readonly Item['type'][] = ['vrf', 'network', 'ip-pool', 'block
  */
 export function* makePlan(
   rows: PackedRows,
-  state: State,
+  state: PlanningState,
   options: PlanOptions = defaultOptions,
 ): Generator<PlannedRow | null> {
   const planner = new Planner(rows, state, options)
@@ -52,22 +60,22 @@ export function* makePlan(
 
 class Planner {
   readonly #vrfs = new Set<string>()
-  readonly #networks: Networks
-  readonly #prefixes: Prefixes
-  readonly #addresses: Addresses
+  readonly #networks: NetworkPlanner
+  readonly #prefixes: PrefixPlanner
+  readonly #addresses: AddressPlanner
   /** VRF and CIDR → the first row with that network. */
   readonly #firstRowOfNetwork = new Map<string, number>()
   readonly #numbers: NumberPlan
 
   constructor(
     rows: PackedRows,
-    readonly state: State,
+    readonly state: PlanningState,
     readonly options: PlanOptions,
   ) {
     this.#numbers = new NumberPlan(state)
-    this.#networks = new Networks(state)
-    this.#prefixes = new Prefixes(state, this.#networks)
-    this.#addresses = new Addresses(rows, this.#prefixes, options.existing)
+    this.#networks = new NetworkPlanner(state)
+    this.#prefixes = new PrefixPlanner(state, this.#networks)
+    this.#addresses = new AddressPlanner(rows, this.#prefixes, options.existing)
   }
 
   /**
@@ -124,11 +132,11 @@ class Planner {
   #vrf(item: VrfItem): Verdict {
     const { name, description } = item
     if (name === '') return refused('it has no name')
-    if (this.state.hasVrf(name)) return same()
-    if (this.#vrfs.has(name)) return same('the file has it twice')
+    if (this.state.hasVrf(name)) return unchangedVerdict()
+    if (this.#vrfs.has(name)) return unchangedVerdict('the file has it twice')
     this.#vrfs.add(name)
     const command = { type: 'vrf.create', name, description, ...detailsOf(item) } as const
-    return add({ phase: 'vrf', command })
+    return addVerdict({ phase: 'vrf', command })
   }
 
   #missingVrf({ row, sheet }: ItemRow, name: string): PlannedRow[] {
@@ -142,7 +150,7 @@ class Planner {
     const { cidr: text, description, vlanId, location, tags, customFields } = item
     const key = `${vrf} ${text}`
     const firstRow = this.#firstRowOfNetwork.get(key)
-    if (firstRow !== undefined) return same(`row ${firstRow} has it already`)
+    if (firstRow !== undefined) return unchangedVerdict(`row ${firstRow} has it already`)
     this.#firstRowOfNetwork.set(key, row)
     const cidr = cidrFrom(text)
     const isGatewayValid = item.gateway === null || mayBeGateway(addressFrom(item.gateway), cidr)
@@ -166,15 +174,17 @@ class Planner {
         },
       }
       this.#networks.add(vrf, made)
-      return add(networkStep(made), note)
+      return addVerdict(networkStep(made), note)
     }
     const { existing: mergeMode } = this.options
     // `kept` describes the fields that differ from the file but are not overwritten.
     const { set, changes, kept } = compareNetwork(known, { ...item, gateway }, mergeMode)
     if (set !== null) {
       const command = { type: 'subnet.update', id: known.id, ifRevision: null, set } as const
-      return change({ phase: 'network', command }, changes, kept)
+      return changeVerdict({ phase: 'network', command }, changes, kept)
     }
-    return kept.length === 0 ? same(note) : leftOut(`it already exists: ${kept.join('; ')}`)
+    return kept.length === 0
+      ? unchangedVerdict(note)
+      : leftOut(`it already exists: ${kept.join('; ')}`)
   }
 }

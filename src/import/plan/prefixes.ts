@@ -9,34 +9,34 @@ import {
   usableRange,
 } from '../../ledger/index.js'
 import type { BlockItem, IpPoolItem, ReservedCidrItem } from '../rows.js'
-import { cidrFrom, type Networks } from './networks.js'
-import { Ranges } from './ranges.js'
+import { cidrFrom, type NetworkPlanner } from './networks.js'
+import { overlapVerdict } from './overlaps.js'
+import { PlannedRanges } from './ranges.js'
 import { blockStep, reserveStep } from './steps.js'
-import { overlapVerdict } from './taken.js'
-import type { State } from './types.js'
-import { add, leftOut, refused, same, type Verdict } from './verdict.js'
+import type { PlanningState } from './types.js'
+import { addVerdict, leftOut, refused, unchangedVerdict, type Verdict } from './verdict.js'
 
-export class Prefixes {
+export class PrefixPlanner {
   /** The blocks planned so far, by VRF and network. */
-  readonly #blocks = new Map<string, Ranges>()
+  readonly #blocks = new Map<string, PlannedRanges>()
   /** Pool name → row number. */
   readonly #pools = new Map<string, number>()
 
   constructor(
     /** What exists before the import. */
-    readonly state: State,
-    /** Finds the networks that the import creates (`made`) and those that already exist (`known`). */
-    readonly networks: Networks,
+    readonly state: PlanningState,
+    /** Finds the networks that the import creates (`findPlanned`) and those that already exist (`known`). */
+    readonly networks: NetworkPlanner,
   ) {}
 
   /** An address pool is created, and undone, in the same step as its network, so this row has no step of its own. */
   pool(row: number, vrf: string, { name, network, strategy, description }: IpPoolItem): Verdict {
-    if (this.state.network(vrf, network)?.pool?.name === name) return same()
+    if (this.state.network(vrf, network)?.pool?.name === name) return unchangedVerdict()
     if (vrf !== DEFAULT_VRF_NAME) return refused('pools of addresses lie in the default VRF')
     if (this.state.hasIpPool(name)) return refused(`another network has a pool named ${name}`)
     const otherRow = this.#pools.get(name)
     if (otherRow !== undefined) return refused(`row ${otherRow} has a pool of the same name`)
-    const newNetwork = this.networks.made(vrf, network)
+    const newNetwork = this.networks.findPlanned(vrf, network)
     if (newNetwork === null)
       return leftOut(`the network already exists; ipam pool create gives it the pool ${name}`)
     if (newNetwork.command.pool !== undefined)
@@ -56,18 +56,18 @@ export class Prefixes {
     // A holder is whatever already occupies an address in the range.
     const [holder] = known === null ? [] : this.state.holders(known, range, 1)
     if (holder !== undefined) return overlapVerdict(holder, cidr.family, range)
-    const pool = known?.pool ?? this.networks.made(vrf, item.network)?.command.pool
+    const pool = known?.pool ?? this.networks.findPlanned(vrf, item.network)?.command.pool
     if (pool === undefined && !rangeContains(usableRange(parent), range))
       return refused(
         `it has the first or last address of ${item.network}, which only a pool gives out`,
       )
     const key = `${vrf} ${item.network}`
-    const blocks = this.#blocks.get(key) ?? new Ranges()
+    const blocks = this.#blocks.get(key) ?? new PlannedRanges()
     this.#blocks.set(key, blocks)
     const overlappingRow = blocks.take({ row, ...range })
     if (overlappingRow !== null)
       return refused(`some of it is in the block of row ${overlappingRow}`)
-    return add(blockStep(vrf, item, parent))
+    return addVerdict(blockStep(vrf, item, parent))
   }
 
   /** @returns the row of a new block in this network that overlaps the range, or null */
@@ -79,7 +79,7 @@ export class Prefixes {
   /** A reserved CIDR needs no enclosing network, and may contain addresses that are already reserved. */
   reservation(vrf: string, item: ReservedCidrItem): Verdict {
     const cidr = cidrFrom(item.cidr)
-    if (this.state.hasExactReservation(vrf, cidr)) return same()
+    if (this.state.hasExactReservation(vrf, cidr)) return unchangedVerdict()
     const range = networkRange(cidr)
     const enclosing = this.networks.at(vrf, { family: cidr.family, value: cidr.first })
     if (enclosing !== null && enclosing.cidr.prefixLength >= cidr.prefixLength)
@@ -88,7 +88,8 @@ export class Prefixes {
       enclosing !== null && 'known' in enclosing
         ? this.state.holders(enclosing.known, range, 1)
         : []
-    if (holder === undefined || holder.kind === 'reservation') return add(reserveStep(vrf, item))
+    if (holder === undefined || holder.kind === 'reservation')
+      return addVerdict(reserveStep(vrf, item))
     return refused('some of it is in use here')
   }
 }

@@ -5,7 +5,7 @@ import { firstAtOrAfter } from '../sorted.js'
 /** `row` is the number of the file's row that gives the range. */
 type RowRange = AddressRange & { readonly row: number }
 
-export class Ranges {
+export class PlannedRanges {
   /** In address order, never overlapping. */
   readonly #ranges: RowRange[] = []
 

@@ -58,7 +58,7 @@ export type NumberPoolView = {
 }
 
 /** The current state, queried repeatedly during planning. */
-export interface State {
+export interface PlanningState {
   hasVrf(name: string): boolean
   hasIpPool(name: string): boolean
   /** Whether exactly that CIDR is reserved. */

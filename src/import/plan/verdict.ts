@@ -9,12 +9,12 @@ export type Verdict = {
   readonly changes?: readonly FieldChange[]
 }
 
-export const add = (step: Step, reason: string | null = null): Verdict => ({
+export const addVerdict = (step: Step, reason: string | null = null): Verdict => ({
   result: 'add',
   reason,
   step,
 })
-export const change = (
+export const changeVerdict = (
   step: Step,
   changes: readonly FieldChange[],
   notes: readonly string[] = [],
@@ -25,7 +25,7 @@ export const change = (
   changes,
 })
 /** The row matches what already exists. */
-export const same = (reason: string | null = null): Verdict => ({
+export const unchangedVerdict = (reason: string | null = null): Verdict => ({
   result: 'same',
   reason,
   step: null,

@@ -10,26 +10,26 @@ import type { Allocation, Family, Network } from '../entities.js'
 import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { EndedClaim } from '../ports.js'
 import type { UndoList } from '../undo-list.js'
-import { releaseRest, takeFreeParts } from './free-rest.js'
 import { claimGateway, withdrawGateway } from './gateway.js'
-import { NetworkForest, type Position } from './network-forest.js'
+import { NetworkForest, type NetworkTreePosition } from './network-forest.js'
 import {
   childrenIn,
+  countOwnUsable,
   gatewayOf,
   makeNode,
   type NetworkNode,
-  ownUsable,
   unusableEdges,
   usableWithin,
   withEdgesFree,
 } from './network-node.js'
+import { releaseRest, takeFreeParts } from './partial-ranges.js'
 import { RegionTable } from './region-table.js'
 import { freeReservedRange, takeReservedRange } from './reservation-space.js'
 import { addReserved, dropReserved } from './reserved-ranges.js'
-import { type ClaimRange, inAddressOrder, isRun, SpaceFiller } from './space-filler.js'
+import { type ClaimRange, inAddressOrder, isLiveRangeClaim, SpaceFiller } from './space-filler.js'
 
 /** Whether a network lies inside a block (CIDR) allocated in its parent, and whether that block is live or on hold. */
-export type Enclosure = 'none' | 'live' | 'held'
+export type EnclosingBlockState = 'none' | 'live' | 'held'
 
 /** A live claim directly in the network. */
 type LiveClaim = AddressRange & Pick<Allocation, 'kind'>
@@ -65,7 +65,7 @@ export class AddressSpace {
     return this.countByVrf.get(vrfId) ?? 0
   }
 
-  locate(vrfId: number, cidr: Cidr): Position {
+  locate(vrfId: number, cidr: Cidr): NetworkTreePosition {
     return this.forest.locate(vrfId, cidr)
   }
 
@@ -106,23 +106,23 @@ export class AddressSpace {
       this.unregister(node)
     })
     if (parent === null) return
-    const childUsableSize = ownUsable(parent, node.range, adoptedChildren)
+    const childUsableSize = countOwnUsable(parent, node.range, adoptedChildren)
     let movedSize = 0n
     for (const claim of moved) if (claim.state === 'live') movedSize += rangeSize(claim)
     const blockSize = enclosure === 'live' ? childUsableSize : 0n
     const taken = enclosure === 'live' ? [] : takeFreeParts(parent, node.range)
     const liveClaims = moved.filter(({ state }) => state === 'live').length
-    const liveRuns = moved.filter(isRun).length
+    const liveRuns = moved.filter(isLiveRangeClaim).length
     const reservations = moved.filter(({ state }) => state === 'reserved').length
     const reservedRanges = moved.filter(
       claim => claim.state === 'reserved' && claim.first < claim.last,
     )
     for (const range of reservedRanges) dropReserved(parent, range)
     const adjustCounters = (sign: 1n | -1n) => {
-      parent.childUsable += sign * childUsableSize
+      parent.childUsableCount += sign * childUsableSize
       parent.allocated -= sign * (blockSize + movedSize)
       parent.liveClaims -= Number(sign) * liveClaims
-      parent.liveRuns -= Number(sign) * liveRuns
+      parent.liveRangeCount -= Number(sign) * liveRuns
       parent.reservations -= Number(sign) * reservations
     }
     adjustCounters(1n)
@@ -136,7 +136,7 @@ export class AddressSpace {
   /**
    * Removes a network with its claims and gateway. Its children move up, and its other addresses return to the parent.
    */
-  removeNetwork(node: NetworkNode, enclosure: Enclosure): void {
+  removeNetwork(node: NetworkNode, enclosure: EnclosingBlockState): void {
     const { parent, children } = node
     this.forest.remove(node)
     this.unregister(node)
@@ -145,14 +145,14 @@ export class AddressSpace {
       this.register(node)
     })
     if (parent === null) return
-    const childUsableSize = ownUsable(parent, node.range, children)
+    const childUsableSize = countOwnUsable(parent, node.range, children)
     const blockSize = enclosure === 'live' ? childUsableSize : 0n
-    parent.childUsable -= childUsableSize
+    parent.childUsableCount -= childUsableSize
     parent.allocated += blockSize
     // `releaseRest` frees the range, except for child networks and the parent's edges.
     if (enclosure === 'none') releaseRest(parent, node.range)
     this.undo.push(() => {
-      parent.childUsable += childUsableSize
+      parent.childUsableCount += childUsableSize
       parent.allocated -= blockSize
       if (enclosure === 'none') takeFreeParts(parent, node.range)
     })
@@ -229,7 +229,7 @@ export class AddressSpace {
 
   /** Ends a live claim. If `held`, its addresses stay taken until `endHold`. Networks inside a block remain. */
   endClaim(node: NetworkNode, claim: EndedClaim & LiveClaim, held: boolean): void {
-    const size = ownUsable(node, claim, childrenIn(node, claim))
+    const size = countOwnUsable(node, claim, childrenIn(node, claim))
     updateCounters(node, claim, -size, -1)
     this.undo.push(() => updateCounters(node, claim, size, 1))
     if (!held) this.free(node, claim)
@@ -237,7 +237,7 @@ export class AddressSpace {
 
   /** Makes a held claim live again. */
   resumeClaim(node: NetworkNode, claim: LiveClaim): void {
-    const size = ownUsable(node, claim, childrenIn(node, claim))
+    const size = countOwnUsable(node, claim, childrenIn(node, claim))
     updateCounters(node, claim, size, 1)
     this.undo.push(() => updateCounters(node, claim, -size, -1))
   }
@@ -319,5 +319,5 @@ function updateCounters(node: NetworkNode, claim: LiveClaim, size: bigint, claim
   node.allocated += size
   node.liveClaims += claims
   if (claim.kind === 'block') node.liveBlocks += claims
-  if (claim.kind === 'run') node.liveRuns += claims
+  if (claim.kind === 'run') node.liveRangeCount += claims
 }

@@ -2,8 +2,8 @@
 // that are live or on hold).
 import { assert } from '../../lib/index.js'
 import { networkRange } from '../address/range.js'
-import type { Deletion, Network } from '../entities.js'
-import { LoadSlice } from '../load-slice.js'
+import type { Network, PendingPoolDeletion } from '../entities.js'
+import { LoadBatchCounter } from '../load-batch-counter.js'
 import type { LedgerImage } from '../ports.js'
 import type { AddressSpace } from './address-space.js'
 import type { NetworkNode } from './network-node.js'
@@ -15,7 +15,7 @@ export function* loadAddressSpace(
   image: Pick<LedgerImage, 'networks' | 'claims' | 'reservations' | 'deletions' | 'endedClaims'>,
 ): Generator<void, void, void> {
   // `batch.isFull()` counts one item, and returns true when it is time to yield.
-  const batch = new LoadSlice()
+  const batch = new LoadBatchCounter()
   const deletedNetworkIds = new Set(image.deletions.map(deletedNetworkId))
   let previous: NetworkNode | null = null
   for (const network of [...image.networks].sort(inTreeOrder)) {
@@ -81,7 +81,7 @@ function endedClaimsFor({ network }: NetworkNode, image: Pick<LedgerImage, 'ende
 }
 
 /** null if the deletion is of a number pool. */
-function deletedNetworkId(deletion: Deletion): number | null {
+function deletedNetworkId(deletion: PendingPoolDeletion): number | null {
   return deletion.kind === 'network' ? deletion.networkId : null
 }
 

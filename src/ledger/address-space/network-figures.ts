@@ -1,14 +1,17 @@
 // A network's address counts, computed without reading the database.
 import type { NetworkStatistics } from '../entities.js'
 import type { NetworkNode } from './network-node.js'
-import { freeUsable } from './usable-space.js'
+import { countFreeUsable } from './usable-space.js'
 
-export type Figures = Pick<NetworkStatistics, 'total' | 'allocated' | 'reserved' | 'available'>
+export type AddressCounts = Pick<
+  NetworkStatistics,
+  'total' | 'allocated' | 'reserved' | 'available'
+>
 
-/** `total` leaves out the usable addresses that belong to child networks (`childUsable`). O(log n). */
-export function figuresOf(node: NetworkNode): Figures {
+/** `total` leaves out the usable addresses that belong to child networks (`childUsableCount`). O(log n). */
+export function figuresOf(node: NetworkNode): AddressCounts {
   const { allocated } = node
-  const total = node.usableSize - node.childUsable
-  const available = freeUsable(node)
+  const total = node.usableSize - node.childUsableCount
+  const available = countFreeUsable(node)
   return { total, allocated, reserved: total - allocated - available, available }
 }

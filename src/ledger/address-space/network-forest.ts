@@ -6,7 +6,7 @@ import type { Family } from '../entities.js'
 import { indexAfter, indexFrom, type NetworkNode, nodeAt } from './network-node.js'
 
 /** A CIDR's position in a VRF's network tree. */
-export type Position = {
+export type NetworkTreePosition = {
   /** The network of exactly that CIDR. */
   readonly exact: NetworkNode | null
   /** The most specific network that contains it and is larger. */
@@ -17,7 +17,7 @@ export class NetworkForest {
   private readonly roots = new Map<string, NetworkNode[]>()
 
   /** O(depth · log n). */
-  locate(vrfId: number, cidr: Cidr): Position {
+  locate(vrfId: number, cidr: Cidr): NetworkTreePosition {
     const last = lastAddress(cidr)
     let parent: NetworkNode | null = null
     let siblings = this.rootsOf(vrfId, cidr.family)

@@ -10,7 +10,7 @@ import { FreeSpace } from '../free-space/free-space.js'
 import { isInReserved, type ReservedRanges } from './reserved-ranges.js'
 
 /**
- * Invariant: usableSize = childUsable + allocated + reserved + freeUsable.
+ * Invariant: usableSize = childUsableCount + allocated + reserved + countFreeUsable.
  * `reserved` (holds and reservations) is derived from the others, not stored.
  */
 export type NetworkNode = {
@@ -31,7 +31,7 @@ export type NetworkNode = {
   /** The placement strategy, which picks the next block from `space`; null if the network is not a pool. */
   choice: BlockChoice | null
   /** Usable addresses that belong to child networks. */
-  childUsable: bigint
+  childUsableCount: bigint
   /**
    * Usable addresses in its own live claims, plus one if `gatewayCountsAsAllocated`. Child networks that lie inside an
    * allocated block are not counted.
@@ -48,7 +48,7 @@ export type NetworkNode = {
   /** How many of the live claims are blocks. */
   liveBlocks: number
   /** How many of the live claims are ranges of several addresses. */
-  liveRuns: number
+  liveRangeCount: number
 }
 
 const NO_EDGES = [null, null] as const
@@ -67,14 +67,14 @@ export function makeNode(network: Network): NetworkNode {
     children: [],
     space: new FreeSpace(range),
     choice: null,
-    childUsable: 0n,
+    childUsableCount: 0n,
     allocated: 0n,
     gatewayCountsAsAllocated: false,
     reservations: 0,
     reservedRanges: null,
     liveClaims: 0,
     liveBlocks: 0,
-    liveRuns: 0,
+    liveRangeCount: 0,
   }
 }
 
@@ -85,7 +85,7 @@ export function gatewayOf(network: Network): bigint | null {
 }
 
 /** The intersection of the two ranges, or null if it is empty. */
-export function clip(range: AddressRange, within: AddressRange): AddressRange | null {
+export function intersectRanges(range: AddressRange, within: AddressRange): AddressRange | null {
   if (range.last < within.first || within.last < range.first) return null
   let { first, last } = range
   if (first < within.first) first = within.first
@@ -97,12 +97,12 @@ export function clip(range: AddressRange, within: AddressRange): AddressRange | 
 export function usableWithin(node: NetworkNode, range: AddressRange): bigint {
   const { usable } = node
   if (usable.first <= range.first && range.last <= usable.last) return rangeSize(range)
-  const clipped = clip(range, usable)
+  const clipped = intersectRanges(range, usable)
   return clipped === null ? 0n : rangeSize(clipped)
 }
 
 /** How many of the node's usable addresses lie in the range and in none of the networks `inside` it. */
-export function ownUsable(
+export function countOwnUsable(
   node: NetworkNode,
   range: AddressRange,
   inside: readonly NetworkNode[],

@@ -1,8 +1,8 @@
 // Pages through a network's own addresses (usable and outside any child network), returning them as ranges.
 import type { AddressRange } from '../address/range.js'
 import { rangeSize } from '../address/range.js'
-import { clip, type NetworkNode } from './network-node.js'
-import { usableIntervals } from './usable-space.js'
+import { intersectRanges, type NetworkNode } from './network-node.js'
+import { freeHostRanges } from './usable-space.js'
 
 /** Batch size for reading free intervals. */
 const INTERVALS_PER_BATCH = 256
@@ -22,18 +22,18 @@ function* ownRanges(node: NetworkNode): Generator<AddressRange> {
   let { first } = range
   for (const child of children) {
     const beforeChild = first < child.range.first ? { first, last: child.range.first - 1n } : null
-    const gap = beforeChild === null ? null : clip(beforeChild, usable)
+    const gap = beforeChild === null ? null : intersectRanges(beforeChild, usable)
     if (gap !== null) yield gap
     first = child.range.last + 1n
   }
-  const rest = first <= range.last ? clip({ first, last: range.last }, usable) : null
+  const rest = first <= range.last ? intersectRanges({ first, last: range.last }, usable) : null
   if (rest !== null) yield rest
 }
 
 function* freeIntervals(node: NetworkNode): Generator<AddressRange> {
   let from = node.range.first
   for (;;) {
-    const intervals = usableIntervals(node, from, INTERVALS_PER_BATCH)
+    const intervals = freeHostRanges(node, from, INTERVALS_PER_BATCH)
     yield* intervals
     const lastInterval = intervals.at(-1)
     if (lastInterval === undefined) return

@@ -1,9 +1,9 @@
 // Usage counts of a region (a 10.X.Y.0/24 network), including its nested networks.
 // Plain numbers suffice, as a region has 256 addresses.
-import { HOSTS_OF_REGION, OCTET_VALUES } from '../regions/region-cidr.js'
+import { HOSTS_PER_REGION, OCTET_VALUES } from '../regions/region-cidr.js'
 import type { NetworkNode } from './network-node.js'
 import type { RegionTable } from './region-table.js'
-import { freeUsable } from './usable-space.js'
+import { countFreeUsable } from './usable-space.js'
 
 export type RegionFigures = {
   /** Live address allocations; a range of addresses counts as one. */
@@ -27,7 +27,7 @@ const FULL_RATIO = 0.8
 
 export function regionFiguresOf(node: NetworkNode): RegionFigures {
   let available = 0
-  for (const nested of withNetworksInside(node)) available += Number(freeUsable(nested))
+  for (const nested of nodeAndDescendants(node)) available += Number(countFreeUsable(nested))
   return { hosts: hostsIn(node), allocated: allocatedIn(node), available }
 }
 
@@ -43,7 +43,7 @@ export function regionTotalsOf(regions: RegionTable): RegionTotals {
       count += 1
       hosts += hostsIn(node)
       allocated += inUse
-      if (inUse >= HOSTS_OF_REGION * FULL_RATIO) full += 1
+      if (inUse >= HOSTS_PER_REGION * FULL_RATIO) full += 1
     }
     totals.regions[x] = count
     totals.hosts[x] = hosts
@@ -54,9 +54,9 @@ export function regionTotalsOf(regions: RegionTable): RegionTotals {
 }
 
 /** Yields the node, then its descendants. */
-export function* withNetworksInside(node: NetworkNode): Generator<NetworkNode> {
+export function* nodeAndDescendants(node: NetworkNode): Generator<NetworkNode> {
   yield node
-  for (const child of node.children) yield* withNetworksInside(child)
+  for (const child of node.children) yield* nodeAndDescendants(child)
 }
 
 export function hostsIn({ liveClaims, liveBlocks, children }: NetworkNode): number {

@@ -2,8 +2,8 @@
 // An address reserved inside a reserved range takes no extra space, but stays taken when the range is freed.
 import { type AddressRange, rangeSize } from '../address/range.js'
 import type { UndoList } from '../undo-list.js'
-import { releaseRest, takeFreeParts } from './free-rest.js'
 import type { NetworkNode } from './network-node.js'
+import { releaseRest, takeFreeParts } from './partial-ranges.js'
 import { addReserved, dropReserved, isInReserved } from './reserved-ranges.js'
 
 /** Reserves an address (free or inside a reserved range), or takes whatever is still free in a CIDR. */

@@ -13,7 +13,7 @@ export type ClaimRange = AddressRange & {
 }
 
 /** A run is a live allocation of several consecutive addresses, other than an aligned block. */
-export function isRun({ state, block, first, last }: ClaimRange): boolean {
+export function isLiveRangeClaim({ state, block, first, last }: ClaimRange): boolean {
   return state === 'live' && !block && first < last
 }
 
@@ -44,13 +44,13 @@ export class SpaceFiller {
     node.reservedRanges = null
     node.liveClaims = 0
     node.liveBlocks = 0
-    node.liveRuns = 0
-    node.childUsable = 0n
+    node.liveRangeCount = 0
+    node.childUsableCount = 0n
     const [low, high] = unusableEdges(node)
     if (low !== null) this.fixed.push(low)
     for (const child of node.children) {
       this.fixed.push(child.range)
-      node.childUsable += usableWithin(node, child.range)
+      node.childUsableCount += usableWithin(node, child.range)
     }
     if (high !== null) this.fixed.push(high)
     this.gateway = this.addGateway()
@@ -80,7 +80,7 @@ export class SpaceFiller {
     node.allocated += usableWithin(node, claim) - childAddressCount
     node.liveClaims += 1
     if (claim.block) node.liveBlocks += 1
-    else if (isRun(claim)) node.liveRuns += 1
+    else if (isLiveRangeClaim(claim)) node.liveRangeCount += 1
   }
 
   /** Sets the node's free space. Call once, after the last claim. */

@@ -3,7 +3,7 @@ import type { NetworkStatistics } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 import { figuresOf } from './network-figures.js'
 import { gatewayOf, type NetworkNode } from './network-node.js'
-import { firstUsable } from './usable-space.js'
+import { firstFreeHostAddress } from './usable-space.js'
 
 /** O(log n), plus one database read for `lastAllocated`. */
 export function statisticsOf(
@@ -18,7 +18,7 @@ export function statisticsOf(
   return {
     networkId,
     ...figuresOf(node),
-    firstAvailable: firstUsable(node),
+    firstAvailable: firstFreeHostAddress(node),
     lastAllocated: isGatewayHighest ? gateway : highestClaimed,
   }
 }

@@ -7,7 +7,7 @@ import type { AddressSpace } from './address-space.js'
 import { indexAfter, indexFrom, type NetworkNode } from './network-node.js'
 
 /** The networks that equal, contain or are directly inside a CIDR, which need not be a network itself. */
-export type Surroundings = {
+export type RelatedNetworks = {
   readonly exact: Network | null
   /** Largest first. */
   readonly containing: readonly Network[]
@@ -43,12 +43,12 @@ export function nodeAtAddress(
   return exact ?? parent
 }
 
-export function surroundingsOf(
+export function relatedNetworksOf(
   space: AddressSpace,
   vrfId: number,
   cidr: Cidr,
   insideMax: number,
-): Surroundings {
+): RelatedNetworks {
   const { exact, parent } = space.locate(vrfId, cidr)
   const containing: Network[] = []
   for (let node = parent; node !== null; node = node.parent) containing.push(node.network)

@@ -2,17 +2,17 @@
 // edges count as free space, because blocks may contain them, so they are excluded here.
 import type { AddressRange } from '../address/range.js'
 import type { PoolFigures } from '../entities.js'
-import { clip, type NetworkNode, uncoveredEdges } from './network-node.js'
+import { intersectRanges, type NetworkNode, uncoveredEdges } from './network-node.js'
 
 /** How many addresses are free for hosts. */
-export function freeUsable(node: NetworkNode): bigint {
+export function countFreeUsable(node: NetworkNode): bigint {
   let count = node.space.freeCount
   for (const edge of freeEdges(node)) count -= edge.last - edge.first + 1n
   return count
 }
 
 /** The lowest free address for a host; null when there is none. */
-export function firstUsable(node: NetworkNode): bigint | null {
+export function firstFreeHostAddress(node: NetworkNode): bigint | null {
   const { space, usable } = node
   if (node.network.pool === null) return space.first()
   const [free] = space.intervals(usable.first, 1)
@@ -20,7 +20,7 @@ export function firstUsable(node: NetworkNode): bigint | null {
 }
 
 /** Start of the lowest run of `count` free host addresses, or null. */
-export function firstUsableRun(node: NetworkNode, count: bigint): bigint | null {
+export function firstFreeHostRange(node: NetworkNode, count: bigint): bigint | null {
   const { space } = node
   const edges = freeEdges(node)
   // Take the edges for a moment, so that the search skips them.
@@ -31,11 +31,11 @@ export function firstUsableRun(node: NetworkNode, count: bigint): bigint | null 
 }
 
 /** Up to `limit` free host ranges, in address order starting at `from`. */
-export function usableIntervals(node: NetworkNode, from: bigint, limit: number): AddressRange[] {
+export function freeHostRanges(node: NetworkNode, from: bigint, limit: number): AddressRange[] {
   const { space, usable } = node
   return space
     .intervals(from < usable.first ? usable.first : from, limit)
-    .map(free => clip(free, usable))
+    .map(free => intersectRanges(free, usable))
     .filter(free => free !== null)
 }
 

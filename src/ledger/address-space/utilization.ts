@@ -14,7 +14,7 @@ const EXACT_EXTREMES_VERSION = 7
  */
 export function utilizationOf(node: NetworkNode, version: number): number {
   const { allocated } = node
-  const total = node.usableSize - node.childUsable
+  const total = node.usableSize - node.childUsableCount
   if (total === 0n) return 0
   // Integer division that rounds half up: (2a + b) / 2b.
   const rounded = Number((2n * BigInt(FULL_SCALE) * allocated + total) / (2n * total))

@@ -8,7 +8,7 @@ export type Address = { readonly family: Family; readonly value: bigint }
 /**
  * Parses exactly one address, with no surrounding text. IPv4: four decimal octets without leading zeros. IPv6: every
  * form of RFC 4291, 2.2, in either case, with `::` for one or more groups and an IPv4 tail; no zone id.
- * @returns null when the text is anything else (`explainAddress` says why).
+ * @returns null when the text is anything else (`explainInvalidAddress` says why).
  */
 export function parseAddress(text: string): Address | null {
   if (text.includes(':')) {

@@ -1,6 +1,6 @@
 // Parses and formats CIDRs. Host bits are tolerated; any other mistake is refused with a reason.
 import { formatAddress, parseAddress } from './address-text.js'
-import { explainAddress, quoted } from './explain-address.js'
+import { explainInvalidAddress, quoted } from './explain-address.js'
 import { addressBits } from './family.js'
 import { type Cidr, hostBits } from './range.js'
 
@@ -15,7 +15,7 @@ export function parseCidr(text: string): Cidr | CidrError {
   const slash = text.indexOf('/')
   const addressText = slash < 0 ? text : text.slice(0, slash)
   const address = parseAddress(addressText)
-  if (address === null) return { reason: explainAddress(addressText) ?? 'not an address' }
+  if (address === null) return { reason: explainInvalidAddress(addressText) ?? 'not an address' }
   if (slash < 0) return { reason: 'the prefix length is missing (as in 10.0.0.0/8)' }
   const lengthText = text.slice(slash + 1)
   if (lengthText === '') return { reason: 'the prefix length after the slash is missing' }

@@ -8,7 +8,7 @@ const QUOTED_CHARACTERS_MAX = 45
 /**
  * Why `parseAddress` refuses the text, as a clause for a client: 'octet 300 is above 255'. null if the text is valid.
  */
-export function explainAddress(text: string): string | null {
+export function explainInvalidAddress(text: string): string | null {
   if (parseAddress(text) !== null) return null
   if (text === '') return 'the address is empty'
   if (/\s/.test(text)) return 'there is a space in the address'

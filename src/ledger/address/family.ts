@@ -13,6 +13,6 @@ export function addressBits(family: Family): number {
 }
 
 /** The family's highest address, 2^32-1 or 2^128-1. */
-export function familyLast(family: Family): bigint {
+export function highestAddressOf(family: Family): bigint {
   return family === 4 ? IPV4_LAST : IPV6_LAST
 }

@@ -1,12 +1,12 @@
 // A write-through cache of tags, custom fields and settings, because every write and list needs them.
 
-import type { PlainRows } from '../kinds.js'
+import type { GenericEntityRows } from '../kinds.js'
 import {
-  type CatalogueImage,
   type CustomField,
   defaultSettings,
   type FieldEntity,
   type Settings,
+  type StoredCatalogue,
   type Tag,
 } from './entities.js'
 import type { CatalogueRows } from './rows.js'
@@ -26,17 +26,17 @@ export interface CatalogueView {
 }
 
 export class Catalogue implements CatalogueView {
-  readonly #rows: CatalogueRows & Pick<PlainRows, 'tags' | 'customFields'>
+  readonly #rows: CatalogueRows & Pick<GenericEntityRows, 'tags' | 'customFields'>
   readonly #tags = new Map<number, Tag>()
   readonly #tagIds = new Map<string, number>()
   readonly #customFields = new Map<number, CustomField>()
   #settings: Settings | null = null
 
-  constructor(rows: CatalogueRows & Pick<PlainRows, 'tags' | 'customFields'>) {
+  constructor(rows: CatalogueRows & Pick<GenericEntityRows, 'tags' | 'customFields'>) {
     this.#rows = rows
   }
 
-  load({ tags, customFields, settings }: CatalogueImage): void {
+  load({ tags, customFields, settings }: StoredCatalogue): void {
     for (const tag of tags) this.#putTag(tag)
     for (const field of customFields) this.#customFields.set(field.id, field)
     this.#settings = settings

@@ -1,6 +1,6 @@
 // Commands for tags, custom fields and settings.
 import type { Command } from '../commands.js'
-import { detailChanges, detailsOfCreate } from '../details.js'
+import { createDetailsField, detailChanges } from '../details.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, flag, maybe, number, oneOf, optional, text, texts } from '../records/field.js'
 import { fieldEntities, fieldTypes } from '../records/names.js'
@@ -23,7 +23,7 @@ export const catalogueCommands = {
     name: text,
     color: maybe(text),
     description: maybe(text),
-    details: optional(detailsOfCreate),
+    details: optional(createDetailsField),
   }),
   'tag.update': command(61, 4, {
     ...target,
@@ -41,7 +41,7 @@ export const catalogueCommands = {
     fieldType: oneOf(fieldTypes),
     isRequired: flag,
     fieldOptions: maybe(texts),
-    details: optional(detailsOfCreate),
+    details: optional(createDetailsField),
   }),
   /** Changing to a type other than select clears the options. The entity type cannot change. */
   'custom-field.update': command(64, 4, {

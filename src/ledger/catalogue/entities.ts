@@ -87,7 +87,7 @@ export const defaultSettings: Settings = {
 }
 
 /** The catalogue as loaded at startup. */
-export type CatalogueImage = {
+export type StoredCatalogue = {
   readonly tags: readonly Tag[]
   readonly customFields: readonly CustomField[]
   /** null if the settings were never changed. */

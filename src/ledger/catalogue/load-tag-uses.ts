@@ -5,7 +5,7 @@ import type { TaggableKind, TagUses } from './tag-uses.js'
 const NO_TAGS: readonly string[] = []
 
 /** Wraps the startup data (`image`) so that its claims' tags are counted as they are iterated. */
-export function countingTags(uses: TagUses, image: LedgerImage): LedgerImage {
+export function withTagCounting(uses: TagUses, image: LedgerImage): LedgerImage {
   for (const { tags } of image.networks) uses.load('network', tags)
   const { vrfs, numberPools, catalogue } = image
   const entitiesByKind = [

@@ -3,7 +3,7 @@
 // The two numbers passed to `command` are its code in the log and the command version that introduced it.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { flag, number, oneOf } from '../records/field.js'
-import { clockReasons } from '../records/names.js'
+import { clockCorrectionReasons } from '../records/names.js'
 
 export const clockCommands = {
   /**
@@ -11,7 +11,7 @@ export const clockCommands = {
    * With `how: 'clocks'`, shifts cluster time by `byMs` to match the nodes' clocks.
    */
   'clock.set': command(150, 7, {
-    how: oneOf(clockReasons),
+    how: oneOf(clockCorrectionReasons),
     byMs: number,
     /** How many corrections the proposer has seen. The command is refused if the cluster's count differs. */
     corrections: number,

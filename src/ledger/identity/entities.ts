@@ -96,7 +96,7 @@ export const LoginFailures = record({
 export type LoginFailures = RecordOf<typeof LoginFailures>
 
 /** The identity state as loaded at startup. */
-export type IdentityImage = {
+export type StoredIdentities = {
   readonly users: readonly User[]
   readonly apiTokens: readonly ApiToken[]
   readonly signingKeys: readonly SigningKey[]

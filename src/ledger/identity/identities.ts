@@ -1,16 +1,19 @@
 // A write-through cache of users, tokens, keys and failed logins, because every request needs them.
 
-import type { PlainRows } from '../kinds.js'
+import type { GenericEntityRows } from '../kinds.js'
 import type {
   ApiToken,
-  IdentityImage,
   LoginFailures,
   Revocation,
   SigningKey,
+  StoredIdentities,
   User,
 } from './entities.js'
 
-type Rows = Pick<PlainRows, 'users' | 'apiTokens' | 'signingKeys' | 'revocations' | 'loginFailures'>
+type Rows = Pick<
+  GenericEntityRows,
+  'users' | 'apiTokens' | 'signingKeys' | 'revocations' | 'loginFailures'
+>
 
 /** The read-only view. */
 export interface IdentityView {
@@ -55,7 +58,7 @@ export class Identities implements IdentityView {
   }
 
   /** Fills the cache at startup. `image` holds all stored rows. */
-  load(image: IdentityImage): void {
+  load(image: StoredIdentities): void {
     for (const user of image.users) this.#putUser(user)
     for (const token of image.apiTokens) this.#putApiToken(token)
     this.#signingKeys = [...image.signingKeys].sort(byAge)

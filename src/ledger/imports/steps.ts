@@ -45,13 +45,13 @@ export type ImportCommand =
 export type ImportStep = { readonly row: number; readonly command: ImportCommand }
 
 /** The kinds of entity that a step can create and an undo deletes by id. */
-export type MadeKind = 'vrf' | 'network' | 'allocation' | 'reservation' | 'number-pool'
+export type CreatedEntityKind = 'vrf' | 'network' | 'allocation' | 'reservation' | 'number-pool'
 /**
  * How to undo one row: delete the entity that it `made`, or run the `back` command. It applies only while the entity is
  * still at `revision`.
  */
 export type UndoRecord = { readonly revision: number } & (
-  | { readonly made: MadeKind; readonly id: number }
+  | { readonly made: CreatedEntityKind; readonly id: number }
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }
   | { readonly back: Command<'subnet.update'> | UpdateAllocationCommand }
 )

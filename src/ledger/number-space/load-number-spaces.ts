@@ -1,8 +1,8 @@
 // Rebuilds the in-memory number pools (VLANs, ASNs, RTs, RDs) from the database at startup, in batches.
 // O(n log n) in claims (allocated numbers).
 import { assert } from '../../lib/index.js'
-import type { Deletion, NumberPool } from '../entities.js'
-import { LoadSlice } from '../load-slice.js'
+import type { NumberPool, PendingPoolDeletion } from '../entities.js'
+import { LoadBatchCounter } from '../load-batch-counter.js'
 import type { LedgerImage } from '../ports.js'
 import type { NumberSpaces } from './number-spaces.js'
 
@@ -11,7 +11,7 @@ export function* loadNumberSpaces(
   spaces: NumberSpaces,
   image: Pick<LedgerImage, 'numberPools' | 'numberClaims' | 'deletions'>,
 ): Generator<void, void, void> {
-  const batch = new LoadSlice()
+  const batch = new LoadBatchCounter()
   for (const pool of image.numberPools) {
     spaces.addPool(pool)
     if (batch.isFull()) yield
@@ -26,7 +26,7 @@ export function* loadNumberSpaces(
   }
 }
 
-function deletedPools(deletions: readonly Deletion[]): ReadonlyMap<number, NumberPool> {
+function deletedPools(deletions: readonly PendingPoolDeletion[]): ReadonlyMap<number, NumberPool> {
   const pools = new Map<number, NumberPool>()
   for (const deletion of deletions) {
     if (deletion.kind === 'number-pool') pools.set(deletion.pool.id, deletion.pool)

@@ -27,13 +27,13 @@ export function reservedIn(
 }
 
 /** Numbers up to this have the same text in formats 0 and 2, if the ASN fits both. */
-export const SAME_TEXT_MAX = 65_535
+export const CROSS_FORMAT_NUMBER_MAX = 65_535
 
 /**
  * A key that formats 0 and 2 share for the same ASN, since a router treats `65000:100` as one value in both.
  * null if no other format can produce the same text.
  */
-export function sameTextKey({ kind, format, administrator }: NumberSpaceId): string | null {
+export function crossFormatKey({ kind, format, administrator }: NumberSpaceId): string | null {
   if (format !== 0 && format !== 2) return null
   return Number(administrator) <= ASN_TWO_OCTETS_MAX ? `${kind} ${administrator}` : null
 }
@@ -61,7 +61,7 @@ export function parseNumber(space: NumberSpaceId, text: string): number | null {
 }
 
 /** A clause saying why the administrator is invalid for this RT or RD format; null if it is valid. */
-export function explainAdministrator(format: RouteFormat, text: string): string | null {
+export function explainInvalidAdministrator(format: RouteFormat, text: string): string | null {
   if (format === 1) {
     const address = parseAddress(text)
     const exact = address?.family === 4 && formatAddress(4, address.value) === text

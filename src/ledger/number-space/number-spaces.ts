@@ -4,9 +4,9 @@
 import { assert } from '../../lib/index.js'
 import type { NumberFigures, NumberPool } from '../entities.js'
 import type { UndoList } from '../undo-list.js'
+import { CrossFormatNumbers } from './cross-format-numbers.js'
 import { type NumberSpaceId, reservedIn } from './number-format.js'
 import { NumberSpace } from './number-space.js'
-import { SameTextNumbers } from './same-text-numbers.js'
 
 type PoolEntry = { pool: NumberPool; readonly space: NumberSpace; allocated: number }
 
@@ -15,7 +15,7 @@ export class NumberSpaces {
   private readonly byId = new Map<number, PoolEntry>()
   private readonly byName = new Map<string, PoolEntry>()
   /** Tracks RTs and RDs that are written the same in two formats, such as `65000:100`. */
-  private readonly sameText = new SameTextNumbers()
+  private readonly sameText = new CrossFormatNumbers()
 
   /** @param undo each change pushes its inverse onto this list */
   constructor(private readonly undo: UndoList) {}

@@ -1,8 +1,13 @@
 // Commands for per-user items: share links, preferences, saved filters, notifications and notification rules.
 // Other users cannot see them, but admins may revoke and delete them.
 import { type AnyCommandOf, command } from '../records/command.js'
-import { count, flag, ids, maybe, number, oneOf, someOf, text } from '../records/field.js'
-import { channels, notificationSeverities, resourceTypes, watchedTypes } from '../records/names.js'
+import { count, enumNameList, flag, ids, maybe, number, oneOf, text } from '../records/field.js'
+import {
+  notificationChannels,
+  notificationSeverities,
+  resourceTypes,
+  watchedTypes,
+} from '../records/names.js'
 import { changes, listOf, record } from '../records/record.js'
 import { Crossing } from './entities.js'
 
@@ -17,9 +22,9 @@ export const RULE_RESOURCES_MAX = 500
 export const NOTIFICATIONS_MAX = 1000
 export const SHARE_TTL_MS_MAX = 90 * 86_400_000
 /** The most (rule, resource) pairs in one `rules.review` command. */
-export const CROSSINGS_OF_REVIEW_MAX = 100
+export const CROSSINGS_PER_REVIEW_MAX = 100
 /** The most shares in one `shares.viewed` command. */
-export const VIEWS_OF_COMMAND_MAX = 100
+export const SHARE_VIEWS_PER_COMMAND_MAX = 100
 
 const target = { id: count }
 const ruleFields = {
@@ -28,7 +33,7 @@ const ruleFields = {
   threshold: number,
   resourceType: maybe(oneOf(watchedTypes)),
   resourceIds: ids,
-  channels: someOf(channels),
+  channels: enumNameList(notificationChannels),
   severity: oneOf(notificationSeverities),
 }
 

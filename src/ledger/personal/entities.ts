@@ -4,6 +4,7 @@
 import {
   always,
   count,
+  enumNameList,
   flag,
   historyAs,
   ids,
@@ -13,12 +14,16 @@ import {
   number,
   oneOf,
   secret,
-  someOf,
   text,
   time,
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
-import { channels, notificationSeverities, resourceTypes, watchedTypes } from '../records/names.js'
+import {
+  notificationChannels,
+  notificationSeverities,
+  resourceTypes,
+  watchedTypes,
+} from '../records/names.js'
 import { type RecordOf, record, type WithoutSecrets } from '../records/record.js'
 import { utf8Bytes } from './json.js'
 
@@ -92,7 +97,7 @@ export const NotificationRule = record({
   resourceType: maybe(oneOf(watchedTypes)),
   /** If empty, the rule watches every resource. */
   resourceIds: ids,
-  channels: someOf(channels),
+  channels: enumNameList(notificationChannels),
   severity: oneOf(notificationSeverities),
   isActive: inColumn('active', flag),
   lastTriggeredMs: maybe(time),

@@ -32,7 +32,7 @@ export function mergeJson(target: JsonObject, patch: JsonObject): JsonObject {
 }
 
 /** Reads own properties only. */
-export function memberOf(object: JsonObject, name: string): Json | undefined {
+export function ownJsonProperty(object: JsonObject, name: string): Json | undefined {
   return Object.hasOwn(object, name) ? object[name] : undefined
 }
 

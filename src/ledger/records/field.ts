@@ -5,8 +5,8 @@ import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import type { NameCodes } from './name-codes.js'
 import type { RecordDescription } from './record.js'
 
-/** How a value is encoded in a row and in a packed array. Implemented in src/store/records/forms.ts. */
-export type Form =
+/** How a value is encoded in a row and in a packed array. Implemented in src/store/records/field-codecs.ts. */
+export type FieldEncoding =
   | 'count'
   | 'number'
   | 'text'
@@ -35,7 +35,7 @@ export type Form =
 export type SpecialForm = 'network-place' | 'region-place' | 'host-changes' | 'conversion'
 
 export type Field<Value> = {
-  readonly form: Form
+  readonly form: FieldEncoding
   /** The code table of an enum field. */
   readonly names: NameCodes<string | number> | null
   readonly isNullable: boolean
@@ -71,7 +71,7 @@ type AddedLater = {
 const identity = (value: unknown): unknown => value
 
 export function field<Value>(
-  form: Form,
+  form: FieldEncoding,
   names: NameCodes<string | number> | null = null,
 ): Field<Value> {
   const defaults = {
@@ -123,12 +123,12 @@ export function oneOf<Name extends string | number>(names: NameCodes<Name>): Fie
 }
 
 /** A list of enum values, stored as names. */
-export function someOf<Name extends string>(names: NameCodes<Name>): Field<readonly Name[]> {
+export function enumNameList<Name extends string>(names: NameCodes<Name>): Field<readonly Name[]> {
   return field('texts', names as unknown as NameCodes<string | number>)
 }
 
 /** A list of enum values, packed as numeric codes. */
-export function codesOf<Name extends string>(names: NameCodes<Name>): Field<readonly Name[]> {
+export function enumCodeList<Name extends string>(names: NameCodes<Name>): Field<readonly Name[]> {
   return field('codes', names as unknown as NameCodes<string | number>)
 }
 

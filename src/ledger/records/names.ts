@@ -92,7 +92,7 @@ export const watchedTypes = resourceTypes.only('country', 'region')
 export const commentedTypes = resourceTypes.only('region', 'host')
 
 /** Notification channels, stored by name. */
-export const channels = new NameCodes('channel', ['in_app'])
+export const notificationChannels = new NameCodes('channel', ['in_app'])
 
 /** `filling`: some parts of the import have yet to be stored. */
 export const importStates = new NameCodes('state of an import', [
@@ -105,7 +105,10 @@ export const importStates = new NameCodes('state of an import', [
   'undone',
 ])
 /** Why cluster time was corrected: it differed from the nodes' clocks, or the whole cluster had been down. */
-export const clockReasons = new NameCodes('reason to set the time', ['clocks', 'standstill'])
+export const clockCorrectionReasons = new NameCodes('reason to set the time', [
+  'clocks',
+  'standstill',
+])
 
 /** Secrets that can be stored encrypted. */
 export const secretKinds = new NameCodes('kind of secret', [

@@ -48,7 +48,7 @@ export function listOf<Value>(of: RecordDescription<Value, unknown>): Field<read
 }
 
 /** Nests a record. In the packed form, its fields are inlined in the parent's array. */
-export function spread<Value>(of: RecordDescription<Value, unknown>): Field<Value> {
+export function inlinedRecord<Value>(of: RecordDescription<Value, unknown>): Field<Value> {
   return { ...field('spread'), of, historyProperties: nestedHistory(of) }
 }
 

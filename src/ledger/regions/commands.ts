@@ -4,7 +4,7 @@ import { type AllocationFacts, allocationFacts } from '../allocation-facts.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, field, flag, maybe, number, oneOf, text, texts } from '../records/field.js'
 import { commentedTypes, regionStatuses } from '../records/names.js'
-import { changes, type RecordOf, record, spread } from '../records/record.js'
+import { changes, inlinedRecord, type RecordOf, record } from '../records/record.js'
 
 export const COUNTRIES_MAX = 256
 export const HOSTS_OF_BATCH_MAX = 100
@@ -46,7 +46,7 @@ export const regionCommands = {
    */
   'region.create': command(93, 6, {
     place: field<RegionPlace>('region-place'),
-    region: spread(RegionFacts),
+    region: inlinedRecord(RegionFacts),
   }),
   /** Omitted fields are unchanged. */
   'region.update': command(94, 6, {

@@ -6,7 +6,7 @@ export const REGION_PREFIX_LENGTH = 24
 export const OCTET_VALUES = 256
 const FIRST_OCTET = 10n
 /** A /24 minus its network and broadcast addresses. */
-export const HOSTS_OF_REGION = 254
+export const HOSTS_PER_REGION = 254
 
 export function isRegionCidr({ family, first, prefixLength }: Cidr): boolean {
   return family === 4 && prefixLength === REGION_PREFIX_LENGTH && first >> 24n === FIRST_OCTET

@@ -1,7 +1,7 @@
 // Finds a country's next free region (a 10.X.Y.0/24 with X in the country's range). Used by both commands and reads.
 import type { Cidr } from '../address/range.js'
 import type { AddressSpace } from '../address-space/address-space.js'
-import { lowestSite } from '../address-space/region-site.js'
+import { lowestFreeRegionStart } from '../address-space/free-region-search.js'
 import type { LedgerRows } from '../ports.js'
 import { DEFAULT_VRF_ID } from '../rules/cluster.js'
 import type { Country } from './entities.js'
@@ -16,7 +16,7 @@ export function nextRegion(
   const range = rangeOfX(xFirst, xLast)
   const reservations = new ReservationCursor(rows, { vrfId: DEFAULT_VRF_ID, family: 4, ...range })
   const roots = space.roots(DEFAULT_VRF_ID, 4)
-  // `lowestSite` returns the first address of the lowest free /24 in the range.
-  const first = lowestSite(roots, range, address => reservations.seek(address))
+  // `lowestFreeRegionStart` returns the first address of the lowest free /24 in the range.
+  const first = lowestFreeRegionStart(roots, range, address => reservations.seek(address))
   return first === null ? null : { family: 4, first, prefixLength: REGION_PREFIX_LENGTH }
 }

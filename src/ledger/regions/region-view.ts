@@ -8,7 +8,7 @@ import {
   regionFiguresOf,
   regionTotalsOf,
 } from '../address-space/region-figures.js'
-import { firstUsable } from '../address-space/usable-space.js'
+import { firstFreeHostAddress } from '../address-space/usable-space.js'
 import type { Network } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 import type { CountryTable } from './country-table.js'
@@ -74,7 +74,7 @@ export class RegionView {
   nextHost(regionId: number): Address | null {
     const node = this.space.node(regionId)
     if (node?.network.region?.status !== 'Active') return null
-    const value = firstUsable(node)
+    const value = firstFreeHostAddress(node)
     return value === null ? null : { family: node.network.family, value }
   }
 }

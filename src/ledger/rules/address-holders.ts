@@ -16,7 +16,7 @@ import { type Decision, refuse } from './decision.js'
  * Refuses an address that is outside the network, in a child network, or not usable by a host.
  * @param network its id is 0 if it has not been created yet
  */
-export function checkOwnAddress(
+export function checkAddressInNetwork(
   context: CommandContext,
   network: Cidr & { readonly id: number; readonly vrfId: number },
   address: Address,
@@ -50,7 +50,10 @@ export function reservationAt(
 }
 
 /** Refuses if an enclosing CIDR is also reserved ("covers" the address). Then not even its holder may allocate it. */
-export function checkUncovered(context: CommandContext, reservation: Reservation): Decision | null {
+export function checkNoEnclosingReservation(
+  context: CommandContext,
+  reservation: Reservation,
+): Decision | null {
   const { id, vrfId, family, first, networkId } = reservation
   const [covering] =
     networkId === null
@@ -84,9 +87,9 @@ export function addressTaken(
 }
 
 /** The refusal for an address that is reserved or inside a reserved CIDR. */
-export function reservationTaken(reservation: Reservation, address: bigint): Decision {
+export function addressReservedRefusal(reservation: Reservation, address: bigint): Decision {
   const ip = formatAddress(reservation.family, address)
-  return refuse({ code: 'address-taken', ip, holder: reserverOf(reservation) })
+  return refuse({ code: 'address-taken', ip, holder: reservationHolderOf(reservation) })
 }
 
 function holderAt(context: CommandContext, node: NetworkNode, address: bigint): ClaimHolder {
@@ -94,7 +97,7 @@ function holderAt(context: CommandContext, node: NetworkNode, address: bigint): 
   const [claim] = context.rows.claimsIn(id, address, address, 1)
   if (claim !== undefined) return holderOf(claim)
   const reservation = reservationAt(context, node, address)
-  if (reservation !== null) return reserverOf(reservation)
+  if (reservation !== null) return reservationHolderOf(reservation)
   assert(
     node.gatewayCountsAsAllocated,
     `nobody has the address ${address} of network ${id}, and it is not free`,
@@ -122,6 +125,6 @@ export function holderOf(claim: Allocation): ClaimHolder {
 }
 
 /** Describes a reservation as the holder of an address. `hostname` carries the name of whoever reserved it. */
-export function reserverOf({ id, holder, expiresMs }: Reservation): ClaimHolder {
+export function reservationHolderOf({ id, holder, expiresMs }: Reservation): ClaimHolder {
   return { kind: 'reservation', id, hostname: holder, until: isoTimeOrNull(expiresMs) }
 }

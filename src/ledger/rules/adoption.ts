@@ -23,7 +23,7 @@ import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
-import { recordAllocation } from './region-checks.js'
+import { recordAllocationChange } from './region-checks.js'
 import { moveReservation } from './reservation-life.js'
 import { reservationsAt } from './reservation-placement.js'
 
@@ -138,7 +138,7 @@ export function adopt(
   for (const claim of plan.moved) {
     const moved = { ...claim, networkId: network.id, revision: context.revision }
     context.rows.updateAllocation(moved)
-    recordAllocation(context, 'allocation.moved', claim, moved)
+    recordAllocationChange(context, 'allocation.moved', claim, moved)
   }
   for (const reservation of plan.reservations) moveReservation(context, reservation, network.id)
 }

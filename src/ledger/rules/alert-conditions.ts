@@ -22,7 +22,7 @@ const DAY_MS = 86_400_000
 /** Leases up to this length raise no expiry alert. */
 const SHORT_LEASE_MS = 7 * DAY_MS
 /** How long before expiry a lease raises an alert. */
-export const ENDS_SOON_MS = 7 * DAY_MS
+export const EXPIRY_WARNING_MS = 7 * DAY_MS
 const URGENT_EXPIRY_MS = DAY_MS
 
 /** Least severe first. */
@@ -63,7 +63,7 @@ export function utilizationConditions(
   utilization: number,
   { alert: open, version }: { readonly alert: Alert | null; readonly version: number },
 ): AlertCondition[] {
-  if (network.vrfId !== DEFAULT_VRF_ID || (isLink(network) && version >= 7)) return []
+  if (network.vrfId !== DEFAULT_VRF_ID || (isPointToPoint(network) && version >= 7)) return []
   const level = utilizationLevels.find(([from]) => utilization >= from)?.[1] ?? null
   const openSeverity = utilization >= RESOLVE_BELOW ? (open?.severity ?? null) : null
   const severity = level === null || isWorse(openSeverity, level) ? openSeverity : level
@@ -73,7 +73,7 @@ export function utilizationConditions(
 }
 
 /** Point-to-point links and single addresses (/30 or /126 and longer), which are expected to be full. */
-export function isLink({
+export function isPointToPoint({
   family,
   prefixLength,
 }: Pick<Network, 'family' | 'prefixLength'>): boolean {
@@ -118,7 +118,7 @@ function expiryConditions(claim: Allocation, timeMs: number): AlertCondition[] {
   const { expiresMs, allocatedMs } = claim
   if (expiresMs === null || expiresMs - allocatedMs <= SHORT_LEASE_MS) return []
   const leftMs = expiresMs - timeMs
-  if (leftMs > ENDS_SOON_MS) return []
+  if (leftMs > EXPIRY_WARNING_MS) return []
   const severity = leftMs > URGENT_EXPIRY_MS ? 'medium' : 'high'
   return [{ kind: 'expiry', severity, ...subjectFieldsOf(claim), figure: expiresMs }]
 }

@@ -2,7 +2,7 @@
 // "Facts" are these attributes as the client supplied them.
 
 import { parseMac } from '../address/mac-text.js'
-import { type AllocationFacts, factLineNames, factLines } from '../allocation-facts.js'
+import { type AllocationFacts, singleLineFactNames, singleLineFacts } from '../allocation-facts.js'
 import { AllocationDetails, type CustomFields } from '../entities.js'
 import type { HostFacts } from '../regions/entities.js'
 import { checkLine, checkText } from './checks.js'
@@ -45,7 +45,7 @@ const EMPTY_DETAILS = Object.fromEntries(
 ) as unknown as AllocationDetails
 
 /** The output of `readFacts`, where `customFields` is the full merged set rather than a patch. */
-export type ReadFacts = Omit<AllocationFacts, 'customFields'> & {
+export type ValidatedFacts = Omit<AllocationFacts, 'customFields'> & {
   readonly customFields?: CustomFields
 }
 
@@ -57,7 +57,7 @@ export function readFacts(
   context: CommandContext,
   input: AllocationFacts,
   old: CustomFields | null = null,
-): { readonly facts: ReadFacts } | { readonly refused: Decision } {
+): { readonly facts: ValidatedFacts } | { readonly refused: Decision } {
   const { customFields: set, ...others } = input
   const refused = checkLines(input)
   if (refused !== null) return { refused }
@@ -73,10 +73,10 @@ export function readFacts(
   return { refused: invalid('mac_address', facts.mac, 'must be 12 hexadecimal digits') }
 }
 
-/** Validates the single-line text attributes, which `factLines` lists. */
+/** Validates the single-line text attributes, which `singleLineFacts` lists. */
 function checkLines(input: AllocationFacts): Decision | null {
-  for (const fact of factLineNames) {
-    const { name, charactersMax } = factLines[fact]
+  for (const fact of singleLineFactNames) {
+    const { name, charactersMax } = singleLineFacts[fact]
     const text = input[fact] ?? null
     const refused = text === null ? null : checkLine(name, text, charactersMax)
     if (refused !== null) return refused
@@ -106,7 +106,7 @@ export function checkReason(reason: string): Decision | null {
 }
 
 /** @param facts the output of `readFacts` */
-export function newDetails(context: CommandContext, facts: ReadFacts): AllocationDetails {
+export function newDetails(context: CommandContext, facts: ValidatedFacts): AllocationDetails {
   const allocatedBy = context.origin.userId ?? null
   return { ...withFacts(EMPTY_DETAILS, facts), allocatedBy }
 }
@@ -117,7 +117,7 @@ export function newDetails(context: CommandContext, facts: ReadFacts): Allocatio
  */
 export function changedDetails(
   old: AllocationDetails | null,
-  set: ReadFacts,
+  set: ValidatedFacts,
 ): AllocationDetails | null {
   return detailEntries(set).length === 0 ? old : withFacts(old ?? EMPTY_DETAILS, set)
 }
@@ -132,7 +132,7 @@ export function restoredDetails(old: AllocationDetails | null): AllocationDetail
 }
 
 /** Omitted fields are unchanged. */
-function withFacts(old: AllocationDetails, set: ReadFacts): AllocationDetails {
+function withFacts(old: AllocationDetails, set: ValidatedFacts): AllocationDetails {
   const { mac, host } = set
   return {
     ...old,
@@ -143,7 +143,7 @@ function withFacts(old: AllocationDetails, set: ReadFacts): AllocationDetails {
 }
 
 /** The given entries that are fields of `AllocationDetails`. */
-function detailEntries(set: ReadFacts): [string, unknown][] {
+function detailEntries(set: ValidatedFacts): [string, unknown][] {
   return Object.entries(set).filter(([name, fact]) => name in EMPTY_DETAILS && fact !== undefined)
 }
 

@@ -23,12 +23,12 @@ import {
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, refuse } from './decision.js'
-import { checkJustMade } from './just-made.js'
-import { endOf, noteEnd } from './moving-ends.js'
+import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { changesNothing } from './no-change.js'
-import { type Chosen, choosePlace } from './placement.js'
-import { checkMayAllocate, recordAllocation } from './region-checks.js'
+import { type ChosenAddresses, chooseAddresses } from './placement.js'
+import { checkMayAllocate, recordAllocationChange } from './region-checks.js'
 import { endReservation, freeReserved } from './reservation-life.js'
+import { checkMaySkipHold } from './skip-hold.js'
 import { readTags } from './tags.js'
 
 const HOUR_MS = 3_600_000
@@ -45,14 +45,14 @@ export function createAllocation(
   context: CommandContext,
   command: CreateAllocationCommand,
 ): Decision {
-  return allocateAt(context, command, choosePlace)
+  return allocateAt(context, command, chooseAddresses)
 }
 
 /** @param choose picks the addresses after all other checks pass */
 export function allocateAt(
   context: CommandContext,
   command: CreateAllocationCommand,
-  choose: typeof choosePlace,
+  choose: typeof chooseAddresses,
 ): Decision {
   const { networkId, ttlMs } = command
   const node = context.space.node(networkId)
@@ -73,7 +73,7 @@ export function allocateAt(
   const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs }
   const { reservation } = chosen
   if (reservation !== undefined) freeReserved(context, reservation)
-  const allocation = claimPlace(context, node, chosen, facts)
+  const allocation = claimChosenAddresses(context, node, chosen, facts)
   if (reservation !== undefined) {
     endReservation(context, reservation, { status: 'converted', allocationId: allocation.id })
   }
@@ -84,10 +84,10 @@ export function allocateAt(
  * Creates an allocation of the chosen addresses. A block allocated in a pool's network belongs to the pool, whichever
  * command requested it.
  */
-export function claimPlace(
+export function claimChosenAddresses(
   context: CommandContext,
   node: NetworkNode,
-  chosen: Chosen,
+  chosen: ChosenAddresses,
   facts: ClaimFacts,
 ): Allocation {
   const { rows, timeMs } = context
@@ -117,12 +117,12 @@ export function claimPlace(
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
   // A clock correction in progress must know of every new or changed expiry time ("end").
-  noteEnd(
+  noteExpiryChange(
     context,
     { kind: 'claim', id: allocation.id },
     { before: null, after: allocation.expiresMs },
   )
-  recordAllocation(context, 'allocation.created', null, allocation)
+  recordAllocationChange(context, 'allocation.created', null, allocation)
   return allocation
 }
 
@@ -190,14 +190,14 @@ export function releaseAllocation(
   command: ReleaseAllocationCommand,
 ): Decision {
   const { reason } = command
-  // `hold: false` skips the hold. `checkJustMade` allows that only to the caller who has just created the allocation.
+  // `hold: false` skips the hold. `checkMaySkipHold` allows that only to the caller who has just created the allocation.
   const keepsHold = command.hold === undefined
   const existing = liveAllocation(context, command)
   if ('ok' in existing) return existing
   const { holdHours } = networkOf(context, existing).network
   const refused =
     (reason === undefined ? null : checkReason(reason)) ??
-    (keepsHold ? null : checkJustMade(context, existing, holdHours))
+    (keepsHold ? null : checkMaySkipHold(context, existing, holdHours))
   if (refused !== null) return refused
   const details =
     reason === undefined ? existing.details : releasedDetails(existing.details, reason)
@@ -234,7 +234,7 @@ export function endAllocation(
   const heldUntilMs = isOnHold ? Math.min(timeMs + holdHours * HOUR_MS, TIME_MS_MAX) : null
   const after = { ...allocation, details, status, releasedMs: timeMs, heldUntilMs, revision }
   context.space.endClaim(node, after, isOnHold)
-  if (!isOnHold) context.noteEnded(after)
+  if (!isOnHold) context.noteEndedClaim(after)
   return replaceAllocation(context, `allocation.${status}`, allocation, after)
 }
 
@@ -277,8 +277,8 @@ export function replaceAllocation(
   after: Allocation,
 ): Allocation {
   context.rows.updateAllocation(after)
-  const expiryTimes = { before: endOf(before), after: endOf(after) }
-  noteEnd(context, { kind: 'claim', id: after.id }, expiryTimes)
-  recordAllocation(context, action, before, after)
+  const expiryTimes = { before: claimExpiryMs(before), after: claimExpiryMs(after) }
+  noteExpiryChange(context, { kind: 'claim', id: after.id }, expiryTimes)
+  recordAllocationChange(context, action, before, after)
   return after
 }

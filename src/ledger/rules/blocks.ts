@@ -6,7 +6,7 @@ import { addressBits } from '../address/family.js'
 import { type Cidr, lastAddress } from '../address/range.js'
 import type { Command } from '../commands.js'
 import type { Allocation, Network } from '../entities.js'
-import { claimPlace, releaseClaim } from './allocations.js'
+import { claimChosenAddresses, releaseClaim } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
@@ -27,14 +27,14 @@ export function allocateBlock(
   const refused =
     checkLength(network, prefixLength) ?? checkTtl(ttlMs, context.timeMs) ?? checkMayAllocate(node)
   if (refused !== null) return refused
-  // Finds a free block; `claimPlace` below allocates it.
+  // Finds a free block; `claimChosenAddresses` below allocates it.
   const chosen = findFreeBlock(node, prefixLength)
   if (chosen === null) {
     const figures = { wanted: `/${prefixLength}`, free: String(node.space.freeCount) }
     return refuse({ code: 'pool-exhausted', kind: 'ip', pool: name, ...figures })
   }
   const facts = { hostname: null, description, owner, tags: [], details: null, ttlMs }
-  const allocation = claimPlace(context, node, chosen, facts)
+  const allocation = claimChosenAddresses(context, node, chosen, facts)
   return answer({ type: 'block', allocation, network })
 }
 

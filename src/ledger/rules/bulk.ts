@@ -2,9 +2,9 @@
 import { unreachable } from '../../lib/index.js'
 import type { BulkCommand } from '../commands.js'
 import { createAllocation, releaseAllocation } from './allocations.js'
+import { decideSteps } from './atomic-steps.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
-import { decideSteps } from './steps.js'
 
 export function decideBulk(context: CommandContext, command: BulkCommand): Decision {
   const decided = decideSteps(context, command.steps, step => decideStep(context, step))

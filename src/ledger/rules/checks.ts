@@ -40,7 +40,7 @@ export function checkRowsMax(rowsMax: number, limit: number): Decision | null {
 }
 
 /** @param retainedMax rows to retain; null = unlimited */
-export function checkRowsKept(field: string, retainedMax: number | null): Decision | null {
+export function checkRetentionLimit(field: string, retainedMax: number | null): Decision | null {
   const ok = retainedMax === null || (Number.isSafeInteger(retainedMax) && retainedMax >= 0)
   return ok ? null : invalid(field, retainedMax, 'must be a whole number from 0 on')
 }

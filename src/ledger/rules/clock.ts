@@ -1,7 +1,7 @@
 // Corrects cluster time, the replicated clock by which leases expire, so that it follows the voters' clocks.
 // Pending expiry times ("ends") shift with it, so leases keep their length. They are queued on the `moving` list and
 // shifted in batches; the `recent` list holds those set since the cluster was last down.
-// In `ClusterTime`, `waitingMs` is the downtime that `settleClock` has yet to deal with, and `standstillMs` the part of
+// In `ClusterTime`, `waitingMs` is the downtime that `endDowntimeGrace` has yet to deal with, and `standstillMs` the part of
 // it from the latest outage. `movingMs` is the shift still due to the `moving` list. `stampMs` is the log entry's
 // uncorrected timestamp, and cluster time is that plus `addedMs`; `setMs`, `movedMs` and `setBackMs` are the stamps of
 // the last correction, the last shift and the last shift backwards.
@@ -12,7 +12,7 @@ import type { ClusterIdentity } from '../ports.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid } from './decision.js'
-import { moveEnd } from './moving-ends.js'
+import { shiftExpiry } from './expiry-shift.js'
 import { replaceUser } from './users.js'
 
 /** 2020-01-01. A clock showing an earlier time was never set. */
@@ -131,7 +131,10 @@ function shiftAuthTimes(context: CommandContext, byMs: number): void {
 /**
  * Shifts one batch of expiry times. The result has `more` set until all are shifted. Nothing expires in the meantime.
  */
-export function moveEnds(context: CommandContext, { rowsMax }: Command<'clock.move'>): Decision {
+export function shiftExpiryBatch(
+  context: CommandContext,
+  { rowsMax }: Command<'clock.move'>,
+): Decision {
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused
   const { rows, state } = context
@@ -141,7 +144,7 @@ export function moveEnds(context: CommandContext, { rowsMax }: Command<'clock.mo
     return answer({ type: 'slice', rows: 0, more: false })
   const ends = rows.ends.list('moving', rowsMax)
   for (const end of ends) {
-    moveEnd(context, end, time.movingMs)
+    shiftExpiry(context, end, time.movingMs)
     rows.ends.remove('moving', end)
   }
   const more = rows.ends.list('moving', 1).length > 0
@@ -150,7 +153,10 @@ export function moveEnds(context: CommandContext, { rowsMax }: Command<'clock.mo
 }
 
 /** Ends the grace period after downtime: overdue leases now expire or, with `keep`, are extended by the downtime. */
-export function settleClock(context: CommandContext, { keep }: Command<'clock.settle'>): Decision {
+export function endDowntimeGrace(
+  context: CommandContext,
+  { keep }: Command<'clock.settle'>,
+): Decision {
   const { rows, state, stampMs } = context
   const { cluster } = state
   const time = cluster?.time

@@ -126,17 +126,17 @@ export class CommandContext {
   }
 
   /** Notes a claim that ended without a hold. */
-  noteEnded(claim: EndedClaim & { readonly networkId: number }): void {
+  noteEndedClaim(claim: EndedClaim & { readonly networkId: number }): void {
     this.endedClaims.push(claim)
   }
 
-  /** Undoes `noteEnded` for a restored claim. */
-  forgetEnded(id: number): void {
+  /** Undoes `noteEndedClaim` for a restored claim. */
+  forgetEndedClaim(id: number): void {
     this.endedClaims = this.endedClaims.filter(claim => claim.id !== id)
   }
 
   /** The network's claims that ended in this entry, in (revision, id) order. */
-  endedIn(networkId: number): readonly EndedClaim[] {
+  claimsEndedIn(networkId: number): readonly EndedClaim[] {
     return this.endedClaims
       .filter(claim => claim.networkId === networkId)
       .sort((a, b) => a.id - b.id)

@@ -11,7 +11,7 @@ import {
 } from './allocations.js'
 import { allocateBlock, releaseBlock } from './blocks.js'
 import { decideBulk } from './bulk.js'
-import { moveEnds, setClock, settleClock } from './clock.js'
+import { endDowntimeGrace, setClock, shiftExpiryBatch } from './clock.js'
 import { decideGenesis, switchEffects } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { createComment } from './comments.js'
@@ -27,12 +27,13 @@ import { applyImport, createImport, deleteImport, fillImport, undoImport } from 
 import { advanceJob, applyTags, createTagJob } from './jobs.js'
 import { recordLogin, recordLoginFailure } from './logins.js'
 import { addMember, forgetMember, keepMember, removeMember, updateMember } from './members.js'
-import { mergeNetworks, moveNetwork, resizeNetwork, splitNetwork } from './network-forms.js'
+import { mergeNetworks, moveNetwork, resizeNetwork, splitNetwork } from './network-reshaping.js'
 import { createNetwork, deleteNetwork, updateNetwork } from './networks.js'
 import { createRule, deleteRule, updateRule } from './notification-rules.js'
-import { deleteNotification, readNotification } from './notifications.js'
+import { deleteNotification, setNotificationRead } from './notifications.js'
 import { createNumberPool, deleteNumberPool, updateNumberPool } from './number-pools.js'
 import { allocateNumber, releaseNumber, updateNumber } from './numbers.js'
+import { tidyPersonal } from './personal-cleanup.js'
 import { createPool, deletePool, updatePool } from './pools.js'
 import { mergePreferences } from './preferences.js'
 import { decidePrune } from './prune.js'
@@ -51,11 +52,10 @@ import { restoreAllocation } from './restoring.js'
 import { reviewRules } from './rule-review.js'
 import { sealSecret } from './sealing.js'
 import { updateSettings } from './settings.js'
-import { countViews, createShare, revokeShare } from './shares.js'
+import { createShare, recordShareViews, revokeShare } from './shares.js'
 import { createSubnet, updateSubnet } from './subnets.js'
 import { decideSweep } from './sweep.js'
 import { createTag, deleteTag, updateTag } from './tag-catalogue.js'
-import { tidyPersonal } from './tidy.js'
 import {
   createApiToken,
   revokeAccessToken,
@@ -80,9 +80,9 @@ const rules: Rules = {
   'effects.switch': switchEffects,
   'clock.set': setClock,
   // Shifts expiry times after the cluster's time was corrected.
-  'clock.move': moveEnds,
+  'clock.move': shiftExpiryBatch,
   // Expires or extends the leases that ran out while the cluster was down.
-  'clock.settle': settleClock,
+  'clock.settle': endDowntimeGrace,
   'member.add': addMember,
   'member.update': updateMember,
   'member.remove': removeMember,
@@ -157,11 +157,11 @@ const rules: Rules = {
   'comment.create': createComment,
   'share.create': createShare,
   'share.revoke': revokeShare,
-  'shares.viewed': countViews,
+  'shares.viewed': recordShareViews,
   'preferences.merge': mergePreferences,
   'filter.create': createFilter,
   'filter.delete': deleteFilter,
-  'notification.read': readNotification,
+  'notification.read': setNotificationRead,
   'notification.delete': deleteNotification,
   'rule.create': createRule,
   'rule.update': updateRule,

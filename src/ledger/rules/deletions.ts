@@ -1,17 +1,17 @@
 // Handles a deleted pool that has more allocations ("claims") than one command may release.
 // The background `sweep` command releases the rest, but readers see them as gone at once.
 import { assert } from '../../lib/index.js'
-import type { Allocation, Deletion } from '../entities.js'
+import type { Allocation, PendingPoolDeletion } from '../entities.js'
 import { replaceAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 
 /**
  * The most claims that the delete command itself releases. Leaves room for its own rows within the command's row limit.
  */
-export const ENDED_AT_ONCE_MAX = 900
+export const CLAIMS_RELEASED_PER_DELETE_MAX = 900
 
 /** Leaves the deleted pool's remaining claims to `sweep`. */
-export function waitForSweep(context: CommandContext, deletion: Deletion): void {
+export function deferToSweep(context: CommandContext, deletion: PendingPoolDeletion): void {
   context.rows.saveDeletion(deletion)
   context.state.deletions.add(deletion)
 }
@@ -20,7 +20,7 @@ export function waitForSweep(context: CommandContext, deletion: Deletion): void 
 export function endDeletedBlock(
   context: CommandContext,
   block: Allocation,
-  { timeMs: releasedMs }: Deletion,
+  { timeMs: releasedMs }: PendingPoolDeletion,
 ): void {
   const { revision } = context
   const after = { ...block, status: 'released', releasedMs, heldUntilMs: null, revision } as const

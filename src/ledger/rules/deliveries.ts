@@ -2,10 +2,10 @@
 // A webhook's `seen` is the position in the change history up to which every event has had a first attempt.
 import type { Command } from '../commands.js'
 import {
-  ATTEMPTS_MAX,
-  FAILURES_MAX,
+  DELIVERY_ATTEMPTS_MAX,
   PENDING_MAX,
   type ReportedAttempt,
+  WEBHOOK_FAILURES_MAX,
 } from '../webhooks/commands.js'
 import type { PendingDelivery, Webhook } from '../webhooks/entities.js'
 import { comparePositions, type HistoryPosition, laterPosition } from '../webhooks/position.js'
@@ -75,7 +75,7 @@ class AttemptRecorder {
     const pending = webhooks.pendingDelivery(this.webhook.id, attempt.position)
     if (pending?.attempts !== attempt.attempt - 1) return
     this.saveAttempt(attempt)
-    if (!isDelivered(attempt) && attempt.attempt < ATTEMPTS_MAX) {
+    if (!isDelivered(attempt) && attempt.attempt < DELIVERY_ATTEMPTS_MAX) {
       webhooks.savePendingDelivery(this.pendingOf(attempt))
       return
     }
@@ -107,7 +107,7 @@ class AttemptRecorder {
 
   private countFailure(): void {
     const failures = this.webhook.failures + 1
-    if (failures < FAILURES_MAX) {
+    if (failures < WEBHOOK_FAILURES_MAX) {
       this.webhook = { ...this.webhook, failures }
       return
     }

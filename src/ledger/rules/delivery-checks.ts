@@ -5,13 +5,13 @@
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
 import {
-  ATTEMPTS_MAX,
+  DELIVERY_ATTEMPTS_MAX,
   REPORTED_ATTEMPTS_MAX,
   type ReportedAttempt,
   WEBHOOKS_OF_CLUSTER_MAX,
 } from '../webhooks/commands.js'
 import { webhookEvents } from '../webhooks/entities.js'
-import { comparePositions, type HistoryPosition, LAST_OF_ENTRY } from '../webhooks/position.js'
+import { CHANGE_INDEX_MAX, comparePositions, type HistoryPosition } from '../webhooks/position.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, refuse } from './decision.js'
@@ -52,7 +52,7 @@ function checkPosition(
 ): Decision | null {
   const exists =
     isIntegerIn(revision, { min: 0, max: currentRevision }) &&
-    isIntegerIn(n, { min: 0, max: LAST_OF_ENTRY })
+    isIntegerIn(n, { min: 0, max: CHANGE_INDEX_MAX })
   return exists ? null : invalid(field, `${revision}.${n}`, 'must be a place in history')
 }
 
@@ -72,7 +72,7 @@ function checkAttempt(context: CommandContext, reported: ReportedAttempt): Decis
   return (
     checkPosition(context, 'position', position) ??
     (webhookEvents.includes(event) ? null : invalid('event', event, 'is no event')) ??
-    checkInteger('attempt', attempt, { min: 1, max: ATTEMPTS_MAX }) ??
+    checkInteger('attempt', attempt, { min: 1, max: DELIVERY_ATTEMPTS_MAX }) ??
     (statusCode === null
       ? null
       : checkInteger('status_code', statusCode, { min: 100, max: STATUS_CODE_MAX })) ??

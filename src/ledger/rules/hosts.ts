@@ -2,14 +2,14 @@
 
 import type { NetworkNode } from '../address-space/network-node.js'
 import { freeAddresses } from '../address-space/own-addresses.js'
-import { withNetworksInside } from '../address-space/region-figures.js'
+import { nodeAndDescendants } from '../address-space/region-figures.js'
 import { regionOf } from '../address-space/region-table.js'
-import { freeUsable } from '../address-space/usable-space.js'
+import { countFreeUsable } from '../address-space/usable-space.js'
 import type { Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { HOSTS_OF_BATCH_MAX } from '../regions/commands.js'
 import { newDetails, readFacts } from './allocation-details.js'
-import { changeAllocation, claimPlace } from './allocations.js'
+import { changeAllocation, claimChosenAddresses } from './allocations.js'
 import { checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
@@ -40,7 +40,7 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   if (refused !== null) return refused
   const addresses = lowestFree(node, names.length)
   if (addresses.length < names.length) {
-    const [wanted, free] = [String(names.length), String(freeUsable(node))]
+    const [wanted, free] = [String(names.length), String(countFreeUsable(node))]
     return refuse({ code: 'no-space', networkId: node.network.id, wanted, free })
   }
   const { owner = null } = parsed.facts
@@ -48,7 +48,11 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   const allocations = addresses.map((first, index) => {
     const place = { first, last: first, kind: 'address', prefixLength: null } as const
     const details = newDetails(context, parsed.facts)
-    return claimPlace(context, node, place, { ...facts, hostname: names[index] ?? null, details })
+    return claimChosenAddresses(context, node, place, {
+      ...facts,
+      hostname: names[index] ?? null,
+      details,
+    })
   })
   return answer({ type: 'bulk', allocations })
 }
@@ -118,7 +122,7 @@ function namesIn(
   exceptId: number | null,
 ): Map<string, number> {
   const names = new Map<string, number>()
-  for (const { network } of withNetworksInside(region)) {
+  for (const { network } of nodeAndDescendants(region)) {
     for (const { id, hostname } of rows.regions.hostNames(network.id)) {
       if (id !== exceptId) names.set(hostname.toLowerCase(), id)
     }

@@ -10,10 +10,10 @@ import type { BlockStep, ClaimStep, ReserveStep } from '../imports/steps.js'
 import { allocateAt, createAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
-import { namedSite } from './networks.js'
+import { resolveVrfCidr } from './networks.js'
 import { chooseNamedBlock } from './placement.js'
 import { reserve } from './reservation-life.js'
-import { findPlace, type ReservationSite } from './reservation-placement.js'
+import { findReservationPlace, type ReservationTarget } from './reservation-placement.js'
 import { checkFacts } from './reservations.js'
 
 export function importClaim(context: CommandContext, step: ClaimStep): Decision {
@@ -30,7 +30,7 @@ export function importClaim(context: CommandContext, step: ClaimStep): Decision 
 }
 
 export function importBlock(context: CommandContext, step: BlockStep): Decision {
-  const site = namedSite(context, step.vrf, step.network)
+  const site = resolveVrfCidr(context, step.vrf, step.network)
   if ('ok' in site) return site
   const { exact } = context.space.locate(site.vrfId, site.cidr)
   // `exact` is the network with exactly that CIDR.
@@ -49,7 +49,7 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   const site =
     'ip' in step
       ? siteOfAddress(context, step.vrf, step.ip)
-      : namedSite(context, step.vrf, step.cidr)
+      : resolveVrfCidr(context, step.vrf, step.cidr)
   if ('ok' in site) return site
   const facts = { uid, reason, expiresMs }
   const refused = checkFacts(facts)
@@ -58,8 +58,8 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   const holder = step.holder === undefined ? importer : originForUsername(context, step.holder)
   // Check as the holder, since only one holder's reservations may nest. History still names the importer.
   context.actFor(holder)
-  // `mayWait`: a CIDR may be reserved outside all networks, until one is created around it.
-  const found = findPlace(context, { mayWait: 'cidr' in step, ...site })
+  // `allowOutsideNetworks`: a CIDR may be reserved outside all networks, until one is created around it.
+  const found = findReservationPlace(context, { allowOutsideNetworks: 'cidr' in step, ...site })
   context.actFor(importer)
   if ('ok' in found) return found
   const reservation = reserve(context, { node: found.node, ...site }, facts, holder)
@@ -77,7 +77,7 @@ function siteOfAddress(
   context: CommandContext,
   vrfName: string,
   ip: string,
-): Omit<ReservationSite, 'mayWait'> | Decision {
+): Omit<ReservationTarget, 'allowOutsideNetworks'> | Decision {
   const vrf = context.vrfs.named(vrfName)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })
   const address = parseAddress(ip)

@@ -6,9 +6,9 @@ import { checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 import { deleteNetwork } from './networks.js'
-import { endNumber } from './number-claims.js'
+import { endNumberClaim } from './number-claims.js'
 import { deleteNumberPool } from './number-pools.js'
-import { endCancelled } from './reservations.js'
+import { endReservationAsCancelled } from './reservations.js'
 import { updateSubnet } from './subnets.js'
 import { deleteVrf } from './vrfs.js'
 
@@ -55,7 +55,7 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
       const found = rows.reservation(id)
       if (found === null || found.status !== 'active') return null
       const refused = checkRevision(ifRevision, found.revision)
-      if (refused === null) endCancelled(context, found, null)
+      if (refused === null) endReservationAsCancelled(context, found, null)
       return refused
     }
     case 'number-pool': {
@@ -81,6 +81,6 @@ function releaseNumber(
   const pool = context.numbers.pool(poolId)
   if (claim === null || pool === null) return null
   const refused = checkRevision(revision, claim.revision)
-  if (refused === null) endNumber(context, claim, pool, context.timeMs)
+  if (refused === null) endNumberClaim(context, claim, pool, context.timeMs)
   return refused
 }

@@ -5,10 +5,10 @@ import { rolePermissions } from '../identity/entities.js'
 import { JOBS_MAX, TAGGED_AT_ONCE_MAX, TAGGED_BY_JOB_MAX } from '../jobs/commands.js'
 import { TagJob } from '../jobs/entities.js'
 import { imageOf } from '../records/record.js'
+import { readTagWork, tagResource } from './bulk-tagging.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
 import { notSignedIn } from './ownership.js'
-import { readTagWork, tagResource } from './tag-work.js'
 
 /** The error when the job's creator has lost permission to tag. */
 const NOT_PERMITTED = 'Not permitted'

@@ -5,7 +5,7 @@ import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import type { Cidr } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
-import { freeUsable } from '../address-space/usable-space.js'
+import { countFreeUsable } from '../address-space/usable-space.js'
 import type { Command } from '../commands.js'
 import { Network } from '../entities.js'
 import { imageOf } from '../records/record.js'
@@ -18,9 +18,9 @@ import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
 
 /** Where a network is, or will be: a CIDR in a VRF. */
-export type Site = { readonly vrfId: number; readonly cidr: Cidr }
+export type VrfCidr = { readonly vrfId: number; readonly cidr: Cidr }
 /** A validated new network and what it will adopt. */
-export type NetworkPlan = Site & { readonly adoption: Adoption }
+export type NetworkPlan = VrfCidr & { readonly adoption: Adoption }
 type NetworkFacts = Pick<Network, 'description' | 'tags' | 'holdHours' | 'subnet' | 'region'>
 
 export function createNetwork(
@@ -34,7 +34,7 @@ export function createNetwork(
   if (refused !== null) return refused
   const site =
     'cidr' in place
-      ? namedSite(context, command.vrf, place.cidr)
+      ? resolveVrfCidr(context, command.vrf, place.cidr)
       : firstFreeSite(context, place.parentId, place.prefixLength)
   if ('ok' in site) return site
   const plan = planNetwork(context, site, null)
@@ -49,7 +49,7 @@ export function createNetwork(
  */
 export function planNetwork(
   context: CommandContext,
-  site: Site,
+  site: VrfCidr,
   gateway: bigint | null,
   converting: Reservation | null = null,
 ): NetworkPlan | Decision {
@@ -148,7 +148,7 @@ export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   }
   const finalState = network.pool === null ? network : withoutPool
   context.rows.networks.delete(id)
-  context.space.removeNetwork(node, enclosureOf(context, node))
+  context.space.removeNetwork(node, enclosingBlockStateOf(context, node))
   if (finalState !== network) {
     context.record(
       'pool.deleted',
@@ -162,7 +162,10 @@ export function dropNetwork(context: CommandContext, node: NetworkNode): void {
 }
 
 /** Whether the network is inside a live or held block of its parent. */
-export function enclosureOf(context: CommandContext, node: NetworkNode): 'none' | 'live' | 'held' {
+export function enclosingBlockStateOf(
+  context: CommandContext,
+  node: NetworkNode,
+): 'none' | 'live' | 'held' {
   if (node.parent === null) return 'none'
   const { first, last } = node.range
   const [claim] = context.rows.claimsIn(node.parent.network.id, first, last, 1)
@@ -171,7 +174,11 @@ export function enclosureOf(context: CommandContext, node: NetworkNode): 'none' 
 }
 
 /** The site that a VRF name and a CIDR's text specify, or a refusal. */
-export function namedSite(context: CommandContext, vrfName: string, text: string): Site | Decision {
+export function resolveVrfCidr(
+  context: CommandContext,
+  vrfName: string,
+  text: string,
+): VrfCidr | Decision {
   const vrf = context.vrfs.named(vrfName)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })
   const cidr = parseCidr(text)
@@ -183,7 +190,7 @@ function firstFreeSite(
   context: CommandContext,
   parentId: number,
   prefixLength: number,
-): Site | Decision {
+): VrfCidr | Decision {
   const parent = context.space.node(parentId)
   if (parent === null) return refuse({ code: 'network-not-found', id: parentId })
   const { network } = parent
@@ -196,7 +203,7 @@ function firstFreeSite(
   }
   const first = context.space.firstChildRange(parent, prefixLength)
   if (first === null) {
-    const free = String(freeUsable(parent))
+    const free = String(countFreeUsable(parent))
     return refuse({ code: 'no-space', networkId: parentId, wanted, free })
   }
   return { vrfId: network.vrfId, cidr: { family: network.family, first, prefixLength } }

@@ -9,7 +9,7 @@ import { answer, type Decision, done } from './decision.js'
 import { findAsOwnerOrAdmin, findOwn } from './ownership.js'
 
 /** Marks a notification as read or unread. */
-export function readNotification(
+export function setNotificationRead(
   context: CommandContext,
   { id, isRead }: Command<'notification.read'>,
 ): Decision {

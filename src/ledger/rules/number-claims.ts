@@ -4,7 +4,7 @@ import type { NumberClaim, NumberPool } from '../entities.js'
 import type { CommandContext } from './command-context.js'
 
 /** @param pool may already be deleted @returns the updated claim */
-export function endNumber(
+export function endNumberClaim(
   context: CommandContext,
   claim: NumberClaim,
   pool: NumberPool,

@@ -1,16 +1,16 @@
 // Creates, updates and deletes pools of route targets, route distinguishers, VLAN ids and AS numbers.
 
 import type { Command } from '../commands.js'
-import { type Deletion, NumberPool } from '../entities.js'
-import { explainAdministrator, numberLimits } from '../number-space/number-format.js'
+import { NumberPool, type PendingPoolDeletion } from '../entities.js'
+import { explainInvalidAdministrator, numberLimits } from '../number-space/number-format.js'
 import { imageOf } from '../records/record.js'
 import { checkName, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
-import { ENDED_AT_ONCE_MAX, waitForSweep } from './deletions.js'
+import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep } from './deletions.js'
 import { changeDetails } from './details.js'
 import { changesNothing } from './no-change.js'
-import { endNumber } from './number-claims.js'
+import { endNumberClaim } from './number-claims.js'
 
 export function createNumberPool(
   context: CommandContext,
@@ -72,7 +72,7 @@ export function updateNumberPool(
   return poolResult(context, pool)
 }
 
-/** Releases up to `ENDED_AT_ONCE_MAX` of the pool's numbers. The rest stay taken until a later `sweep` command. */
+/** Releases up to `CLAIMS_RELEASED_PER_DELETE_MAX` of the pool's numbers. The rest stay taken until a later `sweep` command. */
 export function deleteNumberPool(
   context: CommandContext,
   command: Command<'number-pool.delete'>,
@@ -82,10 +82,10 @@ export function deleteNumberPool(
   const refused = checkRevision(command.ifRevision, pool.revision)
   if (refused !== null) return refused
   const { numbers, rows, timeMs, revision } = context
-  const deletion: Deletion = { kind: 'number-pool', pool, timeMs, revision }
-  const claims = rows.numberClaims(pool.id, ENDED_AT_ONCE_MAX)
-  for (const claim of claims) endNumber(context, claim, pool, timeMs)
-  if (numbers.figures(pool, context.version).allocated > 0) waitForSweep(context, deletion)
+  const deletion: PendingPoolDeletion = { kind: 'number-pool', pool, timeMs, revision }
+  const claims = rows.numberClaims(pool.id, CLAIMS_RELEASED_PER_DELETE_MAX)
+  for (const claim of claims) endNumberClaim(context, claim, pool, timeMs)
+  if (numbers.figures(pool, context.version).allocated > 0) deferToSweep(context, deletion)
   rows.numberPools.delete(pool.id)
   numbers.removePool(pool.id)
   context.record('number-pool.deleted', 'number-pool', pool.id, imageOf(NumberPool, pool), null)
@@ -132,7 +132,7 @@ function checkAdministrator(command: Command<'number-pool.create'>): Decision | 
     return administrator === null ? null : invalid(field, administrator, 'AS numbers have none')
   }
   if (administrator === null) return invalid(field, administrator, 'is missing')
-  const reason = explainAdministrator(format, administrator)
+  const reason = explainInvalidAdministrator(format, administrator)
   return reason === null ? null : invalid(field, administrator, reason)
 }
 

@@ -12,7 +12,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
 import { changeDetails } from './details.js'
 import { changesNothing } from './no-change.js'
-import { endNumber } from './number-claims.js'
+import { endNumberClaim } from './number-claims.js'
 import { findNumberPool } from './number-pools.js'
 
 export function allocateNumber(
@@ -76,7 +76,7 @@ export function releaseNumber(
   const found = findClaim(context, command)
   if ('ok' in found) return found
   const { claim, pool } = found
-  const number = endNumber(context, claim, pool, context.timeMs)
+  const number = endNumberClaim(context, claim, pool, context.timeMs)
   return answer({ type: 'number', number, pool })
 }
 

@@ -2,7 +2,7 @@
 
 import { parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
-import { explainAddress } from '../address/explain-address.js'
+import { explainInvalidAddress } from '../address/explain-address.js'
 import { addressBits } from '../address/family.js'
 import {
   type Cidr,
@@ -12,14 +12,18 @@ import {
   rangeContains,
 } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
-import { firstUsable, firstUsableRun, freeUsable } from '../address-space/usable-space.js'
+import {
+  countFreeUsable,
+  firstFreeHostAddress,
+  firstFreeHostRange,
+} from '../address-space/usable-space.js'
 import type { CreateAllocationCommand } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import type { Reservation } from '../reservations/entities.js'
 import {
   addressTaken,
-  checkOwnAddress,
-  checkUncovered,
+  checkAddressInNetwork,
+  checkNoEnclosingReservation,
   isHeldByCaller,
   reservationAt,
 } from './address-holders.js'
@@ -28,16 +32,16 @@ import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, refuse } from './decision.js'
 
 /** The chosen addresses: usable ones in a network, or a block of its pool. */
-export type Chosen = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
+export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
   /** Set if the caller had reserved the address. */
   readonly reservation?: Reservation
 }
 
-export function choosePlace(
+export function chooseAddresses(
   context: CommandContext,
   node: NetworkNode,
   place: CreateAllocationCommand['place'],
-): Chosen | Decision {
+): ChosenAddresses | Decision {
   if ('ip' in place) return chooseAddress(context, node, place.ip)
   if ('first' in place) return chooseRange(context, node, place)
   if ('count' in place) return chooseRun(node, place.count)
@@ -45,10 +49,10 @@ export function choosePlace(
 }
 
 /** Picks the lowest `count` consecutive free addresses (a "run"). */
-function chooseRun(node: NetworkNode, count: number): Chosen | Decision {
+function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Decision {
   if (count === 1) {
-    const first = firstUsable(node)
-    if (first === null) return noSpace(node, '1', freeUsable(node))
+    const first = firstFreeHostAddress(node)
+    if (first === null) return noSpace(node, '1', countFreeUsable(node))
     return { first, last: first, kind: 'address', prefixLength: null }
   }
   if (!Number.isSafeInteger(count) || count < 1) {
@@ -59,12 +63,12 @@ function chooseRun(node: NetworkNode, count: number): Chosen | Decision {
     const figures = { wanted: String(count), size: String(node.usableSize) }
     return refuse({ code: 'larger-than-network', ...figures })
   }
-  const first = firstUsableRun(node, size)
-  if (first === null) return noSpace(node, String(count), freeUsable(node))
+  const first = firstFreeHostRange(node, size)
+  if (first === null) return noSpace(node, String(count), countFreeUsable(node))
   return { first, last: first + size - 1n, kind: 'run', prefixLength: null }
 }
 
-function chooseBlock(node: NetworkNode, prefixLength: number): Chosen | Decision {
+function chooseBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | Decision {
   const { family, prefixLength: networkLength } = node.network
   const refused = checkPrefixLength(prefixLength, addressBits(family))
   if (refused !== null) return refused
@@ -78,7 +82,7 @@ function chooseBlock(node: NetworkNode, prefixLength: number): Chosen | Decision
 }
 
 /** Finds a free block: by the pool's strategy (`choice`), or the lowest if there is no pool. null if there is none. */
-export function findFreeBlock(node: NetworkNode, prefixLength: number): Chosen | null {
+export function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | null {
   const { choice, network, space } = node
   const sizeLog2 = hostBits(network.family, prefixLength)
   const first = choice === null ? space.firstBlock(sizeLog2) : choice.choose(sizeLog2)
@@ -87,7 +91,7 @@ export function findFreeBlock(node: NetworkNode, prefixLength: number): Chosen |
 }
 
 /** Picks exactly the requested block, if it is free. */
-export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): Chosen | Decision {
+export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): ChosenAddresses | Decision {
   const range = networkRange(cidr)
   const { first, last } = range
   const isInside = cidr.family === node.network.family && rangeContains(node.range, range)
@@ -96,15 +100,15 @@ export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): Chosen | Decisi
   return invalid('block', formatCidr(cidr), `is not free in ${formatCidr(node.network)}`)
 }
 
-/** `checkOwnAddress` refuses an address that is outside the network, in a child network, or not usable by a host. */
+/** `checkAddressInNetwork` refuses an address that is outside the network, in a child network, or not usable by a host. */
 function chooseAddress(
   context: CommandContext,
   node: NetworkNode,
   text: string,
-): Chosen | Decision {
+): ChosenAddresses | Decision {
   const address = parseAddress(text)
   if (address === null) return notAddress('ip', text)
-  const refused = checkOwnAddress(context, node.network, address)
+  const refused = checkAddressInNetwork(context, node.network, address)
   if (refused !== null) return refused
   const { value } = address
   const chosen = { first: value, last: value, kind: 'address', prefixLength: null } as const
@@ -117,7 +121,7 @@ function chooseAddress(
   )
     return addressTaken(context, node, value)
   // Not even its holder may allocate the address while a CIDR around it is also reserved.
-  return checkUncovered(context, reservation) ?? { ...chosen, reservation }
+  return checkNoEnclosingReservation(context, reservation) ?? { ...chosen, reservation }
 }
 
 /** The whole range must be free, which also rules out child networks inside it. */
@@ -125,13 +129,14 @@ function chooseRange(
   context: CommandContext,
   node: NetworkNode,
   place: { readonly first: string; readonly last: string },
-): Chosen | Decision {
+): ChosenAddresses | Decision {
   const from = parseAddress(place.first)
   if (from === null) return notAddress('first', place.first)
   const to = parseAddress(place.last)
   if (to === null) return notAddress('last', place.last)
   const refused =
-    checkOwnAddress(context, node.network, from) ?? checkOwnAddress(context, node.network, to)
+    checkAddressInNetwork(context, node.network, from) ??
+    checkAddressInNetwork(context, node.network, to)
   if (refused !== null) return refused
   const [first, last] = [from.value, to.value]
   if (last < first) return invalid('last', place.last, 'must not be below first')
@@ -141,11 +146,11 @@ function chooseRange(
   const [free] = node.space.intervals(first, 1)
   const value = free?.first === first ? free.last + 1n : first
   const address = { family: from.family, value }
-  return checkOwnAddress(context, node.network, address) ?? addressTaken(context, node, value)
+  return checkAddressInNetwork(context, node.network, address) ?? addressTaken(context, node, value)
 }
 
 function notAddress(field: string, text: string): Decision {
-  return invalid(field, text, explainAddress(text) ?? 'not an address')
+  return invalid(field, text, explainInvalidAddress(text) ?? 'not an address')
 }
 
 function noSpace(node: NetworkNode, wanted: string, free: bigint): Decision {

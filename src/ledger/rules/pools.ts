@@ -7,9 +7,9 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import { poolFigures } from '../address-space/usable-space.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import {
-  type Deletion,
   type Family,
   Network,
+  type PendingPoolDeletion,
   type PlacementStrategy,
   type PoolFacet,
 } from '../entities.js'
@@ -19,7 +19,7 @@ import { checkName, checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
-import { ENDED_AT_ONCE_MAX, endDeletedBlock, waitForSweep } from './deletions.js'
+import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep, endDeletedBlock } from './deletions.js'
 import { dropNetwork, makeNetwork, networkInUse, planNetwork } from './networks.js'
 import { changesNothing } from './no-change.js'
 
@@ -100,11 +100,11 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   if (node.reservations > 0) return networkInUse(node.network.id, 0, node.reservations)
   const { rows, timeMs, revision } = context
   const { id: networkId } = node.network
-  const deletion: Deletion = { kind: 'network', networkId, timeMs, revision }
+  const deletion: PendingPoolDeletion = { kind: 'network', networkId, timeMs, revision }
   // One command releases only a limited number of blocks. The background `sweep` releases the rest.
-  const blocks = rows.liveBlocks(networkId, ENDED_AT_ONCE_MAX)
+  const blocks = rows.liveBlocks(networkId, CLAIMS_RELEASED_PER_DELETE_MAX)
   for (const block of blocks) endDeletedBlock(context, block, deletion)
-  if (blocks.length < node.liveBlocks) waitForSweep(context, deletion)
+  if (blocks.length < node.liveBlocks) deferToSweep(context, deletion)
   dropNetwork(context, node)
   return done()
 }
@@ -117,12 +117,12 @@ function removePoolKeepNetwork(context: CommandContext, node: NetworkNode): Deci
   const { rows, space, timeMs, revision } = context
   const { network, range } = node
   const { id: networkId } = network
-  const limit = ENDED_AT_ONCE_MAX + 1
+  const limit = CLAIMS_RELEASED_PER_DELETE_MAX + 1
   const claims = rows.claimsIn(networkId, range.first, range.last, limit)
   if (claims.length === limit) {
-    return refuse({ code: 'too-many-rows', rows: limit, rowsMax: ENDED_AT_ONCE_MAX })
+    return refuse({ code: 'too-many-rows', rows: limit, rowsMax: CLAIMS_RELEASED_PER_DELETE_MAX })
   }
-  const deletion: Deletion = { kind: 'network', networkId, timeMs, revision }
+  const deletion: PendingPoolDeletion = { kind: 'network', networkId, timeMs, revision }
   for (const claim of claims.filter(({ kind }) => kind === 'block')) {
     if (claim.status === 'allocated') {
       space.endClaim(node, { ...claim, revision }, false)
@@ -164,7 +164,7 @@ function addPool(
   const node = space.node(id)
   assert(node !== null, `network ${id} was found or made`)
   rows.networks.save(after)
-  space.setPool(node, after, context.endedIn(id))
+  space.setPool(node, after, context.claimsEndedIn(id))
   context.record('pool.created', 'network', id, imageOf(Network, network), imageOf(Network, after))
   for (const block of rows.liveBlocks(id, COMMAND_ROWS_MAX)) {
     const blockId = rows.nextId('block')

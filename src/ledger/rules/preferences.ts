@@ -1,10 +1,16 @@
 // Each user's preferences are one JSON object, updated by merge patch.
 
 import type { Command } from '../commands.js'
-import type { PlainRows } from '../kinds.js'
+import type { GenericEntityRows } from '../kinds.js'
 import { PREFERENCES_BYTES_MAX } from '../personal/commands.js'
 import { Preferences } from '../personal/entities.js'
-import { type JsonObject, memberOf, mergeJson, objectOr, readJsonObject } from '../personal/json.js'
+import {
+  type JsonObject,
+  mergeJson,
+  objectOr,
+  ownJsonProperty,
+  readJsonObject,
+} from '../personal/json.js'
 import { imageOf } from '../records/record.js'
 import { checkBytes } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -40,11 +46,11 @@ export function mergePreferences(
 
 /** Whether the user wants notifications in the app; yes by default. */
 export function wantsInApp(
-  { preferences }: Pick<PlainRows, 'preferences'>,
+  { preferences }: Pick<GenericEntityRows, 'preferences'>,
   userId: number,
 ): boolean {
-  const settings = memberOf(documentOf(preferences.byKey(userId)), 'notification_settings')
-  return memberOf(objectOr(settings, {}), 'in_app_enabled') !== false
+  const settings = ownJsonProperty(documentOf(preferences.byKey(userId)), 'notification_settings')
+  return ownJsonProperty(objectOr(settings, {}), 'in_app_enabled') !== false
 }
 
 function documentOf(preferences: Preferences | null): JsonObject {

@@ -2,18 +2,18 @@
 // then ended allocations and reservations that history no longer mentions.
 import { isoTime } from '../changes/iso-time.js'
 import { COMMAND_ROWS_MAX, type PruneCommand } from '../commands.js'
-import { checkRowsKept, checkRowsMax } from './checks.js'
+import { checkRetentionLimit, checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
-import { pruneEnded } from './past.js'
+import { pruneEnded } from './prune-ended.js'
 
 /** Deletes one batch (a `slice`). The result has `more` set if the batch was full; the next command continues. */
 export function decidePrune(context: CommandContext, command: PruneCommand): Decision {
   const { rowsMax, changesMax, idempotencyMax } = command
   const refused =
     checkRowsMax(rowsMax, COMMAND_ROWS_MAX) ??
-    checkRowsKept('changesMax', changesMax) ??
-    checkRowsKept('idempotencyMax', idempotencyMax)
+    checkRetentionLimit('changesMax', changesMax) ??
+    checkRetentionLimit('idempotencyMax', idempotencyMax)
   if (refused !== null) return refused
   const { rows } = context
   const changes = rows.pruneChanges({

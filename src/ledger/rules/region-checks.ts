@@ -37,7 +37,7 @@ export function checkMayAllocate(node: NetworkNode): Decision | null {
 }
 
 /** Writes an allocation's history record, which names its region unless the allocation is a block. */
-export function recordAllocation(
+export function recordAllocationChange(
   context: CommandContext,
   action: ChangeAction,
   before: Allocation | null,

@@ -1,6 +1,6 @@
 // Retires a region (a 10.X.Y.0/24 network) by deleting its network. Its contents are released only with `cascade`.
 import type { NetworkNode } from '../address-space/network-node.js'
-import { hostsIn, withNetworksInside } from '../address-space/region-figures.js'
+import { hostsIn, nodeAndDescendants } from '../address-space/region-figures.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { checkReason, releasedDetails } from './allocation-details.js'
@@ -10,7 +10,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 import { dropNetwork, networkInUse } from './networks.js'
 import { findRegion } from './regions.js'
-import { endCancelled } from './reservations.js'
+import { endReservationAsCancelled } from './reservations.js'
 
 /**
  * Networks inside the region move up one level in the tree, keeping their reservations and blocks.
@@ -32,7 +32,7 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
     endAllocation(context, host, 'released', details)
   }
   for (const reservation of reservationsOf(context, node)) {
-    endCancelled(context, reservation, reason)
+    endReservationAsCancelled(context, reservation, reason)
   }
   dropNetwork(context, node)
   return answer({ type: 'region-retired', hosts: hosts.length })
@@ -51,7 +51,7 @@ function checkUnused(node: NetworkNode, cascade: boolean): Decision | null {
 
 /** In address order, network by network. */
 function hostsOf({ rows }: CommandContext, region: NetworkNode): Allocation[] {
-  return [...withNetworksInside(region)].flatMap(({ network, range, size }) =>
+  return [...nodeAndDescendants(region)].flatMap(({ network, range, size }) =>
     rows
       .claimsIn(network.id, range.first, range.last, Number(size))
       .filter(claim => claim.status === 'allocated' && claim.kind !== 'block'),

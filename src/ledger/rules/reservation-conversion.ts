@@ -11,9 +11,9 @@ import type { Allocation } from '../entities.js'
 import { isRegionCidr } from '../regions/region-cidr.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
-import { checkUncovered, isHeldByCaller } from './address-holders.js'
+import { checkNoEnclosingReservation, isHeldByCaller } from './address-holders.js'
 import { newDetails, readFacts } from './allocation-details.js'
-import { claimPlace } from './allocations.js'
+import { claimChosenAddresses } from './allocations.js'
 import { checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
@@ -88,7 +88,7 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
   freeReserved(context, source)
   const { first } = source
   const place = { first, last: first, kind: 'address', prefixLength: null } as const
-  const allocation: Allocation = claimPlace(context, node, place, {
+  const allocation: Allocation = claimChosenAddresses(context, node, place, {
     hostname,
     description: facts.description ?? defaultDescription(source),
     owner: parsed.facts.owner ?? callerName(context),
@@ -110,7 +110,7 @@ function findHostNetwork(
   reservation: Reservation,
 ): NetworkNode | Decision {
   const { networkId, family, first } = reservation
-  const refused = checkUncovered(context, reservation)
+  const refused = checkNoEnclosingReservation(context, reservation)
   if (refused !== null) return refused
   if (networkId === null) {
     return refuse({ code: 'address-in-no-network', ip: formatAddress(family, first) })

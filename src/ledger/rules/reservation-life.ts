@@ -1,5 +1,5 @@
 // Creates, moves and ends reservations, updating their rows, the address space and the history. Callers validate first.
-// `noteEnd` reports each changed expiry time (an "end") to the code that shifts such times after a clock correction.
+// `noteExpiryChange` reports each changed expiry time (an "end") to the code that shifts such times after a clock correction.
 
 import { assert } from '../../lib/index.js'
 import { type Cidr, isSingleAddress, networkRange } from '../address/range.js'
@@ -9,13 +9,13 @@ import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
 import { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
-import { noteEnd } from './moving-ends.js'
+import { noteExpiryChange } from './expiry-shift.js'
 
 /** The client-supplied fields. */
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'>
 
 /** A reservation's final status, with the allocation or network it was converted to, or why it was cancelled. */
-export type Ending = Partial<
+export type ReservationEnding = Partial<
   Pick<Reservation, 'allocationId' | 'madeNetworkId' | 'cancelReason'>
 > & {
   readonly status: Exclude<Reservation['status'], 'active'>
@@ -56,7 +56,7 @@ export function reserve(
   }
   rows.insertReservation(reservation)
   const expiry = { kind: 'reservation', id: reservation.id } as const
-  noteEnd(context, expiry, { before: null, after: expiresMs })
+  noteExpiryChange(context, expiry, { before: null, after: expiresMs })
   if (node !== null) context.space.reserve(node, networkRange(cidr))
   const after = imageOf(Reservation, reservation)
   context.record('reservation.created', 'reservation', reservation.id, null, after)
@@ -77,7 +77,7 @@ export function freeReserved(context: CommandContext, reservation: Reservation):
 export function endReservation(
   context: CommandContext,
   reservation: Reservation,
-  end: Ending,
+  end: ReservationEnding,
 ): Reservation {
   const { timeMs: endedMs, revision } = context
   const after = { ...reservation, ...end, endedMs, revision }
@@ -104,7 +104,7 @@ export function replaceReservation(
 ): Reservation {
   context.rows.updateReservation(after)
   const expiry = { kind: 'reservation', id: after.id } as const
-  noteEnd(context, expiry, { before: pendingExpiry(before), after: pendingExpiry(after) })
+  noteExpiryChange(context, expiry, { before: pendingExpiry(before), after: pendingExpiry(after) })
   const images = [imageOf(Reservation, before), imageOf(Reservation, after)] as const
   context.record(action, 'reservation', after.id, ...images)
   return after

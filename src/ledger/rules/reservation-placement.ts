@@ -4,29 +4,29 @@ import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { type AddressRange, type Cidr, isSingleAddress, networkRange } from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
-import { nodeAtAddress, surroundingsOf } from '../address-space/tree-queries.js'
+import { nodeAtAddress, relatedNetworksOf } from '../address-space/tree-queries.js'
 import { claimText } from '../changes/images.js'
 import { COMMAND_ROWS_MAX } from '../commands.js'
 import type { ClaimHolder } from '../outcomes.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import {
+  addressReservedRefusal,
   addressTaken,
-  checkOwnAddress,
+  checkAddressInNetwork,
   gatewayHolder,
   holderOf,
   isHeldByCaller,
-  reservationTaken,
-  reserverOf,
+  reservationHolderOf,
 } from './address-holders.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 
-export type ReservationSite = {
+export type ReservationTarget = {
   readonly vrfId: number
   readonly cidr: Cidr
   /** Whether the reservation may lie outside all networks, waiting for one to be created around it. */
-  readonly mayWait: boolean
+  readonly allowOutsideNetworks: boolean
 }
 
 /** `node` is the most specific containing network, or null. */
@@ -36,7 +36,10 @@ type Place = { readonly node: NetworkNode | null }
  * Checks that the caller may reserve `site.cidr`, and finds the network it belongs in; writes nothing. A single address
  * may belong in a /32 or /128 network, whereas a larger CIDR must not equal or contain a network.
  */
-export function findPlace(context: CommandContext, site: ReservationSite): Place | Decision {
+export function findReservationPlace(
+  context: CommandContext,
+  site: ReservationTarget,
+): Place | Decision {
   const { vrfId, cidr } = site
   if (isSingleAddress(cidr)) return placeOfAddress(context, site)
   const refused = checkNetworksInside(context, vrfId, cidr)
@@ -66,15 +69,16 @@ export function reservationsAt(
 
 function placeOfAddress(
   context: CommandContext,
-  { vrfId, cidr, mayWait }: ReservationSite,
+  { vrfId, cidr, allowOutsideNetworks }: ReservationTarget,
 ): Place | Decision {
   const { family, first: value } = cidr
   const node = nodeAtAddress(context.space, vrfId, { family, value })
-  if (node === null && !mayWait) {
+  if (node === null && !allowOutsideNetworks) {
     return refuse({ code: 'address-in-no-network', ip: formatAddress(family, value) })
   }
   // The address must be one that this network can give to a host.
-  const refused = node === null ? null : checkOwnAddress(context, node.network, { family, value })
+  const refused =
+    node === null ? null : checkAddressInNetwork(context, node.network, { family, value })
   if (refused !== null) return refused
   if (node?.space.isFree(value, value)) return { node }
   // At most two can match: an enclosing CIDR, then the address itself.
@@ -84,11 +88,11 @@ function placeOfAddress(
   if (isInCallersCidr && other === undefined) return { node }
   if (node !== null) return addressTaken(context, node, value)
   const conflicting = other ?? covering
-  return conflicting === undefined ? { node } : reservationTaken(conflicting, value)
+  return conflicting === undefined ? { node } : addressReservedRefusal(conflicting, value)
 }
 
 function checkNetworksInside(context: CommandContext, vrfId: number, cidr: Cidr): Decision | null {
-  const { exact, inside } = surroundingsOf(context.space, vrfId, cidr, 1)
+  const { exact, inside } = relatedNetworksOf(context.space, vrfId, cidr, 1)
   const network = exact ?? inside[0]
   if (network === undefined) return null
   const obstacle = { networkId: network.id, network: formatCidr(network) }
@@ -116,7 +120,8 @@ function checkReservations(
   const other = reservations.find(
     reservation => !isSingleAddress(reservation) || !isHeldByCaller(context, reservation),
   )
-  if (other !== undefined) return rangeTaken(cidr, reservationText(other), reserverOf(other))
+  if (other !== undefined)
+    return rangeTaken(cidr, reservationText(other), reservationHolderOf(other))
   const rows = reservations.length
   if (rows <= COMMAND_ROWS_MAX) return null
   return refuse({ code: 'too-many-rows', rows, rowsMax: COMMAND_ROWS_MAX })

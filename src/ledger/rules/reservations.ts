@@ -1,19 +1,19 @@
 // Reservations of addresses and CIDRs last until cancelled, expired or converted (see reservation-conversion.ts).
 
 import { type Address, parseAddress } from '../address/address-text.js'
-import { explainAddress } from '../address/explain-address.js'
+import { explainInvalidAddress } from '../address/explain-address.js'
 import { addressBits } from '../address/family.js'
 import { isSingleAddress } from '../address/range.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
 import type { Reservation } from '../reservations/entities.js'
-import { checkOwnAddress, isHeldByCaller, reservationAt } from './address-holders.js'
+import { checkAddressInNetwork, isHeldByCaller, reservationAt } from './address-holders.js'
 import { checkLine, checkRevision, checkText, checkTtl } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
-import { namedSite } from './networks.js'
+import { resolveVrfCidr } from './networks.js'
 import { isAdmin } from './ownership.js'
 import {
   endReservation,
@@ -22,7 +22,7 @@ import {
   replaceReservation,
   reserve,
 } from './reservation-life.js'
-import { findPlace, type ReservationSite } from './reservation-placement.js'
+import { findReservationPlace, type ReservationTarget } from './reservation-placement.js'
 
 /** In code points. */
 const REASON_CHARACTERS_MAX = 1000
@@ -55,7 +55,7 @@ export function addReservation(
   if (network === undefined) return refuse({ code: 'network-not-found', id: networkId })
   const address = readAddress(command.ip)
   if ('ok' in address) return address
-  const refused = checkFacts(command) ?? checkOwnAddress(context, network, address)
+  const refused = checkFacts(command) ?? checkAddressInNetwork(context, network, address)
   return refused ?? reserveAt(context, siteOf(network.vrfId, address), command)
 }
 
@@ -76,7 +76,7 @@ export function dropReservation(
         : { code: 'network-not-found', id: networkId },
     )
   }
-  const refused = checkOwnAddress(context, node.network, address)
+  const refused = checkAddressInNetwork(context, node.network, address)
   if (refused !== null) return refused
   const found = reservationAt(context, node, address.value)
   if (found === null || !isSingleAddress(found)) return refuse({ code: 'address-not-reserved', ip })
@@ -89,12 +89,16 @@ export function dropReservation(
 }
 
 function readAddress(ip: string): Address | Decision {
-  return parseAddress(ip) ?? invalid('ip', ip, explainAddress(ip) ?? 'not an address')
+  return parseAddress(ip) ?? invalid('ip', ip, explainInvalidAddress(ip) ?? 'not an address')
 }
 
-/** `mayWait` would let the reservation lie outside all networks, until one is created around it. */
-function siteOf(vrfId: number, { family, value: first }: Address): ReservationSite {
-  return { vrfId, cidr: { family, first, prefixLength: addressBits(family) }, mayWait: false }
+/** `allowOutsideNetworks` would let the reservation lie outside all networks, until one is created around it. */
+function siteOf(vrfId: number, { family, value: first }: Address): ReservationTarget {
+  return {
+    vrfId,
+    cidr: { family, first, prefixLength: addressBits(family) },
+    allowOutsideNetworks: false,
+  }
 }
 
 export function checkFacts({ uid, reason, expiresMs }: ReservationFacts): Decision | null {
@@ -116,18 +120,18 @@ export function placeReservation(
     checkReason(reason, PLACED_REASON_CHARACTERS_MAX) ??
     checkTtl(ttlMs, context.timeMs)
   if (refused !== null) return refused
-  const site = namedSite(context, command.vrf, command.cidr)
+  const site = resolveVrfCidr(context, command.vrf, command.cidr)
   if ('ok' in site) return site
   const expiresMs = ttlMs === null ? null : context.timeMs + ttlMs
-  return reserveAt(context, { ...site, mayWait: true }, { uid, reason, expiresMs })
+  return reserveAt(context, { ...site, allowOutsideNetworks: true }, { uid, reason, expiresMs })
 }
 
 function reserveAt(
   context: CommandContext,
-  site: ReservationSite,
+  site: ReservationTarget,
   facts: ReservationFacts,
 ): Decision {
-  const found = findPlace(context, site)
+  const found = findReservationPlace(context, site)
   if ('ok' in found) return found
   const reservation = reserve(context, { ...site, node: found.node }, facts)
   return answer({ type: 'reservation', reservation })
@@ -147,12 +151,12 @@ export function cancelReservation(
     checkRevision(command.ifRevision, found.revision) ??
     checkReason(cancelReason, REASON_CHARACTERS_MAX)
   if (refused !== null) return refused
-  const reservation = endCancelled(context, found, cancelReason)
+  const reservation = endReservationAsCancelled(context, found, cancelReason)
   return answer({ type: 'reservation', reservation })
 }
 
 /** Cancels without checking the holder. @returns the updated reservation */
-export function endCancelled(
+export function endReservationAsCancelled(
   context: CommandContext,
   reservation: Reservation,
   cancelReason: string | null,

@@ -5,7 +5,7 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import { allocatedIn } from '../address-space/region-figures.js'
 import { regionOf } from '../address-space/region-table.js'
 import type { Country, ResourceType } from '../regions/entities.js'
-import { HOSTS_OF_REGION } from '../regions/region-cidr.js'
+import { HOSTS_PER_REGION } from '../regions/region-cidr.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
 
@@ -64,7 +64,7 @@ function utilizationOf(regions: Iterable<NetworkNode>): number {
   let [allocated, capacity] = [0, 0]
   for (const node of regions) {
     allocated += allocatedIn(node)
-    capacity += HOSTS_OF_REGION
+    capacity += HOSTS_PER_REGION
   }
   return capacity === 0 ? 0 : Math.floor((FULL_SCALE * allocated) / capacity)
 }

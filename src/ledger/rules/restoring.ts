@@ -6,7 +6,7 @@ import { isoTime } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { freeParts } from '../free-space/free-intervals.js'
-import { addressTaken, checkOwnAddress } from './address-holders.js'
+import { addressTaken, checkAddressInNetwork } from './address-holders.js'
 import { restoredDetails } from './allocation-details.js'
 import { replaceAllocation } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
@@ -35,7 +35,7 @@ export function restoreAllocation(
 
   if (isHeld) context.space.resumeClaim(node, found)
   else context.space.claim(node, found)
-  context.forgetEnded(id)
+  context.forgetEndedClaim(id)
   const allocation = replaceAllocation(context, 'allocation.restored', found, {
     ...found,
     blockId: blockIdOf(context, node, found),
@@ -75,7 +75,9 @@ function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation
     // Inside a block, the address may belong to a child network.
     const isInOwnNetwork = nodeAtAddress(context.space, network.vrfId, address) === node
     const refused =
-      holder === undefined || !isInOwnNetwork ? checkOwnAddress(context, network, address) : null
+      holder === undefined || !isInOwnNetwork
+        ? checkAddressInNetwork(context, network, address)
+        : null
     return refused ?? addressTaken(context, node, value)
   }
   // Refuse an address whose release still affects which block a `least_recently_released` pool chooses. Such a pool

@@ -2,9 +2,9 @@
 // A resource is reported once on reaching the threshold, and again only after dropping below it.
 // A "crossing" is a (rule, resource) pair; it is stored while the resource is at or above the threshold.
 import type { Command } from '../commands.js'
-import { CROSSINGS_OF_REVIEW_MAX } from '../personal/commands.js'
+import { CROSSINGS_PER_REVIEW_MAX } from '../personal/commands.js'
 import type { Crossing, NotificationRule } from '../personal/entities.js'
-import { isCrossed, watches } from '../personal/watch.js'
+import { isThresholdReached, ruleAppliesTo } from '../personal/rule-matching.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, refuse } from './decision.js'
 import { replaceRule } from './notification-rules.js'
@@ -23,8 +23,8 @@ export function reviewRules(
   { crossings }: Command<'rules.review'>,
 ): Decision {
   const count = crossings.length
-  if (count > CROSSINGS_OF_REVIEW_MAX)
-    return refuse({ code: 'too-many-rows', rows: count, rowsMax: CROSSINGS_OF_REVIEW_MAX })
+  if (count > CROSSINGS_PER_REVIEW_MAX)
+    return refuse({ code: 'too-many-rows', rows: count, rowsMax: CROSSINGS_PER_REVIEW_MAX })
   const utilizationOf = memoizedUtilization(context)
   for (const crossing of crossings) review(context, crossing, utilizationOf)
   return answer({ type: 'slice', rows: context.changesMade, more: false })
@@ -53,8 +53,8 @@ function review(
   const { ruleId, resourceType, resourceId } = crossing
   const rule = personal.rules.byKey(ruleId)
   if (rule === null || !rule.isActive || context.identities.user(rule.userId) === null) return
-  const utilization = watches(rule, resourceType, resourceId) ? utilizationOf(crossing) : null
-  const isBelow = utilization === null || !isCrossed(rule, utilization)
+  const utilization = ruleAppliesTo(rule, resourceType, resourceId) ? utilizationOf(crossing) : null
+  const isBelow = utilization === null || !isThresholdReached(rule, utilization)
   // Nothing to do if what is stored already matches: below and not stored, or crossed and stored.
   if (isBelow === !personal.crossings.has(crossing)) return
   if (isBelow) personal.crossings.end(crossing)

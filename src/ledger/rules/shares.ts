@@ -1,7 +1,7 @@
 // Creates and revokes shares (public links to one resource) and counts their views.
 
 import type { Command } from '../commands.js'
-import { SHARE_TTL_MS_MAX, SHARES_MAX, VIEWS_OF_COMMAND_MAX } from '../personal/commands.js'
+import { SHARE_TTL_MS_MAX, SHARE_VIEWS_PER_COMMAND_MAX, SHARES_MAX } from '../personal/commands.js'
 import { Share } from '../personal/entities.js'
 import { imageOf } from '../records/record.js'
 import { checkText } from './checks.js'
@@ -57,10 +57,17 @@ export function revokeShare(context: CommandContext, { id }: Command<'share.revo
 }
 
 /** Views do not change a share's revision and are not recorded in history. */
-export function countViews(context: CommandContext, { views }: Command<'shares.viewed'>): Decision {
+export function recordShareViews(
+  context: CommandContext,
+  { views }: Command<'shares.viewed'>,
+): Decision {
   const { rows, timeMs: lastViewedMs } = context
-  if (views.length > VIEWS_OF_COMMAND_MAX)
-    return refuse({ code: 'too-many-rows', rows: views.length, rowsMax: VIEWS_OF_COMMAND_MAX })
+  if (views.length > SHARE_VIEWS_PER_COMMAND_MAX)
+    return refuse({
+      code: 'too-many-rows',
+      rows: views.length,
+      rowsMax: SHARE_VIEWS_PER_COMMAND_MAX,
+    })
   const invalidView = views.find(({ count }) => !Number.isSafeInteger(count) || count < 1)
   if (invalidView !== undefined)
     return invalid('count', invalidView.count, 'must be a whole number above 0')

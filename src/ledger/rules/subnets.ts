@@ -2,7 +2,7 @@
 
 import { type Address, parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
-import { explainAddress } from '../address/explain-address.js'
+import { explainInvalidAddress } from '../address/explain-address.js'
 import { isLinkLocalGateway } from '../address/link-local.js'
 import { networkRange, rangeContains } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
@@ -11,12 +11,18 @@ import type { Command } from '../commands.js'
 import { Network, type SubnetFacet } from '../entities.js'
 import type { SubnetFacts } from '../network-commands.js'
 import { imageOf } from '../records/record.js'
-import { checkOwnAddress, reservationAt, reservationTaken } from './address-holders.js'
+import { addressReservedRefusal, checkAddressInNetwork, reservationAt } from './address-holders.js'
 import { checkHoldHours, checkLine, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields, checkCustomFields } from './custom-values.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
-import { makeNetwork, type NetworkPlan, namedSite, planNetwork, type Site } from './networks.js'
+import {
+  makeNetwork,
+  type NetworkPlan,
+  planNetwork,
+  resolveVrfCidr,
+  type VrfCidr,
+} from './networks.js'
 import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
 
@@ -44,8 +50,8 @@ export function createSubnet(
   if (refused !== null) return refused
   const gateway = readGateway(facts.gateway)
   if ('refused' in gateway) return gateway.refused
-  // A `Site` is a CIDR in a VRF. Here and below, a result with `ok` is a refusal.
-  const site = namedSite(context, command.vrf, command.cidr)
+  // A `VrfCidr` is a CIDR in a VRF. Here and below, a result with `ok` is a refusal.
+  const site = resolveVrfCidr(context, command.vrf, command.cidr)
   if ('ok' in site) return site
   const common = { description, tags: tagList.tags }
   const subnet = newFacet(context, facts, gateway.address)
@@ -144,11 +150,15 @@ function saveSubnet(
 }
 
 /** Checks that the network can be created with this gateway. Writes nothing. */
-function planSubnet(context: CommandContext, site: Site, gateway: Gateway): NetworkPlan | Decision {
+function planSubnet(
+  context: CommandContext,
+  site: VrfCidr,
+  gateway: Gateway,
+): NetworkPlan | Decision {
   const { vrfId, cidr } = site
   if (gateway === null || isExternalLinkLocal(context, cidr, gateway))
     return planNetwork(context, site, null)
-  const gatewayRefusal = checkOwnAddress(context, { id: 0, vrfId, ...cidr }, gateway)
+  const gatewayRefusal = checkAddressInNetwork(context, { id: 0, vrfId, ...cidr }, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
   const plan = planNetwork(context, site, gateway.value)
   if ('ok' in plan) return plan
@@ -157,7 +167,7 @@ function planSubnet(context: CommandContext, site: Site, gateway: Gateway): Netw
   const reservation = plan.adoption.reservations.findLast(candidate =>
     rangeContains(networkRange(candidate), { first: value, last: value }),
   )
-  return reservation === undefined ? plan : reservationTaken(reservation, value)
+  return reservation === undefined ? plan : addressReservedRefusal(reservation, value)
 }
 
 /** Refuses a reserved address, but not one that is allocated or on hold: the gateway takes over when that ends. */
@@ -167,16 +177,16 @@ function checkGateway(
   gateway: Gateway,
 ): Decision | null {
   if (gateway === null || isExternalLinkLocal(context, node.network, gateway)) return null
-  const gatewayRefusal = checkOwnAddress(context, node.network, gateway)
+  const gatewayRefusal = checkAddressInNetwork(context, node.network, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
   const reservation = reservationAt(context, node, gateway.value)
-  return reservation === null ? null : reservationTaken(reservation, gateway.value)
+  return reservation === null ? null : addressReservedRefusal(reservation, gateway.value)
 }
 
 /** A link-local gateway outside the network uses none of its addresses, so it needs no checks. */
 function isExternalLinkLocal(
   { version }: CommandContext,
-  cidr: Site['cidr'],
+  cidr: VrfCidr['cidr'],
   gateway: Address,
 ): boolean {
   return version >= LINK_LOCAL_VERSION && isLinkLocalGateway(cidr, gateway.value)
@@ -188,7 +198,7 @@ function readGateway(
   if (text === null) return { address: null }
   const address = parseAddress(text)
   if (address !== null) return { address }
-  return { refused: invalid('gateway', text, explainAddress(text) ?? 'not an address') }
+  return { refused: invalid('gateway', text, explainInvalidAddress(text) ?? 'not an address') }
 }
 
 function checkFacts(

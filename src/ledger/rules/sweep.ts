@@ -1,14 +1,14 @@
 // Releases, in batches, the blocks and numbers ("claims") that deleted pools still had.
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
-import type { Deletion } from '../entities.js'
+import type { PendingPoolDeletion } from '../entities.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 import { endDeletedBlock } from './deletions.js'
-import { endNumber } from './number-claims.js'
+import { endNumberClaim } from './number-claims.js'
 
 /**
- * Handles one batch (a `slice`), oldest deletions first. A `Deletion` records a deleted pool that still has to be
+ * Handles one batch (a `slice`), oldest deletions first. A `PendingPoolDeletion` records a deleted pool that still has to be
  * emptied; removing that record also counts towards `rowsMax`.
  */
 export function decideSweep(context: CommandContext, { rowsMax }: Command<'sweep'>): Decision {
@@ -28,7 +28,7 @@ export function decideSweep(context: CommandContext, { rowsMax }: Command<'sweep
 }
 
 /** @returns how many were ended, at most `limit`. */
-function endClaims(context: CommandContext, deletion: Deletion, limit: number): number {
+function endClaims(context: CommandContext, deletion: PendingPoolDeletion, limit: number): number {
   const { rows } = context
   if (deletion.kind === 'network') {
     const blocks = rows.liveBlocks(deletion.networkId, limit)
@@ -36,6 +36,6 @@ function endClaims(context: CommandContext, deletion: Deletion, limit: number): 
     return blocks.length
   }
   const claims = rows.numberClaims(deletion.pool.id, limit)
-  for (const claim of claims) endNumber(context, claim, deletion.pool, deletion.timeMs)
+  for (const claim of claims) endNumberClaim(context, claim, deletion.pool, deletion.timeMs)
   return claims.length
 }

@@ -8,6 +8,7 @@ import {
   renewAllocation,
   updateAllocation,
 } from './allocations.js'
+import { decideSteps } from './atomic-steps.js'
 import { allocateBlock, releaseBlock } from './blocks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
@@ -15,10 +16,9 @@ import { createNetwork, updateNetwork } from './networks.js'
 import { createNumberPool } from './number-pools.js'
 import { allocateNumber, releaseNumber } from './numbers.js'
 import { createPool } from './pools.js'
-import { resolveStep, type StepCommand } from './references.js'
 import { addReservation, dropReservation } from './reservations.js'
 import { restoreAllocation } from './restoring.js'
-import { decideSteps } from './steps.js'
+import { resolveStep, type StepCommand } from './step-references.js'
 import { updateSubnet } from './subnets.js'
 
 export function decideTransaction(context: CommandContext, command: TransactionCommand): Decision {

@@ -1,6 +1,6 @@
 // Creates, renames and deletes VRFs (separate address spaces). Only empty ones can be deleted.
 
-import { familyLast } from '../address/family.js'
+import { highestAddressOf } from '../address/family.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import { Vrf } from '../entities.js'
 import { imageOf } from '../records/record.js'
@@ -79,7 +79,7 @@ function checkName(context: CommandContext, name: string, ownId: number | null):
 /** Counts active reservations outside all networks, up to a limit. */
 function countReservationsOutside({ rows }: CommandContext, vrfId: number): number {
   const found = ([4, 6] as const).flatMap(family => {
-    const wholeFamily = { vrfId, family, first: 0n, last: familyLast(family) }
+    const wholeFamily = { vrfId, family, first: 0n, last: highestAddressOf(family) }
     return rows.reservationsOutside(wholeFamily, COMMAND_ROWS_MAX)
   })
   return Math.min(found.length, COMMAND_ROWS_MAX)

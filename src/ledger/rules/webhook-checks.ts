@@ -1,6 +1,6 @@
 // Validates a webhook's fields. Whether the URL's host is allowed is not checked here, but on each delivery.
 import { isSealed, sealedLength } from '../sealed.js'
-import { EVENTS_OF_WEBHOOK_MAX } from '../webhooks/commands.js'
+import { EVENTS_PER_WEBHOOK_MAX } from '../webhooks/commands.js'
 import { type Webhook, webhookEvents } from '../webhooks/entities.js'
 import { checkLine, checkText } from './checks.js'
 import { type Decision, invalid } from './decision.js'
@@ -44,8 +44,8 @@ function checkUrl(url: string): Decision | null {
 function checkEvents(events: readonly string[]): Decision | null {
   const invalidEvents = (reason: string) => invalid('events', events.join(', '), reason)
   if (events.length === 0) return invalidEvents('must name at least one event')
-  if (events.length > EVENTS_OF_WEBHOOK_MAX)
-    return invalidEvents(`must name at most ${EVENTS_OF_WEBHOOK_MAX} events`)
+  if (events.length > EVENTS_PER_WEBHOOK_MAX)
+    return invalidEvents(`must name at most ${EVENTS_PER_WEBHOOK_MAX} events`)
   const known: readonly string[] = webhookEvents
   const unknown = events.find(event => !known.includes(event))
   if (unknown !== undefined)

@@ -1,19 +1,19 @@
 // Webhook commands, including the leader's reports of delivery attempts.
 import { type AnyCommandOf, command } from '../records/command.js'
-import { codesOf, count, flag, maybe, number, oneOf, text } from '../records/field.js'
+import { count, enumCodeList, flag, maybe, number, oneOf, text } from '../records/field.js'
 import { webhookEventCodes } from '../records/names.js'
-import { changes, listOf, type RecordOf, record, spread } from '../records/record.js'
+import { changes, inlinedRecord, listOf, type RecordOf, record } from '../records/record.js'
 import { HistoryPosition } from './position.js'
 
 /** The most webhooks per user. */
 export const WEBHOOKS_MAX = 50
 /** The limit across all users, needed because the leader checks every history record against each webhook. */
 export const WEBHOOKS_OF_CLUSTER_MAX = 500
-export const EVENTS_OF_WEBHOOK_MAX = 10
+export const EVENTS_PER_WEBHOOK_MAX = 10
 /** Delivery attempts per event, including the first. */
-export const ATTEMPTS_MAX = 3
+export const DELIVERY_ATTEMPTS_MAX = 3
 /** A webhook is disabled after this many consecutive events fail all their attempts. */
-export const FAILURES_MAX = 10
+export const WEBHOOK_FAILURES_MAX = 10
 /** The most pending retries per webhook. At the limit, no new events are attempted. */
 export const PENDING_MAX = 200
 /** The most attempts in one `deliveries.record` command. */
@@ -21,12 +21,12 @@ export const REPORTED_ATTEMPTS_MAX = 200
 
 const webhookFields = {
   url: text,
-  events: codesOf(webhookEventCodes),
+  events: enumCodeList(webhookEventCodes),
   description: maybe(text),
 }
 
 const ReportedAttempt = record({
-  position: spread(HistoryPosition),
+  position: inlinedRecord(HistoryPosition),
   event: oneOf(webhookEventCodes),
   attempt: count,
   statusCode: maybe(number),
@@ -63,7 +63,7 @@ export const webhookCommands = {
       record({
         webhookId: count,
         /** History has been processed up to here. Never moves back. */
-        seen: spread(HistoryPosition),
+        seen: inlinedRecord(HistoryPosition),
         /** In the order of their positions. */
         attempts: listOf(ReportedAttempt),
       }),

@@ -2,8 +2,8 @@
 // and pending retries are replicated, so that a new leader continues where the last one stopped.
 
 import {
-  codesOf,
   count,
+  enumCodeList,
   field,
   flag,
   inColumn,
@@ -17,28 +17,28 @@ import {
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { webhookEventCodes } from '../records/names.js'
-import { type RecordOf, record, spread, type WithoutSecrets } from '../records/record.js'
+import { inlinedRecord, type RecordOf, record, type WithoutSecrets } from '../records/record.js'
 import { HistoryPosition } from './position.js'
 
 export const webhookEvents = webhookEventCodes.names
 export type WebhookEvent = NameOf<typeof webhookEventCodes>
 
-/** In these records, `count` declares a non-negative integer, and `spread` inlines the fields of another record. */
+/** In these records, `count` declares a non-negative integer, and `inlinedRecord` inlines the fields of another record. */
 export const Webhook = record({
   id: count,
   userId: count,
   url: text,
   /** The signing key, shown only on creation. Encrypted if the cluster has a secret of its own. */
   secret: secret(text),
-  events: codesOf(webhookEventCodes),
+  events: enumCodeList(webhookEventCodes),
   description: maybe(text),
   isActive: inColumn('active', flag),
-  /** Consecutive events that failed all attempts. At FAILURES_MAX the webhook is disabled. */
+  /** Consecutive events that failed all attempts. At WEBHOOK_FAILURES_MAX the webhook is disabled. */
   failures: notInHistory(count),
   /** When an attempt last succeeded. */
   lastDeliveryMs: notInHistory(maybe(number)),
   /** Every event up to and including this position has been attempted at least once. */
-  seen: notInHistory(spread(HistoryPosition)),
+  seen: notInHistory(inlinedRecord(HistoryPosition)),
   createdMs: time,
   updatedMs: time,
   revision: count,

@@ -7,7 +7,7 @@ export const HistoryPosition = record({ revision: count, n: count })
 export type HistoryPosition = RecordOf<typeof HistoryPosition>
 
 /** An upper bound on `n`; no entry writes this many Changes. */
-export const LAST_OF_ENTRY = 4095
+export const CHANGE_INDEX_MAX = 4095
 
 /** Below 0 when `a` is earlier, 0 when they are the same. */
 export function comparePositions(a: HistoryPosition, b: HistoryPosition): number {
@@ -16,7 +16,7 @@ export function comparePositions(a: HistoryPosition, b: HistoryPosition): number
 
 /** The position after all of the entry's Changes. */
 export function endOfEntry(revision: number): HistoryPosition {
-  return { revision, n: LAST_OF_ENTRY }
+  return { revision, n: CHANGE_INDEX_MAX }
 }
 
 export function laterPosition(a: HistoryPosition, b: HistoryPosition): HistoryPosition {

@@ -1,23 +1,23 @@
-// Bootstraps a node into a cluster: tracks the peers seen, asks `decide` what to do, and records the initial members
+// Bootstraps a node into a cluster: tracks the peers seen, asks `decideBootstrap` what to do, and records the initial members
 // once. A node's `beginning` is that record; a node without it is "empty". `listed` is its configured list of nodes.
 import { type Deferred, deferred } from '../../lib/index.js'
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import type { Log, PeerAddress } from '../ports.js'
 import type { NodeIdentity } from '../ws-transport/identity.js'
-import type { Refusal } from '../ws-transport/peer-policy.js'
+import type { PeerRefusal } from '../ws-transport/peer-policy.js'
 import {
   type BootstrapConfig,
   type BootstrapState,
-  decide,
-  finalRefusal,
+  decideBootstrap,
+  findPermanentRefusal,
   type KnownPeer,
-  type OwnData,
-} from './decide.js'
+  type LocalNodeData,
+} from './bootstrap-decision.js'
 
 export type ClusterBootstrapDependencies = {
   /** Writes the members to disk. A rejection is final: `begun` rejects with it. */
-  readonly record: (members: readonly BootstrapMember[]) => Promise<void>
+  readonly saveInitialMembers: (members: readonly BootstrapMember[]) => Promise<void>
   readonly log: Log
 }
 
@@ -30,13 +30,17 @@ export class ClusterBootstrap {
   readonly #knownPeers = new Map<NodeId, KnownPeer>()
   readonly #listeners = new Set<() => void>()
   readonly #begun: Deferred<readonly BootstrapMember[]> = deferred()
-  #ownData: OwnData
+  #ownData: LocalNodeData
   #state: BootstrapState
   /** The members being persisted. Already advertised, so that peers no longer treat this node as empty. */
   #recording: readonly BootstrapMember[] | null = null
   #lastSummary = ''
 
-  constructor(config: BootstrapConfig, own: OwnData, dependencies: ClusterBootstrapDependencies) {
+  constructor(
+    config: BootstrapConfig,
+    own: LocalNodeData,
+    dependencies: ClusterBootstrapDependencies,
+  ) {
     this.#config = config
     this.#ownData = own
     this.#dependencies = dependencies
@@ -49,7 +53,7 @@ export class ClusterBootstrap {
   }
 
   /** Resolves with the initial members once they are on disk. Raft can start then. */
-  get begun(): Promise<readonly BootstrapMember[]> {
+  get whenBootstrapped(): Promise<readonly BootstrapMember[]> {
     return this.#begun.promise
   }
 
@@ -58,7 +62,7 @@ export class ClusterBootstrap {
   }
 
   /** This node's handshake identity, without the cluster and version fields. */
-  own(): Omit<NodeIdentity, 'clusterId' | 'clusterUuid' | 'program' | 'commandVersion'> {
+  localIdentity(): Omit<NodeIdentity, 'clusterId' | 'clusterUuid' | 'program' | 'commandVersion'> {
     const beginning = this.#ownData.beginning ?? this.#recording
     return { ...this.#ownData, beginning, listed: this.#config.listed }
   }
@@ -92,22 +96,22 @@ export class ClusterBootstrap {
   }
 
   /** The latest identity of every peer accepted since startup, including disconnected ones. */
-  heard(): readonly NodeIdentity[] {
+  seenPeers(): readonly NodeIdentity[] {
     return [...this.#knownPeers.values()]
       .filter(({ refusal }) => refusal === null)
       .map(known => known.peer)
   }
 
   /** A member's permanent refusal of this node (removed, wrong data directory or too old), if any. */
-  refusal(): Refusal | null {
-    return finalRefusal([...this.#knownPeers.values()])
+  refusal(): PeerRefusal | null {
+    return findPermanentRefusal([...this.#knownPeers.values()])
   }
 
   onPeer(peer: NodeIdentity): void {
     this.#updatePeer({ peer, present: true, refusal: null })
   }
 
-  onPeerRefused(peer: NodeIdentity, refusal: Refusal, by: 'us' | 'them'): void {
+  onPeerRefused(peer: NodeIdentity, refusal: PeerRefusal, by: 'us' | 'them'): void {
     // The dialer expected a different node at this address, so the refusal says nothing about membership.
     if (refusal.code === 'wrong-node' && this.#knownPeers.get(peer.nodeId)?.refusal === null) return
     this.#updatePeer({ peer, present: true, refusal: { ...refusal, by } })
@@ -139,7 +143,7 @@ export class ClusterBootstrap {
   }
 
   #evaluate(): void {
-    const decision = decide(this.#config, this.#ownData, this.#knownPeers)
+    const decision = decideBootstrap(this.#config, this.#ownData, this.#knownPeers)
     if (decision.type === 'record') {
       if (this.#recording === null) void this.#record(decision.members)
       return
@@ -156,7 +160,7 @@ export class ClusterBootstrap {
   async #record(members: readonly BootstrapMember[]): Promise<void> {
     this.#recording = members
     try {
-      await this.#dependencies.record(members)
+      await this.#dependencies.saveInitialMembers(members)
     } catch (error) {
       this.#begun.reject(error instanceof Error ? error : new Error(String(error)))
       return

@@ -2,9 +2,9 @@
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import type { NodeIdentity } from '../ws-transport/identity.js'
-import { type PeerPolicy, type Refusal, refuse } from '../ws-transport/peer-policy.js'
+import { type PeerPolicy, type PeerRefusal, peerRefusal } from '../ws-transport/peer-policy.js'
+import { wrongDataDirectoryMessage } from './bootstrap-decision.js'
 import type { ClusterBootstrap } from './cluster-bootstrap.js'
-import { otherDataReason } from './decide.js'
 import { sameMembers } from './same-members.js'
 
 /** The member list in the replicated state. */
@@ -28,30 +28,30 @@ export function createPeerPolicy(
   addressBook: AddressBook,
 ): PeerPolicy {
   return {
-    self: () => ({ ...own, clusterUuid: addressBook.clusterUuid(), ...bootstrap.own() }),
-    judge: peer => judgePeer(bootstrap.own().beginning, addressBook, peer),
-    accepted: peer => bootstrap.onPeer(peer),
-    refused: (peer, refusal, by) => bootstrap.onPeerRefused(peer, refusal, by),
-    lost: nodeId => bootstrap.onPeerLost(nodeId),
+    self: () => ({ ...own, clusterUuid: addressBook.clusterUuid(), ...bootstrap.localIdentity() }),
+    checkPeer: peer => checkPeerMembership(bootstrap.localIdentity().beginning, addressBook, peer),
+    onAccepted: peer => bootstrap.onPeer(peer),
+    onRefused: (peer, refusal, by) => bootstrap.onPeerRefused(peer, refusal, by),
+    onLinkLost: nodeId => bootstrap.onPeerLost(nodeId),
   }
 }
 
 /** @param initialMembers the recorded initial members; if null, any node that was not removed is accepted */
-export function judgePeer(
+export function checkPeerMembership(
   initialMembers: readonly BootstrapMember[] | null,
   addressBook: Pick<AddressBook, 'members' | 'isRemoved' | 'commandVersion'>,
   peer: NodeIdentity,
-): Refusal | null {
+): PeerRefusal | null {
   const { nodeId } = peer
   if (addressBook.isRemoved(nodeId))
-    return refuse(
+    return peerRefusal(
       'removed',
       `node ${nodeId} was removed from the cluster; an id is never used again, so add it under a new one`,
     )
   if (initialMembers === null) return null
   const requiredVersion = addressBook.commandVersion()
   if (peer.commandVersion < requiredVersion)
-    return refuse(
+    return peerRefusal(
       'program-too-old',
       `the program of node ${nodeId} applies commands up to version ${peer.commandVersion}, and the cluster is at version ${requiredVersion}; start node ${nodeId} with a newer program`,
     )
@@ -59,12 +59,12 @@ export function judgePeer(
   const known = members.find(member => member.nodeId === nodeId)
   if (known !== undefined) {
     const isSameData = known.dataUuid === null || known.dataUuid === peer.dataUuid
-    return isSameData ? null : refuse('other-data', otherDataReason(nodeId))
+    return isSameData ? null : peerRefusal('other-data', wrongDataDirectoryMessage(nodeId))
   }
   // Our state may be too far behind to list this node. If it knows the same initial members (`beginning`) as we do,
   // some member has already accepted it.
   if (peer.beginning !== null && sameMembers(peer.beginning, initialMembers)) return null
-  return refuse(
+  return peerRefusal(
     'unknown-node',
     `node ${nodeId} is not a member of the cluster; add it first: ipam cluster add ${nodeId} ADDRESS`,
   )

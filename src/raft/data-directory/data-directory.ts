@@ -9,9 +9,9 @@ import { DirectoryLock } from './directory-lock.js'
 import { replaceFile, syncDirectory } from './durable-file.js'
 import {
   type BootstrapMember,
+  type DirectoryIdentity,
   decodeIdentity,
   encodeIdentity,
-  type Identity,
   identityFile,
 } from './identity.js'
 import { rejoinRemedy } from './remedy.js'
@@ -55,13 +55,13 @@ const namesWithoutData = new Set([
 export class DataDirectory {
   readonly directory: string
   readonly #lock: DirectoryLock
-  #identity: Identity
+  #identity: DirectoryIdentity
   /** The latest queued write. Writes run one at a time. */
   #lastWrite: Promise<void> = Promise.resolve()
   /** Set permanently by the first failed write, after which the contents of the disk are unknown. */
   #failure: Error | null = null
 
-  private constructor(directory: string, lock: DirectoryLock, identity: Identity) {
+  private constructor(directory: string, lock: DirectoryLock, identity: DirectoryIdentity) {
     this.directory = directory
     this.#lock = lock
     this.#identity = identity
@@ -101,7 +101,7 @@ export class DataDirectory {
   }
 
   /** The identity as last persisted. */
-  get identity(): Identity {
+  get identity(): DirectoryIdentity {
     return this.#identity
   }
 
@@ -155,7 +155,7 @@ export class DataDirectory {
     await this.#update(identity => ({ ...identity, diverged }))
   }
 
-  #update(change: (identity: Identity) => Identity): Promise<void> {
+  #update(change: (identity: DirectoryIdentity) => DirectoryIdentity): Promise<void> {
     const result = this.#lastWrite.then(async () => {
       if (this.#failure !== null) throw this.#failure
       const next = change(this.#identity)
@@ -183,7 +183,7 @@ export class DataDirectory {
 }
 
 /** The identity in a directory; null when it is empty. Takes no lock. @throws DataDirectoryError */
-export async function readIdentity(directory: string): Promise<Identity | null> {
+export async function readIdentity(directory: string): Promise<DirectoryIdentity | null> {
   let text: string
   try {
     text = await readFile(join(directory, identityFile), 'utf8')
@@ -208,7 +208,7 @@ export async function readIdentity(directory: string): Promise<Identity | null> 
 }
 
 /** `dataUuid` identifies this directory. A `vote` of 0 means none. */
-function newIdentity(nodeId: NodeId): Identity {
+function newIdentity(nodeId: NodeId): DirectoryIdentity {
   return {
     nodeId,
     dataUuid: randomUUID(),
@@ -221,6 +221,6 @@ function newIdentity(nodeId: NodeId): Identity {
   }
 }
 
-function writeIdentity(directory: string, identity: Identity): Promise<void> {
+function writeIdentity(directory: string, identity: DirectoryIdentity): Promise<void> {
   return replaceFile(join(directory, identityFile), encodeIdentity(identity))
 }

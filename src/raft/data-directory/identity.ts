@@ -10,7 +10,7 @@ export type BootstrapMember = {
   readonly dataUuid: string
 }
 
-export type Identity = {
+export type DirectoryIdentity = {
   readonly nodeId: NodeId
   /** Generated once per data directory; the membership binds it to the node id. */
   readonly dataUuid: string
@@ -38,12 +38,12 @@ export const identityFile = 'identity.json'
 const format = 1
 
 /** Returns indented JSON. The checksum is computed over the compact JSON of `identity`. */
-export function encodeIdentity(identity: Identity): string {
+export function encodeIdentity(identity: DirectoryIdentity): string {
   return `${JSON.stringify({ format, checksum: checksumOf(identity), identity }, null, 2)}\n`
 }
 
 /** @returns null when the text is not what `encodeIdentity` wrote. */
-export function decodeIdentity(text: string): Identity | 'unknown-format' | null {
+export function decodeIdentity(text: string): DirectoryIdentity | 'unknown-format' | null {
   let file: unknown
   try {
     file = JSON.parse(text)
@@ -54,7 +54,7 @@ export function decodeIdentity(text: string): Identity | 'unknown-format' | null
   if (!('checksum' in file) || file.checksum !== checksumOf(file.identity)) return null
   if (!('format' in file) || file.format !== format) return 'unknown-format'
   // A valid checksum means a daemon wrote it in this format, so the shape need not be validated.
-  return file.identity as Identity
+  return file.identity as DirectoryIdentity
 }
 
 function checksumOf(identity: unknown): string {

@@ -1,10 +1,10 @@
 // Checks the log against the identity file and the state machine before the node may vote.
 import type { Index, NodeId, Term } from '../core/index.js'
 import type { LoadedLog } from '../ports.js'
-import type { Identity } from './identity.js'
+import type { DirectoryIdentity } from './identity.js'
 import { rejoinRemedy } from './remedy.js'
 
-export type RefusalCode =
+export type VoteRefusalCode =
   | 'another-cluster'
   | 'term-behind'
   | 'vote-differs'
@@ -17,7 +17,7 @@ export class RefusalToVote extends Error {
   override readonly name = 'RefusalToVote'
 
   constructor(
-    readonly code: RefusalCode,
+    readonly code: VoteRefusalCode,
     readonly detail: string,
   ) {
     super(`This node must not vote: ${detail} ${rejoinRemedy}`)
@@ -26,7 +26,7 @@ export class RefusalToVote extends Error {
 
 export type StartupState = {
   readonly loaded: LoadedLog
-  readonly identity: Identity
+  readonly identity: DirectoryIdentity
   /** The state machine's last applied entry at startup. */
   readonly applied: { readonly index: Index; readonly term: Term }
   /** The cluster UUID in the state; null while no entry has set it. */
@@ -76,7 +76,7 @@ function checkVote(
 function checkLogCoversApplied(
   loaded: LoadedLog,
   applied: { readonly index: Index; readonly term: Term },
-  installing: Identity['installing'],
+  installing: DirectoryIdentity['installing'],
 ): 'sound' | 'finish-install' {
   const { compacted, entries } = loaded
   if (compacted.index > applied.index) {

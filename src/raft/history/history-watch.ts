@@ -68,7 +68,7 @@ export class HistoryWatch {
     this.#closed = true
   }
 
-  get seen(): SeenConflicts {
+  get knownConflicts(): SeenConflicts {
     return this.#conflicts
   }
 
@@ -124,7 +124,7 @@ export class HistoryWatch {
   }
 
   /** Called when this node has lost something it once reported. */
-  forgot(forgot: Forgotten): void {
+  onProgressLost(forgot: Forgotten): void {
     const { lastIndex, term } = this.#dependencies.core.status()
     this.#stop({ type: 'forgot', forgot, lastIndex, term })
   }
@@ -138,7 +138,7 @@ export class HistoryWatch {
     const finding = this.#checkReport(from, report)
     // An object means that the peer remembers progress of ours that we no longer have.
     if (typeof finding === 'object') {
-      this.forgot(finding.forgot)
+      this.onProgressLost(finding.forgot)
       return
     }
     peer.hasReported = true

@@ -5,9 +5,9 @@ import { basename, join } from 'node:path'
 import type { HardState, Index, Term } from '../core/index.js'
 import type { LoadedLog } from '../ports.js'
 import { LogDamagedError } from './errors.js'
-import type { Head } from './head-codec.js'
 import { openLogDatabase } from './level-database.js'
-import { readHead, walkLog } from './log-walk.js'
+import { readLogMetadata, walkLog } from './log-walk.js'
+import type { LogMetadata } from './metadata-codec.js'
 
 export type LogReport =
   /** No log was ever created here. An existing log without entries is 'sound' instead. */
@@ -71,7 +71,7 @@ async function linkFiles(directory: string, copy: string): Promise<void> {
 async function inspectCopy(directory: string, copy: string): Promise<LogReport> {
   const { database, droppedBytes } = await openLogDatabase(copy, { compression: false })
   try {
-    const head = await readHead(directory, database)
+    const head = await readLogMetadata(directory, database)
     if (head === null) return { state: 'empty' }
     const counts = { entryCount: 0, groupCount: 0, dataBytes: 0, firstTerm: 0 }
     const terms: { firstIndex: Index; term: Term }[] = []
@@ -91,7 +91,7 @@ async function inspectCopy(directory: string, copy: string): Promise<LogReport> 
 }
 
 /** The parts of the report that come from the head, the record with the log's metadata. */
-function describeHead({ dataUuid, hardState, compacted, last }: Head) {
+function describeHead({ dataUuid, hardState, compacted, last }: LogMetadata) {
   const { index, term, timeMs } = compacted
   const empty = last.index === index
   return {

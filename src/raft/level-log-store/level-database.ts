@@ -19,7 +19,7 @@ export type LogDatabase = Level<Uint8Array, Uint8Array>
 const headSpace = 1
 const groupSpace = 2
 
-export const headKey: Uint8Array = Uint8Array.of(headSpace)
+export const logMetadataKey: Uint8Array = Uint8Array.of(headSpace)
 /** Sorts after the key of every group. */
 export const groupKeysEnd: Uint8Array = Uint8Array.of(groupSpace + 1)
 

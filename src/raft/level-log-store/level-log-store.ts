@@ -8,16 +8,28 @@ import type { LoadedLog, LogBatch, LogStore } from '../ports.js'
 import { LogDamagedError, LogStoreFailedError } from './errors.js'
 import { encodeGroup, type GroupBounds, type LogPoint, splitGroups } from './group-codec.js'
 import { GroupIndex } from './group-index.js'
-import { type CompactionMark, chainStart, emptyHead, encodeHead, type Head } from './head-codec.js'
 import {
   groupKey,
-  headKey,
   type LogDatabase,
+  logMetadataKey,
   type Operation,
   openLogDatabase,
   writeBatch,
 } from './level-database.js'
-import { type GroupRef, groupsBetween, LogWalk, readHead, walkLog } from './log-walk.js'
+import {
+  type GroupRef,
+  groupsBetween,
+  LogChainVerifier,
+  readLogMetadata,
+  walkLog,
+} from './log-walk.js'
+import {
+  type CompactionMark,
+  chainStart,
+  emptyLogMetadata,
+  encodeLogMetadata,
+  type LogMetadata,
+} from './metadata-codec.js'
 
 export type LevelLogStoreOptions = {
   /** The data directory's own UUID: a log that was copied here from another directory is refused. */
@@ -59,7 +71,7 @@ export class LevelLogStore implements LogStore {
   readonly #bounds: GroupBounds
   readonly #groups: GroupIndex
   /** As on disk after the last write that succeeded. */
-  #head: Head
+  #head: LogMetadata
   /** The latest queued call. Overlapping calls run in order. */
   #lastCall: Promise<void> = Promise.resolve()
   #pendingCalls = 0
@@ -69,7 +81,7 @@ export class LevelLogStore implements LogStore {
   private constructor(
     directory: string,
     database: LogDatabase,
-    state: { readonly head: Head; readonly groups: GroupIndex },
+    state: { readonly head: LogMetadata; readonly groups: GroupIndex },
     options: LevelLogStoreOptions,
   ) {
     this.#directory = directory
@@ -113,10 +125,10 @@ export class LevelLogStore implements LogStore {
     directory: string,
     database: LogDatabase,
     dataUuid: string,
-  ): Promise<Head> {
-    const head = await readHead(directory, database)
+  ): Promise<LogMetadata> {
+    const head = await readLogMetadata(directory, database)
     if (head === null) {
-      const first = emptyHead(dataUuid)
+      const first = emptyLogMetadata(dataUuid)
       await writeFirstHead(directory, database, first)
       return first
     }
@@ -161,8 +173,8 @@ export class LevelLogStore implements LogStore {
     this.#groups.replaceFrom(truncation.keptGroups, added)
   }
 
-  async #commit(operations: readonly Operation[], head: Head, sync: boolean): Promise<void> {
-    const put: Operation = { type: 'put', key: headKey, value: encodeHead(head) }
+  async #commit(operations: readonly Operation[], head: LogMetadata, sync: boolean): Promise<void> {
+    const put: Operation = { type: 'put', key: logMetadataKey, value: encodeLogMetadata(head) }
     await writeBatch(this.#database, [...operations, put], sync)
     this.#head = head
   }
@@ -285,7 +297,7 @@ export class LevelLogStore implements LogStore {
     const start = this.#groups.pointBefore(position)
     assert(start !== undefined, 'An index of the log lies in one of its groups.')
     const end = this.#groups.pointBefore(this.#groups.positionOf(last) + 1) ?? this.#head.last
-    const walk = new LogWalk(this.#directory, start)
+    const walk = new LogChainVerifier(this.#directory, start)
     const entries: Entry[] = []
     const groups = groupsBetween(this.#directory, this.#database, start.index + 1, last)
     for await (const [groupFirst, value] of groups) {
@@ -333,9 +345,13 @@ export class LevelLogStore implements LogStore {
   }
 }
 
-async function writeFirstHead(directory: string, database: LogDatabase, head: Head): Promise<void> {
+async function writeFirstHead(
+  directory: string,
+  database: LogDatabase,
+  head: LogMetadata,
+): Promise<void> {
   try {
-    await database.put(headKey, encodeHead(head), { sync: true })
+    await database.put(logMetadataKey, encodeLogMetadata(head), { sync: true })
     await syncDirectory(directory)
   } catch (error) {
     throw new LogStoreFailedError(`The Raft log in ${directory} cannot be created.`, {

@@ -4,15 +4,15 @@ import type { Entry, Index, Term } from '../core/index.js'
 import { EntryFormatError } from '../entry-codec.js'
 import { LogDamagedError } from './errors.js'
 import { decodeGroup, type Group, groupEntryCount, type LogPoint } from './group-codec.js'
-import { type CompactionMark, decodeHead, type Head } from './head-codec.js'
 import {
   groupFirstIndex,
   groupKey,
   groupKeysEnd,
-  headKey,
   type LogDatabase,
+  logMetadataKey,
   readError,
 } from './level-database.js'
+import { type CompactionMark, decodeLogMetadata, type LogMetadata } from './metadata-codec.js'
 
 /** The in-memory record of a group: its first index, and the term and chained CRC just before it. */
 export type GroupRef = {
@@ -26,7 +26,7 @@ export type WalkedGroup = { readonly ref: GroupRef; readonly entries: readonly E
 /**
  * Verifies forward from a trusted point: the compaction mark (the last compacted entry) or a position held in memory.
  */
-export class LogWalk {
+export class LogChainVerifier {
   #verified: LogPoint
 
   constructor(
@@ -65,7 +65,7 @@ export class LogWalk {
    * Verifies the group that contains the compaction mark. It is stored whole, and its checksum must match at the mark.
    * @returns the entries after the mark, and the group's reference
    */
-  acceptAcross(mark: CompactionMark, first: Index, value: Uint8Array): WalkedGroup {
+  acceptGroupSpanningMark(mark: CompactionMark, first: Index, value: Uint8Array): WalkedGroup {
     const group = decode(this.directory, first, value)
     const position = mark.index - first
     if (group.crcs[position] !== mark.crc) throw this.#chainBroken(mark.index)
@@ -114,9 +114,12 @@ export class LogWalk {
  * @returns null if the database is empty
  * @throws LogDamagedError
  */
-export async function readHead(directory: string, database: LogDatabase): Promise<Head | null> {
+export async function readLogMetadata(
+  directory: string,
+  database: LogDatabase,
+): Promise<LogMetadata | null> {
   try {
-    const bytes = await database.get(headKey)
+    const bytes = await database.get(logMetadataKey)
     if (bytes === undefined) {
       for await (const _key of database.keys({ limit: 1 })) {
         const detail = 'There are entries without the head record (term, vote and end of the log).'
@@ -124,7 +127,7 @@ export async function readHead(directory: string, database: LogDatabase): Promis
       }
       return null
     }
-    const head = decodeHead(bytes)
+    const head = decodeLogMetadata(bytes)
     if (head === null) {
       const detail = 'The checksum of the head record (term, vote and end of the log) is wrong.'
       throw new LogDamagedError('head-damaged', directory, null, detail)
@@ -147,14 +150,14 @@ export async function readHead(directory: string, database: LogDatabase): Promis
 export async function* walkLog(
   directory: string,
   database: LogDatabase,
-  head: Head,
+  head: LogMetadata,
 ): AsyncGenerator<WalkedGroup> {
   const mark = head.compacted
-  const walk = new LogWalk(directory, mark)
+  const walk = new LogChainVerifier(directory, mark)
   for await (const [first, value] of groupsBetween(directory, database, 0, Infinity)) {
     if (walk.verified.index === mark.index && first <= mark.index) {
       const lastIndex = first + groupEntryCount(value) - 1
-      if (lastIndex > mark.index) yield walk.acceptAcross(mark, first, value)
+      if (lastIndex > mark.index) yield walk.acceptGroupSpanningMark(mark, first, value)
       else yield { ref: { first, previousTerm: 0, previousCrc: 0 }, entries: [] }
     } else {
       const ref = { first, previousTerm: walk.verified.term, previousCrc: walk.verified.crc }

@@ -31,7 +31,7 @@ export type Offer = {
   readonly sha256: string
 }
 export type Chunk = { readonly type: 'chunk'; readonly offset: number; readonly data: Uint8Array }
-export type Answer =
+export type SnapshotReply =
   /** The receiver has everything below `bytes`. */
   | { readonly type: 'received'; readonly bytes: number }
   /** The receiver is verifying or installing the snapshot. */
@@ -76,7 +76,7 @@ export function decodeChunk(frame: Uint8Array): Chunk {
   return { type: 'chunk', offset, data }
 }
 
-export function encodeAnswer(answer: Answer): Uint8Array {
+export function encodeSnapshotReply(answer: SnapshotReply): Uint8Array {
   switch (answer.type) {
     case 'received':
       return packr.pack([RECEIVED, answer.bytes])
@@ -90,7 +90,7 @@ export function encodeAnswer(answer: Answer): Uint8Array {
 }
 
 /** @throws MalformedFrame */
-export function decodeAnswer(frame: Uint8Array): Answer {
+export function decodeSnapshotReply(frame: Uint8Array): SnapshotReply {
   const [type, value] = unpack(frame)
   if (type === RECEIVED && isCount(value)) return { type: 'received', bytes: value }
   if (type === WORKING) return { type: 'working' }

@@ -2,7 +2,13 @@
 import type { NodeId, SnapshotMessage } from '../core/index.js'
 import type { Clock, PeerStream, SnapshotStore } from '../ports.js'
 import { MalformedFrame } from '../ws-transport/message-codec.js'
-import { type Answer, decodeChunk, decodeOffer, encodeAnswer, type Offer } from './frames.js'
+import {
+  decodeChunk,
+  decodeOffer,
+  encodeSnapshotReply,
+  type Offer,
+  type SnapshotReply,
+} from './frames.js'
 import { KEEPALIVE_MS, RECEIVE_TIMEOUT_MS } from './limits.js'
 
 export type ReceiveDependencies = {
@@ -26,7 +32,7 @@ export async function receiveSnapshot(
   dependencies: ReceiveDependencies,
 ): Promise<void> {
   const { nodeId, isNeeded, deliver } = dependencies
-  const respond = (reply: Answer) => stream.send(encodeAnswer(reply))
+  const respond = (reply: SnapshotReply) => stream.send(encodeSnapshotReply(reply))
   try {
     const offer = decodeOffer(await stream.receive(RECEIVE_TIMEOUT_MS), { from, to: nodeId })
     if (isNeeded(offer.message)) await receiveOffered(offer, stream, dependencies)
@@ -44,7 +50,7 @@ async function receiveOffered(
   { store, clock, deliver, onReceived }: ReceiveDependencies,
 ): Promise<void> {
   const sink = await store.receive({ mark: message.snapshot, bytes, sha256 })
-  const respond = (reply: Answer) => stream.send(encodeAnswer(reply))
+  const respond = (reply: SnapshotReply) => stream.send(encodeSnapshotReply(reply))
   const acknowledge = () => {
     onReceived?.({ bytes: sink.received, bytesTotal: bytes })
     respond({ type: 'received', bytes: sink.received })

@@ -1,7 +1,7 @@
 // Sends a snapshot to a follower: offers it, streams chunks from the follower's offset, and waits for the install.
 import type { SnapshotMessage } from '../core/index.js'
 import type { PeerStream, SnapshotSource } from '../ports.js'
-import { type Answer, decodeAnswer, encodeChunk, encodeOffer } from './frames.js'
+import { decodeSnapshotReply, encodeChunk, encodeOffer, type SnapshotReply } from './frames.js'
 import { CHUNK_BYTES, RECEIVE_TIMEOUT_MS, WINDOW_CHUNKS } from './limits.js'
 
 /** @throws when the stream breaks or is closed, or the follower refuses. */
@@ -33,8 +33,8 @@ export async function sendSnapshot(
   while ((await nextAnswer(stream)).type !== 'done');
 }
 
-async function nextAnswer(stream: PeerStream): Promise<Answer> {
-  const answer = decodeAnswer(await stream.receive(RECEIVE_TIMEOUT_MS))
+async function nextAnswer(stream: PeerStream): Promise<SnapshotReply> {
+  const answer = decodeSnapshotReply(await stream.receive(RECEIVE_TIMEOUT_MS))
   if (answer.type === 'refused') throw new Error(`the follower refused it: ${answer.reason}`)
   return answer
 }

@@ -14,8 +14,8 @@ import type {
 import type { LogWriter } from '../log-writer.js'
 import type { RaftMetrics } from '../metrics.js'
 import type { Clock, Log, StateMachine } from '../ports.js'
-import { CatchingUp } from './catching-up.js'
-import { Installs } from './installs.js'
+import { CatchUpTracker } from './catch-up-tracker.js'
+import { SnapshotInstaller } from './snapshot-installer.js'
 import { type SnapshotPorts, type SnapshotsUnderWay, SnapshotTraffic } from './snapshot-traffic.js'
 
 export type SnapshotCoordinatorOptions = {
@@ -47,14 +47,14 @@ export class SnapshotCoordinator {
   readonly #options: SnapshotCoordinatorOptions
   readonly #dependencies: SnapshotCoordinatorDependencies
   readonly #traffic: SnapshotTraffic
-  readonly #installs: Installs
-  readonly #catchingUp = new CatchingUp()
+  readonly #installs: SnapshotInstaller
+  readonly #catchingUp = new CatchUpTracker()
 
   constructor(options: SnapshotCoordinatorOptions, dependencies: SnapshotCoordinatorDependencies) {
     const { core, stateMachine } = dependencies
     this.#options = options
     this.#dependencies = dependencies
-    this.#installs = new Installs({
+    this.#installs = new SnapshotInstaller({
       ...dependencies,
       applied: () => stateMachine.applied.index,
       onInstalled: (write, mark) => this.#installed(write, mark),
@@ -72,7 +72,7 @@ export class SnapshotCoordinator {
   }
 
   /** Starts a transfer for each snapshot message, and returns the other messages. */
-  divert(messages: readonly Message[]): readonly Message[] {
+  sendSnapshotMessages(messages: readonly Message[]): readonly Message[] {
     if (messages.every(({ type }) => type !== 'snapshot')) return messages
     const { firstIndex } = this.#dependencies.core.status()
     return messages.filter(message => {
@@ -92,22 +92,22 @@ export class SnapshotCoordinator {
   }
 
   /** Starts a waiting install, if it can run now. Called whenever an apply or a write has ended. */
-  proceed(): void {
-    this.#installs.proceed()
+  startPendingInstall(): void {
+    this.#installs.startPendingInstall()
   }
 
   /**
    * How far the log can be compacted without stranding a follower that is catching up; null if there is no limit. If
    * the log grows too large, the limit is dropped and those followers start over.
    */
-  held(): Index | null {
+  compactionLimit(): Index | null {
     const { core } = this.#dependencies
     const { firstIndex, applied, progress } = core.status()
     const log = { firstIndex, applied, bytes: core.logBytes }
     const tailStart = applied - capForLargeLog(this.#options.tailEntries, log)
     let compactLimit = this.#catchingUp.lowestMatch(progress, tailStart)
     // A follower that is being sent a snapshot will need the entries after `index`.
-    for (const { index } of this.#traffic.held())
+    for (const { index } of this.#traffic.indexesBeingSent())
       compactLimit = Math.min(compactLimit ?? index, index)
     if (compactLimit === null || core.logBytes <= this.#options.logBytesMax) return compactLimit
     this.#traffic.stopAll('the log has grown too large to wait for the transfer')

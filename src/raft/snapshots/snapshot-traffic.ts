@@ -8,8 +8,8 @@ import {
   receiveSnapshot,
   type SnapshotProgress,
 } from './receive-snapshot.js'
-import { Retries } from './retries.js'
 import { sendSnapshot } from './send-snapshot.js'
+import { TransferBackoff } from './transfer-backoff.js'
 
 export type SnapshotPorts = { readonly store: SnapshotStore; readonly streams: SnapshotStreams }
 
@@ -44,7 +44,7 @@ export type SnapshotsUnderWay = {
 export class SnapshotTraffic {
   readonly #dependencies: SnapshotTrafficDependencies
   readonly #sending = new Map<NodeId, OutgoingTransfer>()
-  readonly #retries = new Retries()
+  readonly #retries = new TransferBackoff()
   #receiving: IncomingTransfer | null = null
   #receiveProgress: SnapshotProgress | null = null
   #isClosed = false
@@ -55,7 +55,7 @@ export class SnapshotTraffic {
   }
 
   /** Followers that are being sent a snapshot, and the index after which each needs the log. */
-  held(): readonly { readonly nodeId: NodeId; readonly index: Index }[] {
+  indexesBeingSent(): readonly { readonly nodeId: NodeId; readonly index: Index }[] {
     return [...this.#sending].map(([nodeId, { index }]) => ({ nodeId, index }))
   }
 

@@ -14,7 +14,7 @@ export type TransportCounters = {
   framesMalformed: number
   handshakesRefused: number
   /** Connections closed before they had authenticated, for exceeding the time, connection or byte limit. */
-  strangersClosed: number
+  unauthenticatedClosed: number
   linksOpened: number
   linksBroken: number
 }
@@ -30,7 +30,7 @@ export function newCounters(): TransportCounters {
     itemsDropped: 0,
     framesMalformed: 0,
     handshakesRefused: 0,
-    strangersClosed: 0,
+    unauthenticatedClosed: 0,
     linksOpened: 0,
     linksBroken: 0,
   }

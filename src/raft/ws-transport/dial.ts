@@ -90,5 +90,5 @@ function closeRefused(
   const { refusal, by, peer } = step
   context.counters.handshakesRefused += 1
   context.refusals.report({ refusal, by, direction: 'dialed', peer: `node ${target.nodeId}` })
-  if (peer !== null) context.policy.refused(peer, refusal, by)
+  if (peer !== null) context.policy.onRefused(peer, refusal, by)
 }

@@ -9,14 +9,14 @@
 // A proof shows that its sender knows the cluster's secret, and covers all frames so far.
 // Frames are JSON, so only JSON.parse ever handles unauthenticated input.
 import type { NodeId } from '../core/index.js'
-import { isCount, isNodeId, isObject, type NodeIdentity, readIdentity } from './identity.js'
+import { isCount, isNodeId, isObject, type NodeIdentity, parseNodeIdentity } from './identity.js'
 import { REFUSAL_LENGTH_MAX } from './limits.js'
 import {
-  judgeCluster,
+  checkSameCluster,
   type PeerPolicy,
-  type Refusal,
-  type RefusalCode,
-  refuse,
+  type PeerRefusal,
+  type PeerRefusalCode,
+  peerRefusal,
 } from './peer-policy.js'
 import { makeNonce, proofMatches, prove } from './proof.js'
 
@@ -39,7 +39,7 @@ export type HandshakeStep =
   | {
       readonly type: 'refused'
       readonly send: string | null
-      readonly refusal: Refusal
+      readonly refusal: PeerRefusal
       readonly by: 'us' | 'them'
       /** null if the other side has not authenticated. */
       readonly peer: NodeIdentity | null
@@ -99,7 +99,7 @@ export class DialerHandshake implements Handshake {
     if (!proofMatches(prove(this.#context.key, 'acceptor', transcript), frame.proof))
       return refusedByUs(WRONG_SECRET, null)
     const body = parse(frame.body)
-    const peer = readIdentity(body?.identity)
+    const peer = parseNodeIdentity(body?.identity)
     if (body === null || peer === null) return malformed()
     if (body.refusal !== null) return refusedByThem(body.refusal, peer)
     const refusal = checkAcceptor(this.#context.policy, this.#expected, peer)
@@ -130,7 +130,7 @@ export class AcceptorHandshake implements Handshake {
     if (frame?.type !== 'ready') return malformed()
     // Check again, as membership may have changed since our answer. The dialer learns the reason when it retries.
     const { peer } = this.#dialer
-    const refusal = this.#context.policy.judge(peer)
+    const refusal = this.#context.policy.checkPeer(peer)
     if (refusal !== null) return { type: 'refused', send: null, refusal, by: 'us', peer }
     return { type: 'done', send: null, ...this.#dialer }
   }
@@ -142,7 +142,7 @@ export class AcceptorHandshake implements Handshake {
     if (versionRefusal !== null) return refusedByUs(versionRefusal, null)
     const proof = prove(this.#context.key, 'dialer', [this.challenge, frame.body])
     if (!proofMatches(proof, frame.proof)) return refusedByUs(WRONG_SECRET, null)
-    const peer = readIdentity(body?.identity)
+    const peer = parseNodeIdentity(body?.identity)
     if (peer === null || typeof body?.nonce !== 'string' || !isNodeId(body.expected))
       return malformed()
     if (typeof body.channel !== 'string' || !CHANNEL.test(body.channel)) return malformed()
@@ -156,9 +156,9 @@ export class AcceptorHandshake implements Handshake {
     const { policy, key } = this.#context
     const identity = policy.self()
     const refusal =
-      judgeCluster(identity, dialer.peer) ??
+      checkSameCluster(identity, dialer.peer) ??
       (dialer.expected === identity.nodeId ? null : wrongNode(dialer.expected, identity.nodeId)) ??
-      policy.judge(dialer.peer)
+      policy.checkPeer(dialer.peer)
     const body = JSON.stringify({ identity, refusal })
     const proof = prove(key, 'acceptor', [this.challenge, hello, body])
     const send = JSON.stringify({ type: 'answer', body, proof })
@@ -174,7 +174,7 @@ export class AcceptorHandshake implements Handshake {
  */
 export function readAnnouncement(text: string, known: NodeIdentity): NodeIdentity | null {
   const frame = parse(text)
-  const peer = frame?.type === 'identity' ? readIdentity(frame.identity) : null
+  const peer = frame?.type === 'identity' ? parseNodeIdentity(frame.identity) : null
   const same = peer?.nodeId === known.nodeId && peer.dataUuid === known.dataUuid
   return same ? peer : null
 }
@@ -183,45 +183,49 @@ export function writeAnnouncement(identity: NodeIdentity): string {
   return JSON.stringify({ type: 'identity', identity })
 }
 
-/** The acceptor must be another node of this cluster (`judgeCluster`), the expected one, and pass the policy. */
-function checkAcceptor(policy: PeerPolicy, expected: NodeId, peer: NodeIdentity): Refusal | null {
-  const refusal = judgeCluster(policy.self(), peer)
+/** The acceptor must be another node of this cluster (`checkSameCluster`), the expected one, and pass the policy. */
+function checkAcceptor(
+  policy: PeerPolicy,
+  expected: NodeId,
+  peer: NodeIdentity,
+): PeerRefusal | null {
+  const refusal = checkSameCluster(policy.self(), peer)
   if (refusal !== null) return refusal
-  return peer.nodeId === expected ? policy.judge(peer) : wrongNode(expected, peer.nodeId)
+  return peer.nodeId === expected ? policy.checkPeer(peer) : wrongNode(expected, peer.nodeId)
 }
 
-function wrongNode(expected: NodeId, actual: NodeId): Refusal {
-  return refuse(
+function wrongNode(expected: NodeId, actual: NodeId): PeerRefusal {
+  return peerRefusal(
     'wrong-node',
     `node ${actual} answers where node ${expected} was expected; correct the raft addresses, or, if its disk was lost: ipam cluster replace ${expected} ${actual} ADDRESS`,
   )
 }
 
-const WRONG_SECRET = refuse(
+const WRONG_SECRET = peerRefusal(
   'wrong-secret',
   'the other node does not know this cluster’s secret; compare secret_file on both nodes',
 )
 
-function checkVersions(theirs: Fields): Refusal | null {
+function checkVersions(theirs: Fields): PeerRefusal | null {
   if (!isCount(theirs.lowest) || !isCount(theirs.highest))
-    return refuse('malformed', 'a handshake frame holds no protocol versions')
+    return peerRefusal('malformed', 'a handshake frame holds no protocol versions')
   if (theirs.lowest <= PROTOCOL_HIGHEST && theirs.highest >= PROTOCOL_LOWEST) return null
-  return refuse(
+  return peerRefusal(
     'protocol-version',
     `one node speaks peer protocol ${theirs.lowest} to ${theirs.highest}, the other ${PROTOCOL_LOWEST} to ${PROTOCOL_HIGHEST}; upgrade the older one`,
   )
 }
 
 function malformed(): HandshakeStep {
-  return refusedByUs(refuse('malformed', 'a handshake frame was not understood'), null)
+  return refusedByUs(peerRefusal('malformed', 'a handshake frame was not understood'), null)
 }
 
-function refusedByUs(refusal: Refusal, peer: NodeIdentity | null): HandshakeStep {
+function refusedByUs(refusal: PeerRefusal, peer: NodeIdentity | null): HandshakeStep {
   const send = JSON.stringify({ type: 'refusal', ...refusal })
   return { type: 'refused', send, refusal, by: 'us', peer }
 }
 
-const CODES: Readonly<Record<RefusalCode, true>> = {
+const CODES: Readonly<Record<PeerRefusalCode, true>> = {
   malformed: true,
   'protocol-version': true,
   'wrong-secret': true,
@@ -238,8 +242,8 @@ const CODES: Readonly<Record<RefusalCode, true>> = {
 function refusedByThem(value: unknown, peer: NodeIdentity | null): HandshakeStep {
   const { code, message } = isObject(value) ? value : {}
   const known = typeof code === 'string' && Object.hasOwn(CODES, code)
-  const refusal = refuse(
-    known ? (code as RefusalCode) : 'malformed',
+  const refusal = peerRefusal(
+    known ? (code as PeerRefusalCode) : 'malformed',
     typeof message === 'string' ? message.slice(0, REFUSAL_LENGTH_MAX) : 'refused without a reason',
   )
   return { type: 'refused', send: null, refusal, by: 'them', peer }

@@ -1,7 +1,7 @@
 // The identity a node presents in the handshake, and its validation.
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
-import { ADDRESS_LENGTH_MAX, LISTED_NODES_MAX, PROGRAM_LENGTH_MAX } from './limits.js'
+import { ADDRESS_LENGTH_MAX, LISTED_NODES_MAX, SOFTWARE_VERSION_LENGTH_MAX } from './limits.js'
 
 /** An entry in the configured `nodes` list. */
 export type ListedNode = {
@@ -37,7 +37,7 @@ const UUID = /^[0-9A-Za-z-]{1,64}$/
 const CONTROL = /[\u0000-\u001f\u007f]/
 
 /** The identity in a parsed handshake body, or null when any field is missing or out of range. */
-export function readIdentity(value: unknown): NodeIdentity | null {
+export function parseNodeIdentity(value: unknown): NodeIdentity | null {
   if (!isObject(value)) return null
   const { clusterId, clusterUuid, nodeId, dataUuid, raftAddress, apiAddress, logEmpty } = value
   if (!isCount(clusterId) || !isNodeId(nodeId)) return null
@@ -107,7 +107,9 @@ function isUuid(value: unknown): value is string {
 }
 
 function isProgram(value: unknown): value is string {
-  return typeof value === 'string' && value.length <= PROGRAM_LENGTH_MAX && !CONTROL.test(value)
+  return (
+    typeof value === 'string' && value.length <= SOFTWARE_VERSION_LENGTH_MAX && !CONTROL.test(value)
+  )
 }
 
 function isAddress(value: unknown): value is string {

@@ -7,7 +7,7 @@ import { readAnnouncement } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { closeGracefully, type LinkContext } from './link-context.js'
 import { MalformedFrame } from './message-codec.js'
-import { judgeCluster } from './peer-policy.js'
+import { checkSameCluster } from './peer-policy.js'
 import type { PeerTraffic } from './peer-traffic.js'
 
 /** `onMessages` receives Raft messages, and `onApplication` all others, such as forwarded commands. */
@@ -54,19 +54,19 @@ export class IncomingLink {
   }
 
   /** Called every `pingMs`. The peer pings at the same rate, so several silent intervals mean the link is dead. */
-  beat(): void {
+  onPingInterval(): void {
     this.#silentIntervals += 1
     if (this.#silentIntervals > this.#context.limits.pingsMissedMax) this.#socket.terminate()
   }
 
   /** Rechecks the peer against the policy and closes the link if it is refused. Returns whether the link stays open. */
-  judge(): boolean {
+  recheckPeer(): boolean {
     const { policy, refusals } = this.#context
     const peer = this.#peer
-    const refusal = judgeCluster(policy.self(), peer) ?? policy.judge(peer)
+    const refusal = checkSameCluster(policy.self(), peer) ?? policy.checkPeer(peer)
     if (refusal === null) return true
     refusals.report({ refusal, by: 'us', direction: 'accepted', peer: `node ${peer.nodeId}` })
-    policy.refused(peer, refusal, 'us')
+    policy.onRefused(peer, refusal, 'us')
     this.#terminate()
     return false
   }
@@ -127,7 +127,7 @@ export class IncomingLink {
       return
     }
     this.#peer = peer
-    if (this.judge()) policy.accepted(peer)
+    if (this.recheckPeer()) policy.onAccepted(peer)
   }
 
   #onMalformed(reason: string): void {

@@ -55,7 +55,7 @@ export const LINK_LIMITS: LinkLimits = {
 export const LISTED_NODES_MAX = 100
 export const ADDRESS_LENGTH_MAX = 300
 /** The length of a peer's software version string. */
-export const PROGRAM_LENGTH_MAX = 100
+export const SOFTWARE_VERSION_LENGTH_MAX = 100
 export const REFUSAL_LENGTH_MAX = 600
 /** The most members in one snapshot's membership list. */
 export const MEMBERS_MAX = 1_000

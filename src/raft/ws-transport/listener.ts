@@ -1,5 +1,5 @@
 // Accepts peer connections and runs the handshake, limiting unauthenticated ones by count, time and bytes.
-// The counter `strangersClosed` counts those that were closed for exceeding a limit or failing TLS.
+// The counter `unauthenticatedClosed` counts those that were closed for exceeding a limit or failing TLS.
 import { createServer, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
@@ -91,7 +91,7 @@ export class PeerListener {
       this.#admit(socket),
     )
     server.on('tlsClientError', error => {
-      this.#context.counters.strangersClosed += 1
+      this.#context.counters.unauthenticatedClosed += 1
       this.#context.refusals.tlsFailed(error.message)
     })
     server.on('clientError', (_, socket) => socket.destroy())
@@ -125,7 +125,7 @@ export class PeerListener {
   #admit(socket: Socket): void {
     const { clock, limits, counters } = this.#context
     const reject = (unauthenticated: Socket) => {
-      counters.strangersClosed += 1
+      counters.unauthenticatedClosed += 1
       unauthenticated.destroy()
     }
     const oldest = this.#unauthenticated.keys().next().value
@@ -150,7 +150,7 @@ export class PeerListener {
     const countBytes = (chunk: Buffer) => {
       bytesLeft -= chunk.byteLength
       if (bytesLeft >= 0) return
-      counters.strangersClosed += 1
+      counters.unauthenticatedClosed += 1
       socket.destroy()
     }
     socket.on('data', countBytes)
@@ -188,7 +188,7 @@ export class PeerListener {
     counters.handshakesRefused += 1
     const name = peer === null ? (socket.remoteAddress ?? 'unknown') : `node ${peer.nodeId}`
     refusals.report({ refusal, by, direction: 'accepted', peer: name })
-    if (peer !== null) policy.refused(peer, refusal, by)
+    if (peer !== null) policy.onRefused(peer, refusal, by)
   }
 
   #onError(error: Error & { readonly code?: string }, socket: Socket): void {

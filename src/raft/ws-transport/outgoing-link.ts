@@ -131,7 +131,7 @@ export class OutgoingLink {
   }
 
   /** Called every `pingMs`. Counts missed pings rather than time, so that a local stall is not blamed on the peer. */
-  beat(): void {
+  onPingInterval(): void {
     if (this.#socket === null) return
     this.#pingsMissed += 1
     if (this.#pingsMissed > this.#context.limits.pingsMissedMax) this.#socket.terminate()

@@ -3,7 +3,7 @@ import type { NodeId } from '../core/index.js'
 import type { NodeIdentity } from './identity.js'
 
 /** Why a connection was refused. */
-export type RefusalCode =
+export type PeerRefusalCode =
   | 'malformed'
   | 'protocol-version'
   | 'wrong-secret'
@@ -19,50 +19,50 @@ export type RefusalCode =
   | 'program-too-old'
 
 /** `message` is a full sentence for the log of both sides, with the remedy where there is one. */
-export type Refusal = { readonly code: RefusalCode; readonly message: string }
+export type PeerRefusal = { readonly code: PeerRefusalCode; readonly message: string }
 
 export type PeerPolicy = {
   /** This node's current identity. Called for each handshake. */
   readonly self: () => NodeIdentity
-  /** Returns null to accept the peer. Called once it has authenticated and passed `judgeCluster`. */
-  readonly judge: (peer: NodeIdentity) => Refusal | null
+  /** Returns null to accept the peer. Called once it has authenticated and passed `checkSameCluster`. */
+  readonly checkPeer: (peer: NodeIdentity) => PeerRefusal | null
   /** The link is up. Also called when a connected peer announces that its identity changed. */
-  readonly accepted: (peer: NodeIdentity) => void
+  readonly onAccepted: (peer: NodeIdentity) => void
   /** Called when the peer has authenticated but either side refuses the connection. */
-  readonly refused: (peer: NodeIdentity, refusal: Refusal, by: 'us' | 'them') => void
+  readonly onRefused: (peer: NodeIdentity, refusal: PeerRefusal, by: 'us' | 'them') => void
   /** Called when a link to the peer breaks. What is known of the peer may be stale until it reconnects. */
-  readonly lost: (nodeId: NodeId) => void
+  readonly onLinkLost: (nodeId: NodeId) => void
 }
 
 /**
  * Checks that apply under any policy: the peer must be a different node in the same cluster.
  * @returns null if the peer passes, in which case the policy decides
  */
-export function judgeCluster(self: NodeIdentity, peer: NodeIdentity): Refusal | null {
+export function checkSameCluster(self: NodeIdentity, peer: NodeIdentity): PeerRefusal | null {
   if (peer.nodeId === self.nodeId && peer.dataUuid === self.dataUuid)
-    return refuse(
+    return peerRefusal(
       'self-connection',
       `node ${self.nodeId} dialed itself; correct the raft address of the node it meant`,
     )
   if (peer.clusterId !== self.clusterId)
-    return refuse(
+    return peerRefusal(
       'wrong-cluster',
       `node ${peer.nodeId} belongs to cluster ${peer.clusterId} and node ${self.nodeId} to cluster ${self.clusterId}`,
     )
   if (peer.clusterUuid !== null && self.clusterUuid !== null)
     if (peer.clusterUuid !== self.clusterUuid)
-      return refuse(
+      return peerRefusal(
         'wrong-cluster',
         `node ${peer.nodeId} holds data of another cluster (${peer.clusterUuid}) than node ${self.nodeId} (${self.clusterUuid}), though both are labelled ${self.clusterId}; if one of the two was restored or recovered, stop the other, delete its data directory, and add it under a new id`,
       )
   if (peer.nodeId === self.nodeId)
-    return refuse(
+    return peerRefusal(
       'same-node-id',
       `two nodes are started as node ${self.nodeId}; a copied data directory or a wrong --node`,
     )
   return null
 }
 
-export function refuse(code: RefusalCode, message: string): Refusal {
+export function peerRefusal(code: PeerRefusalCode, message: string): PeerRefusal {
   return { code, message }
 }

@@ -1,13 +1,13 @@
 // Rate-limits the logging of refused peer connections, since a refused peer may redial every second for days.
 import type { Clock, Log } from '../ports.js'
 import type { LinkLimits } from './limits.js'
-import type { Refusal } from './peer-policy.js'
+import type { PeerRefusal } from './peer-policy.js'
 
 /** Maximum distinct refusals tracked. On overflow all are forgotten, so a flood shows up in the log. */
 const KINDS_MAX = 256
 
 export type RefusalReport = {
-  readonly refusal: Refusal
+  readonly refusal: PeerRefusal
   readonly by: 'us' | 'them'
   readonly direction: 'dialed' | 'accepted'
   /** For example `node 3` once the peer has authenticated, otherwise its network address. */

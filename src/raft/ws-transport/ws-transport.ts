@@ -179,7 +179,7 @@ export class WsTransport implements Transport {
   /** Sends the current `policy.self()` to connected peers, and rechecks them against the policy. */
   announce(): void {
     const identity = this.#context.policy.self()
-    for (const link of [...this.#incoming.values()]) link.judge()
+    for (const link of [...this.#incoming.values()]) link.recheckPeer()
     for (const { link } of this.#peers.values()) link.announce(identity)
   }
 
@@ -217,7 +217,7 @@ export class WsTransport implements Transport {
       onOpen: identity => {
         log.info({ peer: nodeId, address: address.raftAddress }, 'peer connected')
         refusals.forget(`node ${nodeId}`)
-        policy.accepted(identity)
+        policy.onAccepted(identity)
         this.#report(nodeId, true)
       },
       onBroken: () => this.#onLost(nodeId),
@@ -249,7 +249,7 @@ export class WsTransport implements Transport {
   }
 
   #onLost(nodeId: NodeId): void {
-    this.#context.policy.lost(nodeId)
+    this.#context.policy.onLinkLost(nodeId)
     this.#report(nodeId, false)
   }
 
@@ -290,7 +290,7 @@ export class WsTransport implements Transport {
     })
     this.#incoming.set(nodeId, link)
     this.#context.counters.linksOpened += 1
-    this.#context.policy.accepted(peer)
+    this.#context.policy.onAccepted(peer)
     this.#peers.get(nodeId)?.link.dial()
   }
 
@@ -305,10 +305,10 @@ export class WsTransport implements Transport {
     this.#peers.get(nodeId)?.link.probe()
   }
 
-  /** `beat` counts one ping interval, and closes a link that has been silent for too many. */
+  /** `onPingInterval` counts one ping interval, and closes a link that has been silent for too many. */
   #checkLiveness(): void {
-    for (const { link } of this.#peers.values()) link.beat()
-    for (const link of this.#incoming.values()) link.beat()
+    for (const { link } of this.#peers.values()) link.onPingInterval()
+    for (const link of this.#incoming.values()) link.onPingInterval()
     const { clock, limits } = this.#context
     this.#cancelLivenessCheck = clock.after(limits.pingMs, () => this.#checkLiveness())
   }

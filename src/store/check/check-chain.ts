@@ -4,10 +4,10 @@ import type { Database } from '../open.js'
 import {
   changeNumberOf,
   nextHash,
+  packChangePosition,
   parseChangeLine,
-  positionOf,
   revisionOf,
-} from '../tables/change-line.js'
+} from '../tables/change-encoding.js'
 import type { ChangeRaw } from '../tables/change-rows.js'
 import type { State } from '../tables/state-row.js'
 import type { Findings } from './findings.js'
@@ -57,7 +57,7 @@ export function formatPosition(position: number): string {
 /** Checks that the change's text (`line`) can be parsed, and names the position that it is stored at. */
 function checkLine(row: ChangeRaw, findings: Findings): void {
   try {
-    if (positionOf(parseChangeLine(row.line)) === row.position) return
+    if (packChangePosition(parseChangeLine(row.line)) === row.position) return
     findings.add(
       'chain',
       `Change ${formatPosition(row.position)} identifies itself as a different change.`,

@@ -10,10 +10,14 @@ import {
   rangeContains,
   usableRange,
 } from '../../ledger/index.js'
-import { readAll } from '../image.js'
+import { readAll } from '../ledger-image.js'
 import type { Database } from '../open.js'
-import { stored } from '../records/stored.js'
-import { ALLOCATION_COLUMNS, type AllocationRaw, allocationOf } from '../tables/allocation-row.js'
+import { storedTables } from '../records/stored-tables.js'
+import {
+  ALLOCATION_COLUMNS,
+  type AllocationRaw,
+  allocationFromRaw,
+} from '../tables/allocation-row.js'
 import { deletedPoolsReader } from '../tables/deletion-rows.js'
 import type { Findings } from './findings.js'
 
@@ -21,7 +25,7 @@ type Span = { readonly network: Network; readonly first: bigint; readonly last: 
 
 /** @returns how many live claims were verified. */
 export function checkClaims(db: Database, findings: Findings): number {
-  const networks = readAll(db, stored.networks)
+  const networks = readAll(db, storedTables.networks)
   const sweep = new ClaimSweep(networks, findings)
   // The reader also lists deleted networks, whose rows are removed in the background.
   const { networks: deleted } = deletedPoolsReader(db)()
@@ -34,7 +38,7 @@ export function checkClaims(db: Database, findings: Findings): number {
     .raw()
   let count = 0
   for (const id of sorted.pluck().iterate()) {
-    const claim = allocationOf(read.get(id) as AllocationRaw)
+    const claim = allocationFromRaw(read.get(id) as AllocationRaw)
     if (deleted.has(claim.networkId)) continue
     sweep.visit(claim)
     count++

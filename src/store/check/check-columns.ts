@@ -2,7 +2,7 @@
 // optional group of a network's columns (`subnet_*`, `region_*`).
 import { AllocationDetails, HostFacts } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import { type ColumnRule, notJson } from './column-rule.js'
+import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import { detailColumns } from './detail-columns.js'
 import type { Findings } from './findings.js'
 import { ipamColumns, ipamConsistencyRules } from './ipam-columns.js'
@@ -21,7 +21,7 @@ const HOST_FIELDS = HostFacts.fields.length
 const subnetRules: readonly ColumnRule[] = [
   {
     table: 'networks',
-    violation: notJson('subnet_custom_fields', 'object'),
+    violation: invalidJsonSql('subnet_custom_fields', 'object'),
     message: 'has custom fields that are not an object',
   },
   {
@@ -68,12 +68,12 @@ const regionRules: readonly ColumnRule[] = [
 const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatMap(table => [
   {
     table,
-    violation: notJson('former_macs', 'array'),
+    violation: invalidJsonSql('former_macs', 'array'),
     message: 'has former MACs that are not a list',
   },
   {
     table,
-    violation: `${notJson('details', 'array')} OR (json_valid(details) AND (
+    violation: `${invalidJsonSql('details', 'array')} OR (json_valid(details) AND (
       json_array_length(details) NOT BETWEEN ${FIELDS_MIN} AND ${FIELDS_MAX}
       OR json_type(details, '$[2]') <> 'object'
       OR (json_type(details, '$[5]') <> 'null'

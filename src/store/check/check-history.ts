@@ -4,7 +4,7 @@
 import type { Database } from '../open.js'
 import { formatPosition } from './check-chain.js'
 import type { Findings } from './findings.js'
-import { type RowImage, type RowSource, rowSources } from './row-facts.js'
+import { type RowImage, type RowSource, rowSources } from './row-sources.js'
 
 type HistoryRow = {
   readonly position: number

@@ -1,16 +1,21 @@
 // Checks pools: names and ids are unique, numbers are in range and allocated once, and no pending deletion refers to a
 // live pool. A deletion is pending while a deleted pool's claims are still being released.
 // In the SQL, kind 2 is a block and status 0 is live. Messages call a block's `block_id` its "number".
-import { DEFAULT_VRF_ID, type Deletion, type Network, type NumberPool } from '../../ledger/index.js'
-import { readAll } from '../image.js'
+import {
+  DEFAULT_VRF_ID,
+  type Network,
+  type NumberPool,
+  type PendingPoolDeletion,
+} from '../../ledger/index.js'
+import { readAll } from '../ledger-image.js'
 import type { Database } from '../open.js'
-import { stored } from '../records/stored.js'
+import { storedTables } from '../records/stored-tables.js'
 import { readDeletions } from '../tables/deletion-rows.js'
 import type { Findings } from './findings.js'
 
 export function checkPools(db: Database, findings: Findings): void {
-  const networks = readAll(db, stored.networks)
-  const numberPools = readAll(db, stored.numberPools)
+  const networks = readAll(db, storedTables.networks)
+  const numberPools = readAll(db, storedTables.numberPools)
   const deletions = readDeletions(db)
   checkAddressPools(networks, findings)
   checkBlocks(db, findings)
@@ -62,7 +67,7 @@ function checkBlocks(db: Database, findings: Findings): void {
 }
 
 function checkDeletions(
-  deletions: readonly Deletion[],
+  deletions: readonly PendingPoolDeletion[],
   live: { readonly networks: readonly Network[]; readonly numberPools: readonly NumberPool[] },
   findings: Findings,
 ): void {

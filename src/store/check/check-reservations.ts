@@ -18,9 +18,9 @@ import {
   reservationText,
   usableRange,
 } from '../../ledger/index.js'
-import { readAll } from '../image.js'
+import { readAll } from '../ledger-image.js'
 import type { Database } from '../open.js'
-import { stored } from '../records/stored.js'
+import { storedTables } from '../records/stored-tables.js'
 import { ClaimRows } from '../tables/claim-rows.js'
 import { readActiveReservations, SqliteReservationRows } from '../tables/reservation-rows.js'
 import type { Findings } from './findings.js'
@@ -30,7 +30,7 @@ type ReportProblem = (problem: string) => void
 type Space = { readonly vrfId: number; readonly family: Family }
 
 export function checkReservations(db: Database, findings: Findings): void {
-  const networks = new NetworkIndex(readAll(db, stored.networks))
+  const networks = new NetworkIndex(readAll(db, storedTables.networks))
   const claims = new ClaimRows(db)
   const walk = new ReservationWalk()
   for (const reservation of readActiveReservations(db)) {

@@ -1,11 +1,11 @@
 // `ipam check`: read-only verification of a stopped node's state.
 import { defaultSettings, type Sequence, sequences } from '../../ledger/index.js'
-import { currentState } from '../layout.js'
+import { currentDatabasePath } from '../directory-layout.js'
 import { SCHEMA_VERSION, schemaOf } from '../migrations/index.js'
 import { type Database, openDatabase } from '../open.js'
 import { hashState } from '../scan/state-hash.js'
 import { readSettings } from '../tables/catalogue-rows.js'
-import { changeNumberOf, revisionOf } from '../tables/change-line.js'
+import { changeNumberOf, revisionOf } from '../tables/change-encoding.js'
 import { readState, type State } from '../tables/state-row.js'
 import { checkChain } from './check-chain.js'
 import { checkClaims } from './check-claims.js'
@@ -63,7 +63,7 @@ export type CheckReport = {
  * @throws a readable error if it has no state, or a newer version wrote it
  */
 export function checkState(directory: string): CheckReport {
-  const path = currentState(directory)
+  const path = currentDatabasePath(directory)
   if (path === null) throw new Error(`${directory} holds no state: no daemon has run on it yet.`)
   return checkStateFile(path)
 }
@@ -199,7 +199,7 @@ function checkCounters(
     if (highestId > counter) {
       findings.add(
         'counters',
-        `The highest ${sequence} has id ${highestId}, and the sequence stands at ${counter}.`,
+        `The highest ${sequence} has id ${highestId}, but the id counter is only ${counter}.`,
       )
     }
     const primaryKeys = columns.filter(

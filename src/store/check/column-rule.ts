@@ -13,6 +13,6 @@ export type ColumnRule = {
 }
 
 /** An SQL condition: the column is set, but is not JSON of that type. */
-export function notJson(column: string, type: 'object' | 'array'): string {
+export function invalidJsonSql(column: string, type: 'object' | 'array'): string {
   return `${column} IS NOT NULL AND (NOT json_valid(${column}) OR json_type(${column}) <> '${type}')`
 }

@@ -1,6 +1,6 @@
 // Checks that the `details_*` columns (title, tags, custom fields) are set or null together, and that their JSON is
 // valid.
-import { type ColumnRule, notJson } from './column-rule.js'
+import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 
 const tables = {
   vrfs: 'VRF',
@@ -17,6 +17,6 @@ export const detailColumns: readonly ColumnRule[] = Object.entries(tables).map((
   message: 'has details that cannot be read',
   violation: `(details_tags IS NULL) <> (details_custom_fields IS NULL)
       OR (details_tags IS NULL AND details_title IS NOT NULL)
-      OR (${notJson('details_tags', 'array')})
-      OR (${notJson('details_custom_fields', 'object')})`,
+      OR (${invalidJsonSql('details_tags', 'array')})
+      OR (${invalidJsonSql('details_custom_fields', 'object')})`,
 }))

@@ -1,7 +1,7 @@
 // Column rules for regions, per-user data, webhooks and jobs: valid JSON and codes, and consistency between rows. A
 // region is a 10.X.Y.0/24 network, and each country owns a range of X.
 import {
-  ATTEMPTS_MAX,
+  DELIVERY_ATTEMPTS_MAX,
   type NameCodes,
   notificationSeverities,
   reservationStatuses,
@@ -9,7 +9,7 @@ import {
   tagOperations,
   webhookEventCodes,
 } from '../../ledger/index.js'
-import { type ColumnRule, notJson } from './column-rule.js'
+import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 
 const ADDRESS_BYTES = 16
 const REGION = resourceTypes.codeOf('region')
@@ -47,13 +47,13 @@ const personalColumns: readonly ColumnRule[] = [
     table: 'preferences',
     noun: 'User',
     key: 'user_id',
-    violation: notJson('document', 'object'),
+    violation: invalidJsonSql('document', 'object'),
     message: 'has preferences that are not an object',
   },
   {
     table: 'saved_filters',
     noun: 'Filter',
-    violation: notJson('criteria', 'object'),
+    violation: invalidJsonSql('criteria', 'object'),
     message: 'has criteria that are not an object',
   },
   {
@@ -66,7 +66,7 @@ const personalColumns: readonly ColumnRule[] = [
   {
     table: 'notification_rules',
     noun: 'Rule',
-    violation: `${notJson('resource_ids', 'array')} OR ${notJson('channels', 'array')}
+    violation: `${invalidJsonSql('resource_ids', 'array')} OR ${invalidJsonSql('channels', 'array')}
       OR ${isUnknown('severity', notificationSeverities)} OR resource_type NOT ${COUNTRY_OR_REGION}`,
     message: 'has lists or codes that cannot be read',
   },
@@ -84,7 +84,7 @@ const webhookAndJobColumns: readonly ColumnRule[] = [
   {
     table: 'webhooks',
     noun: 'Webhook',
-    violation: notJson('events', 'array'),
+    violation: invalidJsonSql('events', 'array'),
     message: 'has events that are not a list',
   },
   {
@@ -97,7 +97,7 @@ const webhookAndJobColumns: readonly ColumnRule[] = [
     table: 'jobs',
     noun: 'Job',
     message: 'has lists or codes that cannot be read',
-    violation: `${['tags', 'items', 'outcomes'].map(column => notJson(column, 'array')).join(' OR ')}
+    violation: `${['tags', 'items', 'outcomes'].map(column => invalidJsonSql(column, 'array')).join(' OR ')}
       OR ${isUnknown('operation', tagOperations)} OR resource_type NOT ${REGION_OR_HOST}`,
   },
 ]
@@ -143,7 +143,7 @@ export const ipamConsistencyRules: readonly ColumnRule[] = [
     table: 'pending_deliveries',
     key: 'webhook_id',
     noun: 'A delivery of webhook',
-    violation: `attempts NOT BETWEEN 1 AND ${ATTEMPTS_MAX - 1}
+    violation: `attempts NOT BETWEEN 1 AND ${DELIVERY_ATTEMPTS_MAX - 1}
       OR webhook_id NOT IN (SELECT id FROM webhooks WHERE active = 1)`,
     message: 'is pending, but its webhook is not active or its attempt count is invalid',
   },

@@ -7,8 +7,8 @@ import {
   allocationStatuses,
   families,
 } from '../../ledger/index.js'
-import { packedOnly } from '../records/stored.js'
-import type { Fields } from './fields.js'
+import { tablelessCodecs } from '../records/stored-tables.js'
+import type { FieldReader } from './field-reader.js'
 
 export function encodeAllocation(row: Allocation): unknown[] {
   return [
@@ -33,13 +33,13 @@ export function encodeAllocation(row: Allocation): unknown[] {
   ]
 }
 
-/** `packedOnly` holds the codecs of records that have no table of their own. */
+/** `tablelessCodecs` holds the codecs of records that have no table of their own. */
 function encodeAddedFields({ blockId, owner, details }: Allocation): unknown[] {
-  if (details !== null) return [blockId, owner, packedOnly.allocationDetails.pack(details)]
+  if (details !== null) return [blockId, owner, tablelessCodecs.allocationDetails.pack(details)]
   return blockId === null && owner === null ? [] : [blockId, owner]
 }
 
-export function readAllocation(fields: Fields): Allocation {
+export function readAllocation(fields: FieldReader): Allocation {
   const row = {
     id: fields.count(),
     networkId: fields.count(),
@@ -59,11 +59,11 @@ export function readAllocation(fields: Fields): Allocation {
     heldUntilMs: fields.numberOrNull(),
     revision: fields.count(),
   }
-  if (!fields.more()) return { ...row, blockId: null, owner: null, details: null }
+  if (!fields.hasMore()) return { ...row, blockId: null, owner: null, details: null }
   const [blockId, owner] = [fields.numberOrNull(), fields.textOrNull()]
-  if (!fields.more()) return { ...row, blockId, owner, details: null }
+  if (!fields.hasMore()) return { ...row, blockId, owner, details: null }
   const nested = fields.fields()
-  const details = packedOnly.allocationDetails.read(nested)
+  const details = tablelessCodecs.allocationDetails.read(nested)
   nested.end()
   return { ...row, blockId, owner, details }
 }

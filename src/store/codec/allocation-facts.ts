@@ -9,12 +9,12 @@ import {
   text,
   texts,
 } from '../../ledger/index.js'
-import { changesForm } from '../records/changes-form.js'
-import type { Fields } from './fields.js'
+import { updateCodecFor } from '../records/update-codec.js'
+import type { FieldReader } from './field-reader.js'
 
 type Changes = Readonly<Record<string, unknown>>
 
-const factsCodec = changesForm(allocationFacts)
+const factsCodec = updateCodecFor(allocationFacts)
 /** `of` is the description of the record that `allocationFacts` holds. */
 const factNames = new Set((allocationFacts.of?.fields ?? []).map(([name]) => name))
 
@@ -23,13 +23,13 @@ export function packFacts(values: AllocationFacts): unknown {
 }
 
 /** @throws a readable error if the data is corrupt */
-export function readFacts(fields: Fields): AllocationFacts {
+export function readFacts(fields: FieldReader): AllocationFacts {
   return factsCodec.read(fields) as AllocationFacts
 }
 
 /** @param hostname the type of the hostname field, which is nullable in some commands only */
 export function updatePacker(hostname: Field<string | null> | Field<string>) {
-  const basicCodec = changesForm(changes({ hostname, description: maybe(text), tags: texts }))
+  const basicCodec = updateCodecFor(changes({ hostname, description: maybe(text), tags: texts }))
   return {
     /** Splits the changed fields into the basic ones and the packed facts, which are null if none changed. */
     pack: (set: object): [basic: object, facts: unknown] => {
@@ -40,10 +40,10 @@ export function updatePacker(hostname: Field<string | null> | Field<string>) {
       return [Object.fromEntries(nonFacts), packFacts(Object.fromEntries(values))]
     },
     /** @throws a readable error if the data is corrupt */
-    read: (fields: Fields): Changes => {
+    read: (fields: FieldReader): Changes => {
       const set = basicCodec.read(fields) as Changes
       // The facts may be missing or null.
-      return fields.more() && !fields.skipNull() ? { ...set, ...readFacts(fields) } : set
+      return fields.hasMore() && !fields.skipNull() ? { ...set, ...readFacts(fields) } : set
     },
   }
 }

@@ -8,7 +8,7 @@ import {
   type CreateAllocationCommand,
   type DescribedCommand,
   maybe,
-  type PastRange,
+  type PruneScanRange,
   type ReleaseAllocationCommand,
   type TransactionStep,
   text,
@@ -16,7 +16,7 @@ import {
 import { unreachable } from '../../lib/index.js'
 import { packFacts, readFacts, updatePacker } from './allocation-facts.js'
 import { describedCodes, isDescribed, packDescribed, readDescribed } from './described-commands.js'
-import { Fields } from './fields.js'
+import { FieldReader } from './field-reader.js'
 import { isStepType, joinStep, splitStep } from './transaction-steps.js'
 
 /** Commands with a declarative description get their encoding from it; those listed here are encoded by hand. */
@@ -108,7 +108,7 @@ export function encodeCommand(command: Command): unknown[] {
 
 /** @throws a readable error if `values` is not valid output of `encodeCommand` */
 export function decodeCommand(values: unknown): Command {
-  const fields = new Fields(values, 'A command')
+  const fields = new FieldReader(values, 'A command')
   // `count()` reads the next field as a non-negative integer.
   const code = fields.count()
   const type = types.get(code)
@@ -123,7 +123,7 @@ export function decodeCommand(values: unknown): Command {
   return command
 }
 
-function readAddMember(fields: Fields): AddMemberCommand {
+function readAddMember(fields: FieldReader): AddMemberCommand {
   return {
     type: 'member.add',
     nodeId: fields.count(),
@@ -133,7 +133,7 @@ function readAddMember(fields: Fields): AddMemberCommand {
   }
 }
 
-function readCommand(type: Command['type'], fields: Fields): Command {
+function readCommand(type: Command['type'], fields: FieldReader): Command {
   if (isDescribed(type)) return readDescribed(type, fields)
   switch (type) {
     case 'genesis':
@@ -166,12 +166,12 @@ function readCommand(type: Command['type'], fields: Fields): Command {
   }
 }
 
-/** A `PastRange` selects the released, expired and cancelled items that `prune` deletes. */
-function pastFields({ fromRevision, fromId, beforeRevision }: PastRange): number[] {
+/** A `PruneScanRange` selects the released, expired and cancelled items that `prune` deletes. */
+function pastFields({ fromRevision, fromId, beforeRevision }: PruneScanRange): number[] {
   return [fromRevision, fromId, beforeRevision]
 }
 
-function readPrune(fields: Fields): Command {
+function readPrune(fields: FieldReader): Command {
   const command = {
     type: 'prune' as const,
     changesBeforeMs: fields.number(),
@@ -180,12 +180,12 @@ function readPrune(fields: Fields): Command {
     idempotencyMax: fields.numberOrNull(),
     rowsMax: fields.number(),
   }
-  if (!fields.more()) return command
+  if (!fields.hasMore()) return command
   const [fromRevision, fromId] = [fields.number(), fields.number()]
   return { ...command, past: { fromRevision, fromId, beforeRevision: fields.number() } }
 }
 
-function readPruneWithoutLimits(fields: Fields): Command {
+function readPruneWithoutLimits(fields: FieldReader): Command {
   return {
     type: 'prune',
     changesBeforeMs: fields.number(),
@@ -196,11 +196,14 @@ function readPruneWithoutLimits(fields: Fields): Command {
   }
 }
 
-function readTarget(fields: Fields): { readonly id: number; readonly ifRevision: number | null } {
+function readTarget(fields: FieldReader): {
+  readonly id: number
+  readonly ifRevision: number | null
+} {
   return { id: fields.number(), ifRevision: fields.numberOrNull() }
 }
 
-function readMember(fields: Fields) {
+function readMember(fields: FieldReader) {
   const member = {
     nodeId: fields.count(),
     raftAddress: fields.text(),
@@ -211,7 +214,7 @@ function readMember(fields: Fields) {
   return member
 }
 
-function readCreateAllocation(fields: Fields): CreateAllocationCommand {
+function readCreateAllocation(fields: FieldReader): CreateAllocationCommand {
   const command = {
     type: 'allocation.create' as const,
     networkId: fields.number(),
@@ -221,7 +224,7 @@ function readCreateAllocation(fields: Fields): CreateAllocationCommand {
     tags: fields.texts(),
     ttlMs: fields.numberOrNull(),
   }
-  return fields.more() ? { ...command, facts: readFacts(fields) } : command
+  return fields.hasMore() ? { ...command, facts: readFacts(fields) } : command
 }
 
 function isDescribedCommand(command: Command): command is DescribedCommand {
@@ -229,11 +232,11 @@ function isDescribedCommand(command: Command): command is DescribedCommand {
 }
 
 /** `hold` comes after the reason and is encoded only when false. */
-function readReleaseAllocation(fields: Fields): ReleaseAllocationCommand {
+function readReleaseAllocation(fields: FieldReader): ReleaseAllocationCommand {
   const command = { type: 'allocation.release' as const, ...readTarget(fields) }
-  if (!fields.more()) return command
+  if (!fields.hasMore()) return command
   const reason = fields.textOrNull()
-  if (reason !== null && !fields.more()) return { ...command, reason }
+  if (reason !== null && !fields.hasMore()) return { ...command, reason }
   if (fields.boolean()) throw new Error('An allocation.release command is damaged: it has a hold.')
   return { ...command, ...(reason === null ? {} : { reason }), hold: false }
 }
@@ -245,7 +248,7 @@ function encodePlace(place: CreatePlace): [number, number | string] {
   return [placeCodes.prefixLength, place.prefixLength]
 }
 
-function readPlace(fields: Fields): CreatePlace {
+function readPlace(fields: FieldReader): CreatePlace {
   const code = fields.count()
   if (code === placeCodes.count) return { count: fields.number() }
   if (code === placeCodes.ip) return { ip: fields.text() }
@@ -257,7 +260,7 @@ function readPlace(fields: Fields): CreatePlace {
   throw new Error(`An allocation.create command is damaged: it has the unknown place ${code}.`)
 }
 
-function readSteps(fields: Fields): BulkCommand['steps'] {
+function readSteps(fields: FieldReader): BulkCommand['steps'] {
   return fields.list(step => {
     const code = step.count()
     let command: CreateAllocationCommand | ReleaseAllocationCommand
@@ -277,9 +280,9 @@ function encodeStep(step: TransactionStep): unknown[] {
 }
 
 /** Checks the type first, so corrupt data cannot cause endless recursion through nested transactions. */
-function readStep(step: Fields): TransactionStep {
+function readStep(step: FieldReader): TransactionStep {
   const values = step.raw()
-  const code = new Fields(values, 'A step of a transaction').count()
+  const code = new FieldReader(values, 'A step of a transaction').count()
   const type = types.get(code)
   if (type === undefined || !isStepType(type)) {
     throw new Error(`A transaction is damaged: code ${code} is not a step.`)
@@ -289,7 +292,7 @@ function readStep(step: Fields): TransactionStep {
   return joined
 }
 
-function readReference(step: Fields): number | null {
+function readReference(step: FieldReader): number | null {
   const reference = step.numberOrNull()
   if (reference === null || (Number.isSafeInteger(reference) && reference >= 0)) return reference
   throw new Error(`A transaction is damaged: there is no step ${reference}.`)

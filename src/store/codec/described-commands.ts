@@ -6,15 +6,15 @@ import {
   type DescribedCommand,
   describedCommands,
 } from '../../ledger/index.js'
-import { specialForms } from '../records/special-forms.js'
-import { StoredRecord } from '../records/stored-record.js'
-import type { Fields } from './fields.js'
+import { RecordCodec } from '../records/record-codec.js'
+import { specialPackers } from '../records/special-packers.js'
+import type { FieldReader } from './field-reader.js'
 
 type Type = DescribedCommand['type']
 
 const described = Object.entries(describedCommands) as [Type, CommandDescription<unknown>][]
-const codecs = new Map<Command['type'], StoredRecord<unknown>>(
-  described.map(([type, command]) => [type, new StoredRecord(command, specialForms)]),
+const codecs = new Map<Command['type'], RecordCodec<unknown>>(
+  described.map(([type, command]) => [type, new RecordCodec(command, specialPackers)]),
 )
 
 export const describedCodes = Object.fromEntries(
@@ -30,11 +30,11 @@ export function packDescribed(command: DescribedCommand): unknown[] {
 }
 
 /** @throws a readable error if the data is corrupt */
-export function readDescribed(type: Type, fields: Fields): DescribedCommand {
+export function readDescribed(type: Type, fields: FieldReader): DescribedCommand {
   return { type, ...(codecFor(type).read(fields) as object) } as DescribedCommand
 }
 
-function codecFor(type: Type): StoredRecord<unknown> {
+function codecFor(type: Type): RecordCodec<unknown> {
   const codec = codecs.get(type)
   if (codec === undefined) throw new Error(`There is no description of ${type}.`)
   return codec

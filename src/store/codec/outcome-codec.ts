@@ -1,6 +1,6 @@
 // Encodes command outcomes (a result or a refusal), which are stored so that a retried request gets the same response.
-// They are compact fixed-order arrays, so equal outcomes have equal bytes. `Fields` reads such an array element by
-// element; its `count()` reads any non-negative integer. `stored` and `packedOnly` hold the codecs of the entities.
+// They are compact fixed-order arrays, so equal outcomes have equal bytes. `FieldReader` reads such an array element by
+// element; its `count()` reads any non-negative integer. `stored` and `tablelessCodecs` hold the codecs of the entities.
 
 import {
   answers,
@@ -16,11 +16,11 @@ import {
   type TagOutcome,
 } from '../../ledger/index.js'
 import { unreachable } from '../../lib/index.js'
-import { packedOnly, stored } from '../records/stored.js'
-import { StoredRecord } from '../records/stored-record.js'
+import { RecordCodec } from '../records/record-codec.js'
+import { storedTables, tablelessCodecs } from '../records/stored-tables.js'
 import { encodeAllocation, readAllocation } from './allocation-codec.js'
-import { Fields } from './fields.js'
-import { packAs, unpackAs } from './packed.js'
+import { FieldReader } from './field-reader.js'
+import { packWithFormat, unpackWithFormat } from './packed.js'
 
 const OUTCOMES_FORMAT = 1
 
@@ -45,7 +45,7 @@ const resultCodes = {
 } as const satisfies Record<Exclude<Result['type'], EntityType>, number>
 
 const entityCodecs = Object.entries(answers).map(([type, [code, name, description]]) => {
-  const record = new StoredRecord(description as RecordDescription<unknown>)
+  const record = new RecordCodec(description as RecordDescription<unknown>)
   return { type, code: code as number, name, record }
 })
 const byType = new Map(entityCodecs.map(codec => [codec.type, codec]))
@@ -56,24 +56,24 @@ export type NumberedOutcome = readonly [sequence: number, outcome: Outcome]
 
 export function encodeOutcomes(outcomes: readonly NumberedOutcome[]): Uint8Array {
   const values = outcomes.map(([sequence, outcome]) => [sequence, outcomeFields(outcome)])
-  return packAs(OUTCOMES_FORMAT, values)
+  return packWithFormat(OUTCOMES_FORMAT, values)
 }
 
 /** @throws a readable error if the data is corrupt */
 export function decodeOutcomes(bytes: Uint8Array): NumberedOutcome[] {
   const label = 'A stored outcome'
-  const list = new Fields([unpackAs(OUTCOMES_FORMAT, bytes, label)], label)
+  const list = new FieldReader([unpackWithFormat(OUTCOMES_FORMAT, bytes, label)], label)
   return list.list(item => [item.count(), readOutcome(item.fields())])
 }
 
 export function encodeOutcome(outcome: Outcome): Uint8Array {
-  return packAs(OUTCOMES_FORMAT, outcomeFields(outcome))
+  return packWithFormat(OUTCOMES_FORMAT, outcomeFields(outcome))
 }
 
 /** @throws a readable error if the data is corrupt */
 export function decodeOutcome(bytes: Uint8Array): Outcome {
   const label = 'A stored outcome'
-  return readOutcome(new Fields(unpackAs(OUTCOMES_FORMAT, bytes, label), label))
+  return readOutcome(new FieldReader(unpackWithFormat(OUTCOMES_FORMAT, bytes, label), label))
 }
 
 /** [revision, original revision, ok, result or refusal]. */
@@ -84,7 +84,7 @@ export function outcomeFields(outcome: Outcome): unknown[] {
     : [revision, originalRevision, false, outcome.refusal]
 }
 
-function readOutcome(fields: Fields): Outcome {
+function readOutcome(fields: FieldReader): Outcome {
   const revisions = { revision: fields.count(), originalRevision: fields.count() }
   const outcome: Outcome = fields.boolean()
     ? { ...revisions, ok: true, result: readResult(fields.fields()) }
@@ -111,30 +111,30 @@ function resultFields(result: Result): unknown[] {
       return [code, result.rows, result.more]
     case 'pool': {
       const { total, allocated, available } = result.figures
-      return [code, stored.networks.pack(result.network), total, allocated, available]
+      return [code, storedTables.networks.pack(result.network), total, allocated, available]
     }
     case 'block':
-      return [code, encodeAllocation(result.allocation), stored.networks.pack(result.network)]
+      return [code, encodeAllocation(result.allocation), storedTables.networks.pack(result.network)]
     case 'number-pool': {
       const { total, allocated, available } = result.figures
-      return [code, stored.numberPools.pack(result.pool), total, allocated, available]
+      return [code, storedTables.numberPools.pack(result.pool), total, allocated, available]
     }
     case 'number': {
       const { number, pool } = result
-      return [code, packedOnly.numberClaim.pack(number), stored.numberPools.pack(pool)]
+      return [code, tablelessCodecs.numberClaim.pack(number), storedTables.numberPools.pack(pool)]
     }
     case 'login':
       return [code, result.failures, result.lockedUntilMs]
     case 'preferences':
       return [code, result.updatedMs]
     case 'tagged':
-      return [code, result.outcomes.map(outcome => packedOnly.tagOutcome.pack(outcome))]
+      return [code, result.outcomes.map(outcome => tablelessCodecs.tagOutcome.pack(outcome))]
     case 'conversion': {
       const { reservation, network, allocation } = result
       return [
         code,
-        packedOnly.reservation.pack(reservation),
-        network && stored.networks.pack(network),
+        tablelessCodecs.reservation.pack(reservation),
+        network && storedTables.networks.pack(network),
         allocation && encodeAllocation(allocation),
       ]
     }
@@ -151,7 +151,7 @@ function isEntityResult(result: Result): result is EntityResult {
   return Object.hasOwn(answers, result.type)
 }
 
-function readResult(fields: Fields): Result {
+function readResult(fields: FieldReader): Result {
   const code = fields.count()
   const result =
     code === resultCodes.transaction
@@ -162,13 +162,13 @@ function readResult(fields: Fields): Result {
 }
 
 /** Transactions cannot nest, so corrupt data cannot cause endless recursion. */
-function readStepResult(fields: Fields): Result {
+function readStepResult(fields: FieldReader): Result {
   const result = readResultOf(fields.count(), fields)
   fields.end()
   return result
 }
 
-function readResultOf(code: number, fields: Fields): Result {
+function readResultOf(code: number, fields: FieldReader): Result {
   const codec = byCode.get(code)
   if (codec !== undefined)
     return { type: codec.type, [codec.name]: codec.record.read(fields) } as unknown as Result
@@ -190,7 +190,7 @@ function readResultOf(code: number, fields: Fields): Result {
     case resultCodes.conversion:
       return {
         type: 'conversion',
-        reservation: readNested(fields, inner => packedOnly.reservation.read(inner)),
+        reservation: readNested(fields, inner => tablelessCodecs.reservation.read(inner)),
         network: fields.skipNull() ? null : readNested(fields, readNetwork),
         allocation: fields.skipNull() ? null : readNested(fields, readAllocation),
       }
@@ -217,7 +217,7 @@ function readResultOf(code: number, fields: Fields): Result {
     case resultCodes.number:
       return {
         type: 'number',
-        number: readNested(fields, inner => packedOnly.numberClaim.read(inner)),
+        number: readNested(fields, inner => tablelessCodecs.numberClaim.read(inner)),
         pool: readNested(fields, readNumberPool),
       }
     default:
@@ -225,33 +225,33 @@ function readResultOf(code: number, fields: Fields): Result {
   }
 }
 
-function readNetwork(fields: Fields): Network {
-  return stored.networks.read(fields)
+function readNetwork(fields: FieldReader): Network {
+  return storedTables.networks.read(fields)
 }
 
-function readNumberPool(fields: Fields): NumberPool {
-  return stored.numberPools.read(fields)
+function readNumberPool(fields: FieldReader): NumberPool {
+  return storedTables.numberPools.read(fields)
 }
 
-function readTagOutcome(item: Fields): TagOutcome {
-  const outcome = packedOnly.tagOutcome.read(item)
+function readTagOutcome(item: FieldReader): TagOutcome {
+  const outcome = tablelessCodecs.tagOutcome.read(item)
   item.end()
   return outcome
 }
 
 /** Reads a nested record and checks that none of its fields is left over. */
-function readNested<T>(fields: Fields, read: (fields: Fields) => T): T {
+function readNested<T>(fields: FieldReader, read: (fields: FieldReader) => T): T {
   const inner = fields.fields()
   const entity = read(inner)
   inner.end()
   return entity
 }
 
-function readPoolFigures(fields: Fields): PoolFigures {
+function readPoolFigures(fields: FieldReader): PoolFigures {
   return { total: fields.bigint(), allocated: fields.bigint(), available: fields.bigint() }
 }
 
-function readNumberFigures(fields: Fields): NumberFigures {
+function readNumberFigures(fields: FieldReader): NumberFigures {
   return { total: fields.count(), allocated: fields.count(), available: fields.count() }
 }
 

@@ -15,7 +15,7 @@ export function unpack(bytes: Uint8Array): unknown {
 }
 
 /** Packs the value, prefixed with a format byte. */
-export function packAs(format: number, value: unknown): Uint8Array {
+export function packWithFormat(format: number, value: unknown): Uint8Array {
   const packed = pack(value)
   const bytes = Buffer.allocUnsafe(packed.length + 1)
   bytes[0] = format
@@ -23,8 +23,8 @@ export function packAs(format: number, value: unknown): Uint8Array {
   return bytes
 }
 
-/** The inverse of `packAs`. @param label names the value in the errors. */
-export function unpackAs(format: number, bytes: Uint8Array, label: string): unknown {
+/** The inverse of `packWithFormat`. @param label names the value in the errors. */
+export function unpackWithFormat(format: number, bytes: Uint8Array, label: string): unknown {
   if (bytes[0] !== format) {
     throw new Error(
       `${label} has format ${bytes[0] ?? 'none'}, and this program reads format ${format}.`,

@@ -1,6 +1,6 @@
 // Encodes a request's principal (the user, their token and the permission required) for the Raft log.
 import { type Principal, permissions } from '../../ledger/index.js'
-import type { Fields } from './fields.js'
+import type { FieldReader } from './field-reader.js'
 
 /**
  * Access token: [user id, permission, token id, epoch]. API token: [user id, permission, API token id].
@@ -15,7 +15,7 @@ export function principalFields(principal: Principal): unknown[] {
 }
 
 /** `fields` is read in order: `count()` takes the next field as a non-negative integer, `raw()` as it is. */
-export function readPrincipal(fields: Fields): Principal {
+export function readPrincipal(fields: FieldReader): Principal {
   const user = { userId: fields.count(), permission: permissions.nameOf(fields.count()) }
   const token = fields.raw()
   const principal: Principal =

@@ -2,8 +2,8 @@
 // number, and old ones stay readable as long as a log may contain them.
 import { COMMAND_VERSION, type IdempotencyKey, type Request } from '../../ledger/index.js'
 import { decodeCommand, encodeCommand } from './command-codec.js'
-import { Fields } from './fields.js'
-import { packAs, unpackAs } from './packed.js'
+import { FieldReader } from './field-reader.js'
+import { packWithFormat, unpackWithFormat } from './packed.js'
 import { principalFields, readPrincipal } from './principal-codec.js'
 
 const REQUEST_FORMAT = 1
@@ -35,7 +35,9 @@ export function encodeRequest(request: Request): Uint8Array {
   // Reading the fields back validates them.
   readRequest(fields)
   // Copied out of Node's buffer pool: a request stays in the log for a long time, and would pin the whole slab.
-  return new Uint8Array(packAs(principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT, fields))
+  return new Uint8Array(
+    packWithFormat(principal === null ? REQUEST_FORMAT : PRINCIPAL_FORMAT, fields),
+  )
 }
 
 /** Requests decoded before they were appended to the log, keyed by buffer identity. */
@@ -45,7 +47,7 @@ const decodedEarly = new WeakMap<Uint8Array, Request>()
  * Checks that `decodeRequest` will accept these bytes, and caches the result for that call.
  * @throws as `decodeRequest`
  */
-export function readRequestAhead(bytes: Uint8Array): Request {
+export function predecodeRequest(bytes: Uint8Array): Request {
   const request = decodeRequest(bytes)
   decodedEarly.set(bytes, request)
   return request
@@ -59,11 +61,11 @@ export function decodeRequest(bytes: Uint8Array): Request {
     return cached
   }
   const format = bytes[0] === PRINCIPAL_FORMAT ? PRINCIPAL_FORMAT : REQUEST_FORMAT
-  return readRequest(unpackAs(format, bytes, 'A request in the log'))
+  return readRequest(unpackWithFormat(format, bytes, 'A request in the log'))
 }
 
 function readRequest(values: unknown): Request {
-  const fields = new Fields(values, 'A request')
+  const fields = new FieldReader(values, 'A request')
   // Each call reads the next field; `count` reads a non-negative integer.
   const version = fields.count()
   if (version > COMMAND_VERSION) {
@@ -83,7 +85,7 @@ function readRequest(values: unknown): Request {
     },
     idempotency: readIdempotency(fields.raw()),
     command: decodeCommand(fields.raw()),
-    principal: fields.more() ? readPrincipal(fields.fields('A principal')) : null,
+    principal: fields.hasMore() ? readPrincipal(fields.fields('A principal')) : null,
   }
   fields.end()
   return request
@@ -91,7 +93,7 @@ function readRequest(values: unknown): Request {
 
 function readIdempotency(value: unknown): IdempotencyKey | null {
   if (value === null) return null
-  const fields = new Fields(value, 'An idempotency key')
+  const fields = new FieldReader(value, 'An idempotency key')
   const key = { scopeHash: fields.text(), requestHash: fields.text() }
   fields.end()
   return key

@@ -3,23 +3,23 @@
 import type { Database, Statement } from '../open.js'
 import type { AddressOrder, AddressQuery } from '../reads.js'
 import {
+  type CandidateSources,
   type Condition,
   type FindEnclosing,
-  joined,
+  joinSql,
   neverMatches,
-  placeChecks,
-  type Sources,
+  rowFilterChecks,
   type Sql,
   sql,
   statusCode,
   tagCondition,
   wordConditions,
 } from './conditions.js'
-import { coveringReader } from './covering.js'
+import { prepareFindEnclosing } from './enclosing-ranges.js'
 import { FactCodes } from './fact-codes.js'
-import { type FoundIds, findIds, type Stream, type Tick } from './found-ids.js'
+import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
 import { STATUS_ALLOCATED, STATUS_RESERVED } from './occupant.js'
-import { IPV6_IDS } from './places.js'
+import { FIRST_IPV6_ROW_ID } from './row-keys.js'
 
 /** Up to this many candidates are checked one by one and sorted. */
 const COLLECT_MAX = 5000
@@ -74,7 +74,7 @@ export class AddressSearch {
 
   constructor(db: Database) {
     this.#db = db
-    this.#findEnclosing = coveringReader(db)
+    this.#findEnclosing = prepareFindEnclosing(db)
     this.#tagCodes = new FactCodes(db)
     this.#counts = db
       .prepare('SELECT status, count FROM counts WHERE network_id = ?')
@@ -89,14 +89,14 @@ export class AddressSearch {
    * @param deletedNetworks their occupants may still be in the index, and are ignored
    * @param tick called periodically; throws if the query was cancelled or timed out
    */
-  find(query: AddressQuery, deletedNetworks: readonly number[], tick: Tick): FoundIds {
+  find(query: AddressQuery, deletedNetworks: readonly number[], tick: CancellationCheck): FoundIds {
     if (query.networkId !== null && deletedNetworks.includes(query.networkId)) return NO_RESULTS
     const conditions = wordConditions(query, this.#findEnclosing)
     if (query.tags.length > 0) conditions.push(tagCondition(query.tags, this.#tagCodes))
     if (conditions.some(neverMatches)) return NO_RESULTS
-    // `placeChecks` tests an occupant's network, status and kind.
-    const check = joined(
-      [...placeChecks(query, deletedNetworks), ...conditions.map(condition => condition.check)],
+    // `rowFilterChecks` tests an occupant's network, status and kind.
+    const check = joinSql(
+      [...rowFilterChecks(query, deletedNetworks), ...conditions.map(condition => condition.check)],
       ' AND ',
       '1',
     )
@@ -186,7 +186,11 @@ export class AddressSearch {
   }
 
   /** All hits among a driver's rows, sorted. */
-  #sorted({ order, descending }: AddressQuery, check: Sql, driver: Driver | undefined): Stream {
+  #sorted(
+    { order, descending }: AddressQuery,
+    check: Sql,
+    driver: Driver | undefined,
+  ): CandidateQuery {
     const ids = driver?.ids ?? []
     const text = `SELECT o.id FROM (${ids.map(select => select.text).join(' UNION ')}) c
       CROSS JOIN occupants o ON o.id = c.id WHERE ${check.text}
@@ -198,7 +202,7 @@ export class AddressSearch {
   }
 
   /** Statements that, read one after another, yield the candidates in the requested order. */
-  #streams(query: AddressQuery, check: Sql, drivers: readonly Driver[]): Stream[] {
+  #streams(query: AddressQuery, check: Sql, drivers: readonly Driver[]): CandidateQuery[] {
     const { order, descending } = query
     const [mostSelective] = drivers
     if (mostSelective?.kind === 'network' && (order === 'ip_address' || order === 'status')) {
@@ -215,11 +219,11 @@ export class AddressSearch {
       const from = 'occupants o INDEXED BY occupants_by_status WHERE o.status = ?'
       return [this.#stream(check, from, query, [statusCode(query.status ?? 'allocated')])]
     }
-    // IPv4 rows have ids below IPV6_IDS, in address order. Only IPv6 rows have their address in the column `first`.
+    // IPv4 rows have ids below FIRST_IPV6_ROW_ID, in address order. Only IPv6 rows have their address in the column `first`.
     const ipv4 =
       mostSelective?.kind === 'indexed'
         ? this.#indexedStream(query, check, mostSelective.ids)
-        : this.#stream(check, `occupants o WHERE o.id < ${IPV6_IDS}`, query, [], ['o.id'])
+        : this.#stream(check, `occupants o WHERE o.id < ${FIRST_IPV6_ROW_ID}`, query, [], ['o.id'])
     const from = 'occupants o INDEXED BY occupants_by_first WHERE o.first IS NOT NULL'
     const streams = [ipv4, this.#stream(check, from, query)]
     return descending ? streams.reverse() : streams
@@ -231,13 +235,13 @@ export class AddressSearch {
     { order, descending }: AddressQuery,
     values: readonly unknown[] = [],
     columns: readonly string[] = ORDERS[order],
-  ): Stream {
+  ): CandidateQuery {
     const text = `SELECT ${hitColumn(check)} FROM ${from} ORDER BY ${orderBy(columns, descending)}`
     return { statement: this.#prepare(text), values: [...check.values, ...values] }
   }
 
   /** Scans each status in turn, or merges them by address. The index provides both orders. */
-  #networkStream(query: AddressQuery, check: Sql): Stream {
+  #networkStream(query: AddressQuery, check: Sql): CandidateQuery {
     const { order, descending, networkId, status } = query
     const statuses = status === null ? [STATUS_ALLOCATED, STATUS_RESERVED] : [statusCode(status)]
     // ORDER BY column numbers: 1 is `first`, 2 `id` and 3 `status`.
@@ -255,10 +259,10 @@ export class AddressSearch {
   }
 
   /** IPv4 ids are in address order and every source yields sorted ids, so SQLite can merge them. */
-  #indexedStream({ descending }: AddressQuery, check: Sql, ids: readonly Sql[]): Stream {
+  #indexedStream({ descending }: AddressQuery, check: Sql, ids: readonly Sql[]): CandidateQuery {
     const selects = ids.map(({ text }) => {
       const id = text.startsWith('SELECT rowid') ? 'rowid' : 'id'
-      return `${text} AND ${id} < ${IPV6_IDS}`
+      return `${text} AND ${id} < ${FIRST_IPV6_ROW_ID}`
     })
     const merged = `${selects.join(' UNION ')} ORDER BY ${orderBy(['1'], descending)} LIMIT -1`
     const text = `SELECT ${hitColumn(check)} FROM (${merged}) c CROSS JOIN occupants o ON o.id = c.id`
@@ -284,15 +288,15 @@ function orderBy(columns: readonly string[], descending: boolean): string {
   return columns.map(column => (descending ? `${column} DESC` : column)).join(', ')
 }
 
-function selectsOf({ words, ids }: Sources): Sql[] {
+function selectsOf({ words, ids }: CandidateSources): Sql[] {
   if (words === null) return [...ids]
   return [sql('SELECT rowid AS id FROM words WHERE words MATCH ?', words), ...ids]
 }
 
 /** Combines the conditions that use only the word index into one full-text query. */
-function combineSources(conditions: readonly Condition[]): Sources[] {
+function combineSources(conditions: readonly Condition[]): CandidateSources[] {
   const indexed = conditions.map(condition => condition.sources).filter(sources => sources !== null)
-  const isWordsOnly = ({ words, ids }: Sources) => words !== null && ids.length === 0
+  const isWordsOnly = ({ words, ids }: CandidateSources) => words !== null && ids.length === 0
   const queries = indexed.filter(isWordsOnly).map(({ words }) => `(${words})`)
   const others = indexed.filter(sources => !isWordsOnly(sources))
   return queries.length === 0 ? others : [...others, { words: queries.join(' AND '), ids: [] }]

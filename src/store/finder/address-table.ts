@@ -4,10 +4,17 @@
 // also has a row in `spans`, so that it can be found by any address in its range.
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
-import { FACT_DEVICE, FACT_OWNER, FACT_TAG, FactCodes, factsText } from './fact-codes.js'
+import { FACT_DEVICE, FACT_OWNER, FACT_TAG, FactCodes, formatFactsColumn } from './fact-codes.js'
+import { indexedText } from './full-text.js'
 import type { IndexedOccupant } from './occupant.js'
-import { addressKey, CODE_SPARE, ipv4Id, ipv6Id, lastIdOf, spanClass } from './places.js'
-import { indexedText } from './words.js'
+import {
+  addressKey,
+  CODE_SPARE,
+  ipv4Id,
+  ipv6Id,
+  lastRowIdOfAddress,
+  spanClass,
+} from './row-keys.js'
 
 /** Stands for a missing hostname or MAC: an empty blob sorts after all text and matches no search. */
 const ABSENT = new Uint8Array(0)
@@ -108,7 +115,7 @@ export class AddressTable {
   }
 
   /** Removes up to `limit` occupants of a network. @returns whether there were fewer than `limit` */
-  removeOf(networkId: number, limit: number): boolean {
+  removeNetworkOccupants(networkId: number, limit: number): boolean {
     this.#ofNetwork ??= this.#db
       .prepare('SELECT kind, ref FROM occupants WHERE network_id = ? LIMIT ?')
       .raw() as Statement<[number, number], [number, number]>
@@ -128,7 +135,7 @@ export class AddressTable {
   /** Whether the row id still fits the occupant's address. IPv6 gateways (kind 2) are always reinserted. */
   #idMatches(id: number, { family, first, kind, ref }: IndexedOccupant): boolean {
     if (family === 6) return kind !== 2 && id === ipv6Id(kind, ref)
-    return id >= ipv4Id(first, 0) && id <= lastIdOf(first)
+    return id >= ipv4Id(first, 0) && id <= lastRowIdOfAddress(first)
   }
 
   /**
@@ -141,7 +148,7 @@ export class AddressTable {
     if (this.#rowCountWithId.get(id) === 0) return id
     id = ipv4Id(first, CODE_SPARE)
     while (this.#rowCountWithId.get(id) !== 0) id++
-    assert(id <= lastIdOf(first), 'an address has few occupants')
+    assert(id <= lastRowIdOfAddress(first), 'an address has few occupants')
     return id
   }
 
@@ -205,7 +212,7 @@ export class AddressTable {
     )
     if (deviceType !== null) codes.push(this.#factCodes.codeOf(FACT_DEVICE, deviceType))
     if (owner !== null) codes.push(this.#factCodes.codeOf(FACT_OWNER, owner))
-    return factsText(codes)
+    return formatFactsColumn(codes)
   }
 
   /** Network id 0 holds the totals over all networks. */

@@ -5,10 +5,10 @@ import { type Address, type Cidr, networkRange } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import type { ChangeQuery } from '../reads.js'
 import { type Sql, sql } from './conditions.js'
-import { classReader } from './covering.js'
-import { type FoundIds, findIds, type Stream, type Tick } from './found-ids.js'
+import { prepareSizeClassLookup } from './enclosing-ranges.js'
+import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
 import { DEFAULT_VRF } from './occupant.js'
-import { addressKey, earliestFirst, type Space } from './places.js'
+import { addressKey, lowestCoveringStart, type VrfAndFamily } from './row-keys.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
@@ -24,11 +24,11 @@ export class ChangeSearch {
   readonly #code: Statement<[string], number>
   readonly #clockSetPositions: Statement<[number], number>
   readonly #nextChangeTime: Statement<[number], [position: number, timeMs: number]>
-  readonly #sizeClasses: (space: Space) => number[]
+  readonly #sizeClasses: (space: VrfAndFamily) => number[]
 
   constructor(db: Database) {
     this.#db = db
-    this.#sizeClasses = classReader(db, 'places')
+    this.#sizeClasses = prepareSizeClassLookup(db, 'places')
     this.#code = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
       number
@@ -53,7 +53,7 @@ export class ChangeSearch {
   find(
     query: ChangeQuery,
     retained: { readonly after: number; readonly count: number },
-    tick: Tick,
+    tick: CancellationCheck,
   ): FoundIds {
     const ranges = this.#ranges(query, retained.after)
     const [newest, oldest] = [ranges[0], ranges.at(-1)]
@@ -130,7 +130,7 @@ export class ChangeSearch {
   #addressCondition({ family, value }: Address, vrfId: number): Condition {
     const key = addressKey(family, value)
     const arms = this.#sizeClasses({ vrfId, family }).map(spanClass => {
-      const lowestStart = earliestFirst(spanClass, value)
+      const lowestStart = lowestCoveringStart(spanClass, value)
       if (lowestStart === value) {
         return sql('SELECT position FROM places WHERE class = ? AND first = ?', spanClass, key)
       }
@@ -165,7 +165,11 @@ export class ChangeSearch {
   }
 
   /** @param driver null scans all history */
-  #stream(driver: Condition | null, checks: readonly Sql[], { from, before }: Range): Stream {
+  #stream(
+    driver: Condition | null,
+    checks: readonly Sql[],
+    { from, before }: Range,
+  ): CandidateQuery {
     const arms = driver?.arms ?? [sql('SELECT position FROM audit WHERE 1')]
     const merged = `${arms.map(inPositionRange).join(' UNION ALL ')} ORDER BY 1 DESC LIMIT -1`
     const check = ['1', ...checks.map(({ text }) => `(${text})`)].join(' AND ')

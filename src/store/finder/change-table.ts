@@ -2,8 +2,8 @@
 // counts of allocations and releases.
 import { type Change, type Image, parseAddress } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { positionOf } from '../tables/change-line.js'
-import { addressPlace, type OccupantRows, type Place } from './occupant-rows.js'
+import { packChangePosition } from '../tables/change-encoding.js'
+import { type IndexedRange, type OccupantRows, singleAddressRange } from './occupant-rows.js'
 import { addressCountOf, RegionDayTable } from './region-day-table.js'
 
 const DAY_MS = 86_400_000
@@ -50,7 +50,7 @@ export class ChangeTable {
   /** The change must not be indexed yet. */
   add(change: Change): void {
     const { action, entity, timeMs, origin } = change
-    const position = positionOf(change)
+    const position = packChangePosition(change)
     const codes = [this.#codeOf(action), this.#codeOf(entity)]
     this.#insertChange.run(position, origin.userId ?? null, ...codes, timeMs)
     for (const { spanClass, first, last } of this.#placesOf(change)) {
@@ -90,9 +90,9 @@ export class ChangeTable {
     return code
   }
 
-  #placesOf({ entity, entityId, before, after }: Change): readonly Place[] {
-    if (entity === 'allocation') return withoutNulls([this.#rows.allocationPlace(entityId)])
-    if (entity === 'reservation') return withoutNulls([this.#rows.reservationPlace(entityId)])
+  #placesOf({ entity, entityId, before, after }: Change): readonly IndexedRange[] {
+    if (entity === 'allocation') return withoutNulls([this.#rows.allocationRange(entityId)])
+    if (entity === 'reservation') return withoutNulls([this.#rows.reservationRange(entityId)])
     if (entity === 'network') return withoutNulls([gatewayPlace(before), gatewayPlace(after)])
     return []
   }
@@ -109,14 +109,17 @@ export class ChangeTable {
   }
 }
 
-function withoutNulls(places: readonly (Place | null)[]): Place[] {
+function withoutNulls(places: readonly (IndexedRange | null)[]): IndexedRange[] {
   return places.filter(place => place !== null)
 }
 
 /** @param image a network as history recorded it, before or after a change */
-function gatewayPlace(image: Image | null): Place | null {
+function gatewayPlace(image: Image | null): IndexedRange | null {
   if (image === null) return null
   const address = typeof image.gateway === 'string' ? parseAddress(image.gateway) : null
   if (address === null) return null
-  return addressPlace({ vrfId: image.vrf_id as number, family: address.family }, address.value)
+  return singleAddressRange(
+    { vrfId: image.vrf_id as number, family: address.family },
+    address.value,
+  )
 }

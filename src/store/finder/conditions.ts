@@ -1,21 +1,21 @@
 // Translates a search for occupants (allocations, holds, reservations and gateways; `o` in the SQL) to a per-row check
 // and, where an index applies, a source of candidates. "Facts" are tags, device types and owners, as numeric codes.
-import { fold } from '../../lib/index.js'
+import { foldCase } from '../../lib/index.js'
 import type { AddressQuery, SearchField } from '../reads.js'
-import { type AddressSpan, partialAddressRanges } from './address-beginnings.js'
-import { FACT_TAG, type FactCodes, factText } from './fact-codes.js'
+import { FACT_TAG, type FactCodes, factSearchToken } from './fact-codes.js'
+import { macQuery, wordQuery } from './full-text.js'
 import { KIND_GATEWAY, STATUS_ALLOCATED, STATUS_RESERVED } from './occupant.js'
-import { addressKey, IPV6_IDS, ipv4Id, lastIdOf } from './places.js'
-import { macQuery, wordQuery } from './words.js'
+import { type AddressSpan, partialAddressRanges } from './partial-addresses.js'
+import { addressKey, FIRST_IPV6_ROW_ID, ipv4Id, lastRowIdOfAddress } from './row-keys.js'
 
 export type Sql = { readonly text: string; readonly values: readonly SqlValue[] }
 export type SqlValue = string | number | Uint8Array
 
 /** Sources of candidate rows: `words` is a full-text query, and `ids` are SELECTs of ids. */
-export type Sources = { readonly words: string | null; readonly ids: readonly Sql[] }
+export type CandidateSources = { readonly words: string | null; readonly ids: readonly Sql[] }
 
 /** `sources` yield every matching row and few others; null if no index applies. */
-export type Condition = { readonly check: Sql; readonly sources: Sources | null }
+export type Condition = { readonly check: Sql; readonly sources: CandidateSources | null }
 
 const WORDS_MAX = 10
 const MAC_DIGITS = 12
@@ -36,7 +36,7 @@ export function wordConditions(
 ): Condition[] {
   // A NUL would truncate the full-text query.
   const words = new Set(
-    fold(text ?? '')
+    foldCase(text ?? '')
       .split(/[\s\0]+/u)
       .filter(word => word !== ''),
   )
@@ -63,9 +63,9 @@ export function neverMatches({ sources }: Condition): boolean {
 
 /** Requires at least one code from each group. */
 export function factsCheck(table: string, groups: readonly (readonly number[])[]): Sql {
-  const has = (code: number) => sql(`instr(${table}.facts, ?) > 0`, factText(code))
-  const any = groups.map(codes => joined(codes.map(has), ' OR ', '0'))
-  return joined(any, ' AND ', '1')
+  const has = (code: number) => sql(`instr(${table}.facts, ?) > 0`, factSearchToken(code))
+  const any = groups.map(codes => joinSql(codes.map(has), ' OR ', '0'))
+  return joinSql(any, ' AND ', '1')
 }
 
 /** Selects, in id order, the occupants with at least one code from each group; null if none can match. */
@@ -80,7 +80,7 @@ export function factsQuery(groups: readonly (readonly number[])[]): Sql | null {
  * Per-row checks of the network, status and kind (`isClaimed` leaves gateways out). They come without sources, because
  * network and status have their own indexes.
  */
-export function placeChecks(query: AddressQuery, deletedNetworks: readonly number[]): Sql[] {
+export function rowFilterChecks(query: AddressQuery, deletedNetworks: readonly number[]): Sql[] {
   const checks: Sql[] = []
   if (query.networkId !== null) checks.push(sql('o.network_id = ?', query.networkId))
   if (query.status !== null) checks.push(sql('o.status = ?', statusCode(query.status)))
@@ -101,7 +101,7 @@ export function sql(text: string, ...values: readonly SqlValue[]): Sql {
   return { text, values }
 }
 
-export function joined(parts: readonly Sql[], separator: string, whenEmpty: string): Sql {
+export function joinSql(parts: readonly Sql[], separator: string, whenEmpty: string): Sql {
   if (parts.length === 0) return sql(whenEmpty)
   const text = parts.map(part => `(${part.text})`).join(separator)
   return sql(text, ...parts.flatMap(part => part.values))
@@ -113,7 +113,7 @@ function anyOf(alternatives: readonly Condition[]): Condition {
   const indexed = sources.filter(source => source !== null)
   const queries = indexed.map(source => source.words).filter(words => words !== null)
   return {
-    check: joined(checks, ' OR ', '0'),
+    check: joinSql(checks, ' OR ', '0'),
     sources:
       indexed.length < sources.length
         ? null
@@ -125,11 +125,11 @@ function anyQuery(queries: readonly string[]): string | null {
   return queries.length === 0 ? null : queries.map(query => `(${query})`).join(' OR ')
 }
 
-function idSources(ids: readonly Sql[]): Sources {
+function idSources(ids: readonly Sql[]): CandidateSources {
   return { words: null, ids }
 }
 
-function wordSources(query: string | null): Sources | null {
+function wordSources(query: string | null): CandidateSources | null {
   return query === null ? null : { words: query, ids: [] }
 }
 
@@ -150,7 +150,7 @@ function alternatives(
 
 function textCondition(word: string, columns: readonly ('hostname' | 'description')[]): Condition {
   const checks = columns.map(column => sql(`instr(o.${column}, ?) > 0`, word))
-  return { check: joined(checks, ' OR ', '0'), sources: wordSources(wordQuery(word)) }
+  return { check: joinSql(checks, ' OR ', '0'), sources: wordSources(wordQuery(word)) }
 }
 
 function macCondition(word: string): Condition {
@@ -158,7 +158,7 @@ function macCondition(word: string): Condition {
   if (digits.length > MAC_DIGITS) return { check: sql('0'), sources: idSources([]) }
   const begins = sql('o.mac >= ? AND o.mac < ?', digits, digits + MAC_END)
   const ends = sql('substr(o.mac, ?) = ?', -digits.length, digits)
-  return { check: joined([begins, ends], ' OR ', '0'), sources: wordSources(macQuery(digits)) }
+  return { check: joinSql([begins, ends], ' OR ', '0'), sources: wordSources(macQuery(digits)) }
 }
 
 function addressConditions(word: string, findEnclosing: FindEnclosing): Condition[] {
@@ -172,16 +172,19 @@ function addressConditions(word: string, findEnclosing: FindEnclosing): Conditio
 
 /** Matches a substring of an IPv4 address that starts at a dot. No index applies, so rows are scanned in order. */
 function addressPartCondition(word: string): Condition {
-  // An IPv4 row id is the address times a constant, plus a small code. IPv6 row ids start at IPV6_IDS.
+  // An IPv4 row id is the address times a constant, plus a small code. IPv6 row ids start at FIRST_IPV6_ROW_ID.
   const address = `o.id / ${ipv4Id(1n, 0)}`
   const octets = [24, 16, 8, 0].map(bits => `((${address}) >> ${bits} & 255)`)
-  const check = sql(`o.id < ${IPV6_IDS} AND instr(${octets.join(" || '.' || ")}, ?) > 0`, word)
+  const check = sql(
+    `o.id < ${FIRST_IPV6_ROW_ID} AND instr(${octets.join(" || '.' || ")}, ?) > 0`,
+    word,
+  )
   return { check, sources: null }
 }
 
 function spanCondition({ family, first, last }: AddressSpan): Condition {
   if (family === 4) {
-    const range = [ipv4Id(first, 0), lastIdOf(last)]
+    const range = [ipv4Id(first, 0), lastRowIdOfAddress(last)]
     return {
       check: sql('o.id BETWEEN ? AND ?', ...range),
       sources: idSources([sql('SELECT id FROM occupants WHERE id BETWEEN ? AND ?', ...range)]),

@@ -37,11 +37,11 @@ export class FactCodes {
 }
 
 /** Formats codes for the `facts` column. */
-export function factsText(codes: readonly number[]): string {
+export function formatFactsColumn(codes: readonly number[]): string {
   return codes.length === 0 ? '' : ` ${codes.join(' ')} `
 }
 
 /** The substring that matches this code in the `facts` column. */
-export function factText(code: number): string {
+export function factSearchToken(code: number): string {
   return ` ${code} `
 }

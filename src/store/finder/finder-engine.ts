@@ -2,13 +2,20 @@
 // caught up with the state database, the query runs. Both happen in one read transaction on that database.
 import type { Allocation } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import type { AddressQuery, ChangeQuery, ChangeRow, Found, HostQuery, Occupant } from '../reads.js'
+import type {
+  AddressQuery,
+  ChangeQuery,
+  ChangeRow,
+  FinderResult,
+  HostQuery,
+  Occupant,
+} from '../reads.js'
 import { AddressSearch } from './address-search.js'
-import { Chain } from './chain.js'
 import { ChangeSearch } from './change-search.js'
 import { DaySearch } from './day-search.js'
 import { openFinderDatabase, removeFinderFile } from './finder-database.js'
-import type { Tick } from './found-ids.js'
+import type { CancellationCheck } from './found-ids.js'
+import { HistoryReader } from './history-reader.js'
 import { HostSearch } from './host-search.js'
 import { IndexUpdater } from './index-updater.js'
 import type { Answers, FinderQuery, FinderRequest, Reply } from './messages.js'
@@ -39,7 +46,7 @@ export class FinderEngine {
   readonly #path: string | null
   readonly #rows: OccupantRows
   /** Reads the history, which is a hash chain of changes. */
-  readonly #chain: Chain
+  readonly #chain: HistoryReader
   #tables: Tables | null = null
 
   /**
@@ -50,7 +57,7 @@ export class FinderEngine {
     this.#state = state
     this.#path = path
     this.#rows = new OccupantRows(state)
-    this.#chain = new Chain(state)
+    this.#chain = new HistoryReader(state)
   }
 
   /** @throws SQLite errors, after discarding the index so that the next call rebuilds it */
@@ -78,7 +85,7 @@ export class FinderEngine {
     return this.#state.memory ? work() : this.#state.transaction(work)()
   }
 
-  #step(question: FinderQuery | null, checkDeadline: Tick): Reply {
+  #step(question: FinderQuery | null, checkDeadline: CancellationCheck): Reply {
     const tables = this.#ensureOpen()
     const { updater } = tables
     if (!updater.status().isCurrent) updater.advance()
@@ -121,7 +128,7 @@ export class FinderEngine {
   #answer(
     tables: Tables,
     question: FinderQuery,
-    checkDeadline: Tick,
+    checkDeadline: CancellationCheck,
   ): Answers[FinderQuery['type']] {
     switch (question.type) {
       case 'addresses':
@@ -146,8 +153,8 @@ export class FinderEngine {
   #occupants(
     { addresses, updater }: Tables,
     query: AddressQuery,
-    checkDeadline: Tick,
-  ): Found<Occupant> {
+    checkDeadline: CancellationCheck,
+  ): FinderResult<Occupant> {
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
     const { ids, ...found } = addresses.find(bounded, updater.deletedNetworks(), checkDeadline)
     // An id in the index maps to the occupant's kind and its id in the state (`ref`).
@@ -159,15 +166,19 @@ export class FinderEngine {
   #hosts(
     { hosts, addresses, updater }: Tables,
     query: HostQuery,
-    checkDeadline: Tick,
-  ): Found<Allocation> {
+    checkDeadline: CancellationCheck,
+  ): FinderResult<Allocation> {
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
     const { ids, ...found } = hosts.find(bounded, updater.deletedNetworks(), checkDeadline)
     const rows = ids.map(id => this.#rows.allocation(addresses.reference(id)[1]))
     return { ...found, rows: rows.filter(row => row !== null) }
   }
 
-  #changes({ changes }: Tables, query: ChangeQuery, checkDeadline: Tick): Found<ChangeRow> {
+  #changes(
+    { changes }: Tables,
+    query: ChangeQuery,
+    checkDeadline: CancellationCheck,
+  ): FinderResult<ChangeRow> {
     // The anchor is the last change that was pruned from history.
     const { anchorPosition, changeCount } = this.#chain.ends()
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }

@@ -23,20 +23,20 @@ export type PageOptions = {
 }
 
 /** Called periodically. @throws if the query was cancelled or timed out */
-export type Tick = () => void
+export type CancellationCheck = () => void
 
 /** A query that yields candidates. Each row's first column is the id if the candidate matches, or else 0. */
-export type Stream = { readonly statement: Statement; readonly values: readonly unknown[] }
-/** Like `Stream`, but yields the numbers directly. */
+export type CandidateQuery = { readonly statement: Statement; readonly values: readonly unknown[] }
+/** Like `CandidateQuery`, but yields the numbers directly. */
 export type Ids = Iterable<number>
 /** `Ids` may yield this instead of an id to force a call of `tick`, for example after skipping many rows. */
 export const CHECK_DEADLINE = -1
 
 /** @returns null when `rowsMax` rows did not fill the page */
 export function findIds(
-  streams: readonly (Stream | Ids)[],
+  streams: readonly (CandidateQuery | Ids)[],
   { skip, limit, total, rowsMax }: PageOptions,
-  tick: Tick,
+  tick: CancellationCheck,
 ): FoundIds | null {
   const ids: number[] = []
   let [scanned, hits, pageFullAtMs] = [0, 0, 0]
@@ -57,7 +57,7 @@ export function findIds(
   return { ids, total: total ?? hits, totalIsExact: true }
 }
 
-function* iterateIds(stream: Stream | Ids): Ids {
+function* iterateIds(stream: CandidateQuery | Ids): Ids {
   if (!('statement' in stream)) {
     yield* stream
     return

@@ -1,10 +1,10 @@
 // Translates a host query's non-address filters to SQL: a per-row check (the row's alias is `h`) and, where an index
 // applies, a source of candidates. "Facts" are tags, owners and device types, stored as numeric codes.
-import { fold } from '../../lib/index.js'
+import { foldCase } from '../../lib/index.js'
 import type { HostQuery } from '../reads.js'
-import { factsCheck, factsQuery, joined, type Sql, sql } from './conditions.js'
+import { factsCheck, factsQuery, joinSql, type Sql, sql } from './conditions.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, type FactCodes } from './fact-codes.js'
-import { pairQuery, wordQuery } from './words.js'
+import { pairQuery, wordQuery } from './full-text.js'
 
 /**
  * Where the search text must occur in the hostname. `beginning`: the hostname starts with it and is longer. `behind`:
@@ -26,7 +26,7 @@ export const MAX_CODE_POINT = '\u{10ffff}'
 const TRIGRAMS_MAX = 500
 
 /** Lookups needed to translate a query. `terms` lists the full-text index's trigrams that have a given prefix. */
-export type Vocabulary = {
+export type IndexLookups = {
   readonly facts: FactCodes
   readonly terms: (prefix: string) => readonly string[]
 }
@@ -35,7 +35,7 @@ export type Vocabulary = {
 export function hostConditions(
   query: HostQuery,
   match: NameMatch,
-  { facts, terms }: Vocabulary,
+  { facts, terms }: IndexLookups,
 ): HostCondition[] | null {
   const conditions: HostCondition[] = []
   const codeGroups = requiredFactCodes(query, facts)
@@ -44,8 +44,8 @@ export function hostConditions(
     if (source === null) return null
     conditions.push({ check: factsCheck('h', codeGroups), source, isInOrder: true })
   }
-  // `fold` lowercases and normalizes Unicode. A NUL would truncate the full-text query.
-  const hostname = fold(query.hostname ?? '').replaceAll('\0', '')
+  // `foldCase` lowercases and normalizes Unicode. A NUL would truncate the full-text query.
+  const hostname = foldCase(query.hostname ?? '').replaceAll('\0', '')
   if (hostname !== '') conditions.push(nameCondition(hostname, match, terms))
   if (query.fromMs !== null || query.beforeMs !== null) conditions.push(timeCondition(query))
   return conditions
@@ -57,8 +57,8 @@ function requiredFactCodes(query: HostQuery, facts: FactCodes): number[][] {
   const groups: (readonly [kind: number, names: readonly string[]])[] = []
   if (anyTag && tags.length > 0) groups.push([FACT_TAG, tags])
   else for (const tag of tags) groups.push([FACT_TAG, [tag]])
-  if (owner !== null) groups.push([FACT_OWNER, [fold(owner)]])
-  if (deviceType !== null) groups.push([FACT_DEVICE, [fold(deviceType)]])
+  if (owner !== null) groups.push([FACT_OWNER, [foldCase(owner)]])
+  if (deviceType !== null) groups.push([FACT_DEVICE, [foldCase(deviceType)]])
   const codes = (kind: number, names: readonly string[]) =>
     names.map(name => facts.find(kind, name)).filter(code => code !== null)
   return groups.map(([kind, names]) => codes(kind, names))
@@ -66,7 +66,11 @@ function requiredFactCodes(query: HostQuery, facts: FactCodes): number[][] {
 
 const BY_NAME = 'SELECT id FROM occupants INDEXED BY occupants_by_hostname WHERE'
 
-function nameCondition(name: string, match: NameMatch, terms: Vocabulary['terms']): HostCondition {
+function nameCondition(
+  name: string,
+  match: NameMatch,
+  terms: IndexLookups['terms'],
+): HostCondition {
   const fullTextSource = { source: wordSource(name, terms), isInOrder: true }
   switch (match) {
     case 'equal': {
@@ -87,7 +91,7 @@ function nameCondition(name: string, match: NameMatch, terms: Vocabulary['terms'
 }
 
 /** Candidates from the full-text index. Two letters are too short for it, so they match the trigrams they begin. */
-function wordSource(name: string, terms: Vocabulary['terms']): Sql | null {
+function wordSource(name: string, terms: IndexLookups['terms']): Sql | null {
   const select = 'SELECT rowid AS id FROM words WHERE words MATCH ?'
   const query = wordQuery(name)
   if (query !== null) return sql(select, query)
@@ -102,7 +106,7 @@ function timeCondition({ fromMs, beforeMs }: HostQuery): HostCondition {
   const parts: Sql[] = []
   if (fromMs !== null) parts.push(sql('taken_ms >= ?', fromMs))
   if (beforeMs !== null) parts.push(sql('taken_ms < ?', beforeMs))
-  const timeRange = joined(parts, ' AND ', '1')
+  const timeRange = joinSql(parts, ' AND ', '1')
   const text = `SELECT id FROM occupants INDEXED BY occupants_by_time WHERE ${timeRange.text}`
   return {
     check: sql(timeRange.text.replaceAll('taken_ms', 'h.taken_ms'), ...timeRange.values),
@@ -122,5 +126,5 @@ export function allOf(
       sql(`h.network_id NOT IN (${deletedNetworks.map(() => '?').join(', ')})`, ...deletedNetworks),
     )
   }
-  return joined(checks, ' AND ', '1')
+  return joinSql(checks, ' AND ', '1')
 }

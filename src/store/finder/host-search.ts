@@ -5,17 +5,17 @@
 import type { Database, Statement } from '../open.js'
 import type { HostQuery } from '../reads.js'
 import { type FindEnclosing, type Sql, sql } from './conditions.js'
-import { coveringReader } from './covering.js'
+import { prepareFindEnclosing } from './enclosing-ranges.js'
 import { FactCodes } from './fact-codes.js'
-import { type FoundIds, findIds, type Ids, type Tick } from './found-ids.js'
+import { type CancellationCheck, type FoundIds, findIds, type Ids } from './found-ids.js'
 import {
   type HostCondition,
   hostConditions,
+  type IndexLookups,
   MAX_CODE_POINT,
   type NameMatch,
-  type Vocabulary,
 } from './host-conditions.js'
-import { HostPlaces } from './host-places.js'
+import { HostSearchScope } from './host-search-scope.js'
 import { type HostColumn, type HostCriteria, HostStreams } from './host-streams.js'
 import { RegionBits } from './region-bits.js'
 
@@ -48,7 +48,7 @@ type Search = {
 export class HostSearch {
   readonly #db: Database
   readonly #regionBitmap: RegionBits
-  readonly #vocabulary: Vocabulary
+  readonly #vocabulary: IndexLookups
   readonly #findCoveringRanges: FindEnclosing
   readonly #limits: HostLimits
 
@@ -63,15 +63,15 @@ export class HostSearch {
       facts: new FactCodes(db),
       terms: prefix => terms.all(prefix, prefix + MAX_CODE_POINT),
     }
-    this.#findCoveringRanges = coveringReader(db)
+    this.#findCoveringRanges = prepareFindEnclosing(db)
   }
 
   /**
    * @param deletedNetworks ids of deleted networks, whose allocations no longer count
    * @param tick called periodically; throws if the query was cancelled or timed out
    */
-  find(query: HostQuery, deletedNetworks: readonly number[], tick: Tick): FoundIds {
-    const places = new HostPlaces(query, this.#regionBitmap.read(), this.#findCoveringRanges)
+  find(query: HostQuery, deletedNetworks: readonly number[], tick: CancellationCheck): FoundIds {
+    const places = new HostSearchScope(query, this.#regionBitmap.read(), this.#findCoveringRanges)
     if (places.ranges.length === 0) return NO_RESULTS
     const isByName = query.order === 'relevance' && (query.hostname ?? '') !== ''
     // The text equals the host name, begins it, or first occurs later in it (`behind`).
@@ -166,7 +166,7 @@ export class HostSearch {
   }
 
   /** Whether these ranges together have few enough hosts to collect. */
-  #isSmall({ ranges, isNarrow }: HostPlaces): boolean {
+  #isSmall({ ranges, isNarrow }: HostSearchScope): boolean {
     if (!isNarrow || ranges.length > this.#limits.countedRangesMax) return false
     const text = `SELECT count(*) FROM (SELECT 1 FROM occupants h INDEXED BY occupants_hosts
       WHERE h.host = 1 AND h.id BETWEEN ? AND ? LIMIT ?)`

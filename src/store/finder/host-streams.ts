@@ -3,9 +3,9 @@
 // count the rows scanned.
 import type { Database, Statement } from '../open.js'
 import { type Sql, sql } from './conditions.js'
-import { CHECK_DEADLINE, type Ids, type Tick } from './found-ids.js'
+import { type CancellationCheck, CHECK_DEADLINE, type Ids } from './found-ids.js'
 import { allOf, type HostCondition } from './host-conditions.js'
-import type { HostPlaces, IdRange } from './host-places.js'
+import type { HostSearchScope, IdRange } from './host-search-scope.js'
 
 export type HostColumn = 'ip_address' | 'hostname' | 'created_at'
 
@@ -13,7 +13,7 @@ export type HostCriteria = {
   readonly order: HostColumn
   readonly descending: boolean
   /** The regions and addresses that the query is limited to. */
-  readonly places: HostPlaces
+  readonly places: HostSearchScope
   readonly conditions: readonly HostCondition[]
   /** Deleted networks: their allocations no longer count. */
   readonly deletedNetworks: readonly number[]
@@ -35,10 +35,10 @@ export class HostStreams {
   readonly #criteria: HostCriteria
   readonly #filterSql: Sql
   /** Throws if the query was cancelled or has timed out. */
-  readonly #tick: Tick
+  readonly #tick: CancellationCheck
   #selectRange: Statement | null = null
 
-  constructor(db: Database, criteria: HostCriteria, tick: Tick) {
+  constructor(db: Database, criteria: HostCriteria, tick: CancellationCheck) {
     this.#db = db
     this.#criteria = criteria
     this.#filterSql = allOf(criteria.conditions, criteria.deletedNetworks)

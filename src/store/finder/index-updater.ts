@@ -1,13 +1,13 @@
 // Updates the search index in time slices: first by scanning the state's rows, then by following its history. Values
 // always come from the current rows, so reordered or repeated changes do no harm. The history is a hash chain
-// (`Chain`). Its "anchor" is the last change that was pruned, and its "head" is the latest change.
+// (`HistoryReader`). Its "anchor" is the last change that was pruned, and its "head" is the latest change.
 import type { Change, Network } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import { parseChangeLine } from '../tables/change-line.js'
+import { parseChangeLine } from '../tables/change-encoding.js'
 import { AddressTable } from './address-table.js'
-import { Chain, type ChainEnds } from './chain.js'
 import { ChangeTable } from './change-table.js'
 import { OCCUPANT_INDEXES } from './finder-database.js'
+import { type HistoryBounds, HistoryReader } from './history-reader.js'
 import {
   DEFAULT_VRF,
   type IndexedOccupant,
@@ -50,7 +50,7 @@ export type IndexUpdaterSources = {
 export class IndexUpdater {
   readonly #db: Database
   readonly #rows: OccupantRows
-  readonly #chain: Chain
+  readonly #chain: HistoryReader
   readonly #addresses: AddressTable
   readonly #changes: ChangeTable
   readonly #otherVrfs: OtherVrfIndex
@@ -66,7 +66,7 @@ export class IndexUpdater {
   constructor(db: Database, { state, rows, elsewhere }: IndexUpdaterSources) {
     this.#db = db
     this.#rows = rows
-    this.#chain = new Chain(state)
+    this.#chain = new HistoryReader(state)
     this.#addresses = new AddressTable(db)
     this.#changes = new ChangeTable(db, rows)
     this.#otherVrfs = elsewhere
@@ -256,13 +256,13 @@ export class IndexUpdater {
   #purgeDeletedNetwork(): boolean {
     const [id] = this.#deletedNetworks.list()
     if (id === undefined) return false
-    if (this.#addresses.removeOf(id, PURGE_BATCH_ROWS)) {
+    if (this.#addresses.removeNetworkOccupants(id, PURGE_BATCH_ROWS)) {
       this.#db.prepare('DELETE FROM gone WHERE network_id = ?').run(id)
     }
     return true
   }
 
-  #percent({ anchorPosition, headPosition, lastAllocationId }: ChainEnds): number {
+  #percent({ anchorPosition, headPosition, lastAllocationId }: HistoryBounds): number {
     const progress = this.#progress
     if (progress === null) return 0
     let percent = 0

@@ -5,7 +5,7 @@ import type {
   ChangeQuery,
   ChangeRow,
   DayCount,
-  Found,
+  FinderResult,
   HostQuery,
   Occupant,
   OtherVrfQuery,
@@ -31,11 +31,11 @@ export type FinderQuery =
   | { readonly type: 'regionDays'; readonly query: RegionDayQuery }
 
 export type Answers = {
-  addresses: Found<Occupant>
-  changes: Found<ChangeRow>
+  addresses: FinderResult<Occupant>
+  changes: FinderResult<ChangeRow>
   days: readonly DayCount[]
   elsewhere: readonly Occupant[]
-  hosts: Found<Allocation>
+  hosts: FinderResult<Allocation>
   regionDays: readonly RegionDay[]
 }
 

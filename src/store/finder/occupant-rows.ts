@@ -11,9 +11,13 @@ import {
 } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import type { Occupant } from '../reads.js'
-import { RecordReader, type Selection } from '../records/record-table.js'
-import { stored } from '../records/stored.js'
-import { ALLOCATION_COLUMNS, type AllocationRaw, allocationOf } from '../tables/allocation-row.js'
+import { type PreparedSelect, RecordReader } from '../records/record-table.js'
+import { storedTables } from '../records/stored-tables.js'
+import {
+  ALLOCATION_COLUMNS,
+  type AllocationRaw,
+  allocationFromRaw,
+} from '../tables/allocation-row.js'
 import { SqliteReservationRows } from '../tables/reservation-rows.js'
 import {
   allocationOccupant,
@@ -24,13 +28,13 @@ import {
   KIND_RESERVATION,
   reservationOccupant,
 } from './occupant.js'
-import { addressKey, type Space, spanClass } from './places.js'
+import { addressKey, spanClass, type VrfAndFamily } from './row-keys.js'
 
 type Page = [afterId: number, limit: number]
 type PlaceRaw = [vrfId: number, family: 4 | 6, first: Uint8Array, last: Uint8Array]
 
 /** The address range of a current or past occupant. */
-export type Place = {
+export type IndexedRange = {
   /** Identifies the VRF, the family and log2 of the range's size. */
   readonly spanClass: number
   readonly first: Uint8Array
@@ -40,8 +44,8 @@ export type Place = {
 export class OccupantRows {
   readonly #claim: Statement<[number], AllocationRaw>
   readonly #claims: Statement<Page, AllocationRaw>
-  readonly #network: Selection<[number], Network>
-  readonly #networks: Selection<Page, Network>
+  readonly #network: PreparedSelect<[number], Network>
+  readonly #networks: PreparedSelect<Page, Network>
   readonly #coveringClaimCount: Statement<[number, Uint8Array, Uint8Array], number>
   readonly #reservations: SqliteReservationRows
   readonly #reservationIds: Statement<Page, number>
@@ -53,7 +57,7 @@ export class OccupantRows {
     // A deleted network leaves holds and blocks behind until the `sweep` command; they occupy no addresses.
     const claims = `SELECT ${ALLOCATION_COLUMNS} FROM claims
       WHERE EXISTS (SELECT 1 FROM networks WHERE id = network_id)`
-    const networks = new RecordReader(db, stored.networks)
+    const networks = new RecordReader(db, storedTables.networks)
     const inDefault = `WHERE vrf_id = ${DEFAULT_VRF}`
     this.#claim = prepare(`${claims} AND id = ?`)
     this.#claims = prepare(`${claims} AND id > ? ORDER BY id LIMIT ?`)
@@ -85,11 +89,11 @@ export class OccupantRows {
   /** null if it occupies no addresses. */
   allocation(id: number): Allocation | null {
     const raw = this.#claim.get(id)
-    return raw === undefined ? null : allocationOf(raw)
+    return raw === undefined ? null : allocationFromRaw(raw)
   }
 
   claims(afterId: number, limit: number): IndexedOccupant[] {
-    return this.#claims.all(afterId, limit).map(raw => allocationOccupant(allocationOf(raw)))
+    return this.#claims.all(afterId, limit).map(raw => allocationOccupant(allocationFromRaw(raw)))
   }
 
   /** null if it occupies no addresses. */
@@ -125,13 +129,13 @@ export class OccupantRows {
   }
 
   /** Also finds allocations that have ended. */
-  allocationPlace(id: number): Place | null {
+  allocationRange(id: number): IndexedRange | null {
     const raw = this.#allocationPlace.get(id, id)
     return raw === undefined ? null : placeOf(raw)
   }
 
   /** Also finds reservations that have ended. */
-  reservationPlace(id: number): Place | null {
+  reservationRange(id: number): IndexedRange | null {
     const reservation = this.#reservations.reservation(id)
     return reservation === null ? null : rangePlace(reservation, networkRange(reservation))
   }
@@ -156,16 +160,16 @@ function asOccupant(allocation: Allocation): Occupant {
   return { kind: allocation.status === 'allocated' ? 'allocation' : 'hold', allocation }
 }
 
-export function addressPlace(space: Space, address: bigint): Place {
+export function singleAddressRange(space: VrfAndFamily, address: bigint): IndexedRange {
   return rangePlace(space, { first: address, last: address })
 }
 
-function placeOf([vrfId, family, from, to]: PlaceRaw): Place {
+function placeOf([vrfId, family, from, to]: PlaceRaw): IndexedRange {
   const range = { first: bytesToAddress(from), last: bytesToAddress(to) }
   return rangePlace({ vrfId, family }, range)
 }
 
-function rangePlace(space: Space, { first, last }: AddressRange): Place {
+function rangePlace(space: VrfAndFamily, { first, last }: AddressRange): IndexedRange {
   return {
     spanClass: spanClass(space, first, last),
     first: addressKey(space.family, first),

@@ -1,6 +1,6 @@
 // Matches search words against an occupant (allocation, reservation or gateway) directly, without the index.
 import { formatAddress } from '../../ledger/index.js'
-import { fold } from '../../lib/index.js'
+import { foldCase } from '../../lib/index.js'
 import type { Occupant } from '../reads.js'
 import {
   allocationOccupant,
@@ -12,14 +12,14 @@ import {
 const WORDS_MAX = 10
 
 /** The first ten distinct words, in lower case. */
-export function wordsIn(text: string): readonly string[] {
-  const all = fold(text).split(/[\s\0]+/u)
+export function splitSearchWords(text: string): readonly string[] {
+  const all = foldCase(text).split(/[\s\0]+/u)
   return [...new Set(all.filter(word => word !== ''))].slice(0, WORDS_MAX)
 }
 
 /** @returns a predicate: whether every word occurs in an occupant's name, description, tags, address or MAC */
 export function occupantMatcher(text: string): (occupant: Occupant) => boolean {
-  const words = wordsIn(text)
+  const words = splitSearchWords(text)
   return occupant => hasWords(toIndexed(occupant), words)
 }
 
@@ -46,7 +46,7 @@ export function hasWords(occupant: IndexedOccupant, words: readonly string[]): b
 
 /** All searchable text except the hostname and MAC. */
 export function searchableText({ family, first, description, tags }: IndexedOccupant): string {
-  return [formatAddress(family, first), description, ...tags.map(fold)].join('\n')
+  return [formatAddress(family, first), description, ...tags.map(foldCase)].join('\n')
 }
 
 /** Strips separators; null if the word cannot be part of a MAC address. */

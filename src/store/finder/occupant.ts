@@ -7,8 +7,8 @@ import {
   type Network,
   type Reservation,
 } from '../../ledger/index.js'
-import { fold } from '../../lib/index.js'
-import { CODE_ADDRESS, CODE_GATEWAY, CODE_RESERVATION, CODE_RUN } from './places.js'
+import { foldCase } from '../../lib/index.js'
+import { CODE_ADDRESS, CODE_GATEWAY, CODE_RESERVATION, CODE_RUN } from './row-keys.js'
 
 export const KIND_ALLOCATION = 0
 export const KIND_RESERVATION = 1
@@ -33,7 +33,7 @@ export type IndexedOccupant = {
   readonly family: Family
   readonly first: bigint
   readonly last: bigint
-  /** Orders occupants that start at the same address: a block's prefix length, or a CODE_ constant (places.ts). */
+  /** Orders occupants that start at the same address: a block's prefix length, or a CODE_ constant (row-keys.ts). */
   readonly code: number
   readonly networkId: number
   readonly status: number
@@ -75,15 +75,15 @@ export function allocationOccupant(allocation: Allocation): IndexedOccupant {
     tags,
     code: orderCode(allocation),
     status: allocation.status === 'allocated' ? STATUS_ALLOCATED : STATUS_RESERVED,
-    hostname: hostname === null ? null : fold(hostname),
+    hostname: hostname === null ? null : foldCase(hostname),
     description: searchText({ assigned_to: owner, device_type: deviceType, location }, description),
     mac: mac?.replaceAll(':', '') ?? null,
     takenMs: allocation.allocatedMs,
     revision: allocation.revision,
     takenBy: allocation.details?.allocatedBy ?? null,
     isHost: allocation.status === 'allocated' && allocation.kind !== 'block',
-    deviceType: deviceType === null ? null : fold(deviceType),
-    owner: owner === null ? null : fold(owner),
+    deviceType: deviceType === null ? null : foldCase(deviceType),
+    owner: owner === null ? null : foldCase(owner),
   }
 }
 
@@ -139,10 +139,10 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
 export const sortableTextFields = ['assigned_to', 'device_type', 'location'] as const
 type TextFields = { readonly [Line in (typeof sortableTextFields)[number]]?: string | null }
 
-/** One line per field and text. `fold` lowercases them and normalizes their Unicode form. */
+/** One line per field and text. `foldCase` lowercases them and normalizes their Unicode form. */
 function searchText(fields: TextFields, ...texts: readonly (string | null)[]): string {
   const lines = sortableTextFields.map(line => fields[line] ?? '')
-  return fold([...lines, ...texts.filter(text => text !== null)].join('\n'))
+  return foldCase([...lines, ...texts.filter(text => text !== null)].join('\n'))
 }
 
 function orderCode({ kind, prefixLength }: Allocation): number {

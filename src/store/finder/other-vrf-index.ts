@@ -2,11 +2,11 @@
 // the table `elsewhere`, so each candidate is read from the state and checked.
 import type { Database, Statement } from '../open.js'
 import type { OtherVrfQuery } from '../reads.js'
-import type { Tick } from './found-ids.js'
+import type { CancellationCheck } from './found-ids.js'
+import { indexedText, macQuery, wordQuery } from './full-text.js'
 import type { IndexedOccupant } from './occupant.js'
 import type { OccupantRows } from './occupant-rows.js'
-import { hasWords, macDigits, searchableText, wordsIn } from './occupant-words.js'
-import { indexedText, macQuery, wordQuery } from './words.js'
+import { hasWords, macDigits, searchableText, splitSearchWords } from './occupant-words.js'
 
 /** A row id is `ref * KINDS + kind`, where `ref` is the id of the allocation (kind 0) or reservation (kind 1). */
 const KINDS = 4
@@ -45,8 +45,8 @@ export class OtherVrfIndex {
   }
 
   /** Results are sorted by address. @param tick called periodically; throws if the query was cancelled or timed out */
-  find({ text, networkId, limit }: OtherVrfQuery, tick: Tick): readonly Reference[] {
-    const words = wordsIn(text)
+  find({ text, networkId, limit }: OtherVrfQuery, tick: CancellationCheck): readonly Reference[] {
+    const words = splitSearchWords(text)
     const queries = words.map(fullTextQuery).filter(query => query !== null)
     if (networkId !== null) queries.push(`"${networkTrigram(networkId)}"`)
     // Words of one or two letters are not indexed, so on their own they can only be searched within a network.

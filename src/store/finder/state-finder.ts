@@ -11,7 +11,7 @@ import type {
   ChangeRow,
   DayCount,
   Finder,
-  Found,
+  FinderResult,
   HostQuery,
   Occupant,
   OtherVrfQuery,
@@ -61,11 +61,11 @@ export class StateFinder implements Finder {
     this.#dependencies = dependencies
   }
 
-  addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>> {
+  addresses(query: AddressQuery, signal: AbortSignal): Promise<FinderResult<Occupant>> {
     return this.#query({ type: 'addresses', query }, signal)
   }
 
-  changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>> {
+  changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>> {
     return this.#query({ type: 'changes', query }, signal)
   }
 
@@ -75,11 +75,11 @@ export class StateFinder implements Finder {
   }
 
   /** Matches outside the default VRF. */
-  elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
+  searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
     return this.#query({ type: 'elsewhere', query }, signal)
   }
 
-  hosts(query: HostQuery, signal: AbortSignal): Promise<Found<Allocation>> {
+  hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>> {
     return this.#query({ type: 'hosts', query }, signal)
   }
 
@@ -131,7 +131,7 @@ export class StateFinder implements Finder {
       deadline.start()
       const reply = await this.#call({ question, cancelFlag }, signal)
       this.#percent = reply.percent
-      this.follow()
+      this.startIndexing()
       if (reply.answer !== null) return reply.answer
       deadline.pause()
       await this.#catchUp()
@@ -174,14 +174,14 @@ export class StateFinder implements Finder {
   }
 
   /** Catches the index up once a second, starting a second from now. */
-  follow(): void {
+  startIndexing(): void {
     if (this.#cancelCatchUpTimer !== null || this.#closing.signal.aborted) return
     const { clock, appliedIndex, log } = this.#dependencies
     this.#cancelCatchUpTimer = clock.after(CATCH_UP_INTERVAL_MS, async () => {
       try {
         if (appliedIndex() !== this.#caughtUpIndex) await this.#catchUp()
         this.#cancelCatchUpTimer = null
-        this.follow()
+        this.startIndexing()
       } catch (error) {
         this.#cancelCatchUpTimer = null
         if (this.#closing.signal.aborted) return

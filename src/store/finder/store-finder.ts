@@ -8,7 +8,7 @@ import type {
   ChangeRow,
   DayCount,
   Finder,
-  Found,
+  FinderResult,
   HostQuery,
   Occupant,
   OtherVrfQuery,
@@ -29,11 +29,11 @@ export class StoreFinder implements Finder {
     this.#open = open
   }
 
-  addresses(query: AddressQuery, signal: AbortSignal): Promise<Found<Occupant>> {
+  addresses(query: AddressQuery, signal: AbortSignal): Promise<FinderResult<Occupant>> {
     return this.#query(finder => finder.addresses(query, signal), signal)
   }
 
-  changes(query: ChangeQuery, signal: AbortSignal): Promise<Found<ChangeRow>> {
+  changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>> {
     return this.#query(finder => finder.changes(query, signal), signal)
   }
 
@@ -43,11 +43,11 @@ export class StoreFinder implements Finder {
   }
 
   /** Searches the VRFs other than the default one. */
-  elsewhere(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
-    return this.#query(finder => finder.elsewhere(query, signal), signal)
+  searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]> {
+    return this.#query(finder => finder.searchOtherVrfs(query, signal), signal)
   }
 
-  hosts(query: HostQuery, signal: AbortSignal): Promise<Found<Allocation>> {
+  hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>> {
     return this.#query(finder => finder.hosts(query, signal), signal)
   }
 
@@ -56,8 +56,8 @@ export class StoreFinder implements Finder {
   }
 
   /** Starts keeping the index up to date, as the first query would. */
-  async follow(): Promise<void> {
-    ;(await this.#finder()).follow()
+  async startIndexing(): Promise<void> {
+    ;(await this.#finder()).startIndexing()
   }
 
   /** Call after a snapshot has replaced the state. Resolves once the old state is no longer being read. */

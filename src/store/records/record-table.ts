@@ -1,10 +1,10 @@
 // Generic reads and writes for a table whose columns are derived from a record's field list.
-import { type PlainRows, plainKinds, type RecordRows } from '../../ledger/index.js'
+import { type GenericEntityRows, genericEntityKinds, type RecordRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { putRowSql } from '../tables/put-row.js'
-import { type StoredTable, stored } from './stored.js'
+import { upsertSql } from '../tables/upsert-sql.js'
+import { type StoredTable, storedTables } from './stored-tables.js'
 
-export type Selection<P extends unknown[], Value> = {
+export type PreparedSelect<P extends unknown[], Value> = {
   get(...parameters: P): Value | null
   all(...parameters: P): Value[]
 }
@@ -20,7 +20,7 @@ export class RecordReader<Value> {
   }
 
   /** @param clauses the SQL after the table name */
-  select<P extends unknown[]>(clauses: string): Selection<P, Value> {
+  select<P extends unknown[]>(clauses: string): PreparedSelect<P, Value> {
     const statement = this.#db
       .prepare<P>(`SELECT ${this.#record.columns} FROM ${this.#record.table} ${clauses}`)
       .raw() as Statement<P, unknown[]>
@@ -54,14 +54,14 @@ export class RecordTable<Value, Key = number>
   readonly #toRow: (value: Value) => unknown[]
   readonly #put: Statement<unknown[]>
   readonly #delete: Statement<[Key]>
-  readonly #byKey: Selection<[Key], Value>
+  readonly #byKey: PreparedSelect<[Key], Value>
 
   constructor(db: Database, record: StoredTable<Value, unknown>) {
     super(db, record)
     const { table, columns } = record
     const key = columns.split(',')[0]
     this.#toRow = value => record.toRow(value)
-    this.#put = db.prepare(putRowSql(table, columns))
+    this.#put = db.prepare(upsertSql(table, columns))
     this.#delete = db.prepare(`DELETE FROM ${table} WHERE ${key} = ?`)
     this.#byKey = this.select(`WHERE ${key} = ?`)
   }
@@ -81,13 +81,15 @@ export class RecordTable<Value, Key = number>
 }
 
 /**
- * One `RecordTable` for each entity that needs no special queries (`plainKinds`), exposed by name, e.g. `rows.tags`.
+ * One `RecordTable` for each entity that needs no special queries (`genericEntityKinds`), exposed by name, e.g. `rows.tags`.
  */
 export const PlainTables = class {
   constructor(db: Database) {
-    for (const name of Object.keys(plainKinds) as (keyof typeof plainKinds)[])
-      Object.assign(this, { [name]: new RecordTable(db, stored[name] as StoredTable<unknown>) })
+    for (const name of Object.keys(genericEntityKinds) as (keyof typeof genericEntityKinds)[])
+      Object.assign(this, {
+        [name]: new RecordTable(db, storedTables[name] as StoredTable<unknown>),
+      })
   }
 } as unknown as new (
   db: Database,
-) => PlainRows
+) => GenericEntityRows

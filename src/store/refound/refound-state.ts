@@ -6,7 +6,7 @@ import { dirname } from 'node:path'
 import { type ClusterIdentity, type ClusterMember, clusterImage } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Membership, SnapshotMark } from '../../raft/index.js'
-import { currentState, pointAt, statePath } from '../layout.js'
+import { currentDatabasePath, setCurrentDatabase, statePath } from '../directory-layout.js'
 import { schemaOf } from '../migrations/index.js'
 import { type Database, openDatabase } from '../open.js'
 import { openStateAt } from '../open-state.js'
@@ -22,7 +22,7 @@ export const REVISIONS_SKIPPED = 1_000_000_000
 
 const CACHE_BYTES = 16 << 20
 
-export type Refounding = {
+export type NewClusterOptions = {
   readonly action: 'cluster.restored' | 'cluster.recovered'
   readonly clusterUuid: string
   /** The new cluster's only member. */
@@ -40,7 +40,10 @@ export type Refounding = {
  * @returns the position at which the new cluster's log begins
  * @throws if the state never belonged to a cluster, or was written by a newer version
  */
-export function refoundState(databasePath: string, refounding: Refounding): SnapshotMark {
+export function resetStateForNewCluster(
+  databasePath: string,
+  refounding: NewClusterOptions,
+): SnapshotMark {
   const db = openStateAt(databasePath, CACHE_BYTES)
   try {
     const mark = db.transaction(() => rewriteState(db, refounding)).immediate()
@@ -51,7 +54,7 @@ export function refoundState(databasePath: string, refounding: Refounding): Snap
   }
 }
 
-function rewriteState(db: Database, refounding: Refounding): SnapshotMark {
+function rewriteState(db: Database, refounding: NewClusterOptions): SnapshotMark {
   const rows = new SqliteRows(db)
   const { state } = rows
   const before = state.cluster
@@ -101,7 +104,7 @@ function membershipOf(nodeId: number): Membership {
 }
 
 /** Makes a refounded state the directory's current one, atomically and durably. */
-export async function adoptState(
+export async function installAsCurrentState(
   directory: string,
   databasePath: string,
   mark: SnapshotMark,
@@ -111,7 +114,7 @@ export async function adoptState(
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await rename(databasePath, path)
   // Makes the directory's CURRENT file name the new state.
-  await pointAt(directory, path)
+  await setCurrentDatabase(directory, path)
 }
 
 export type OfflineState = {
@@ -125,7 +128,7 @@ export type OfflineState = {
 
 /** Reads a stopped node's state without changing it; null if there is none. @throws a readable error */
 export function readOfflineState(directory: string): OfflineState | null {
-  const databasePath = existsSync(directory) ? currentState(directory) : null
+  const databasePath = existsSync(directory) ? currentDatabasePath(directory) : null
   if (databasePath === null) return null
   const db = openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES })
   try {

@@ -1,6 +1,6 @@
 // Runs one checkpoint in the worker: fsyncs the write-ahead log, then copies it into the database file.
 import { existsSync } from 'node:fs'
-import { syncPath } from '../layout.js'
+import { syncPath } from '../directory-layout.js'
 import type { Database } from '../open.js'
 import type { CheckpointReport } from './messages.js'
 

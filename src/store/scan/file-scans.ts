@@ -1,10 +1,10 @@
 // Scans (long reads) of a state on disk. They run in a worker thread, one page at a time, as the caller iterates.
 // Each scan holds one of a limited number of slots.
 import type { Clock } from '../../raft/index.js'
+import { BaseScans } from './base-scans.js'
 import { ScanError, type ScanSlots } from './scan-slots.js'
 import type { ScanRow, ScanSource } from './scan-source.js'
 import type { CountedSlice } from './scans.js'
-import { ScansBySource } from './scans-by-source.js'
 import type { StateHash } from './state-hash.js'
 import type { StateWorker } from './state-worker-client.js'
 
@@ -27,7 +27,7 @@ type Limit = { readonly label: string; readonly msMax: number }
 /** A running scan or hash. `scan` is its id, and `check` throws if it was aborted. */
 type ActiveScan = { readonly scan: number; readonly check: () => void; readonly end: () => void }
 
-export class FileScans extends ScansBySource {
+export class FileScans extends BaseScans {
   readonly #options: FileScansOptions
   readonly #worker: Pick<StateWorker, 'call'>
   readonly #slots: ScanSlots

@@ -7,7 +7,7 @@ import type {
   NumberPool,
 } from '../../ledger/index.js'
 import { assert, unreachable } from '../../lib/index.js'
-import type { Pages } from '../pages.js'
+import type { PageQueries } from '../page-queries.js'
 import type { AllocationFilter, PageRequest } from '../reads.js'
 
 export type ScanSource =
@@ -24,7 +24,7 @@ export type ScanPage = readonly ScanRow[]
 const PAGE_ROWS = 500
 
 /** @returns a function that returns the next page on each call, and an empty page at the end */
-export function pageReader(pages: Pages, source: ScanSource): () => ScanPage {
+export function pageReader(pages: PageQueries, source: ScanSource): () => ScanPage {
   let afterId = 0
   return () => {
     const page = readPage(pages, source, { afterId, limit: PAGE_ROWS })
@@ -35,12 +35,12 @@ export function pageReader(pages: Pages, source: ScanSource): () => ScanPage {
 }
 
 /** The total row count for lists that report one up front; null for the others. */
-export function countRows(pages: Pages, source: ScanSource): number | null {
+export function countRows(pages: PageQueries, source: ScanSource): number | null {
   if (source.table === 'blocks') return pages.blockCount(source.networkId)
   return source.table === 'numbers' ? pages.numberCount(source.poolId) : null
 }
 
-function readPage(pages: Pages, source: ScanSource, page: PageRequest): ScanPage {
+function readPage(pages: PageQueries, source: ScanSource, page: PageRequest): ScanPage {
   switch (source.table) {
     case 'networks':
       return pages.networks(source.vrfId, page)

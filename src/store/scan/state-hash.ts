@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { encodeOutcomes } from '../codec/outcome-codec.js'
 import { pack } from '../codec/packed.js'
 import type { Database } from '../open.js'
-import { stored, storedLinks } from '../records/stored.js'
+import { linkTables, storedTables } from '../records/stored-tables.js'
 import { ALLOCATION_COLUMNS } from '../tables/allocation-row.js'
 import { SETTINGS_COLUMNS } from '../tables/catalogue-rows.js'
 import { DELETION_COLUMNS } from '../tables/deletion-rows.js'
@@ -25,13 +25,13 @@ const NUMBER_START_KEY: Key = [-1]
 const TEXT_START_KEY: Key = ['']
 
 /** The hash takes `subnet_custom_fields` before the other subnet columns, unlike the record's field order. */
-const NETWORK_COLUMNS = stored.networks.columns.replace(
+const NETWORK_COLUMNS = storedTables.networks.columns.replace(
   /(subnet_gateway, subnet_vlan_id, subnet_location), (subnet_custom_fields)/,
   '$2, $1',
 )
 
-function recordTable(name: keyof typeof stored, startKey = NUMBER_START_KEY): Table {
-  const { table, columns } = stored[name]
+function recordTable(name: keyof typeof storedTables, startKey = NUMBER_START_KEY): Table {
+  const { table, columns } = storedTables[name]
   return { name: table, columns, startKey }
 }
 
@@ -61,11 +61,11 @@ const orderedTables: readonly Table[] = [
   recordTable('savedFilters'),
   recordTable('notifications'),
   recordTable('notificationRules'),
-  { name: 'crossings', columns: storedLinks.crossings.columns, startKey: [-1, -1, -1] },
+  { name: 'crossings', columns: linkTables.crossings.columns, startKey: [-1, -1, -1] },
   recordTable('webhooks'),
   {
     name: 'pending_deliveries',
-    columns: storedLinks.pendingDeliveries.columns,
+    columns: linkTables.pendingDeliveries.columns,
     startKey: [-1, -1],
   },
   recordTable('deliveryAttempts'),
@@ -85,7 +85,7 @@ const orderedTables: readonly Table[] = [
 /** Tables not listed above are appended automatically. */
 const tables: readonly Table[] = [
   ...orderedTables,
-  ...(Object.keys(stored) as (keyof typeof stored)[])
+  ...(Object.keys(storedTables) as (keyof typeof storedTables)[])
     .map(name => recordTable(name))
     .filter(table => !orderedTables.some(({ name }) => name === table.name)),
 ]

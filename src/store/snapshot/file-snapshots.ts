@@ -11,7 +11,7 @@ import type {
   SnapshotSink,
   SnapshotSource,
 } from '../../raft/index.js'
-import { type PointStep, pointAt, statePath } from '../layout.js'
+import { type PointStep, setCurrentDatabase, statePath } from '../directory-layout.js'
 import { FileSink } from './file-sink.js'
 import { asNoRoomError, assertRoomForCopy, type DiskSpace } from './no-room-error.js'
 import { isSameHeader } from './same-snapshot.js'
@@ -92,7 +92,7 @@ export class FileSnapshots {
     onStep('open')
     const state = await open(path)
     try {
-      await pointAt(this.#directory, path, onStep)
+      await setCurrentDatabase(this.#directory, path, onStep)
       onStep('change-over')
       return state
     } catch (error) {

@@ -9,8 +9,8 @@ import type {
   SnapshotSink,
   SnapshotSource,
 } from '../../raft/index.js'
-import { openImage } from '../open.js'
-import { assertSameBytes, assertSameMark, isSameHeader, readMark } from './same-snapshot.js'
+import { openSerializedDatabase } from '../open.js'
+import { assertSameBytes, assertSameMark, isSameHeader, readSnapshotMark } from './same-snapshot.js'
 
 const CACHE_BYTES = 1 << 20
 
@@ -61,9 +61,9 @@ function headerOf(mark: SnapshotMark, image: Uint8Array): SnapshotHeader {
 }
 
 function markIn(image: Uint8Array): SnapshotMark {
-  const db = openImage(image, CACHE_BYTES)
+  const db = openSerializedDatabase(image, CACHE_BYTES)
   try {
-    return readMark(db)
+    return readSnapshotMark(db)
   } finally {
     db.close()
   }

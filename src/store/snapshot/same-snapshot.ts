@@ -7,7 +7,7 @@ import type { Database } from '../open.js'
 import { readState } from '../tables/state-row.js'
 
 /** Reads the mark from the snapshot itself, as the source database may have moved on. @throws a readable error */
-export function readMark(db: Database): SnapshotMark {
+export function readSnapshotMark(db: Database): SnapshotMark {
   const schema = schemaOf(db)
   if (schema === 0) throw new Error(`${db.name} is not an ipam state database.`)
   assert(schema <= SCHEMA_VERSION, 'a newer schema was refused')

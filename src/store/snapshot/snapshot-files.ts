@@ -38,6 +38,6 @@ export function removeLeftovers(directory: string, databasePath: string): void {
 }
 
 /** Deletes the folder of a replaced state database, once the file CURRENT names the new one. */
-export async function removeReplaced(databasePath: string): Promise<void> {
+export async function removeReplacedState(databasePath: string): Promise<void> {
   await rm(dirname(databasePath), { recursive: true, force: true })
 }

@@ -6,9 +6,9 @@ import { dirname } from 'node:path'
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../lib/index.js'
 import type { SnapshotHeader, SnapshotMark } from '../../raft/index.js'
-import { syncPath } from '../layout.js'
+import { syncPath } from '../directory-layout.js'
 import { openDatabase } from '../open.js'
-import { assertSameBytes, assertSameMark, readMark } from './same-snapshot.js'
+import { assertSameBytes, assertSameMark, readSnapshotMark } from './same-snapshot.js'
 import type { SnapshotJob, SnapshotReport } from './snapshot-job.js'
 
 const CACHE_BYTES = 8 << 20
@@ -50,7 +50,7 @@ async function computeHeader(path: string): Promise<SnapshotHeader> {
 function readMarkOfFile(path: string): SnapshotMark {
   const db = openDatabase(path, { mode: 'read', cacheBytes: CACHE_BYTES })
   try {
-    return readMark(db)
+    return readSnapshotMark(db)
   } finally {
     db.close()
   }

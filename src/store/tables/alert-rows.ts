@@ -2,16 +2,16 @@
 // subject.
 import type { Alert, AlertRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { RecordReader, type Selection } from '../records/record-table.js'
-import { stored } from '../records/stored.js'
+import { type PreparedSelect, RecordReader } from '../records/record-table.js'
+import { storedTables } from '../records/stored-tables.js'
 
 export class SqliteAlertRows implements AlertRows {
-  readonly #aboutNetwork: Selection<[number], Alert>
-  readonly #aboutAllocation: Selection<[number], Alert>
+  readonly #aboutNetwork: PreparedSelect<[number], Alert>
+  readonly #aboutAllocation: PreparedSelect<[number], Alert>
   readonly #deleteResolved: Statement<[number, number]>
 
   constructor(db: Database) {
-    const alerts = new RecordReader(db, stored.alerts)
+    const alerts = new RecordReader(db, storedTables.alerts)
     this.#aboutNetwork = alerts.select(
       `INDEXED BY alerts_by_network
        WHERE network_id = ? AND resolved_ms IS NULL AND allocation_id IS NULL ORDER BY id`,

@@ -8,7 +8,7 @@ import {
   bytesToAddress,
   families,
 } from '../../ledger/index.js'
-import { type DetailsRaw, detailsOf, detailsToRaw } from './details-columns.js'
+import { type DetailsRaw, detailsFromRaw, detailsToRaw } from './details-columns.js'
 import { tagsToText, textToTags } from './tags-text.js'
 
 export const ALLOCATION_COLUMNS = `id, network_id, vrf_id, family, first, last, kind, prefix_length,
@@ -72,7 +72,7 @@ function blobOf(address: bigint): Uint8Array {
   return addressToBytes(address, Buffer.allocUnsafe(ADDRESS_BYTES))
 }
 
-export function allocationOf(raw: AllocationRaw): Allocation {
+export function allocationFromRaw(raw: AllocationRaw): Allocation {
   return {
     id: raw[0],
     networkId: raw[1],
@@ -87,7 +87,7 @@ export function allocationOf(raw: AllocationRaw): Allocation {
     description: raw[9],
     owner: raw[18],
     tags: textToTags(raw[10]),
-    details: detailsOf(raw[19], raw[20], raw[21]),
+    details: detailsFromRaw(raw[19], raw[20], raw[21]),
     status: allocationStatuses.nameOf(raw[11]),
     allocatedMs: raw[12],
     expiresMs: raw[13],

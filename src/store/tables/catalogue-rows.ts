@@ -1,10 +1,10 @@
 // The single row of the settings table.
 import { type CatalogueRows, SETTINGS_ID, type Settings } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { packedOnly } from '../records/stored.js'
-import { putRowSql } from './put-row.js'
+import { tablelessCodecs } from '../records/stored-tables.js'
+import { upsertSql } from './upsert-sql.js'
 
-const { settings: settingsCodec } = packedOnly
+const { settings: settingsCodec } = tablelessCodecs
 export const SETTINGS_COLUMNS = `id, ${settingsCodec.columns}`
 
 /** Returns null if no settings have been saved yet. */
@@ -17,7 +17,7 @@ export class SqliteCatalogueRows implements CatalogueRows {
   readonly #putSettings: Statement<unknown[]>
 
   constructor(db: Database) {
-    this.#putSettings = db.prepare(putRowSql('settings', SETTINGS_COLUMNS))
+    this.#putSettings = db.prepare(upsertSql('settings', SETTINGS_COLUMNS))
   }
 
   saveSettings(settings: Settings): void {

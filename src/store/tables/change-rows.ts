@@ -1,9 +1,14 @@
 // The history table: changes are appended to the hash chain, read by position and pruned oldest first. The head is the
 // newest change, and the anchor the last pruned one. A position packs a revision and `n`, the change's number within
 // that log entry, into one sortable number. A line is the change as stored text.
-import type { Change, PruneSlice } from '../../ledger/index.js'
+import type { Change, PruneBatch } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { lineOf, nextHash, parseChangeLine, positionOf } from './change-line.js'
+import {
+  nextHash,
+  packChangePosition,
+  parseChangeLine,
+  serializeChange,
+} from './change-encoding.js'
 import type { State } from './state-row.js'
 
 export type ChangeRaw = {
@@ -35,8 +40,8 @@ export class ChangeRows {
 
   add(change: Change): void {
     const state = this.#state
-    const position = positionOf(change)
-    const line = lineOf(change)
+    const position = packChangePosition(change)
+    const line = serializeChange(change)
     const hash = nextHash(state.headHash, line)
     this.#insert.run(position, line, hash)
     state.headPosition = position
@@ -45,8 +50,8 @@ export class ChangeRows {
   }
 
   /** All changes made by one log entry. */
-  of(revision: number): Change[] {
-    const [first, last] = [0, Number.MAX_SAFE_INTEGER].map(n => positionOf({ revision, n }))
+  ofRevision(revision: number): Change[] {
+    const [first, last] = [0, Number.MAX_SAFE_INTEGER].map(n => packChangePosition({ revision, n }))
     return this.#between
       .all(first as number, last as number)
       .map(({ line }) => parseChangeLine(line))
@@ -56,14 +61,14 @@ export class ChangeRows {
   hashAt(revision: number): Uint8Array | null {
     const { headPosition, headHash, anchorPosition, anchorHash } = this.#state
     // n = -1 is the position just before a revision's first change.
-    const end = positionOf({ revision: revision + 1, n: -1 })
+    const end = packChangePosition({ revision: revision + 1, n: -1 })
     if (headPosition <= end) return headHash
     if (anchorPosition > end) return null
     return this.#lastHash.get(end)?.hash ?? anchorHash
   }
 
   /** The last deleted change becomes the anchor for verifying the rest of the chain. @returns the number deleted */
-  prune({ beforeMs, excess, limit }: PruneSlice): number {
+  prune({ beforeMs, excess, limit }: PruneBatch): number {
     const oldest = this.#oldest.all(limit)
     // The first `excess` rows are over the row limit, and are deleted whatever their age.
     const end = oldest.findIndex(

@@ -7,7 +7,7 @@ import type { Database, Statement } from '../open.js'
 import {
   ALLOCATION_COLUMNS,
   type AllocationRaw,
-  allocationOf,
+  allocationFromRaw,
   allocationToRaw,
 } from './allocation-row.js'
 
@@ -83,7 +83,7 @@ export class ClaimRows {
 
   allocation(id: number): Allocation | null {
     const raw = this.#claim.get(id) ?? this.#past.get(id)
-    return raw === undefined ? null : allocationOf(raw)
+    return raw === undefined ? null : allocationFromRaw(raw)
   }
 
   insert(allocation: Allocation): void {
@@ -115,24 +115,24 @@ export class ClaimRows {
 
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[] {
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
-    return this.#claimsIn.all(networkId, from, to, networkId, from, limit).map(allocationOf)
+    return this.#claimsIn.all(networkId, from, to, networkId, from, limit).map(allocationFromRaw)
   }
 
   liveBlocks(networkId: number, limit: number): Allocation[] {
-    return this.#liveBlocks.all(networkId, limit).map(allocationOf)
+    return this.#liveBlocks.all(networkId, limit).map(allocationFromRaw)
   }
 
   highestClaim(networkId: number): Allocation | null {
     const raw = this.#highest.get(networkId)
-    return raw === undefined ? null : allocationOf(raw)
+    return raw === undefined ? null : allocationFromRaw(raw)
   }
 
   expiredClaims(timeMs: number, limit: number): Allocation[] {
-    return this.#expired.all(timeMs, limit).map(allocationOf)
+    return this.#expired.all(timeMs, limit).map(allocationFromRaw)
   }
 
   endedHolds(timeMs: number, limit: number): Allocation[] {
-    return this.#endedHolds.all(timeMs, limit).map(allocationOf)
+    return this.#endedHolds.all(timeMs, limit).map(allocationFromRaw)
   }
 
   /** Binds only the columns that are not constants in the statement; indexes follow ALLOCATION_COLUMNS. */

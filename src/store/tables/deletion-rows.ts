@@ -1,10 +1,10 @@
 // Tracks deleted networks and number pools whose allocations (claims) are still being released. Empty except just after
 // a large deletion.
-import type { Allocation, Deletion } from '../../ledger/index.js'
+import type { Allocation, PendingPoolDeletion } from '../../ledger/index.js'
 import { assert, unreachable } from '../../lib/index.js'
-import { Fields } from '../codec/fields.js'
+import { FieldReader } from '../codec/field-reader.js'
 import type { Database, Statement } from '../open.js'
-import { stored } from '../records/stored.js'
+import { storedTables } from '../records/stored-tables.js'
 
 export const DELETION_COLUMNS = 'kind, id, revision, time_ms, number_pool'
 
@@ -22,7 +22,7 @@ type DeletionRaw = [
 ]
 
 /** All pending deletions, in (revision, kind, id) order. */
-export function readDeletions(db: Database): Deletion[] {
+export function readDeletions(db: Database): PendingPoolDeletion[] {
   return selectDeletions(db).all(ALL_ROWS).map(deletionOf)
 }
 
@@ -43,17 +43,17 @@ export class DeletionRows {
     this.#select = selectDeletions(db)
   }
 
-  save(deletion: Deletion): void {
+  save(deletion: PendingPoolDeletion): void {
     this.#put.run(...deletionToRaw(deletion))
   }
 
   /** Removes the record of a deletion whose claims have all been released. */
-  end(deletion: Deletion): void {
+  end(deletion: PendingPoolDeletion): void {
     const [kind, id] = deletionToRaw(deletion)
     this.#delete.run(kind, id)
   }
 
-  deletions(limit: number): Deletion[] {
+  deletions(limit: number): PendingPoolDeletion[] {
     return this.#select.all(limit).map(deletionOf)
   }
 }
@@ -73,7 +73,10 @@ export function deletedPoolsReader(db: Database): () => DeletedPools {
 }
 
 /** Presents a claim as released if its network was deleted. @param deleted deletion time by network id */
-export function withDeletion(row: Allocation, deleted: ReadonlyMap<number, number>): Allocation {
+export function releasedIfNetworkDeleted(
+  row: Allocation,
+  deleted: ReadonlyMap<number, number>,
+): Allocation {
   const releasedMs = row.status === 'allocated' ? deleted.get(row.networkId) : undefined
   return releasedMs === undefined ? row : { ...row, status: 'released', releasedMs }
 }
@@ -87,23 +90,29 @@ function selectDeletions(db: Database): Statement<[number], DeletionRaw> {
     .raw() as Statement<[number], DeletionRaw>
 }
 
-function deletionOf([kind, id, revision, timeMs, numberPool]: DeletionRaw): Deletion {
+function deletionOf([kind, id, revision, timeMs, numberPool]: DeletionRaw): PendingPoolDeletion {
   if (kind === NETWORK) return { timeMs, revision, kind: 'network', networkId: id }
   assert(kind === NUMBER_POOL && numberPool !== null, `deletion of ${id} is of a network or pool`)
-  const fields = new Fields(JSON.parse(numberPool), 'A deleted number pool')
-  const pool = stored.numberPools.read(fields)
+  const fields = new FieldReader(JSON.parse(numberPool), 'A deleted number pool')
+  const pool = storedTables.numberPools.read(fields)
   fields.end()
   return { timeMs, revision, kind: 'number-pool', pool }
 }
 
-function deletionToRaw(deletion: Deletion): DeletionRaw {
+function deletionToRaw(deletion: PendingPoolDeletion): DeletionRaw {
   const { kind, revision, timeMs } = deletion
   switch (kind) {
     case 'network':
       return [NETWORK, deletion.networkId, revision, timeMs, null]
     case 'number-pool': {
       const { pool } = deletion
-      return [NUMBER_POOL, pool.id, revision, timeMs, JSON.stringify(stored.numberPools.pack(pool))]
+      return [
+        NUMBER_POOL,
+        pool.id,
+        revision,
+        timeMs,
+        JSON.stringify(storedTables.numberPools.pack(pool)),
+      ]
     }
     default:
       return unreachable(deletion, 'deletion')

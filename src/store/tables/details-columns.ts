@@ -1,7 +1,7 @@
 // Stores an allocation's details: MACs in their own columns so they can be queried, and the rest as JSON.
 import type { AllocationDetails } from '../../ledger/index.js'
-import { Fields } from '../codec/fields.js'
-import { packedOnly } from '../records/stored.js'
+import { FieldReader } from '../codec/field-reader.js'
+import { tablelessCodecs } from '../records/stored-tables.js'
 
 /** `otherFields` is null if there are no details. `formerMacs` is null if the list is empty. */
 export type DetailsRaw = [mac: string | null, formerMacs: string | null, otherFields: string | null]
@@ -14,13 +14,13 @@ const CUSTOM_FIELDS = 2
 export function detailsToRaw(details: AllocationDetails | null): DetailsRaw {
   if (details === null) return NO_DETAILS
   const { mac, formerMacs, customFields } = details
-  const otherFields = packedOnly.allocationDetails.pack(details).slice(2)
+  const otherFields = tablelessCodecs.allocationDetails.pack(details).slice(2)
   otherFields[CUSTOM_FIELDS] = customFields
   const former = formerMacs.length === 0 ? null : JSON.stringify(formerMacs)
   return [mac, former, JSON.stringify(otherFields)]
 }
 
-export function detailsOf(
+export function detailsFromRaw(
   mac: string | null,
   formerMacs: string | null,
   otherFieldsJson: string | null,
@@ -29,7 +29,7 @@ export function detailsOf(
   const otherFields = JSON.parse(otherFieldsJson)
   otherFields[CUSTOM_FIELDS] = Object.entries(otherFields[CUSTOM_FIELDS])
   const former = formerMacs === null ? [] : JSON.parse(formerMacs)
-  return packedOnly.allocationDetails.read(
-    new Fields([mac, former, ...otherFields], 'An allocation'),
+  return tablelessCodecs.allocationDetails.read(
+    new FieldReader([mac, former, ...otherFields], 'An allocation'),
   )
 }

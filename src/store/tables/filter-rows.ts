@@ -1,15 +1,15 @@
 // Rows of saved filters.
 import type { SavedFilter } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import { RecordTable, type Selection } from '../records/record-table.js'
-import { stored } from '../records/stored.js'
+import { type PreparedSelect, RecordTable } from '../records/record-table.js'
+import { storedTables } from '../records/stored-tables.js'
 
 export class FilterRows extends RecordTable<SavedFilter> {
-  readonly #oldest: Selection<[number, number], SavedFilter>
-  readonly #newest: Selection<[number], SavedFilter>
+  readonly #oldest: PreparedSelect<[number, number], SavedFilter>
+  readonly #newest: PreparedSelect<[number], SavedFilter>
 
   constructor(db: Database) {
-    super(db, stored.savedFilters)
+    super(db, storedTables.savedFilters)
     const ofUser = 'INDEXED BY saved_filters_by_user WHERE user_id = ?'
     this.#oldest = this.select(`${ofUser} ORDER BY id LIMIT ?`)
     this.#newest = this.select(`${ofUser} ORDER BY id DESC`)

@@ -1,6 +1,6 @@
 // Rows of idempotency records: the outcome of the first request with each Idempotency-Key. `scopeHash`
 // identifies the key, and `requestHash` the request that used it.
-import type { IdempotencyRecord, PruneSlice } from '../../ledger/index.js'
+import type { IdempotencyRecord, PruneBatch } from '../../ledger/index.js'
 import { decodeOutcome, encodeOutcome } from '../codec/outcome-codec.js'
 import type { Database, Statement } from '../open.js'
 import type { State } from './state-row.js'
@@ -52,7 +52,7 @@ export class IdempotencyRows {
    * number of records over the table's size limit) have been deleted in all.
    * @returns how many were deleted
    */
-  prune({ beforeMs, excess, limit }: PruneSlice): number {
+  prune({ beforeMs, excess, limit }: PruneBatch): number {
     let count = this.#prune.run(beforeMs, limit).changes
     const more = Math.min(excess, limit) - count
     if (more > 0) count += this.#prune.run(Number.MAX_SAFE_INTEGER, more).changes

@@ -1,8 +1,8 @@
 // Rows of file imports and of their parts, which are batches of the file's rows.
 import { type Import, type ImportPart, type ImportRows, importStates } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { RecordTable, type Selection } from '../records/record-table.js'
-import { stored } from '../records/stored.js'
+import { type PreparedSelect, RecordTable } from '../records/record-table.js'
+import { storedTables } from '../records/stored-tables.js'
 
 const UNDER_WAY = `(${importStates.codeOf('applying')}, ${importStates.codeOf('undoing')})`
 
@@ -18,12 +18,12 @@ export class SqliteImportRows implements ImportRows {
 
 class ImportTable extends RecordTable<Import, string> {
   readonly #countAll = this.prepareCount<[]>('')
-  readonly #oldest: Selection<[], Import>
-  readonly #underWay: Selection<[number], Import>
-  readonly #newest: Selection<[], Import>
+  readonly #oldest: PreparedSelect<[], Import>
+  readonly #underWay: PreparedSelect<[number], Import>
+  readonly #newest: PreparedSelect<[], Import>
 
   constructor(db: Database) {
-    super(db, stored.imports)
+    super(db, storedTables.imports)
     this.#oldest = this.select(
       `WHERE state NOT IN ${UNDER_WAY} ORDER BY created_ms, revision, uid LIMIT 1`,
     )
@@ -55,7 +55,7 @@ class PartTable extends RecordTable<ImportPart, string> {
   readonly #news: Statement<[string, string], string>
 
   constructor(db: Database) {
-    super(db, stored.importParts)
+    super(db, storedTables.importParts)
     this.#deleteParts = db.prepare('DELETE FROM import_parts WHERE id BETWEEN ? AND ?')
     this.#news = db
       .prepare<[string, string], string>(

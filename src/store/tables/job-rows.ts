@@ -2,8 +2,8 @@
 import type { JobRows, TagJob } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable } from '../records/record-table.js'
-import { stored } from '../records/stored.js'
-import { deletedOwners } from './deleted-owners.js'
+import { storedTables } from '../records/stored-tables.js'
+import { orphanedOwnerIds } from './orphaned-owners.js'
 
 export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
   readonly openCount: (userId: number) => number
@@ -13,7 +13,7 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
   readonly #deletedUsers: () => Generator<number>
 
   constructor(db: Database) {
-    super(db, stored.jobs)
+    super(db, storedTables.jobs)
     this.openCount = this.prepareCount(
       'INDEXED BY jobs_open WHERE user_id = ? AND completed_ms IS NULL',
     )
@@ -31,7 +31,7 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
         'SELECT min(completed_ms) FROM jobs INDEXED BY jobs_by_end WHERE completed_ms IS NOT NULL',
       )
       .pluck() as Statement<[], number | null>
-    this.#deletedUsers = deletedOwners(db, { table: 'jobs', column: 'user_id', owners: 'users' })
+    this.#deletedUsers = orphanedOwnerIds(db, { table: 'jobs', column: 'user_id', owners: 'users' })
   }
 
   /**

@@ -3,7 +3,7 @@
 import type { NumberClaim } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
-import { packedOnly } from '../records/stored.js'
+import { tablelessCodecs } from '../records/stored-tables.js'
 
 const columns = [
   'id',
@@ -37,11 +37,11 @@ export type NumberRaw = [
 ]
 
 /** Decodes a row of `number_claims`. */
-export function liveNumberOf(raw: NumberRaw): NumberClaim {
+export function numberClaimFromRaw(raw: NumberRaw): NumberClaim {
   const [id, poolId, value, description, owner, allocatedMs, revision, name, ...detailColumns] = raw
   const live = { status: 'allocated', releasedMs: null } as const
-  // The tags column is null only if there are no details at all. `packedOnly.details` converts the three columns.
-  const details = detailColumns[1] === null ? null : packedOnly.details.fromRow(detailColumns)
+  // The tags column is null only if there are no details at all. `tablelessCodecs.details` converts the three columns.
+  const details = detailColumns[1] === null ? null : tablelessCodecs.details.fromRow(detailColumns)
   return { id, poolId, value, description, owner, allocatedMs, ...live, revision, name, details }
 }
 
@@ -81,11 +81,11 @@ export class NumberRows {
 
   claim(poolId: number, value: number): NumberClaim | null {
     const raw = this.#selectLive.get(poolId, value)
-    return raw === undefined ? null : liveNumberOf(raw)
+    return raw === undefined ? null : numberClaimFromRaw(raw)
   }
 
   claims(poolId: number, limit: number): NumberClaim[] {
-    return this.#selectLiveInPool.all(poolId, limit).map(liveNumberOf)
+    return this.#selectLiveInPool.all(poolId, limit).map(numberClaimFromRaw)
   }
 
   insert(claim: NumberClaim): void {
@@ -108,6 +108,6 @@ export class NumberRows {
 function numberToRaw(claim: NumberClaim): NumberRaw {
   const { id, poolId, value, description, owner, allocatedMs, revision, name, details } = claim
   const detailColumns =
-    details === null ? NO_DETAILS : (packedOnly.details.toRow(details) as DetailsRaw)
+    details === null ? NO_DETAILS : (tablelessCodecs.details.toRow(details) as DetailsRaw)
   return [id, poolId, value, description, owner, allocatedMs, revision, name, ...detailColumns]
 }

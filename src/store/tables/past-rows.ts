@@ -1,5 +1,5 @@
 // Ended allocations, numbers and reservations: read in the order they ended, and deleted once their history is pruned.
-import { bytesToAddress, type PastAllocation, type PastRange } from '../../ledger/index.js'
+import { bytesToAddress, type EndedAllocation, type PruneScanRange } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 
 type PastRaw = [
@@ -35,9 +35,9 @@ export class PastRows {
   }
 
   allocations(
-    { fromRevision, fromId, beforeRevision }: PastRange,
+    { fromRevision, fromId, beforeRevision }: PruneScanRange,
     limit: number,
-  ): PastAllocation[] {
+  ): EndedAllocation[] {
     return this.#allocations.all(fromRevision, fromId, beforeRevision, limit).map(raw => {
       const [id, revision, networkId, first, last] = raw
       return { id, revision, networkId, first: bytesToAddress(first), last: bytesToAddress(last) }

@@ -1,9 +1,9 @@
 // Deletes per-user rows that are too old or whose user or notification rule was deleted, a batch at a time.
 import type { PersonalRows } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { storedLinks } from '../records/stored.js'
-import { deletedOwners } from './deleted-owners.js'
+import { linkTables } from '../records/stored-tables.js'
 import type { SqliteJobRows } from './job-rows.js'
+import { orphanedOwnerIds } from './orphaned-owners.js'
 import type { SqliteWebhookRows } from './webhook-rows.js'
 
 type Cutoffs = Parameters<PersonalRows['tidyPersonal']>[0]
@@ -34,7 +34,7 @@ const ownedTables = [
   { table: 'notification_rules', key: 'id', ...OWNED_BY_USER },
   {
     table: 'crossings',
-    key: storedLinks.crossings.columns,
+    key: linkTables.crossings.columns,
     column: 'rule_id',
     owners: 'notification_rules',
   },
@@ -103,7 +103,7 @@ function ownedRows(
   { table, key, column, owners }: (typeof ownedTables)[number],
 ): OwnedRows {
   return {
-    deletedOwnerIds: deletedOwners(db, { table, column, owners }),
+    deletedOwnerIds: orphanedOwnerIds(db, { table, column, owners }),
     delete: db.prepare(
       `DELETE FROM ${table} WHERE (${key}) IN
          (SELECT ${key} FROM ${table} WHERE ${column} = ? ORDER BY ${key} LIMIT ?)`,

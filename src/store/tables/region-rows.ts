@@ -3,14 +3,14 @@
 import { type Comment, type HostName, type RegionRows, resourceTypes } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordReader } from '../records/record-table.js'
-import { stored } from '../records/stored.js'
+import { storedTables } from '../records/stored-tables.js'
 
 export class SqliteRegionRows implements RegionRows {
   readonly #commentCount: (resourceType: number, resourceId: number) => number
   readonly #hostNames: Statement<[number], [number, string]>
 
   constructor(db: Database) {
-    this.#commentCount = new RecordReader(db, stored.comments).prepareCount(
+    this.#commentCount = new RecordReader(db, storedTables.comments).prepareCount(
       'INDEXED BY comments_by_resource WHERE resource_type = ? AND resource_id = ?',
     )
     this.#hostNames = db

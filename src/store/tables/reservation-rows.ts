@@ -49,7 +49,7 @@ type EndRaw = [
   madeNetworkId: number | null,
   hidden: number,
 ]
-export type PastRaw = [...ActiveReservationRow, ...EndRaw]
+export type PastReservationRow = [...ActiveReservationRow, ...EndRaw]
 type VrfRange = { readonly vrfId: number; readonly family: Family } & AddressRange
 type RangeBytes = readonly [first: Uint8Array, last: Uint8Array]
 type AddressSpace = readonly [vrfId: number, family: number]
@@ -83,12 +83,12 @@ export function* readActiveReservations(db: Database): Generator<Reservation> {
 
 export class SqliteReservationRows implements ReservationRows {
   readonly #insertActive: Statement<ActiveReservationRow>
-  readonly #insertPast: Statement<PastRaw>
+  readonly #insertPast: Statement<PastReservationRow>
   readonly #updateActive: Statement
   readonly #updatePast: Statement
   readonly #deleteActive: Statement<[number]>
   readonly #active: Statement<[number], ActiveReservationRow>
-  readonly #past: Statement<[number], PastRaw>
+  readonly #past: Statement<[number], PastReservationRow>
   readonly #inNetwork: Statement<[number, ...RangeBytes, number], ActiveReservationRow>
   readonly #inNetworkCidrBefore: Statement<[number, Uint8Array], ActiveReservationRow>
   readonly #outsideNetworks: Statement<
@@ -242,7 +242,7 @@ export function activeReservationFromRow(raw: ActiveReservationRow): Reservation
   }
 }
 
-export function pastReservationFromRow(raw: PastRaw): Reservation {
+export function pastReservationFromRow(raw: PastReservationRow): Reservation {
   const end = {
     status: reservationStatuses.nameOf(raw[13]),
     endedMs: raw[14],

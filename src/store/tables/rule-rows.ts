@@ -3,13 +3,13 @@
 import type { Crossing, NotificationRule } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordTable } from '../records/record-table.js'
-import { stored, storedLinks } from '../records/stored.js'
+import { linkTables, storedTables } from '../records/stored-tables.js'
 
 export class RuleRows extends RecordTable<NotificationRule> {
   readonly count: (userId: number) => number
 
   constructor(db: Database) {
-    super(db, stored.notificationRules)
+    super(db, storedTables.notificationRules)
     this.count = this.prepareCount('INDEXED BY notification_rules_by_user WHERE user_id = ?')
   }
 }
@@ -23,7 +23,7 @@ export class CrossingRows {
   constructor(db: Database) {
     const byKey = 'crossings WHERE rule_id = ? AND resource_type = ? AND resource_id = ?'
     this.#add = db.prepare(
-      `REPLACE INTO crossings (${storedLinks.crossings.columns}) VALUES (?, ?, ?)`,
+      `REPLACE INTO crossings (${linkTables.crossings.columns}) VALUES (?, ?, ?)`,
     )
     this.#find = db.prepare(`SELECT 1 FROM ${byKey}`)
     this.#delete = db.prepare(`DELETE FROM ${byKey}`)
@@ -31,15 +31,15 @@ export class CrossingRows {
   }
 
   has(crossing: Crossing): boolean {
-    return this.#find.get(...storedLinks.crossings.toRow(crossing)) !== undefined
+    return this.#find.get(...linkTables.crossings.toRow(crossing)) !== undefined
   }
 
   add(crossing: Crossing): void {
-    this.#add.run(...storedLinks.crossings.toRow(crossing))
+    this.#add.run(...linkTables.crossings.toRow(crossing))
   }
 
   end(crossing: Crossing): void {
-    this.#delete.run(...storedLinks.crossings.toRow(crossing))
+    this.#delete.run(...linkTables.crossings.toRow(crossing))
   }
 
   endAllOf(ruleId: number): void {

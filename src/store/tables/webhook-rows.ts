@@ -8,10 +8,10 @@ import type {
 } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
-import { RecordReader, RecordTable, type Selection } from '../records/record-table.js'
-import { stored, storedLinks } from '../records/stored.js'
-import { positionOf } from './change-line.js'
-import { deletedOwners } from './deleted-owners.js'
+import { type PreparedSelect, RecordReader, RecordTable } from '../records/record-table.js'
+import { linkTables, storedTables } from '../records/stored-tables.js'
+import { packChangePosition } from './change-encoding.js'
+import { orphanedOwnerIds } from './orphaned-owners.js'
 
 export class SqliteWebhookRows implements WebhookRows {
   readonly #webhooks: RecordTable<Webhook>
@@ -19,7 +19,7 @@ export class SqliteWebhookRows implements WebhookRows {
   readonly #countOfUser: (userId: number) => number
   readonly #countOfAll: () => number
   readonly #putPending: Statement<unknown[]>
-  readonly #pending: Selection<[number, number], PendingDelivery>
+  readonly #pending: PreparedSelect<[number, number], PendingDelivery>
   readonly pendingCount: (webhookId: number) => number
   readonly #deletePending: Statement<[number, number]>
   readonly #deleteAllPending: Statement<[number]>
@@ -36,14 +36,14 @@ export class SqliteWebhookRows implements WebhookRows {
   constructor(db: Database) {
     const prepareNumberQuery = <P extends unknown[]>(sql: string) =>
       db.prepare<P, number>(sql).pluck() as Statement<P, number>
-    const pending = new RecordReader(db, storedLinks.pendingDeliveries)
-    this.#webhooks = new RecordTable(db, stored.webhooks)
-    this.#attempts = new RecordTable(db, stored.deliveryAttempts)
+    const pending = new RecordReader(db, linkTables.pendingDeliveries)
+    this.#webhooks = new RecordTable(db, storedTables.webhooks)
+    this.#attempts = new RecordTable(db, storedTables.deliveryAttempts)
     this.#countOfUser = this.#webhooks.prepareCount('WHERE user_id = ?')
     // The always-true condition makes SQLite use the index on user_id for counting.
     this.#countOfAll = this.#webhooks.prepareCount('WHERE user_id > -1')
     this.#putPending = db.prepare(
-      `REPLACE INTO pending_deliveries (${storedLinks.pendingDeliveries.columns}) VALUES (?, ?, ?, ?)`,
+      `REPLACE INTO pending_deliveries (${linkTables.pendingDeliveries.columns}) VALUES (?, ?, ?, ?)`,
     )
     this.#pending = pending.select('WHERE webhook_id = ? AND position = ?')
     this.pendingCount = pending.prepareCount('WHERE webhook_id = ?')
@@ -70,12 +70,12 @@ export class SqliteWebhookRows implements WebhookRows {
     this.#oldestAttemptMs = db
       .prepare<[], number | null>('SELECT min(attempted_ms) FROM delivery_attempts')
       .pluck() as Statement<[], number | null>
-    this.#deletedUsers = deletedOwners(db, {
+    this.#deletedUsers = orphanedOwnerIds(db, {
       table: 'webhooks',
       column: 'user_id',
       owners: 'users',
     })
-    this.#deletedWebhooks = deletedOwners(db, {
+    this.#deletedWebhooks = orphanedOwnerIds(db, {
       table: 'delivery_attempts',
       column: 'webhook_id',
       owners: 'webhooks',
@@ -100,15 +100,15 @@ export class SqliteWebhookRows implements WebhookRows {
   }
 
   pendingDelivery(webhookId: number, position: HistoryPosition): PendingDelivery | null {
-    return this.#pending.get(webhookId, positionOf(position))
+    return this.#pending.get(webhookId, packChangePosition(position))
   }
 
   savePendingDelivery(pending: PendingDelivery): void {
-    this.#putPending.run(...storedLinks.pendingDeliveries.toRow(pending))
+    this.#putPending.run(...linkTables.pendingDeliveries.toRow(pending))
   }
 
   endPendingDelivery(webhookId: number, position: HistoryPosition): void {
-    this.#deletePending.run(webhookId, positionOf(position))
+    this.#deletePending.run(webhookId, packChangePosition(position))
   }
 
   endPendingDeliveries(webhookId: number): void {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { now } from '../api/clock'
 import type { Allocation, TakenAddress } from '../api/types'
-import { exactTime, formatRelativeTime, t } from '../look/words'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { rangeOf } from './actions'
 import { endsSoon } from './taken'
 

@@ -10,13 +10,13 @@ import {
   useRef,
   useState,
 } from 'react'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import type { Network } from '../networks/tree'
 import { GapLine, PageLine } from './GridLines'
 import { GridRow, type Range } from './GridRow'
 import { isPaged, type Line, linesOf, lineWith, pageOf } from './lines'
 import type { LoadedAddresses } from './queries'
-import type { Holder } from './taken'
+import type { Occupant } from './taken'
 import { useGridKeys } from './useGridKeys'
 import { useGridPointer } from './useGridPointer'
 
@@ -45,7 +45,7 @@ type Props = {
   readonly onOpen: (page: bigint) => void
   readonly onVisibleRange: (range: VisibleRange) => void
   /** `holder` is whatever occupies an address, or undefined if it is free. */
-  readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
+  readonly matchesFilter: ((holder: Occupant | undefined) => boolean) | undefined
   readonly selected: Range | undefined
   readonly onSelect: SelectHandler
   readonly columns: number

@@ -2,10 +2,10 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call, indexing } from '../api/call'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import type { Change, CustomValues, FieldSnapshot } from '../api/types'
+import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { showError } from '../look/Notice'
-import { exactTime, formatRelativeTime, type TextKey, t } from '../look/words'
 import type { Network } from '../networks/tree'
 import { PREFIX } from '../parts/customValues'
 import { undoOf } from './undo'
@@ -76,7 +76,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
 
 function UndoButton({ change }: { readonly change: Change }): ReactNode {
   const undo = undoOf(change)
-  const isAllowed = useMay(undo?.needs ?? 'read')
+  const isAllowed = useHasPermission(undo?.needs ?? 'read')
   if (!undo || !isAllowed) return null
   return (
     <button

@@ -1,28 +1,28 @@
 // Lists a network's addresses, including free ranges. It follows the scroll position of the address grid.
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { useScreen } from '../look/screen'
-import { exactTime, formatRelativeTime, t } from '../look/words'
 import { SelectAllBox, SelectBox, SelectionBar } from '../many/SelectBox'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { setHovered, useIsHovered } from './hot'
+import { setHovered, useIsHovered } from './hover'
 import { Swatch, stateNames } from './States'
-import type { Holder, TakenIndex } from './taken'
+import type { Occupant, TakenIndex } from './taken'
 import type { Found } from './useAddressSearch'
 
 const ROW_HEIGHT = { wide: 28, phone: 44 }
 
 /** One list row: a range and what occupies it (`holder`), which is undefined if the range is free. */
-type Item = { readonly first: bigint; readonly last: bigint; readonly holder: Holder | undefined }
+type Item = { readonly first: bigint; readonly last: bigint; readonly holder: Occupant | undefined }
 type Props = {
   readonly network: Network
   /** The network's occupied ranges, in address order. */
   readonly taken: TakenIndex
   readonly first: bigint
   readonly last: bigint
-  readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
+  readonly matchesFilter: ((holder: Occupant | undefined) => boolean) | undefined
   /** Search results from the whole of a large network, shown instead of the visible range. */
   readonly found: Found | undefined
   readonly selected: bigint | undefined

@@ -3,12 +3,12 @@ import { ActionIcon, Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import type { Allocation, TakenAddress } from '../api/types'
 import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { showError, showNotice } from '../look/Notice'
-import { t } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { AddressFacts } from './AddressFacts'
@@ -19,14 +19,14 @@ import { EditForm } from './EditForm'
 import { RenewMenu } from './RenewMenu'
 import { extend, unreserve } from './reservations'
 import { Swatch, stateNames } from './States'
-import { endsSoon, type Holder } from './taken'
+import { endsSoon, type Occupant } from './taken'
 import { usePanelFocus } from './usePanelFocus'
 
 type Props = {
   readonly network: Network
   readonly address: bigint
   /** What occupies the address; undefined if it is free. */
-  readonly holder: Holder | undefined
+  readonly holder: Occupant | undefined
   /** undefined if the address cannot be allocated. */
   readonly onAllocate: (() => void) | undefined
   readonly onClose: () => void
@@ -95,7 +95,7 @@ type ActionsProps = { readonly allocation: Allocation; readonly onEdit: () => vo
 
 /** Shows only the actions that the user has permission for. */
 function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
-  const [mayRenew, mayEdit] = [useMay('allocate'), useMay('update')]
+  const [mayRenew, mayEdit] = [useHasPermission('allocate'), useHasPermission('update')]
   return (
     <div className="buttons">
       {mayRenew && (
@@ -118,7 +118,7 @@ function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
 type ReservationProps = { readonly network: Network; readonly record: TakenAddress }
 
 function ReservationActions({ network, record }: ReservationProps): ReactNode {
-  const mayReserve = useMay('allocate')
+  const mayReserve = useHasPermission('allocate')
   // A reserved range cannot be extended or cancelled from the panel of one of its addresses.
   if (!mayReserve || record.end_ip !== null) return null
   const { ip, description: reason, ends_at: expiresAt } = record
@@ -136,7 +136,7 @@ function ReservationActions({ network, record }: ReservationProps): ReactNode {
 }
 
 function ReleaseButton({ onRelease }: { readonly onRelease: () => Promise<void> }): ReactNode {
-  const mayRelease = useMay('release')
+  const mayRelease = useHasPermission('release')
   const [isBusy, setBusy] = useState(false)
   if (!mayRelease) return null
   const runRelease = async (): Promise<void> => {

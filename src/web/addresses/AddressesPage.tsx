@@ -2,28 +2,28 @@
 // A large network is shown in pages of 256 addresses.
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import { useMay } from '../api/session'
-import { Floating } from '../look/Floating'
+import { useHasPermission } from '../api/session'
+import { FormPopover } from '../look/FormPopover'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
 import { navigate, useLocation } from '../look/route'
 import { useScreen, useWindowHeight } from '../look/screen'
-import { t } from '../look/words'
 import { formatAddress, parseAddress } from '../networks/cidr'
-import type { Branch } from '../networks/tree'
+import type { TreeNode } from '../networks/tree'
 import { AddressGrid, type GridHandle, type VisibleRange } from './AddressGrid'
 import { AddressList } from './AddressList'
 import { AddressPanel } from './AddressPanel'
 import { AllocateForm } from './AllocateForm'
+import { exportFilterOf, filterPredicate } from './filter'
 import type { Range } from './GridRow'
 import { HoverDetails } from './HoverDetails'
 import { Legend } from './Legend'
-import { isPaged, PAGE, pageOf } from './lines'
+import { ADDRESSES_PER_PAGE, isPaged, pageOf } from './lines'
 import { goUp, NetworkHead } from './NetworkHead'
 import { PageMap } from './PageMap'
 import { CHUNK_SIZE, chunkOf, useTaken } from './queries'
 import { SelectionBar } from './SelectionBar'
-import { exportFilterOf, filterPredicate } from './shown'
 import { useAddressSearch } from './useAddressSearch'
 import { usePages } from './usePages'
 import { useViewParams, withViewParams } from './useViewParams'
@@ -35,10 +35,10 @@ const RESERVED_HEIGHT = 250
 const ROW_HEIGHT = { min: 33, max: 43 }
 
 /** `branch` is the network with its parent and children. The network's `end` is exclusive. */
-export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNode {
+export function AddressesPage({ branch }: { readonly branch: TreeNode }): ReactNode {
   const { network } = branch
   const { id, version, start, end } = network
-  const mayAllocate = useMay('allocate')
+  const mayAllocate = useHasPermission('allocate')
   const isPhone = useScreen('phone')
   const windowHeight = useWindowHeight()
   const route = useLocation()
@@ -56,7 +56,8 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   })
   const { pages, open: expandPage, free: freePerPage } = usePages(branch)
   const firstPageWithFree =
-    start + PAGE * BigInt(Math.max(0, freePerPage?.findIndex(count => count > 0) ?? 0))
+    start +
+    ADDRESSES_PER_PAGE * BigInt(Math.max(0, freePerPage?.findIndex(count => count > 0) ?? 0))
   // Addresses are fetched in chunks of CHUNK_SIZE. These are the start addresses of the chunks needed now.
   const chunkStarts = useMemo(() => {
     const neededAddresses = [
@@ -150,7 +151,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
   const searchResults = useAddressSearch(network, filter, !fitsInOneChunk)
   // The list shows the page in the middle of the grid, or the whole network if it is small.
   const listFirst = isPaged(network) ? pageOf(network, visibleRange.middle) : start
-  const listLast = isPaged(network) ? listFirst + PAGE - 1n : end - 1n
+  const listLast = isPaged(network) ? listFirst + ADDRESSES_PER_PAGE - 1n : end - 1n
   return (
     <div className="network-page">
       <NetworkHead branch={branch} exportFilter={exportFilterOf(state, filter)} />
@@ -244,7 +245,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
         )}
       </div>
       {allocatingAddress !== undefined && (
-        <Floating anchor={anchor} label={t('allocate')} onClose={closeForm}>
+        <FormPopover anchor={anchor} label={t('allocate')} onClose={closeForm}>
           <AllocateForm
             key={String(allocatingAddress)}
             network={network}
@@ -252,7 +253,7 @@ export function AddressesPage({ branch }: { readonly branch: Branch }): ReactNod
             taken={taken}
             onClose={closeForm}
           />
-        </Floating>
+        </FormPopover>
       )}
     </div>
   )
@@ -262,9 +263,9 @@ const cellAt = (address: bigint | undefined): HTMLElement | null =>
   document.querySelector<HTMLElement>(`.grid-scroll [data-at="${address}"]`)
 
 /** The trailing part that identifies an address within its network: ".11". */
-function tailOf({ version, start, end }: Branch['network'], address: bigint): string {
+function tailOf({ version, start, end }: TreeNode['network'], address: bigint): string {
   const text = formatAddress(version, address)
   if (version === 6) return text.slice(text.lastIndexOf(':'))
-  const parts = end - start <= PAGE ? 1 : 2
+  const parts = end - start <= ADDRESSES_PER_PAGE ? 1 : 2
   return `.${text.split('.').slice(-parts).join('.')}`
 }

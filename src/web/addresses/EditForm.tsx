@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react'
 import type { Allocation } from '../api/types'
 import { splitList } from '../look/Form'
-import { type TextKey, t } from '../look/words'
+import { type TextKey, t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { Field, type FieldReader, Form } from '../parts/Form'
-import { change } from './actions'
+import { updateAllocation } from './actions'
 
 const textFields = [
   { name: 'hostname', label: 'hostName' },
@@ -33,7 +33,7 @@ export function EditForm({ allocation, onClose }: Props): ReactNode {
       ...(readField('tags') !== tags && { tags: splitList(readField('tags')) }),
       ...(Object.keys(customChanges).length > 0 && { custom_fields: customChanges }),
     }
-    if (Object.keys(changed).length > 0) await change(allocation, changed)
+    if (Object.keys(changed).length > 0) await updateAllocation(allocation, changed)
     onClose()
   }
   return (

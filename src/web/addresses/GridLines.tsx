@@ -1,9 +1,9 @@
 // The address grid's lines that have no cells: page headings and collapsed ranges.
 import type { CSSProperties, ReactNode } from 'react'
-import { formatCount, t } from '../look/words'
+import { formatCount, t } from '../look/i18n'
 import { formatAddress, widthOf } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { type Line, PAGE } from './lines'
+import { ADDRESSES_PER_PAGE, type Line } from './lines'
 import type { LoadedAddresses } from './queries'
 
 type PageProps = {
@@ -16,7 +16,7 @@ type PageProps = {
 
 /** The heading above each page of 256 addresses. */
 export function PageLine({ network, loaded, at, style }: PageProps): ReactNode {
-  const last = at + PAGE - 1n
+  const last = at + ADDRESSES_PER_PAGE - 1n
   // The network and broadcast addresses (`edge`) do not count as taken.
   const takenCount = loaded.taken
     .between(at, last)

@@ -1,9 +1,9 @@
 import { type CSSProperties, memo, type ReactNode } from 'react'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { stateNames } from './States'
-import type { Holder, State, TakenIndex } from './taken'
+import type { AddressState, Occupant, TakenIndex } from './taken'
 
 export type Range = { readonly first: bigint; readonly last: bigint }
 
@@ -15,7 +15,7 @@ type Props = {
   /** Looks up what occupies an address (its "holder"). */
   readonly taken: TakenIndex
   readonly isLoading: boolean
-  readonly matchesFilter: ((holder: Holder | undefined) => boolean) | undefined
+  readonly matchesFilter: ((holder: Occupant | undefined) => boolean) | undefined
   /** The selection, if it overlaps this row. */
   readonly selected: Range | undefined
   /** The grid's tab stop, if it is in this row. */
@@ -89,7 +89,7 @@ function arePropsEqual(before: Props, after: Props): boolean {
 }
 
 /** The screen reader label: "10.64.0.17 used, varnish-02.fra, ends soon". */
-function ariaLabel({ version }: Network, address: bigint, holder: Holder | undefined): string {
+function ariaLabel({ version }: Network, address: bigint, holder: Occupant | undefined): string {
   const state = holder?.state ?? 'free'
   const name = holder?.record?.hostname ?? holder?.record?.description
   const words = [t(stateNames[state === 'soon' ? 'used' : state]).toLowerCase(), name]
@@ -98,7 +98,7 @@ function ariaLabel({ version }: Network, address: bigint, holder: Holder | undef
 }
 
 /** The cell's text: the last octet or group of the address. */
-function cellText({ version }: Network, address: bigint, state: State): string {
+function cellText({ version }: Network, address: bigint, state: AddressState): string {
   if (state === 'gateway') return '' // the style sheet adds "GW"
   const last = version === 4 ? String(address & 0xffn) : (address & 0xffffn).toString(16)
   return state === 'conflict' ? `!${last}` : last

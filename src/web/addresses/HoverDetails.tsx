@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { useScreen } from '../look/screen'
-import { exactTime, formatRelativeTime, t } from '../look/words'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { useHovered } from './hot'
+import { useHovered } from './hover'
 import { Swatch, stateNames } from './States'
 import type { TakenIndex } from './taken'
 

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { formatCount, t } from '../look/words'
+import { formatCount, t } from '../look/i18n'
 import type { Network } from '../networks/tree'
 import { Swatch, stateNames } from './States'
-import type { Holder, State, TakenIndex } from './taken'
+import type { AddressState, Occupant, TakenIndex } from './taken'
 
 /** `soon`: expires soon. `block`: part of a range or child network. `held`: released, but not yet reusable. */
-const displayOrder: readonly State[] = [
+const displayOrder: readonly AddressState[] = [
   'free',
   'used',
   'soon',
@@ -20,8 +20,8 @@ type Props = {
   /** The occupied ranges; undefined if only part of the network is loaded. */
   readonly taken: TakenIndex | undefined
   /** The state whose cells are highlighted. */
-  readonly chosen: State | undefined
-  readonly onChoose: (state: State | undefined) => void
+  readonly chosen: AddressState | undefined
+  readonly onChoose: (state: AddressState | undefined) => void
 }
 
 /** The cell states and their counts. Clicking a state highlights its cells. */
@@ -54,9 +54,13 @@ export function Legend({ network, taken, chosen, onChoose }: Props): ReactNode {
 }
 
 /** Expiring and conflicting addresses also count as used. */
-function countsOf({ start, end }: Network, holders: readonly Holder[]): Map<State, bigint> {
-  const counts = new Map<State, bigint>()
-  const add = (state: State, n: bigint): unknown => counts.set(state, (counts.get(state) ?? 0n) + n)
+function countsOf(
+  { start, end }: Network,
+  holders: readonly Occupant[],
+): Map<AddressState, bigint> {
+  const counts = new Map<AddressState, bigint>()
+  const add = (state: AddressState, n: bigint): unknown =>
+    counts.set(state, (counts.get(state) ?? 0n) + n)
   add('free', end - start)
   for (const { first, last, state } of holders) {
     const size = last - first + 1n
@@ -68,7 +72,7 @@ function countsOf({ start, end }: Network, holders: readonly Holder[]): Map<Stat
 }
 
 /** The fallback for a partly loaded network, which has fewer states. */
-function countsFromTotals({ free, used, reserved }: Network): Map<State, bigint> {
+function countsFromTotals({ free, used, reserved }: Network): Map<AddressState, bigint> {
   return new Map([
     ['free', BigInt(free)],
     ['used', BigInt(used)],

@@ -1,21 +1,21 @@
 import { ActionIcon, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
-import { useForest } from '../networks/forest'
-import type { Branch } from '../networks/tree'
+import type { TreeNode } from '../networks/tree'
+import { useNetworkTree } from '../networks/tree-query'
 
 /** There may be thousands of siblings, so only the nearest are listed. */
 const SHOWN_MAX = 50
 
 /** `branch` is the current network, as a node in the tree of networks. */
-type Props = { readonly branch: Branch }
+type Props = { readonly branch: TreeNode }
 
 /** A menu of sibling networks. `[` and `]` go to the previous and next network. */
 export function Neighbours({ branch }: Props): ReactNode {
-  const forest = useForest()
+  const forest = useNetworkTree()
   const { parent, network } = branch
   const siblings = parent?.children ?? forest?.roots.get(network.vrf) ?? []
   const first = Math.max(0, siblings.indexOf(branch) - SHOWN_MAX / 2)
@@ -52,6 +52,6 @@ export function Neighbours({ branch }: Props): ReactNode {
 
 /** Matches leaves if `branch` is a leaf, and parent networks otherwise. */
 const isSameKindAs =
-  (branch: Branch) =>
-  ({ children }: Branch): boolean =>
+  (branch: TreeNode) =>
+  ({ children }: TreeNode): boolean =>
     children.length > 0 === branch.children.length > 0

@@ -1,23 +1,23 @@
 import type { ReactNode } from 'react'
 import { exportUrl } from '../api/call'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { EditNetwork } from '../networks/EditNetwork'
-import { ancestorsOf, type Branch } from '../networks/tree'
+import { ancestorsOf, type TreeNode } from '../networks/tree'
 import { useCustomValues } from '../networks/useCustomValues'
 import { Neighbours } from './Neighbours'
 
 /** Navigates to the parent network, or to the network tree if there is none. */
-export function goUp({ parent }: Branch): void {
+export function goUp({ parent }: TreeNode): void {
   navigate(parent ? `networks/${parent.network.id}` : '')
 }
 
 type Props = {
   /** The network's node in the network tree. */
-  readonly branch: Branch
+  readonly branch: TreeNode
   /** The current view's filter as export parameters; null if the view cannot be exported. */
   readonly exportFilter?: { readonly [name: string]: string } | null
   readonly children?: ReactNode
@@ -26,7 +26,7 @@ type Props = {
 /** The network's breadcrumbs, name and details. */
 export function NetworkHead({ branch, exportFilter = {}, children }: Props): ReactNode {
   const { cidr, name, vrf, vlan, gateway, place: networkLocation, tags } = branch.network
-  const maySeeHistory = useMay('update')
+  const maySeeHistory = useHasPermission('update')
   const customValues = useCustomValues(branch.network.id) ?? {}
   return (
     <header className="network-head">

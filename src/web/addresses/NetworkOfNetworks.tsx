@@ -1,15 +1,15 @@
 import { type ReactNode, useMemo } from 'react'
+import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { BlockMap } from '../networks/BlockMap'
 import { NetworkTree } from '../networks/NetworkTree'
-import { type Branch, buildForest, type Network } from '../networks/tree'
+import { buildNetworkTree, type Network, type TreeNode } from '../networks/tree'
 import { goUp, NetworkHead } from './NetworkHead'
 
 /** The page of a network that contains other networks. It shows them as a map drawn to scale, next to a tree. */
-export function NetworkOfNetworks({ branch }: { readonly branch: Branch }): ReactNode {
-  const forest = useMemo(() => buildForest(flattenBranch(branch)), [branch])
+export function NetworkOfNetworks({ branch }: { readonly branch: TreeNode }): ReactNode {
+  const forest = useMemo(() => buildNetworkTree(flattenBranch(branch)), [branch])
   const back = (): void => goUp(branch)
   useKeys({ Escape: back })
   return (
@@ -27,6 +27,6 @@ export function NetworkOfNetworks({ branch }: { readonly branch: Branch }): Reac
   )
 }
 
-function flattenBranch({ network, children }: Branch): Network[] {
+function flattenBranch({ network, children }: TreeNode): Network[] {
   return [network, ...children.flatMap(flattenBranch)]
 }

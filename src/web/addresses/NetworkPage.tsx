@@ -1,16 +1,16 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps, useLocation } from '../look/route'
-import { t } from '../look/words'
-import { useForest } from '../networks/forest'
+import { useNetworkTree } from '../networks/tree-query'
 import { AddressesPage } from './AddressesPage'
 import { NetworkOfNetworks } from './NetworkOfNetworks'
 
 /** One network: its addresses, or the networks in it. */
 export function NetworkPage({ subpath: id }: PageProps): ReactNode {
   // The tree of all networks, undefined while loading. A branch is one network with its children.
-  const forest = useForest()
+  const forest = useNetworkTree()
   const { query } = useLocation()
   const branch = forest?.byId.get(id)
   if (!forest) return <Loading />

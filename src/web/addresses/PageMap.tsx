@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { PAGE } from './lines'
+import { ADDRESSES_PER_PAGE } from './lines'
 import { usableCount } from './usePages'
 
 /** Colour intensity of a page with only one address taken. */
@@ -25,7 +25,7 @@ export function PageMap({ network, free, page, onShow }: Props): ReactNode {
       <p className="quiet small">{t('pagesOf256')}</p>
       <div>
         {free.map((freeCount, index) => {
-          const first = start + BigInt(index) * PAGE
+          const first = start + BigInt(index) * ADDRESSES_PER_PAGE
           const capacity = usableCount(version, free.length, index)
           const intensity =
             freeCount === capacity

@@ -1,7 +1,7 @@
 import { Button, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
 import { showError } from '../look/Notice'
-import { t } from '../look/words'
 import { durations } from './durations'
 
 type Props = {

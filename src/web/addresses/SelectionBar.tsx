@@ -1,9 +1,9 @@
 // Bulk actions for the selected address range. Each button shows how many addresses it affects.
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import { FormButtons, useSubmit } from '../look/Form'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { allocateSeveral, type Lease, releaseSeveral, renewSeveral } from './actions'
@@ -11,7 +11,7 @@ import { timeIn } from './durations'
 import type { Range } from './GridRow'
 import { RenewMenu } from './RenewMenu'
 import { extend, reserve, unreserve } from './reservations'
-import type { Holder, TakenIndex } from './taken'
+import type { Occupant, TakenIndex } from './taken'
 
 /** The most steps (here, one per address) that the node accepts in one bulk request. */
 const STEPS_MAX = 400n
@@ -25,7 +25,7 @@ type Props = {
 
 export function SelectionBar({ network, range, taken, onDone }: Props): ReactNode {
   const { id, version } = network
-  const [mayAllocate, mayRelease] = [useMay('allocate'), useMay('release')]
+  const [mayAllocate, mayRelease] = [useHasPermission('allocate'), useHasPermission('release')]
   const [hostnameTemplate, setHostnameTemplate] = useState('')
   const isTooMany = range.last - range.first >= STEPS_MAX
   const freeIps = isTooMany
@@ -118,13 +118,13 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
 }
 
 /** Only allocations that expire need renewing. */
-function leaseOf({ record }: Holder): Lease[] {
+function leaseOf({ record }: Occupant): Lease[] {
   const { allocation: id, ends_at: ends = null } = record ?? {}
   return id === undefined || ends === null ? [] : [{ id, ends }]
 }
 
 /** Only reservations of a single address; reserved ranges are skipped. */
-function reservationOf({ state, record }: Holder) {
+function reservationOf({ state, record }: Occupant) {
   if (!record || state !== 'reserved' || record.end_ip !== null) return []
   return [{ ip: record.ip, reason: record.description, until: record.ends_at }]
 }

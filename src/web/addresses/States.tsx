@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import type { TextKey } from '../look/words'
-import type { State } from './taken'
+import type { TextKey } from '../look/i18n'
+import type { AddressState } from './taken'
 
 /** The translation key for each state of an address. `held`: released, but not yet reusable. */
-export const stateNames: { readonly [state in State]: TextKey } = {
+export const stateNames: { readonly [state in AddressState]: TextKey } = {
   free: 'free',
   used: 'used',
   soon: 'endsSoon',
@@ -16,7 +16,7 @@ export const stateNames: { readonly [state in State]: TextKey } = {
 }
 
 /** A miniature grid cell for the legend and lists. */
-export function Swatch({ state }: { readonly state: State }): ReactNode {
+export function Swatch({ state }: { readonly state: AddressState }): ReactNode {
   return (
     <span className={`cell swatch ${state}`} aria-hidden="true">
       {state === 'conflict' && '!'}

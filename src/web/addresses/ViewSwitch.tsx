@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 
 export type View = 'grid' | 'list'
 type Props = { readonly view: View; readonly onView: (view: View) => void }

@@ -1,10 +1,10 @@
 // Address actions. Each shows a one-line notice with an undo button.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import type { Allocation } from '../api/types'
 import { copy } from '../look/copy'
+import { formatRelativeTime, t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { formatRelativeTime, t } from '../look/words'
 import { type CustomChanges, previousValues } from '../parts/customValues'
 import { hoursUntil } from './durations'
 
@@ -20,10 +20,10 @@ export type AllocationFields = {
 
 /** Refetches now instead of waiting for the change feed. */
 export async function refresh(networkId: string): Promise<void> {
-  await client.invalidateQueries({ queryKey: ['addresses', networkId] })
+  await queryClient.invalidateQueries({ queryKey: ['addresses', networkId] })
   // 'ending' is the query key of the lists of what expires soon, and of MAC conflicts.
   for (const key of ['networks', 'allocation', 'history', 'ending'])
-    void client.invalidateQueries({ queryKey: [key] })
+    void queryClient.invalidateQueries({ queryKey: [key] })
 }
 
 /** @throws Refusal if, for example, someone else took the address first */
@@ -171,7 +171,7 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
 type Changes = { readonly custom_fields?: CustomChanges }
 
 /** Updates an allocation. @param changed only the fields that changed */
-export async function change(allocation: Allocation, changed: Changes): Promise<void> {
+export async function updateAllocation(allocation: Allocation, changed: Changes): Promise<void> {
   const { id, network_id } = allocation
   const path = `api/v1/allocations/${id}`
   const names = Object.keys(changed) as (keyof Allocation)[]

@@ -2,7 +2,7 @@
 import type { Network } from '../networks/tree'
 
 /** Addresses per page. */
-export const PAGE = 256n
+export const ADDRESSES_PER_PAGE = 256n
 
 /** A row of cells, a page heading, or a run of collapsed pages (`gap`). `at` is the line's first address. */
 export type Line =
@@ -10,10 +10,10 @@ export type Line =
   | { readonly kind: 'page'; readonly at: bigint }
   | { readonly kind: 'gap'; readonly at: bigint; readonly end: bigint }
 
-export const isPaged = ({ start, end }: Network): boolean => end - start > PAGE
+export const isPaged = ({ start, end }: Network): boolean => end - start > ADDRESSES_PER_PAGE
 /** The first address of the page that contains `address`. */
 export const pageOf = (network: Network, address: bigint): bigint =>
-  address - ((address - network.start) % PAGE)
+  address - ((address - network.start) % ADDRESSES_PER_PAGE)
 
 /**
  * @param pages sorted start addresses of the pages to show; each gap between them collapses into one line
@@ -35,7 +35,7 @@ export function linesOf(network: Network, pages: readonly bigint[], columns: num
   for (const page of pages) {
     if (page > next) lines.push({ kind: 'gap', at: next, end: page })
     lines.push({ kind: 'page', at: page })
-    next = page + PAGE
+    next = page + ADDRESSES_PER_PAGE
     addCells(page, next)
   }
   if (next < network.end) lines.push({ kind: 'gap', at: next, end: network.end })

@@ -4,8 +4,8 @@ import { useMemo } from 'react'
 import { call } from '../api/call'
 import type { NetworkAddresses } from '../api/types'
 import { formatAddress } from '../networks/cidr'
-import type { Branch, Network } from '../networks/tree'
-import { type Holder, readHolder, TakenIndex } from './taken'
+import type { Network, TreeNode } from '../networks/tree'
+import { type Occupant, parseOccupant, TakenIndex } from './taken'
 
 /** Addresses per request. */
 export const CHUNK_SIZE = 4096n
@@ -26,7 +26,7 @@ export const chunkOf = (network: Network, address: bigint): bigint =>
  * @param branch the network's node in the tree of networks
  * @param chunks start addresses of the chunks to load
  */
-export function useTaken(branch: Branch, chunks: readonly bigint[]): LoadedAddresses {
+export function useTaken(branch: TreeNode, chunks: readonly bigint[]): LoadedAddresses {
   const { network } = branch
   const chunkHolders = useQueries({
     queries: chunks.map(first => ({
@@ -53,7 +53,7 @@ async function readChunk(
   { id, version, start, end }: Network,
   first: bigint,
   signal: AbortSignal,
-): Promise<readonly Holder[]> {
+): Promise<readonly Occupant[]> {
   const remaining = end - first
   const query = new URLSearchParams({
     from: formatAddress(version, first < start ? start : first),
@@ -61,5 +61,5 @@ async function readChunk(
   })
   const path = `api/v1/networks/${id}/addresses?${query}`
   const { taken } = await call<NetworkAddresses>('GET', path, undefined, { signal })
-  return taken.map(readHolder)
+  return taken.map(parseOccupant)
 }

@@ -1,6 +1,7 @@
 // Actions on reservations, which keep addresses from being allocated to others. Each shows a notice with undo.
+
+import { formatRelativeTime, t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { formatRelativeTime, t } from '../look/words'
 import { applyBulk, type Reservation, type Step } from './actions'
 
 export async function reserve(

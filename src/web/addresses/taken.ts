@@ -2,16 +2,16 @@
 import { now } from '../api/clock'
 import type { TakenAddress, TakenState } from '../api/types'
 import { formatAddress, parseAddress, widthOf } from '../networks/cidr'
-import type { Branch, Network } from '../networks/tree'
+import type { Network, TreeNode } from '../networks/tree'
 
 /** `soon` is a used address that expires soon; `edge` is the network or broadcast address. */
-export type State = TakenState | 'free' | 'soon' | 'edge'
+export type AddressState = TakenState | 'free' | 'soon' | 'edge'
 
 /** Whatever occupies an address or range: an allocation, a reservation, the gateway or a child network. */
-export type Holder = {
+export type Occupant = {
   readonly first: bigint
   readonly last: bigint
-  readonly state: State
+  readonly state: AddressState
   /** The API record; undefined for the network and broadcast addresses. */
   readonly record: TakenAddress | undefined
   /** The child network that owns this range, if any. */
@@ -24,7 +24,7 @@ export const SOON_MS = 3 * DAY_MS
 export const endsSoon = (time: string | null): boolean =>
   time !== null && Date.parse(time) - now() < SOON_MS
 
-export function readHolder(record: TakenAddress): Holder {
+export function parseOccupant(record: TakenAddress): Occupant {
   const first = parseAddress(record.ip)?.value ?? 0n
   const last = record.end_ip === null ? first : (parseAddress(record.end_ip)?.value ?? first)
   const state = record.state === 'used' && endsSoon(record.ends_at) ? 'soon' : record.state
@@ -32,30 +32,30 @@ export function readHolder(record: TakenAddress): Holder {
 }
 
 export class TakenIndex {
-  readonly holders: readonly Holder[]
+  readonly holders: readonly Occupant[]
 
-  /** Takes a network with its child networks (a `Branch`), and the holders fetched from the API. */
-  constructor({ network, children }: Branch, fetched: readonly Holder[]) {
+  /** Takes a network with its child networks (a `TreeNode`), and the holders fetched from the API. */
+  constructor({ network, children }: TreeNode, fetched: readonly Occupant[]) {
     const all = [...edgesOf(network), ...fetched, ...children.map(holderOf)]
     // Deduplicate, because a range that spans two fetched chunks is in both.
     const byFirst = new Map(all.map(holder => [holder.first, holder]))
     this.holders = [...byFirst.values()].sort((a, b) => (a.first < b.first ? -1 : 1))
   }
 
-  at(address: bigint): Holder | undefined {
+  at(address: bigint): Occupant | undefined {
     const holder = this.holders[this.#indexBefore(address)]
     return holder && holder.last >= address ? holder : undefined
   }
 
-  stateAt(address: bigint): State {
+  stateAt(address: bigint): AddressState {
     return this.at(address)?.state ?? 'free'
   }
 
   /** Holders that overlap [first, last]. */
-  between(first: bigint, last: bigint): readonly Holder[] {
-    const overlapping: Holder[] = []
+  between(first: bigint, last: bigint): readonly Occupant[] {
+    const overlapping: Occupant[] = []
     for (let index = Math.max(0, this.#indexBefore(first)); index < this.holders.length; index++) {
-      const holder = this.holders[index] as Holder
+      const holder = this.holders[index] as Occupant
       if (holder.first > last) break
       if (holder.last >= first) overlapping.push(holder)
     }
@@ -77,7 +77,7 @@ export class TakenIndex {
     let [low, high] = [0, this.holders.length]
     while (low < high) {
       const middle = (low + high) >> 1
-      if ((this.holders[middle] as Holder).first <= address) low = middle + 1
+      if ((this.holders[middle] as Occupant).first <= address) low = middle + 1
       else high = middle
     }
     return low - 1
@@ -85,7 +85,7 @@ export class TakenIndex {
 }
 
 /** Represents a child network as a block, since it owns its whole range. */
-function holderOf({ network }: Branch): Holder {
+function holderOf({ network }: TreeNode): Occupant {
   const { version, start, end, cidr, name } = network
   const [ip, end_ip] = [formatAddress(version, start), formatAddress(version, end - 1n)]
   const hostname = `${cidr} ${name}`.trim()
@@ -94,7 +94,7 @@ function holderOf({ network }: Branch): Holder {
 }
 
 /** The network address and the IPv4 broadcast address, which cannot be allocated. */
-function edgesOf({ version, length, start, end }: Network): Holder[] {
+function edgesOf({ version, length, start, end }: Network): Occupant[] {
   // In a /31, /32, /127 or /128, every address is usable.
   if (widthOf(version) - length < 2) return []
   const edges = version === 4 ? [start, end - 1n] : [start]

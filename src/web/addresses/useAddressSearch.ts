@@ -4,12 +4,12 @@ import { useDeferredValue } from 'react'
 import { call } from '../api/call'
 import type { TakenAddress } from '../api/types'
 import type { Network } from '../networks/tree'
-import { type Holder, readHolder } from './taken'
+import { type Occupant, parseOccupant } from './taken'
 
 const LIMIT = 100
 
 /** `holders` are the matching allocations, reservations and so on. `isComplete` is false if there may be more. */
-export type Found = { readonly holders: readonly Holder[]; readonly isComplete: boolean }
+export type Found = { readonly holders: readonly Occupant[]; readonly isComplete: boolean }
 
 /** @returns undefined if there is no search, or until the first results arrive */
 export function useAddressSearch(
@@ -31,9 +31,9 @@ export function useAddressSearch(
   return isEnabled && text !== '' ? data : undefined
 }
 
-async function search({ id }: Network, text: string, signal: AbortSignal): Promise<Holder[]> {
+async function search({ id }: Network, text: string, signal: AbortSignal): Promise<Occupant[]> {
   const query = new URLSearchParams({ q: text, network: id, limit: String(LIMIT) })
   const path = `api/v1/search?${query}`
   const found = await call<{ taken: TakenAddress }[]>('GET', path, undefined, { signal })
-  return found.map(({ taken }) => readHolder(taken))
+  return found.map(({ taken }) => parseOccupant(taken))
 }

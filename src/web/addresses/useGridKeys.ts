@@ -2,8 +2,8 @@ import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { Network } from '../networks/tree'
 import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
-import { setHovered } from './hot'
-import { PAGE } from './lines'
+import { setHovered } from './hover'
+import { ADDRESSES_PER_PAGE } from './lines'
 import type { TakenIndex } from './taken'
 
 type Options = {
@@ -18,7 +18,7 @@ type Options = {
 
 /**
  * Arrow keys move, and extend the selection with Shift. Enter allocates or opens an address, Escape deselects, and `n`
- * jumps to the next free address. Page Up and Page Down move by 256 addresses (`PAGE`).
+ * jumps to the next free address. Page Up and Page Down move by 256 addresses (`ADDRESSES_PER_PAGE`).
  */
 export function useGridKeys(grid: Options) {
   const { network, taken, columns, selected, onSelect, goTo } = grid
@@ -34,8 +34,8 @@ export function useGridKeys(grid: Options) {
     ArrowRight: 1n,
     ArrowUp: BigInt(-columns),
     ArrowDown: BigInt(columns),
-    PageUp: -PAGE,
-    PageDown: PAGE,
+    PageUp: -ADDRESSES_PER_PAGE,
+    PageDown: ADDRESSES_PER_PAGE,
   }
   const move = (to: bigint): void => {
     focus.current = to

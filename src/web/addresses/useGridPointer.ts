@@ -1,7 +1,7 @@
 import { type MouseEvent, type PointerEvent, useEffect, useRef } from 'react'
 import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
-import { setHovered } from './hot'
+import { setHovered } from './hover'
 
 type Options = {
   readonly selected: Range | undefined

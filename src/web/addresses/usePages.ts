@@ -4,8 +4,8 @@ import { useCallback, useMemo, useState } from 'react'
 import { call } from '../api/call'
 import type { NetworkAddresses } from '../api/types'
 import { formatAddress, parseAddress } from '../networks/cidr'
-import { type Branch, gapsOf, type Network } from '../networks/tree'
-import { isPaged, PAGE, pageOf } from './lines'
+import { gapsOf, type Network, type TreeNode } from '../networks/tree'
+import { ADDRESSES_PER_PAGE, isPaged, pageOf } from './lines'
 import { CHUNK_SIZE } from './queries'
 
 type Pages = {
@@ -22,7 +22,7 @@ const emptyScan: PageScan = { filled: [], free: null }
 /** Maximum requests when scanning a large network. Each one skips ahead to the next taken address. */
 const REQUESTS_MAX = 64
 
-export function usePages(branch: Branch): Pages {
+export function usePages(branch: TreeNode): Pages {
   const { network, children } = branch
   const [opened, setOpened] = useState<ReadonlySet<bigint>>(new Set())
   const { data: scan = emptyScan } = useQuery({
@@ -35,7 +35,9 @@ export function usePages(branch: Branch): Pages {
   const pages = useMemo(() => {
     if (!isPaged(network)) return []
     const isInsideChild = (page: bigint): boolean =>
-      children.some(({ network: { start, end } }) => start <= page && page + PAGE <= end)
+      children.some(
+        ({ network: { start, end } }) => start <= page && page + ADDRESSES_PER_PAGE <= end,
+      )
     const filled = scan.filled.filter(page => !isInsideChild(page))
     // Always show the first page that no child network covers.
     const [firstGap] = children.length > 0 ? gapsOf(branch) : [network]
@@ -71,12 +73,14 @@ async function findPages(network: Network, signal: AbortSignal): Promise<PageSca
 
 function nonEmptyPages({ start, version }: Network, free: readonly number[]): bigint[] {
   return free.flatMap((count, page) =>
-    count < usableCount(version, free.length, page) ? [start + BigInt(page) * PAGE] : [],
+    count < usableCount(version, free.length, page)
+      ? [start + BigInt(page) * ADDRESSES_PER_PAGE]
+      : [],
   )
 }
 
 /** Usable addresses in a page: all but the network's first address and, in IPv4, its broadcast address. */
 export function usableCount(version: Network['version'], pageCount: number, page: number): number {
   const hasBroadcast = version === 4 && page === pageCount - 1
-  return Number(PAGE) - (page === 0 ? 1 : 0) - (hasBroadcast ? 1 : 0)
+  return Number(ADDRESSES_PER_PAGE) - (page === 0 ? 1 : 0) - (hasBroadcast ? 1 : 0)
 }

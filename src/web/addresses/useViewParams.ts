@@ -1,7 +1,7 @@
 // The filter and view (grid or list) of a network's addresses. They are in the URL, so reloads and links keep them.
 import { useQueryParam } from '../look/route'
 import { stateNames } from './States'
-import type { State } from './taken'
+import type { AddressState } from './taken'
 import type { View } from './ViewSwitch'
 
 export function useViewParams() {
@@ -11,8 +11,8 @@ export function useViewParams() {
   return {
     filter,
     setFilter,
-    state: Object.hasOwn(stateNames, state) ? (state as State) : undefined,
-    setState: (next: State | undefined) => setState(next ?? ''),
+    state: Object.hasOwn(stateNames, state) ? (state as AddressState) : undefined,
+    setState: (next: AddressState | undefined) => setState(next ?? ''),
     view: (view === 'list' ? 'list' : 'grid') as View,
     setView: (next: View) => setView(next === 'list' ? next : ''),
   }

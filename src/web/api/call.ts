@@ -1,6 +1,7 @@
 // The HTTP client. It retries while the node is unavailable and prompts for sign-in when the session has expired.
-import { recordFirstRevision } from './beginning'
+
 import { syncClock } from './clock'
+import { recordFirstRevision } from './first-revision'
 import { makeStore } from './store'
 
 /** Relative, because the console may be served under any path prefix. */

@@ -1,8 +1,9 @@
 // Subscribes to the change feed and refetches the affected queries.
-import { feedStartRevision } from './beginning'
+
 import { apiUrl } from './call'
-import { client } from './client'
+import { queryClient } from './client'
 import { CoalescedTask } from './coalesced-task'
+import { feedStartRevision } from './first-revision'
 import type { Change } from './types'
 
 const BATCH_MS = 300
@@ -12,7 +13,7 @@ const RECONNECT_MS = { first: 1_000, max: 30_000 }
 const HIGHLIGHTED_MAX = 50
 
 /** @returns a function that unsubscribes */
-export function listen(): () => void {
+export function subscribeToChanges(): () => void {
   const url = apiUrl('api/v1/watch')
   url.protocol = url.protocol.replace('http', 'ws')
   const networks = new Set<string>()
@@ -28,12 +29,14 @@ export function listen(): () => void {
     networks.clear()
     addresses.clear()
     await Promise.all([
-      client.invalidateQueries({ queryKey: ['history'] }),
-      ...staleNetworks.map(id => client.invalidateQueries({ queryKey: ['addresses', id] })),
+      queryClient.invalidateQueries({ queryKey: ['history'] }),
+      ...staleNetworks.map(id => queryClient.invalidateQueries({ queryKey: ['addresses', id] })),
     ])
     changedAddresses.slice(0, HIGHLIGHTED_MAX).forEach(highlight)
   })
-  const refreshTree = new CoalescedTask(() => client.invalidateQueries({ queryKey: ['networks'] }))
+  const refreshTree = new CoalescedTask(() =>
+    queryClient.invalidateQueries({ queryKey: ['networks'] }),
+  )
 
   const onChange = ({ action, before, after }: Change): void => {
     for (const entity of [before, after]) {
@@ -47,7 +50,7 @@ export function listen(): () => void {
     socket = new WebSocket(url)
     socket.onopen = () => {
       // Refetch everything visible instead of replaying the missed changes.
-      if (needsRefetch) void client.invalidateQueries()
+      if (needsRefetch) void queryClient.invalidateQueries()
       reconnectMs = RECONNECT_MS.first
     }
     socket.onmessage = ({ data }) => onChange(JSON.parse(data as string))
@@ -55,7 +58,7 @@ export function listen(): () => void {
       needsRefetch = true
       url.search = ''
       // Check that the node is still reachable; any request would do.
-      void client.invalidateQueries({ queryKey: ['session'] }, { cancelRefetch: false })
+      void queryClient.invalidateQueries({ queryKey: ['session'] }, { cancelRefetch: false })
       timer = window.setTimeout(connect, reconnectMs)
       reconnectMs = Math.min(2 * reconnectMs, RECONNECT_MS.max)
     }

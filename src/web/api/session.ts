@@ -1,7 +1,7 @@
 // The current user and their permissions, used to hide actions that would be refused.
 import { useQuery } from '@tanstack/react-query'
 import { askForSignIn, call, pendingSignIn } from './call'
-import { client } from './client'
+import { queryClient } from './client'
 import type { Permission, Session } from './types'
 
 const sessionKey = ['session']
@@ -16,7 +16,7 @@ export function useSession(): Session | undefined {
 
 /** If the session has expired, opens the sign-in dialog over the page, so unsaved input is kept. */
 async function readSession(signal: AbortSignal): Promise<Session> {
-  const previous = client.getQueryData<Session>(sessionKey)
+  const previous = queryClient.getQueryData<Session>(sessionKey)
   const current = await call<Session>('GET', 'api/v1/session', undefined, {
     signal,
     isSessionRequest: true,
@@ -24,13 +24,13 @@ async function readSession(signal: AbortSignal): Promise<Session> {
   // `open` means that the node allows access without sign-in, so the user need not sign in again.
   const hasEnded = previous?.user && !current.user && !current.open
   if (!hasEnded || !(await askForSignIn())) return current
-  return client.getQueryData<Session>(sessionKey) ?? current
+  return queryClient.getQueryData<Session>(sessionKey) ?? current
 }
 
 /** @throws Refusal with the node's error message */
 export async function signIn(username: string, password: string): Promise<void> {
   const body = { username, password }
-  client.setQueryData(
+  queryClient.setQueryData(
     sessionKey,
     await call<Session>('POST', 'api/v1/session', body, { isSessionRequest: true }),
   )
@@ -45,9 +45,10 @@ export async function signOut(): Promise<void> {
 }
 
 /** Whether the current user has this permission. */
-export const useMay = (permission: Permission): boolean => may(useSession(), permission)
+export const useHasPermission = (permission: Permission): boolean =>
+  hasPermission(useSession(), permission)
 
-export function may(session: Session | undefined, permission: Permission): boolean {
+export function hasPermission(session: Session | undefined, permission: Permission): boolean {
   if (!session) return false
   // Without a user, everything depends on whether the node allows anonymous access (`open`).
   return session.user ? session.user.permissions.includes(permission) : session.open

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { add, type NewNode, replace } from './change'
+import { addMember, type NewNode, replaceMember } from './membership'
 import { type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = {
@@ -33,7 +33,7 @@ function NodeForm({ status, replaces, onClose }: Props): ReactNode {
       node_id: Number(readField('node_id')),
       addr: readField('addr'),
     }
-    await (replaces ? replace(replaces.node_id, node) : add(node))
+    await (replaces ? replaceMember(replaces.node_id, node) : addMember(node))
     navigate('cluster')
   }
   return (

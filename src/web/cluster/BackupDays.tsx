@@ -1,14 +1,14 @@
 import { type ReactNode, useState } from 'react'
-import { useMay, useSession } from '../api/session'
+import { useHasPermission, useSession } from '../api/session'
 import { numberOrText } from '../look/Form'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import { Field, Form } from '../parts/Form'
 import { changeSettings, useSystemSettings } from '../settings/system'
 
 /** Shows and edits how many days nightly backups are kept. The `ipam-backup` program reads this setting. */
 export function BackupDays(): ReactNode {
   const isSignedIn = useSession()?.user != null
-  const isAdmin = useMay('admin') && isSignedIn
+  const isAdmin = useHasPermission('admin') && isSignedIn
   const [isEditing, setEditing] = useState(false)
   const settings = useSystemSettings(isAdmin)
   if (!settings) return null

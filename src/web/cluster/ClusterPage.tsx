@@ -3,11 +3,11 @@ import './cluster.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { apiUrl } from '../api/call'
-import { useMay, useSession } from '../api/session'
+import { useHasPermission, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps } from '../look/route'
-import { t } from '../look/words'
 import { List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { AddNode } from './AddNode'
@@ -16,11 +16,11 @@ import { columnsFor } from './columns'
 import { MembershipProgress } from './MembershipProgress'
 import { NodePanel } from './NodePanel'
 import { PausedExpiry } from './PausedExpiry'
-import { sentenceOf, useStatus, worstProblemOf } from './status'
+import { healthHeadline, useStatus, worstProblemOf } from './status'
 
 export function ClusterPage({ subpath }: PageProps): ReactNode {
   const status = useStatus()
-  const isAdmin = useMay('admin')
+  const isAdmin = useHasPermission('admin')
   const isStandalone = useSession()?.mode === 'standalone'
   if (!status) return <Loading />
   const close = (): void => navigate('cluster')
@@ -36,7 +36,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
   return (
     <SummaryPage
       title={t('cluster')}
-      headline={[sentenceOf(status), worstProblemOf(status)].filter(Boolean).join(' ')}
+      headline={[healthHeadline(status), worstProblemOf(status)].filter(Boolean).join(' ')}
       panel={panel}
     >
       {isAdmin && !status.removed && (

@@ -1,9 +1,9 @@
 // Shows the progress of a membership change step by step, and the resulting fault tolerance.
 import type { ReactNode } from 'react'
-import { useMay } from '../api/session'
-import { t } from '../look/words'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
-import { keep, remove } from './change'
+import { cancelRemoval, removeMember } from './membership'
 import { isJoiningOrLeaving, type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = { readonly member: Member; readonly status: Status }
@@ -37,7 +37,7 @@ function Joining({ member, status }: Props): ReactNode {
   // The number of voters once this node has joined. A replacement does not add one.
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
   const isReachable = isActive === true
-  const isAdmin = useMay('admin')
+  const isAdmin = useHasPermission('admin')
   const copyProgress = matchIndex === 0 ? t('waitingForData') : t('nEntriesToGo', { n: lag ?? 0 })
   return (
     <>
@@ -58,7 +58,7 @@ function Joining({ member, status }: Props): ReactNode {
         <p className="soon-word">{t('waitingReason', { why: waitReason })}</p>
       )}
       {isAdmin && (
-        <ActionButton work={() => remove(node)}>{t('stopAdding', { node })}</ActionButton>
+        <ActionButton work={() => removeMember(node)}>{t('stopAdding', { node })}</ActionButton>
       )}
     </>
   )
@@ -69,7 +69,7 @@ function Leaving({
 }: {
   readonly member: Member
 }): ReactNode {
-  const isAdmin = useMay('admin')
+  const isAdmin = useHasPermission('admin')
   return (
     <>
       <ol className="steps">
@@ -79,7 +79,9 @@ function Leaving({
           )}
         </Step>
       </ol>
-      {isAdmin && <ActionButton work={() => keep(node)}>{t('keepNode', { node })}</ActionButton>}
+      {isAdmin && (
+        <ActionButton work={() => cancelRemoval(node)}>{t('keepNode', { node })}</ActionButton>
+      )}
     </>
   )
 }

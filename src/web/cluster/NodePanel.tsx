@@ -2,22 +2,22 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
-import { useMay, useSession } from '../api/session'
+import { useHasPermission, useSession } from '../api/session'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { Panel } from '../parts/Page'
 import { AddNode } from './AddNode'
-import { remove, transferLeader } from './change'
+import { removeMember, transferLeader } from './membership'
 import { type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = { readonly member: Member; readonly status: Status; readonly onClose: () => void }
 
 export function NodePanel({ member, status, onClose }: Props): ReactNode {
   const { node_id: id, addr, api_addr: apiAddress, history_conflict: conflict, role } = member
-  const isAdmin = useMay('admin')
+  const isAdmin = useHasPermission('admin')
   const isStandalone = useSession()?.mode === 'standalone'
   const [isReplacing, setReplacing] = useState(false)
   if (isReplacing)
@@ -77,7 +77,7 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
   const remainingVoters = votersOf(status).filter(({ node_id }) => node_id !== id).length
   const send = async (isForced: boolean): Promise<void> => {
     try {
-      const outcome = await remove(id, isForced)
+      const outcome = await removeMember(id, isForced)
       if (outcome === 'done') showNotice(t('nodeRemovedCanStop', { node: id }))
       navigate('cluster')
     } catch (error) {

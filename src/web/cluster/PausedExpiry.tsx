@@ -2,10 +2,10 @@
 // ran out while the cluster was down.
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import { client } from '../api/client'
-import { useMay } from '../api/session'
+import { queryClient } from '../api/client'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { useData } from '../parts/useData'
 
@@ -16,12 +16,12 @@ const effectsKey = ['effects']
 const clockKey = ['clock']
 
 export function PausedExpiry(): ReactNode {
-  const isAdmin = useMay('admin')
+  const isAdmin = useHasPermission('admin')
   const effects = useData<{ enabled: boolean }>(effectsKey, EFFECTS_PATH, isAdmin)
   const overdueCount = useData<{ waiting: number }>(clockKey, CLOCK_PATH, isAdmin)?.waiting ?? 0
   const setEffectsEnabled = async (enabled: boolean): Promise<void> => {
     await call('POST', EFFECTS_PATH, { enabled })
-    await client.invalidateQueries({ queryKey: effectsKey })
+    await queryClient.invalidateQueries({ queryKey: effectsKey })
   }
   const resumeExpiry = async (): Promise<void> => {
     await setEffectsEnabled(true)
@@ -30,7 +30,7 @@ export function PausedExpiry(): ReactNode {
   /** `keep` extends leases by the length of the outage; `count` counts the outage against them. */
   const resolveOutage = async (standstill: 'count' | 'keep'): Promise<void> => {
     await call('POST', CLOCK_PATH, { standstill })
-    await client.invalidateQueries({ queryKey: clockKey })
+    await queryClient.invalidateQueries({ queryKey: clockKey })
     showNotice(t(standstill === 'keep' ? 'leasesExtended' : 'expiringNow'))
   }
   return (

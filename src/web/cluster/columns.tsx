@@ -1,7 +1,7 @@
 // The columns of the cluster page's node table.
 import type { ReactNode } from 'react'
+import { formatCount, t, tenths } from '../look/i18n'
 import { Link } from '../look/Link'
-import { formatCount, t, tenths } from '../look/words'
 import type { Column } from '../parts/List'
 import { isClockOff, isDiskFull, isOutdated, type Member, type Status } from './status'
 

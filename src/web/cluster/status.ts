@@ -1,7 +1,7 @@
 // The cluster status as one node sees it, and the number of further failures the cluster can tolerate.
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 
 export type Member = {
   readonly node_id: number
@@ -74,7 +74,7 @@ export const votersOf = ({ members }: Status): readonly Member[] =>
   members.filter(({ role }) => role !== 'learner')
 
 /** The page's headline: whether the cluster can tolerate another failure. */
-export function sentenceOf(status: Status): string {
+export function healthHeadline(status: Status): string {
   const voters = votersOf(status)
   const unreachable = voters.filter(({ active }) => active === false)
   const spareVoters = toleratedFailures(voters.length) - unreachable.length

@@ -1,14 +1,14 @@
 import { lazy, type ReactNode, Suspense, useEffect } from 'react'
-import { listen } from '../api/live'
+import { subscribeToChanges } from '../api/live'
 import { useSession } from '../api/session'
+import { useLanguage } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { useLocation } from '../look/route'
-import { useLanguage } from '../look/words'
-import { Failure } from './Failure'
+import { ConnectionBanner } from './ConnectionBanner'
 import { Frame } from './Frame'
+import { PageErrorBoundary } from './PageErrorBoundary'
 import { NetworkPage, routeOf } from './pages'
 import { SignInDialog, SignInPage } from './SignIn'
-import { Trouble } from './Trouble'
 
 /** Opened through a public link, with no account needed. */
 const SharedPage = lazy(async () => ({
@@ -22,18 +22,18 @@ export function App(): ReactNode {
   // `open` means that the node allows anonymous access.
   const hasAccess = session !== undefined && (session.user !== null || session.open)
   // Subscribe to live updates.
-  useEffect(() => (hasAccess ? listen() : undefined), [hasAccess])
+  useEffect(() => (hasAccess ? subscribeToChanges() : undefined), [hasAccess])
   if (firstSegment === 'shared')
     return (
       <Suspense>
         <SharedPage key={language} token={token} />
       </Suspense>
     )
-  // The session is still loading. `Trouble` shows a banner if the node or the cluster does not respond.
+  // The session is still loading. `ConnectionBanner` shows a banner if the node or the cluster does not respond.
   if (!session)
     return (
       <div className="whole">
-        <Trouble />
+        <ConnectionBanner />
         <Loading />
       </div>
     )
@@ -58,12 +58,12 @@ function Page(): ReactNode {
   const rest = otherSegments.join('/')
   const isNetwork = firstSegment === 'networks' && rest !== ''
   const { Page } = isNetwork ? { Page: NetworkPage } : routeOf(path)
-  // `Failure` is the error boundary.
+  // `PageErrorBoundary` is the error boundary.
   return (
-    <Failure key={firstSegment} path={path}>
+    <PageErrorBoundary key={firstSegment} path={path}>
       <Suspense fallback={<div className="loading" />}>
         <Page key={isNetwork ? rest : undefined} subpath={rest} />
       </Suspense>
-    </Failure>
+    </PageErrorBoundary>
   )
 }

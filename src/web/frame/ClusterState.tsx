@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { call, connectionProblem } from '../api/call'
 import { useSession } from '../api/session'
 import type { ClusterStatus } from '../api/types'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 
 const POLL_MS = 15_000
 

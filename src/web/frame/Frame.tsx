@@ -1,16 +1,16 @@
-// The layout around every page: navigation, search, cluster health, theme switch and user menu. `Trouble` is a banner
+// The layout around every page: navigation, search, cluster health, theme switch and user menu. `ConnectionBanner` is a banner
 // for connection problems, and `Notice` confirms the last action and offers to undo it.
 import { ActionIcon, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Notice } from '../look/Notice'
-import { t } from '../look/words'
 import { Search } from '../search/Search'
 import { ClusterState } from './ClusterState'
+import { ConnectionBanner } from './ConnectionBanner'
 import { MainNavigation } from './MainNavigation'
 import { PersonMenu } from './PersonMenu'
-import { Trouble } from './Trouble'
 
 export function Frame({ children }: { readonly children: ReactNode }): ReactNode {
   return (
@@ -26,7 +26,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
         <SchemeSwitch />
         <PersonMenu />
       </header>
-      <Trouble />
+      <ConnectionBanner />
       <main>{children}</main>
       <Notice />
     </>

@@ -1,11 +1,11 @@
 import { Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { may, useSession } from '../api/session'
+import { hasPermission, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { navigate, useLocation } from '../look/route'
 import { useScreen } from '../look/screen'
-import { t } from '../look/words'
 import { routeOf, routes } from './pages'
 
 /** The main navigation, at the top. On a phone it is at the bottom, with some pages under "More". */
@@ -15,7 +15,7 @@ export function MainNavigation(): ReactNode {
   const current = routeOf(path)
   const session = useSession()
   const permitted = routes.filter(
-    ({ needs: permission }) => !permission || may(session, permission),
+    ({ needs: permission }) => !permission || hasPermission(session, permission),
   )
   const inBar = isPhone ? permitted.filter(({ icon }) => icon) : permitted
   const inMoreMenu = permitted.filter(route => !inBar.includes(route))

@@ -1,10 +1,10 @@
 import { ActionIcon, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { apiUrl, askForSignIn } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import { signOut, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
-import { chooseLanguage, type Language, languages, t, useLanguage } from '../look/words'
+import { chooseLanguage, type Language, languages, t, useLanguage } from '../look/i18n'
 
 /** The user menu: sign in or out, language, API documentation and version. */
 export function PersonMenu(): ReactNode {
@@ -12,7 +12,7 @@ export function PersonMenu(): ReactNode {
   const language = useLanguage()
   const user = session?.user
   const signIn = async (): Promise<void> => {
-    if (await askForSignIn()) await client.invalidateQueries()
+    if (await askForSignIn()) await queryClient.invalidateQueries()
   }
   return (
     <Menu position="bottom-end" shadow="var(--shade)" transitionProps={{ duration: 0 }}>

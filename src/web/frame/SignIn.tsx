@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { pendingSignIn } from '../api/call'
 import { signIn, useSession } from '../api/session'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 
 export function SignInPage(): ReactNode {
   return (

@@ -2,8 +2,8 @@
 import { type ComponentType, lazy } from 'react'
 import type { Permission } from '../api/types'
 import type { IconName } from '../look/Icon'
+import type { TextKey } from '../look/i18n'
 import type { PageProps } from '../look/route'
-import type { TextKey } from '../look/words'
 import { NetworksPage } from '../networks/NetworksPage'
 
 type Route = {

@@ -1,10 +1,10 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { client } from '../api/client'
-import { useMay } from '../api/session'
+import { queryClient } from '../api/client'
+import { useHasPermission } from '../api/session'
+import { exactTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
-import { exactTime, t } from '../look/words'
 import { Panel } from '../parts/Page'
 import { Differences } from './Differences'
 import {
@@ -25,7 +25,7 @@ type Props = { readonly group: EntryGroup; readonly onClose: () => void }
 /** Shows everything that one request changed, field by field. */
 export function ChangePanel({ group, onClose }: Props): ReactNode {
   const { first, entries } = group
-  const mayChange = useMay('update')
+  const mayChange = useHasPermission('update')
   const [errorMessage, setErrorMessage] = useState('')
   const [isBusy, setBusy] = useState(false)
   const undo = async (): Promise<void> => {
@@ -38,7 +38,7 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
       setErrorMessage((error as Error).message)
     } finally {
       setBusy(false)
-      await client.invalidateQueries()
+      await queryClient.invalidateQueries()
     }
   }
   return (

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatRelativeTime, type TextKey, t } from '../look/words'
+import { formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { type Difference, differencesOf, type Entry } from './entry'
 
 /** Labels used elsewhere in the console. Other fields are shown under their API names. */

@@ -3,12 +3,12 @@ import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useId, useState } from 'react'
 import { call } from '../api/call'
-import { useMay } from '../api/session'
-import { fold } from '../look/fold'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
+import { normalizeForSearch } from '../look/normalize'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
-import { useForest } from '../networks/forest'
-import { Choice } from '../parts/Form'
+import { useNetworkTree } from '../networks/tree-query'
+import { SelectField } from '../parts/Form'
 import { type Entry, kinds } from './entry'
 
 /** Maps the page's URL parameters to API parameters. */
@@ -43,14 +43,14 @@ type Props = {
 export function Filters({ query, entries }: Props): ReactNode {
   const people = usePeople(entries)
   // The tree of networks of each VRF.
-  const forest = useForest()
+  const forest = useNetworkTree()
   const networks = [...(forest?.byId.values() ?? [])].map(({ network }) => network)
   const vrfs = [...(forest?.roots.keys() ?? [])]
   const listId = useId()
   const [networkText, setNetworkText] = useState('')
-  // `fold` normalizes case and Unicode form.
+  // `normalizeForSearch` normalizes case and Unicode form.
   const matching = networks.filter(({ words: searchText }) =>
-    searchText.includes(fold(networkText)),
+    searchText.includes(normalizeForSearch(networkText)),
   )
   const setParam = (
     name: string,
@@ -76,13 +76,13 @@ export function Filters({ query, entries }: Props): ReactNode {
   const cidr = query.get('network') ?? ''
   return (
     <search className="bar">
-      <Choice
+      <SelectField
         label={t('user')}
         value={query.get('person') ?? ''}
         options={[['', t('allUsers')], ...people]}
         onChange={value => setParam('person', value)}
       />
-      <Choice
+      <SelectField
         label={t('type')}
         value={query.get('kind') ?? ''}
         options={[
@@ -110,7 +110,7 @@ export function Filters({ query, entries }: Props): ReactNode {
         ))}
       </datalist>
       {cidr !== '' && vrfs.length > 1 && (
-        <Choice
+        <SelectField
           label={t('vrf')}
           value={query.get('vrf') ?? DEFAULT_VRF}
           options={vrfs.map(name => [name, name])}
@@ -132,7 +132,7 @@ export function Filters({ query, entries }: Props): ReactNode {
 
 /** Admins can choose any user. Others can choose only users who appear in the loaded entries. */
 function usePeople(entries: readonly Entry[]): (readonly [id: string, name: string])[] {
-  const isAdmin = useMay('admin')
+  const isAdmin = useHasPermission('admin')
   const { data } = useQuery({
     queryKey: ['users'],
     queryFn: ({ signal }) =>

@@ -2,13 +2,13 @@
 import './history.css'
 import { Button } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate, useLocation } from '../look/route'
-import { exactTime, formatRelativeTime, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
-import { SignedIn } from '../parts/SignedIn'
+import { RequireSignIn } from '../parts/RequireSignIn'
 import { useIsInView } from '../parts/useIsInView'
 import { ChangePanel } from './ChangePanel'
 import { Differences } from './Differences'
@@ -26,9 +26,9 @@ import { useChanges } from './useChanges'
 
 export function HistoryPage(): ReactNode {
   return (
-    <SignedIn title={t('history')}>
+    <RequireSignIn title={t('history')}>
       <AuditLog />
-    </SignedIn>
+    </RequireSignIn>
   )
 }
 

@@ -1,5 +1,5 @@
 // Audit log entries, and how to group and label them. The `did…` and `kind…` strings are translation keys.
-import { type TextKey, t } from '../look/words'
+import { type TextKey, t } from '../look/i18n'
 
 export type Values = Readonly<Record<string, unknown>>
 export type Entry = {

@@ -2,13 +2,13 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useEffect, useState } from 'react'
 import { call } from '../api/call'
 import { Icon } from '../look/Icon'
+import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate } from '../look/route'
-import { formatCount, t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { SummaryPage } from '../parts/Page'
-import { Answers } from './Answers'
+import { ImportOptions } from './ImportOptions'
 import {
   currentUpload,
   type Import,
@@ -75,7 +75,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
           {note}
         </p>
       ))}
-      {mayChange && <Answers importJob={importJob} choices={upload.choices} />}
+      {mayChange && <ImportOptions importJob={importJob} choices={upload.choices} />}
       <Rows importJob={importJob} result={resultFilter} mayChange={mayChange} />
       <footer className="import-deeds">
         <Actions importJob={importJob} />

@@ -1,8 +1,8 @@
 // The file's rows as a table. Headers show the column mapping, replaced values are struck through, and refused rows can
 // be corrected in place.
 import { type ReactNode, useRef } from 'react'
+import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'
-import { t } from '../look/words'
 import { useLongList } from '../parts/useLongList'
 import {
   type Column,

@@ -1,6 +1,6 @@
 // Import types and API calls. The browser keeps the file and uploads it again whenever an option changes.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import { makeStore } from '../api/store'
 import { showError } from '../look/Notice'
 import { navigate } from '../look/route'
@@ -82,14 +82,14 @@ export async function uploadFile(file: File, choices: Choices = noChoices): Prom
   form.set('choices', JSON.stringify(choices))
   const previousUpload = currentUpload.get()
   const planned = await call<Import>('POST', 'api/v1/imports', form)
-  client.setQueryData(['import', planned.id], planned)
+  queryClient.setQueryData(['import', planned.id], planned)
   const isReplan = previousUpload?.file === file
   // Do both in the same tick, or the page would briefly show a read-only plan.
   currentUpload.set({ id: planned.id, file, choices })
   navigate(`import/${planned.id}`, { replace: isReplan })
   // Delete the superseded plan.
   if (isReplan) void deleteImport(previousUpload.id)
-  void client.invalidateQueries({ queryKey: ['imports'] })
+  void queryClient.invalidateQueries({ queryKey: ['imports'] })
 }
 
 /** Option changes still waiting for the node's response. */
@@ -123,8 +123,8 @@ const mergeChoices = (choices: Choices, change: Partial<Choices>): Choices => ({
 
 export async function runImportAction(id: string, action: 'apply' | 'undo'): Promise<void> {
   const updated = await call<Import>('POST', `api/v1/imports/${id}/${action}`)
-  client.setQueryData(['import', id], updated)
-  void client.invalidateQueries({ queryKey: ['imports'] })
+  queryClient.setQueryData(['import', id], updated)
+  void queryClient.invalidateQueries({ queryKey: ['imports'] })
 }
 
 async function deleteImport(id: string): Promise<void> {

@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
 import { Icon } from './Icon'
-import { t } from './words'
+import { t } from './i18n'
 
 type Submission = {
   /** The node's error response to the last attempt, if it failed. */

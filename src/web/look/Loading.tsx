@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useSyncExternalStore } from 'react'
-import { client } from '../api/client'
-import { t } from './words'
+import { queryClient } from '../api/client'
+import { t } from './i18n'
 
-const queries = client.getQueryCache()
+const queries = queryClient.getQueryCache()
 
 /** The error of an active query that has no data; null while any such query is still loading. */
 function loadError(): Error | null {
@@ -16,7 +16,7 @@ function loadError(): Error | null {
 }
 
 const retryFailed = (): Promise<void> =>
-  client.refetchQueries({ type: 'active', predicate: ({ state }) => state.status === 'error' })
+  queryClient.refetchQueries({ type: 'active', predicate: ({ state }) => state.status === 'error' })
 
 /** A loading placeholder. Shows the node's error message if the request fails. */
 export function Loading(): ReactNode {

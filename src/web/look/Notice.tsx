@@ -2,8 +2,8 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { makeStore } from '../api/store'
 import { Icon } from './Icon'
+import { t } from './i18n'
 import { isField } from './keys'
-import { t } from './words'
 
 type Message = {
   readonly text: string

@@ -1,7 +1,7 @@
 import './many.css'
 import { Checkbox } from '@mantine/core'
 import { lazy, type MouseEvent, type ReactNode, Suspense } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import { clearSelection, type Kind, selectAll, toggle, useSelection } from './selection'
 
 type Props = {
@@ -18,7 +18,7 @@ type Props = {
 /** A row's checkbox. Visible on hover and, through the class `used`, whenever any row is selected. */
 export function SelectBox({ kind, id, name, order, tabIndex }: Props): ReactNode {
   const { kind: selectedKind, ids } = useSelection()
-  const mayChange = useMay('update')
+  const mayChange = useHasPermission('update')
   if (!mayChange) return null
   const hasSelection = selectedKind === kind && ids.size > 0
   const onClick = (event: MouseEvent): void => toggle(kind, id, event.shiftKey ? order : undefined)
@@ -44,7 +44,7 @@ type AllProps = {
 /** The header checkbox, which selects all listed rows. */
 export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
   const { kind: selectedKind, ids: selected } = useSelection()
-  const mayChange = useMay('update')
+  const mayChange = useHasPermission('update')
   if (!mayChange || ids.length === 0) return null
   const selectedCount = selectedKind === kind ? selected.size : 0
   const isAll = selectedCount >= ids.length
@@ -59,7 +59,9 @@ export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
   )
 }
 
-const ManyBar = lazy(async () => ({ default: (await import('./ManyBar')).ManyBar }))
+const BulkActionBar = lazy(async () => ({
+  default: (await import('./BulkActionBar')).BulkActionBar,
+}))
 
 /** Lazily loads the bulk action bar once a row is selected. */
 export function SelectionBar({ kind }: { readonly kind: Kind }): ReactNode {
@@ -67,7 +69,7 @@ export function SelectionBar({ kind }: { readonly kind: Kind }): ReactNode {
   if (selection.kind !== kind || selection.ids.size === 0) return null
   return (
     <Suspense>
-      <ManyBar kind={kind} />
+      <BulkActionBar kind={kind} />
     </Suspense>
   )
 }

@@ -1,8 +1,8 @@
 // Applies the same change to many networks or addresses, atomically for up to STEPS_MAX rows.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 import { clearSelection, type Kind } from './selection'
 
 type Values = Readonly<Record<string, unknown>>
@@ -88,7 +88,7 @@ async function runInTransactions(
     }
   } finally {
     const keys = ['addresses', 'networks', 'allocation', 'history']
-    await Promise.all(keys.map(key => client.invalidateQueries({ queryKey: [key] })))
+    await Promise.all(keys.map(key => queryClient.invalidateQueries({ queryKey: [key] })))
     if (results.length > 0 || steps.length === 0) onDone?.(results)
   }
 }

@@ -1,12 +1,12 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
-import { useMay } from '../api/session'
-import { Floating } from '../look/Floating'
+import { useHasPermission } from '../api/session'
+import { FormPopover } from '../look/FormPopover'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
+import { layoutBlockMap, type MapTile } from './block-map-layout'
 import { CreateInGapForm } from './CreateInGapForm'
-import { type Part, planOf } from './plan'
-import { gradientOf } from './strip'
-import type { Branch, Gap, Network } from './tree'
+import type { Gap, Network, TreeNode } from './tree'
+import { gradientOf } from './usage-bar'
 
 /** The fewest grid columns that fit a full CIDR label. */
 const FULL_LABEL_COLUMNS = 4
@@ -15,9 +15,9 @@ const FULL_LABEL_COLUMNS = 4
  * A clickable map of the child networks and the free blocks between them, drawn to scale. `branch` is the network
  * with its children.
  */
-export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
+export function BlockMap({ branch }: { readonly branch: TreeNode }): ReactNode {
   // The map's rectangles, laid out on a grid.
-  const parts = useMemo(() => planOf(branch), [branch])
+  const parts = useMemo(() => layoutBlockMap(branch), [branch])
   const [selectedGap, setSelectedGap] = useState<Gap>()
   const anchor = useCallback(
     () => document.querySelector(`[data-block="${selectedGap?.block}"]`),
@@ -29,22 +29,22 @@ export function BlockMap({ branch }: { readonly branch: Branch }): ReactNode {
         <MapArea key={part.key} part={part} onCreate={setSelectedGap} />
       ))}
       {selectedGap && (
-        <Floating
+        <FormPopover
           anchor={anchor}
           label={t('takeCidr', { cidr: selectedGap.block })}
           onClose={() => setSelectedGap(undefined)}
         >
           <CreateInGapForm gap={selectedGap} onClose={() => setSelectedGap(undefined)} />
-        </Floating>
+        </FormPopover>
       )}
     </section>
   )
 }
 
-type MapAreaProps = { readonly part: Part; readonly onCreate: (gap: Gap) => void }
+type MapAreaProps = { readonly part: MapTile; readonly onCreate: (gap: Gap) => void }
 
 function MapArea({ part, onCreate }: MapAreaProps): ReactNode {
-  const mayCreate = useMay('update')
+  const mayCreate = useHasPermission('update')
   const { row, column, rows, columns } = part
   const style = {
     gridRow: `${row + 1} / span ${rows}`,

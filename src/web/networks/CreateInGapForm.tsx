@@ -1,10 +1,10 @@
 import { TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
+import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'
-import { t } from '../look/words'
 import { createNetwork } from './actions'
-import { blockIn, lengthsIn } from './lengths'
+import { firstBlockCidr, fittingPrefixLengths } from './lengths'
 import type { Gap } from './tree'
 
 type Props = { readonly gap: Gap; readonly onClose: () => void }
@@ -14,7 +14,7 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
   const { parent, start, end } = gap
   const isPhone = useScreen('phone')
   const [prefixLength, setPrefixLength] = useState(gap.length)
-  const cidr = blockIn(parent.version, start, end, prefixLength)
+  const cidr = firstBlockCidr(parent.version, start, end, prefixLength)
   const {
     refusal: error,
     isBusy,
@@ -39,7 +39,7 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
         value={prefixLength}
         onChange={event => setPrefixLength(Number(event.currentTarget.value))}
       >
-        {lengthsIn(parent.version, start, end).map(choice => (
+        {fittingPrefixLengths(parent.version, start, end).map(choice => (
           <option key={choice} value={choice}>
             /{choice}
           </option>

@@ -2,11 +2,11 @@
 // CSS classes: `unseen` is text for screen readers only, and `wrong-word` is text in the error colour.
 import { Button, TextInput } from '@mantine/core'
 import { lazy, type ReactNode, Suspense, useCallback, useRef, useState } from 'react'
-import { useMay } from '../api/session'
-import { Floating } from '../look/Floating'
+import { useHasPermission } from '../api/session'
 import { FormButtons, useSubmit } from '../look/Form'
+import { FormPopover } from '../look/FormPopover'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { changeNetwork, deleteNetwork } from './actions'
@@ -15,10 +15,10 @@ import type { Network } from './tree'
 import { useCustomValues } from './useCustomValues'
 
 /** The form that resizes, splits, merges or moves the network. */
-const Refit = lazy(async () => ({ default: (await import('./Refit')).Refit }))
+const ReshapeForm = lazy(async () => ({ default: (await import('./ReshapeForm')).ReshapeForm }))
 
 export function EditNetwork({ network }: { readonly network: Network }): ReactNode {
-  const mayEdit = useMay('update')
+  const mayEdit = useHasPermission('update')
   const [isOpen, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const anchor = useCallback(() => button.current, [])
@@ -36,12 +36,12 @@ export function EditNetwork({ network }: { readonly network: Network }): ReactNo
         <span className="unseen"> {network.cidr}</span>
       </button>
       {isOpen && (
-        <Floating anchor={anchor} label={t('edit')} onClose={() => setOpen(false)}>
+        <FormPopover anchor={anchor} label={t('edit')} onClose={() => setOpen(false)}>
           <Form network={network} onClose={() => setOpen(false)} />
           <Suspense>
-            <Refit network={network} onClose={() => setOpen(false)} />
+            <ReshapeForm network={network} onClose={() => setOpen(false)} />
           </Suspense>
-        </Floating>
+        </FormPopover>
       )}
     </>
   )

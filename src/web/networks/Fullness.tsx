@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/words'
-import { fullnessOf, gradientOf, isNearlyFull } from './strip'
-import type { Branch } from './tree'
+import { t } from '../look/i18n'
+import type { TreeNode } from './tree'
+import { fullnessOf, gradientOf, isNearlyFull } from './usage-bar'
 
 const CRITICAL_PERCENT = 95
 /** Above this many free addresses, show a count instead of a percentage: an IPv6 /64 always looks empty. */
 const FREE_MAX_FOR_PERCENT = 2 ** 32
 
 /** A network's usage bar and utilization. `branch` is the network's node in the tree of networks. */
-export function Fullness({ branch }: { readonly branch: Branch }): ReactNode {
+export function Fullness({ branch }: { readonly branch: TreeNode }): ReactNode {
   const { network, children } = branch
   const percent = fullnessOf(branch)
   const isLeaf = children.length === 0

@@ -2,7 +2,7 @@ import { TextInput } from '@mantine/core'
 import type { ReactNode } from 'react'
 import type { Refusal } from '../api/call'
 import { numberOrText, splitList, textOf } from '../look/Form'
-import { type TextKey, t } from '../look/words'
+import { type TextKey, t } from '../look/i18n'
 import type { Network } from './tree'
 
 /** Fields shared by the create and edit forms. */

@@ -9,9 +9,9 @@ import {
   useRef,
   useState,
 } from 'react'
+import { t } from '../look/i18n'
 import { navigate, useQueryParam } from '../look/route'
 import { useScreen } from '../look/screen'
-import { t } from '../look/words'
 import { SelectionBar } from '../many/SelectBox'
 import { parseAddress } from './cidr'
 import { type Column, columns, rememberColumns, rememberedColumns, templateOf } from './columns'
@@ -20,7 +20,7 @@ import { NoMatches } from './NoMatches'
 import { TreeBar } from './TreeBar'
 import { TreeBreadcrumbs } from './TreeBreadcrumbs'
 import { ExpandToggle, TreeRow } from './TreeRow'
-import { type Forest, foldable, type Row, rowsOf } from './tree'
+import { collapsibleIds, type NetworkTreeData, type Row, rowsOf } from './tree'
 
 /** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */
 const REFOCUS_MS = 1_000
@@ -28,7 +28,7 @@ const ROW_HEIGHTS = { vrf: 36, network: 30, free: 30, phone: 48 }
 
 type Props = {
   /** The network trees of all VRFs. */
-  readonly forest: Forest
+  readonly forest: NetworkTreeData
   /** Compact layout for side-by-side use, without the optional columns. */
   readonly isCompact?: boolean
 }
@@ -127,7 +127,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
             <ExpandToggle
               label={t(hasCollapsed ? 'openAll' : 'closeAll')}
               isOpen={!hasCollapsed}
-              onClick={() => setCollapsed(hasCollapsed ? new Set() : foldable(roots, 1))}
+              onClick={() => setCollapsed(hasCollapsed ? new Set() : collapsibleIds(roots, 1))}
             />
             {t('network')}
           </span>

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
-import { t } from '../look/words'
 import { FirstNetwork } from './FirstNetwork'
-import { useForest } from './forest'
 import { NetworkTree } from './NetworkTree'
 import { SampleData } from './SampleData'
+import { useNetworkTree } from './tree-query'
 
 export function NetworksPage(): ReactNode {
   // The network trees of all VRFs; undefined while loading.
-  const forest = useForest()
+  const forest = useNetworkTree()
   return (
     <>
       <title>{`${t('networks')} · ipam`}</title>

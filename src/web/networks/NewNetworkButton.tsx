@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
-import { Floating } from '../look/Floating'
+import { FormPopover } from '../look/FormPopover'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'
-import { t } from '../look/words'
 import { NewNetworkForm } from './NewNetworkForm'
 
 export function NewNetworkButton(): ReactNode {
@@ -27,9 +27,9 @@ export function NewNetworkButton(): ReactNode {
         {isPhone ? <Icon name="plus" /> : t('newNetwork')}
       </Button>
       {isOpen && (
-        <Floating anchor={anchor} label={t('newNetwork')} onClose={close}>
+        <FormPopover anchor={anchor} label={t('newNetwork')} onClose={close}>
           <NewNetworkForm onDone={close} onCancel={close} />
-        </Floating>
+        </FormPopover>
       )}
     </>
   )

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import { createNetwork } from './actions'
 import { changedAttributes, isShownAtField, NetworkFields } from './NetworkFields'
 

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 
 type Props = { readonly filter: string; readonly onClear: () => void }
 

@@ -1,20 +1,20 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
 import { showError } from '../look/Notice'
-import { t } from '../look/words'
-import type { Forest } from './tree'
+import type { NetworkTreeData } from './tree'
 
 export const VRF = 'sample'
 /** Marks the sample networks, since a user may already have a VRF named "sample". */
 export const TAG = 'sample-data'
 
-const hasSample = ({ roots }: Forest): boolean =>
+const hasSample = ({ roots }: NetworkTreeData): boolean =>
   roots.get(VRF)?.some(({ network }) => network.tags.includes(TAG)) ?? false
 
 /** Offers to add sample data to an empty system, or to remove it if present. @param forest all VRFs' networks */
-export function SampleData({ forest }: { readonly forest: Forest }): ReactNode {
-  const mayChange = useMay('update')
+export function SampleData({ forest }: { readonly forest: NetworkTreeData }): ReactNode {
+  const mayChange = useHasPermission('update')
   const [isBusy, setBusy] = useState(false)
   const isEmpty = forest.byId.size === 0
   if (!mayChange || (!isEmpty && !isBusy && !hasSample(forest))) return null

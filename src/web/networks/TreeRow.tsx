@@ -1,15 +1,15 @@
 // One row of the tree: a VRF, a network or a free range.
 import { memo, type ReactNode } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
+import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { formatCount, t } from '../look/words'
 import { SelectBox } from '../many/SelectBox'
 import { CreateInGapForm } from './CreateInGapForm'
 import { formatAddress, sizeOf } from './cidr'
 import { type Column, columns as columnSpecs } from './columns'
 import { Fullness } from './Fullness'
-import { type Branch, type Gap, gapsOf, type Row } from './tree'
+import { type Gap, gapsOf, type Row, type TreeNode } from './tree'
 
 const INDENT = { phone: 12, wide: 18 }
 
@@ -133,7 +133,7 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
   )
 }
 
-function cellOf(column: Column, branch: Branch): ReactNode {
+function cellOf(column: Column, branch: TreeNode): ReactNode {
   const { network, children } = branch
   switch (column) {
     case 'free':
@@ -152,7 +152,7 @@ function cellOf(column: Column, branch: Branch): ReactNode {
 }
 
 /** How many more networks would fit: "7 × /24". */
-function remainingCapacity(branch: Branch): string {
+function remainingCapacity(branch: TreeNode): string {
   const gaps = gapsOf(branch)
   // A gap's `length` is the prefix length suggested for it, and `fits` is how many such networks fit in it.
   const length = Math.min(...gaps.map(gap => gap.length))
@@ -163,7 +163,7 @@ function remainingCapacity(branch: Branch): string {
 
 function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
   const { gap, isPhone, isCurrent, isCreating, onCreate } = props
-  const mayCreate = useMay('update')
+  const mayCreate = useHasPermission('update')
   const { parent, depth, start, end, length, fits: blockCount } = gap
   const { version } = parent
   const isSingleBlock = end - start === sizeOf(version, length)

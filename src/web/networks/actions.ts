@@ -1,16 +1,16 @@
 // Network actions. Each shows a one-line notice, with an undo button where possible.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import type { CustomValues, NetworkInTree } from '../api/types'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 import { type CustomChanges, previousValues } from '../parts/customValues'
-import { forestKey } from './forest'
 import type { NetworkAttributes } from './NetworkFields'
 import type { Network } from './tree'
+import { networkTreeKey } from './tree-query'
 
 /** Refetches the network trees (the "forest") and details now instead of waiting for the change feed. */
-const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: forestKey })
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: networkTreeKey })
 
 type NewNetwork = NetworkAttributes & { readonly cidr: string; readonly vrf: string }
 
@@ -91,15 +91,19 @@ export async function deleteNetwork({ id, cidr }: Network): Promise<void> {
   await refresh()
 }
 
-export type RefitAction = 'resize' | 'split' | 'merge' | 'move'
+export type ReshapeAction = 'resize' | 'split' | 'merge' | 'move'
 
 /**
  * Resizes, splits, merges or moves a network.
  * @param target a CIDR (resize), a prefix length (split), a network id (merge) or a VRF (move)
  */
-export async function refit(network: Network, action: RefitAction, target: string): Promise<void> {
+export async function reshapeNetwork(
+  network: Network,
+  action: ReshapeAction,
+  target: string,
+): Promise<void> {
   const { id, cidr, vrf } = network
-  const post = (endpoint: RefitAction, body: object) =>
+  const post = (endpoint: ReshapeAction, body: object) =>
     call<unknown>('POST', `api/v1/networks/${id}/${endpoint}`, body)
   const bodies = {
     resize: { cidr: target },

@@ -1,5 +1,5 @@
 // The optional columns of the network tree and their widths. `place` is a network's location.
-import type { TextKey } from '../look/words'
+import type { TextKey } from '../look/i18n'
 
 export const columns = {
   free: { title: 'free', width: '92px', isNumber: true },

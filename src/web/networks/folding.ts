@@ -1,7 +1,7 @@
 // Tracks which networks are collapsed in the tree, saved in localStorage.
 import { useMemo, useState } from 'react'
 import { makeStore, type Store } from '../api/store'
-import { type Forest, initiallyCollapsed } from './tree'
+import { initiallyCollapsed, type NetworkTreeData } from './tree'
 
 const STORAGE_KEY = 'ipam.closed'
 
@@ -15,7 +15,7 @@ const collapsed: Store<ReadonlySet<string> | null> = makeStore(loadCollapsed())
 type CollapsedState = readonly [ReadonlySet<string>, (next: ReadonlySet<string>) => void]
 
 /** @param isEmbedded true for the tree on a network's page, which has its own state and does not save it */
-export function useCollapsed(forest: Forest, isEmbedded: boolean): CollapsedState {
+export function useCollapsed(forest: NetworkTreeData, isEmbedded: boolean): CollapsedState {
   const saved = collapsed.use()
   const [local, setLocal] = useState<ReadonlySet<string>>()
   const chosen = isEmbedded ? local : saved

@@ -1,9 +1,9 @@
 // Sample data for new users. It has its own VRF and is removed all at once.
 import { call, callPage } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import type { Allocation, NetworkAddresses } from '../api/types'
 import { TAG, VRF } from './SampleData'
-import type { Forest } from './tree'
+import type { NetworkTreeData } from './tree'
 
 /** Steps per bulk request. */
 const STEPS_MAX = 200
@@ -31,7 +31,7 @@ export async function createSample(): Promise<void> {
     for (const [thirdOctet, subnet] of subnets.entries())
       await createSubnet(site, subnet, thirdOctet)
   }
-  await client.invalidateQueries()
+  await queryClient.invalidateQueries()
 }
 
 async function createSubnet({ code, x }: Site, subnet: Subnet, thirdOctet: number): Promise<void> {
@@ -71,7 +71,7 @@ async function applyInBatches(steps: readonly object[]): Promise<void> {
 }
 
 /** Also removes anything the user added to the sample VRF. */
-export async function removeSample({ byId }: Forest): Promise<void> {
+export async function removeSample({ byId }: NetworkTreeData): Promise<void> {
   const networks = [...byId.values()].filter(({ network }) => network.vrf === VRF)
   for (const { network } of networks.toReversed()) {
     await releaseEverythingIn(network.id)
@@ -80,7 +80,7 @@ export async function removeSample({ byId }: Forest): Promise<void> {
   const vrfs = await call<{ id: string; name: string }[]>('GET', 'api/v1/vrfs')
   const vrf = vrfs.find(({ name }) => name === VRF)
   if (vrf) await call('DELETE', `api/v1/vrfs/${vrf.id}`)
-  await client.invalidateQueries()
+  await queryClient.invalidateQueries()
 }
 
 async function releaseEverythingIn(networkId: string): Promise<void> {

@@ -1,11 +1,11 @@
 // Builds the tree of networks and free ranges. Pure, and fast enough to run on every keystroke.
 import type { NetworkInTree } from '../api/types'
-import { fold } from '../look/fold'
+import { normalizeForSearch } from '../look/normalize'
 import {
   type Block,
-  blockAt,
   firstBlock,
   formatAddress,
+  largestBlockLength,
   parseAddress,
   parseBlock,
   sizeOf,
@@ -29,20 +29,23 @@ export type Network = Block & {
   readonly free: number
   /** Data for the usage bar: one hex digit per segment of the range, from 0 (empty) to f (full). */
   readonly strip: string
-  /** The text that the filter matches against, lowercased and normalized by `fold`. */
+  /** The text that the filter matches against, lowercased and normalized by `normalizeForSearch`. */
   readonly words: string
 }
 /** A node of the tree. */
-export type Branch = {
+export type TreeNode = {
   readonly network: Network
   readonly depth: number
-  readonly parent: Branch | null
-  readonly children: Branch[]
+  readonly parent: TreeNode | null
+  readonly children: TreeNode[]
 }
 /** Top-level networks by VRF, in address order. */
-export type Roots = ReadonlyMap<string, readonly Branch[]>
+export type Roots = ReadonlyMap<string, readonly TreeNode[]>
 /** The trees of all VRFs, with an index by network id. */
-export type Forest = { readonly roots: Roots; readonly byId: ReadonlyMap<string, Branch> }
+export type NetworkTreeData = {
+  readonly roots: Roots
+  readonly byId: ReadonlyMap<string, TreeNode>
+}
 
 export function readNetwork(row: NetworkInTree): Network {
   const { version, length, start, end } = parseBlock(row.cidr) as Block
@@ -68,21 +71,21 @@ export function readNetwork(row: NetworkInTree): Network {
     reserved,
     free,
     strip,
-    words: fold(words.join(' ')),
+    words: normalizeForSearch(words.join(' ')),
   }
 }
 
 /** @param networks sorted by VRF and address, parents before children */
-export function buildForest(networks: readonly Network[]): Forest {
-  const roots = new Map<string, Branch[]>()
-  const byId = new Map<string, Branch>()
-  let ancestors: Branch[] = []
+export function buildNetworkTree(networks: readonly Network[]): NetworkTreeData {
+  const roots = new Map<string, TreeNode[]>()
+  const byId = new Map<string, TreeNode>()
+  let ancestors: TreeNode[] = []
   for (const network of networks) {
-    const containsNetwork = ({ network: { vrf, version, end } }: Branch): boolean =>
+    const containsNetwork = ({ network: { vrf, version, end } }: TreeNode): boolean =>
       vrf === network.vrf && version === network.version && end > network.start
     ancestors = ancestors.filter(containsNetwork)
     const parent = ancestors.at(-1) ?? null
-    const branch: Branch = { network, depth: ancestors.length, parent, children: [] }
+    const branch: TreeNode = { network, depth: ancestors.length, parent, children: [] }
     byId.set(network.id, branch)
     const siblings = parent?.children ?? roots.get(network.vrf)
     if (siblings) siblings.push(branch)
@@ -105,23 +108,23 @@ export type Gap = {
   readonly fits: bigint
 }
 
-const gapCache = new WeakMap<Branch, readonly Gap[]>()
+const gapCache = new WeakMap<TreeNode, readonly Gap[]>()
 
 /** The free ranges between child networks. Suggested blocks use the children's most common prefix length. */
-export function gapsOf(branch: Branch): readonly Gap[] {
+export function gapsOf(branch: TreeNode): readonly Gap[] {
   const found = gapCache.get(branch) ?? findGaps(branch)
   gapCache.set(branch, found)
   return found
 }
 
-function findGaps({ network, depth, children }: Branch): Gap[] {
+function findGaps({ network, depth, children }: TreeNode): Gap[] {
   const { version } = network
   const commonLength = mostCommonLength(children) ?? network.length
   const gaps: Gap[] = []
   const add = (start: bigint, end: bigint): void => {
     const blockStart = firstBlock(version, start, end, commonLength)
     // If no block of the common length fits, suggest the largest one that begins at `start`.
-    const length = blockStart === undefined ? blockAt(version, start, end) : commonLength
+    const length = blockStart === undefined ? largestBlockLength(version, start, end) : commonLength
     const block = `${formatAddress(version, blockStart ?? start)}/${length}`
     const fits = (end - start) / sizeOf(version, length)
     gaps.push({ parent: network, depth: depth + 1, start, end, block, length, fits })
@@ -135,7 +138,7 @@ function findGaps({ network, depth, children }: Branch): Gap[] {
   return gaps
 }
 
-function mostCommonLength(children: readonly Branch[]): number | undefined {
+function mostCommonLength(children: readonly TreeNode[]): number | undefined {
   const lengths = new Map<number, number>()
   for (const { network } of children)
     lengths.set(network.length, (lengths.get(network.length) ?? 0) + 1)
@@ -152,7 +155,7 @@ export type Row =
   | {
       readonly kind: 'network'
       readonly key: string
-      readonly branch: Branch
+      readonly branch: TreeNode
       readonly isOpen: boolean
       /** The row does not match the filter, but is an ancestor of one that does. */
       readonly isAncestorOnly: boolean
@@ -174,7 +177,7 @@ export function rowsOf(roots: Roots, { collapsed, filter, withFree }: View): Row
   const showsFree = withFree && !isFiltered
 
   /** Adds the branch's rows. @returns whether it or a network below it matches */
-  const visit = (branch: Branch): boolean => {
+  const visit = (branch: TreeNode): boolean => {
     const { network, children } = branch
     const rowIndex = rows.length
     const isMatch = matches(network)
@@ -217,14 +220,14 @@ export function matcherOf(filter: string): (network: Network) => boolean {
   if (address)
     return ({ version, start, end }) =>
       version === address.version && start <= address.value && address.value < end
-  const words = fold(filter).split(/\s+/).filter(Boolean)
+  const words = normalizeForSearch(filter).split(/\s+/).filter(Boolean)
   return network => words.every(word => network.words.includes(word))
 }
 
 const INITIAL_ROWS_MAX = 200
 
 /** The networks collapsed on a first visit. Levels are expanded as long as they fit in INITIAL_ROWS_MAX rows. */
-export function initiallyCollapsed({ roots, byId }: Forest): Set<string> {
+export function initiallyCollapsed({ roots, byId }: NetworkTreeData): Set<string> {
   const perDepth: number[] = []
   for (const { depth } of byId.values()) perDepth[depth] = (perDepth[depth] ?? 0) + 1
   let [rows, lastDepth] = [0, 0]
@@ -233,13 +236,13 @@ export function initiallyCollapsed({ roots, byId }: Forest): Set<string> {
     if (rows > INITIAL_ROWS_MAX) break
     lastDepth = depth
   }
-  return foldable(roots, lastDepth)
+  return collapsibleIds(roots, lastDepth)
 }
 
 /** Ids of the networks at `depth` or deeper that have children. */
-export function foldable(roots: Roots, depth: number): Set<string> {
+export function collapsibleIds(roots: Roots, depth: number): Set<string> {
   const keys = new Set<string>()
-  const visit = (branch: Branch): void => {
+  const visit = (branch: TreeNode): void => {
     if (branch.children.length > 0 && branch.depth >= depth) keys.add(branch.network.id)
     branch.children.forEach(visit)
   }
@@ -248,8 +251,8 @@ export function foldable(roots: Roots, depth: number): Set<string> {
 }
 
 /** The branch's ancestors, from the root to its parent. */
-export function ancestorsOf(branch: Branch): Branch[] {
-  const ancestors: Branch[] = []
+export function ancestorsOf(branch: TreeNode): TreeNode[] {
+  const ancestors: TreeNode[] = []
   for (let ancestor = branch.parent; ancestor; ancestor = ancestor.parent)
     ancestors.unshift(ancestor)
   return ancestors

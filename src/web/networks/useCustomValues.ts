@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import type { CustomValues } from '../api/types'
-import { forestKey } from './forest'
+import { networkTreeKey } from './tree-query'
 
 const noValues: CustomValues = {}
 
 /** Fetches a network's custom field values, which the tree response omits; undefined while loading. */
 export function useCustomValues(id: string): CustomValues | undefined {
   const { data } = useQuery({
-    queryKey: [...forestKey, id],
+    queryKey: [...networkTreeKey, id],
     queryFn: ({ signal }) =>
       call<{ custom_fields?: CustomValues }>('GET', `api/v1/networks/${id}`, undefined, { signal }),
   })

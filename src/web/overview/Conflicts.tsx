@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Allocation } from '../api/types'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { useTruncated } from './useTruncated'
 
 const SHOWN_MAX = 6

@@ -4,17 +4,20 @@ import { renew } from '../addresses/actions'
 import { timeIn } from '../addresses/durations'
 import { RenewMenu } from '../addresses/RenewMenu'
 import { extend } from '../addresses/reservations'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import type { Allocation } from '../api/types'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { exactTime, formatRelativeTime, t } from '../look/words'
-import type { Ending } from './figures'
+import type { ExpiringItem } from './figures'
 import { useTruncated } from './useTruncated'
 
 const SHOWN_MAX = 9
 
 /** A reservation that expires soon. `cidr` is null if it is for a single address. */
-export type Reserved = Ending & { readonly reason: string | null; readonly cidr: string | null }
+export type Reserved = ExpiringItem & {
+  readonly reason: string | null
+  readonly cidr: string | null
+}
 
 export function LeasesEnding({ found }: { readonly found: readonly Allocation[] }): ReactNode {
   const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
@@ -65,7 +68,7 @@ export function ReservationsEnding({ found }: { readonly found: readonly Reserve
 }
 
 type LineProps = {
-  readonly item: Ending
+  readonly item: ExpiringItem
   readonly name: string | null
   /** The menu button's text. */
   readonly action: string
@@ -73,7 +76,7 @@ type LineProps = {
 }
 
 function Line({ item, name, action, onChoose }: LineProps): ReactNode {
-  const mayRenew = useMay('allocate')
+  const mayRenew = useHasPermission('allocate')
   const { ip, network_id, expires_at: expiresAt } = item
   return (
     <li>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
-import type { Filling } from './figures'
+import type { NearlyFullNetwork } from './figures'
 import { useTruncated } from './useTruncated'
 
 const SHOWN_MAX = 12
@@ -12,7 +12,11 @@ const WITHIN_DAYS = 7
  * Lists the nearly full networks, with their free addresses and forecast.
  * @param filling one item per network: its `branch` in the network tree, and the forecast days until it is full
  */
-export function NearlyFull({ filling }: { readonly filling: readonly Filling[] }): ReactNode {
+export function NearlyFull({
+  filling,
+}: {
+  readonly filling: readonly NearlyFullNetwork[]
+}): ReactNode {
   const [shown, showAllButton] = useTruncated(filling, SHOWN_MAX)
   return (
     <section id="full">

@@ -3,24 +3,24 @@ import './overview.css'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useSession } from '../api/session'
 import type { Allocation } from '../api/types'
+import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
-import { t } from '../look/words'
-import { useForest } from '../networks/forest'
+import { useNetworkTree } from '../networks/tree-query'
 import { useUnreadNotifications } from '../places/notices'
 import { Conflicts } from './Conflicts'
 import { LeasesEnding, ReservationsEnding, type Reserved } from './EndingNext'
-import { countOf, useConflicts, useEnding, useFilling } from './figures'
-import { Latest } from './Latest'
+import { countOf, useConflicts, useExpiringSoon, useNearlyFullNetworks } from './figures'
 import { NearlyFull } from './NearlyFull'
+import { RecentChanges } from './RecentChanges'
 import { Troubles } from './Troubles'
 
 export function OverviewPage(): ReactNode {
-  const nearlyFullNetworks = useFilling()
+  const nearlyFullNetworks = useNearlyFullNetworks()
   const conflicts = useConflicts()
   // The leases and reservations that expire soonest.
-  const leases = useEnding<Allocation>('allocations')
-  const reservations = useEnding<Reserved>('reservations')
-  const hasNetworks = useForest()?.byId.size !== 0
+  const leases = useExpiringSoon<Allocation>('allocations')
+  const reservations = useExpiringSoon<Reserved>('reservations')
+  const hasNetworks = useNetworkTree()?.byId.size !== 0
   // Wait for all responses, so the summary does not change while it is being read.
   if (!nearlyFullNetworks || !conflicts || !leases || !reservations) return <Loading />
   // The parts of the summary sentence. `text` is a translation key.
@@ -50,13 +50,15 @@ export function OverviewPage(): ReactNode {
             {reservations.rows.length > 0 && <ReservationsEnding found={reservations.rows} />}
           </div>
         )}
-        <Latest />
+        <RecentChanges />
       </div>
     </div>
   )
 }
 
-const ForYou = lazy(async () => ({ default: (await import('../places/ForYou')).ForYou }))
+const UnreadNotifications = lazy(async () => ({
+  default: (await import('../places/UnreadNotifications')).UnreadNotifications,
+}))
 
 /** The user's notifications. Loaded lazily, because most users have none. */
 function Notifications(): ReactNode {
@@ -64,7 +66,7 @@ function Notifications(): ReactNode {
   if (useUnreadNotifications(isSignedIn).length === 0) return null
   return (
     <Suspense>
-      <ForYou />
+      <UnreadNotifications />
     </Suspense>
   )
 }

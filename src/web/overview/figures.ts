@@ -1,14 +1,14 @@
 // Queries for the overview: days until networks are full, upcoming expiries, and MAC address conflicts.
-// The `Forest` holds all networks as trees, and a `Branch` is one network in it.
+// The `NetworkTreeData` holds all networks as trees, and a `TreeNode` is one network in it.
 
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { call, callPage, type Page } from '../api/call'
 import { now } from '../api/clock'
 import type { Allocation } from '../api/types'
-import { useForest } from '../networks/forest'
-import { isNearlyFull } from '../networks/strip'
-import type { Branch, Forest } from '../networks/tree'
+import type { NetworkTreeData, TreeNode } from '../networks/tree'
+import { useNetworkTree } from '../networks/tree-query'
+import { isNearlyFull } from '../networks/usage-bar'
 
 /** The most forecasts the node returns per request. */
 const FORECASTS_MAX = 100
@@ -18,11 +18,11 @@ const SOON_DAYS = 3
 
 type Forecast = { readonly network_id: string; readonly days_left: number | null }
 /** A nearly full network and the forecast days until it is full. */
-export type Filling = { readonly branch: Branch; readonly daysLeft: number | null }
+export type NearlyFullNetwork = { readonly branch: TreeNode; readonly daysLeft: number | null }
 
 /** Nearly full networks, most urgent first: by days until full, then by free addresses. */
-export function useFilling(): readonly Filling[] | undefined {
-  const forest = useForest()
+export function useNearlyFullNetworks(): readonly NearlyFullNetwork[] | undefined {
+  const forest = useNetworkTree()
   const full = useMemo(() => forest && nearlyFull(forest), [forest])
   const ids = (full ?? []).slice(0, FORECASTS_MAX).map(({ network }) => network.id)
   const { data: forecasts } = useQuery({
@@ -46,9 +46,9 @@ export function useFilling(): readonly Filling[] | undefined {
   }, [full, forecasts])
 }
 
-const freeCount = ({ branch }: Filling): number => branch.network.free
+const freeCount = ({ branch }: NearlyFullNetwork): number => branch.network.free
 
-function nearlyFull({ byId }: Forest): Branch[] {
+function nearlyFull({ byId }: NetworkTreeData): TreeNode[] {
   return [...byId.values()].filter(isNearlyFull).sort((a, b) => a.network.free - b.network.free)
 }
 
@@ -67,10 +67,10 @@ export function useConflicts(): Page<Allocation> | undefined {
 }
 
 /** A lease or reservation that expires within three days. */
-export type Ending = Pick<Allocation, 'id' | 'ip' | 'network_id' | 'expires_at'>
+export type ExpiringItem = Pick<Allocation, 'id' | 'ip' | 'network_id' | 'expires_at'>
 
 /** The leases or reservations that expire soonest; undefined while loading. */
-export function useEnding<T extends Ending>(
+export function useExpiringSoon<T extends ExpiringItem>(
   resource: 'allocations' | 'reservations',
 ): Page<T> | undefined {
   return useQuery({

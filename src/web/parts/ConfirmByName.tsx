@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import { Field, type FieldReader, Form } from './Form'
 
 type Props = {

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { useSession } from '../api/session'
 import type { CustomValues } from '../api/types'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import { type CustomKind, type CustomValue, PREFIX } from './customValues'
-import { Choice, Field } from './Form'
+import { Field, SelectField } from './Form'
 import { useData } from './useData'
 
 type Definition = {
@@ -52,7 +52,7 @@ export function CustomFields({ of, values = {} }: Props): ReactNode {
         ['false', t('no')],
       ] as const
       return (
-        <Choice
+        <SelectField
           key={name}
           {...field}
           defaultValue={value}

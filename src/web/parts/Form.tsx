@@ -83,7 +83,7 @@ type ChoiceProps = {
 }
 
 /** A labelled select element. */
-export function Choice(props: ChoiceProps): ReactNode {
+export function SelectField(props: ChoiceProps): ReactNode {
   const { name, label, options, value, defaultValue, onChange, ...dataAttributes } = props
   const fieldError = useContext(FieldErrorContext)
   const id = useId()
@@ -118,6 +118,6 @@ type TickProps = {
 }
 
 /** An uncontrolled checkbox. */
-export function Tick({ name, label, value, isOn = false }: TickProps): ReactNode {
+export function CheckboxField({ name, label, value, isOn = false }: TickProps): ReactNode {
   return <Checkbox name={name} label={label} value={value} defaultChecked={isOn} />
 }

@@ -3,7 +3,7 @@ import './parts.css'
 import { ActionIcon } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Icon } from '../look/Icon'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 
 type Props = {
   readonly title: string

@@ -2,7 +2,7 @@ import { ActionIcon } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 
 type Props = {
   readonly text: string

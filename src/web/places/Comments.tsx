@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import { client } from '../api/client'
-import { useMay } from '../api/session'
-import { exactTime, formatRelativeTime, t } from '../look/words'
+import { queryClient } from '../api/client'
+import { useHasPermission } from '../api/session'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
 
@@ -16,12 +16,12 @@ type Comment = {
 /** @param path the endpoint that lists and adds comments */
 export function Comments({ path }: { readonly path: string }): ReactNode {
   const key = liveQueryKey('comments', path)
-  const mayWrite = useMay('update')
+  const mayWrite = useHasPermission('update')
   const comments = useData<{ results: Comment[] }>(key, path)?.results ?? []
   const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     await call('POST', path, { text: readField('text') })
     form.reset()
-    await client.invalidateQueries({ queryKey: key })
+    await queryClient.invalidateQueries({ queryKey: key })
   }
   return (
     <section className="comments" aria-label={t('comments')}>

@@ -1,7 +1,7 @@
 // Creates or edits a country, which owns the addresses 10.X.0.0/16 for each X from `x_start` to `x_end`.
 import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'

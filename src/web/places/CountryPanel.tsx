@@ -1,8 +1,8 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
@@ -14,7 +14,7 @@ import {
   type Country,
   countriesKey,
   createRegion,
-  type Next,
+  type NextFreeRegion,
   type Regions,
   reserveRegion,
 } from './regions'
@@ -28,7 +28,7 @@ type Trends = {
 /** A country's regions (its /24 networks), its reservations and its next free region. */
 export function CountryPanel({ country, onClose }: Props): ReactNode {
   const { country_code: code, country: name, allocated_regions: regionCount } = country
-  const [mayCreate, isAdmin] = [useMay('update'), useMay('admin')]
+  const [mayCreate, isAdmin] = [useHasPermission('update'), useHasPermission('admin')]
   const [isEditing, setEditing] = useState(false)
   const queryKey = [...countriesKey, code]
   const regions = useData<Regions>(queryKey, `ipam/regions?country_code=${code}&page_size=100`)
@@ -85,7 +85,7 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
 /** Creates or reserves the next free region. */
 function NextRegion({ code }: { readonly code: string }): ReactNode {
   const nameInput = useRef<HTMLInputElement>(null)
-  const nextRegion = useData<Next>(
+  const nextRegion = useData<NextFreeRegion>(
     [...countriesKey, code, 'next'],
     `ipam/regions/preview-next?country=${code}`,
   )

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
@@ -17,7 +17,7 @@ type Props = { readonly region: Region; readonly onClose: () => void }
 
 /** Edits a region (a country's /24), or retires it, which releases all its addresses. */
 export function EditRegion({ region, onClose }: Props): ReactNode {
-  const mayRetire = useMay('release')
+  const mayRetire = useHasPermission('release')
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(region)
   const save = async (readField: FieldReader): Promise<void> => {

@@ -2,36 +2,36 @@
 import './places.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
+import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps } from '../look/route'
-import { formatCount, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
-import { SignedIn } from '../parts/SignedIn'
+import { RequireSignIn } from '../parts/RequireSignIn'
 import { useData } from '../parts/useData'
 import { CountryForm } from './CountryForm'
 import { CountryPanel } from './CountryPanel'
-import { ForYou } from './ForYou'
 import { RegionPanel } from './RegionPanel'
 import { type Country, countriesKey } from './regions'
+import { UnreadNotifications } from './UnreadNotifications'
 
 const NEARLY_FULL_PERCENT = 85
 
 export function PlacesPage({ subpath }: PageProps): ReactNode {
   return (
-    <SignedIn title={t('places')}>
+    <RequireSignIn title={t('places')}>
       <Countries picked={subpath} />
-    </SignedIn>
+    </RequireSignIn>
   )
 }
 
 /** @param picked selects the side panel: a country's code, `code/regionId`, or `new` */
 function Countries({ picked }: { readonly picked: string }): ReactNode {
   const [code, region] = picked.split('/')
-  const mayCreate = useMay('admin')
+  const mayCreate = useHasPermission('admin')
   const countries = useData<Country[]>([...countriesKey, 'all'], 'ipam/countries')
   if (!countries) return <Loading />
   const regionCount = countries.reduce((sum, { allocated_regions: n }) => sum + n, 0)
@@ -64,7 +64,7 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
         <Link to="pools">{t('pools')}</Link>
       </p>
       {/* The user's unread notifications. */}
-      <ForYou />
+      <UnreadNotifications />
       {mayCreate && (
         <div className="bar">
           <Button leftSection={<Icon name="plus" />} onClick={() => navigate('places/new')}>

@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
-import { useForest } from '../networks/forest'
+import { useNetworkTree } from '../networks/tree-query'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { LinkMaker } from '../sharing/LinkMaker'
@@ -18,8 +18,8 @@ type Props = { readonly id: string; readonly onClose: () => void }
 export function RegionPanel({ id, onClose }: Props): ReactNode {
   const region = useData<Region>([...countriesKey, 'region', id], `ipam/regions/${id}`)
   // The network trees of all VRFs.
-  const forest = useForest()
-  const mayEdit = useMay('update')
+  const forest = useNetworkTree()
+  const mayEdit = useHasPermission('update')
   const [isEditing, setEditing] = useState(false)
   if (!region) return null
   if (isEditing) return <EditRegion region={region} onClose={() => setEditing(false)} />

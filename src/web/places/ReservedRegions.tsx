@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { useMay } from '../api/session'
-import { t } from '../look/words'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, Form } from '../parts/Form'
 import { useAllPages } from '../parts/useAllPages'
@@ -10,14 +10,14 @@ import {
   cancelReservation,
   convertReservation,
   countriesKey,
-  type Reserved,
+  type RegionReservation,
 } from './regions'
 
 /** The /24 regions that the user has reserved in this country; admins see everyone's. */
 export function ReservedRegions({ country }: { readonly country: Country }): ReactNode {
-  const isAdmin = useMay('admin')
+  const isAdmin = useHasPermission('admin')
   const query = `status=active&resource_type=region${isAdmin ? '&all=true' : ''}`
-  const reservations = useAllPages<Reserved>(
+  const reservations = useAllPages<RegionReservation>(
     [...countriesKey, 'reserved', isAdmin],
     `ipam/reservations?${query}`,
     'results',
@@ -39,7 +39,7 @@ export function ReservedRegions({ country }: { readonly country: Country }): Rea
   )
 }
 
-function ReservationItem({ reserved }: { readonly reserved: Reserved }): ReactNode {
+function ReservationItem({ reserved }: { readonly reserved: RegionReservation }): ReactNode {
   const [isConverting, setConverting] = useState(false)
   const { reserved_address: cidr, reason, created_by: holder } = reserved
   return (

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'

@@ -1,8 +1,8 @@
 // Creates, edits and deletes countries, each of which owns a part of 10.0.0.0/8.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 import { type Country, countriesKey } from './regions'
 
 export type CountryFields = Pick<
@@ -11,7 +11,7 @@ export type CountryFields = Pick<
 >
 
 const PATH = 'ipam/countries'
-const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: countriesKey })
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: countriesKey })
 /** Wraps the action behind a notice's Undo button so that it also reloads the countries. */
 const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> => {
   await undo()

@@ -1,7 +1,7 @@
 // Utilization notifications for countries and regions, and the rules that trigger them.
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 
 /** The type of resource that a rule watches. */
 export type Watched = 'country' | 'region'
@@ -21,7 +21,7 @@ export type UserNotification = {
 
 export const RULES = 'ipam/notifications/rules'
 export const rulesKey = ['rules']
-const refreshRules = (): Promise<void> => client.invalidateQueries({ queryKey: rulesKey })
+const refreshRules = (): Promise<void> => queryClient.invalidateQueries({ queryKey: rulesKey })
 
 type WatchedResource = { readonly type: Watched; readonly id: string; readonly name: string }
 
@@ -60,5 +60,5 @@ export function useUnreadNotifications(isEnabled = true): readonly UserNotificat
 
 export async function markRead({ notification_id: id }: UserNotification): Promise<void> {
   await call('PATCH', `ipam/notifications/${id}`, { is_read: true })
-  await client.invalidateQueries({ queryKey: notificationsKey })
+  await queryClient.invalidateQueries({ queryKey: notificationsKey })
 }

@@ -1,9 +1,9 @@
 // Country and region types, and the API calls that create, reserve and release regions. A region is a network
 // 10.X.Y.0/24, and each country owns a range of X.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 import { liveQueryKey } from '../parts/useData'
 
 export type Country = {
@@ -31,7 +31,7 @@ export type Regions = {
   readonly pagination: { readonly total_count: number }
 }
 /** A region's range, reserved until it is converted or cancelled. */
-export type Reserved = {
+export type RegionReservation = {
   readonly reservation_id: string
   readonly x_octet: number
   readonly reserved_address: string
@@ -39,10 +39,14 @@ export type Reserved = {
   readonly created_by: string
 }
 /** A country's next free region. */
-export type Next = { readonly cidr: string; readonly x_octet: number; readonly y_octet: number }
+export type NextFreeRegion = {
+  readonly cidr: string
+  readonly x_octet: number
+  readonly y_octet: number
+}
 
 export const countriesKey = liveQueryKey('countries')
-const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: countriesKey })
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: countriesKey })
 
 /** Creates the country's next free region. @throws Refusal */
 export async function createRegion(country: string, name: string): Promise<void> {
@@ -91,9 +95,12 @@ export async function retireRegion({ region_id: id, cidr }: Region, reason: stri
 const RESERVATIONS_PATH = 'ipam/reservations'
 
 /** @throws Refusal */
-export async function reserveRegion({ x_octet, y_octet }: Next, reason: string): Promise<void> {
+export async function reserveRegion(
+  { x_octet, y_octet }: NextFreeRegion,
+  reason: string,
+): Promise<void> {
   const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null }
-  const reservation = await call<Reserved>('POST', RESERVATIONS_PATH, body)
+  const reservation = await call<RegionReservation>('POST', RESERVATIONS_PATH, body)
   showNotice(t('addressReserved', { ip: reservation.reserved_address }), async () => {
     await call('DELETE', `${RESERVATIONS_PATH}/${reservation.reservation_id}`)
     await refresh()
@@ -103,7 +110,7 @@ export async function reserveRegion({ x_octet, y_octet }: Next, reason: string):
 
 /** @throws Refusal */
 export async function convertReservation(
-  { reservation_id: id, reserved_address: cidr }: Reserved,
+  { reservation_id: id, reserved_address: cidr }: RegionReservation,
   name: string,
 ): Promise<void> {
   const path = `${RESERVATIONS_PATH}/${id}/convert`
@@ -111,7 +118,7 @@ export async function convertReservation(
   await announceCreated(resource_id, cidr, name)
 }
 
-export async function cancelReservation(reserved: Reserved): Promise<void> {
+export async function cancelReservation(reserved: RegionReservation): Promise<void> {
   const { reservation_id: id, reserved_address: cidr, x_octet, reason } = reserved
   await call('DELETE', `${RESERVATIONS_PATH}/${id}`)
   showNotice(t('addressReleased', { ip: cidr }), () =>

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { useMay } from '../api/session'
-import { exactTime, formatRelativeTime, t } from '../look/words'
+import { useHasPermission } from '../api/session'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { type Column, List } from '../parts/List'
+import { type FreeRange, isFree, type Row } from './free-ranges'
 import { type PoolRef, release } from './pools'
-import { type FreeRange, isFree, type Row } from './stretches'
 
 type Props = {
   readonly pool: PoolRef
@@ -15,7 +15,7 @@ type Props = {
 
 /** A pool's allocations and free ranges. */
 export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
-  const [mayAllocate, mayRelease] = [useMay('allocate'), useMay('release')]
+  const [mayAllocate, mayRelease] = [useHasPermission('allocate'), useHasPermission('release')]
   const columns: (Column<Row> | false)[] = [
     {
       title: pool.family === 'ip' ? t('block') : t('number'),

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { ConfirmByName } from '../parts/ConfirmByName'
-import { Choice, Field, type FieldReader, Form } from '../parts/Form'
+import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import {
   changePool,
@@ -46,7 +46,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
           autoFocus
         />
         {'cidr' in pool && (
-          <Choice
+          <SelectField
             name="strategy"
             label={t('strategy')}
             defaultValue={strategy}

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { numberOrText } from '../look/Form'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
-import { Choice, Field, type FieldReader, Form } from '../parts/Form'
+import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { createPool, kindNames, type NumberKind, strategiesFor } from './pools'
 
@@ -43,7 +43,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
   return (
     <Panel title={t('newPool')} onClose={onClose}>
       <Form button={t('create')} onCancel={onClose} send={create}>
-        <Choice
+        <SelectField
           label={t('poolType')}
           value={kind}
           onChange={next => setKind(next as NumberKind | 'ip')}
@@ -63,7 +63,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
               onChange={event => setCidr(event.currentTarget.value)}
               classNames={{ input: 'mono' }}
             />
-            <Choice name="strategy" label={t('strategy')} options={strategiesFor(poolType)} />
+            <SelectField name="strategy" label={t('strategy')} options={strategiesFor(poolType)} />
           </>
         ) : (
           <>

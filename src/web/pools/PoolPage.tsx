@@ -1,16 +1,17 @@
 // One pool: a form that allocates the next free value (type a name and press Enter), above the list of allocations.
 import { type ReactNode, useRef, useState } from 'react'
 import { exportUrl } from '../api/call'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
-import { t } from '../look/words'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { useLongList } from '../parts/useLongList'
 import { ClaimList } from './ClaimList'
 import { EditPool } from './EditPool'
+import { withFree } from './free-ranges'
 import {
   type Claim,
   type IpPool,
@@ -20,7 +21,6 @@ import {
   poolsKey,
   strategyNames,
 } from './pools'
-import { withFree } from './stretches'
 import { TakeNext } from './TakeNext'
 
 /** A "claim" is one allocation from a pool: a number or, as here, a block of addresses. */
@@ -35,7 +35,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   const ownerInput = useRef<HTMLInputElement>(null)
   const path = `api/v1/${family}-pools/${encodeURIComponent(name)}`
   const key = [...poolsKey, family, name]
-  const mayAllocate = useMay('allocate')
+  const mayAllocate = useHasPermission('allocate')
   // Fetching a single IP pool would return all its blocks, so look it up in the pool list instead.
   const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools', family === 'ip')
   const numberPool = useData<NumberPool>(key, path, family === 'number')
@@ -93,7 +93,7 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
 type PoolDetailsProps = { readonly pool: IpPool | NumberPool; readonly onEdit: () => void }
 
 function PoolDetails({ pool, onEdit }: PoolDetailsProps): ReactNode {
-  const mayEdit = useMay('update')
+  const mayEdit = useHasPermission('update')
   const strategy = 'cidr' in pool ? pool.strategy : undefined
   return (
     <p className="way">

@@ -3,12 +3,12 @@ import './pools.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { exportUrl } from '../api/call'
-import { useMay, useSession } from '../api/session'
+import { useHasPermission, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
+import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps } from '../look/route'
-import { formatCount, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
@@ -32,7 +32,7 @@ type Row = {
 const NEARLY_FULL_RATIO = 0.85
 
 export function PoolsPage({ subpath }: PageProps): ReactNode {
-  const mayCreate = useMay('update')
+  const mayCreate = useHasPermission('update')
   const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
   const numberPools = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
   // Listing regions requires sign-in, so skip the request and hide the link for anonymous users.

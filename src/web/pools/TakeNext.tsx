@@ -1,7 +1,7 @@
 import { type ReactNode, type Ref, useState } from 'react'
 import { durations } from '../addresses/durations'
-import { t } from '../look/words'
-import { Choice, Field, type FieldReader, Form } from '../parts/Form'
+import { t } from '../look/i18n'
+import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { useData } from '../parts/useData'
 import { allocate, type IpPool, type NumberPool, poolsKey } from './pools'
 
@@ -67,14 +67,14 @@ export function TakeNext({
       <Field name="allocated_to" ref={ownerInput} label={t('claimOwner')} autoFocus />
       {'cidr' in pool ? (
         <>
-          <Choice
+          <SelectField
             name="prefix_length"
             label={t('size')}
             value={length}
             onChange={setChosenLength}
             options={lengths.map(prefixLength => [String(prefixLength), `/${prefixLength}`])}
           />
-          <Choice
+          <SelectField
             name="ttl_hours"
             label={t('until')}
             options={durations

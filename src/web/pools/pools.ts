@@ -1,11 +1,11 @@
 // IP pools allocate blocks. Number pools allocate VLAN ids, AS numbers, route targets and route distinguishers.
 // The function passed to `showNotice` is the action of the notice's Undo button.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import type { Allocation } from '../api/types'
 import { copy } from '../look/copy'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 import { liveQueryKey } from '../parts/useData'
 
 export type IpPool = {
@@ -72,7 +72,7 @@ export const kindNames = {
 } as const
 
 export const poolsKey = liveQueryKey('pools')
-const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: poolsKey })
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: poolsKey })
 const urlOf = (family: 'ip' | 'number', name: string): string =>
   `api/v1/${family}-pools/${encodeURIComponent(name)}`
 

@@ -2,12 +2,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { indexing } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { isField } from '../look/keys'
 import { navigate } from '../look/route'
 import { useScreen } from '../look/screen'
-import { t } from '../look/words'
 import { type Result, searchQuery } from './find'
 import { Results } from './Results'
 
@@ -55,7 +55,7 @@ export function Search(): ReactNode {
     const areResultsCurrent = debouncedText === text.trim() && results.length > 0
     const found = areResultsCurrent
       ? results
-      : await client.fetchQuery(searchQuery(text.trim())).catch(() => [])
+      : await queryClient.fetchQuery(searchQuery(text.trim())).catch(() => [])
     choose(found[areResultsCurrent ? activeIndex : 0])
   }
   const onKeyDown = (event: KeyboardEvent): void => {

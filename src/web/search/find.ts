@@ -1,9 +1,9 @@
 // Builds the search results: addresses, networks, and shortcuts to allocate the next free address.
 
-import type { State } from '../addresses/taken'
+import type { AddressState } from '../addresses/taken'
 import { call } from '../api/call'
 import type { TakenAddress } from '../api/types'
-import { t } from '../look/words'
+import { t } from '../look/i18n'
 
 type SearchHit = {
   readonly kind: 'address' | 'network'
@@ -27,7 +27,7 @@ export type Result = {
   readonly address: string
   readonly name: string
   readonly details: string
-  readonly state: State | undefined
+  readonly state: AddressState | undefined
   readonly free: number | undefined
 }
 

@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { type FieldReader, Form } from '../parts/Form'
 import { type Column, List } from '../parts/List'
@@ -43,7 +43,7 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   fields,
   read,
 }: Props<Row>): ReactNode {
-  const mayChange = useMay('update')
+  const mayChange = useHasPermission('update')
   // Some endpoints wrap their lists in `{ data }`.
   const response = useData<Row[] | { data: Row[] }>(catalogue.key, catalogue.path)
   const rows = response && 'data' in response ? response.data : response

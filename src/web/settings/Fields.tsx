@@ -1,9 +1,9 @@
 // The settings section that defines custom fields.
 import { type ReactNode, useState } from 'react'
 import { splitList } from '../look/Form'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
-import { Choice, Field, Tick } from '../parts/Form'
+import { CheckboxField, Field, SelectField } from '../parts/Form'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
@@ -44,7 +44,7 @@ function TypeSelector({ field }: { readonly field: CustomField | undefined }): R
   const [type, setType] = useState<string>(field?.field_type ?? 'text')
   return (
     <>
-      <Choice
+      <SelectField
         name="field_type"
         label={t('type')}
         value={type}
@@ -102,14 +102,14 @@ export function Fields(props: SectionProps): ReactNode {
             required
           />
           {!field && (
-            <Choice
+            <SelectField
               name="entity_type"
               label={t('usedOn')}
               options={Object.entries(entityLabels).map(([type, name]) => [type, t(name)])}
             />
           )}
           <TypeSelector field={field} />
-          <Tick name="is_required" label={t('requiredField')} isOn={field?.is_required} />
+          <CheckboxField name="is_required" label={t('requiredField')} isOn={field?.is_required} />
         </>
       )}
       read={readField => {

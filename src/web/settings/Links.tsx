@@ -1,9 +1,9 @@
 // Lists the user's public links (shares); admins see everyone's. `pageOf` gives the URL that a link's visitors open.
 import type { ReactNode } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { navigate } from '../look/route'
-import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { type Column, List } from '../parts/List'
 import { Panel, SummaryPage } from '../parts/Page'
@@ -13,7 +13,7 @@ import { linksKey, type PublicLink, pageOf, revokeLink } from '../sharing/links'
 import type { SectionProps } from './SettingsPage'
 
 export function Links({ selectedId, sections }: SectionProps): ReactNode {
-  const isAdmin = useMay('admin')
+  const isAdmin = useHasPermission('admin')
   const path = `ipam/shares${isAdmin ? '?all=true' : ''}`
   const links = useAllPages<PublicLink>(linksKey, path, 'shares')
   const activeCount = links?.filter(({ is_active }) => is_active).length

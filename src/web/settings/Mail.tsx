@@ -1,8 +1,8 @@
 // Mail settings: the SMTP server and the recipient of alerts.
 import type { ReactNode } from 'react'
 import { numberOrText } from '../look/Form'
+import { type TextKey, t } from '../look/i18n'
 import { showError, showNotice } from '../look/Notice'
-import { type TextKey, t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'

@@ -1,10 +1,10 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import { now } from '../api/clock'
-import { type TextKey, t } from '../look/words'
-import { Choice, Field, type FieldReader, Form } from '../parts/Form'
+import { type TextKey, t } from '../look/i18n'
+import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
@@ -32,7 +32,7 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
       expires_at: days > 0 ? new Date(now() + days * DAY_MS).toISOString() : null,
     })
     setToken(created.token)
-    await client.invalidateQueries({ queryKey: tokensKey })
+    await queryClient.invalidateQueries({ queryKey: tokensKey })
   }
   if (token)
     return (
@@ -56,7 +56,7 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
       <p className="quiet">{t('tokenPermissions')}</p>
       <Form button={t('createToken')} onCancel={onClose} send={create}>
         <Field name="description" label={t('purpose')} placeholder="Ansible" autoFocus />
-        <Choice
+        <SelectField
           name="days"
           label={t('ends')}
           options={lifetimes.map(([days, name]) => [days, t(name)])}

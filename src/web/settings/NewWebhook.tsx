@@ -1,12 +1,12 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
-import { EventTicks } from './EventTicks'
+import { EventCheckboxes } from './EventCheckboxes'
 import { refreshWebhooks, type Webhook } from './webhook-api'
 
 type CreatedWebhook = Webhook & { readonly secret_key: string }
@@ -44,7 +44,7 @@ export function NewWebhook({ onClose }: { readonly onClose: () => void }): React
           required
           classNames={{ input: 'mono' }}
         />
-        <EventTicks chosen={['host.allocated', 'host.released']} />
+        <EventCheckboxes chosen={['host.allocated', 'host.released']} />
         <Field name="description" label={t('description')} />
       </Form>
     </Panel>

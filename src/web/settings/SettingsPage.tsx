@@ -1,12 +1,13 @@
 // Settings for users, API tokens, tags, custom fields, VRFs, webhooks, public links and mail. Each has its own URL.
 import './settings.css'
 import type { ComponentType, ReactNode } from 'react'
-import { may, useSession } from '../api/session'
+import { hasPermission, useSession } from '../api/session'
 import type { Permission } from '../api/types'
+import { type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { PageProps } from '../look/route'
-import { type TextKey, t } from '../look/words'
-import { SignedIn } from '../parts/SignedIn'
+import { RequireSignIn } from '../parts/RequireSignIn'
+import { AccountSettings } from './AccountSettings'
 import { Fields } from './Fields'
 import { Links } from './Links'
 import { Mail } from './Mail'
@@ -15,7 +16,6 @@ import { Tokens } from './Tokens'
 import { Users } from './Users'
 import { Vrfs } from './Vrfs'
 import { Webhooks } from './Webhooks'
-import { You } from './You'
 
 export type SectionProps = {
   /** The selected item: an id, "new" or an empty string. */
@@ -42,12 +42,12 @@ const allSections: readonly Section[] = [
   { to: 'webhooks', name: 'webhooks', Section: Webhooks },
   { to: 'links', name: 'links', Section: Links },
   { to: 'mail', name: 'mail', Section: Mail, needs: 'admin' },
-  { to: 'you', name: 'you', Section: You },
+  { to: 'you', name: 'you', Section: AccountSettings },
 ]
 
 export function SettingsPage({ subpath }: PageProps): ReactNode {
   const session = useSession()
-  const permitted = allSections.filter(({ needs }) => !needs || may(session, needs))
+  const permitted = allSections.filter(({ needs }) => !needs || hasPermission(session, needs))
   const [sectionPath, selectedId = ''] = subpath.split('/')
   const current = permitted.find(({ to }) => to === sectionPath) ?? (permitted[0] as Section)
   const sections = (
@@ -60,8 +60,8 @@ export function SettingsPage({ subpath }: PageProps): ReactNode {
     </nav>
   )
   return (
-    <SignedIn title={t('settings')}>
+    <RequireSignIn title={t('settings')}>
       <current.Section key={current.to} selectedId={selectedId} sections={sections} />
-    </SignedIn>
+    </RequireSignIn>
   )
 }

@@ -2,12 +2,12 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
 import { Icon } from '../look/Icon'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
 import { navigate } from '../look/route'
-import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { type Column, List } from '../parts/List'
 import { Panel, SummaryPage } from '../parts/Page'
@@ -102,7 +102,7 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
   const revoke = async (): Promise<void> => {
     await call('DELETE', `${PATH}/${encodeURIComponent(id)}`)
     showNotice(t('tokenRevoked', { name }))
-    await client.invalidateQueries({ queryKey: tokensKey })
+    await queryClient.invalidateQueries({ queryKey: tokensKey })
     onClose()
   }
   return (

@@ -1,10 +1,10 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
+import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { ConfirmByName } from '../parts/ConfirmByName'
-import { Choice, Field, Form } from '../parts/Form'
+import { Field, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import {
@@ -116,7 +116,7 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
 function RoleChoice({ chosen }: { readonly chosen: Role }): ReactNode {
   const roles = Object.keys(roleNames) as Role[]
   return (
-    <Choice
+    <SelectField
       name="role"
       label={t('role')}
       defaultValue={chosen}

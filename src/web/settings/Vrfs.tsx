@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { t } from '../look/words'
 import { Field } from '../parts/Form'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'

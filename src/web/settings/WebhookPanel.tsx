@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { showError, showNotice } from '../look/Notice'
 import { navigate } from '../look/route'
-import { exactTime, formatRelativeTime, t } from '../look/words'
 import { ActionButton } from '../parts/ActionButton'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { EventTicks } from './EventTicks'
+import { EventCheckboxes } from './EventCheckboxes'
 import {
   changeWebhook,
   type Delivery,
@@ -23,7 +23,7 @@ type TestResult = Pick<Delivery, 'status_code' | 'response_time_ms' | 'error_mes
 
 /** A webhook's panel: its URL, a checkbox for each event, a test button and its deliveries. */
 export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
-  const mayChange = useMay('update')
+  const mayChange = useHasPermission('update')
   const { webhook_id: id, webhook_url: url, is_active: isActive } = webhook
   const save = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const events = new FormData(form).getAll('events') as string[]
@@ -49,7 +49,7 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
           </div>
           <Form key={`${url} ${webhook.events}`} button={t('save')} send={save}>
             <Field name="webhook_url" label={t('url')} defaultValue={url} required />
-            <EventTicks chosen={webhook.events} />
+            <EventCheckboxes chosen={webhook.events} />
           </Form>
         </>
       )}

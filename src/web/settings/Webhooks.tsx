@@ -1,11 +1,11 @@
 // Lists webhooks and their delivery status.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { useMay } from '../api/session'
+import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
+import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { navigate } from '../look/route'
-import { exactTime, formatRelativeTime, t } from '../look/words'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useAllPages } from '../parts/useAllPages'
@@ -15,7 +15,7 @@ import { WebhookPanel } from './WebhookPanel'
 import { type Webhook, webhooksKey } from './webhook-api'
 
 export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
-  const [isAdmin, mayCreate] = [useMay('admin'), useMay('update')]
+  const [isAdmin, mayCreate] = [useHasPermission('admin'), useHasPermission('update')]
   const path = `ipam/webhooks${isAdmin ? '?all=true' : ''}`
   const webhooks = useAllPages<Webhook>(webhooksKey, path, 'webhooks')
   const close = (): void => navigate('settings/webhooks')

@@ -1,8 +1,8 @@
 // Shared create, update and delete actions, each with undo, for tags, custom fields and VRFs.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 
 type Body = Readonly<Record<string, unknown>>
 
@@ -61,7 +61,7 @@ export class Catalogue<Row extends { readonly id: number | string }> {
   }
 
   async #announce(text: string, undo: () => Promise<unknown>): Promise<void> {
-    const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: this.key })
+    const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: this.key })
     showNotice(text, async () => {
       await undo()
       await refresh()

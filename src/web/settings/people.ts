@@ -1,8 +1,8 @@
 // User management actions. They show a one-line notice, with an undo button where possible.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 
 export type Role = 'admin' | 'manager' | 'user'
 export type User = {
@@ -23,7 +23,7 @@ export const roleMeanings = {
   user: 'canView',
 } as const
 
-const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: ['users'] })
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: ['users'] })
 
 export type NewUser = Pick<User, 'username' | 'email' | 'role'> & { readonly password: string }
 

@@ -1,8 +1,8 @@
 // Cluster-wide settings.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 import { useData } from '../parts/useData'
 
 type TextSetting = 'smtp_host' | 'smtp_user' | 'smtp_password' | 'smtp_from' | 'alert_email'
@@ -26,7 +26,7 @@ export async function changeSettings(before: SystemSettings, changed: Changes): 
   if (names.length === 0) return
   const put = async (body: Changes): Promise<void> => {
     await call('PUT', PATH, body)
-    await client.invalidateQueries({ queryKey: settingsKey })
+    await queryClient.invalidateQueries({ queryKey: settingsKey })
   }
   await put(changed)
   const undo = () => put(Object.fromEntries(names.map(name => [name, before[name]])))

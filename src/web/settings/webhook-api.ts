@@ -1,8 +1,8 @@
 // Webhooks on the settings page (not React hooks): their types, and the calls that change and delete them.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 
 export type Webhook = {
   readonly webhook_id: string
@@ -37,7 +37,7 @@ export const events = [
 
 export const webhooksKey = ['webhooks']
 export const refreshWebhooks = (): Promise<void> =>
-  client.invalidateQueries({ queryKey: webhooksKey })
+  queryClient.invalidateQueries({ queryKey: webhooksKey })
 
 /** Saves the changes, and shows a notice that offers to undo them. */
 export async function changeWebhook(webhook: Webhook, changes: Partial<Webhook>): Promise<void> {

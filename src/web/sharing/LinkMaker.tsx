@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { formatRelativeTime, t } from '../look/words'
+import { formatRelativeTime, t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { Snippet } from '../parts/Snippet'
 import { createLink, type PublicLink, pageOf, type Shared } from './links'

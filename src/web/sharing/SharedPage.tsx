@@ -4,9 +4,9 @@ import './shared.css'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import { Trouble } from '../frame/Trouble'
+import { ConnectionBanner } from '../frame/ConnectionBanner'
+import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
-import { t } from '../look/words'
 
 type SharedResource = {
   readonly shared_by: string
@@ -32,11 +32,11 @@ export function SharedPage({ token }: { readonly token: string }): ReactNode {
       }),
   })
   if (isError) return <Card title={t('linkExpiredOrRevoked')} />
-  // `Trouble` is a banner for connection problems.
+  // `ConnectionBanner` is a banner for connection problems.
   if (!data)
     return (
       <>
-        <Trouble />
+        <ConnectionBanner />
         <Loading />
       </>
     )

@@ -1,8 +1,8 @@
 // Public links give temporary read access to a country, region or host without sign-in.
 import { call } from '../api/call'
-import { client } from '../api/client'
+import { queryClient } from '../api/client'
+import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { t } from '../look/words'
 
 /** The types of resource that can be shared. */
 export type Shared = 'country' | 'region' | 'host'
@@ -21,7 +21,7 @@ export type PublicLink = {
 
 const PATH = 'ipam/shares'
 export const linksKey = ['links']
-const refresh = (): Promise<void> => client.invalidateQueries({ queryKey: linksKey })
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: linksKey })
 
 /** Converts the link's API URL to the URL of its console page. */
 export const pageOf = ({ share_url: url }: PublicLink): string =>

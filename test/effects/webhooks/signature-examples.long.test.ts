@@ -6,13 +6,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import t from 'tap'
-import { headersOf } from '../../../src/effects/webhooks/webhook-body.js'
-import { codeBlocks } from '../../system/manual.js'
+import { buildWebhookHeaders } from '../../../src/effects/webhooks/webhook-body.js'
+import { codeBlocks } from '../../system/doc-code-blocks.js'
 
 const run = promisify(execFile)
 const SECRET = 'whsec_é 1'
 const body = Buffer.from('{"event_type":"host.allocated","data":{"hostname":"büro"}}')
-const { 'X-IPAM-Signature': signature = '' } = headersOf(body, {
+const { 'X-IPAM-Signature': signature = '' } = buildWebhookHeaders(body, {
   event: 'host.allocated',
   secret: SECRET,
   deliveryId: 'one',

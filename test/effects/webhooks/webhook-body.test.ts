@@ -1,7 +1,10 @@
 // The JSON body and the headers of a webhook request, including its signature.
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import t from 'tap'
-import { bodyOf, headersOf } from '../../../src/effects/webhooks/webhook-body.js'
+import {
+  buildWebhookBody,
+  buildWebhookHeaders,
+} from '../../../src/effects/webhooks/webhook-body.js'
 import type { Change, WebhookPayload } from '../../../src/ledger/index.js'
 import { deliveryUuid, uuidFromId } from '../../../src/lib/index.js'
 
@@ -33,7 +36,7 @@ function verifyWebhookSignature(payload: Buffer, signatureHeader: string, secret
 }
 
 t.test('the body of a region event', async t => {
-  t.strictSame(JSON.parse(bodyOf(change, region, context).toString()), {
+  t.strictSame(JSON.parse(buildWebhookBody(change, region, context).toString()), {
     event_type: 'region.created',
     timestamp: '2025-11-12T10:30:00Z',
     user_id: 'user_123',
@@ -52,7 +55,9 @@ t.test(
   async t => {
     const { userId: _, ...origin } = change.origin
     const withoutCountry = { ...region, data: { ...region.data, x: 250 } } as WebhookPayload
-    const body = JSON.parse(bodyOf({ ...change, origin }, withoutCountry, context).toString())
+    const body = JSON.parse(
+      buildWebhookBody({ ...change, origin }, withoutCountry, context).toString(),
+    )
     t.match(body, { user_id: 'system', data: { country_code: null } })
   },
 )
@@ -62,7 +67,7 @@ t.test('a host has a name, an address and its region', async t => {
     event: 'host.released',
     data: { kind: 'host', id: 4, regionId: 9, hostname: 'web-1', ipAddress: '10.5.23.7' },
   }
-  t.strictSame(JSON.parse(bodyOf(change, payload, context).toString()).data, {
+  t.strictSame(JSON.parse(buildWebhookBody(change, payload, context).toString()).data, {
     host_id: uuidFromId(idSpace, 'host', 4),
     region_id: uuidFromId(idSpace, 'region', 9),
     hostname: 'web-1',
@@ -82,7 +87,7 @@ t.test('a capacity warning includes a readable message', async t => {
       },
     },
   }
-  t.match(JSON.parse(bodyOf(change, payload, context).toString()), {
+  t.match(JSON.parse(buildWebhookBody(change, payload, context).toString()), {
     event_type: 'capacity.warning',
     data: {
       resource_type: 'region',
@@ -94,10 +99,10 @@ t.test('a capacity warning includes a readable message', async t => {
 })
 
 t.test('the signature verifies only with the exact body and the whole secret', async t => {
-  const body = bodyOf(change, region, context)
+  const body = buildWebhookBody(change, region, context)
   const secret = 'whsec_abc123def456ghi789jkl012'
   const delivery = { event: region.event, secret, deliveryId: 'd-1', attempt: 2 }
-  const headers = headersOf(body, delivery)
+  const headers = buildWebhookHeaders(body, delivery)
   t.match(headers, {
     'Content-Type': 'application/json',
     'Content-Length': String(body.length),

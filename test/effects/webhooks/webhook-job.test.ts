@@ -1,13 +1,19 @@
 // The leader's webhook job, on virtual time: every event is delivered or given up after three attempts, and first
-// attempts go out in order. The `taken` response is a 200 and `broken` a 500.
-// `world.events(n)` adds n events and returns their revisions. `revisionsOf(id)` lists those that a webhook was sent,
+// attempts go out in order. The `okResponse` response is a 200 and `serverErrorResponse` a 500.
+// `world.events(n)` adds n events and returns their revisions. `receivedRevisions(id)` lists those that a webhook was sent,
 // and `recorded(id, revision)` the status codes stored for one. `after(ms)` is a delayed response, by default a 200.
 import t from 'tap'
 import { webhookJobDefaults } from '../../../src/effects/index.js'
 import { GatewayError } from '../../../src/gateway/index.js'
 import { PENDING_MAX, type ReportedAttempt } from '../../../src/ledger/index.js'
 import { settle } from '../../support/sim-clock.js'
-import { broken, type Received, SECOND_MS, taken, WebhookWorld } from './webhook-world.js'
+import {
+  okResponse,
+  type ReceivedPost,
+  SECOND_MS,
+  serverErrorResponse,
+  WebhookWorld,
+} from './webhook-world.js'
 
 /** Long enough for a new leader to finish its initial wait and start sending. */
 const SETTLED_MS = webhookJobDefaults.settleMs + 2 * webhookJobDefaults.everyMs
@@ -15,55 +21,61 @@ const noLeader = new GatewayError('no-leader', 'known', 'no leader')
 
 t.test('every subscriber gets each event once and in order; then the job is idle', async t => {
   const world = new WebhookWorld()
-  const [one, other] = [world.webhook(), world.webhook()]
-  const notSubscribed = world.webhook({ events: ['region.created'] })
-  const off = world.webhook({ isActive: false })
+  const [one, other] = [world.addWebhook(), world.addWebhook()]
+  const notSubscribed = world.addWebhook({ events: ['region.created'] })
+  const off = world.addWebhook({ isActive: false })
   world.start(t)
-  const revisions = world.events(30)
+  const revisions = world.addEvents(30)
   await world.clock.run(SETTLED_MS + 5 * SECOND_MS)
-  t.strictSame(world.revisionsOf(one), revisions)
-  t.strictSame(world.revisionsOf(other), revisions)
-  t.strictSame([...world.revisionsOf(notSubscribed), ...world.revisionsOf(off)], [])
+  t.strictSame(world.receivedRevisions(one), revisions)
+  t.strictSame(world.receivedRevisions(other), revisions)
+  t.strictSame([...world.receivedRevisions(notSubscribed), ...world.receivedRevisions(off)], [])
   t.ok(world.rows.attemptsOf(one).every(({ statusCode }) => statusCode === 200))
   t.equal(new Set(world.received.map(({ deliveryId }) => deliveryId)).size, 60)
-  t.equal(world.readsAsked, 1, 'the leader catches up with the log only once')
+  t.equal(world.linearizableReadCount, 1, 'the leader catches up with the log only once')
   const { length } = world.submitted
   await world.clock.run(300 * SECOND_MS)
   t.ok(world.submitted.length - length <= 1, 'at most the position in history is recorded')
   t.strictSame(world.warnings, [])
-  t.equal(world.ended.filter(result => result === 'delivered').length, 60)
+  t.equal(world.deliveryResults.filter(result => result === 'delivered').length, 60)
 })
 
 t.test('webhooks at the same position in history share one read', async t => {
   const world = new WebhookWorld()
-  for (let at = 0; at < 20; at += 1) world.webhook()
+  for (let at = 0; at < 20; at += 1) world.addWebhook()
   world.addOtherChanges(950)
   world.start(t)
   await world.clock.run(SETTLED_MS + SECOND_MS)
-  t.ok(world.pagesRead <= 12, `${world.pagesRead} pages`)
+  t.ok(world.historyReadCount <= 12, `${world.historyReadCount} pages`)
 })
 
 t.test('a cluster without webhooks reads no history and opens no transport', async t => {
   const world = new WebhookWorld()
-  world.events(50)
+  world.addEvents(50)
   world.start(t)
   await world.clock.run(60 * SECOND_MS)
-  t.strictSame([world.pagesRead, world.transports, world.submitted.length], [0, 0, 0])
+  t.strictSame([world.historyReadCount, world.transportsOpened, world.submitted.length], [0, 0, 0])
 })
 
 t.test(
   'a failed delivery is retried after 2 s and 4 s, and given up after three attempts',
   async t => {
     const world = new WebhookWorld()
-    const id = world.webhook()
+    const id = world.addWebhook()
     world.start(t)
     world.answer = ({ revision, attempt }) =>
-      revision === bad || (revision === okOnThirdTry && attempt < 3) ? broken : taken
-    const [first = 0, bad = 0, okOnThirdTry = 0, last = 0] = world.events(4)
+      revision === bad || (revision === okOnThirdTry && attempt < 3)
+        ? serverErrorResponse
+        : okResponse
+    const [first = 0, bad = 0, okOnThirdTry = 0, last = 0] = world.addEvents(4)
     await world.clock.run(SETTLED_MS + 12 * SECOND_MS)
-    t.strictSame(world.revisionsOf(id), [first, bad, okOnThirdTry, last], 'the others do not wait')
-    t.strictSame(world.recorded(id, bad), [500, 500, 500])
-    t.strictSame(world.recorded(id, okOnThirdTry), [500, 500, 200])
+    t.strictSame(
+      world.receivedRevisions(id),
+      [first, bad, okOnThirdTry, last],
+      'the others do not wait',
+    )
+    t.strictSame(world.recordedStatusCodes(id, bad), [500, 500, 500])
+    t.strictSame(world.recordedStatusCodes(id, okOnThirdTry), [500, 500, 200])
     const tries = world.received.filter(({ revision }) => revision === bad)
     const [firstMs = 0, secondMs = 0, thirdMs = 0] = tries.map(({ atMs }) => atMs)
     t.ok(secondMs - firstMs >= 2_000 && secondMs - firstMs < 2_500, `${secondMs - firstMs}`)
@@ -82,14 +94,14 @@ t.test(
   'a webhook is switched off after ten undeliverable events in a row, and is sent nothing more',
   async t => {
     const world = new WebhookWorld()
-    const id = world.webhook()
+    const id = world.addWebhook()
     world.start(t)
-    world.answer = () => broken
-    world.events(40)
+    world.answer = () => serverErrorResponse
+    world.addEvents(40)
     await world.clock.run(120 * SECOND_MS)
     t.match(world.rows.webhook(id), { isActive: false, failures: 10 })
     const { length } = world.received
-    world.events(5)
+    world.addEvents(5)
     await world.clock.run(60 * SECOND_MS)
     t.equal(world.received.length, length)
   },
@@ -99,27 +111,27 @@ t.test(
   'a webhook is sent one new event at a time; the next waits until the attempt is recorded',
   async t => {
     const world = new WebhookWorld()
-    const [slow, quick] = [world.webhook(), world.webhook()]
+    const [slow, quick] = [world.addWebhook(), world.addWebhook()]
     world.start(t)
     let maxInFlight = 0
     let inFlight = 0
     world.answer = async ({ webhookId }) => {
-      if (webhookId !== slow) return taken
+      if (webhookId !== slow) return okResponse
       maxInFlight = Math.max(maxInFlight, ++inFlight)
-      await world.after(SECOND_MS)
+      await world.delayedResponse(SECOND_MS)
       inFlight -= 1
-      return taken
+      return okResponse
     }
-    const revisions = world.events(5)
+    const revisions = world.addEvents(5)
     await world.clock.run(SETTLED_MS + 700)
     t.strictSame(
-      world.revisionsOf(quick),
+      world.receivedRevisions(quick),
       revisions,
       'a fast receiver does not wait for a slow one',
     )
-    t.equal(world.revisionsOf(slow).length, 1)
+    t.equal(world.receivedRevisions(slow).length, 1)
     await world.clock.run(10 * SECOND_MS)
-    t.strictSame(world.revisionsOf(slow), revisions)
+    t.strictSame(world.receivedRevisions(slow), revisions)
     t.equal(maxInFlight, 1)
   },
 )
@@ -128,44 +140,44 @@ t.test(
   'a follower sends nothing; a new leader waits for its predecessor’s reports, then continues',
   async t => {
     const world = new WebhookWorld()
-    const id = world.webhook()
+    const id = world.addWebhook()
     world.term = null
     world.start(t)
-    const [sent = 0, next = 0] = world.events(2)
+    const [sent = 0, next = 0] = world.addEvents(2)
     await world.clock.run(60 * SECOND_MS)
-    t.strictSame([world.received.length, world.readsAsked], [0, 0])
+    t.strictSame([world.received.length, world.linearizableReadCount], [0, 0])
     const seen = { revision: sent, n: 0 }
     const attempt: ReportedAttempt = {
       ...{ position: seen, event: 'host.allocated', attempt: 1, statusCode: 200 },
       ...{ responseMs: 3, error: null, retryMs: 0 },
     }
     // The old leader's report: committed, but not yet applied on this node.
-    world.unheard = [
+    world.unappliedCommands = [
       { type: 'deliveries.record', reports: [{ webhookId: id, seen, attempts: [attempt] }] },
     ]
     world.term = 5
     await world.clock.run(webhookJobDefaults.settleMs - 100)
     t.equal(world.received.length, 0)
     await world.clock.run(SECOND_MS)
-    t.strictSame(world.revisionsOf(id), [next])
+    t.strictSame(world.receivedRevisions(id), [next])
   },
 )
 
 t.test('a deposed leader keeps trying to record what it sent', async t => {
   const world = new WebhookWorld()
-  const id = world.webhook()
+  const id = world.addWebhook()
   world.start(t)
-  world.answer = () => world.after(SECOND_MS)
-  const [only = 0] = world.events(3)
+  world.answer = () => world.delayedResponse(SECOND_MS)
+  const [only = 0] = world.addEvents(3)
   await world.clock.run(SETTLED_MS)
   t.equal(world.received.length, 1)
   world.term = null
-  world.failure = noLeader
+  world.submitFailure = noLeader
   await world.clock.run(5 * SECOND_MS)
-  t.strictSame(world.recorded(id, only), [])
-  world.failure = null
+  t.strictSame(world.recordedStatusCodes(id, only), [])
+  world.submitFailure = null
   await world.clock.run(SECOND_MS)
-  t.strictSame(world.recorded(id, only), [200])
+  t.strictSame(world.recordedStatusCodes(id, only), [200])
   t.equal(
     new Set(world.submitted.map(command => JSON.stringify(command))).size,
     1,
@@ -177,48 +189,51 @@ t.test('a deposed leader keeps trying to record what it sent', async t => {
 
 t.test('losing and regaining leadership does not resend an attempt in flight', async t => {
   const world = new WebhookWorld()
-  const id = world.webhook()
+  const id = world.addWebhook()
   world.start(t)
-  world.answer = ({ revision }) => (revision === first ? world.after(8 * SECOND_MS) : taken)
-  const [first = 0, second = 0] = world.events(2)
+  world.answer = ({ revision }) =>
+    revision === first ? world.delayedResponse(8 * SECOND_MS) : okResponse
+  const [first = 0, second = 0] = world.addEvents(2)
   await world.clock.run(SETTLED_MS)
   world.term = null
   await world.clock.run(SECOND_MS)
   world.term = 3
   await world.clock.run(12 * SECOND_MS)
-  t.strictSame(world.revisionsOf(id), [first, second])
-  t.equal(world.readsAsked, 2, 'but it catches up with the log again')
+  t.strictSame(world.receivedRevisions(id), [first, second])
+  t.equal(world.linearizableReadCount, 2, 'but it catches up with the log again')
 })
 
 t.test('with background jobs off nothing is sent; the backlog is sent afterwards', async t => {
   const world = new WebhookWorld()
-  const id = world.webhook()
+  const id = world.addWebhook()
   world.effectsOff = true
   world.start(t)
-  const revisions = world.events(3)
+  const revisions = world.addEvents(3)
   await world.clock.run(60 * SECOND_MS)
   t.equal(world.received.length, 0)
   world.effectsOff = false
   await world.clock.run(2 * SECOND_MS)
-  t.strictSame(world.revisionsOf(id), revisions)
+  t.strictSame(world.receivedRevisions(id), revisions)
 })
 
 t.test(
   'attempts in flight are limited, and failing webhooks get at most half the slots',
   async t => {
     const world = new WebhookWorld()
-    const ids = Array.from({ length: 20 }, () => world.webhook())
+    const ids = Array.from({ length: 20 }, () => world.addWebhook())
     const good = ids.at(-1) ?? 0
     const job = world.start(t, { concurrency: 8 })
     let maxInFlight = 0
-    const answer = ({ webhookId }: Received) => {
+    const answer = ({ webhookId }: ReceivedPost) => {
       maxInFlight = Math.max(maxInFlight, job.inFlight)
-      return webhookId === good ? taken : world.after(10 * SECOND_MS, broken)
+      return webhookId === good
+        ? okResponse
+        : world.delayedResponse(10 * SECOND_MS, serverErrorResponse)
     }
     world.answer = answer
-    world.events(40)
+    world.addEvents(40)
     await world.clock.run(45 * SECOND_MS)
-    const deliveredCount = world.revisionsOf(good).length
+    const deliveredCount = world.receivedRevisions(good).length
     t.ok(maxInFlight <= 8, `${maxInFlight}`)
     t.equal(deliveredCount, 40, 'the healthy receiver already has every event')
     await world.clock.run(30 * SECOND_MS)
@@ -229,22 +244,22 @@ t.test(
 
 t.test('attempts per hour are limited, and the remaining events wait', async t => {
   const world = new WebhookWorld()
-  const [id] = [world.webhook()]
+  const [id] = [world.addWebhook()]
   world.start(t, { perHour: 10 })
-  const revisions = world.events(15)
+  const revisions = world.addEvents(15)
   await world.clock.run(600 * SECOND_MS)
-  t.strictSame(world.revisionsOf(id), revisions.slice(0, 10))
+  t.strictSame(world.receivedRevisions(id), revisions.slice(0, 10))
   t.ok(world.quotaChecks < 100, `${world.quotaChecks} quota checks meanwhile`)
   await world.clock.run(3600 * SECOND_MS)
-  t.strictSame(world.revisionsOf(id), revisions)
+  t.strictSame(world.receivedRevisions(id), revisions)
 })
 
 t.test('while too many events await a retry, no new event is attempted', async t => {
   const world = new WebhookWorld()
-  const id = world.webhook()
+  const id = world.addWebhook()
   world.start(t, { retryMs: 3600 * SECOND_MS, perHour: 100_000 })
-  world.answer = () => broken
-  world.events(PENDING_MAX + 50)
+  world.answer = () => serverErrorResponse
+  world.addEvents(PENDING_MAX + 50)
   await world.clock.run(600 * SECOND_MS)
   t.equal(world.received.length, PENDING_MAX)
   t.equal(world.rows.pendingCount(id), PENDING_MAX)
@@ -252,10 +267,10 @@ t.test('while too many events await a retry, no new event is attempted', async t
 
 t.test('a webhook that is switched off or deleted is sent nothing from then on', async t => {
   const world = new WebhookWorld()
-  const [deleted, off] = [world.webhook(), world.webhook()]
+  const [deleted, off] = [world.addWebhook(), world.addWebhook()]
   world.start(t)
-  world.answer = () => world.after(200)
-  world.events(20)
+  world.answer = () => world.delayedResponse(200)
+  world.addEvents(20)
   await world.clock.run(SETTLED_MS + SECOND_MS)
   const { length } = world.received
   t.ok(length > 2)
@@ -269,34 +284,34 @@ t.test('a webhook that is switched off or deleted is sent nothing from then on',
 
 t.test('a webhook that changes its subscription gets only later events, each once', async t => {
   const world = new WebhookWorld()
-  const id = world.webhook({ events: ['region.created'] })
+  const id = world.addWebhook({ events: ['region.created'] })
   world.start(t)
-  world.events(3)
+  world.addEvents(3)
   await world.clock.run(SETTLED_MS + 40 * SECOND_MS)
-  t.strictSame(world.revisionsOf(id), [])
+  t.strictSame(world.receivedRevisions(id), [])
   const webhook = world.rows.webhook(id)
   t.equal(webhook?.seen.revision, world.changes.at(-1)?.revision, 'its position has advanced')
   if (webhook !== null)
     world.rows.saveWebhook({ ...webhook, events: ['host.allocated'], revision: 999 })
   await world.clock.run(2 * SECOND_MS)
-  const revisions = world.events(2)
+  const revisions = world.addEvents(2)
   await world.clock.run(2 * SECOND_MS)
-  t.strictSame(world.revisionsOf(id), revisions)
+  t.strictSame(world.receivedRevisions(id), revisions)
 })
 
 t.test(
   'a sealed secret is decrypted for signing; one that cannot be decrypted fails the attempt',
   async t => {
     const world = new WebhookWorld()
-    const [sealed, plain] = [world.webhook({ secret: 'sealed whsec_x' }), world.webhook()]
-    const undecryptable = world.webhook({ secret: 'lost' })
+    const [sealed, plain] = [world.addWebhook({ secret: 'sealed whsec_x' }), world.addWebhook()]
+    const undecryptable = world.addWebhook({ secret: 'lost' })
     world.start(t)
-    const [revision = 0] = world.events(1)
+    const [revision = 0] = world.addEvents(1)
     await world.clock.run(SETTLED_MS + 10 * SECOND_MS)
     const signatures = new Set(world.posts.map(({ headers }) => headers['X-IPAM-Signature']))
     t.equal(signatures.size, 1)
     t.strictSame(world.received.map(({ webhookId }) => webhookId).sort(), [sealed, plain])
-    t.strictSame(world.recorded(undecryptable, revision), [null, null, null])
+    t.strictSame(world.recordedStatusCodes(undecryptable, revision), [null, null, null])
     t.match(world.rows.attemptsOf(undecryptable)[0], {
       error: /another cluster secret/,
       responseMs: null,
@@ -309,74 +324,80 @@ t.test(
   'an event pruned from history is skipped, or given up if it was already attempted',
   async t => {
     const world = new WebhookWorld()
-    const id = world.webhook()
+    const id = world.addWebhook()
     world.start(t)
-    world.answer = () => broken
-    const [tried = 0] = world.events(1)
+    world.answer = () => serverErrorResponse
+    const [tried = 0] = world.addEvents(1)
     await world.clock.run(SETTLED_MS)
-    t.strictSame(world.recorded(id, tried), [500])
+    t.strictSame(world.recordedStatusCodes(id, tried), [500])
     world.changes.splice(0)
-    world.answer = () => taken
-    const [next = 0] = world.events(1)
+    world.answer = () => okResponse
+    const [next = 0] = world.addEvents(1)
     await world.clock.run(10 * SECOND_MS)
-    t.strictSame(world.recorded(id, tried), [500, null, null])
+    t.strictSame(world.recordedStatusCodes(id, tried), [500, null, null])
     t.match(world.rows.attemptsOf(id).at(-1), {
       event: 'host.allocated',
       error: /does not reach back/,
     })
-    t.strictSame(world.revisionsOf(id), [tried, next])
+    t.strictSame(world.receivedRevisions(id), [tried, next])
   },
 )
 
 t.test('a stopping node lets attempts finish, records them, and aborts the rest', async t => {
   const world = new WebhookWorld()
-  const [quick, hung] = [world.webhook(), world.webhook()]
+  const [quick, hung] = [world.addWebhook(), world.addWebhook()]
   const job = world.start(t)
   world.answer = ({ webhookId }) =>
-    webhookId === quick ? world.after(SECOND_MS) : new Promise(() => {})
-  const [revision = 0] = world.events(2)
+    webhookId === quick ? world.delayedResponse(SECOND_MS) : new Promise(() => {})
+  const [revision = 0] = world.addEvents(2)
   await world.clock.run(SETTLED_MS)
   const closing = job.close()
   await settle()
   await world.clock.run(2 * webhookJobDefaults.stopMs)
   await closing
-  t.strictSame(world.recorded(quick, revision), [200])
-  t.strictSame(world.recorded(hung, revision), [], 'the next leader makes this attempt')
+  t.strictSame(world.recordedStatusCodes(quick, revision), [200])
+  t.strictSame(world.recordedStatusCodes(hung, revision), [], 'the next leader makes this attempt')
   t.equal(world.received.length, 2)
 })
 
 t.test('a report that the ledger refuses blocks no other webhook and causes no flood', async t => {
   const world = new WebhookWorld()
-  const [bad, good] = [world.webhook(), world.webhook()]
+  const [bad, good] = [world.addWebhook(), world.addWebhook()]
   world.start(t)
-  world.answer = ({ webhookId }) => (webhookId === bad ? { statusCode: 7, error: 'no' } : taken)
-  const revisions = world.events(10)
+  world.answer = ({ webhookId }) =>
+    webhookId === bad ? { statusCode: 7, error: 'no' } : okResponse
+  const revisions = world.addEvents(10)
   await world.clock.run(SETTLED_MS + 20 * SECOND_MS)
-  t.strictSame(world.revisionsOf(good), revisions)
-  t.strictSame(world.revisionsOf(bad), revisions.slice(0, 1), 'it is retried only after a pause')
+  t.strictSame(world.receivedRevisions(good), revisions)
+  t.strictSame(
+    world.receivedRevisions(bad),
+    revisions.slice(0, 1),
+    'it is retried only after a pause',
+  )
   t.match(world.warnings, [/refused/])
-  world.answer = () => taken
+  world.answer = () => okResponse
   await world.clock.run(60 * SECOND_MS)
-  t.strictSame(world.revisionsOf(bad), [revisions[0], ...revisions], 'nothing is lost')
+  t.strictSame(world.receivedRevisions(bad), [revisions[0], ...revisions], 'nothing is lost')
 })
 
 t.test('slow webhooks also get at most half the slots', async t => {
   const world = new WebhookWorld()
-  const ids = Array.from({ length: 20 }, () => world.webhook())
+  const ids = Array.from({ length: 20 }, () => world.addWebhook())
   const good = ids.at(-1) ?? 0
   world.start(t, { concurrency: 8 })
-  world.answer = ({ webhookId }) => (webhookId === good ? taken : world.after(9 * SECOND_MS))
-  world.events(40)
+  world.answer = ({ webhookId }) =>
+    webhookId === good ? okResponse : world.delayedResponse(9 * SECOND_MS)
+  world.addEvents(40)
   await world.clock.run(45 * SECOND_MS)
-  t.equal(world.revisionsOf(good).length, 40, 'the fast receiver already has every event')
+  t.equal(world.receivedRevisions(good).length, 40, 'the fast receiver already has every event')
 })
 
 t.test('a node that has stopped proposes nothing any more', async t => {
   const world = new WebhookWorld()
-  world.webhook()
+  world.addWebhook()
   const job = world.start(t)
-  world.failure = noLeader
-  world.events(1)
+  world.submitFailure = noLeader
+  world.addEvents(1)
   await world.clock.run(SETTLED_MS + SECOND_MS)
   const closing = job.close()
   await settle()

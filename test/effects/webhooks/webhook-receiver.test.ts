@@ -20,10 +20,10 @@ t.test('every event is delivered or fails three times, and signatures are valid'
   for (let at = 1; at <= WEBHOOKS; at += 1) {
     const secret = `whsec_${at}`
     receiver.secrets.set(`/${at}`, secret)
-    world.webhook({ url: `${receiver.url}/${at}`, secret })
+    world.addWebhook({ url: `${receiver.url}/${at}`, secret })
   }
   // Each event is identified by its revision.
-  const revisions = world.events(EVENTS)
+  const revisions = world.addEvents(EVENTS)
   const beganMs = Date.now()
   const policy = new TargetPolicy({ deny: [], allow: [] })
   const job = world.start(
@@ -38,7 +38,7 @@ t.test('every event is delivered or fails three times, and signatures are valid'
   )
   let restarts = 0
   const hasEnded = (id: number, revision: number): boolean => {
-    const statuses = world.recorded(id, revision)
+    const statuses = world.recordedStatusCodes(id, revision)
     return statuses.length === 3 || statuses.includes(200)
   }
   const ids = world.rows.all().map(({ id }) => id)

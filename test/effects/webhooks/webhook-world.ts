@@ -18,7 +18,7 @@ import { MemoryWebhookRows } from './memory-webhook-rows.js'
 export const SECOND_MS = 1000
 
 /** A post as a receiver sees it. */
-export type Received = {
+export type ReceivedPost = {
   readonly webhookId: number
   readonly revision: number
   readonly attempt: number
@@ -28,41 +28,44 @@ export type Received = {
 export type Answer = WebhookAnswer | Promise<WebhookAnswer>
 
 /** The responses of a receiver that accepts a delivery, and of one that fails. */
-export const taken: WebhookAnswer = { statusCode: 200, error: null }
-export const broken: WebhookAnswer = { statusCode: 500, error: 'answered with status 500' }
+export const okResponse: WebhookAnswer = { statusCode: 200, error: null }
+export const serverErrorResponse: WebhookAnswer = {
+  statusCode: 500,
+  error: 'answered with status 500',
+}
 
 export class WebhookWorld {
   readonly clock = new SimClock()
   readonly rows = new MemoryWebhookRows()
   readonly changes: Change[] = []
-  readonly received: Received[] = []
+  readonly received: ReceivedPost[] = []
   readonly posts: WebhookPost[] = []
   readonly submitted: Command[] = []
   readonly warnings: string[] = []
   /** The result of each finished delivery, as reported to the metrics. */
-  readonly ended: string[] = []
+  readonly deliveryResults: string[] = []
   /** The Raft term in which this node leads; null while it is a follower. */
   term: number | null = 1
   /** Whether the leader's jobs are switched off, as they are after a restore. */
   effectsOff = false
   /** Users who may not sign in. */
-  readonly inactive = new Set<number>()
+  readonly inactiveUserIds = new Set<number>()
   /** The offset added to the timestamp of log entries, to simulate a clock change. */
   clockOffsetMs = 0
   readFailure: Error | null = null
   /** Thrown by every submit while set. */
-  failure: Error | null = null
+  submitFailure: Error | null = null
   /** Commands that are committed, but not applied on this node until its next linearizable read. */
-  unheard: Command[] = []
+  unappliedCommands: Command[] = []
   /** The number of linearizable reads. */
-  readsAsked = 0
+  linearizableReadCount = 0
   /** The number of reads of history. */
-  pagesRead = 0
+  historyReadCount = 0
   /** The number of transports opened. */
-  transports = 0
+  transportsOpened = 0
   /** The number of checks of the hourly quota. */
   quotaChecks = 0
-  answer: (received: Received) => Answer = () => taken
+  answer: (received: ReceivedPost) => Answer = () => okResponse
   revision = 100
   #lastId = 0
 
@@ -78,8 +81,8 @@ export class WebhookWorld {
         gateway: {
           submit: async command => this.#submit(command),
           read: async () => {
-            this.readsAsked += 1
-            for (const command of this.unheard.splice(0)) this.apply(command)
+            this.linearizableReadCount += 1
+            for (const command of this.unappliedCommands.splice(0)) this.apply(command)
             return this.revision
           },
         },
@@ -92,7 +95,7 @@ export class WebhookWorld {
           cluster: () => ({ clusterUuid: 'c-1' }),
           regions: { countryOfX: () => ({ code: 'US' }) },
           changesAfter: (position, limit) => {
-            this.pagesRead += 1
+            this.historyReadCount += 1
             return this.changes
               .filter(change => comparePositions(change, position) > 0)
               .slice(0, limit)
@@ -106,24 +109,24 @@ export class WebhookWorld {
               rows
                 .all()
                 .filter(({ isActive }) => isActive)
-                .map(webhook => ({ webhook, isMuted: this.inactive.has(webhook.userId) })),
+                .map(webhook => ({ webhook, isMuted: this.inactiveUserIds.has(webhook.userId) })),
             pendingDeliveries: id => rows.pendingOf(id),
             changeAt: at => this.changes.find(change => comparePositions(change, at) === 0) ?? null,
             attemptPage: id => ({ rows: rows.attemptsOf(id).reverse() }),
-            attemptsSince: (id, sinceMs) => {
+            attemptCountSince: (id, sinceMs) => {
               this.quotaChecks += 1
               return rows.attemptsOf(id).filter(({ attemptedMs }) => attemptedMs >= sinceMs).length
             },
           },
         },
         openTransport: () => {
-          this.transports += 1
+          this.transportsOpened += 1
           return { post: (post, signal) => this.#receive(post, signal), close: () => {} }
         },
         entryTimeMs: () => this.timeMs + this.clockOffsetMs,
         clock: clock.node(),
         log: { warn: (_, message) => void this.warnings.push(message) },
-        metrics: { ended: result => void this.ended.push(result) },
+        metrics: { ended: result => void this.deliveryResults.push(result) },
         ...dependencyOverrides,
       },
     )
@@ -137,7 +140,7 @@ export class WebhookWorld {
   }
 
   /** Adds a webhook that receives only later events (those after `seen`), and returns its id. */
-  webhook(overrides: Partial<Webhook> = {}): number {
+  addWebhook(overrides: Partial<Webhook> = {}): number {
     const id = this.rows.all().length + 1
     const seen = { revision: this.revision, n: 0 }
     this.rows.saveWebhook({
@@ -153,7 +156,7 @@ export class WebhookWorld {
    * Adds `count` host allocations to the history.
    * @returns their revisions
    */
-  events(count: number): readonly number[] {
+  addEvents(count: number): readonly number[] {
     return Array.from({ length: count }, () => this.#addChange({ action: 'allocation.created' }))
   }
 
@@ -186,13 +189,13 @@ export class WebhookWorld {
 
   async #submit(command: Command): Promise<Outcome> {
     this.submitted.push(command)
-    if (this.failure !== null) throw this.failure
+    if (this.submitFailure !== null) throw this.submitFailure
     return this.apply(command)
   }
 
   async #receive(post: WebhookPost, signal: AbortSignal): Promise<WebhookAnswer> {
     const body = JSON.parse(post.body.toString())
-    const received: Received = {
+    const received: ReceivedPost = {
       webhookId: Number(post.url.split('/').at(-1)),
       revision: Number(body.data.hostname.split('-')[1]),
       attempt: Number(post.headers['X-IPAM-Attempt']),
@@ -212,19 +215,19 @@ export class WebhookWorld {
   }
 
   /** A response that arrives after `delayMs`. */
-  after(delayMs: number, answer: WebhookAnswer = taken): Promise<WebhookAnswer> {
+  delayedResponse(delayMs: number, answer: WebhookAnswer = okResponse): Promise<WebhookAnswer> {
     return new Promise(resolve => this.clock.at(delayMs, () => resolve(answer)))
   }
 
   /** The revisions of the events that this webhook received with the given attempt number. */
-  revisionsOf(webhookId: number, attempt = 1): readonly number[] {
+  receivedRevisions(webhookId: number, attempt = 1): readonly number[] {
     return this.received
       .filter(each => each.webhookId === webhookId && each.attempt === attempt)
       .map(({ revision }) => revision)
   }
 
   /** The status codes recorded for the attempts to deliver an event. */
-  recorded(webhookId: number, revision: number): readonly (number | null)[] {
+  recordedStatusCodes(webhookId: number, revision: number): readonly (number | null)[] {
     return this.rows
       .attemptsOf(webhookId)
       .filter(({ position }) => position.revision === revision)

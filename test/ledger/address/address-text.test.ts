@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { IPv4, IPv6 } from 'ip-num'
 import t from 'tap'
 import { formatAddress, parseAddress } from '../../../src/ledger/address/address-text.js'
-import { explainAddress } from '../../../src/ledger/address/explain-address.js'
+import { explainInvalidAddress } from '../../../src/ledger/address/explain-address.js'
 
 const ipv4Values = fc.bigInt({ min: 0n, max: 2n ** 32n - 1n })
 /** Values whose groups are often zero, so that every shape of `::` comes up. */
@@ -149,12 +149,12 @@ t.test('a refused text is explained, an accepted one is not', async t => {
   ]
   for (const [text, reason] of table) {
     t.equal(parseAddress(text), null, text)
-    t.equal(explainAddress(text), reason, text)
+    t.equal(explainInvalidAddress(text), reason, text)
   }
-  t.equal(explainAddress('10.0.0.1'), null)
+  t.equal(explainInvalidAddress('10.0.0.1'), null)
   fc.assert(
     fc.property(fc.oneof(nearIpv4, nearIpv6, fc.string()), text => {
-      const reason = explainAddress(text)
+      const reason = explainInvalidAddress(text)
       return parseAddress(text) === null ? reason !== null && reason.length < 120 : reason === null
     }),
     { numRuns: 5000 },

@@ -6,7 +6,7 @@ import type { BlockChoice } from '../../../src/ledger/free-space/block-choice.js
 import { FreeSpace } from '../../../src/ledger/free-space/free-space.js'
 import { makeBlockChoice } from '../../../src/ledger/free-space/make-block-choice.js'
 import type { EndedClaim } from '../../../src/ledger/ports.js'
-import { slowChoice } from './choice-model.js'
+import { bruteForcePlacement } from './choice-model.js'
 import { FreeSpaceModel, type Range } from './model.js'
 
 const STRATEGIES: PlacementStrategy[] = [
@@ -96,7 +96,7 @@ class Pool {
     const sorted = [...this.ended].sort((a, b) => a.revision - b.revision || a.id - b.id)
     const rebuilt = makeBlockChoice(rebuiltSpace, this.strategy, sorted)
     for (const sizeLog2 of EXPONENTS) {
-      const wanted = slowChoice(this.strategy, this.model, this.ended, sizeLog2)
+      const wanted = bruteForcePlacement(this.strategy, this.model, this.ended, sizeLog2)
       const incremental = this.choice.choose(sizeLog2)
       const built = rebuilt.choose(sizeLog2)
       if (incremental !== wanted) return `2^${sizeLog2}: ${incremental}, not ${wanted}`

@@ -4,7 +4,7 @@ import type { EndedClaim } from '../../../src/ledger/ports.js'
 import type { FreeSpaceModel } from './model.js'
 
 /** Returns the start of the block that the strategy must choose. `ended` lists past releases, in any order. */
-export function slowChoice(
+export function bruteForcePlacement(
   strategy: PlacementStrategy,
   model: FreeSpaceModel,
   ended: readonly EndedClaim[],

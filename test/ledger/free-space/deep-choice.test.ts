@@ -5,7 +5,7 @@ import type { PlacementStrategy } from '../../../src/ledger/entities.js'
 import { FreeSpace } from '../../../src/ledger/free-space/free-space.js'
 import { makeBlockChoice } from '../../../src/ledger/free-space/make-block-choice.js'
 import type { EndedClaim } from '../../../src/ledger/ports.js'
-import { seededRandom } from './numbers.js'
+import { seededRandom } from './seeded-random.js'
 
 const SIZE = 2 ** 13
 const STEPS = 10_000

@@ -4,8 +4,8 @@ import { FreeSpace } from '../../../src/ledger/free-space/free-space.js'
 import { IntervalTreeBuilder } from '../../../src/ledger/free-space/interval-tree-builder.js'
 import { checkTree } from './check-tree.js'
 import { FreeSpaceModel, type Range } from './model.js'
-import { seededRandom } from './numbers.js'
 import { openWithTree } from './open-with-tree.js'
+import { seededRandom } from './seeded-random.js'
 
 const SIZE = 3 * 2 ** 12
 const CHECK_EVERY = 5000

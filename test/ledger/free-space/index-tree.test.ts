@@ -4,7 +4,7 @@ import t from 'tap'
 import { strideOf } from '../../../src/ledger/free-space/index-node.js'
 import { ANY_MARK, IndexTree } from '../../../src/ledger/free-space/index-tree.js'
 import { checkIndexTree } from './check-index-tree.js'
-import { seededRandom } from './numbers.js'
+import { seededRandom } from './seeded-random.js'
 
 const KEYS = 5000
 /** Steps between checks of the tree's invariants. */

@@ -4,7 +4,7 @@ import type { BootstrapMember } from '../../../src/raft/data-directory/identity.
 import type { ListedNode, NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 
 /** The nodes as a configuration file lists them. */
-export function listOf(...nodeIds: readonly NodeId[]): ListedNode[] {
+export function listedNodesOf(...nodeIds: readonly NodeId[]): ListedNode[] {
   return nodeIds.map(nodeId => ({
     nodeId,
     raftAddress: `node${nodeId}:5000`,
@@ -13,7 +13,7 @@ export function listOf(...nodeIds: readonly NodeId[]): ListedNode[] {
 }
 
 /** The UUID of the node's data directory. */
-export function dataOf(nodeId: NodeId): string {
+export function dataUuidOf(nodeId: NodeId): string {
   return `data-${nodeId}`
 }
 
@@ -22,9 +22,9 @@ export function membersOf(
   nodeIds: readonly NodeId[],
   data: Readonly<Record<NodeId, string>> = {},
 ): BootstrapMember[] {
-  return listOf(...nodeIds).map(node => ({
+  return listedNodesOf(...nodeIds).map(node => ({
     ...node,
-    dataUuid: data[node.nodeId] ?? dataOf(node.nodeId),
+    dataUuid: data[node.nodeId] ?? dataUuidOf(node.nodeId),
   }))
 }
 
@@ -34,19 +34,22 @@ export function emptyPeer(nodeId: NodeId, changes: Partial<NodeIdentity> = {}): 
     clusterId: 100,
     clusterUuid: null,
     nodeId,
-    dataUuid: dataOf(nodeId),
+    dataUuid: dataUuidOf(nodeId),
     raftAddress: `node${nodeId}:5000`,
     apiAddress: `node${nodeId}:8080`,
     logEmpty: true,
     program: '1.0.0',
     commandVersion: 2,
-    listed: listOf(1, 2, 3),
+    listed: listedNodesOf(1, 2, 3),
     beginning: null,
     ...changes,
   }
 }
 
 /** A node of a cluster that has already bootstrapped. `beginning` lists its initial members. */
-export function begunPeer(nodeId: NodeId, changes: Partial<NodeIdentity> = {}): NodeIdentity {
+export function bootstrappedPeer(
+  nodeId: NodeId,
+  changes: Partial<NodeIdentity> = {},
+): NodeIdentity {
   return emptyPeer(nodeId, { logEmpty: false, beginning: membersOf([1, 2, 3]), ...changes })
 }

@@ -5,23 +5,35 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
-import { announce, BeginningNode, dial, settle } from './beginning-network.js'
-import { begunPeer, dataOf, emptyPeer, listOf, membersOf } from './beginning-support.js'
+import {
+  bootstrappedPeer,
+  dataUuidOf,
+  emptyPeer,
+  listedNodesOf,
+  membersOf,
+} from './beginning-support.js'
+import { announce, BootstrappingNode, dial, settle } from './bootstrapping-node.js'
 
 const LOG = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} }
 
 function ownDataOf(nodeId: number) {
-  const [listEntry] = listOf(nodeId)
+  const [listEntry] = listedNodesOf(nodeId)
   if (listEntry === undefined) throw new Error('every node has a line')
-  return { ...listEntry, dataUuid: dataOf(nodeId), logEmpty: true, beginning: null }
+  return { ...listEntry, dataUuid: dataUuidOf(nodeId), logEmpty: true, beginning: null }
 }
 
-function nodes(...listed: number[]): readonly [BeginningNode, BeginningNode, BeginningNode] {
-  return [new BeginningNode(1, listed), new BeginningNode(2, listed), new BeginningNode(3, listed)]
+function nodes(
+  ...listed: number[]
+): readonly [BootstrappingNode, BootstrappingNode, BootstrappingNode] {
+  return [
+    new BootstrappingNode(1, listed),
+    new BootstrappingNode(2, listed),
+    new BootstrappingNode(3, listed),
+  ]
 }
 
 /** Completes the nodes' pending writes of the member list. */
-async function finish(...group: readonly BeginningNode[]): Promise<void> {
+async function finish(...group: readonly BootstrappingNode[]): Promise<void> {
   for (const node of group) node.finishRecord?.()
   await settle()
 }
@@ -30,14 +42,14 @@ t.test('three empty nodes that meet become members with the same list', async t 
   const [one, two, three] = nodes(1, 2, 3)
   t.ok(dial(one, two) && dial(three, one))
   await finish(one)
-  t.equal(one.beginning.state().type, 'member')
+  t.equal(one.clusterBootstrap.state().type, 'member')
   announce(one, two)
   announce(one, three)
   await finish(two, three)
   const data = { 1: 'data-1-0', 2: 'data-2-0', 3: 'data-3-0' }
   for (const node of [one, two, three]) {
     t.same(node.recorded, membersOf([1, 2, 3], data))
-    t.same(await node.beginning.begun, node.recorded)
+    t.same(await node.clusterBootstrap.whenBootstrapped, node.recorded)
   }
 })
 
@@ -45,11 +57,15 @@ t.test('a node is a member only once its record is on disk', async t => {
   const [one, two, three] = nodes(1, 2, 3)
   dial(one, two)
   dial(one, three)
-  t.equal(one.beginning.state().type, 'gathering')
+  t.equal(one.clusterBootstrap.state().type, 'gathering')
   t.not(one.finishRecord, null, 'the record is under way')
-  t.same(one.beginning.own().beginning?.length, 3, 'and peers no longer count it as empty')
+  t.same(
+    one.clusterBootstrap.localIdentity().beginning?.length,
+    3,
+    'and peers no longer count it as empty',
+  )
   await finish(one)
-  t.equal(one.beginning.state().type, 'member')
+  t.equal(one.clusterBootstrap.state().type, 'member')
 })
 
 t.test('a founder that dies before its record is on disk starts over', async t => {
@@ -57,11 +73,11 @@ t.test('a founder that dies before its record is on disk starts over', async t =
   dial(one, two)
   dial(one, three)
   one.start()
-  t.equal(one.beginning.state().type, 'gathering')
+  t.equal(one.clusterBootstrap.state().type, 'gathering')
   dial(two, one)
   dial(three, one)
   await finish(one)
-  t.equal(one.beginning.state().type, 'member')
+  t.equal(one.clusterBootstrap.state().type, 'member')
 })
 
 t.test('a node that was away while the others bootstrapped comes back as a member', async t => {
@@ -88,29 +104,29 @@ t.test('a node that comes back with a new disk is refused and never a member', a
   t.ok(dial(two, three), 'a node that has not bootstrapped cannot detect the new disk')
   dial(one, two)
   await finish(one, two, three)
-  t.equal(two.beginning.state().type, 'member', 'node 2 does not need node 3')
+  t.equal(two.clusterBootstrap.state().type, 'member', 'node 2 does not need node 3')
   t.notOk(dial(two, three), 'now node 2 detects the new disk')
-  t.equal(three.beginning.state().type, 'waiting')
-  t.equal(three.beginning.refusal()?.code, 'other-data')
+  t.equal(three.clusterBootstrap.state().type, 'waiting')
+  t.equal(three.clusterBootstrap.refusal()?.code, 'other-data')
   t.equal(three.recorded, null)
 })
 
 t.test('a joining node records the founding members once a member has accepted it', async t => {
   const beginning = new ClusterBootstrap({ listed: [], join: true }, ownDataOf(4), {
-    record: async () => {},
+    saveInitialMembers: async () => {},
     log: LOG,
   })
   beginning.start()
   t.equal(beginning.state().type, 'waiting')
   t.same(beginning.peers(), [])
-  beginning.onPeer(begunPeer(2))
-  t.same(await beginning.begun, membersOf([1, 2, 3]))
+  beginning.onPeer(bootstrappedPeer(2))
+  t.same(await beginning.whenBootstrapped, membersOf([1, 2, 3]))
   t.equal(beginning.state().type, 'member')
 })
 
 t.test('a node that connects to a joining node becomes its peer', async t => {
   const beginning = new ClusterBootstrap({ listed: [], join: true }, ownDataOf(4), {
-    record: () => new Promise(() => {}),
+    saveInitialMembers: () => new Promise(() => {}),
     log: LOG,
   })
   const seen: unknown[] = []
@@ -124,16 +140,19 @@ t.test('after bootstrap, the address a peer announces overrides the recorded one
   const [one, two] = membersOf([1, 2], { 1: 'data-1', 2: 'data-2' }) as [object, object]
   const recorded = [one, { ...two, raftAddress: '' }] as never
   const own = { ...ownDataOf(1), logEmpty: false, beginning: recorded }
-  const config = { listed: listOf(1), join: false }
-  const beginning = new ClusterBootstrap(config, own, { record: async () => {}, log: LOG })
+  const config = { listed: listedNodesOf(1), join: false }
+  const beginning = new ClusterBootstrap(config, own, {
+    saveInitialMembers: async () => {},
+    log: LOG,
+  })
   beginning.start()
   t.same(beginning.peers(), [], 'a node that was standalone has no address on record')
-  beginning.onPeer(begunPeer(2, { listed: [], raftAddress: 'node2:6000' }))
+  beginning.onPeer(bootstrappedPeer(2, { listed: [], raftAddress: 'node2:6000' }))
   t.same(beginning.peers(), [{ nodeId: 2, raftAddress: 'node2:6000' }])
   // `named`: whether the peer's address is in its own configured list of nodes.
   t.match(beginning.connectedPeers(), [{ nodeId: 2, named: false }])
   const listEntry = { nodeId: 2, raftAddress: 'node2:7000', apiAddress: 'node2:8080' }
-  beginning.onPeer(begunPeer(2, { listed: [listEntry], raftAddress: 'node2:7000' }))
+  beginning.onPeer(bootstrappedPeer(2, { listed: [listEntry], raftAddress: 'node2:7000' }))
   t.same(beginning.peers(), [{ nodeId: 2, raftAddress: 'node2:7000' }])
   t.match(beginning.connectedPeers(), [{ nodeId: 2, named: true }])
   beginning.onPeerLost(2)
@@ -142,26 +161,29 @@ t.test('after bootstrap, the address a peer announces overrides the recorded one
 
 t.test('a known peer stays known after a wrong-node refusal', async t => {
   const beginning = new ClusterBootstrap({ listed: [], join: true }, ownDataOf(4), {
-    record: async () => {},
+    saveInitialMembers: async () => {},
     log: LOG,
   })
   const refusal = {
     code: 'wrong-node',
     message: 'node 2 answers where node 3 was expected',
   } as const
-  beginning.onPeerRefused(begunPeer(2), refusal, 'them')
+  beginning.onPeerRefused(bootstrappedPeer(2), refusal, 'them')
   t.same(beginning.connectedPeers(), [])
-  beginning.onPeer(begunPeer(2))
-  beginning.onPeerRefused(begunPeer(2), refusal, 'them')
+  beginning.onPeer(bootstrappedPeer(2))
+  beginning.onPeerRefused(bootstrappedPeer(2), refusal, 'them')
   t.match(beginning.connectedPeers(), [{ nodeId: 2 }])
 })
 
 t.test('a stale announcement does not make a bootstrapped peer count as empty', async t => {
   const disk = { ...ownDataOf(1), dataUuid: 'new-disk' }
-  const config = { listed: listOf(1, 2, 3), join: false }
-  const beginning = new ClusterBootstrap(config, disk, { record: async () => {}, log: LOG })
+  const config = { listed: listedNodesOf(1, 2, 3), join: false }
+  const beginning = new ClusterBootstrap(config, disk, {
+    saveInitialMembers: async () => {},
+    log: LOG,
+  })
   beginning.start()
-  beginning.onPeer(begunPeer(2))
+  beginning.onPeer(bootstrappedPeer(2))
   beginning.onPeer(emptyPeer(3))
   beginning.onPeer(emptyPeer(2))
   beginning.onPeerLost(2)
@@ -170,11 +192,14 @@ t.test('a stale announcement does not make a bootstrapped peer count as empty', 
 })
 
 t.test('a failure to write the record ends the bootstrap', async t => {
-  const config = { listed: listOf(1), join: false }
+  const config = { listed: listedNodesOf(1), join: false }
   const record = () => Promise.reject(new Error('the disk is full'))
-  const beginning = new ClusterBootstrap(config, ownDataOf(1), { record, log: LOG })
+  const beginning = new ClusterBootstrap(config, ownDataOf(1), {
+    saveInitialMembers: record,
+    log: LOG,
+  })
   beginning.start()
-  await t.rejects(beginning.begun, new Error('the disk is full'))
+  await t.rejects(beginning.whenBootstrapped, new Error('the disk is full'))
   t.not(beginning.state().type, 'member')
 })
 
@@ -208,7 +233,11 @@ const FOUNDING: readonly Step[] = [
   { type: 'finish', node: 0 },
 ]
 
-async function run(group: readonly BeginningNode[], steps: readonly Step[], links: Set<string>) {
+async function run(
+  group: readonly BootstrappingNode[],
+  steps: readonly Step[],
+  links: Set<string>,
+) {
   for (const action of steps) {
     if ('node' in action) {
       const node = group[action.node]
@@ -224,15 +253,15 @@ async function run(group: readonly BeginningNode[], steps: readonly Step[], link
       if (action.type === 'dial' && dial(from, to)) links.add(link)
       if (action.type === 'announce' && links.has(link)) announce(from, to)
       if (action.type === 'lose' && links.delete(link)) {
-        from.policy.lost(to.nodeId)
-        to.policy.lost(from.nodeId)
+        from.policy.onLinkLost(to.nodeId)
+        to.policy.onLinkLost(from.nodeId)
       }
     }
     await settle()
   }
 }
 
-function recordedLists(group: readonly BeginningNode[]): string[] {
+function recordedLists(group: readonly BootstrappingNode[]): string[] {
   return group.flatMap(node => (node.recorded === null ? [] : [JSON.stringify(node.recorded)]))
 }
 

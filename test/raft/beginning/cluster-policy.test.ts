@@ -1,11 +1,11 @@
 // Tests which peers a node accepts, given the founding members and the current member list (the "address book").
-// The founders are nodes 1, 2 and 3. An `emptyPeer` has an empty log; a `begunPeer` has already bootstrapped.
-// `dataUuid` identifies a node's data directory, and `dataOf` gives the one it is expected to have.
+// The founders are nodes 1, 2 and 3. An `emptyPeer` has an empty log; a `bootstrappedPeer` has already bootstrapped.
+// `dataUuid` identifies a node's data directory, and `dataUuidOf` gives the one it is expected to have.
 import t from 'tap'
-import { judgePeer } from '../../../src/raft/beginning/cluster-policy.js'
+import { checkPeerMembership } from '../../../src/raft/beginning/cluster-policy.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
 import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
-import { begunPeer, dataOf, emptyPeer, membersOf } from './beginning-support.js'
+import { bootstrappedPeer, dataUuidOf, emptyPeer, membersOf } from './beginning-support.js'
 
 type Row = {
   readonly title: string
@@ -20,7 +20,7 @@ type Row = {
   readonly code: string | null
 }
 
-const BOOK = [1, 2, 4].map(nodeId => ({ nodeId, dataUuid: dataOf(nodeId) }))
+const BOOK = [1, 2, 4].map(nodeId => ({ nodeId, dataUuid: dataUuidOf(nodeId) }))
 
 const ROWS: readonly Row[] = [
   { title: 'before bootstrap any peer is accepted', begun: false, peer: emptyPeer(9), code: null },
@@ -33,19 +33,19 @@ const ROWS: readonly Row[] = [
   { title: 'a node that was never added is refused', peer: emptyPeer(5), code: 'unknown-node' },
   {
     title: 'a node of another cluster is refused',
-    peer: begunPeer(5, { beginning: membersOf([4, 5]) }),
+    peer: bootstrappedPeer(5, { beginning: membersOf([4, 5]) }),
     code: 'unknown-node',
   },
   {
     title: 'the member list overrides the founding members: a node added later is accepted',
     book: BOOK,
-    peer: begunPeer(4),
+    peer: bootstrappedPeer(4),
     code: null,
   },
   {
     title: 'a node that was added later is refused if it has a new disk',
     book: BOOK,
-    peer: begunPeer(4, { dataUuid: 'new-disk' }),
+    peer: bootstrappedPeer(4, { dataUuid: 'new-disk' }),
     code: 'other-data',
   },
   {
@@ -58,26 +58,26 @@ const ROWS: readonly Row[] = [
     title: 'a removed node is told so',
     book: BOOK,
     removed: 3,
-    peer: begunPeer(3),
+    peer: bootstrappedPeer(3),
     code: 'removed',
   },
   {
     title: 'a member missing from our state is accepted, or we could never catch up',
     book: BOOK,
-    peer: begunPeer(6),
+    peer: bootstrappedPeer(6),
     code: null,
   },
   {
     title: "a peer with an older command version than the state's is refused, even a member",
     book: BOOK,
-    peer: { ...begunPeer(2), commandVersion: 1 },
+    peer: { ...bootstrappedPeer(2), commandVersion: 1 },
     version: 2,
     code: 'program-too-old',
   },
   {
     title: "a peer with the state's command version is accepted",
     book: BOOK,
-    peer: { ...begunPeer(2), commandVersion: 2 },
+    peer: { ...bootstrappedPeer(2), commandVersion: 2 },
     version: 2,
     code: null,
   },
@@ -97,5 +97,5 @@ for (const row of ROWS)
       isRemoved: (nodeId: NodeId) => nodeId === row.removed,
       commandVersion: () => row.version ?? 1,
     }
-    t.equal(judgePeer(founders, addressBook, row.peer)?.code ?? null, row.code)
+    t.equal(checkPeerMembership(founders, addressBook, row.peer)?.code ?? null, row.code)
   })

@@ -5,26 +5,32 @@
 import t from 'tap'
 import {
   type BootstrapConfig,
-  type Decision,
-  decide,
+  type BootstrapDecision,
+  decideBootstrap,
   type KnownPeer,
-  type OwnData,
-} from '../../../src/raft/beginning/decide.js'
+  type LocalNodeData,
+} from '../../../src/raft/beginning/bootstrap-decision.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
 import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
-import type { RefusalCode } from '../../../src/raft/ws-transport/peer-policy.js'
-import { begunPeer, dataOf, emptyPeer, listOf, membersOf } from './beginning-support.js'
+import type { PeerRefusalCode } from '../../../src/raft/ws-transport/peer-policy.js'
+import {
+  bootstrappedPeer,
+  dataUuidOf,
+  emptyPeer,
+  listedNodesOf,
+  membersOf,
+} from './beginning-support.js'
 
-type Check = (decision: Decision, message: string) => void
+type Check = (decision: BootstrapDecision, message: string) => void
 
 type Row = {
   readonly title: string
   readonly nodeId?: NodeId
   readonly config?: Partial<BootstrapConfig>
-  readonly own?: Partial<OwnData>
+  readonly own?: Partial<LocalNodeData>
   /** The peers that the node has been in contact with. */
   readonly met?: readonly KnownPeer[]
-  readonly type: Decision['type']
+  readonly type: BootstrapDecision['type']
   /** Further checks on the decision. */
   readonly check?: Check
 }
@@ -38,7 +44,7 @@ function lost(peer: NodeIdentity): KnownPeer {
   return { peer, present: false, refusal: null }
 }
 
-function refused(peer: NodeIdentity, by: 'us' | 'them', code: RefusalCode): KnownPeer {
+function refused(peer: NodeIdentity, by: 'us' | 'them', code: PeerRefusalCode): KnownPeer {
   return { peer, present: true, refusal: { code, message: `told so: ${code}`, by } }
 }
 
@@ -103,35 +109,35 @@ const ROWS: readonly Row[] = [
   },
   {
     title: 'a node that lists only itself begins at once',
-    config: { listed: listOf(1) },
+    config: { listed: listedNodesOf(1) },
     type: 'record',
     check: records([1]),
   },
   {
     title: 'a node adopts a member’s founding list that names it with its data UUID',
     nodeId: 3,
-    met: [accepted(begunPeer(1))],
+    met: [accepted(bootstrappedPeer(1))],
     type: 'record',
     check: records([1, 2, 3]),
   },
   {
     title: 'two of three have begun and the third comes late: one of them is enough',
     nodeId: 3,
-    met: [accepted(begunPeer(2)), lost(begunPeer(1))],
+    met: [accepted(bootstrappedPeer(2)), lost(bootstrappedPeer(1))],
     type: 'record',
     check: records([1, 2, 3]),
   },
   {
     title: 'even the lowest id adopts the list if it crashed before writing it',
-    met: [accepted(begunPeer(2)), accepted(emptyPeer(3))],
+    met: [accepted(bootstrappedPeer(2)), accepted(emptyPeer(3))],
     type: 'record',
     check: records([1, 2, 3]),
   },
   {
     title: 'a founding list is adopted even if the configuration no longer matches it',
     nodeId: 3,
-    config: { listed: listOf(1, 3) },
-    met: [accepted(begunPeer(1))],
+    config: { listed: listedNodesOf(1, 3) },
+    met: [accepted(bootstrappedPeer(1))],
     type: 'record',
     check: records([1, 2, 3]),
   },
@@ -139,7 +145,7 @@ const ROWS: readonly Row[] = [
     title: 'a node with a wiped disk waits, and reports why the member refused it',
     nodeId: 3,
     own: { dataUuid: 'new-disk' },
-    met: [refused(begunPeer(1), 'them', 'other-data')],
+    met: [refused(bootstrappedPeer(1), 'them', 'other-data')],
     type: 'waiting',
     check: says(/told so: other-data/),
   },
@@ -147,21 +153,21 @@ const ROWS: readonly Row[] = [
     title: 'a node with a wiped disk waits even if a member accepts it by mistake',
     nodeId: 3,
     own: { dataUuid: 'new-disk' },
-    met: [accepted(begunPeer(1)), accepted(emptyPeer(2))],
+    met: [accepted(bootstrappedPeer(1)), accepted(emptyPeer(2))],
     type: 'waiting',
     check: says(/another data directory.*under a new id/),
   },
   {
     title: 'the lowest id with a wiped disk founds no new cluster if a peer already has one',
     own: { dataUuid: 'new-disk' },
-    met: [accepted(emptyPeer(2)), accepted(begunPeer(3))],
+    met: [accepted(emptyPeer(2)), accepted(bootstrappedPeer(3))],
     type: 'waiting',
     check: says(/another data directory/),
   },
   {
     title: 'a bootstrapped peer still counts after it disconnects',
     own: { dataUuid: 'new-disk' },
-    met: [accepted(emptyPeer(2)), lost(begunPeer(3))],
+    met: [accepted(emptyPeer(2)), lost(bootstrappedPeer(3))],
     type: 'waiting',
   },
   {
@@ -173,15 +179,15 @@ const ROWS: readonly Row[] = [
   {
     title: 'a begun cluster that does not know our id has to add us',
     nodeId: 4,
-    config: { listed: listOf(1, 2, 3, 4) },
-    met: [refused(begunPeer(1), 'them', 'unknown-node')],
+    config: { listed: listedNodesOf(1, 2, 3, 4) },
+    met: [refused(bootstrappedPeer(1), 'them', 'unknown-node')],
     type: 'waiting',
     check: says(/node 1 has data.*ipam cluster add/),
   },
   {
     title: 'a removed node waits even if another member accepts it',
     nodeId: 3,
-    met: [accepted(begunPeer(1)), refused(begunPeer(2), 'them', 'removed')],
+    met: [accepted(bootstrappedPeer(1)), refused(bootstrappedPeer(2), 'them', 'removed')],
     type: 'waiting',
     check: says(/told so: removed/),
   },
@@ -189,8 +195,8 @@ const ROWS: readonly Row[] = [
     title: 'a node waits if two peers have different founding lists',
     nodeId: 3,
     met: [
-      accepted(begunPeer(1)),
-      accepted(begunPeer(2, { beginning: membersOf([1, 2, 3], { 1: 'first-disk' }) })),
+      accepted(bootstrappedPeer(1)),
+      accepted(bootstrappedPeer(2, { beginning: membersOf([1, 2, 3], { 1: 'first-disk' }) })),
     ],
     type: 'waiting',
     check: says(/different clusters/),
@@ -213,7 +219,7 @@ const ROWS: readonly Row[] = [
     title: 'a joining node accepted by a member records the founding list',
     nodeId: 4,
     config: { listed: [], join: true },
-    met: [accepted(begunPeer(1))],
+    met: [accepted(bootstrappedPeer(1))],
     type: 'record',
     check: records([1, 2, 3]),
   },
@@ -221,13 +227,16 @@ const ROWS: readonly Row[] = [
     title: 'a node that joins and is refused by a member waits',
     nodeId: 4,
     config: { listed: [], join: true },
-    met: [refused(begunPeer(1), 'them', 'unknown-node')],
+    met: [refused(bootstrappedPeer(1), 'them', 'unknown-node')],
     type: 'waiting',
   },
   {
     title: 'a node with a recorded founding list is a member, whatever peers say',
     own: { beginning: membersOf([1, 2, 3]), logEmpty: false },
-    met: [accepted(emptyPeer(2, { logEmpty: false })), refused(begunPeer(3), 'them', 'removed')],
+    met: [
+      accepted(emptyPeer(2, { logEmpty: false })),
+      refused(bootstrappedPeer(3), 'them', 'removed'),
+    ],
     type: 'member',
   },
   {
@@ -250,7 +259,7 @@ const ROWS: readonly Row[] = [
   },
   {
     title: 'lists with different nodes are reported',
-    met: [accepted(emptyPeer(2, { listed: listOf(1, 2, 4) })), accepted(emptyPeer(3))],
+    met: [accepted(emptyPeer(2, { listed: listedNodesOf(1, 2, 4) })), accepted(emptyPeer(3))],
     type: 'gathering',
     check: says(/^node 1 lists node 3, node 2 does not; node 2 lists node 4, node 1 does not$/),
   },
@@ -260,7 +269,7 @@ const ROWS: readonly Row[] = [
       accepted(emptyPeer(2)),
       accepted(
         emptyPeer(3, {
-          listed: listOf(1, 2, 3).map(node =>
+          listed: listedNodesOf(1, 2, 3).map(node =>
             node.nodeId === 2 ? { ...node, raftAddress: 'node2:6000' } : node,
           ),
         }),
@@ -277,7 +286,7 @@ const ROWS: readonly Row[] = [
   },
   {
     title: 'a copied data directory is reported and prevents bootstrap',
-    met: [accepted(emptyPeer(2)), accepted(emptyPeer(3, { dataUuid: dataOf(2) }))],
+    met: [accepted(emptyPeer(2)), accepted(emptyPeer(3, { dataUuid: dataUuidOf(2) }))],
     type: 'gathering',
     check: says(/nodes 2 and 3 have the same data directory/),
   },
@@ -286,7 +295,7 @@ const ROWS: readonly Row[] = [
     met: [
       accepted(emptyPeer(2)),
       accepted(emptyPeer(3)),
-      accepted(emptyPeer(4, { listed: listOf(1, 4) })),
+      accepted(emptyPeer(4, { listed: listedNodesOf(1, 4) })),
     ],
     type: 'gathering',
     check: says(/node 4 lists node 4, node 1 does not/),
@@ -296,9 +305,9 @@ const ROWS: readonly Row[] = [
 for (const row of ROWS)
   t.test(row.title, async t => {
     const nodeId = row.nodeId ?? 1
-    const own: OwnData = {
+    const own: LocalNodeData = {
       nodeId,
-      dataUuid: dataOf(nodeId),
+      dataUuid: dataUuidOf(nodeId),
       raftAddress: `node${nodeId}:5000`,
       apiAddress: `node${nodeId}:8080`,
       logEmpty: true,
@@ -306,7 +315,11 @@ for (const row of ROWS)
       ...row.own,
     }
     const met = new Map((row.met ?? []).map(one => [one.peer.nodeId, one]))
-    const decision = decide({ listed: listOf(1, 2, 3), join: false, ...row.config }, own, met)
+    const decision = decideBootstrap(
+      { listed: listedNodesOf(1, 2, 3), join: false, ...row.config },
+      own,
+      met,
+    )
     t.equal(decision.type, row.type)
     row.check?.(decision, row.title)
   })

@@ -9,8 +9,8 @@ import { WsTransport } from '../../../src/raft/ws-transport/ws-transport.js'
 import {
   freePort,
   HOST,
-  keptLog,
   type LogLine,
+  recordingLogger,
   SECRET,
   until,
 } from '../ws-transport/link-support.js'
@@ -31,13 +31,13 @@ async function start(
   disk: Disk,
   members: AddressBook['members'] = () => null,
 ): Promise<RunningNode> {
-  const { log, lines } = keptLog()
+  const { log, lines } = recordingLogger()
   const own = { ...self, dataUuid: disk.dataUuid, logEmpty: true, beginning: disk.recorded }
   const record = async (members: readonly BootstrapMember[]) => {
     disk.recorded = members
   }
   const beginning = new ClusterBootstrap({ listed, join: listed.length === 0 }, own, {
-    record,
+    saveInitialMembers: record,
     log,
   })
   const policy = createPeerPolicy(

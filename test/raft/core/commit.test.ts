@@ -1,13 +1,13 @@
 // Tests when an entry counts as committed, and what must be on disk before a message is sent. Numbers in titles are
 // sections of the Raft paper (with §) or of Ongaro's thesis.
 // `nodeWithLog(terms)` is node 1, by default of three, with one entry per listed term; `electWithFakeVotes(node, voters)` makes
-// it the leader. `accepted(from, term, matchIndex)` is a follower's acknowledgment. `node.take()` returns the core's
+// it the leader. `acceptedAppendResponse(from, term, matchIndex)` is a follower's acknowledgment. `node.take()` returns the core's
 // pending output, `node.persist()` completes its disk write, and `drain(node)` repeats both until nothing is left.
 import t from 'tap'
 import { bytesOf, CoreCluster } from './core-cluster.js'
 import { emptyDisk, membershipOf } from './core-node.js'
 import {
-  accepted,
+  acceptedAppendResponse,
   append,
   drain,
   electWithFakeVotes,
@@ -30,9 +30,9 @@ t.test(
     const node = nodeWithLog([1, 2], { term: 3, voters: [1, 2, 3] })
     electWithFakeVotes(node, [2])
     t.match(node.core.status(), { term: 4, lastIndex: 3 })
-    node.core.step(accepted(2, 4, 2))
+    node.core.step(acceptedAppendResponse(2, 4, 2))
     t.equal(node.core.status().commit, 0, 'a majority holds entry 2, of term 2')
-    node.core.step(accepted(2, 4, 3))
+    node.core.step(acceptedAppendResponse(2, 4, 3))
     t.equal(node.core.status().commit, 3, 'an entry of its own term commits all earlier ones')
   },
 )
@@ -45,9 +45,9 @@ t.test(
     Object.assign(node.disk, disk)
     node.crash()
     electWithFakeVotes(node, [2, 3])
-    for (const from of [6, 7, 2]) node.core.step(accepted(from, 1, 1))
+    for (const from of [6, 7, 2]) node.core.step(acceptedAppendResponse(from, 1, 1))
     t.equal(node.core.status().commit, 0)
-    node.core.step(accepted(3, 1, 1))
+    node.core.step(acceptedAppendResponse(3, 1, 1))
     t.equal(node.core.status().commit, 1)
   },
 )
@@ -66,9 +66,9 @@ t.test('4.3: in a joint configuration, elections and commits need both majoritie
   }
   t.equal(node.core.status().role, 'leader', 'both')
   drain(node)
-  for (const from of [4, 5]) node.core.step(accepted(from, 1, 1))
+  for (const from of [4, 5]) node.core.step(acceptedAppendResponse(from, 1, 1))
   t.equal(node.core.status().commit, 0, 'one majority')
-  node.core.step(accepted(3, 1, 1))
+  node.core.step(acceptedAppendResponse(3, 1, 1))
   t.equal(node.core.status().commit, 1, 'both')
 })
 
@@ -77,13 +77,13 @@ t.test(
   async t => {
     const node = nodeWithLog([])
     electWithFakeVotes(node, [2])
-    node.core.step(accepted(2, 1, 1))
+    node.core.step(acceptedAppendResponse(2, 1, 1))
     drain(node)
     node.core.propose([bytesOf('a')], 0)
     const { messages, write } = node.take()
     t.match(messages, [{ type: 'append', to: 2, entries: { length: 1 } }])
     t.equal(write?.entries.length, 1)
-    node.core.step(accepted(2, 1, 2))
+    node.core.step(acceptedAppendResponse(2, 1, 2))
     t.equal(node.core.status().commit, 1, 'the entry is on one disk of three')
     node.persist()
     t.equal(node.core.status().commit, 2, 'now it is on two')
@@ -93,7 +93,7 @@ t.test(
 t.test('an acknowledgement of an older term counts for nothing', async t => {
   const node = nodeWithLog([1, 1], { commit: 1 })
   electWithFakeVotes(node, [2])
-  node.core.step(accepted(2, 1, 3))
+  node.core.step(acceptedAppendResponse(2, 1, 3))
   t.match(node.core.status(), { commit: 1, progress: [{}, { nodeId: 2, match: 0 }, {}] })
 })
 
@@ -106,7 +106,7 @@ t.test(
     t.equal(firstWrite, null)
     node.core.propose([bytesOf('a')], 0)
     node.take()
-    for (const from of [2, 3]) node.core.step(accepted(from, 1, 2))
+    for (const from of [2, 3]) node.core.step(acceptedAppendResponse(from, 1, 2))
     t.equal(node.core.status().commit, 2, 'committed by the others')
     t.same(
       node.take().committed.map(entry => entry.index),

@@ -1,9 +1,9 @@
 // Runs etcd-io/raft's interaction test cases against our core, and compares each node's state, log and applied entries.
 import type { Directive } from './datadriven.js'
 import { type CaseResult, describeMembership, readSuite } from './etcd-cases.js'
-import { commands, scopeOf } from './interaction-commands.js'
+import { commands, targetNodesOf } from './interaction-commands.js'
 import { type ExpectedNode, ExpectedNodes, isSilent } from './interaction-expected.js'
-import { describeEntry, readEntry, readProgress, roleNames } from './interaction-text.js'
+import { describeEntry, parseEtcdEntry, parseEtcdProgress, roleNames } from './interaction-text.js'
 import { World, type WorldNode } from './interaction-world.js'
 
 // Messages are not compared, because ours differ by design: always a pre-vote, several proposals per append, commit
@@ -45,7 +45,7 @@ export function runInteraction(directives: readonly Directive[]): {
   for (const directive of directives) {
     const { place, command, words } = directive
     if (command === 'raft-state' && expectsRemovedLeader(directive)) {
-      world.onPurpose.note('steps-down')
+      world.deliberateDifferences.note('steps-down')
       break
     }
     try {
@@ -59,18 +59,18 @@ export function runInteraction(directives: readonly Directive[]): {
       }
       // `stabilize` runs the named nodes (or all) until they are idle. With etcd's output off, nothing can be compared.
       if (command !== 'stabilize' || silent) continue
-      for (const node of scopeOf(world, words)) {
+      for (const node of targetNodesOf(world, words)) {
         const isCommitAhead = compareNode(node, expected.of(node.nodeId), (what, actual, wanted) =>
           compare(`${place} node ${node.nodeId} ${what}`, actual, wanted),
         )
-        if (isCommitAhead) world.onPurpose.note('learned-commit')
+        if (isCommitAhead) world.deliberateDifferences.note('learned-commit')
       }
     } catch (error) {
       differences.push(`${place}: ${error instanceof Error ? error.message : error}`)
       break
     }
   }
-  return { differences, compared, onPurpose: world.onPurpose.sentences }
+  return { differences, compared, onPurpose: world.deliberateDifferences.sentences }
 }
 
 /** Whether etcd expects a removed leader to keep leading, as it does unless configured to step down. */
@@ -79,9 +79,9 @@ function expectsRemovedLeader({ expected }: Directive): boolean {
 }
 
 function printedByEtcd({ command, expected }: Directive): string {
-  if (command === 'status') return expected.map(readProgress).join('\n')
+  if (command === 'status') return expected.map(parseEtcdProgress).join('\n')
   if (command === 'raft-state') return expected.join('\n')
-  return expected.map(line => readEntry(line) ?? line).join('\n')
+  return expected.map(line => parseEtcdEntry(line) ?? line).join('\n')
 }
 
 /** @returns whether our node's commit index is ahead of etcd's, because a vote response told it more */

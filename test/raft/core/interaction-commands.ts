@@ -1,7 +1,7 @@
 // Runs the commands of etcd-io/raft's interaction tests ("cases") on our Raft cores. A `Directive` is one command of a
 // case: `words` are its positional arguments, `args` its key=value arguments, and `expected` is etcd's output.
-// `world.touched(node)` collects the messages that the node wants to send, and must follow every input to a core.
-// `world.onPurpose` records the deliberate differences from etcd that a case runs into.
+// `world.afterInput(node)` collects the messages that the node wants to send, and must follow every input to a core.
+// `world.deliberateDifferences` records the deliberate differences from etcd that a case runs into.
 import type { MembershipChange, Message } from '../../../src/raft/core/index.js'
 import { bytesOf } from './core-cluster.js'
 import type { Directive } from './datadriven.js'
@@ -32,7 +32,7 @@ export const commands: { readonly [name: string]: Command | undefined } = {
   campaign: (world, { words, expected }) => {
     const node = firstNode(world, words)
     node.node.core.campaign()
-    world.touched(node)
+    world.afterInput(node)
     const { role } = node.node.core.status()
     const refused = expected.some(line => line.includes('unpromotable'))
     return refused && role !== 'follower' ? [`campaigned as ${role}`] : null
@@ -62,7 +62,7 @@ export const commands: { readonly [name: string]: Command | undefined } = {
   propose: (world, { words, expected }) => {
     const node = world.leaderFor(firstNode(world, words))
     const result = node.node.core.propose([bytesOf(words[1] ?? '')], 0)
-    world.touched(node)
+    world.afterInput(node)
     const dropped = expected.some(line => line.includes('proposal dropped'))
     return dropped === (result === 'accepted') ? [`the proposal was answered: ${result}`] : null
   },
@@ -78,7 +78,7 @@ export const commands: { readonly [name: string]: Command | undefined } = {
   'report-unreachable': (world, { words }) => {
     const node = firstNode(world, words)
     node.node.core.peerUnreachable(Number(words[1]))
-    world.touched(node)
+    world.afterInput(node)
     return null
   },
   'send-snapshot': (world, { words }) => {
@@ -99,13 +99,13 @@ export const commands: { readonly [name: string]: Command | undefined } = {
   'transfer-leadership': (world, { args }) => {
     const node = world.node(Number(args.get('from')?.[0]))
     node.node.core.transferLeadership(Number(args.get('to')?.[0]))
-    world.touched(node)
+    world.afterInput(node)
     return null
   },
 }
 
 /** The nodes that a command is for: those named, or all. */
-export function scopeOf(world: World, words: readonly string[]): WorldNode[] {
+export function targetNodesOf(world: World, words: readonly string[]): WorldNode[] {
   return words.length === 0 ? [...world.nodes.values()] : words.map(id => world.node(Number(id)))
 }
 
@@ -126,7 +126,7 @@ function ticks(world: World, words: readonly string[], count: number): null {
   const node = firstNode(world, words)
   for (let tick = 0; tick < count; tick++) {
     node.tick()
-    world.touched(node)
+    world.afterInput(node)
   }
   return null
 }
@@ -174,9 +174,9 @@ function proposeConfChange(world: World, { words, args, input, expected }: Direc
   const refused = result === 'invalid' || result === 'change-in-flight'
   if (ignored !== refused) return [`the change was answered: ${result}`]
   if (refused) {
-    world.onPurpose.note('no-entry-instead')
+    world.deliberateDifferences.note('no-entry-instead')
     node.node.core.propose([new Uint8Array(0)], 0)
-    world.touched(node)
+    world.afterInput(node)
   }
   return null
 }
@@ -188,7 +188,7 @@ function forgetLeader(world: World, { words, expected }: Directive): Printed {
   const weForget = role === 'follower' && leaderId !== 0
   if (weForget) {
     node.forgottenLeader = leaderId
-    world.onPurpose.note('forget-leader')
+    world.deliberateDifferences.note('forget-leader')
   }
   const etcdForgets = expected.some(line => line.includes('forgetting leader'))
   return weForget === etcdForgets
@@ -203,7 +203,7 @@ function transitionOf(word = 'auto'): MembershipChange['transition'] {
 
 /** Runs the nodes until they are idle. No time passes. */
 function stabilize(world: World, { words }: Directive): null {
-  const nodes = scopeOf(world, words)
+  const nodes = targetNodesOf(world, words)
   for (let turn = 0; turn < turnsMax; turn++) {
     const withReady = nodes.filter(node => world.hasReady(node))
     for (const node of withReady) world.processReady(node)

@@ -1,6 +1,6 @@
 // Parses the output that etcd printed for a test case, and tracks the state it implies for each node.
 import type { Directive } from './datadriven.js'
-import { indexOf, readEntry } from './interaction-text.js'
+import { indexOf, parseEtcdEntry } from './interaction-text.js'
 
 /** The known state of an etcd node. A field is undefined if etcd has not printed it since output was last silenced. */
 export type ExpectedNode = {
@@ -61,7 +61,7 @@ export class ExpectedNodes {
       const text = line.trim()
       const header = /^> (\d+) /.exec(text)
       if (header !== null) nodeId = Number(header[1])
-      const entry = inCommitted ? readEntry(text) : null
+      const entry = inCommitted ? parseEtcdEntry(text) : null
       if (entry !== null) this.of(nodeId).committed.set(indexOf(entry), entry)
       else {
         inCommitted = text === 'CommittedEntries:'

@@ -25,7 +25,7 @@ const reasons = {
 export type Difference = keyof typeof reasons
 
 /** Collects the deliberate differences that one test case runs into, in order of appearance. */
-export class OnPurpose {
+export class DeliberateDifferences {
   readonly #encountered = new Set<Difference>()
 
   note(difference: Difference): void {

@@ -28,7 +28,7 @@ export function describeEntry({ term, index, kind, data }: Entry): string {
 }
 
 /** Converts an entry printed by etcd to the form of `describeEntry`; null if the line is not an entry. */
-export function readEntry(line: string): string | null {
+export function parseEtcdEntry(line: string): string | null {
   const text = line.trim()
   if (!/^\d+\/\d+ Entry/.test(text)) return null
   return text.replace(/ EntryConfChange(V2)?/, ' EntryConfChange')
@@ -52,6 +52,6 @@ export function describeProgress({ progress }: RaftNodeStatus): string[] {
 }
 
 /** Strips from etcd's progress line the flags that our core lacks. Their effects show in match and next. */
-export function readProgress(line: string): string {
+export function parseEtcdProgress(line: string): string {
   return line.replace(/ (paused|inactive|pendingSnap=\d+|inflight=\d+(\[full\])?)/g, '')
 }

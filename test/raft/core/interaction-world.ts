@@ -8,7 +8,7 @@ import type {
   RaftNodeStatus,
 } from '../../../src/raft/core/index.js'
 import { CoreNode, type Disk, emptyDisk, membershipOf } from './core-node.js'
-import { OnPurpose } from './interaction-on-purpose.js'
+import { DeliberateDifferences } from './interaction-on-purpose.js'
 
 /** Node options that a test case can set. `inflight` is the maximum number of unacknowledged append messages. */
 export type WorldNodeOptions = {
@@ -87,7 +87,7 @@ const FROM_LEADER: ReadonlySet<Message['type']> = new Set(['append', 'heartbeat'
 export class World {
   readonly nodes = new Map<number, WorldNode>()
   /** Records which of our deliberate differences from etcd the case has run into. */
-  readonly onPurpose = new OnPurpose()
+  readonly deliberateDifferences = new DeliberateDifferences()
   #inFlight: Message[] = []
 
   node(nodeId: number): WorldNode {
@@ -121,7 +121,7 @@ export class World {
    * processed separately, as in etcd, though our driver would batch them. Our core always asks for pre-votes, so in a
    * case without PreVote they are all granted here.
    */
-  touched(node: WorldNode): void {
+  afterInput(node: WorldNode): void {
     const { messages } = node.node.take({ write: false, apply: false })
     for (const message of messages) {
       const isGrantedHere = message.type === 'vote' && message.pre && !node.options.preVote
@@ -130,10 +130,10 @@ export class World {
     if (node.options.preVote) return
     for (const message of messages) {
       if (message.type !== 'vote' || !message.pre) continue
-      this.onPurpose.note('pre-vote')
+      this.deliberateDifferences.note('pre-vote')
       grant(message, node)
     }
-    if (node.node.core.hasReady({ write: false, apply: false })) this.touched(node)
+    if (node.node.core.hasReady({ write: false, apply: false })) this.afterInput(node)
   }
 
   hasReady({ node, outbox, options }: WorldNode): boolean {
@@ -154,7 +154,7 @@ export class World {
     node.outbox = []
     if (node.options.async) this.#startAsyncWork(node)
     else this.#inFlight.push(...node.node.take().messages, ...node.node.persist())
-    this.touched(node)
+    this.afterInput(node)
     this.#proposeDeferred(node)
   }
 
@@ -164,13 +164,13 @@ export class World {
       node.writeOwed = false
       node.outbox.push(...node.node.take({ write: true, apply: false }).messages)
     }
-    this.touched(node)
+    this.afterInput(node)
     this.#proposeDeferred(node)
   }
 
   processApply(node: WorldNode): void {
     node.node.applyBatch(node.applying.shift() ?? [])
-    this.touched(node)
+    this.afterInput(node)
     this.#proposeDeferred(node)
   }
 
@@ -200,7 +200,7 @@ export class World {
       if (message.type === 'vote-response') node.learned = Math.max(node.learned, message.commit)
       node.node.core.step(this.#withEtcdVoteRules(message, node))
       if (FROM_LEADER.has(message.type)) node.heardLeader()
-      this.touched(node)
+      this.afterInput(node)
     }
   }
 
@@ -208,10 +208,10 @@ export class World {
   proposeChange(node: WorldNode, change: MembershipChange): ProposeChangeResult {
     const result = node.node.core.proposeChange(change, 0)
     if (result === 'term-not-committed') {
-      this.onPurpose.note('change-waits')
+      this.deliberateDifferences.note('change-waits')
       node.deferred.push(change)
     }
-    this.touched(node)
+    this.afterInput(node)
     return result
   }
 
@@ -224,7 +224,7 @@ export class World {
   leaderFor(node: WorldNode): WorldNode {
     const { leaderId } = node.status()
     if (leaderId === 0 || leaderId === node.nodeId) return node
-    this.onPurpose.note('forwarded')
+    this.deliberateDifferences.note('forwarded')
     return this.node(leaderId)
   }
 
@@ -235,7 +235,7 @@ export class World {
   #withEtcdVoteRules(message: Message, node: WorldNode): Message {
     if (message.type !== 'vote' || message.force) return message
     if (node.options.checkQuorum && node.forgottenLeader === 0) return message
-    if (node.status().leaderId !== 0) this.onPurpose.note('leader-protected')
+    if (node.status().leaderId !== 0) this.deliberateDifferences.note('leader-protected')
     return { ...message, force: true }
   }
 

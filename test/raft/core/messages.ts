@@ -80,6 +80,6 @@ export function electWithFakeVotes(node: CoreNode, voters: readonly number[]): M
 }
 
 /** A follower's response that accepts an append. */
-export function accepted(from: number, term: number, matchIndex: number): Message {
+export function acceptedAppendResponse(from: number, term: number, matchIndex: number): Message {
   return { type: 'append-response', from, to: 1, term, accepted: true, matchIndex }
 }

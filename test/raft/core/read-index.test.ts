@@ -4,14 +4,20 @@
 import t from 'tap'
 import type { Message } from '../../../src/raft/core/index.js'
 import { CoreCluster } from './core-cluster.js'
-import { accepted, drain, electWithFakeVotes, heartbeat, nodeWithLog } from './messages.js'
+import {
+  acceptedAppendResponse,
+  drain,
+  electWithFakeVotes,
+  heartbeat,
+  nodeWithLog,
+} from './messages.js'
 
 /** Node 1 leads nodes 2 and 3, and has committed its empty entry at index 1. */
 function leader(options = {}): ReturnType<typeof nodeWithLog> {
   const node = nodeWithLog([], { options })
   electWithFakeVotes(node, [2])
   // Node 2 acknowledges, in term 1, the entries up to index 1.
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   drain(node)
   return node
 }
@@ -87,7 +93,7 @@ t.test('a new leader answers no read before it has committed an entry of its ter
   electWithFakeVotes(node, [2])
   node.core.readIndex(1, true)
   t.same(roundsOf(drain(node)), [])
-  node.core.step(accepted(2, 2, 3))
+  node.core.step(acceptedAppendResponse(2, 2, 3))
   t.same(roundsOf(drain(node)), [1])
   node.core.step(heartbeatResponse(2, 1, 2))
   drain(node)

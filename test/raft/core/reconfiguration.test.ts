@@ -5,7 +5,13 @@ import type { MemberChange, MembershipChange } from '../../../src/raft/core/inde
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
 import { parseChange } from './etcd-cases.js'
-import { accepted, drain, electWithFakeVotes, entriesOf, nodeWithLog } from './messages.js'
+import {
+  acceptedAppendResponse,
+  drain,
+  electWithFakeVotes,
+  entriesOf,
+  nodeWithLog,
+} from './messages.js'
 
 function changeOf(
   words: string,
@@ -128,7 +134,7 @@ t.test('no change before the leader has committed an entry of its term (Ongaro, 
   // Node 1 becomes leader with a faked vote from node 2.
   electWithFakeVotes(node, [2])
   t.equal(node.core.proposeChange(changeOf('v4'), 0), 'term-not-committed')
-  node.core.step(accepted(2, 2, 3))
+  node.core.step(acceptedAppendResponse(2, 2, 3))
   t.equal(
     node.core.proposeChange(changeOf('v4'), 0),
     'change-in-flight',
@@ -141,12 +147,12 @@ t.test('no change before the leader has committed an entry of its term (Ongaro, 
 t.test('a change is refused until the previous one is applied', async t => {
   const node = nodeWithLog([])
   electWithFakeVotes(node, [2])
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   drain(node)
   t.equal(node.core.proposeChange(changeOf('v4'), 0), 'accepted')
   t.equal(node.core.proposeChange(changeOf('r3'), 0), 'change-in-flight')
   drain(node)
-  node.core.step(accepted(2, 1, 2))
+  node.core.step(acceptedAppendResponse(2, 1, 2))
   t.equal(
     node.core.proposeChange(changeOf('r3'), 0),
     'change-in-flight',

@@ -5,7 +5,14 @@
 import t from 'tap'
 import type { Message } from '../../../src/raft/core/index.js'
 import { bytesOf, CoreCluster, commandsOf } from './core-cluster.js'
-import { accepted, append, drain, electWithFakeVotes, entriesOf, nodeWithLog } from './messages.js'
+import {
+  acceptedAppendResponse,
+  append,
+  drain,
+  electWithFakeVotes,
+  entriesOf,
+  nodeWithLog,
+} from './messages.js'
 
 const termsOf = (node: ReturnType<typeof nodeWithLog>): number[] =>
   node.disk.entries.map(entry => entry.term)
@@ -32,7 +39,7 @@ t.test('only the leader takes commands', async t => {
 t.test('entries proposed together are sent in one append, with the commit index', async t => {
   const node = nodeWithLog([])
   electWithFakeVotes(node, [2])
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   drain(node)
   for (const text of ['a', 'b', 'c']) node.core.propose([bytesOf(text)], 0)
   const sent = appendsTo(2, node.take().messages)
@@ -42,7 +49,7 @@ t.test('entries proposed together are sent in one append, with the commit index'
 t.test('a new commit index is sent at once, in an empty quiet append', async t => {
   const node = nodeWithLog([])
   electWithFakeVotes(node, [2])
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   t.match(appendsTo(2, drain(node)), [{ commit: 1, entries: { length: 0 }, quiet: true }])
 })
 
@@ -50,7 +57,7 @@ t.test('a probe is not quiet', async t => {
   const node = nodeWithLog([1, 1], { voters: [1, 2] })
   const probes = appendsTo(2, electWithFakeVotes(node, [2]))
   t.match(probes, [{ quiet: false }])
-  node.core.step(accepted(2, 2, 3))
+  node.core.step(acceptedAppendResponse(2, 2, 3))
   drain(node)
   node.core.peerUnreachable(2)
   node.core.step({ type: 'heartbeat-response', from: 2, to: 1, term: 2, round: 0, clockMs: 0 })
@@ -221,7 +228,7 @@ t.test('a probed follower is sent one append at a time', async t => {
   t.equal(appendsTo(2, electWithFakeVotes(node, [2])).length, 1)
   node.core.propose([bytesOf('a')], 0)
   t.same(appendsTo(2, drain(node)), [], 'until it answers')
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   t.match(appendsTo(2, drain(node)), [{ previousIndex: 1, entries: { length: 1 } }])
 })
 
@@ -230,14 +237,14 @@ t.test(
   async t => {
     const node = nodeWithLog([], { options: { inflightMessagesMax: 2 } })
     electWithFakeVotes(node, [2])
-    node.core.step(accepted(2, 1, 1))
+    node.core.step(acceptedAppendResponse(2, 1, 1))
     drain(node)
     const sends = ['a', 'b', 'c'].map(text => {
       node.core.propose([bytesOf(text)], 0)
       return appendsTo(2, drain(node)).length
     })
     t.same(sends, [1, 1, 0])
-    node.core.step(accepted(2, 1, 2))
+    node.core.step(acceptedAppendResponse(2, 1, 2))
     t.match(appendsTo(2, drain(node)).at(-1), { previousIndex: 3, entries: { length: 1 } })
   },
 )
@@ -245,7 +252,7 @@ t.test(
 t.test('the bytes in flight and the bytes of one append are both limited', async t => {
   const node = nodeWithLog([], { options: { appendBytesMax: 300, inflightBytesMax: 500 } })
   electWithFakeVotes(node, [2])
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   drain(node)
   node.core.propose(
     Array.from({ length: 10 }, () => new Uint8Array(100)),
@@ -256,18 +263,18 @@ t.test('the bytes in flight and the bytes of one append are both limited', async
     sent.map(message => message.entries.length),
     [2, 2],
   )
-  node.core.step(accepted(2, 1, 3))
+  node.core.step(acceptedAppendResponse(2, 1, 3))
   t.match(appendsTo(2, drain(node)), [{ previousIndex: 5, entries: { length: 2 } }])
 })
 
 t.test('an entry larger than both byte limits is still sent, on its own', async t => {
   const node = nodeWithLog([], { options: { appendBytesMax: 10, inflightBytesMax: 10 } })
   electWithFakeVotes(node, [2])
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   drain(node)
   node.core.propose([new Uint8Array(1000), new Uint8Array(1)], 0)
   t.match(appendsTo(2, drain(node)), [{ entries: { length: 1 } }])
-  node.core.step(accepted(2, 1, 2))
+  node.core.step(acceptedAppendResponse(2, 1, 2))
   t.match(appendsTo(2, drain(node)).at(-1), { previousIndex: 2, entries: { length: 1 } })
 })
 
@@ -321,9 +328,9 @@ t.test('nothing that a peer could send makes a node throw', async t => {
   electWithFakeVotes(node, [2])
   const { role, term, commit, lastIndex } = node.core.status()
   const strange = [
-    accepted(2, 1, 99),
-    accepted(9, 1, 1),
-    accepted(2, 0, 1),
+    acceptedAppendResponse(2, 1, 99),
+    acceptedAppendResponse(9, 1, 1),
+    acceptedAppendResponse(2, 0, 1),
     { ...append({ from: 2, term: 1 }), from: 1 },
     { ...append({ from: 2, term: 1 }), to: 7 },
     append({ from: 2, term: 1, entries: entriesOf([1]) }),
@@ -360,7 +367,7 @@ t.test(
     t.equal(node.core.propose([big], 0), 'accepted')
     t.equal(node.core.propose([bytesOf('x')], 0), 'overloaded')
     drain(node)
-    node.core.step(accepted(2, 1, 2))
+    node.core.step(acceptedAppendResponse(2, 1, 2))
     t.equal(
       node.core.propose([new Uint8Array(60)], 0),
       'accepted',
@@ -378,7 +385,7 @@ t.test(
     const node = nodeWithLog([1, 1, 1], { options: { uncommittedBytesMax: 5 } })
     electWithFakeVotes(node, [2])
     t.equal(node.core.propose([bytesOf('x')], 0), 'overloaded')
-    node.core.step(accepted(2, 2, 4))
+    node.core.step(acceptedAppendResponse(2, 2, 4))
     t.equal(node.core.propose([bytesOf('x')], 0), 'accepted')
   },
 )

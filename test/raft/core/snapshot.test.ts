@@ -6,7 +6,7 @@ import type { Message, SnapshotMark } from '../../../src/raft/core/index.js'
 import { CoreCluster, commandsOf } from './core-cluster.js'
 import { membershipOf } from './core-node.js'
 import {
-  accepted,
+  acceptedAppendResponse,
   append,
   drain,
   electWithFakeVotes,
@@ -82,7 +82,7 @@ t.test('nothing is sent to a follower while a snapshot is on its way to it', asy
     drain(node).filter(message => message.to === 3),
     [],
   )
-  node.core.step(accepted(3, 2, 3))
+  node.core.step(acceptedAppendResponse(3, 2, 3))
   t.match(node.core.status().progress[2], { state: 'replicate', match: 3 })
   t.match(
     drain(node)

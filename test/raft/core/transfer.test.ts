@@ -3,7 +3,7 @@
 // `accepted(from, term, matchIndex)` is a follower's reply to an append; `drain` returns a node's outgoing messages.
 import t from 'tap'
 import { CoreCluster } from './core-cluster.js'
-import { accepted, drain, electWithFakeVotes, nodeWithLog } from './messages.js'
+import { acceptedAppendResponse, drain, electWithFakeVotes, nodeWithLog } from './messages.js'
 
 t.test('leadership passes to an up-to-date follower at once, in one election', async t => {
   const cluster = new CoreCluster([1, 2, 3]).elect(1)
@@ -34,7 +34,7 @@ t.test('a target that is behind is caught up first', async t => {
 t.test('proposals are refused during a transfer, so that the target can catch up', async t => {
   const node = nodeWithLog([])
   electWithFakeVotes(node, [2])
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   node.core.transferLeadership(3)
   const change = { type: 'learner', nodeId: 4 } as const
   t.equal(node.core.propose([new Uint8Array(1)], 0), 'not-leader')
@@ -44,7 +44,7 @@ t.test('proposals are refused during a transfer, so that the target can catch up
     'not-leader',
   )
   drain(node)
-  node.core.step(accepted(3, 1, 1))
+  node.core.step(acceptedAppendResponse(3, 1, 1))
   t.match(
     drain(node).find(message => message.type === 'timeout-now'),
     { to: 3 },
@@ -84,7 +84,7 @@ t.test('the target does not campaign while it has an unapplied membership change
   const node = nodeWithLog([])
   const change = { transition: 'auto', changes: [{ type: 'learner', nodeId: 4 }] } as const
   electWithFakeVotes(node, [2])
-  node.core.step(accepted(2, 1, 1))
+  node.core.step(acceptedAppendResponse(2, 1, 1))
   drain(node)
   node.core.proposeChange({ ...change, context: new Uint8Array() }, 0)
   node.take({ write: true, apply: false })

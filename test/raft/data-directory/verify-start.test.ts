@@ -3,17 +3,17 @@
 // none, and `installing` is the last entry of a snapshot that is being installed.
 import t from 'tap'
 import type { Entry } from '../../../src/raft/core/index.js'
-import type { Identity } from '../../../src/raft/data-directory/identity.js'
+import type { DirectoryIdentity } from '../../../src/raft/data-directory/identity.js'
 import {
   logCompactedTo,
-  type RefusalCode,
   RefusalToVote,
   type StartupState,
+  type VoteRefusalCode,
   verifyLogAtStartup,
 } from '../../../src/raft/data-directory/verify-start.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
 
-const FRESH: Identity = {
+const FRESH: DirectoryIdentity = {
   nodeId: 1,
   dataUuid: 'd-1',
   clusterUuid: null,
@@ -23,7 +23,13 @@ const FRESH: Identity = {
   bootstrap: null,
   installing: null,
 }
-const ESTABLISHED: Identity = { ...FRESH, clusterUuid: 'c-1', startCount: 5, term: 4, vote: 2 }
+const ESTABLISHED: DirectoryIdentity = {
+  ...FRESH,
+  clusterUuid: 'c-1',
+  startCount: 5,
+  term: 4,
+  vote: 2,
+}
 
 function entry(index: number, term: number): Entry {
   return { index, term, kind: 'command', timeMs: index, data: new Uint8Array() }
@@ -90,7 +96,7 @@ t.test('a node whose log has lost nothing may vote', async t => {
 t.test(
   'a node whose log has lost something must not vote, and the error says what to do',
   async t => {
-    const cases: [string, RefusalCode, Partial<StartupState>][] = [
+    const cases: [string, VoteRefusalCode, Partial<StartupState>][] = [
       ['an empty log', 'term-behind', { loaded: EMPTY }],
       ['a term below the identity file’s', 'term-behind', { loaded: withVote(3, 2) }],
       [

@@ -31,7 +31,7 @@ t.test('a node restored from last night stops before it votes or acknowledges', 
     const cluster = await clusterOf(count)
     await write(cluster, 'a')
     const node = cluster.followersOf(await cluster.leader())[0] as ClusterNode
-    const putBack = node.copy()
+    const putBack = node.backUp()
     await write(cluster, 'b', 'c')
     await cluster.clock.run(REPORT_WAIT_MS)
     const applied = node.state.applied.index
@@ -61,7 +61,7 @@ t.test('followers also detect a rollback, while the former leader is down', asyn
   await write(cluster, 'a')
   const leader = await cluster.leader()
   const node = cluster.followersOf(leader)[0] as ClusterNode
-  const putBack = node.copy()
+  const putBack = node.backUp()
   await write(cluster, 'b')
   await cluster.clock.run(REPORT_WAIT_MS)
   putBack()
@@ -81,7 +81,7 @@ t.test(
     const cluster = await clusterOf(3)
     await write(cluster, 'a')
     const node = cluster.followersOf(await cluster.leader())[0] as ClusterNode
-    const putBack = node.copy()
+    const putBack = node.backUp()
     await write(cluster, 'b')
     putBack()
     for (const other of others(cluster, node)) other.crash()
@@ -99,7 +99,7 @@ async function copiesOneAfterAnother(cluster: RaftCluster): Promise<(() => void)
   const copies: (() => void)[] = []
   for (const node of cluster.nodes) {
     await write(cluster, `with copy ${node.nodeId}`)
-    copies.push(node.copy())
+    copies.push(node.backUp())
   }
   await write(cluster, 'after them')
   return copies
@@ -160,7 +160,7 @@ t.test('diverged histories are detected even if index and term are equal', async
   await write(cluster, 'a')
   const first = await cluster.leader()
   const [one, two] = cluster.followersOf(first) as [ClusterNode, ClusterNode]
-  const copies = [one.copy(), two.copy()]
+  const copies = [one.backUp(), two.backUp()]
   const { term } = first.driver.status()
   one.process.pause()
   first.driver.transferLeadership(two.nodeId)
@@ -187,7 +187,7 @@ t.test('two restored nodes of three stop, and the third keeps all the data', asy
   const cluster = await clusterOf(3)
   await write(cluster, 'a')
   const intact = await cluster.leader()
-  const copies = others(cluster, intact).map(node => node.copy())
+  const copies = others(cluster, intact).map(node => node.backUp())
   await write(cluster, 'b')
   await cluster.clock.run(REPORT_WAIT_MS)
   for (const putBack of copies) putBack()
@@ -205,7 +205,7 @@ t.test('a restored node stops while another is down, and the two intact ones con
   await write(cluster, 'a')
   const leader = await cluster.leader()
   const [putBackNode, downNode] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
-  const putBack = putBackNode.copy()
+  const putBack = putBackNode.backUp()
   await write(cluster, 'b')
   await cluster.clock.run(REPORT_WAIT_MS)
   downNode.crash()
@@ -223,13 +223,13 @@ t.test('a node that was removed since its copy was taken stops, too', async t =>
   await write(cluster, 'a')
   const leader = await cluster.leader()
   const [node] = cluster.followersOf(leader) as [ClusterNode]
-  const putBack = node.copy()
+  const putBack = node.backUp()
   await write(cluster, 'b')
   await cluster.clock.run(REPORT_WAIT_MS)
   const changes = [{ type: 'remove', nodeId: node.nodeId }] as const
   const wanted = { transition: 'auto', changes, context: new Uint8Array() } as const
   const deadlineMs = leader.process.monotonicMs() + 5_000
-  await cluster.outcome(leader.driver.changeMembership(wanted, deadlineMs))
+  await cluster.runUntilSettled(leader.driver.changeMembership(wanted, deadlineMs))
   putBack()
   const votesAndAcks = recordVotesAndAcks(cluster, node.nodeId)
   await node.start()
@@ -243,7 +243,7 @@ t.test('two restored nodes of five stop, and three continue', async t => {
   const cluster = await clusterOf(5)
   await write(cluster, 'a')
   const [one, two] = cluster.followersOf(await cluster.leader()) as [ClusterNode, ClusterNode]
-  const copies = [one.copy(), two.copy()]
+  const copies = [one.backUp(), two.backUp()]
   await write(cluster, 'b')
   await cluster.clock.run(REPORT_WAIT_MS)
   for (const putBack of copies) putBack()
@@ -262,7 +262,7 @@ t.test('a leader remembers what was acknowledged since the last report', async t
   const reporters = new Set<number>()
   cluster.network.onSendReport = from => void reporters.add(from)
   await cluster.clock.runUntil(() => reporters.has(node.nodeId))
-  const putBack = node.copy()
+  const putBack = node.backUp()
   reporters.clear()
   await write(cluster, 'b')
   t.notOk(reporters.has(node.nodeId), 'the node has sent no report since')
@@ -304,7 +304,7 @@ t.test('uncommitted entries that a new leader overwrites cause no conflict', asy
   const next = cluster.followersOf(old).find(node => node.driver.status().role === 'leader')
   t.equal(next?.propose('b'), 'accepted')
   cluster.network.heal()
-  await cluster.applied('b')
+  await cluster.waitUntilApplied('b')
   await cluster.clock.run(REPORT_WAIT_MS)
   t.same(conflictsOf(cluster), {})
   t.same(old.state.texts, ['a', 'b'])

@@ -48,13 +48,13 @@ t.test('partitions, slow nodes, learners and a change of leader raise no false a
   const leader = await cluster.leader()
   const [slow, isolated] = cluster.followersOf(leader) as [ClusterNode, ClusterNode]
   leader.propose('first')
-  await cluster.applied('first', [leader])
+  await cluster.waitUntilApplied('first', [leader])
   const learner = {
     changes: [{ type: 'learner', nodeId: 4 }],
     context: new Uint8Array(),
   } as const
   const deadlineMs = leader.process.monotonicMs() + 5_000
-  await cluster.outcome(
+  await cluster.runUntilSettled(
     leader.driver.changeMembership({ transition: 'auto', ...learner }, deadlineMs),
   )
   await write(cluster, 'a')
@@ -91,7 +91,7 @@ t.test('a single node cannot detect that its disk was rolled back', async t => {
   const cluster = await clusterOf(1)
   await write(cluster, 'a')
   const [node] = cluster.nodes as [ClusterNode]
-  const rollBack = node.copy()
+  const rollBack = node.backUp()
   await write(cluster, 'b')
   rollBack()
   await node.start()

@@ -4,7 +4,7 @@
 import { mkdir, open, readFile, rm, truncate, writeFile } from 'node:fs/promises'
 import { Level } from 'level'
 import t, { type Test } from 'tap'
-import type { Identity } from '../../../src/raft/data-directory/identity.js'
+import type { DirectoryIdentity } from '../../../src/raft/data-directory/identity.js'
 import { RefusalToVote, verifyLogAtStartup } from '../../../src/raft/data-directory/verify-start.js'
 import { LogDamagedError } from '../../../src/raft/level-log-store/errors.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
@@ -16,7 +16,7 @@ const TERM = 9
 const WRITTEN = entries(1, ENTRY_COUNT, TERM)
 
 /** The identity file's content after all entries were written and applied. */
-const IDENTITY: Identity = {
+const IDENTITY: DirectoryIdentity = {
   nodeId: 1,
   dataUuid: DATA_UUID,
   clusterUuid: null,
@@ -73,7 +73,11 @@ async function compactIntoTable(directory: string): Promise<string> {
 }
 
 /** Opens the log as a node does, and verifies it against the identity file and the applied index. */
-async function start(directory: string, identity: Identity, applied: number): Promise<LoadedLog> {
+async function start(
+  directory: string,
+  identity: DirectoryIdentity,
+  applied: number,
+): Promise<LoadedLog> {
   const { store, loaded } = await openLog(directory)
   await store.close()
   const mark = { index: applied, term: applied === 0 ? 0 : TERM }

@@ -16,7 +16,10 @@ import {
   encodeGroup,
   splitGroups,
 } from '../../../src/raft/level-log-store/group-codec.js'
-import { decodeHead, encodeHead } from '../../../src/raft/level-log-store/head-codec.js'
+import {
+  decodeLogMetadata,
+  encodeLogMetadata,
+} from '../../../src/raft/level-log-store/metadata-codec.js'
 import { DATA_UUID, entries, entry } from './support.js'
 
 const safeInteger = fc.maxSafeNat()
@@ -151,12 +154,12 @@ t.test('a head survives a round trip, and any single flipped bit is detected', a
     last: { index: 20, term: 2 ** 40, crc: 0xffff_fffe },
     compacted: { index: 9, term: 5, timeMs: 1_767_000_000_000, crc: 12 },
   }
-  const encoded = encodeHead(head)
-  t.strictSame(decodeHead(encoded), head)
+  const encoded = encodeLogMetadata(head)
+  t.strictSame(decodeLogMetadata(encoded), head)
   for (let bit = 0; bit < encoded.byteLength * 8; bit++) {
     const flipped = Uint8Array.from(encoded)
     flipped[bit >> 3] = (flipped[bit >> 3] ?? 0) ^ (1 << (bit & 7))
-    if (decodeHead(flipped) !== null) t.fail(`bit ${bit}`)
+    if (decodeLogMetadata(flipped) !== null) t.fail(`bit ${bit}`)
   }
-  t.equal(decodeHead(new Uint8Array()), null)
+  t.equal(decodeLogMetadata(new Uint8Array()), null)
 })

@@ -12,7 +12,11 @@ import {
   systemClock,
   WsSnapshotStreams,
 } from '../../../src/raft/index.js'
-import { encodeAnswer, encodeChunk, encodeOffer } from '../../../src/raft/snapshots/frames.js'
+import {
+  encodeChunk,
+  encodeOffer,
+  encodeSnapshotReply,
+} from '../../../src/raft/snapshots/frames.js'
 import { CHUNK_BYTES, WINDOW_CHUNKS } from '../../../src/raft/snapshots/limits.js'
 import { receiveSnapshot } from '../../../src/raft/snapshots/receive-snapshot.js'
 import { sendSnapshot } from '../../../src/raft/snapshots/send-snapshot.js'
@@ -193,7 +197,7 @@ const malformed: readonly { readonly what: string; readonly frames: readonly Uin
   },
   {
     what: 'a reply, which only the receiver may send',
-    frames: [encodeOffer(message, headerOf()), encodeAnswer({ type: 'done' })],
+    frames: [encodeOffer(message, headerOf()), encodeSnapshotReply({ type: 'done' })],
   },
 ]
 

@@ -11,25 +11,25 @@ import {
   readAnnouncement,
   writeAnnouncement,
 } from '../../../src/raft/ws-transport/handshake.js'
-import { type NodeIdentity, readIdentity } from '../../../src/raft/ws-transport/identity.js'
+import { type NodeIdentity, parseNodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 import {
   type PeerPolicy,
-  type Refusal,
-  refuse,
+  type PeerRefusal,
+  peerRefusal,
 } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
 import { identityOf, SECRET } from './link-support.js'
 
 /** A node's policy on peers: it returns a refusal, or null to accept. */
-type Judge = (peer: NodeIdentity) => Refusal | null
+type Judge = (peer: NodeIdentity) => PeerRefusal | null
 
 function context(identity: NodeIdentity, judge: Judge = () => null, secret: Uint8Array = SECRET) {
   const policy: PeerPolicy = {
     self: () => identity,
-    judge,
-    accepted: () => {},
-    refused: () => {},
-    lost: () => {},
+    checkPeer: judge,
+    onAccepted: () => {},
+    onRefused: () => {},
+    onLinkLost: () => {},
   }
   return { key: deriveLinkKey(secret), policy }
 }
@@ -121,13 +121,13 @@ const REFUSALS: readonly {
   },
   {
     title: 'a peer that the acceptor’s policy refuses',
-    judgeTwo: () => refuse('removed', 'node 1 was removed'),
+    judgeTwo: () => peerRefusal('removed', 'node 1 was removed'),
     client: 'them removed',
     server: 'us removed',
   },
   {
     title: 'a peer that the dialer’s policy refuses',
-    judgeOne: () => refuse('other-data', 'node 2 has another disk'),
+    judgeOne: () => peerRefusal('other-data', 'node 2 has another disk'),
     client: 'us other-data',
     server: 'them other-data',
   },
@@ -151,11 +151,11 @@ for (const row of REFUSALS)
   })
 
 t.test('the acceptor checks its policy again at the ready frame', async t => {
-  let refusal: Refusal | null = null
+  let refusal: PeerRefusal | null = null
   const server = new AcceptorHandshake(context(identityOf(2), () => refusal))
   const client = dialer(identityOf(1))
   const answer = sent(server.receive(sent(client.receive(server.challenge))))
-  refusal = refuse('unknown-node', 'the cluster has begun without node 1')
+  refusal = peerRefusal('unknown-node', 'the cluster has begun without node 1')
   t.equal(codeOf(server.receive(sent(client.receive(answer)))), 'us unknown-node')
 })
 
@@ -286,7 +286,7 @@ t.test('an identity is accepted only when every field is in range', async t => {
     listed: [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2' }],
     beginning: [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd' }],
   })
-  t.same(readIdentity(JSON.parse(JSON.stringify(good))), good)
+  t.same(parseNodeIdentity(JSON.parse(JSON.stringify(good))), good)
   const node = { nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2' }
   const bad: readonly Readonly<Record<string, unknown>>[] = [
     { clusterId: -1 },
@@ -309,15 +309,15 @@ t.test('an identity is accepted only when every field is in range', async t => {
     { beginning: 'none' },
   ]
   for (const change of bad)
-    t.equal(readIdentity({ ...good, ...change }), null, JSON.stringify(change).slice(0, 60))
+    t.equal(parseNodeIdentity({ ...good, ...change }), null, JSON.stringify(change).slice(0, 60))
   // An older peer sends neither `program` nor `commandVersion`, and gets the defaults.
   const { program: _program, commandVersion: _version, ...older } = good
-  t.match(readIdentity(older), { nodeId: 1, program: '', commandVersion: 1 })
+  t.match(parseNodeIdentity(older), { nodeId: 1, program: '', commandVersion: 1 })
   for (const change of [{ program: 7 }, { program: 'x'.repeat(101) }, { commandVersion: -1 }])
-    t.equal(readIdentity({ ...good, ...change }), null, JSON.stringify(change).slice(0, 60))
+    t.equal(parseNodeIdentity({ ...good, ...change }), null, JSON.stringify(change).slice(0, 60))
   for (const field of Object.keys(older)) {
     const { [field]: _, ...rest } = good as Readonly<Record<string, unknown>>
-    t.equal(readIdentity(rest), null, `without ${field}`)
+    t.equal(parseNodeIdentity(rest), null, `without ${field}`)
   }
 })
 

@@ -39,8 +39,8 @@ async function connectStranger(t: Test, node: TestNode): Promise<WebSocket> {
 /** Asserts that the node still accepts a real peer and its messages. */
 async function assertServesPeers(t: Test, node: TestNode): Promise<void> {
   const peer = await startNode(t, { nodeId: 7 })
-  // `meet` makes the peer dial the node.
-  peer.meet(node)
+  // `dialPeers` makes the peer dial the node.
+  peer.dialPeers(node)
   await until(() => isConnected(peer, node.nodeId))
   peer.transport.send(node.nodeId, [heartbeat(7, node.nodeId, 1)])
   await until(() => node.messages.length > 0)
@@ -97,7 +97,7 @@ t.test('a stranger may not send more than a handshake', async t => {
   const socket = await connectStranger(t, node)
   socket.send(Buffer.alloc(1_000_000))
   await closed(socket)
-  t.equal(node.transport.counters.strangersClosed, 1)
+  t.equal(node.transport.counters.unauthenticatedClosed, 1)
 })
 
 t.test('a silent stranger is disconnected, at every stage', async t => {
@@ -107,14 +107,14 @@ t.test('a silent stranger is disconnected, at every stage', async t => {
   midRequest.write('GET / HTTP/1.1\r\nHost:')
   const challenged = await connectStranger(t, node)
   await Promise.all([closed(silent), closed(midRequest), closed(challenged)])
-  t.equal(node.transport.counters.strangersClosed, 3)
+  t.equal(node.transport.counters.unauthenticatedClosed, 3)
 })
 
 t.test('a flood of strangers evicts the oldest of them, and peers still get in', async t => {
   const node = await startNode(t, { nodeId: 1, limits: { unauthenticatedMax: 4 } })
   const flood: Socket[] = []
   for (let count = 0; count < 20; count++) flood.push(await openSocket(t, node))
-  await until(() => node.transport.counters.strangersClosed === 16)
+  await until(() => node.transport.counters.unauthenticatedClosed === 16)
   await assertServesPeers(t, node)
 })
 
@@ -138,7 +138,7 @@ t.test('a node whose connection attempt gets no answer times out and tries again
 t.test('a wrong secret is refused on both sides, and logged only once despite retries', async t => {
   const one = await startNode(t, { nodeId: 1 })
   const two = await startNode(t, { nodeId: 2, secret: Buffer.from('another secret') })
-  one.meet(two)
+  one.dialPeers(two)
   await until(() => one.transport.counters.handshakesRefused >= 4)
   await until(() => two.transport.counters.handshakesRefused >= 4)
   for (const node of [one, two]) {
@@ -154,7 +154,7 @@ t.test('a wrong secret is refused on both sides, and logged only once despite re
 t.test('a node of another cluster is refused, and both sides learn why', async t => {
   const one = await startNode(t, { nodeId: 1 })
   const two = await startNode(t, { nodeId: 2, identity: { clusterId: 200 } })
-  one.meet(two)
+  one.dialPeers(two)
   await until(() => one.refused.length > 0 && two.refused.length > 0)
   t.match(one.refused[0], { by: 'them', peer: { nodeId: 2 }, refusal: { code: 'wrong-cluster' } })
   t.match(two.refused[0], { by: 'us', peer: { nodeId: 1 }, refusal: { code: 'wrong-cluster' } })

@@ -7,7 +7,7 @@ import { systemClock } from '../../../src/raft/system-clock.js'
 import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 import type { LinkLimits } from '../../../src/raft/ws-transport/limits.js'
 import type { PeerTls } from '../../../src/raft/ws-transport/link-context.js'
-import type { PeerPolicy, Refusal } from '../../../src/raft/ws-transport/peer-policy.js'
+import type { PeerPolicy, PeerRefusal } from '../../../src/raft/ws-transport/peer-policy.js'
 import { WsTransport } from '../../../src/raft/ws-transport/ws-transport.js'
 
 export const HOST = '127.0.0.1'
@@ -36,7 +36,7 @@ export function identityOf(nodeId: NodeId, changes: Partial<NodeIdentity> = {}):
 export type LogLine = { readonly level: string; readonly fields: object; readonly message: string }
 
 /** A logger that collects its lines, except those at debug level. */
-export function keptLog(): { readonly log: Log; readonly lines: LogLine[] } {
+export function recordingLogger(): { readonly log: Log; readonly lines: LogLine[] } {
   const lines: LogLine[] = []
   const keep = (level: string) => (fields: object, message: string) =>
     void lines.push({ level, fields, message })
@@ -52,7 +52,7 @@ export type NodeSetup = {
   readonly limits?: Partial<LinkLimits>
   readonly identity?: Partial<NodeIdentity>
   /** Returns the reason to refuse a peer, or null to accept it. */
-  readonly judge?: (peer: NodeIdentity) => Refusal | null
+  readonly judge?: (peer: NodeIdentity) => PeerRefusal | null
 }
 
 export type TestNode = {
@@ -63,11 +63,11 @@ export type TestNode = {
   readonly accepted: NodeIdentity[]
   readonly refused: {
     readonly peer: NodeIdentity
-    readonly refusal: Refusal
+    readonly refusal: PeerRefusal
     readonly by: string
   }[]
   /** The peers whose link broke. */
-  readonly lost: NodeId[]
+  readonly lostPeers: NodeId[]
   readonly lines: LogLine[]
   readonly messages: { readonly from: NodeId; readonly message: Message }[]
   readonly frames: { readonly from: NodeId; readonly frame: Uint8Array }[]
@@ -75,21 +75,21 @@ export type TestNode = {
   readonly events: string[]
   readonly port: () => number
   /** Sets these nodes as this node's peers, so that it dials them. */
-  readonly meet: (...others: readonly TestNode[]) => void
+  readonly dialPeers: (...others: readonly TestNode[]) => void
 }
 
 /** Creates a node without starting its transport. */
 export function makeNode(setup: NodeSetup): TestNode {
-  const { log, lines } = keptLog()
+  const { log, lines } = recordingLogger()
   const accepted: NodeIdentity[] = []
   const refused: TestNode['refused'] = []
   const lost: NodeId[] = []
   const policy: PeerPolicy = {
     self: () => node.identity,
-    judge: setup.judge ?? (() => null),
-    accepted: peer => void accepted.push(peer),
-    refused: (peer, refusal, by) => void refused.push({ peer, refusal, by }),
-    lost: nodeId => void lost.push(nodeId),
+    checkPeer: setup.judge ?? (() => null),
+    onAccepted: peer => void accepted.push(peer),
+    onRefused: (peer, refusal, by) => void refused.push({ peer, refusal, by }),
+    onLinkLost: nodeId => void lost.push(nodeId),
   }
   const transport = new WsTransport(
     {
@@ -107,13 +107,13 @@ export function makeNode(setup: NodeSetup): TestNode {
     identity: identityOf(setup.nodeId, setup.identity),
     accepted,
     refused,
-    lost,
+    lostPeers: lost,
     lines,
     messages: [],
     frames: [],
     events: [],
     port: () => transport.addresses[0]?.port ?? 0,
-    meet: (...others) =>
+    dialPeers: (...others) =>
       transport.setPeers(
         others.map(other => ({ nodeId: other.nodeId, raftAddress: `${HOST}:${other.port()}` })),
       ),
@@ -142,8 +142,8 @@ export async function startPair(
 ): Promise<readonly [TestNode, TestNode]> {
   const one = await startNode(t, { ...both, nodeId: 1 })
   const two = await startNode(t, { ...both, nodeId: 2 })
-  one.meet(two)
-  two.meet(one)
+  one.dialPeers(two)
+  two.dialPeers(one)
   await until(() => isConnected(one, 2) && isConnected(two, 1))
   return [one, two]
 }

@@ -1,5 +1,5 @@
 // Tests links between real transports on loopback: ordering, disconnects, reconnects and limits.
-// `one.meet(two)` makes node one dial node two. Heartbeats are numbered by their commit index, which `commits` lists.
+// `one.dialPeers(two)` makes node one dial node two. Heartbeats are numbered by their commit index, which `commits` lists.
 // An "item" is a Raft message or an application frame; several items are sent in one WebSocket frame.
 import t from 'tap'
 import type { WebSocket } from 'ws'
@@ -84,16 +84,16 @@ t.test('both links of a peer that dies break at once, and it is reported once', 
   await two.transport.close()
   await until(() => !isConnected(one, 2))
   t.same(one.events, ['2 connected', '2 disconnected'])
-  t.ok(one.lost.includes(2), 'the peer policy is told of the lost link too')
+  t.ok(one.lostPeers.includes(2), 'the peer policy is told of the lost link too')
 })
 
 t.test('a peer that returns on the same port is found again, several times over', async t => {
   const one = await startNode(t, { nodeId: 1 })
   let two = await startNode(t, { nodeId: 2 })
   const port = two.port()
-  one.meet(two)
+  one.dialPeers(two)
   for (let round = 1; round <= 3; round++) {
-    two.meet(one)
+    two.dialPeers(one)
     await until(() => isConnected(one, 2) && isConnected(two, 1))
     one.transport.send(2, [heartbeat(1, 2, round)])
     await until(() => two.messages.length === 1)
@@ -109,12 +109,12 @@ t.test('a peer that dials us is dialed at once, without waiting for the backoff'
   const two = await startNode(t, { nodeId: 2, limits })
   const port = two.port()
   const one = await startNode(t, { nodeId: 1, limits })
-  one.meet(two)
+  one.dialPeers(two)
   await until(() => isConnected(one, 2))
   await two.transport.close()
   await until(() => !isConnected(one, 2))
   const again = await startNode(t, { nodeId: 2, port, limits })
-  again.meet(one)
+  again.dialPeers(one)
   await until(() => isConnected(one, 2) && isConnected(again, 1))
   t.pass('connected long before ten minutes have passed')
 })
@@ -221,7 +221,7 @@ t.test('a peer at a new address is dialed there', async t => {
   const [one, two] = await startPair(t)
   await two.transport.close()
   const moved = await startNode(t, { nodeId: 2 })
-  one.meet(moved)
+  one.dialPeers(moved)
   await until(() => isConnected(one, 2))
   one.transport.send(2, [heartbeat(1, 2, 1)])
   await until(() => moved.messages.length === 1)
@@ -231,7 +231,7 @@ t.test('a peer at a new address is dialed there', async t => {
 t.test('an invalid address is retried like an unreachable one', async t => {
   const [one, two] = [await startNode(t, { nodeId: 1 }), await startNode(t, { nodeId: 2 })]
   one.transport.setPeers([{ nodeId: 2, raftAddress: 'not an address at all' }])
-  one.meet(two)
+  one.dialPeers(two)
   await until(() => isConnected(one, 2))
   t.pass('connected once the address was corrected')
 })

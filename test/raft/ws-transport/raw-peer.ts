@@ -10,14 +10,14 @@ import type { PeerPolicy } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
 import { HOST, identityOf, SECRET, type TestNode } from './link-support.js'
 
-/** What a handshake needs: the shared key, and a policy that accepts every peer (`judge` finds no objection). */
+/** What a handshake needs: the shared key, and a policy that accepts every peer (`checkPeer` finds no objection). */
 function contextOf(nodeId: number) {
   const policy: PeerPolicy = {
     self: () => identityOf(nodeId),
-    judge: () => null,
-    accepted: () => {},
-    refused: () => {},
-    lost: () => {},
+    checkPeer: () => null,
+    onAccepted: () => {},
+    onRefused: () => {},
+    onLinkLost: () => {},
   }
   return { key: deriveLinkKey(SECRET), policy }
 }

@@ -1,5 +1,5 @@
 // Tests the peer link over mutual TLS: both sides need a certificate from the same authority.
-// `one.meet(two)` makes node one dial node two. A node's `events` are its peers' connects and disconnects.
+// `one.dialPeers(two)` makes node one dial node two. A node's `events` are its peers' connects and disconnects.
 import t from 'tap'
 import { newAuthority } from '../../support/certificates.js'
 import { commits, heartbeat, isConnected, startNode, startPair, until } from './link-support.js'
@@ -10,8 +10,8 @@ const issueElsewhere = newAuthority('another authority')
 t.test('nodes with certificates from the same authority exchange messages', async t => {
   const one = await startNode(t, { nodeId: 1, tls: issue() })
   const two = await startNode(t, { nodeId: 2, tls: issue() })
-  one.meet(two)
-  two.meet(one)
+  one.dialPeers(two)
+  two.dialPeers(one)
   await until(() => isConnected(one, 2) && isConnected(two, 1))
   one.transport.send(2, [heartbeat(1, 2, 1)])
   one.transport.sendApplication(2, new Uint8Array(300_000))
@@ -25,10 +25,10 @@ t.test('another authority’s certificate is refused, even with the right secret
   const one = await startNode(t, { nodeId: 1, tls: issue() })
   const two = await startNode(t, { nodeId: 2, tls: { ...issueElsewhere(), ca: issue().ca } })
   const three = await startNode(t, { nodeId: 3, tls: issue() })
-  two.meet(one)
-  one.meet(two)
+  two.dialPeers(one)
+  one.dialPeers(two)
   await until(() => one.lines.some(line => line.message === 'peer failed the TLS handshake'))
-  three.meet(one)
+  three.dialPeers(one)
   await until(() => isConnected(three, 1) && one.accepted.length > 0)
   t.same(one.events, [])
   t.same(two.events, [])
@@ -39,9 +39,9 @@ t.test('a node without TLS cannot connect to one with TLS', async t => {
   const one = await startNode(t, { nodeId: 1, tls: issue() })
   const plain = await startNode(t, { nodeId: 2 })
   const three = await startNode(t, { nodeId: 3, tls: issue() })
-  plain.meet(one)
-  one.meet(plain)
-  three.meet(one)
+  plain.dialPeers(one)
+  one.dialPeers(plain)
+  three.dialPeers(one)
   await until(() => isConnected(three, 1))
   t.same(plain.events, [])
   t.same(plain.accepted, [])
@@ -54,7 +54,11 @@ t.test('a TLS connection that sends nothing is closed after the handshake timeou
   const socket = connect({ host: '127.0.0.1', port: one.port(), cert, key, ca })
   socket.on('error', () => {})
   await new Promise(resolve => socket.once('close', resolve))
-  t.equal(one.transport.counters.strangersClosed, 1, 'counted as an unauthenticated connection')
+  t.equal(
+    one.transport.counters.unauthenticatedClosed,
+    1,
+    'counted as an unauthenticated connection',
+  )
 })
 
 t.test('without TLS, nodes that share the secret connect', async t => {

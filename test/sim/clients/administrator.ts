@@ -43,7 +43,7 @@ export class Administrator {
     if (command.type === 'member.add') {
       const node = this.#world.node(command.nodeId)
       // A new node starts and waits for the cluster, as with --join. A removed node is not restarted.
-      if (node.starts === 0) await node.start()
+      if (node.startCount === 0) await node.start()
     }
     this.counts.wishes += 1
     trace.add('admin', `wishes: ${JSON.stringify(command)}`)
@@ -56,8 +56,8 @@ export class Administrator {
 
   #randomCommand(): Command | null {
     const { random, pick, nodes, observer } = this.#world
-    const { book: memberList, removed } = observer.ledger
-    const neverStarted = nodes.find(node => node.starts === 0)?.nodeId
+    const { clusterMembers: memberList, removed } = observer.ledger
+    const neverStarted = nodes.find(node => node.startCount === 0)?.nodeId
     const member = pick(memberList)?.nodeId
     // A member's `dataUuid` is null until it has connected for the first time.
     const newcomer = pick(memberList.filter(({ dataUuid }) => dataUuid === null))?.nodeId

@@ -13,7 +13,7 @@ const ANONYMOUS_RATE = 0.1
 /** For users who were signed out at some point, the fraction of requests that still use the old token. */
 const STALE_RATE = 0.3
 
-export function drawCaller({ random, pick, observer }: World, command: Command): Caller {
+export function randomCaller({ random, pick, observer }: World, command: Command): Caller {
   const rate = requiresUser(command) ? 1 - ANONYMOUS_RATE : SIGNED_IN_RATE
   const user = random() < rate ? pick(observer.ledger.users) : undefined
   if (user === undefined) return anonymous(random() < 0.8 ? 'alice' : 'bob')

@@ -29,12 +29,12 @@ export class ClaimsHistory {
     this.#nowMs = nowMs
   }
 
-  readonly begins = (request: ClientRequest): void => {
+  readonly recordStart = (request: ClientRequest): void => {
     this.#startedAtMs.set(request, this.#nowMs())
   }
 
   /** Records the end of the claim's allocate or release request. @param outcome null if it is unknown */
-  readonly ended = (request: ClientRequest, claim: Claim, outcome: Outcome | null): void => {
+  readonly recordEnd = (request: ClientRequest, claim: Claim, outcome: Outcome | null): void => {
     const { allocation } = claim
     const operation =
       request === claim.release
@@ -52,7 +52,7 @@ export class ClaimsHistory {
   }
 
   /** Records a linearizable read. @param from when it began @param claims the network's live allocations */
-  listed(from: number, revision: number, claims: readonly Allocation[]): void {
+  recordRead(from: number, revision: number, claims: readonly Allocation[]): void {
     this.#operations.push({
       op: 'list',
       answer: claims.map(idAndIp),

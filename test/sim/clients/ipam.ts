@@ -2,8 +2,8 @@
 // and their conversion, bulk tagging, rules and shares.
 import { type Command, isSingleAddress, type Network } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
-import { drawCaller, holderOf } from './callers.js'
-import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
+import { holderOf, randomCaller } from './callers.js'
+import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './command-targets.js'
 import type { ClientRequest } from './retried-request.js'
 
 /**
@@ -22,7 +22,7 @@ function newRegion(name: string, place: Command<'region.create'>['place']): Comm
   return { type: 'region.create', place, region: { ...noDescriptionOrTags, name, owner: null } }
 }
 
-export class Ipam {
+export class IpamRequestGenerator {
   readonly #world: World
 
   constructor(world: World) {
@@ -30,11 +30,11 @@ export class Ipam {
   }
 
   /** @param key used as the name of whatever is created @returns null if there is nothing to act on */
-  draw(key: string): ClientRequest | null {
+  randomRequest(key: string): ClientRequest | null {
     const dice = this.#world.random()
     if (dice < 0.2) return this.#convert(key)
     const command = this.#command(dice, key)
-    return command === null ? null : { command, asker: drawCaller(this.#world, command) }
+    return command === null ? null : { command, asker: randomCaller(this.#world, command) }
   }
 
   #command(dice: number, key: string): Command | null {
@@ -69,7 +69,7 @@ export class Ipam {
     const asker =
       random() < 0.8
         ? holderOf(this.#world, reservation, command)
-        : drawCaller(this.#world, command)
+        : randomCaller(this.#world, command)
     return { command, asker }
   }
 

@@ -12,14 +12,14 @@ import {
 } from '../../../src/ledger/index.js'
 import { SIM_EPOCH_MS } from '../../support/sim-clock.js'
 import type { World } from '../world/world.js'
-import { drawCaller, holderOf } from './callers.js'
-import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './others.js'
+import { holderOf, randomCaller } from './callers.js'
+import { activeReservations, addressIn, otherLiveClaims, otherNetworks } from './command-targets.js'
 import type { ClientRequest } from './retried-request.js'
 
 const RESERVATION_MS_MAX = 3_000
 const roles: readonly User['role'][] = ['admin', 'manager', 'manager', 'user']
 
-export class Office {
+export class OfficeRequestGenerator {
   readonly #world: World
 
   constructor(world: World) {
@@ -27,11 +27,11 @@ export class Office {
   }
 
   /** @param key used as the name of whatever is created @returns null if there is nothing to act on */
-  draw(key: string): ClientRequest | null {
+  randomRequest(key: string): ClientRequest | null {
     const dice = this.#world.random()
     if (dice < 0.13) return this.#endReservation(key)
     const command = this.#command(dice, key)
-    return command === null ? null : { command, asker: drawCaller(this.#world, command) }
+    return command === null ? null : { command, asker: randomCaller(this.#world, command) }
   }
 
   /** Random optional details for an allocation, or null for none. */
@@ -68,7 +68,7 @@ export class Office {
     const isHolder = random() < 0.7
     const asker = isHolder
       ? holderOf(this.#world, reservation, command)
-      : drawCaller(this.#world, command)
+      : randomCaller(this.#world, command)
     return { command, asker }
   }
 

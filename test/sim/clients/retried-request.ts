@@ -51,7 +51,7 @@ export class RetriedRequest {
       return null
     }
     const { node, life, watched } = this.#attempt
-    const hasNodeDied = !node.alive || node.starts !== life
+    const hasNodeDied = !node.alive || node.startCount !== life
     if (watched.ending === null && !hasNodeDied) return null
     this.#attempt = null
     if (watched.ending !== null && 'value' in watched.ending) return watched.ending.value
@@ -69,6 +69,6 @@ export class RetriedRequest {
     const idempotency = key === null ? null : { scopeHash: key, requestHash: command.type }
     const timeoutMs = TIMEOUTS_MS[Math.floor(random() * TIMEOUTS_MS.length)] ?? 0
     const watched = watch(node.submit(command, { ...asker, idempotency, timeoutMs }))
-    this.#attempt = { node, life: node.starts, watched }
+    this.#attempt = { node, life: node.startCount, watched }
   }
 }

@@ -7,15 +7,15 @@ import {
   type Allocation,
   type Command,
   type CreateAllocationCommand,
-  ENDS_SOON_MS,
+  EXPIRY_WARNING_MS,
   formatAddress,
   type Network,
   type Outcome,
 } from '../../../src/ledger/index.js'
 import type { World } from '../world/world.js'
-import { drawCaller } from './callers.js'
-import { Ipam } from './ipam.js'
-import { Office } from './office.js'
+import { randomCaller } from './callers.js'
+import { IpamRequestGenerator } from './ipam.js'
+import { OfficeRequestGenerator } from './office.js'
 import { type ClientRequest, RetriedRequest } from './retried-request.js'
 
 type Place = CreateAllocationCommand['place']
@@ -28,7 +28,7 @@ const OFFICE_RATE = 0.2
 const IPAM_RATE = 0.25
 const TTL_MS_MAX = 3_000
 /** A lease that triggers an "expires soon" alert within seconds. */
-const LONG_LEASE_MS = ENDS_SOON_MS + 1_000
+const LONG_LEASE_MS = EXPIRY_WARNING_MS + 1_000
 
 export class Roamer {
   /** When set, the client starts no new requests and abandons none. */
@@ -36,8 +36,8 @@ export class Roamer {
   readonly counts = { answered: 0, refused: 0, 'signed out': 0, 'asked again': 0, 'given up': 0 }
   readonly #name: string
   readonly #world: World
-  readonly #office: Office
-  readonly #ipam: Ipam
+  readonly #office: OfficeRequestGenerator
+  readonly #ipam: IpamRequestGenerator
   #requestCount = 0
   #current: RetriedRequest | null = null
   /** The first outcome, while a request that was already answered is being sent again. */
@@ -48,8 +48,8 @@ export class Roamer {
   constructor(name: string, world: World) {
     this.#name = name
     this.#world = world
-    this.#office = new Office(world)
-    this.#ipam = new Ipam(world)
+    this.#office = new OfficeRequestGenerator(world)
+    this.#ipam = new IpamRequestGenerator(world)
   }
 
   get isIdle(): boolean {
@@ -66,9 +66,9 @@ export class Roamer {
 
   /** @returns the requests that were applied although the client was told they had failed */
   findings(): readonly string[] {
-    const { keys } = this.#world.observer.ledger
+    const { appliedIdempotencyKeys } = this.#world.observer.ledger
     return this.#neverHappened
-      .filter(key => keys.has(key))
+      .filter(key => appliedIdempotencyKeys.has(key))
       .map(key => `${key} was reported as not applied, but is in the log`)
   }
 
@@ -112,22 +112,24 @@ export class Roamer {
 
   #drawAny(key: string): ClientRequest | null {
     const dice = this.#world.random()
-    if (dice < OFFICE_RATE) return this.#office.draw(key)
-    return dice < OFFICE_RATE + IPAM_RATE ? this.#ipam.draw(key) : this.#drawWithRandomCaller(key)
+    if (dice < OFFICE_RATE) return this.#office.randomRequest(key)
+    return dice < OFFICE_RATE + IPAM_RATE
+      ? this.#ipam.randomRequest(key)
+      : this.#drawWithRandomCaller(key)
   }
 
   #drawWithRandomCaller(key: string): ClientRequest | null {
     const command = this.#drawCoreCommand(key)
-    return command === null ? null : { command, asker: drawCaller(this.#world, command) }
+    return command === null ? null : { command, asker: randomCaller(this.#world, command) }
   }
 
   #drawCoreCommand(key: string): Command | null {
-    // `roamingId` is the roamers' top network. `networkId` belongs to the single-address clients and is left alone.
-    const { random, pick, networkId, roamingId, observer } = this.#world
+    // `roamerNetworkId` is the roamers' top network. `networkId` belongs to the single-address clients and is left alone.
+    const { random, pick, networkId, roamerNetworkId, observer } = this.#world
     const { space } = observer.ledger
     const networks = space.networks.filter(({ id }) => id !== networkId)
     const network = pick(networks)
-    const children = networks.filter(({ id }) => id !== roamingId)
+    const children = networks.filter(({ id }) => id !== roamerNetworkId)
     const live = space.allocations.filter(
       each => each.status === 'allocated' && each.networkId !== networkId,
     )

@@ -1,9 +1,12 @@
 // The final checks of the simulation in which disks are restored from older backups ("put back").
 import type { GatewayNode } from '../../support/gateway-cluster.js'
-import type { PutBackSimulation } from './put-back-simulation.js'
+import type { RestoreSimulation } from './put-back-simulation.js'
 
 /** @param takesWrites whether a final write through the leader completed */
-export function judge(world: PutBackSimulation, takesWrites: boolean): readonly string[] {
+export function findRestoreViolations(
+  world: RestoreSimulation,
+  takesWrites: boolean,
+): readonly string[] {
   const { nodes } = world.cluster
   const working = nodes.filter(node => node.alive && !world.hasStopped(node))
   const leader = working.find(({ driver }) => driver.status().role === 'leader')
@@ -20,10 +23,10 @@ export function judge(world: PutBackSimulation, takesWrites: boolean): readonly 
 }
 
 /** A node must not report a history conflict if no disk was restored, nor lost data if its own disk was not. */
-function falseAlarms({ putBack }: PutBackSimulation) {
+function falseAlarms({ restoredNodes }: RestoreSimulation) {
   return (node: GatewayNode): string[] => {
     const suspected = node.record.conflicts.filter(
-      ({ type }) => putBack.size === 0 || (type === 'forgot' && !putBack.has(node)),
+      ({ type }) => restoredNodes.size === 0 || (type === 'forgot' && !restoredNodes.has(node)),
     )
     return suspected.map(
       conflict => `node ${node.nodeId} was never put back: ${JSON.stringify(conflict)}`,
@@ -48,7 +51,7 @@ function haveDiverged(one: GatewayNode, other: GatewayNode): boolean {
 }
 
 /** An acknowledged write that some disk still has must not be lost, unless a node stopped to report a conflict. */
-function checkLosses(world: PutBackSimulation, leader: GatewayNode): string[] {
+function checkLosses(world: RestoreSimulation, leader: GatewayNode): string[] {
   const { cluster, acknowledged } = world
   if (cluster.nodes.some(node => world.hasStopped(node))) return []
   const hostnamesOn = (node: GatewayNode) =>
@@ -67,12 +70,12 @@ function checkLosses(world: PutBackSimulation, leader: GatewayNode): string[] {
  * entries exist nowhere any more, or an undetected restored node helped to commit a conflicting history.
  */
 function checkProgress(
-  { cluster, putBack }: PutBackSimulation,
+  { cluster, restoredNodes }: RestoreSimulation,
   working: readonly GatewayNode[],
   takesWrites: boolean,
 ): string[] {
   const { length } = cluster.nodes
-  const isMinority = putBack.size < length / 2 && working.length > length / 2
+  const isMinority = restoredNodes.size < length / 2 && working.length > length / 2
   const isReported = working.some(node => {
     const { missing, conflicts } = node.driver.status()
     const others = working.filter(({ nodeId }) => conflicts?.get(nodeId) === 'another-history')
@@ -82,8 +85,8 @@ function checkProgress(
 }
 
 /** If all disks were restored together, everything in the newest backup survives and no node stops. */
-function checkAllRestored(world: PutBackSimulation, leader?: GatewayNode): string[] {
-  const { together: backups, cluster } = world
+function checkAllRestored(world: RestoreSimulation, leader?: GatewayNode): string[] {
+  const { fullRestoreBackups: backups, cluster } = world
   const stopped = cluster.nodes.filter(node => world.hasStopped(node)).map(({ nodeId }) => nodeId)
   if (stopped.length > 0) return [`nodes ${stopped} stopped though the newest copy was there`]
   if (leader === undefined) return ['all copies are there, and nobody leads']

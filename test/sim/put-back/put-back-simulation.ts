@@ -9,7 +9,7 @@ import {
 } from '../../support/gateway-cluster.js'
 import type { SeedReport } from '../report.js'
 import { WorldTrace } from '../watch/trace.js'
-import { judge } from './judge.js'
+import { findRestoreViolations } from './judge.js'
 
 /**
  * Which disks are restored while the clients write: none, fewer than half, or any. 'all-at-once' and 'newest-last'
@@ -19,7 +19,7 @@ import { judge } from './judge.js'
 export type Kind = 'nobody' | 'minority' | 'anybody' | 'all-at-once' | 'newest-last'
 
 /** A backup of a node's disk, with what the node had applied and allocated at that time. */
-export type Copy = {
+export type DiskBackup = {
   readonly node: GatewayNode
   readonly putBack: () => Promise<void>
   readonly applied: { readonly index: number; readonly term: number }
@@ -36,19 +36,19 @@ const SETTLE_MS = 8_000
 /** How many backups are kept. The oldest is dropped first. */
 const COPIES_MAX = 4
 
-export class PutBackSimulation {
+export class RestoreSimulation {
   readonly kind: Kind
   readonly cluster: GatewayCluster
   readonly trace: WorldTrace
   /** The hostnames of acknowledged allocations. */
   readonly acknowledged: string[] = []
   /** Nodes whose disk was put back at any time. */
-  readonly putBack = new Set<GatewayNode>()
+  readonly restoredNodes = new Set<GatewayNode>()
   /** The backups from which all nodes were restored together; otherwise empty. */
-  together: readonly Copy[] = []
+  fullRestoreBackups: readonly DiskBackup[] = []
   readonly #seed: number
   readonly #faultCounts: Record<string, number> = {}
-  readonly #copies: Copy[] = []
+  readonly #copies: DiskBackup[] = []
   /** How many conflicts a node had at its last restore. A restore also erases the on-disk note that it stopped. */
   readonly #conflictsAtRestore = new Map<GatewayNode, number>()
   #networkId = 0
@@ -81,7 +81,7 @@ export class PutBackSimulation {
       await this.#writeUnderFaults()
       if (this.kind === 'all-at-once' || this.kind === 'newest-last') await this.#putAllBack()
       await this.#settle()
-      findings = judge(this, await this.#takesWrites())
+      findings = findRestoreViolations(this, await this.#takesWrites())
     } catch (error) {
       findings = [error instanceof Error ? (error.stack ?? error.message) : String(error)]
     }
@@ -133,10 +133,10 @@ export class PutBackSimulation {
     else await this.#putOneBack()
   }
 
-  #copy(node: GatewayNode): Copy {
+  #copy(node: GatewayNode): DiskBackup {
     const { index, term } = node.store.applied
     const hostnames = node.allocations().map(({ hostname }) => hostname ?? '')
-    const copy = { node, putBack: node.copy(), applied: { index, term }, hostnames }
+    const copy = { node, putBack: node.backUp(), applied: { index, term }, hostnames }
     this.#copies.push(copy)
     if (this.#copies.length > COPIES_MAX) this.#copies.shift()
     this.trace.add(node.nodeId, `is copied at ${index}`)
@@ -150,17 +150,17 @@ export class PutBackSimulation {
     await this.#start(copy.node)
   }
 
-  async #restore({ node, putBack }: Copy): Promise<void> {
+  async #restore({ node, putBack }: DiskBackup): Promise<void> {
     this.#countFault('disk put back', node)
-    this.putBack.add(node)
+    this.restoredNodes.add(node)
     await putBack()
     this.#conflictsAtRestore.set(node, node.record.conflicts.length)
   }
 
   #mayPutBack(node: GatewayNode): boolean {
-    if (this.kind === 'anybody' || this.putBack.has(node)) return true
+    if (this.kind === 'anybody' || this.restoredNodes.has(node)) return true
     const minorityMax = (this.cluster.nodes.length - 1) / 2
-    return this.kind === 'minority' && this.putBack.size < minorityMax
+    return this.kind === 'minority' && this.restoredNodes.size < minorityMax
   }
 
   /** Backs up the nodes one after another, as nightly backups do, then restores and starts them all. */
@@ -169,7 +169,7 @@ export class PutBackSimulation {
     network.heal()
     for (const node of nodes) if (!node.alive) await this.#start(node)
     await this.cluster.waitUntilCaughtUp()
-    const copies: Copy[] = []
+    const copies: DiskBackup[] = []
     for (const node of nodes) {
       // The last backup gets a newer term, whose number the other nodes will reuse after the restore.
       if (node === nodes.at(-1)) await this.#changeLeader()
@@ -178,7 +178,7 @@ export class PutBackSimulation {
       copies.push(this.#copy(node))
     }
     await clock.run(1_000)
-    this.together = copies
+    this.fullRestoreBackups = copies
     for (const copy of copies) await this.#restore(copy)
     for (const node of nodes) {
       if (node === nodes.at(-1) && this.kind === 'newest-last') await this.#writeMore()

@@ -2,14 +2,14 @@
 // linearizable read sees it.
 import { check } from '../../raft/core/invariants.js'
 
-export class History {
+export class RevisionWatch {
   /** The highest revision returned to any client so far. Requests that begin now must not see an older one. */
   highestSeen = 0
   /** Completed writes, reads by consistency level, and failed requests. */
   readonly counts = { writes: 0, linearizable: 0, weak: 0, none: 0, failed: 0 }
 
   /** @param seenAtStart `highestSeen` when the request began @throws unless the write's revision is higher */
-  written(seenAtStart: number, revision: number): void {
+  checkWrite(seenAtStart: number, revision: number): void {
     this.counts.writes += 1
     check(
       revision > seenAtStart,
@@ -22,7 +22,7 @@ export class History {
    * @param bounds `began` is `highestSeen` when the read began; `least` is the minimum revision that it requested
    * @throws if the read is too old
    */
-  read(
+  checkRead(
     level: 'linearizable' | 'weak' | 'none',
     bounds: { readonly began: number; readonly least: number },
     revision: number,

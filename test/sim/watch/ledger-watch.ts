@@ -16,12 +16,12 @@ import type { Reads } from '../../../src/store/index.js'
 import { Model } from '../../ledger/model.js'
 import type { ModelSpace } from '../../ledger/model-space.js'
 import { check } from '../../raft/core/invariants.js'
-import { checkConversions, spaceLines, spaceOf } from './space-watch.js'
+import { checkConversions, modelUsageLines, nodeUsageLines } from './space-watch.js'
 
 type Applied = { readonly entry: ApplyEntry; readonly outcome: Outcome | null }
 
 /** State hashes and address usage are compared at every index that is a multiple of this. */
-export const LOOK_EVERY = 25
+export const COMPARE_EVERY_ENTRIES = 25
 /** Commands that the model does not implement. For these it is enough that the nodes agree. */
 const notModelled: ReadonlySet<Command['type']> = new Set<Command['type']>([
   'prune',
@@ -48,12 +48,12 @@ export class LedgerWatch {
   readonly #commandCounts = new Map<Command['type'], number>()
 
   /** The cluster's member list (its "address book") as of the newest applied entry. */
-  get book(): readonly Member[] {
+  get clusterMembers(): readonly Member[] {
     return [...(this.#model.members.book?.values() ?? [])]
   }
 
   /** Idempotency keys of everything that was applied. */
-  readonly keys = new Set<string>()
+  readonly appliedIdempotencyKeys = new Set<string>()
 
   /** Networks and allocations as of the newest applied entry; not to be changed. */
   get space(): ModelSpace {
@@ -96,19 +96,19 @@ export class LedgerWatch {
   }
 
   /** Checks an installed snapshot. @throws if no node has applied that far, since a snapshot holds committed state */
-  installed(nodeId: number, index: number): void {
+  checkInstalledSnapshot(nodeId: number, index: number): void {
     check(index <= this.index, `node ${nodeId} installs a state of ${index}, which nobody applied`)
   }
 
   /** @throws if another node, or this one before a restart, had a different state at that index */
-  hashed(nodeId: number, index: number, hash: string): void {
+  checkStateHash(nodeId: number, index: number, hash: string): void {
     const known = this.#hashes.get(index) ?? hash
     check(known === hash, `the state of node ${nodeId} at ${index} is not that of the others`)
     this.#hashes.set(index, hash)
   }
 
   /** Checks a client's response. @throws unless it is the outcome applied at that revision */
-  answered(outcome: Outcome): void {
+  checkOutcome(outcome: Outcome): void {
     const decided = this.#applied[outcome.revision - 1]?.outcome
     check(
       isDeepStrictEqual(decided, outcome),
@@ -117,7 +117,7 @@ export class LedgerWatch {
   }
 
   /** Checks a node's live allocations at that index. @throws unless the model had the same */
-  read(nodeId: number, index: number, claims: readonly Allocation[]): void {
+  checkAllocations(nodeId: number, index: number, claims: readonly Allocation[]): void {
     const expected = this.#allocationsByIndex[index]
     const actual = claimsText(claims)
     check(actual === expected, `node ${nodeId} shows ${actual} at ${index}, not ${expected}`)
@@ -127,9 +127,9 @@ export class LedgerWatch {
   checkAddressUsage(nodeId: number, index: number, reads: Reads): void {
     const isNewest = index === this.index
     const expected =
-      this.#addressUsageByIndex.get(index) ?? (isNewest ? spaceLines(this.space) : null)
+      this.#addressUsageByIndex.get(index) ?? (isNewest ? modelUsageLines(this.space) : null)
     if (expected === null) return
-    const actual = spaceOf(reads)
+    const actual = nodeUsageLines(reads)
     const count = Math.max(actual.length, expected.length)
     for (let at = 0; at < count; at += 1)
       check(
@@ -139,7 +139,7 @@ export class LedgerWatch {
   }
 
   /** Compares an up-to-date node with the model, field by field. @throws on any difference */
-  hasAll(nodeId: number, reads: Reads): void {
+  checkMatchesModel(nodeId: number, reads: Reads): void {
     const { networks, allocations, reservations } = this.space
     const { jobs } = this.#model.tags
     const { countries } = this.#model.countries
@@ -179,7 +179,7 @@ export class LedgerWatch {
   #checkAgainstModel(entry: ApplyEntry, outcome: Outcome | null): void {
     const request = entry.kind === 'command' ? decodeRequest(entry.data) : null
     if (request !== null && request.idempotency !== null)
-      this.keys.add(request.idempotency.scopeHash)
+      this.appliedIdempotencyKeys.add(request.idempotency.scopeHash)
     const type = request?.command.type
     if (type !== undefined) this.#commandCounts.set(type, (this.#commandCounts.get(type) ?? 0) + 1)
     if (request !== null) {
@@ -192,8 +192,8 @@ export class LedgerWatch {
     }
     const live = this.#model.space.allocations.filter(({ status }) => status === 'allocated')
     this.#allocationsByIndex.push(claimsText(live))
-    if (entry.index % LOOK_EVERY === 0)
-      this.#addressUsageByIndex.set(entry.index, spaceLines(this.space))
+    if (entry.index % COMPARE_EVERY_ENTRIES === 0)
+      this.#addressUsageByIndex.set(entry.index, modelUsageLines(this.space))
   }
 }
 

@@ -60,7 +60,7 @@ export class MembersWatch {
     if (membership === null) return
     check(
       quorumsOverlap(this.membership, membership),
-      `at ${index} a quorum of ${text(this.membership)} need not overlap one of ${text(membership)}`,
+      `at ${index} a quorum of ${describeMembership(this.membership)} need not overlap one of ${describeMembership(membership)}`,
     )
     this.#checkLearnerLag(index, membership)
     this.#memberships.push({ index, membership })
@@ -95,7 +95,7 @@ export class MembersWatch {
     const candidates = this.#memberships.slice(leavesJoint ? -1 : -2).map(each => each.membership)
     check(
       candidates.some(isQuorum),
-      `entry ${index} of term ${term} is committed, and only ${holders([...this.#nodes.keys()]).join(', ')} of ${text(this.membership)} keep it`,
+      `entry ${index} of term ${term} is committed, and only ${holders([...this.#nodes.keys()]).join(', ')} of ${describeMembership(this.membership)} keep it`,
     )
   }
 
@@ -133,7 +133,7 @@ function containsQuorum({ voters, votersOutgoing }: Membership, set: readonly nu
 }
 
 /** Describes a membership for error messages. */
-export function text({ voters, votersOutgoing, learners }: Membership): string {
+export function describeMembership({ voters, votersOutgoing, learners }: Membership): string {
   const joint = votersOutgoing.length > 0 ? ` and ${votersOutgoing.join(', ')}` : ''
   const others = learners.length > 0 ? `, learners ${learners.join(', ')}` : ''
   return `voters ${voters.join(', ')}${joint}${others}`

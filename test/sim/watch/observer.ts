@@ -11,9 +11,9 @@ import type { AppliedRequest } from '../../../src/store/index.js'
 import { check, Invariants } from '../../raft/core/invariants.js'
 import { ClockWatch, type ClockWatchOptions } from './clock-watch.js'
 import type { Findings } from './findings.js'
-import { History } from './history.js'
+import { RevisionWatch } from './history.js'
 import { LedgerWatch } from './ledger-watch.js'
-import { MembersWatch, text } from './members-watch.js'
+import { describeMembership, MembersWatch } from './members-watch.js'
 import type { NodeView } from './node-view.js'
 import type { Trace } from './trace.js'
 import { WebhookWatch } from './webhook-watch.js'
@@ -33,10 +33,10 @@ export class Observer {
   readonly views = new Map<NodeId, NodeView>()
   readonly ledger = new LedgerWatch()
   readonly webhooks = new WebhookWatch()
-  readonly history = new History()
+  readonly history = new RevisionWatch()
   readonly members: MembersWatch
   /** Terms that had a leader. */
-  readonly led = new Set<number>()
+  readonly termsWithLeader = new Set<number>()
   /** Nodes that have learned, since their last start, that they were removed. */
   readonly retired = new Set<NodeId>()
   /** Votes waiting for the disk. A node that learns of its removal meanwhile still sends them, which is harmless. */
@@ -92,7 +92,7 @@ export class Observer {
     })
     const { status } = ready
     if (status?.role !== 'leader') return
-    this.led.add(status.term)
+    this.termsWithLeader.add(status.term)
     this.#trace.add(view.nodeId, `leads term ${status.term}`)
   }
 
@@ -120,7 +120,7 @@ export class Observer {
         this.members.applied(nodeId, entry)
         this.ledger.applied(nodeId, entry, outcome)
         if (isNew && entry.membership !== null)
-          this.#trace.add(nodeId, `applies ${entry.index}: ${text(entry.membership)}`)
+          this.#trace.add(nodeId, `applies ${entry.index}: ${describeMembership(entry.membership)}`)
       }
     })
   }

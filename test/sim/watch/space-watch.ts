@@ -25,7 +25,7 @@ type TakenRange = {
 }
 
 /** The model's address usage, one line per network. */
-export function spaceLines(space: ModelSpace): readonly string[] {
+export function modelUsageLines(space: ModelSpace): readonly string[] {
   return [...space.networks].sort(byId).map(network => {
     const cells = space.cells(network)
     const setAside = cells.flatMap(({ address, reservation, gateway }) =>
@@ -35,8 +35,8 @@ export function spaceLines(space: ModelSpace): readonly string[] {
   })
 }
 
-/** A node's address usage, in the format of `spaceLines`. @throws if an address is used twice */
-export function spaceOf(reads: Reads): readonly string[] {
+/** A node's address usage, in the format of `modelUsageLines`. @throws if an address is used twice */
+export function nodeUsageLines(reads: Reads): readonly string[] {
   const networks = [...reads.networksInTreeOrder(DEFAULT_VRF_ID)].sort(byId)
   const occupants = networks.map(network => occupantsOf(reads, network))
   const taken = occupants.map(ofNetwork =>

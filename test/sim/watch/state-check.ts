@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { checkStateFile } from '../../../src/store/index.js'
 
 /** @param image the bytes of a SQLite database @returns the problems found */
-export function checkImage(image: Uint8Array): readonly string[] {
+export function checkDatabaseBytes(image: Uint8Array): readonly string[] {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-simulated-'))
   try {
     const path = join(directory, 'state.sqlite')

@@ -1,7 +1,7 @@
 // Checks webhook deliveries against the history of changes: every event is delivered in order or given up after the
 // maximum number of attempts, and no attempt is counted twice.
 import {
-  ATTEMPTS_MAX,
+  DELIVERY_ATTEMPTS_MAX,
   type DeliveryAttempt,
   endOfEntry,
   type HistoryPosition,
@@ -47,7 +47,7 @@ export class WebhookWatch {
    * retries that are not due: a clock that was set back can delay those by up to an hour.
    * @param nowMs the cluster's time
    */
-  owed(reads: Reads, nowMs: number): readonly string[] {
+  outstandingDeliveries(reads: Reads, nowMs: number): readonly string[] {
     const unmuted = reads.webhooks.activeWebhooks().filter(({ isMuted }) => !isMuted)
     return unmuted.flatMap(({ webhook }) => {
       const attempts = attemptsOf(reads, webhook)
@@ -68,7 +68,7 @@ export class WebhookWatch {
   }
 
   /** @throws if an event was delivered twice or out of order, or an attempt has no event */
-  inOrder(reads: Reads, webhookIds: readonly number[]): void {
+  checkDeliveryOrder(reads: Reads, webhookIds: readonly number[]): void {
     for (const id of webhookIds) {
       const webhook = reads.webhooks.webhook(id)
       check(webhook !== null, `webhook ${id} is gone`)
@@ -121,7 +121,7 @@ function isSettled(event: SubscribedEvent, attempts: readonly DeliveryAttempt[])
   const eventAttempts = attempts.filter(
     ({ position }) => positionText(position) === positionText(event),
   )
-  return eventAttempts.some(isDelivered) || eventAttempts.length === ATTEMPTS_MAX
+  return eventAttempts.some(isDelivered) || eventAttempts.length === DELIVERY_ATTEMPTS_MAX
 }
 
 function isDelivered({ statusCode }: DeliveryAttempt): boolean {

@@ -44,10 +44,10 @@ export class Faults {
   }
 
   /** Usually starts a fault, and sometimes ends one. */
-  async strike(): Promise<void> {
+  async injectOrRepair(): Promise<void> {
     const world = this.#world
     this.#stopFailedNodes()
-    const node = world.pick(world.nodes.filter(each => each.starts > 0))
+    const node = world.pick(world.nodes.filter(each => each.startCount > 0))
     if (node === undefined) return
     if (this.#faulty.has(node)) {
       await this.#recover(node)
@@ -168,7 +168,7 @@ export class Faults {
     const offsetMs = Math.floor((random() - 0.5) * 2 * spanMs)
     const others = nodes.filter(other => other !== node && other.alive)
     const count = [0, 1, others.length][this.#countOf('clock') % 3]
-    for (const each of [node, ...others.slice(0, count)]) each.turnClock(offsetMs)
+    for (const each of [node, ...others.slice(0, count)]) each.setClockOffset(offsetMs)
   }
 
   /** Stops the node. A random number of its unsynced writes survives. */
@@ -207,7 +207,7 @@ export class Faults {
 
   /** Stops the nodes that hit a fatal disk error. They are restarted later. */
   #stopFailedNodes(): void {
-    for (const node of this.#world.living) if (node.failed) this.#stop(node, 'crash')
+    for (const node of this.#world.runningNodes) if (node.failed) this.#stop(node, 'crash')
   }
 
   async #recover(node: SimulatedNode): Promise<void> {
@@ -234,7 +234,7 @@ export class Faults {
 function sendUnknownCommand(node: SimulatedNode, leader: SimulatedNode | undefined): boolean {
   if (leader === undefined || leader === node || !node.alive) return false
   const commands = [{ sequence: 0, bytes: Uint8Array.of(99, 1, 2, 3) }]
-  const frame = encodeForwardFrame({ type: 'forward', start: node.starts, commands })
+  const frame = encodeForwardFrame({ type: 'forward', start: node.startCount, commands })
   node.driver.sendApplication(leader.nodeId, frame)
   return true
 }

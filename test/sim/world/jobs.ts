@@ -40,8 +40,8 @@ export function startJobs(node: SimulatedNode, context: ClusterContext): void {
     hasPendingDeletions: () => store.reads.hasPendingDeletions(),
     openJobs: limit => store.reads.jobs.openJobs(limit),
     hasDataToTidy: cutoffs => store.reads.personal.hasRowsToTidy(cutoffs),
-    kept: () => store.reads.retentionStats(),
-    past: {
+    storedRows: () => store.reads.retentionStats(),
+    pastAllocations: {
       // Ended allocations are kept, because the final check looks for every acknowledged one.
       canDelete: () => false,
       oldestRevision: () => store.reads.oldestRevision(),

@@ -15,7 +15,7 @@ export async function changeMembership(world: World): Promise<boolean> {
   for (const { type, nodeId } of wanted.changes) {
     const node = world.node(nodeId)
     // Only new nodes are started here. The fault injector restarts crashed ones.
-    if (type !== 'remove' && node.starts === 0) await node.start()
+    if (type !== 'remove' && node.startCount === 0) await node.start()
   }
   const what = wanted.changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join(', ')
   world.trace.add(leader.nodeId, `is asked for: ${what} (${wanted.transition})`)
@@ -31,7 +31,9 @@ export async function changeMembership(world: World): Promise<boolean> {
 
 function randomChange(world: World): ProposedChange | null {
   const { voters, learners } = world.observer.members.membership
-  const newNodes = world.nodes.filter(({ starts }) => starts === 0).map(({ nodeId }) => nodeId)
+  const newNodes = world.nodes
+    .filter(({ startCount }) => startCount === 0)
+    .map(({ nodeId }) => nodeId)
   const [voter, learner, newNode] = [voters, learners, newNodes].map(ids => world.pick(ids))
   const dice = world.random()
   if (newNode !== undefined && dice < 0.35)

@@ -12,27 +12,27 @@ import type {
 import type { AppliedRequest } from '../../../src/store/index.js'
 import { GatewayNode } from '../../support/gateway-cluster.js'
 import {
-  RaftLife,
-  type RaftLifeDependencies,
-  type RaftLifeOptions,
-} from '../../support/raft-life.js'
+  RaftInstance,
+  type RaftInstanceDependencies,
+  type RaftInstanceOptions,
+} from '../../support/raft-instance.js'
 import type { SimWorld } from '../../support/sim-cluster.js'
 import type { Findings } from '../watch/findings.js'
-import { LOOK_EVERY } from '../watch/ledger-watch.js'
+import { COMPARE_EVERY_ENTRIES } from '../watch/ledger-watch.js'
 import { NodeView, ObservedCore } from '../watch/node-view.js'
 import type { Observer } from '../watch/observer.js'
 import type { Trace } from '../watch/trace.js'
 import { type ClusterContext, startJobs } from './jobs.js'
-import { type Meddling, StreamFaults } from './stream-faults.js'
+import { type StreamFaultKind, StreamFaults } from './stream-faults.js'
 
 export type SimNodeDependencies = {
   readonly observer: Observer
   readonly findings: Findings
   readonly trace: Trace
   /** Called for each fault injected into a snapshot stream. */
-  readonly onMeddle: (what: Meddling) => void
+  readonly onMeddle: (what: StreamFaultKind) => void
   /** What the node's background jobs need to know about the rest of the cluster. */
-  readonly company: ClusterContext
+  readonly jobContext: ClusterContext
 }
 
 /** A snapshot is only about 80 KiB. Small chunks let a stream break partway through it. */
@@ -76,8 +76,8 @@ export class SimulatedNode extends GatewayNode {
   override async start(): Promise<void> {
     this.#fatalCountAtStart = this.record.fatal.length
     await super.start()
-    if (this.streams !== null) this.streams.meddle = this.streamFaults.meddle
-    startJobs(this, this.#dependencies.company)
+    if (this.streams !== null) this.streams.tamperWithFrame = this.streamFaults.meddle
+    startJobs(this, this.#dependencies.jobContext)
   }
 
   /** Like a real checkpoint: the state so far now survives a power cut, and the log may be compacted up to it. */
@@ -106,8 +106,8 @@ export class SimulatedNode extends GatewayNode {
       const outcome = await super.submit(command, overrides)
       trace.add(this.nodeId, `answers: ${name} at ${outcome.revision}`)
       findings.guard(() => {
-        observer.history.written(highestRevisionBefore, outcome.revision)
-        observer.ledger.answered(outcome)
+        observer.history.checkWrite(highestRevisionBefore, outcome.revision)
+        observer.ledger.checkOutcome(outcome)
       })
       return outcome
     } catch (error) {
@@ -118,14 +118,14 @@ export class SimulatedNode extends GatewayNode {
   }
 
   /** Sets how far this node's wall clock is ahead of the true time. */
-  turnClock(offsetMs: number): void {
+  setClockOffset(offsetMs: number): void {
     this.wallOffsetMs = offsetMs
     this.process.wallOffsetMs = offsetMs
     this.wallOffsetMaxMs = Math.max(this.wallOffsetMaxMs, offsetMs)
   }
 
   /** Reads at the given consistency level and checks the result. @returns the revision and the live allocations */
-  async readAndLook(
+  async readAndCheck(
     level: ReadContext['level'],
     minRevision: number,
   ): Promise<{ readonly revision: number; readonly claims: readonly Allocation[] }> {
@@ -137,8 +137,12 @@ export class SimulatedNode extends GatewayNode {
     if (!this.alive) throw new GatewayError('stopping', 'known', 'this node has stopped')
     const claims = this.#claims()
     findings.guard(() => {
-      observer.history.read(level, { began: highestRevisionBefore, least: minRevision }, revision)
-      observer.ledger.read(this.nodeId, this.store.appliedIndex(), claims)
+      observer.history.checkRead(
+        level,
+        { began: highestRevisionBefore, least: minRevision },
+        revision,
+      )
+      observer.ledger.checkAllocations(this.nodeId, this.store.appliedIndex(), claims)
     })
     return { revision, claims }
   }
@@ -153,9 +157,9 @@ export class SimulatedNode extends GatewayNode {
   }
 
   /** @throws if the allocations or the address usage differ from the model's at this node's index */
-  look(): void {
+  checkAgainstModel(): void {
     const { ledger } = this.#dependencies.observer
-    ledger.read(this.nodeId, this.store.appliedIndex(), this.#claims())
+    ledger.checkAllocations(this.nodeId, this.store.appliedIndex(), this.#claims())
     this.#checkAddressUsage()
   }
 
@@ -170,14 +174,14 @@ export class SimulatedNode extends GatewayNode {
   }
 
   /** A "life" is one run of the node's Raft driver and core, from start to crash. */
-  protected override newLife(
-    options: RaftLifeOptions,
-    dependencies: RaftLifeDependencies,
-  ): RaftLife {
+  protected override newRaftInstance(
+    options: RaftInstanceOptions,
+    dependencies: RaftInstanceDependencies,
+  ): RaftInstance {
     const { observer } = this.#dependencies
     if (this.store.appliedIndex() > 0) this.checkpoint()
     const durableIndex = () => this.#durable.index
-    return new RaftLife(
+    return new RaftInstance(
       { ...options, diskMs: () => this.diskMs },
       {
         ...dependencies,
@@ -202,7 +206,7 @@ export class SimulatedNode extends GatewayNode {
       take: async leastIndex => {
         const source = await store.take(leastIndex)
         const read = async (offset: number, bytes: number) => {
-          await new Promise<void>(resolve => this.process.arrive(this.diskMs, resolve))
+          await new Promise<void>(resolve => this.process.scheduleIo(this.diskMs, resolve))
           return source.read(offset, Math.min(bytes, CHUNK_BYTES))
         }
         return { ...source, read }
@@ -219,12 +223,12 @@ export class SimulatedNode extends GatewayNode {
     this.checkpoint()
     this.hashState()
     findings.guard(() => {
-      observer.ledger.installed(this.nodeId, index)
-      this.look()
+      observer.ledger.checkInstalledSnapshot(this.nodeId, index)
+      this.checkAgainstModel()
     })
   }
 
-  /** The store as a state machine that stops at every LOOK_EVERY-th index to have its state checked. */
+  /** The store as a state machine that stops at every COMPARE_EVERY_ENTRIES-th index to have its state checked. */
   #watchedState(): StateMachine {
     const { store } = this
     let appliedRequests: readonly AppliedRequest[] = []
@@ -239,7 +243,7 @@ export class SimulatedNode extends GatewayNode {
       const { observer } = this.#dependencies
       observer.applied(this.nodeId, unapplied, appliedRequests)
       observer.webhooks.applied(store.appliedIndex(), store.reads)
-      if (store.appliedIndex() % LOOK_EVERY !== 0) return
+      if (store.appliedIndex() % COMPARE_EVERY_ENTRIES !== 0) return
       this.hashState()
       this.#dependencies.findings.guard(() => this.#checkAddressUsage())
     }
@@ -261,7 +265,7 @@ export class SimulatedNode extends GatewayNode {
     void this.store.scans
       .stateHash(neverAborted)
       .then(({ appliedIndex, hash }) =>
-        findings.guard(() => observer.ledger.hashed(this.nodeId, appliedIndex, hash)),
+        findings.guard(() => observer.ledger.checkStateHash(this.nodeId, appliedIndex, hash)),
       )
   }
 }
@@ -272,12 +276,12 @@ function describeCommand(command: Command): string {
   return command.type
 }
 
-/** Splits the entries after each index that is a multiple of LOOK_EVERY. */
+/** Splits the entries after each index that is a multiple of COMPARE_EVERY_ENTRIES. */
 function slicesOf(entries: readonly ApplyEntry[]): readonly ApplyEntry[][] {
   const slices: ApplyEntry[][] = [[]]
   for (const entry of entries) {
     slices.at(-1)?.push(entry)
-    if (entry.index % LOOK_EVERY === 0) slices.push([])
+    if (entry.index % COMPARE_EVERY_ENTRIES === 0) slices.push([])
   }
   return slices
 }

@@ -3,10 +3,10 @@
 // but the receiver must not rely on that.
 import { Packr } from 'msgpackr'
 import { decodeOffer, encodeOffer } from '../../../src/raft/snapshots/frames.js'
-import type { Meddle } from '../../support/memory-streams.js'
+import type { FrameTamperer } from '../../support/memory-streams.js'
 
 /** The ways to tamper ("meddle") with a frame. */
-export const meddlings = [
+export const streamFaultKinds = [
   'broken',
   'lost',
   'doubled',
@@ -16,7 +16,7 @@ export const meddlings = [
   'misannounced',
 ] as const
 
-export type Meddling = (typeof meddlings)[number]
+export type StreamFaultKind = (typeof streamFaultKinds)[number]
 
 /** Frame types, the first element of each frame. An offer announces a snapshot (see src/raft/snapshots/frames.ts). */
 const OFFER = 1
@@ -30,7 +30,7 @@ export class StreamFaults {
   /** The rate for offers, which are too rare to be hit at `rate`. */
   offerRate = 0
   readonly #random: () => number
-  readonly #onMeddle: (fault: Meddling) => void
+  readonly #onMeddle: (fault: StreamFaultKind) => void
   readonly #breakStreams: () => void
   /** A frame that is delivered after the next one, which swaps the two. */
   #heldBack: Uint8Array | null = null
@@ -40,14 +40,17 @@ export class StreamFaults {
 
   constructor(
     random: () => number,
-    hooks: { readonly onMeddle: (fault: Meddling) => void; readonly breakStreams: () => void },
+    hooks: {
+      readonly onMeddle: (fault: StreamFaultKind) => void
+      readonly breakStreams: () => void
+    },
   ) {
     this.#random = random
     this.#onMeddle = hooks.onMeddle
     this.#breakStreams = hooks.breakStreams
   }
 
-  readonly meddle: Meddle = frame => {
+  readonly meddle: FrameTamperer = frame => {
     const held = this.#heldBack
     this.#heldBack = null
     if (typeOf(frame) === OFFER) this.#isRestLeftIntact = false
@@ -59,7 +62,7 @@ export class StreamFaults {
   }
 
   #applyRandomFault(frame: Uint8Array): readonly Uint8Array[] {
-    const drawn = meddlings[Math.floor(this.#random() * meddlings.length)] ?? 'lost'
+    const drawn = streamFaultKinds[Math.floor(this.#random() * streamFaultKinds.length)] ?? 'lost'
     // Offers are rare, so they always get the one fault that applies to them.
     const fault = typeOf(frame) === OFFER ? 'misannounced' : drawn
     // The rest of a misannounced snapshot is left intact, so that only the wrong index can stop the install.
@@ -71,7 +74,7 @@ export class StreamFaults {
   }
 
   /** null if the fault does not apply. Replies are left intact: they are rare, and losing one costs a 30 s timeout. */
-  #applyFault(fault: Meddling, frame: Uint8Array): readonly Uint8Array[] | null {
+  #applyFault(fault: StreamFaultKind, frame: Uint8Array): readonly Uint8Array[] | null {
     if (typeOf(frame) === OFFER) return [misannounced(frame)]
     if (typeOf(frame) !== CHUNK) return null
     switch (fault) {

@@ -14,7 +14,7 @@ import { WorldTrace } from '../watch/trace.js'
 import { type ClusterContext, memberJobOptions, raftAddress } from './jobs.js'
 import { mailSettings } from './office-jobs.js'
 import { SimulatedNode } from './sim-node.js'
-import type { Meddling } from './stream-faults.js'
+import type { StreamFaultKind } from './stream-faults.js'
 import { webhookCommands } from './webhook-job.js'
 
 /** The general-purpose clients' network. Small, so that addresses are reused and run out. */
@@ -28,15 +28,15 @@ export class World extends SimCluster<SimulatedNode> {
   readonly findings: Findings
   readonly observer: Observer
   /** How often snapshot streams were tampered with, by kind of fault. */
-  readonly meddled: ReadonlyMap<Meddling, number>
+  readonly streamFaultCounts: ReadonlyMap<StreamFaultKind, number>
   /** The history of the clients that allocate and release single addresses. It is checked for linearizability. */
-  readonly claims = new ClaimsHistory(() => this.clock.nowMs)
+  readonly claimsHistory = new ClaimsHistory(() => this.clock.nowMs)
   /** Whether clients send requests only to members. */
   asksMembersOnly = false
   /** The network of the single-address clients. */
   networkId = 0
   /** The network of the general-purpose clients ("roamers"). */
-  roamingId = 0
+  roamerNetworkId = 0
 
   /** @param plan the settings of this simulation run */
   constructor(readonly plan: Plan) {
@@ -58,8 +58,8 @@ export class World extends SimCluster<SimulatedNode> {
     const lagMax = plan.members === 'book' ? memberJobOptions.lagMax : null
     const observer = new Observer({ founders, lagMax, clocks }, { findings, trace })
     const { seed, nodeIds, spareIds, core, driver } = plan
-    const meddled = new Map<Meddling, number>()
-    const onMeddle = (what: Meddling) => void meddled.set(what, (meddled.get(what) ?? 0) + 1)
+    const meddled = new Map<StreamFaultKind, number>()
+    const onMeddle = (what: StreamFaultKind) => void meddled.set(what, (meddled.get(what) ?? 0) + 1)
     const clusterContext: ClusterContext = {
       followsMemberList: plan.members === 'book',
       nodes: () => this.nodes,
@@ -68,12 +68,12 @@ export class World extends SimCluster<SimulatedNode> {
         observer.retired.add(nodeId)
       },
     }
-    const dependencies = { observer, findings, trace, onMeddle, company: clusterContext }
+    const dependencies = { observer, findings, trace, onMeddle, jobContext: clusterContext }
     super(
       { seed, nodeIds, spareIds, core, driver, snapshots: true },
       (world, nodeId) => new SimulatedNode(world, nodeId, dependencies),
     )
-    this.meddled = meddled
+    this.streamFaultCounts = meddled
     this.trace = trace
     this.findings = findings
     this.observer = observer
@@ -94,31 +94,34 @@ export class World extends SimCluster<SimulatedNode> {
     const genesis = { type: 'genesis', clusterId: 1, clusterUuid, members } as const
     // As in the daemon, a new cluster starts at the newest command version.
     const founded = leader.submit(genesis, { version: COMMAND_VERSION })
-    await this.outcome(founded, SETUP_TIMEOUT_MS)
+    await this.runUntilSettled(founded, SETUP_TIMEOUT_MS)
     const admin = { username: 'root', email: 'root@example.com', passwordHash: 'hash' }
-    await this.outcome(leader.submit({ type: 'user.bootstrap', ...admin }), SETUP_TIMEOUT_MS)
-    await this.outcome(leader.submit(mailSettings), SETUP_TIMEOUT_MS)
+    await this.runUntilSettled(
+      leader.submit({ type: 'user.bootstrap', ...admin }),
+      SETUP_TIMEOUT_MS,
+    )
+    await this.runUntilSettled(leader.submit(mailSettings), SETUP_TIMEOUT_MS)
     for (const command of webhookCommands)
-      await this.outcome(leader.submit(command, asRoot), SETUP_TIMEOUT_MS)
+      await this.runUntilSettled(leader.submit(command, asRoot), SETUP_TIMEOUT_MS)
     this.networkId = await this.#makeNetwork(leader, CLAIMS_CIDR)
-    this.roamingId = await this.#makeNetwork(leader, ROAMING_CIDR)
+    this.roamerNetworkId = await this.#makeNetwork(leader, ROAMING_CIDR)
     const { network } = this
     network.options = { ...network.options, ...this.plan.network }
   }
 
   async #makeNetwork(leader: SimulatedNode, cidr: string): Promise<number> {
-    const outcome = await this.outcome(leader.submit(createNetwork(cidr)), SETUP_TIMEOUT_MS)
+    const outcome = await this.runUntilSettled(leader.submit(createNetwork(cidr)), SETUP_TIMEOUT_MS)
     if (outcome.ok && outcome.result.type === 'network') return outcome.result.network.id
     throw new Error('no network was made')
   }
 
-  get living(): readonly SimulatedNode[] {
+  get runningNodes(): readonly SimulatedNode[] {
     return this.nodes.filter(node => node.alive)
   }
 
   /** The current leader with the highest term. */
   leaderNow(): SimulatedNode | undefined {
-    const leaders = this.living.filter(node => node.driver.roleStatus().role === 'leader')
+    const leaders = this.runningNodes.filter(node => node.driver.roleStatus().role === 'leader')
     const term = (node: SimulatedNode) => node.driver.roleStatus().term
     return leaders.sort((a, b) => term(b) - term(a))[0]
   }
@@ -145,12 +148,12 @@ export class World extends SimCluster<SimulatedNode> {
   /** Whether the Raft membership matches the replicated member list, with no node joining or leaving. */
   membershipIsSettled(): boolean {
     if (this.plan.members !== 'book') return true
-    const { book } = this.observer.ledger
+    const { clusterMembers } = this.observer.ledger
     const { voters, votersOutgoing, learners } = this.observer.members.membership
     return (
       votersOutgoing.length + learners.length === 0 &&
-      book.length === voters.length &&
-      book.every(({ nodeId, leaving }) => leaving !== true && voters.includes(nodeId))
+      clusterMembers.length === voters.length &&
+      clusterMembers.every(({ nodeId, leaving }) => leaving !== true && voters.includes(nodeId))
     )
   }
 

@@ -5,7 +5,7 @@ import type { GatewayNode } from '../../support/gateway-cluster.js'
 import { seededRandom } from '../../support/sim-clock.js'
 import type { SeedReport } from '../report.js'
 import { WorldTrace } from '../watch/trace.js'
-import { ERROR_MS, LeaseWatch } from './lease-watch.js'
+import { CLOCK_TOLERANCE_MS, LeaseWatch } from './lease-watch.js'
 
 const ROUNDS = 8
 /** Long enough for a new leader to be elected and for the cluster's time to follow clocks that stay wrong. */
@@ -34,7 +34,7 @@ export class ClockSimulation {
       this.#world = await ClockWorld.begin(3)
       this.#leases = new LeaseWatch(this.#world)
       for (let round = 0; round < ROUNDS; round++) await this.#round()
-      this.#world.setClocks(0)
+      this.#world.setClockError(0)
       await this.#leases.settle()
       findings = [...this.#leases.findings]
     } catch (error) {
@@ -56,20 +56,20 @@ export class ClockSimulation {
   async #round(): Promise<void> {
     const leaseMs = LEASE_MIN_MS * (1 + Math.floor(this.#random() * 3))
     // Create a lease and watch when it ends.
-    await this.#leases.give(leaseMs)
+    await this.#leases.createLease(leaseMs)
     if (this.#random() < 0.5) this.#jumpClocks()
     else await this.#freezeNodes()
     await this.#leases.run(SETTLED_MS)
     await this.#checkClusterTime()
   }
 
-  /** As long as no two clocks have been wrong at once, the cluster's time must be within `ERROR_MS` of true time. */
+  /** As long as no two clocks have been wrong at once, the cluster's time must be within `CLOCK_TOLERANCE_MS` of true time. */
   async #checkClusterTime(): Promise<void> {
     const { nodes } = this.#world.cluster
     this.#atMostOneClockWasWrong &&=
       nodes.filter(({ wallOffsetMs }) => wallOffsetMs !== 0).length <= 1
-    const errorMs = await this.#world.errorMs()
-    if (this.#atMostOneClockWasWrong && Math.abs(errorMs) > ERROR_MS)
+    const errorMs = await this.#world.clusterTimeErrorMs()
+    if (this.#atMostOneClockWasWrong && Math.abs(errorMs) > CLOCK_TOLERANCE_MS)
       this.#leases.findings.push(
         `time is ${errorMs / MINUTE_MS} min off, although only one clock was wrong`,
       )
@@ -80,7 +80,7 @@ export class ClockSimulation {
     const size = JUMP_SIZES_MS[Math.floor(this.#random() * JUMP_SIZES_MS.length)] ?? 0
     const jumpMs = this.#random() < 0.5 ? size : -size
     const ids = nodes.map(({ nodeId }) => nodeId)
-    this.#world.setClocks(jumpMs, ids)
+    this.#world.setClockError(jumpMs, ids)
     this.#recordFault(`clocks off on ${ids.length} nodes`, `${ids}: ${jumpMs / MINUTE_MS} min`)
   }
 
@@ -91,7 +91,7 @@ export class ClockSimulation {
     const forMs = Math.ceil(this.#random() * 20) * MINUTE_MS
     const what = isSuspended ? 'machines suspended' : 'processes stopped'
     this.#recordFault(`${what}: ${ids.length}`, `${ids} for ${forMs / MINUTE_MS} min`)
-    await this.#leases.standStill(nodes, forMs, isSuspended)
+    await this.#leases.freezeAndWatch(nodes, forMs, isSuspended)
   }
 
   /** Picks one, two or all nodes at random. */

@@ -9,7 +9,7 @@ const STEP_MS = 20_000
  * How far the cluster's time may be off. It is corrected by at most 1 % of the time that passes, and a node that was
  * paused may be a minute behind.
  */
-export const ERROR_MS = 2 * MINUTE_MS
+export const CLOCK_TOLERANCE_MS = 2 * MINUTE_MS
 /** How late a lease may end: the time for an election and the leader's next expiry scan. */
 const LATE_MS = 2 * MINUTE_MS
 
@@ -27,9 +27,9 @@ export class LeaseWatch {
   }
 
   /** Creates a lease of that duration and watches it. */
-  async give(forMs: number): Promise<void> {
+  async createLease(forMs: number): Promise<void> {
     const fromMs = this.#world.trueMs
-    const { id } = await this.#world.lease(forMs, `host-${this.count}`)
+    const { id } = await this.#world.createLease(forMs, `host-${this.count}`)
     this.#liveLeases.push({ id, fromMs, forMs })
     this.count += 1
   }
@@ -43,7 +43,7 @@ export class LeaseWatch {
   }
 
   /** Pauses or suspends the nodes. If all are frozen together, none misses the leader, so there must be no election. */
-  async standStill(
+  async freezeAndWatch(
     nodes: readonly GatewayNode[],
     forMs: number,
     isSuspended: boolean,
@@ -66,7 +66,7 @@ export class LeaseWatch {
   /** Runs until every lease should have ended. */
   async settle(): Promise<void> {
     const lastMs = Math.max(...this.#liveLeases.map(({ fromMs, forMs }) => fromMs + forMs))
-    await this.run(lastMs + ERROR_MS + LATE_MS + STEP_MS - this.#world.trueMs)
+    await this.run(lastMs + CLOCK_TOLERANCE_MS + LATE_MS + STEP_MS - this.#world.trueMs)
   }
 
   #checkLeases(): void {
@@ -77,14 +77,14 @@ export class LeaseWatch {
       const isLive = leader.store.reads.allocation(id)?.status === 'allocated'
       const endMs = fromMs + forMs
       const earlyMs = endMs - trueMs
-      if (!isLive && earlyMs > ERROR_MS)
+      if (!isLive && earlyMs > CLOCK_TOLERANCE_MS)
         this.findings.push(
           `lease ${id} of ${forMs / MINUTE_MS} min ended ${minutes(earlyMs)} early`,
         )
       const lateMs = trueMs - Math.max(endMs, this.#awakeFromMs)
-      if (isLive && lateMs > ERROR_MS + LATE_MS)
+      if (isLive && lateMs > CLOCK_TOLERANCE_MS + LATE_MS)
         this.findings.push(`lease ${id} of ${forMs / MINUTE_MS} min is ${minutes(lateMs)} overdue`)
-      return isLive && lateMs <= ERROR_MS + LATE_MS
+      return isLive && lateMs <= CLOCK_TOLERANCE_MS + LATE_MS
     })
   }
 }

@@ -15,7 +15,7 @@ import {
   START_MS,
   temporaryDirectory,
 } from '../support.js'
-import { answerOf, keyOfOccupant, readOccupants } from './model.js'
+import { expectedSearchResult, keyOfOccupant, readOccupants } from './model.js'
 import { retryWhileBusy } from './retry-while-busy.js'
 
 const STEPS = 400
@@ -192,7 +192,7 @@ async function compare(t: Test, store: Store, random: (below: number) => number)
     const { rows, total, totalIsExact } = await retryWhileBusy(() =>
       store.finder.addresses(query, neverAborted),
     )
-    const bruteForce = answerOf(occupants, query)
+    const bruteForce = expectedSearchResult(occupants, query)
     const label = JSON.stringify(query)
     t.strictSame(rows.map(keyOfOccupant), bruteForce.rows, label)
     if (totalIsExact) t.equal(total, bruteForce.total, label)

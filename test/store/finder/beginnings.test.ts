@@ -2,8 +2,8 @@
 // (trigram) queries.
 import t from 'tap'
 import { formatAddress } from '../../../src/ledger/index.js'
-import { partialAddressRanges } from '../../../src/store/finder/address-beginnings.js'
-import { indexedText, macQuery, wordQuery } from '../../../src/store/finder/words.js'
+import { indexedText, macQuery, wordQuery } from '../../../src/store/finder/full-text.js'
+import { partialAddressRanges } from '../../../src/store/finder/partial-addresses.js'
 
 /** The typed text, then the first address ranges that it must match. With none listed, it must match nothing. */
 const cases: readonly (readonly [word: string, ...spans: readonly string[]])[] = [

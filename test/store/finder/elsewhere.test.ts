@@ -38,7 +38,7 @@ for (const where of ['on disk', 'in memory']) {
     }
     const find = async (text: string, networkId: number | null = null, limit = 100) => {
       const query = { text, networkId, limit }
-      const found = await retryWhileBusy(() => store.finder.elsewhere(query, neverAborted))
+      const found = await retryWhileBusy(() => store.finder.searchOtherVrfs(query, neverAborted))
       return found.map(each => ('allocation' in each ? each.allocation.hostname : each.kind))
     }
     apply(...setup)

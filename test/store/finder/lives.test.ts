@@ -16,7 +16,7 @@ import {
   releaseAllocation,
   temporaryDirectory,
 } from '../support.js'
-import { installSnapshot } from './installed.js'
+import { installSnapshot } from './install-snapshot.js'
 import { retryWhileBusy } from './retry-while-busy.js'
 
 const everything: AddressQuery = {

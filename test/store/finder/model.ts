@@ -12,7 +12,7 @@ import type { AddressQuery, Occupant, Store } from '../../../src/store/index.js'
 import { neverAborted } from '../support.js'
 
 /** An occupant with the values that searching and sorting use. */
-export type Known = {
+export type ModelOccupant = {
   readonly key: string
   readonly occupant: Occupant
   readonly networkId: number
@@ -46,8 +46,8 @@ export function keyOfOccupant(occupant: Occupant): string {
 }
 
 /** All occupants of the default VRF. */
-export async function readOccupants(store: Store): Promise<Known[]> {
-  const known: Known[] = []
+export async function readOccupants(store: Store): Promise<ModelOccupant[]> {
+  const known: ModelOccupant[] = []
   const networks = new Map<number, Network>()
   for await (const page of store.scans.networks(1, neverAborted)) {
     for (const network of page) networks.set(network.id, network)
@@ -69,7 +69,7 @@ export async function readOccupants(store: Store): Promise<Known[]> {
   const withoutGateways = [...known]
   for (const network of networks.values()) {
     const gateway = network.subnet?.gateway ?? null
-    const coversGateway = (each: Known) =>
+    const coversGateway = (each: ModelOccupant) =>
       each.networkId === network.id &&
       gateway !== null &&
       each.first <= gateway &&
@@ -84,7 +84,7 @@ export async function readOccupants(store: Store): Promise<Known[]> {
 const NO_NETWORK = -1
 const emptyFields = { hostname: null, mac: null, tags: [] }
 
-function knownReservation(reservation: Reservation): Known {
+function knownReservation(reservation: Reservation): ModelOccupant {
   const { family, first, networkId: ownNetworkId, reason, holder, createdMs } = reservation
   const [last, networkId] = [lastAddress(reservation), ownNetworkId ?? NO_NETWORK]
   const occupant: Occupant = { kind: 'reservation', reservation }
@@ -98,7 +98,7 @@ function knownReservation(reservation: Reservation): Known {
   }
 }
 
-function knownGateway(network: Network, address: bigint): Known {
+function knownGateway(network: Network, address: bigint): ModelOccupant {
   const { family, tags, createdMs, description, subnet } = network
   const occupant: Occupant = { kind: 'gateway', network, address }
   const words = [description, subnet?.location ?? null].filter(text => text !== null)
@@ -110,7 +110,7 @@ function knownGateway(network: Network, address: bigint): Known {
   }
 }
 
-function knownAllocation(allocation: Allocation): Known {
+function knownAllocation(allocation: Allocation): ModelOccupant {
   const { family, first, last, networkId, hostname, tags, kind, prefixLength } = allocation
   const isLive = allocation.status === 'allocated'
   const occupant: Occupant = { kind: isLive ? 'allocation' : 'hold', allocation }
@@ -131,13 +131,13 @@ function knownAllocation(allocation: Allocation): Known {
 }
 
 /** The answer that the finder should give to the query, with each row as its key. */
-export function answerOf(known: readonly Known[], query: AddressQuery) {
+export function expectedSearchResult(known: readonly ModelOccupant[], query: AddressQuery) {
   const hits = known.filter(each => matchesQuery(each, query)).sort(comparing(query))
   const rows = hits.slice(query.skip, query.skip + query.limit)
   return { rows: rows.map(({ key }) => key), total: hits.length, totalIsExact: true }
 }
 
-function matchesQuery(each: Known, query: AddressQuery): boolean {
+function matchesQuery(each: ModelOccupant, query: AddressQuery): boolean {
   if (query.networkId !== null && each.networkId !== query.networkId) return false
   if (query.status !== null && each.status !== query.status) return false
   const isTagged = (tag: string) => each.tags.some(own => own === tag || own.startsWith(`${tag}=`))
@@ -149,7 +149,7 @@ function matchesQuery(each: Known, query: AddressQuery): boolean {
   return words.every(word => hasWord(each, word, query.fields))
 }
 
-function hasWord(each: Known, word: string, fields: AddressQuery['fields']): boolean {
+function hasWord(each: ModelOccupant, word: string, fields: AddressQuery['fields']): boolean {
   const isSearched = (field: AddressQuery['fields'][number]) =>
     fields.length === 0 || fields.includes(field)
   if (isSearched('hostname') && each.hostname?.includes(word)) return true
@@ -161,7 +161,7 @@ function hasWord(each: Known, word: string, fields: AddressQuery['fields']): boo
   return isSearched('ip_address') && hasAddress(each, word)
 }
 
-function hasAddress({ family, first, last }: Known, word: string): boolean {
+function hasAddress({ family, first, last }: ModelOccupant, word: string): boolean {
   if (word.includes('/')) {
     const cidr = parseCidr(word)
     if ('reason' in cidr || cidr.family !== family) return false
@@ -185,8 +185,11 @@ function hasAddress({ family, first, last }: Known, word: string): boolean {
   )
 }
 
-function comparing({ order, descending }: AddressQuery): (a: Known, b: Known) => number {
-  const keys = (each: Known): readonly (string | number | bigint)[] => {
+function comparing({
+  order,
+  descending,
+}: AddressQuery): (a: ModelOccupant, b: ModelOccupant) => number {
+  const keys = (each: ModelOccupant): readonly (string | number | bigint)[] => {
     const addressKeys =
       each.family === 4 ? [4, each.first, each.code] : [6, each.first, tieBreakerOf(each)]
     const tie = each.family === 4 ? addressKeys : [6, tieBreakerOf(each)]
@@ -209,8 +212,8 @@ function comparing({ order, descending }: AddressQuery): (a: Known, b: Known) =>
     }
   }
   const sign = descending ? -1 : 1
-  const keyCache = new Map<Known, ReturnType<typeof keys>>()
-  const cachedKeys = (each: Known) =>
+  const keyCache = new Map<ModelOccupant, ReturnType<typeof keys>>()
+  const cachedKeys = (each: ModelOccupant) =>
     keyCache.get(each) ?? keyCache.set(each, keys(each)).get(each) ?? []
   return (a, b) => {
     const [left, right] = [cachedKeys(a), cachedKeys(b)]
@@ -221,7 +224,7 @@ function comparing({ order, descending }: AddressQuery): (a: Known, b: Known) =>
 }
 
 /** The finder's tie-breaker for IPv6 occupants: id * 4 + kind (0: allocation or hold, 1: reservation, 2: gateway). */
-function tieBreakerOf({ key, occupant }: Known): number {
+function tieBreakerOf({ key, occupant }: ModelOccupant): number {
   const kind = ['reservation', 'gateway'].indexOf(occupant.kind) + 1
   return Number(key.split(' ')[1]) * 4 + kind
 }

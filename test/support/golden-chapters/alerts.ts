@@ -8,7 +8,7 @@ import type { GoldenScript } from '../golden-script.js'
 import { allocateWithFacts, update } from './allocations.js'
 import { settings } from './catalogue.js'
 import type { ScriptUsers } from './identities.js'
-import { SINCE } from './subnets.js'
+import { REQUIRED_SUBNET_FIELDS } from './subnets.js'
 
 const DAY_MS = 86_400_000
 
@@ -68,8 +68,10 @@ function expect(actual: unknown, expected: unknown, { entries }: GoldenScript): 
 /** Uses a network with twenty usable addresses, including its gateway, so that every threshold is hit exactly. */
 function utilization(script: GoldenScript, { admin }: ScriptUsers): void {
   const gateway = '10.50.0.30'
-  // `SINCE` sets a custom field that an earlier part of the log made mandatory.
-  const id = script.runAndGetId(subnet('10.50.0.0/27', { gateway, customFields: SINCE }))
+  // `REQUIRED_SUBNET_FIELDS` sets a custom field that an earlier part of the log made mandatory.
+  const id = script.runAndGetId(
+    subnet('10.50.0.0/27', { gateway, customFields: REQUIRED_SUBNET_FIELDS }),
+  )
   script.run(network('10.50.0.8/29'))
   script.run(network('10.50.0.16/31'))
   const claims: number[] = []

@@ -2,8 +2,8 @@
 // shift with the cluster's time, even while leases are renewed, edited and released. Also covers leases that expired
 // while all nodes were off ('standstill'). Needs command version 7.
 import type { Command } from '../../../src/ledger/index.js'
-import { share, TOKEN } from '../../ledger/personal.js'
 import { region } from '../../ledger/regions-world.js'
+import { SHARE_TOKEN, share } from '../../ledger/user-data-commands.js'
 import { allocate, expire, HOUR_MS, network, release, renew } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 import type { ScriptUsers } from './identities.js'
@@ -81,7 +81,7 @@ export function clock(script: GoldenScript, { manager, reader }: ScriptUsers): v
 }
 
 function createShare(resourceId: number, tokenSuffix: string): Command {
-  return share({ resourceId, token: `${TOKEN.slice(0, -1)}${tokenSuffix}`, ttlMs: DAY_MS })
+  return share({ resourceId, token: `${SHARE_TOKEN.slice(0, -1)}${tokenSuffix}`, ttlMs: DAY_MS })
 }
 
 function failedLogin(userId: number): Command {

@@ -69,7 +69,7 @@ export function importedPrefixes(script: GoldenScript): void {
 }
 
 /** Splits, merges, resizes and moves a network. `left-outside` refuses a change that would strand an allocation. */
-export function networkForms(script: GoldenScript): void {
+export function networkReshaping(script: GoldenScript): void {
   const anyRevision = { ifRevision: null }
   const id = script.runAndGetId(subnet('10.58.0.0/24', { gateway: '10.58.0.1', vlanId: 30 }))
   const neighbor = script.runAndGetId(network('10.58.1.0/24'))

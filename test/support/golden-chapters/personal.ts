@@ -1,8 +1,8 @@
 // Golden log commands for per-user data: shares, preferences, saved filters, rules and the notifications that rules
 // raise (command version 6).
 import type { Command, Crossing } from '../../../src/ledger/index.js'
-import { merge, rule, share, TOKEN } from '../../ledger/personal.js'
 import { hosts, region, retire } from '../../ledger/regions-world.js'
+import { mergePreferences, rule, SHARE_TOKEN, share } from '../../ledger/user-data-commands.js'
 import { release } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 import type { ScriptUsers } from './identities.js'
@@ -42,7 +42,7 @@ function shares(
   const managersShare = script.runAndGetId(createShare({ description: 'for “Süd”' }), asManager)
   script.expectRefusal('invalid', createShare(), asManager)
   const readersShare = script.runAndGetId(
-    createShare({ token: `${TOKEN}2`, resourceType: 'country', resourceId: 5 }),
+    createShare({ token: `${SHARE_TOKEN}2`, resourceType: 'country', resourceId: 5 }),
     asReader,
   )
   script.run({
@@ -55,19 +55,28 @@ function shares(
   })
   script.expectRefusal('personal-not-found', { type: 'share.revoke', id: readersShare }, asManager)
   script.run({ type: 'share.revoke', id: readersShare }, script.signedIn(admin, 'admin'))
-  script.run(createShare({ token: `${TOKEN}3`, ttlMs: 1000 }), asManager)
+  script.run(createShare({ token: `${SHARE_TOKEN}3`, ttlMs: 1000 }), asManager)
 }
 
 /** `merge` builds a command that merges a patch into the user's preferences. */
 function preferences(script: GoldenScript, { manager, reader }: ScriptUsers): void {
   const asManager = script.signedIn(manager)
-  script.expectRefusal('not-signed-in', merge({}))
-  script.run(merge({ theme: 'dark', table: { rows: 50, columns: ['ip', 'name'] } }), asManager)
-  script.run(merge({ table: { rows: null, dense: true }, __proto__x: { 'é“': 1.5 } }), asManager)
+  script.expectRefusal('not-signed-in', mergePreferences({}))
+  script.run(
+    mergePreferences({ theme: 'dark', table: { rows: 50, columns: ['ip', 'name'] } }),
+    asManager,
+  )
+  script.run(
+    mergePreferences({ table: { rows: null, dense: true }, __proto__x: { 'é“': 1.5 } }),
+    asManager,
+  )
   script.expectRefusal('invalid', { type: 'preferences.merge', patch: '[]' }, asManager)
   script.expectRefusal('invalid', { type: 'preferences.merge', patch: '{' }, asManager)
-  script.expectRefusal('invalid', merge({ long: 'x'.repeat(60_000) }), asManager)
-  script.run(merge({ notification_settings: { in_app_enabled: false } }), script.signedIn(reader))
+  script.expectRefusal('invalid', mergePreferences({ long: 'x'.repeat(60_000) }), asManager)
+  script.run(
+    mergePreferences({ notification_settings: { in_app_enabled: false } }),
+    script.signedIn(reader),
+  )
 }
 
 function filters(script: GoldenScript, { manager, reader }: ScriptUsers): void {

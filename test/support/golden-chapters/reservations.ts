@@ -15,7 +15,7 @@ import {
 import type { GoldenScript } from '../golden-script.js'
 import { allocateWithFacts, releaseWithReason } from './allocations.js'
 import type { ScriptUsers } from './identities.js'
-import { SINCE } from './subnets.js'
+import { REQUIRED_SUBNET_FIELDS } from './subnets.js'
 
 export function reservations(script: GoldenScript, users: ScriptUsers): void {
   const networkId = script.runAndGetId(network('10.40.0.0/24', { holdHours: 1 }))
@@ -95,9 +95,11 @@ function moves(script: GoldenScript, networkId: number, { manager }: ScriptUsers
   script.expectRefusal('reservation-in-the-way', network('10.40.0.32/30'))
   const gateway = '10.40.0.33'
   // SINCE supplies a custom field that an earlier chapter made mandatory for subnets.
-  const child = subnet('10.40.0.32/29', { gateway, customFields: SINCE })
+  const child = subnet('10.40.0.32/29', { gateway, customFields: REQUIRED_SUBNET_FIELDS })
   script.expectRefusal('address-taken', child)
-  const inner = script.runAndGetId(subnet('10.40.0.32/29', { customFields: SINCE }))
+  const inner = script.runAndGetId(
+    subnet('10.40.0.32/29', { customFields: REQUIRED_SUBNET_FIELDS }),
+  )
   script.expectRefusal('address-taken', updateSubnet(inner, { gateway }))
   script.expectRefusal('address-in-child', allocate(networkId, { ip: gateway }), mona)
   script.expectRefusal('network-in-use', deleteNetwork(inner))

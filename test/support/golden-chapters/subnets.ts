@@ -1,6 +1,6 @@
 // Golden log commands for subnets and their gateways (command version 5): a gateway whose address is still allocated or
 // on hold, gateways that move to inner networks, and gateways in pools.
-// `script.ask` runs a command that may either succeed or be refused.
+// `script.tryRun` runs a command that may either succeed or be refused.
 
 import { subnet, updateSubnet } from '../../ledger/office.js'
 import {
@@ -17,7 +17,7 @@ import type { GoldenScript } from '../golden-script.js'
 import type { ScriptUsers } from './identities.js'
 
 /** The custom field that the chapter in catalogue.ts makes mandatory for subnets. */
-export const SINCE = { since: '2024-02-29' }
+export const REQUIRED_SUBNET_FIELDS = { since: '2024-02-29' }
 
 export function subnets(script: GoldenScript, users: ScriptUsers): void {
   invalidSubnets(script)
@@ -29,7 +29,7 @@ export function subnets(script: GoldenScript, users: ScriptUsers): void {
 }
 
 function invalidSubnets(script: GoldenScript): void {
-  const customFields = SINCE
+  const customFields = REQUIRED_SUBNET_FIELDS
   script.expectRefusal('vrf-not-found', { ...subnet('10.20.0.0/24', { customFields }), vrf: 'lab' })
   script.expectRefusal('invalid', subnet('10.20.0.0/33', { customFields }))
   script.expectRefusal('invalid', {
@@ -47,11 +47,11 @@ function invalidSubnets(script: GoldenScript): void {
     { since: '2023-02-29' },
     { since: '1900-02-29' },
     { since: 20240229 },
-    { ...SINCE, asset: 7 },
-    { ...SINCE, '': 'x' },
-    { ...SINCE, free: 'v'.repeat(1001) },
-    { ...SINCE, ['__proto__']: 'x' },
-    { ...SINCE, ['n'.repeat(101)]: true },
+    { ...REQUIRED_SUBNET_FIELDS, asset: 7 },
+    { ...REQUIRED_SUBNET_FIELDS, '': 'x' },
+    { ...REQUIRED_SUBNET_FIELDS, free: 'v'.repeat(1001) },
+    { ...REQUIRED_SUBNET_FIELDS, ['__proto__']: 'x' },
+    { ...REQUIRED_SUBNET_FIELDS, ['n'.repeat(101)]: true },
     Object.fromEntries(Array.from({ length: 51 }, (_, n) => [`field ${n}`, n])),
   ])
     script.expectRefusal('invalid', subnet('10.20.0.0/24', { customFields: wrong }))
@@ -69,9 +69,19 @@ function invalidSubnets(script: GoldenScript): void {
 function subnetFields(script: GoldenScript, { manager }: ScriptUsers): number {
   const asManager = script.signedIn(manager, 'update')
   const facts = { gateway: '10.20.0.1', vlanId: 4094, location: 'Köln', description: 'Büro' }
-  const customFields = { ...SINCE, free: 'anything', on: true, floor: -3.25, 7: 'seven' }
+  const customFields = {
+    ...REQUIRED_SUBNET_FIELDS,
+    free: 'anything',
+    on: true,
+    floor: -3.25,
+    7: 'seven',
+  }
   const office = script.runAndGetId(subnet('10.20.0.0/24', { ...facts, customFields }), asManager)
-  script.expectRefusal('subnet-exists', subnet('10.20.0.0/24', { customFields: SINCE }), asManager)
+  script.expectRefusal(
+    'subnet-exists',
+    subnet('10.20.0.0/24', { customFields: REQUIRED_SUBNET_FIELDS }),
+    asManager,
+  )
   script.run(allocate(office))
   script.expectRefusal('address-taken', allocate(office, { ip: '10.20.0.1' }))
   script.run(updateSubnet(office, { vlanId: 1, location: null, description: null }), asManager)
@@ -79,15 +89,24 @@ function subnetFields(script: GoldenScript, { manager }: ScriptUsers): number {
   script.expectRefusal('revision-mismatch', updateSubnet(office, { vlanId: 2 }, 1), asManager)
   script.expectRefusal('network-not-found', updateSubnet(99, { vlanId: 2 }), asManager)
   for (const gateway of ['10.20.0.255', '10.21.0.1', 'x'])
-    script.ask(updateSubnet(office, { gateway }), asManager)
-  script.run(updateSubnet(office, { tags: ['env=', 'site=cgn'], customFields: SINCE }), asManager)
+    script.tryRun(updateSubnet(office, { gateway }), asManager)
+  script.run(
+    updateSubnet(office, { tags: ['env=', 'site=cgn'], customFields: REQUIRED_SUBNET_FIELDS }),
+    asManager,
+  )
   // Two existing networks become subnets: one by subnet.create, the other by subnet.update.
   const plain = script.runAndGetId(network('10.21.0.0/24', { description: 'old', holdHours: 1 }))
-  script.run(subnet('10.21.0.0/24', { gateway: '10.21.0.254', customFields: SINCE }), asManager)
+  script.run(
+    subnet('10.21.0.0/24', { gateway: '10.21.0.254', customFields: REQUIRED_SUBNET_FIELDS }),
+    asManager,
+  )
   script.run(updateSubnet(plain, { gateway: null }), asManager)
   const other = script.runAndGetId(network('10.22.0.0/29'))
   script.run(updateSubnet(other, { vlanId: 12 }))
-  script.expectRefusal('subnet-exists', subnet('10.22.0.0/29', { customFields: SINCE }))
+  script.expectRefusal(
+    'subnet-exists',
+    subnet('10.22.0.0/29', { customFields: REQUIRED_SUBNET_FIELDS }),
+  )
   script.run(deleteNetwork(other))
   return office
 }
@@ -95,7 +114,7 @@ function subnetFields(script: GoldenScript, { manager }: ScriptUsers): number {
 function gatewaysOnAllocatedAddresses(script: GoldenScript): void {
   const id = script.runAndGetId(network('10.23.0.0/29', { holdHours: 1 }))
   const first = script.runAndGetId(allocate(id))
-  script.run(subnet('10.23.0.0/29', { gateway: '10.23.0.1', customFields: SINCE }))
+  script.run(subnet('10.23.0.0/29', { gateway: '10.23.0.1', customFields: REQUIRED_SUBNET_FIELDS }))
   script.expectRefusal('address-taken', allocate(id, { ip: '10.23.0.1' }))
   script.run(release(first))
   script.expectRefusal('address-taken', allocate(id, { ip: '10.23.0.1' }))
@@ -119,7 +138,7 @@ function gatewaysOnAllocatedAddresses(script: GoldenScript): void {
 }
 
 function gatewaysOfChildren(script: GoldenScript, office: number): void {
-  const customFields = SINCE
+  const customFields = REQUIRED_SUBNET_FIELDS
   script.expectRefusal('gateway-in-the-way', network('10.20.0.0/28'))
   script.expectRefusal('gateway-in-the-way', subnet('10.20.0.0/28', { customFields }))
   const other = { gateway: '10.20.0.3', customFields }
@@ -142,7 +161,7 @@ function gatewaysOfChildren(script: GoldenScript, office: number): void {
 
 function gatewaysOfPools(script: GoldenScript): void {
   const id = script.runAndGetId(pool('links', '10.24.0.0/29'))
-  script.run(subnet('10.24.0.0/29', { gateway: '10.24.0.1', customFields: SINCE }))
+  script.run(subnet('10.24.0.0/29', { gateway: '10.24.0.1', customFields: REQUIRED_SUBNET_FIELDS }))
   const block = { type: 'block.allocate', pool: 'links', ttlMs: null } as const
   const blockFields = { description: null, owner: 'rt-1' }
   script.run({ ...block, ...blockFields, prefixLength: 31 })
@@ -162,7 +181,7 @@ function gatewaysOfPools(script: GoldenScript): void {
 
 /** Another VRF, IPv6, and the /31 and /32, in which every address is usable. */
 function specialNetworks(script: GoldenScript): void {
-  const customFields = SINCE
+  const customFields = REQUIRED_SUBNET_FIELDS
   script.run({ type: 'vrf.create', name: 'lab', description: null })
   const inLab = { ...subnet('10.20.0.0/24', { gateway: '10.20.0.1', customFields }), vrf: 'lab' }
   script.run(inLab)

@@ -7,7 +7,7 @@ import { chromium } from 'playwright-core'
 import { Harness } from '../../http/harness.js'
 import { freePorts, projectRoot } from '../../support/processes.js'
 import { chromiumOptions, noBrowser } from '../browser.js'
-import { openCompany } from './company.js'
+import { openLargeSampleStore } from './large-sample-store.js'
 import { measure } from './measure.js'
 import { takePictures } from './pages.js'
 
@@ -25,7 +25,11 @@ const cleanups: (() => unknown)[] = []
 try {
   mkdirSync(directory, { recursive: true })
   // The sample data is that of a fictional company.
-  const gateway = await openCompany(join(directory, 'company'), NOW_MS, interruption.signal)
+  const gateway = await openLargeSampleStore(
+    join(directory, 'company'),
+    NOW_MS,
+    interruption.signal,
+  )
   cleanups.push(() => gateway.store.close())
   const harness = new Harness(gateway)
   harness.mode = 'standalone'

@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import type { Test } from 'tap'
 import { freePorts, makeCluster, projectRoot } from '../../support/processes.js'
 import { BrowserFixture, noBrowser, PASSWORD } from '../world.js'
-import { type Office, openOffice } from './office.js'
+import { createSampleData, type SampleDataIds } from './sample-data.js'
 
 const directory = join(projectRoot(), 'dist', 'pictures')
 const only =
@@ -52,8 +52,13 @@ const importCsv = [
   ),
 ].join('\n')
 
-/** `Office` identifies the sample company's data, which `openOffice` creates. `link` is a public link's token. */
-const screenshotsFor = ({ network, region, link, webhook }: Office): readonly Screenshot[] => [
+/** `Office` identifies the sample company's data, which `createSampleData` creates. `link` is a public link's token. */
+const screenshotsFor = ({
+  network,
+  region,
+  link,
+  webhook,
+}: SampleDataIds): readonly Screenshot[] => [
   { name: 'overview', path: 'overview' },
   { name: 'import', path: 'import' },
   {
@@ -149,7 +154,7 @@ try {
   const [first] = daemons
   if (!first) throw new Error('there is no node')
   const world = await BrowserFixture.attachTo(test, first)
-  const office = await openOffice(first.url, PASSWORD, await freePorts(2, PORTS))
+  const office = await createSampleData(first.url, PASSWORD, await freePorts(2, PORTS))
   for (const { name: variant, ...options } of variants) {
     const wanted = screenshotsFor(office).filter(({ name }) =>
       nameFilters.some(part => `${name}-${variant}`.includes(part)),

@@ -1,11 +1,11 @@
 // GET /api/v1/addresses/{ip}/history: the change history of one address.
 
 import { Type } from '@sinclair/typebox'
-import { explainAddress, parseAddress } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { explainInvalidAddress, parseAddress } from '../../../ledger/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { withSignal } from '../../call-signal.js'
-import { changesOfAddress, inVrf } from '../../lists/address-changes.js'
+import { addressChangeFilter, vrfHistoryFilter } from '../../lists/address-changes.js'
 import { defineRoute, type Route } from '../../route.js'
 import { WatchEvent, watchEvent } from './history.js'
 import { vrfName } from './schemas.js'
@@ -31,11 +31,17 @@ const addressHistory = defineRoute({
   handle: async (call, { query }) => {
     const text = call.param('ip')
     const address = parseAddress(text)
-    if (address === null) throw invalid('ip', text, explainAddress(text) ?? 'it is not an address')
+    if (address === null)
+      throw invalidValueError('ip', text, explainInvalidAddress(text) ?? 'it is not an address')
     await call.awaitRead()
     const { finder } = call.app.store
     const page = { skip: 0, limit: query.limit ?? LIMIT }
-    const changeQuery = { ...changesOfAddress, ...inVrf(call, query.vrf), address, ...page }
+    const changeQuery = {
+      ...addressChangeFilter,
+      ...vrfHistoryFilter(call, query.vrf),
+      address,
+      ...page,
+    }
     const { rows } = await withSignal(call, signal => finder.changes(changeQuery, signal))
     const events = rows.flatMap(row => watchEvent(row)?.json ?? [])
     return { status: 200, body: `[${events.join(',')}]` }

@@ -3,16 +3,16 @@ import {
   type Address,
   type Command,
   type CreateAllocationCommand,
-  explainAddress,
+  explainInvalidAddress,
   formatAddress,
   parseAddress,
   type StepReference,
   type UpdateAllocationCommand,
 } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { ttlMs } from '../../answer/timestamps.js'
 import { readFacts, readNewFacts } from '../../commands/address-facts.js'
-import { idOrStep, requireId } from '../../request/ids.js'
+import { requireId, requireIdOrStepRef } from '../../request/ids.js'
 import type { AllocationPatch, NewAllocation } from './schemas.js'
 
 /** In a transaction, `network_id` may refer to an earlier step. Elsewhere `Ref` is `never`. */
@@ -26,7 +26,7 @@ export function allocationCommand<Ref extends StepReference>(
   const facts = readNewFacts(body)
   return {
     type: 'allocation.create' as const,
-    networkId: idOrStep<Ref>('Network', body.network_id),
+    networkId: requireIdOrStepRef<Ref>('Network', body.network_id),
     place: placeOf(body, prefix),
     // Treat an empty hostname as none: shell scripts send one for an unset variable.
     hostname: body.hostname || null,
@@ -48,7 +48,7 @@ type ReleaseInput<Ref> = {
 export function releaseCommand<Ref extends StepReference>(body: ReleaseInput<Ref>) {
   return {
     type: 'allocation.release' as const,
-    id: idOrStep<Ref>('Allocation', body.id),
+    id: requireIdOrStepRef<Ref>('Allocation', body.id),
     ifRevision: body.revision ?? null,
     ...(body.hold === undefined ? {} : { hold: body.hold }),
   }
@@ -94,28 +94,30 @@ function placeOf(
   prefix: string,
 ): CreateAllocationCommand['place'] {
   const { count, ip, end_ip: end, prefix_length: prefixLength } = body
-  if (ip === undefined && end !== undefined) throw invalid(`${prefix}end_ip`, end, 'it needs ip')
+  if (ip === undefined && end !== undefined)
+    throw invalidValueError(`${prefix}end_ip`, end, 'it needs ip')
   if (ip === undefined && prefixLength === undefined) return { count: count ?? 1 }
   if (count !== undefined && count !== 1)
-    throw invalid(
+    throw invalidValueError(
       `${prefix}count`,
       count,
       `it cannot be combined with ${ip === undefined ? 'prefix_length' : 'ip'}`,
     )
   if (ip === undefined) return { prefixLength: prefixLength as number }
   if (prefixLength !== undefined)
-    throw invalid(`${prefix}prefix_length`, prefixLength, 'it cannot be combined with ip')
+    throw invalidValueError(`${prefix}prefix_length`, prefixLength, 'it cannot be combined with ip')
   const from = requireAddress(`${prefix}ip`, ip)
   const first = formatAddress(from.family, from.value)
   if (end === undefined) return { ip: first }
   const to = requireAddress(`${prefix}end_ip`, end)
   if (to.family !== from.family || to.value < from.value)
-    throw invalid(`${prefix}end_ip`, end, `it must be ${first} or an address after it`)
+    throw invalidValueError(`${prefix}end_ip`, end, `it must be ${first} or an address after it`)
   return { first, last: formatAddress(to.family, to.value) }
 }
 
 function requireAddress(field: string, text: string): Address {
   const address = parseAddress(text)
-  if (address === null) throw invalid(field, text, explainAddress(text) ?? 'it is not an address')
+  if (address === null)
+    throw invalidValueError(field, text, explainInvalidAddress(text) ?? 'it is not an address')
   return address
 }

@@ -1,13 +1,13 @@
 // Allocation lists across all networks: leases by expiry time, and addresses with a MAC conflict.
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { answerByExpiry, type EndingQuery } from '../../lists/ending-lists.js'
+import { answerByExpiry, type ExpiryListQuery } from '../../lists/expiry-lists.js'
 import { answerPage } from '../../lists/lists.js'
 import type { Answer } from '../../route.js'
 import { Allocation } from './views.js'
 
-/** `EndingQuery` has the parameters of a list sorted by expiry: `expires_before`, `limit` and `cursor`. */
-type Query = EndingQuery & {
+/** `ExpiryListQuery` has the parameters of a list sorted by expiry: `expires_before`, `limit` and `cursor`. */
+type Query = ExpiryListQuery & {
   readonly sort?: string
   readonly conflict?: boolean
   readonly network_id?: string
@@ -21,7 +21,7 @@ export function listExpiringOrConflicting(call: Call, query: Query): Answer {
   const selector = query.conflict === true ? 'conflict' : 'sort'
   for (const field of ['network_id', 'all', 'ip', 'vrf'] as const)
     if (query[field] !== undefined)
-      throw invalid(field, query[field], `it cannot be combined with ${selector}`)
+      throw invalidValueError(field, query[field], `it cannot be combined with ${selector}`)
   const { reads } = call.app.store
   if (query.conflict !== true)
     return answerByExpiry(
@@ -31,7 +31,7 @@ export function listExpiringOrConflicting(call: Call, query: Query): Answer {
       Allocation.toJson,
     )
   if (query.sort !== undefined)
-    throw invalid('sort', query.sort, 'it cannot be combined with conflict')
+    throw invalidValueError('sort', query.sort, 'it cannot be combined with conflict')
   return answerPage(call, query, {
     page: page => reads.conflictPage(page),
     idOf: ({ id }) => id,

@@ -1,7 +1,7 @@
 // Converts the steps of POST /api/v1/allocations/bulk to a single state machine command.
 import type { BulkCommand, Command, Result, TransactionStep } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
-import { resultOf } from '../../commands/submit.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { expectResult } from '../../commands/submit.js'
 import {
   allocationCommand,
   releaseCommand,
@@ -37,7 +37,7 @@ function commandOf(
   if (update !== undefined) return updateCommand(update.id, update.revision ?? null, update)
   if (restore !== undefined) return restoreCommand(restore, restore.revision ?? null)
   if (renew !== undefined) return renewCommand(renew, renew.revision ?? null)
-  if (release === undefined) throw invalid(fieldPath, {}, 'it names no operation')
+  if (release === undefined) throw invalidValueError(fieldPath, {}, 'it names no operation')
   return releaseCommand<never>(release)
 }
 
@@ -49,7 +49,7 @@ function isBulkStep(step: TransactionStep): step is BulkStep {
 export function presentBulk(result: Result): string {
   if (result.type === 'bulk')
     return `{"allocations":[${result.allocations.map(Allocation.toJson).join(',')}]}`
-  const { results } = resultOf(result, 'transaction')
+  const { results } = expectResult(result, 'transaction')
   const allocations = results.flatMap(stepResult =>
     stepResult.type === 'allocation' ? [Allocation.toJson(stepResult.allocation)] : [],
   )

@@ -2,10 +2,10 @@
 import { Type } from '@sinclair/typebox'
 import type { Allocation } from '../../../ledger/index.js'
 import { requirePermission } from '../../access/authorize.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { expectAllocation, submit } from '../../commands/submit.js'
-import { endingParameters } from '../../lists/ending-lists.js'
+import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound, parseId, requireId } from '../../request/ids.js'
@@ -184,7 +184,7 @@ const listAllocations = defineRoute({
     conflict: Type.Optional(
       Type.Boolean({ description: 'true: only those that were seen with several MAC addresses.' }),
     ),
-    ...endingParameters,
+    ...expiryListParameters,
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Allocations.', schema: listOf(views.Allocation.schema) } },
@@ -194,14 +194,16 @@ const listAllocations = defineRoute({
       return listExpiringOrConflicting(call, query)
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
     if (query.ip !== undefined) {
-      if (query.all === true) throw invalid('all', 'true', 'it cannot be combined with ip')
+      if (query.all === true)
+        throw invalidValueError('all', 'true', 'it cannot be combined with ip')
       const covering = await allocationsAt(call, query.ip, query.vrf)
       const matching = covering.filter(
         allocation => query.network_id === undefined || allocation.networkId === networkId,
       )
       return { status: 200, body: `[${matching.map(views.Allocation.toJson).join(',')}]` }
     }
-    if (query.vrf !== undefined) throw invalid('vrf', query.vrf, 'it can only be used with ip')
+    if (query.vrf !== undefined)
+      throw invalidValueError('vrf', query.vrf, 'it can only be used with ip')
     if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }
     const filter = { networkId, ended: query.all ?? false }
     const { reads, scans } = call.app.store

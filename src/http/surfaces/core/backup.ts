@@ -1,10 +1,10 @@
 // GET /api/v1/backup: streams this node's whole state as one file, without blocking other work.
 import { Type } from '@sinclair/typebox'
-import { backupBytes, writeBackup } from '../../../backup/index.js'
+import { backupFileSize, writeBackup } from '../../../backup/index.js'
 import { NoRoomError } from '../../../store/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { writeAtPace } from '../../answer/client-pace.js'
-import { commonHeaders, countAnswer } from '../../answer/send.js'
+import { writeWithBackpressure } from '../../answer/backpressure.js'
+import { commonHeaders, recordResponseMetrics } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { ErrorBody } from './schemas.js'
@@ -71,7 +71,7 @@ async function sendSnapshot(call: Call): Promise<void> {
       stateBytes: bytes,
       stateSha256: sha256,
     }
-    await stream(call, backupBytes(header), writeBackup(header, snapshot))
+    await stream(call, backupFileSize(header), writeBackup(header, snapshot))
   } finally {
     snapshot.release()
   }
@@ -98,15 +98,15 @@ async function stream(call: Call, bytes: number, chunks: AsyncIterable<Uint8Arra
   for await (const chunk of chunks) {
     // HEAD is answered as GET, without the body.
     if (response.destroyed || call.request.method === 'HEAD') break
-    await writeAtPace(call, chunk)
+    await writeWithBackpressure(call, chunk)
   }
   if (response.destroyed) {
     app.log.info({ requestId: call.requestId }, 'a backup download did not finish')
     return
   }
   response.end()
-  if (call.request.method !== 'HEAD') app.metrics.backupSent.set(app.clock.wallMs() / 1000)
-  countAnswer(call, 200)
+  if (call.request.method !== 'HEAD') app.metrics.lastBackupSentTime.set(app.clock.wallMs() / 1000)
+  recordResponseMetrics(call, 200)
 }
 
 export const backupRoutes: readonly Route[] = [backup]

@@ -7,9 +7,9 @@ import type { Call } from '../../call.js'
 import type { RaftStatusView } from '../../ports.js'
 import { defineRoute, type Route } from '../../route.js'
 import { Clock, tryLeaderView } from './clock.js'
-import { machinesOf } from './machines.js'
-import { MemberChange, memberChange } from './member-change.js'
-import { type Cluster, memberIds, memberSchema, membersOf } from './member-view.js'
+import { collectMachineStats } from './machine-stats.js'
+import { MemberChange, presentMemberChange } from './member-change.js'
+import { type Cluster, memberIds, memberSchema, presentMembers } from './member-view.js'
 
 const tag = 'Cluster'
 const LEGACY_STATUS_PATH = '/cluster/status'
@@ -38,7 +38,7 @@ const StateHash = view<{ readonly appliedIndex: number; readonly hash: string }>
 })
 
 /** `change` is the membership change in progress, or null. */
-type Status = Cluster & { readonly change: Awaited<ReturnType<typeof memberChange>> }
+type Status = Cluster & { readonly change: Awaited<ReturnType<typeof presentMemberChange>> }
 
 const ClusterStatus = view<Status>('ClusterStatus', {
   node_id: [Type.Integer(), ({ app }) => app.cluster.nodeId],
@@ -54,7 +54,7 @@ const ClusterStatus = view<Status>('ClusterStatus', {
     Type.String({ enum: Object.values(raftStates) }),
     ({ raft }) => raftStates[raft.role],
   ],
-  members: [Type.Array(memberSchema), membersOf],
+  members: [Type.Array(memberSchema), presentMembers],
   change: [MemberChange.schema, ({ change }) => change],
   leader_id: [
     Type.Integer({ nullable: true }),
@@ -107,9 +107,9 @@ const status = defineRoute({
     const raft = app.raft.status()
     const [leader, machines] = await Promise.all([
       tryLeaderView(call), // The cluster as the leader sees it, or null.
-      machinesOf(call, memberIds(app, raft)),
+      collectMachineStats(call, memberIds(app, raft)),
     ])
-    const change = await memberChange(call, leader)
+    const change = await presentMemberChange(call, leader)
     return { status: 200, body: ClusterStatus.toJson({ app, raft, leader, machines, change }) }
   },
 })

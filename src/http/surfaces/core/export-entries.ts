@@ -11,7 +11,6 @@ import {
 } from '../../../ledger/index.js'
 import { type PageRequest, type Reads, rangeOfOccupant } from '../../../store/index.js'
 import type { TimeSlicer } from '../../lists/time-slicer.js'
-import type { ExportFilter } from './export-filter.js'
 import {
   claimEntry,
   ipPoolEntry,
@@ -21,7 +20,8 @@ import {
   regionEntry,
   reservationEntry,
   vrfEntry,
-} from './export-shapes.js'
+} from './export-converters.js'
+import type { ExportFilter } from './export-filter.js'
 
 export type ExportSelection = {
   readonly kinds: ReadonlySet<EntryKind>
@@ -39,7 +39,7 @@ const PAGE_ROWS = 128
 const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
 
 /** Ordered by VRF and address, each network before its contents. @throws the signal's reason */
-export async function* entriesOf(
+export async function* scanExportEntries(
   reads: Reads,
   selection: ExportSelection,
   slicer: TimeSlicer,

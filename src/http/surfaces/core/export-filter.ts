@@ -2,15 +2,15 @@
 import { type Static, Type } from '@sinclair/typebox'
 import type { Entry } from '../../../export/index.js'
 import type { Network, Vrf } from '../../../ledger/index.js'
-import { fold } from '../../../lib/index.js'
+import { foldCase } from '../../../lib/index.js'
 import { type Occupant, occupantMatcher } from '../../../store/index.js'
-import { endingParameters } from '../../lists/ending-lists.js'
+import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { tagMatcher, tagsParameter } from '../../lists/tag-filter.js'
-import { beginOf } from '../../request/dates.js'
+import { parsePeriodStartMs } from '../../request/dates.js'
 import { networkMatcher, searchText } from './search-text.js'
 import { presentTaken, takenStates } from './taken-address.js'
 
-export const exportConditions = {
+export const exportFilterParameters = {
   q: Type.Optional({
     ...searchText,
     description: 'Only entries with all these words, as in a search.',
@@ -24,12 +24,12 @@ export const exportConditions = {
     }),
   ),
   expires_before: Type.Optional({
-    ...endingParameters.expires_before,
+    ...expiryListParameters.expires_before,
     description: 'Only addresses that expire before this time.',
   }),
 }
 
-const Conditions = Type.Object(exportConditions)
+const Conditions = Type.Object(exportFilterParameters)
 type Conditions = Static<typeof Conditions>
 
 export type ExportFilter = {
@@ -51,7 +51,7 @@ export function exportFilter({ q, tags, state, expires_before: before }: Conditi
   const addressesOnly = state !== undefined || before !== undefined
   const hasState = state === undefined ? matchAll : stateMatcher(state)
   const expiresBefore =
-    before === undefined ? matchAll : expiryMatcher(beginOf('expires_before', before))
+    before === undefined ? matchAll : expiryMatcher(parsePeriodStartMs('expires_before', before))
   return {
     network: (network, vrf) =>
       !addressesOnly && hasTag(network.tags) && matchesNetwork(network, vrf),
@@ -88,9 +88,9 @@ function tagsOf(occupant: Occupant): readonly string[] {
 }
 
 function entryMatcher(text: string): (entry: Entry) => boolean {
-  const words = fold(text).split(/\s+/).filter(Boolean)
+  const words = foldCase(text).split(/\s+/).filter(Boolean)
   return entry => {
-    const content = fold(Object.values(entry).join('\n'))
+    const content = foldCase(Object.values(entry).join('\n'))
     return words.every(word => content.includes(word))
   }
 }

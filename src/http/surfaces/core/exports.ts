@@ -14,17 +14,17 @@ import {
 } from '../../../export/index.js'
 import { type Cidr, DEFAULT_VRF_NAME, parseCidr } from '../../../ledger/index.js'
 import { exportFormats } from '../../../lib/index.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { poolName } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
-import { stream } from '../../lists/lists.js'
+import { streamResponse } from '../../lists/lists.js'
 import { TimeSlicer } from '../../lists/time-slicer.js'
 import { ClientGone } from '../../request/body.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
-import { type ExportSelection, entriesOf } from './export-entries.js'
-import { exportConditions, exportFilter } from './export-filter.js'
+import { type ExportSelection, scanExportEntries } from './export-entries.js'
+import { exportFilter, exportFilterParameters } from './export-filter.js'
 import { vrfName } from './schemas.js'
 
 const XLSX = 'xlsx'
@@ -58,7 +58,7 @@ const ExportQuery = Type.Object({
     description: 'Default: all VRFs, or `default` for formats without VRFs.',
   }),
   pool: Type.Optional({ ...poolName, description: 'Only this pool and its allocations.' }),
-  ...exportConditions,
+  ...exportFilterParameters,
   domain: Type.Optional(
     Type.String({
       pattern: DOMAIN_PATTERN,
@@ -99,11 +99,11 @@ const exportRoute = defineRoute({
     const reverseZone =
       cidr === null ? null : reverseZoneOf({ ...cidr, value: cidr.first }, cidr.prefixLength)
     if (name === 'reverse-zone' && reverseZone === null)
-      throw invalid('network', '', 'a reverse zone needs a network; give its CIDR')
+      throw invalidValueError('network', '', 'a reverse zone needs a network; give its CIDR')
     if (name === 'zone' && domain === null)
-      throw invalid('domain', '', 'a zone file needs a domain; give its name')
+      throw invalidValueError('domain', '', 'a zone file needs a domain; give its name')
     const context: ExportContext = { kinds, domain, revision: call.revision, reverseZone }
-    await stream(
+    await streamResponse(
       call,
       signal => exportChunks(call, selection, format.open(context), signal),
       attachmentHeader(call, name, format.extension),
@@ -121,7 +121,11 @@ async function* exportChunks(
 ): AsyncGenerator<string, void, void> {
   yield writer.head
   const { clock, store } = call.app
-  for await (const entries of entriesOf(store.reads, selection, new TimeSlicer(clock, signal)))
+  for await (const entries of scanExportEntries(
+    store.reads,
+    selection,
+    new TimeSlicer(clock, signal),
+  ))
     if (entries.length > 0) yield writer.write(entries)
   yield writer.end
 }
@@ -134,10 +138,15 @@ async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promis
     controller.abort(new ClientGone('The client closed the connection.')),
   )
   const slicer = new TimeSlicer(call.app.clock, controller.signal)
-  for await (const entries of entriesOf(call.app.store.reads, selection, slicer))
+  for await (const entries of scanExportEntries(call.app.store.reads, selection, slicer))
     for (const entry of entries) addTo(workbook, entry)
   const bytes = await workbook.bytes([...selection.kinds], controller.signal)
-  await stream(call, () => asSingleChunk(bytes), attachmentHeader(call, XLSX, XLSX), WORKBOOK_TYPE)
+  await streamResponse(
+    call,
+    () => asSingleChunk(bytes),
+    attachmentHeader(call, XLSX, XLSX),
+    WORKBOOK_TYPE,
+  )
   return null
 }
 
@@ -171,7 +180,11 @@ function selectionOf(
   const requestedKinds = query.entries?.split(',') as EntryKind[] | undefined
   const unsupported = requestedKinds?.find(kind => !format.kinds.includes(kind))
   if (unsupported !== undefined)
-    throw invalid('entries', unsupported, `this format has only ${format.kinds.join(', ')}`)
+    throw invalidValueError(
+      'entries',
+      unsupported,
+      `this format has only ${format.kinds.join(', ')}`,
+    )
   const { pool = null } = query
   return {
     kinds: new Set(requestedKinds ?? format.kinds),
@@ -185,7 +198,7 @@ function selectionOf(
 /** @throws ApiError 400 */
 function requireCidr(text: string): Cidr {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalid('network', text, cidr.reason)
+  if ('reason' in cidr) throw invalidValueError('network', text, cidr.reason)
   return cidr
 }
 

@@ -6,7 +6,7 @@ import type { ChangeRow } from '../../../store/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
-import { actions, allocatedRangeText, reservedOf } from '../../history/actions.js'
+import { actionNames, allocatedRangeText, reservedRangeText } from '../../history/actions.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 
 const timeFields: ReadonlySet<string> = new Set([
@@ -22,7 +22,10 @@ const timeFields: ReadonlySet<string> = new Set([
 
 export const AuditEntry = view<Change, ReturnType<typeof subjectOf>>('AuditEntry', {
   timestamp: [Type.String(), ({ timeMs }) => timestamp(timeMs)],
-  action: [Type.String({ examples: ['network_created'] }), ({ action }) => actions[action].event],
+  action: [
+    Type.String({ examples: ['network_created'] }),
+    ({ action }) => actionNames[action].event,
+  ],
   resource: [Type.String({ examples: ['net-123'] }), resourceOf],
   details: [Type.String({ examples: ['Created network 192.168.1.0/24'] }), descriptionOf],
   subject: [
@@ -48,7 +51,7 @@ export const WatchEvent = view<Change>('WatchEvent', {
   revision: [Type.Integer(), ({ revision }) => revision],
   n: [Type.Integer({ description: 'Position within the revision, from 0.' }), ({ n }) => n],
   time: [Type.String(), ({ timeMs }) => timestamp(timeMs)],
-  action: [Type.String(), ({ action }) => actions[action].event],
+  action: [Type.String(), ({ action }) => actionNames[action].event],
   resource: [Type.String(), resourceOf],
   before: [image, change => presentImage(change, change.before)],
   after: [image, change => presentImage(change, change.after)],
@@ -58,7 +61,7 @@ export const WatchEvent = view<Change>('WatchEvent', {
 
 /** @returns the entry as JSON, or null if /api/v1 does not expose the action */
 export function auditEntry(change: Change): string | null {
-  if (actions[change.action].event === undefined) return null
+  if (actionNames[change.action].event === undefined) return null
   return JSON.stringify(AuditEntry.toObject(change, subjectOf(change)))
 }
 
@@ -75,7 +78,7 @@ function subjectOf({ entity, entityId, before, after }: Change) {
         network_id: networkId,
       }
     case 'reservation':
-      return { ...noSubject, subject: reservedOf(image), network_id: networkId }
+      return { ...noSubject, subject: reservedRangeText(image), network_id: networkId }
     case 'network': {
       const stillExists = after !== null
       return {
@@ -96,13 +99,13 @@ function subjectOf({ entity, entityId, before, after }: Change) {
 
 /** @returns the action name and the event as JSON, or null if /api/v1 does not expose the action */
 export function watchEvent(change: ChangeRow): { action: string; json: string } | null {
-  const { event } = actions[change.action]
+  const { event } = actionNames[change.action]
   if (event === undefined) return null
   return { action: event, json: JSON.stringify(WatchEvent.toObject(change)) }
 }
 
 function descriptionOf(change: Change): string | undefined {
-  const entry = actions[change.action]
+  const entry = actionNames[change.action]
   if (entry.event === undefined) return undefined
   return entry.details(change.after ?? change.before ?? {}, change)
 }

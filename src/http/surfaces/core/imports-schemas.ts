@@ -2,8 +2,8 @@
 import { Type } from '@sinclair/typebox'
 import { dayOrders, encodings, meaningNames, mergeModes, results } from '../../../import/index.js'
 import { importStates } from '../../../ledger/index.js'
-import { line, strict } from '../../answer/schema-parts.js'
-import { FILTERS } from '../../request/validation.js'
+import { noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
+import { FILTERS_KEYWORD } from '../../request/validation.js'
 
 const rowCount = Type.Integer({ minimum: 0 })
 const optionalText = Type.String({ nullable: true })
@@ -20,7 +20,10 @@ const columnMeaning = Type.String({
 /** `line(min, max)` allows a single line of text of that length. */
 const importOptions = {
   vrf: Type.Optional(
-    Type.String({ ...line(1, 100), description: 'VRF for rows without one; default: `default`.' }),
+    Type.String({
+      ...singleLineOptions(1, 100),
+      description: 'VRF for rows without one; default: `default`.',
+    }),
   ),
   encoding: Type.Optional(
     Type.String({ enum: [...encodings], description: 'Overrides the detected encoding.' }),
@@ -44,7 +47,9 @@ const importOptions = {
 
 /** Query parameters for a file uploaded as the raw request body. */
 export const ImportQuery = Type.Object({
-  name: Type.Optional(Type.String({ ...line(1, 200), description: 'File name, for the history.' })),
+  name: Type.Optional(
+    Type.String({ ...singleLineOptions(1, 200), description: 'File name, for the history.' }),
+  ),
   ...importOptions,
 })
 
@@ -66,14 +71,14 @@ export const ImportChoices = Type.Object(
             column: Type.String(),
             text: Type.String({ maxLength: 4096 }),
           },
-          strict,
+          noExtraFields,
         ),
         { maxItems: 10_000, description: 'Corrections to cells.' },
       ),
     ),
   },
   // FILTERS makes an empty string count as an absent field.
-  { ...strict, [FILTERS]: true },
+  { ...noExtraFields, [FILTERS_KEYWORD]: true },
 )
 
 const FieldChange = Type.Object({ field: Type.String(), from: optionalText, to: Type.String() })

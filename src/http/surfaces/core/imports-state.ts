@@ -1,5 +1,5 @@
 // The view of the node's state that the import planner reads.
-import type { Holder, NumberPoolView, State } from '../../../import/index.js'
+import type { Holder, NumberPoolView, PlanningState } from '../../../import/index.js'
 import {
   type Address,
   type AddressRange,
@@ -16,7 +16,7 @@ import type { Occupant, Reads, StoreView } from '../../../store/index.js'
 const PAGE_ROWS = 1000
 
 /** Does not cache `store.reads`, as a snapshot may replace the state between event loop turns. */
-export class ImportState implements State {
+export class ImportState implements PlanningState {
   readonly #poolsByKind = new Map<NumberKind, readonly NumberPoolView[]>()
 
   constructor(readonly store: Pick<StoreView, 'reads'>) {}

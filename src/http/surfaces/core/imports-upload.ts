@@ -3,11 +3,11 @@ import type { Static } from '@sinclair/typebox'
 import { type Choices, noChoices, type PlanOptions } from '../../../import/index.js'
 import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { bodyTooLarge, readBytes } from '../../request/body.js'
 import { withoutNulls } from '../../request/body-check.js'
-import { withTimeForFile } from '../../request/slow-body.js'
+import { withUploadTimeout } from '../../request/upload-timeout.js'
 import { compileCheck } from '../../request/validation.js'
 import { ImportChoices, type ImportQuery } from './imports-schemas.js'
 
@@ -37,16 +37,20 @@ export async function readUpload(
   const bytesMax = IMPORT_BYTES_MAX + (isForm ? FORM_BYTES_MAX : 0)
   // Reject up front: receiving gigabytes would take longer than the request timeout.
   if (Number(call.header('content-length')) > bytesMax) throw bodyTooLarge(bytesMax, [])
-  // `withTimeForFile` gives the upload more time than an ordinary request has.
-  const body = await withTimeForFile(call, () => readBytes(call.request, bytesMax))
+  // `withUploadTimeout` gives the upload more time than an ordinary request has.
+  const body = await withUploadTimeout(call, () => readBytes(call.request, bytesMax))
   if (!isForm) return uploadOf(call, body, name ?? null, requestOptions)
   const form = await readForm(body, type)
   for (const part of form.keys())
     if (!FORM_FIELDS.includes(part))
-      throw invalid(part, '', `a form has ${FORM_FIELDS.join(' and ')}; the rest goes in choices`)
+      throw invalidValueError(
+        part,
+        '',
+        `a form has ${FORM_FIELDS.join(' and ')}; the rest goes in choices`,
+      )
   const file = form.get('file')
   if (file === null || typeof file === 'string')
-    throw invalid('file', '', 'the form must have a file of that name')
+    throw invalidValueError('file', '', 'the form must have a file of that name')
   const formOptions = parseChoices(form.get('choices'))
   const bytes = Buffer.from(await file.arrayBuffer())
   return uploadOf(call, bytes, name ?? (file.name || null), { ...requestOptions, ...formOptions })
@@ -91,7 +95,7 @@ function parseChoices(text: ReturnType<FormData['get']>): RequestOptions {
   try {
     choices = withoutNulls(ImportChoices, JSON.parse(String(text)))
   } catch {
-    throw invalid('choices', String(text).slice(0, 100), 'they must be JSON')
+    throw invalidValueError('choices', String(text).slice(0, 100), 'they must be JSON')
   }
   checkChoices(choices)
   return choices as RequestOptions

@@ -11,7 +11,7 @@ import {
 import type { Import, ImportExceptions, Refusal } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
 import { timestamp } from '../../answer/timestamps.js'
-import { messageOf } from '../../refusals/refusals.js'
+import { refusalMessage } from '../../refusals/refusals.js'
 import { formatId } from '../../request/ids.js'
 
 /** File metadata stored with an import. */
@@ -48,8 +48,8 @@ export class ImportView {
     const isUnderWay = stored.state === 'applying' || stored.state === 'undoing'
     // `taken` counts the steps run, `made` those that changed something, and `kept` those that an undo skipped.
     if (isUnderWay || (stored.taken === stored.made && stored.refused + stored.kept === 0)) return
-    // `news` returns, as JSON for each part, the rows that did not go as planned.
-    for (const text of reads.imports.news(stored.uid))
+    // `partExceptions` returns, as JSON for each part, the rows that did not go as planned.
+    for (const text of reads.imports.partExceptions(stored.uid))
       this.#recordOutcomes(JSON.parse(text) as ImportExceptions)
   }
 
@@ -147,5 +147,5 @@ function whyNotUndone(refusal: Refusal): string {
 }
 
 function refusalText(refusal: Refusal): string {
-  return messageOf(refusal, formatId).replace(/\.$/, '')
+  return refusalMessage(refusal, formatId).replace(/\.$/, '')
 }

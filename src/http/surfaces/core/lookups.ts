@@ -2,21 +2,21 @@
 import {
   type Address,
   type Allocation,
-  explainAddress,
+  explainInvalidAddress,
   type Network,
   parseAddress,
   parseCidr,
   type Vrf,
 } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { formatId, notFound } from '../../request/ids.js'
 import * as views from './views.js'
 
 /** A network as JSON, with the name of its VRF. */
-export function networkText({ app }: Call, network: Network): string {
+export function networkJson({ app }: Call, network: Network): string {
   const vrf = app.store.reads.vrf(network.vrfId)
   return views.Network.toJson(network, vrf?.name ?? formatId.vrf(network.vrfId))
 }
@@ -28,7 +28,7 @@ export async function networksWithCidr(
   vrfName: string | undefined,
 ): Promise<readonly { readonly network: Network; readonly vrf: Vrf }[]> {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalid('cidr', text, cidr.reason)
+  if ('reason' in cidr) throw invalidValueError('cidr', text, cidr.reason)
   const { reads } = call.app.store
   return findInVrfs(call, vrfName, vrf => {
     // Only the exact match is needed, so ask for 0 of the networks inside the CIDR.
@@ -47,7 +47,8 @@ export async function allocationsAt(
   vrfName: string | undefined,
 ): Promise<readonly Allocation[]> {
   const address = parseAddress(text)
-  if (address === null) throw invalid('ip', text, explainAddress(text) ?? 'it is not an address')
+  if (address === null)
+    throw invalidValueError('ip', text, explainInvalidAddress(text) ?? 'it is not an address')
   const { reads } = call.app.store
   return findInVrfs(call, vrfName, vrf => allocationAt(reads, vrf, address))
 }

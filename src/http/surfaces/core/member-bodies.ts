@@ -1,6 +1,6 @@
 // Request bodies for cluster membership changes.
 import { Type } from '@sinclair/typebox'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 
 const nodeId = { minimum: 1, maximum: Number.MAX_SAFE_INTEGER }
 const address = { minLength: 1, maxLength: 300 }
@@ -16,7 +16,7 @@ export const NewMember = Type.Object(
       }),
     ),
   },
-  { title: 'NewMember', ...strict },
+  { title: 'NewMember', ...noExtraFields },
 )
 
 export const Replacement = Type.Object(
@@ -24,13 +24,13 @@ export const Replacement = Type.Object(
     old_node_id: Type.Integer({ ...nodeId, description: 'The member to remove.' }),
     ...NewMember.properties,
   },
-  { title: 'Replacement', ...strict },
+  { title: 'Replacement', ...noExtraFields },
 )
 
 /** Cancels the removal of a member. */
 export const KeepRequest = Type.Object(
   { node_id: Type.Integer({ ...nodeId, description: 'The member to keep.' }) },
-  { title: 'Kept', ...strict },
+  { title: 'Kept', ...noExtraFields },
 )
 
 /** Transfers leadership. */
@@ -43,5 +43,5 @@ export const Transfer = Type.Object(
       }),
     ),
   },
-  { title: 'Transfer', ...strict },
+  { title: 'Transfer', ...noExtraFields },
 )

@@ -61,7 +61,7 @@ function kindOf({ newcomer }: PendingChange): 'add' | 'replace' | 'remove' {
 }
 
 /** null when no change is under way. */
-export async function memberChange(call: Call, leader: LeaderView | null) {
+export async function presentMemberChange(call: Call, leader: LeaderView | null) {
   const members = call.app.store.reads.cluster()?.members ?? []
   const { voters } = call.app.raft.status().membership
   const newcomer = members.find(

@@ -4,8 +4,8 @@ import type { LeaderView } from '../../../gateway/index.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
 import type { RaftStatusView } from '../../ports.js'
-import { heldReason } from './held.js'
-import { type Machines, machineFields } from './machines.js'
+import { type Machines, machineFields } from './machine-stats.js'
+import { memberChangeBlockedReason } from './member-change-blockers.js'
 
 export type Cluster = {
   readonly app: App
@@ -29,7 +29,7 @@ function nodeInfoOf({ app, raft, leader, machines }: Cluster, nodeId: number) {
     member: members.find(member => member.nodeId === nodeId),
     address: app.cluster.addressBook().find(entry => entry.nodeId === nodeId),
     progress: leader?.progress.find(peer => peer.nodeId === nodeId),
-    program: app.cluster.programOf(nodeId),
+    program: app.cluster.softwareVersionOf(nodeId),
     machine: machines.of(nodeId),
   }
 }
@@ -102,7 +102,9 @@ const Member = view<NodeInfo>('Member', {
       description: 'Why its removal or promotion has to wait; null when it does not.',
     }),
     ({ member, members, leader }) =>
-      member === undefined || leader === null ? null : heldReason(member, members, leader),
+      member === undefined || leader === null
+        ? null
+        : memberChangeBlockedReason(member, members, leader),
   ],
   ...machineFields,
 })
@@ -110,7 +112,7 @@ const Member = view<NodeInfo>('Member', {
 export const memberSchema = Member.schema
 
 /** All members, including those joining or leaving. */
-export function membersOf(cluster: Cluster): readonly object[] {
+export function presentMembers(cluster: Cluster): readonly object[] {
   return memberIds(cluster.app, cluster.raft).map(nodeId =>
     Member.toObject(nodeInfoOf(cluster, nodeId)),
   )

@@ -3,9 +3,14 @@
 // otherwise off. A `direct` route submits no command.
 import { isIP } from 'node:net'
 import { Type } from '@sinclair/typebox'
-import { describeRisk, GatewayError, type LeaderView, riskWithout } from '../../../gateway/index.js'
+import {
+  describeRisk,
+  GatewayError,
+  type LeaderView,
+  quorumRiskOfRemoving,
+} from '../../../gateway/index.js'
 import type { AddMemberCommand } from '../../../ledger/index.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -221,7 +226,8 @@ function leaderView(call: Call): Promise<LeaderView> {
 
 /** @throws ApiError 400 */
 function nodeIdOf(text: string): number {
-  if (!/^[1-9]\d{0,14}$/.test(text)) throw invalid('node id', text, 'it must be a whole number')
+  if (!/^[1-9]\d{0,14}$/.test(text))
+    throw invalidValueError('node id', text, 'it must be a whole number')
   return Number(text)
 }
 
@@ -235,7 +241,7 @@ function requireMember(call: Call, nodeId: number): void {
 /** @throws ApiError 409 */
 function requireLiveQuorum({ voters, progress }: LeaderView, removedId: number): void {
   const isActive = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
-  const risk = riskWithout(removedId, voters, isActive)
+  const risk = quorumRiskOfRemoving(removedId, voters, isActive)
   if (risk === null) return
   throw new ApiError(
     409,
@@ -279,7 +285,7 @@ function checkAddress(field: string, text: string): void {
     ? host.endsWith(']') && isIP(host.slice(1, -1)) === 6
     : /^[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/.test(host)
   if (colon < 0 || !isValidHost || !/^[1-9]\d{0,4}$/.test(port) || Number(port) > 65_535)
-    throw invalid(field, text, 'it must be host:port, with a port from 1 to 65535')
+    throw invalidValueError(field, text, 'it must be host:port, with a port from 1 to 65535')
 }
 
 export const memberRoutes: readonly Route[] = [

@@ -8,9 +8,9 @@ import {
   parseAddress,
 } from '../../../ledger/index.js'
 import { type Reads, rangeOfOccupant } from '../../../store/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { notFound, requireId } from '../../request/ids.js'
@@ -42,7 +42,7 @@ const NetworkAddresses = Type.Object(
         'Free addresses in each block of 256, from the start of the network; null for networks of over 65,536 addresses.',
     }),
   },
-  { title: 'NetworkAddresses', ...strict },
+  { title: 'NetworkAddresses', ...noExtraFields },
 )
 const write = jsonWriter(NetworkAddresses)
 
@@ -132,11 +132,11 @@ function* freeRangesOf(reads: Reads, network: Network): Iterable<AddressRange> {
 /** @throws ApiError 400 */
 function requireAddressIn(network: Network, text: string): bigint {
   const parsed = parseAddress(text)
-  if (parsed === null) throw invalid('from', text, 'it must be an IP address')
+  if (parsed === null) throw invalidValueError('from', text, 'it must be an IP address')
   const isInside =
     parsed.family === network.family &&
     parsed.value >= network.first &&
     parsed.value <= lastAddress(network)
-  if (!isInside) throw invalid('from', text, 'it must be an address of this network')
+  if (!isInside) throw invalidValueError('from', text, 'it must be an address of this network')
   return parsed.value
 }

@@ -5,8 +5,8 @@ import {
   parseCidr,
   type StepReference,
 } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
-import { idOrStep } from '../../request/ids.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { requireIdOrStepRef } from '../../request/ids.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
 
 /** In a transaction, `cidr` and `parent` may refer to an earlier step. Elsewhere `Ref` is `never`. */
@@ -33,33 +33,42 @@ export function networkCommand<Ref extends StepReference>(
 function placeAt<Ref>(cidr: string | Ref, body: NewNetworkInput<Ref>, prefix: string) {
   const { parent, prefix_length: prefixLength } = body
   if (parent !== undefined)
-    throw invalid(`${prefix}parent`, parent, 'it cannot be combined with cidr')
+    throw invalidValueError(`${prefix}parent`, parent, 'it cannot be combined with cidr')
   if (prefixLength !== undefined)
-    throw invalid(`${prefix}prefix_length`, prefixLength, 'it cannot be combined with cidr')
+    throw invalidValueError(
+      `${prefix}prefix_length`,
+      prefixLength,
+      'it cannot be combined with cidr',
+    )
   if (typeof cidr !== 'string') return { cidr }
   const parsed = parseCidr(cidr)
-  if ('reason' in parsed) throw invalid(`${prefix}cidr`, cidr, parsed.reason)
+  if ('reason' in parsed) throw invalidValueError(`${prefix}cidr`, cidr, parsed.reason)
   return { cidr }
 }
 
 function placeInParent<Ref>(body: NewNetworkInput<Ref>, prefix: string) {
   const { parent, prefix_length: prefixLength } = body
   if (parent === undefined)
-    throw invalid(`${prefix}cidr`, null, 'a network needs a cidr, or a parent and a prefix_length')
+    throw invalidValueError(
+      `${prefix}cidr`,
+      null,
+      'a network needs a cidr, or a parent and a prefix_length',
+    )
   if (prefixLength === undefined)
-    throw invalid(
+    throw invalidValueError(
       `${prefix}prefix_length`,
       null,
       'it is required to take the next free child of a parent',
     )
-  if (body.vrf !== undefined) throw invalid(`${prefix}vrf`, body.vrf, 'it is taken from the parent')
-  return { parentId: idOrStep('Network', parent), prefixLength }
+  if (body.vrf !== undefined)
+    throw invalidValueError(`${prefix}vrf`, body.vrf, 'it is taken from the parent')
+  return { parentId: requireIdOrStepRef('Network', parent), prefixLength }
 }
 
 type NetworkUpdate = Extract<Command, { type: 'network.update' | 'subnet.update' }>
 
 /** Uses `subnet.update` if the patch sets the gateway, VLAN or location, and `network.update` otherwise. */
-export function changeCommand(
+export function networkUpdateCommand(
   id: number,
   ifRevision: number | null,
   body: NetworkPatch,

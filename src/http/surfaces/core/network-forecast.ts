@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox'
 import type { DayCount } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { listOf, strict } from '../../answer/schema-parts.js'
+import { listOf, noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { FORECAST_DAYS, forecastOf } from '../../commands/forecast.js'
@@ -27,7 +27,7 @@ const NetworkForecast = Type.Object(
         'Days until it is full; null if there is too little data or it is not filling up.',
     }),
   },
-  { title: 'NetworkForecast', ...strict },
+  { title: 'NetworkForecast', ...noExtraFields },
 )
 const write = jsonWriter(NetworkForecast)
 

@@ -16,7 +16,7 @@ const RANGES_MAX = 256
 const RANGES_PER_PART_MAX = 16
 
 /** Returns 32 hex digits, or one per address in a smaller network. */
-export function stripOf(reads: Pick<Reads, 'freeRanges'>, network: Network): string {
+export function usageStripOf(reads: Pick<Reads, 'freeRanges'>, network: Network): string {
   const size = lastAddress(network) - network.first + 1n
   const parts = size < PARTS ? size : PARTS
   const usable = usableRange(network)

@@ -1,20 +1,20 @@
 // GET /api/v1/networks/tree: all networks with their utilization, for the console.
 import { Type } from '@sinclair/typebox'
 import { formatCidr, type Network } from '../../../ledger/index.js'
-import type { Figures, Reads } from '../../../store/index.js'
+import type { NetworkCounts, Reads } from '../../../store/index.js'
 import { listOf, stringOrNull } from '../../answer/schema-parts.js'
-import { compressed } from '../../answer/send-compressed.js'
+import { sendCompressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
 import { networksOf, visitInSlices } from '../../lists/slices.js'
 import { formatId, notFound } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
-import { stripOf } from './network-strip.js'
+import { usageStripOf } from './network-strip.js'
 import * as schemas from './schemas.js'
 import { gatewayOf, networkCidr, networkId, networkVrf } from './views.js'
 
-const noUsage: Figures = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
+const noUsage: NetworkCounts = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
 
-type TreeContext = { readonly reads: Reads; readonly vrf: string; readonly figures: Figures }
+type TreeContext = { readonly reads: Reads; readonly vrf: string; readonly figures: NetworkCounts }
 
 /** Each field is a pair: its schema, and a function that computes its value. */
 const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
@@ -45,7 +45,7 @@ const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
         'How full each 32nd of the network is, first to last, as hex digits: 0 is free, f is full. Empty when nothing is taken.',
     }),
     (network, { reads, figures }) =>
-      figures.allocated + figures.reserved === 0n ? '' : stripOf(reads, network),
+      figures.allocated + figures.reserved === 0n ? '' : usageStripOf(reads, network),
   ],
 })
 
@@ -72,6 +72,6 @@ export const networkTree = defineRoute({
       const figures = reads.figures(network.id) ?? noUsage
       rendered.push(NetworkInTree.toJson(network, { reads, vrf: vrf.name, figures }))
     })
-    return compressed(call, `[${rendered.join(',')}]`)
+    return sendCompressed(call, `[${rendered.join(',')}]`)
   },
 })

@@ -15,9 +15,9 @@ import {
   revisionsOf,
 } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { networksWithCidr, networkText } from './lookups.js'
+import { networkJson, networksWithCidr } from './lookups.js'
 import { networkAddresses } from './network-addresses.js'
-import { changeCommand, networkCommand } from './network-command.js'
+import { networkCommand, networkUpdateCommand } from './network-command.js'
 import { networkForecast } from './network-forecast.js'
 import { networkTree } from './network-tree.js'
 import * as schemas from './schemas.js'
@@ -117,7 +117,7 @@ const updateNetwork = defineRoute({
   answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: async (call, { body }) => {
     const id = requireId('Network', call.param('id'))
-    const command = changeCommand(id, await ifMatchNetwork(call), body)
+    const command = networkUpdateCommand(id, await ifMatchNetwork(call), body)
     const { result, headers } = await submit(call, command, body)
     return networkAnswer(call, expectNetwork(result), 200, headers)
   },
@@ -166,7 +166,7 @@ function findNetwork(call: Call): Network {
 
 function networkAnswer(call: Call, network: Network, status: number, headers: string[]): Answer {
   headers.push('ETag', `"${etagOf(call, network)}"`)
-  return { status, body: networkText(call, network), headers }
+  return { status, body: networkJson(call, network), headers }
 }
 
 function vrfOf({ app }: Call, { vrfId }: Network): Vrf | null {
@@ -188,7 +188,7 @@ export async function ifMatchNetwork(call: Call): Promise<number | null> {
   const revision = ifMatchRevision(call)
   const etags = ifMatchTags(call) ?? []
   if (!etags.some(etag => etag.includes('-'))) return revision
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   const network = call.app.store.reads.network(requireId('Network', call.param('id')))
   // The network is gone or has another revision, perhaps because this is a retry. Submit the command anyway: the state
   // machine replays the result for a known idempotency key, and refuses otherwise.

@@ -3,8 +3,8 @@ import { Type } from '@sinclair/typebox'
 import type { NumberKind, NumberPool } from '../../../ledger/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { createNumberPool } from '../../commands/number-commands.js'
-import { type ResultOf, resultOf, submit } from '../../commands/submit.js'
+import { createNumberPoolCommand } from '../../commands/number-commands.js'
+import { expectResult, type ResultOf, submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf, poolNotFound, poolPath } from '../../request/pool-names.js'
@@ -12,16 +12,16 @@ import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import * as schemas from './number-schemas.js'
 
-export const NUMBER_TAG = 'Number pools'
-export const NUMBER_POOLS = '/api/v1/number-pools'
+export const NUMBER_POOLS_DOCS_TAG = 'Number pools'
+export const NUMBER_POOLS_PATH = '/api/v1/number-pools'
 
 const everyKind: readonly NumberKind[] = ['rt', 'rd', 'vlan', 'asn']
 
 const listPools = defineRoute({
   method: 'GET',
-  paths: [NUMBER_POOLS],
+  paths: [NUMBER_POOLS_PATH],
   id: 'listNumberPools',
-  tag: NUMBER_TAG,
+  tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'List number pools',
   permission: 'read',
   reads: true,
@@ -51,27 +51,27 @@ const listPools = defineRoute({
 
 const createPool = defineRoute({
   method: 'POST',
-  paths: [NUMBER_POOLS],
+  paths: [NUMBER_POOLS_PATH],
   id: 'createNumberPool',
-  tag: NUMBER_TAG,
+  tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Create a number pool',
   permission: 'update',
   body: schemas.NewNumberPool,
   example: { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 199 },
   answers: { 201: { description: 'The new pool.', schema: schemas.NumberPool.schema } },
   handle: async (call, { body }) => {
-    const { result, headers } = await submit(call, createNumberPool(body.kind, body), body)
-    const created = resultOf(result, 'number-pool')
-    headers.push('Location', poolPath(NUMBER_POOLS, created.pool.name))
+    const { result, headers } = await submit(call, createNumberPoolCommand(body.kind, body), body)
+    const created = expectResult(result, 'number-pool')
+    headers.push('Location', poolPath(NUMBER_POOLS_PATH, created.pool.name))
     return poolAnswer(created, 201, headers)
   },
 })
 
 const readPool = defineRoute({
   method: 'GET',
-  paths: [`${NUMBER_POOLS}/:name`],
+  paths: [`${NUMBER_POOLS_PATH}/:name`],
   id: 'readNumberPool',
-  tag: NUMBER_TAG,
+  tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Read a number pool',
   permission: 'read',
   exampleId: 'vlans',
@@ -90,9 +90,9 @@ const readPool = defineRoute({
 
 const updatePool = defineRoute({
   method: 'PATCH',
-  paths: [`${NUMBER_POOLS}/:name`],
+  paths: [`${NUMBER_POOLS_PATH}/:name`],
   id: 'updateNumberPool',
-  tag: NUMBER_TAG,
+  tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Change the description of a number pool',
   permission: 'update',
   conditional: true,
@@ -105,15 +105,15 @@ const updatePool = defineRoute({
     const set = { description: body.description }
     const command = { type: 'number-pool.update' as const, name, ifRevision, set }
     const { result, headers } = await submit(call, command, body)
-    return poolAnswer(resultOf(result, 'number-pool'), 200, headers)
+    return poolAnswer(expectResult(result, 'number-pool'), 200, headers)
   },
 })
 
 const deletePool = defineRoute({
   method: 'DELETE',
-  paths: [`${NUMBER_POOLS}/:name`],
+  paths: [`${NUMBER_POOLS_PATH}/:name`],
   id: 'deleteNumberPool',
-  tag: NUMBER_TAG,
+  tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Delete a number pool and all its allocations',
   permission: 'update',
   conditional: true,

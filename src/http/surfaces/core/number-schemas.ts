@@ -12,24 +12,24 @@ import {
 import { detailFields } from '../../answer/detail-fields.js'
 import {
   adminValue,
+  allocatedToSchema,
   description,
+  enumSchemaOf,
   formatType,
-  holder,
-  idText,
-  line,
-  nameIn,
-  numberText,
+  idSchema,
+  noExtraFields,
   poolName,
+  poolNumberSchema,
   rangeNumber,
   revision,
-  strict,
+  singleLineOptions,
   stringOrNull,
 } from '../../answer/schema-parts.js'
-import { time, timeOrNull, view } from '../../answer/view.js'
+import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import { rangeText } from '../../commands/number-text.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 
-export const numberKind = nameIn(numberKinds, {
+export const numberKind = enumSchemaOf(numberKinds, {
   description: 'Route targets, route distinguishers, VLAN ids (1-4094), AS numbers (1-4294967295).',
 })
 
@@ -41,7 +41,7 @@ const adminOrNull = { ...adminValue, nullable: true }
 type Usage = NumberFigures & { readonly next?: number | null }
 
 export const NumberPool = view<Pool, Usage>('NumberPool', {
-  id: [idText('numpool-1'), ({ id }) => formatId.pool('number', id)],
+  id: [idSchema('numpool-1'), ({ id }) => formatId.pool('number', id)],
   name: [Type.String(), ({ name }) => name],
   description: [stringOrNull, ({ description }) => description],
   kind: [numberKind, ({ kind }) => kind],
@@ -79,14 +79,14 @@ export const NumberPool = view<Pool, Usage>('NumberPool', {
     ),
     (pool, { next }) => (next == null ? next : formatNumber(pool, next)),
   ],
-  created_at: time(({ createdMs }) => createdMs),
-  updated_at: time(({ updatedMs }) => updatedMs),
+  created_at: timestampField(({ createdMs }) => createdMs),
+  updated_at: timestampField(({ updatedMs }) => updatedMs),
   revision: [lastChange, ({ revision }) => revision],
   ...detailFields,
 })
 
 export const NumberClaim = view<Claim, Pool>('NumberClaim', {
-  id: [idText('num-1'), ({ id }) => formatNumberId(id)],
+  id: [idSchema('num-1'), ({ id }) => formatNumberId(id)],
   value: [
     Type.String({ examples: ['65000:1000', '100'] }),
     ({ value }, pool) => formatNumber(pool, value),
@@ -97,8 +97,8 @@ export const NumberClaim = view<Claim, Pool>('NumberClaim', {
   allocated_to: [stringOrNull, ({ owner }) => owner],
   name: [Type.String({ nullable: true, description: 'E.g. a VLAN name.' }), ({ name }) => name],
   status: [Type.String({ enum: ['allocated', 'released'] }), ({ status }) => status],
-  allocated_at: time(({ allocatedMs }) => allocatedMs),
-  released_at: timeOrNull(({ releasedMs }) => releasedMs),
+  allocated_at: timestampField(({ allocatedMs }) => allocatedMs),
+  released_at: nullableTimestampField(({ releasedMs }) => releasedMs),
   revision: [lastChange, ({ revision }) => revision],
   ...detailFields,
 })
@@ -113,27 +113,30 @@ export const NewNumberPool = Type.Object(
     range_start: rangeNumber,
     range_end: rangeNumber,
   },
-  { title: 'NewNumberPool', ...strict },
+  { title: 'NewNumberPool', ...noExtraFields },
 )
 
-export const NumberPoolPatch = Type.Object({ description }, { title: 'NumberPoolPatch', ...strict })
+export const NumberPoolPatch = Type.Object(
+  { description },
+  { title: 'NumberPoolPatch', ...noExtraFields },
+)
 
 export const NewNumber = Type.Object(
   {
-    value: Type.Optional({ ...numberText, nullable: true }),
+    value: Type.Optional({ ...poolNumberSchema, nullable: true }),
     description: Type.Optional(description),
-    allocated_to: Type.Optional(holder),
+    allocated_to: Type.Optional(allocatedToSchema),
     // A single line of 1 to 100 characters.
-    name: Type.Optional({ ...Type.String(line(1, 100)), nullable: true }),
+    name: Type.Optional({ ...Type.String(singleLineOptions(1, 100)), nullable: true }),
   },
   {
     title: 'NewNumber',
     description: 'Allocates the given value, or the lowest free one.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
 export const NumberRelease = Type.Object(
-  { value: numberText, revision: Type.Optional(revision) },
-  { title: 'NumberRelease', ...strict },
+  { value: poolNumberSchema, revision: Type.Optional(revision) },
+  { title: 'NumberRelease', ...noExtraFields },
 )

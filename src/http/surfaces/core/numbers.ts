@@ -1,21 +1,21 @@
 // /api/v1/number-pools/{name}/allocate, release, allocations: the numbers of a pool.
 import { Type } from '@sinclair/typebox'
 import { listOf } from '../../answer/schema-parts.js'
-import { allocateNumber } from '../../commands/number-commands.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { allocateNumberCommand } from '../../commands/number-commands.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { answerList, pageParameters, rowsOf } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf } from '../../request/pool-names.js'
 import { defineRoute, type Route } from '../../route.js'
-import { findNumberPool, NUMBER_POOLS, NUMBER_TAG } from './number-pools.js'
+import { findNumberPool, NUMBER_POOLS_DOCS_TAG, NUMBER_POOLS_PATH } from './number-pools.js'
 import * as schemas from './number-schemas.js'
 import { releaseRevision } from './release-revision.js'
 
 const allocate = defineRoute({
   method: 'POST',
-  paths: [`${NUMBER_POOLS}/:name/allocate`],
+  paths: [`${NUMBER_POOLS_PATH}/:name/allocate`],
   id: 'allocateNumber',
-  tag: NUMBER_TAG,
+  tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Allocate a number',
   description: 'The given `value`, or the lowest free one. The body is optional.',
   permission: 'allocate',
@@ -24,9 +24,9 @@ const allocate = defineRoute({
   example: { allocated_to: 'Guests' },
   answers: { 201: { description: 'The number.', schema: schemas.NumberClaim.schema } },
   handle: async (call, { body }) => {
-    const command = allocateNumber(poolNameOf(call, 'number'), body)
+    const command = allocateNumberCommand(poolNameOf(call, 'number'), body)
     const { result, headers } = await submit(call, command, body)
-    const { number, pool } = resultOf(result, 'number')
+    const { number, pool } = expectResult(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
     return { status: 201, body: schemas.NumberClaim.toJson(number, pool), headers }
   },
@@ -34,9 +34,9 @@ const allocate = defineRoute({
 
 const release = defineRoute({
   method: 'POST',
-  paths: [`${NUMBER_POOLS}/:name/release`],
+  paths: [`${NUMBER_POOLS_PATH}/:name/release`],
   id: 'releaseNumber',
-  tag: NUMBER_TAG,
+  tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Release a number',
   permission: 'release',
   conditional: true,
@@ -55,9 +55,9 @@ const release = defineRoute({
 
 const list = defineRoute({
   method: 'GET',
-  paths: [`${NUMBER_POOLS}/:name/allocations`],
+  paths: [`${NUMBER_POOLS_PATH}/:name/allocations`],
   id: 'listNumbers',
-  tag: NUMBER_TAG,
+  tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'List the allocations of a number pool',
   permission: 'read',
   reads: true,

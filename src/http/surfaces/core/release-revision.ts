@@ -1,5 +1,5 @@
 // Reads the revision that an allocation must still have for its release to go ahead, from the body or from If-Match.
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { ifMatchRevision, ifMatchTags, revisionsOf } from '../../request/request-headers.js'
 
@@ -8,6 +8,6 @@ export function releaseRevision(call: Call, revision: number | undefined): numbe
   const headerRevision = ifMatchRevision(call)
   const isInHeader = revisionsOf(ifMatchTags(call) ?? []).includes(revision ?? 0)
   if (headerRevision !== null && revision !== undefined && !isInHeader)
-    throw invalid('revision', revision, `If-Match says ${headerRevision}`)
+    throw invalidValueError('revision', revision, `If-Match says ${headerRevision}`)
   return revision ?? headerRevision
 }

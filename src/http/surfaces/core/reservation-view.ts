@@ -10,15 +10,21 @@ import {
   reservationStatuses,
   type StepReference,
 } from '../../../ledger/index.js'
-import { description, idText, nameIn, strict, stringOrNull } from '../../answer/schema-parts.js'
-import { time, timeOrNull, view } from '../../answer/view.js'
-import { endText, parseFutureTime } from '../../request/dates.js'
-import { formatId, idOrStep, requireId } from '../../request/ids.js'
+import {
+  description,
+  enumSchemaOf,
+  idSchema,
+  noExtraFields,
+  stringOrNull,
+} from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
+import { expiryTimeSchema, parseFutureTime } from '../../request/dates.js'
+import { formatId, requireId, requireIdOrStepRef } from '../../request/ids.js'
 
 const REASON_CHARACTERS_MAX = 1000
 
 export const Reservation = view<Row>('Reservation', {
-  id: [idText('reservation-12'), ({ id }) => formatId.other('reservation', id)],
+  id: [idSchema('reservation-12'), ({ id }) => formatId.other('reservation', id)],
   network_id: [
     Type.String({ nullable: true, description: 'null: no network contains it yet.' }),
     ({ networkId }) => (networkId === null ? null : formatId.network(networkId)),
@@ -33,9 +39,9 @@ export const Reservation = view<Row>('Reservation', {
   ],
   reason: [stringOrNull, ({ reason }) => reason],
   reserved_by: [Type.String(), ({ holder }) => holder],
-  status: [nameIn(reservationStatuses), ({ status }) => status],
-  created_at: time(({ createdMs }) => createdMs),
-  expires_at: timeOrNull(({ expiresMs }) => expiresMs),
+  status: [enumSchemaOf(reservationStatuses), ({ status }) => status],
+  created_at: timestampField(({ createdMs }) => createdMs),
+  expires_at: nullableTimestampField(({ expiresMs }) => expiresMs),
   revision: [
     Type.Integer({ description: 'Log index of its last change.' }),
     ({ revision }) => revision,
@@ -46,24 +52,24 @@ const ip = Type.String({ minLength: 1, maxLength: 64, examples: ['192.168.1.10']
 
 export const ReserveStep = Type.Object(
   {
-    network_id: idText('net-123'),
+    network_id: idSchema('net-123'),
     ip,
     reason: Type.Optional(Type.String({ ...description, maxLength: REASON_CHARACTERS_MAX })),
-    until: Type.Optional(endText('When it expires; null = never.')),
+    until: Type.Optional(expiryTimeSchema('When it expires; null = never.')),
   },
   {
     title: 'ReserveStep',
     description: 'Reserves a free address for the caller.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
 export const UnreserveStep = Type.Object(
-  { network_id: Type.Optional(idText('net-123')), ip },
+  { network_id: Type.Optional(idSchema('net-123')), ip },
   {
     title: 'UnreserveStep',
     description: 'For an address of the default VRF, the network may be left out.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
@@ -79,7 +85,7 @@ export function reserveCommand<Ref extends StepReference>(
 ) {
   return {
     type: 'reservation.add' as const,
-    networkId: idOrStep<Ref>('Network', networkId),
+    networkId: requireIdOrStepRef<Ref>('Network', networkId),
     uid: randomUUID(),
     ip,
     reason: reason || null,

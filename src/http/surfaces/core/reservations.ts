@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
-import { description, listOf, strict, ttlHours } from '../../answer/schema-parts.js'
+import { description, listOf, noExtraFields, ttlHours } from '../../answer/schema-parts.js'
 import { ttlMs } from '../../answer/timestamps.js'
-import { resultOf, submit } from '../../commands/submit.js'
-import { answerByExpiry, endingParameters } from '../../lists/ending-lists.js'
+import { expectResult, submit } from '../../commands/submit.js'
+import { answerByExpiry, expiryListParameters } from '../../lists/expiry-lists.js'
 import { answerPage, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
@@ -24,8 +24,8 @@ const listReservations = defineRoute({
   summary: 'List active reservations, a page at a time',
   permission: 'read',
   reads: true,
-  // `endingParameters` sort and filter by expiry time.
-  query: Type.Object({ ...endingParameters, ...pageParameters(PAGE_LIMIT_MAX) }),
+  // `expiryListParameters` sort and filter by expiry time.
+  query: Type.Object({ ...expiryListParameters, ...pageParameters(PAGE_LIMIT_MAX) }),
   answers: { 200: { description: 'Reservations.', schema: listOf(Reservation.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
@@ -64,7 +64,7 @@ const createReservation = defineRoute({
       reason: Type.Optional(Type.String({ ...description, maxLength: REASON_CHARACTERS_MAX })),
       ttl_hours: Type.Optional(ttlHours),
     },
-    { title: 'ReservationRequest', ...strict },
+    { title: 'ReservationRequest', ...noExtraFields },
   ),
   example: { cidr: '172.20.0.0/22', reason: 'For the new building' },
   answers: { 201: { description: 'The reservation.', schema: Reservation.schema } },
@@ -81,7 +81,7 @@ const createReservation = defineRoute({
     const { result, headers } = await submit(call, command, body)
     return {
       status: 201,
-      body: Reservation.toJson(resultOf(result, 'reservation').reservation),
+      body: Reservation.toJson(expectResult(result, 'reservation').reservation),
       headers,
     }
   },

@@ -1,18 +1,18 @@
 // Request and error schemas of /api/v1.
 // `title` names a schema in the OpenAPI document; `nullable` is understood by Ajv and fast-json-stringify alike.
-// `line(min, max)` allows one line of text, `idText` takes an example id, and `strict` rejects unknown fields.
+// `singleLineOptions(min, max)` allows one line of text, `idSchema` takes an example id, and `noExtraFields` rejects unknown fields.
 import { type Static, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX, HOLD_HOURS_MAX } from '../../../ledger/index.js'
 import {
   description,
-  errorFields,
+  errorFieldSchemas,
   hostname,
-  idText,
-  line,
+  idSchema,
   NAME_CHARS_MAX,
+  noExtraFields,
   prefixLength,
   revision,
-  strict,
+  singleLineOptions,
   tags,
   ttlHours,
 } from '../../answer/schema-parts.js'
@@ -28,7 +28,7 @@ const holdHours = Type.Integer({
 })
 /** The name of a VRF. */
 const name = Type.String({
-  ...line(1, NAME_CHARS_MAX),
+  ...singleLineOptions(1, NAME_CHARS_MAX),
   pattern: '^[A-Za-z0-9](?:[A-Za-z0-9 ._:/-]*[A-Za-z0-9])?$',
   [ERROR_CLAUSE]:
     'it must be letters, digits, spaces and . _ : / - and begin and end with a letter or digit',
@@ -37,7 +37,7 @@ export const ErrorBody = Type.Object(
   {
     error: Type.String({ description: 'A readable message.' }),
     code: Type.Integer({ description: 'The HTTP status.' }),
-    ...errorFields,
+    ...errorFieldSchemas,
     existing_id: Type.Optional(Type.String({ description: 'Id of the existing object.' })),
   },
   { title: 'Error', additionalProperties: true },
@@ -52,14 +52,14 @@ export const NewNetwork = Type.Object(
         description: 'Host bits are cleared. Either cidr, or parent and prefix_length.',
       }),
     ),
-    parent: Type.Optional(idText('net-123')),
+    parent: Type.Optional(idSchema('net-123')),
     prefix_length: Type.Optional(prefixLength),
     vrf: Type.Optional(name),
     description: Type.Optional(description),
     tags: Type.Optional(tags),
     hold_hours: Type.Optional(holdHours),
   },
-  { title: 'NewNetwork', ...strict },
+  { title: 'NewNetwork', ...noExtraFields },
 )
 
 export const NetworkPatch = Type.Object(
@@ -77,12 +77,12 @@ export const NetworkPatch = Type.Object(
     vlan_id: Type.Optional(vlanId),
     location: Type.Optional(location),
   },
-  { title: 'NetworkPatch', minProperties: 1, ...strict },
+  { title: 'NetworkPatch', minProperties: 1, ...noExtraFields },
 )
 
 export const NewAllocation = Type.Object(
   {
-    network_id: idText('net-123'),
+    network_id: idSchema('net-123'),
     count: Type.Optional(
       Type.Integer({
         minimum: 1,
@@ -107,7 +107,7 @@ export const NewAllocation = Type.Object(
     ttl_hours: Type.Optional(ttlHours),
     ...factInputSchemas,
   },
-  { title: 'NewAllocation', ...strict },
+  { title: 'NewAllocation', ...noExtraFields },
 )
 
 export const AllocationPatch = Type.Object(
@@ -117,7 +117,7 @@ export const AllocationPatch = Type.Object(
     tags: Type.Optional(tags),
     ...factInputSchemas,
   },
-  { title: 'AllocationPatch', minProperties: 1, ...strict },
+  { title: 'AllocationPatch', minProperties: 1, ...noExtraFields },
 )
 
 export const Renewal = Type.Object(
@@ -125,7 +125,7 @@ export const Renewal = Type.Object(
   {
     title: 'Renewal',
     description: 'A new time to live from now; null = never expires.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
@@ -135,7 +135,7 @@ export const Restoration = Type.Object(
     title: 'Restoration',
     description:
       'A new time to live from now; null = never expires; omitted = the previous expiry.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
@@ -150,41 +150,43 @@ export const Release = Type.Object(
     title: 'Release',
     description:
       'Give a revision so that a late request cannot release an address that was reassigned.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
 export const RestoreStep = Type.Object(
-  { id: idText('alloc-789'), revision: Type.Optional(revision), ...Restoration.properties },
-  { title: 'RestoreStep', ...strict },
+  { id: idSchema('alloc-789'), revision: Type.Optional(revision), ...Restoration.properties },
+  { title: 'RestoreStep', ...noExtraFields },
 )
 
 export const RenewStep = Type.Object(
-  { id: idText('alloc-789'), revision: Type.Optional(revision), ...Renewal.properties },
-  { title: 'RenewStep', ...strict },
+  { id: idSchema('alloc-789'), revision: Type.Optional(revision), ...Renewal.properties },
+  { title: 'RenewStep', ...noExtraFields },
 )
 
 export const UpdateStep = Type.Object(
-  { id: idText('alloc-789'), revision: Type.Optional(revision), ...AllocationPatch.properties },
-  { title: 'UpdateStep', ...strict },
+  { id: idSchema('alloc-789'), revision: Type.Optional(revision), ...AllocationPatch.properties },
+  { title: 'UpdateStep', ...noExtraFields },
 )
 
 const Step = Type.Object(
   {
     allocate: Type.Optional(NewAllocation),
-    release: Type.Optional(Type.Object({ id: idText('alloc-789'), ...Release.properties }, strict)),
+    release: Type.Optional(
+      Type.Object({ id: idSchema('alloc-789'), ...Release.properties }, noExtraFields),
+    ),
     restore: Type.Optional(RestoreStep),
     renew: Type.Optional(RenewStep),
     update: Type.Optional(UpdateStep),
     reserve: Type.Optional(ReserveStep),
     unreserve: Type.Optional(UnreserveStep),
   },
-  { minProperties: 1, maxProperties: 1, ...strict },
+  { minProperties: 1, maxProperties: 1, ...noExtraFields },
 )
 
 export const Bulk = Type.Object(
   { steps: Type.Array(Step, { minItems: 1, maxItems: BULK_STEPS_MAX }) },
-  { title: 'Bulk', description: 'Steps run in order, all or nothing.', ...strict },
+  { title: 'Bulk', description: 'Steps run in order, all or nothing.', ...noExtraFields },
 )
 
 export const BulkResult = Type.Object(
@@ -198,17 +200,17 @@ export const BulkResult = Type.Object(
       }),
     ),
   },
-  { title: 'BulkResult', ...strict },
+  { title: 'BulkResult', ...noExtraFields },
 )
 
 export const NewVrf = Type.Object(
   { name, description: Type.Optional(description) },
-  { title: 'NewVrf', ...strict },
+  { title: 'NewVrf', ...noExtraFields },
 )
 
 export const VrfPatch = Type.Object(
   { name: Type.Optional(name), description: Type.Optional(description) },
-  { title: 'VrfPatch', minProperties: 1, ...strict },
+  { title: 'VrfPatch', minProperties: 1, ...noExtraFields },
 )
 
 export const vrfName = name

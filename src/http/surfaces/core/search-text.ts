@@ -8,7 +8,7 @@ import {
   parseAddress,
   type Vrf,
 } from '../../../ledger/index.js'
-import { fold } from '../../../lib/index.js'
+import { foldCase } from '../../../lib/index.js'
 
 export const searchText = Type.String({ minLength: 1, maxLength: 200 })
 
@@ -30,8 +30,8 @@ export function addressIn(text: string): Address | null {
 export function networkMatcher(text: string): (network: Network, vrf: Vrf) => boolean {
   const address = addressIn(text)
   if (address !== null) return network => containsAddress(network, address)
-  // `fold` lowercases and normalizes Unicode.
-  const words = fold(text).split(/\s+/).filter(Boolean)
+  // `foldCase` lowercases and normalizes Unicode.
+  const words = foldCase(text).split(/\s+/).filter(Boolean)
   return (network, vrf) => {
     const haystack = searchableText(network, vrf)
     return words.every(word => haystack.includes(word))
@@ -46,5 +46,5 @@ function searchableText(network: Network, vrf: Vrf): string {
   const { description, subnet, tags } = network
   const fields = [formatCidr(network), vrf.name, description, subnet?.location, ...tags]
   if (subnet?.vlanId) fields.push(`vlan ${subnet.vlanId}`)
-  return fold(fields.filter(part => part !== null && part !== undefined).join('\n'))
+  return foldCase(fields.filter(part => part !== null && part !== undefined).join('\n'))
 }

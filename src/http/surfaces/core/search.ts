@@ -11,7 +11,7 @@ import {
 } from '../../../ledger/index.js'
 import { type Occupant, type OtherVrfQuery, rangeOfOccupant } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { listOf, strict, stringOrNull } from '../../answer/schema-parts.js'
+import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
@@ -40,7 +40,7 @@ const SearchResult = Type.Object(
       Type.Union([TakenAddress, Type.Null()], { description: 'What uses it; null if free.' }),
     ),
   },
-  { title: 'SearchResult', ...strict },
+  { title: 'SearchResult', ...noExtraFields },
 )
 const write = jsonWriter(SearchResult)
 
@@ -129,7 +129,7 @@ async function matchingAddresses(
 }
 
 /**
- * Queries the search index: `finder.addresses` covers the default VRF and comes first, `finder.elsewhere` the others.
+ * Queries the search index: `finder.addresses` covers the default VRF and comes first, `finder.searchOtherVrfs` the others.
  * `isClaimed` leaves out gateways, which would match on their network's text and so repeat that network's result.
  */
 async function matchingOccupants(
@@ -139,7 +139,7 @@ async function matchingOccupants(
 ): Promise<readonly Occupant[]> {
   const { networkId, limit, text } = query
   const vrfId = networkId === null ? null : (reads.network(networkId)?.vrfId ?? DEFAULT_VRF_ID)
-  if (vrfId !== null && vrfId !== DEFAULT_VRF_ID) return finder.elsewhere(query, signal)
+  if (vrfId !== null && vrfId !== DEFAULT_VRF_ID) return finder.searchOtherVrfs(query, signal)
   const filters = { fields: [], tags: [], status: null, isClaimed: true } as const
   const order = { order: 'ip_address', descending: false, skip: 0 } as const
   const { rows: textMatches } = await finder.addresses({ ...query, ...filters, ...order }, signal)
@@ -152,7 +152,10 @@ async function matchingOccupants(
   const seen = new Set(textMatches.map(row => rangeOfOccupant(row).first))
   const rows = [...textMatches, ...tagMatches.filter(row => !seen.has(rangeOfOccupant(row).first))]
   if (vrfId !== null || rows.length >= limit) return rows.slice(0, limit)
-  return [...rows, ...(await finder.elsewhere({ ...query, limit: limit - rows.length }, signal))]
+  return [
+    ...rows,
+    ...(await finder.searchOtherVrfs({ ...query, limit: limit - rows.length }, signal)),
+  ]
 }
 
 /** Networks that contain the address or match every word. */

@@ -5,7 +5,7 @@ import { sessionCaller } from '../../access/authorize.js'
 import { isLoopback } from '../../access/loopback.js'
 import { sessionHeaders } from '../../access/session-cookie.js'
 import { signIn } from '../../access/sign-in.js'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -22,7 +22,7 @@ const Session = Type.Object(
           role: Type.String(),
           permissions: Type.Array(Type.String(), { description: 'Such as read and write.' }),
         },
-        { title: 'SessionUser', ...strict },
+        { title: 'SessionUser', ...noExtraFields },
       ),
     ]),
     open: Type.Boolean({
@@ -32,12 +32,12 @@ const Session = Type.Object(
     mode: Type.String({ enum: ['cluster', 'standalone'] }),
     version: Type.String(),
   },
-  { title: 'Session', ...strict },
+  { title: 'Session', ...noExtraFields },
 )
 
 const NewSession = Type.Object(
   { username: Type.String(), password: Type.String({ writeOnly: true }) },
-  { title: 'NewSession', ...strict },
+  { title: 'NewSession', ...noExtraFields },
 )
 
 const readSession = defineRoute({

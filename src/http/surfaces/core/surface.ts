@@ -11,9 +11,9 @@ import { effectsRoutes } from './effects.js'
 import { exportRoutes } from './exports.js'
 import { importRoutes } from './imports.js'
 import { memberRoutes } from './members.js'
-import { networkFormRoutes } from './network-forms.js'
+import { networkReshapeRoutes } from './network-reshape.js'
 import { networkRoutes } from './networks.js'
-import { NUMBER_TAG, numberPoolRoutes } from './number-pools.js'
+import { NUMBER_POOLS_DOCS_TAG, numberPoolRoutes } from './number-pools.js'
 import { numberRoutes } from './numbers.js'
 import { reservationRoutes } from './reservations.js'
 import { ErrorBody } from './schemas.js'
@@ -30,7 +30,7 @@ export const coreSurface: Surface = {
   prefixes: ['/api/v1', '/cluster'],
   tags: [
     {
-      name: NUMBER_TAG,
+      name: NUMBER_POOLS_DOCS_TAG,
       description:
         'Pools for all kinds of numbers. The rt and rd pools also appear at /api/v1/rtrd-pools, with the same `name`, `format_type`, `admin_value`, `range_start`, `range_end`, `value` and `allocated_to`; `kind` is called `pool_type` there. A number is unique across all pools with the same kind, format_type and admin_value.',
     },
@@ -40,7 +40,7 @@ export const coreSurface: Surface = {
     ...addressHistoryRoutes,
     ...reservationRoutes,
     ...networkRoutes,
-    ...networkFormRoutes,
+    ...networkReshapeRoutes,
     ...numberRoutes,
     ...numberPoolRoutes,
     ...transactionRoutes,
@@ -62,8 +62,8 @@ export const coreSurface: Surface = {
   // The option `auth.core` decides whether callers must sign in.
   signIn: 'as-configured',
   // Messages are always in English, and refusals have their default HTTP statuses.
-  speaksLanguages: false,
-  statuses: {},
+  localizesMessages: false,
+  statusOverrides: {},
   errorSchema: ErrorBody,
   envelope: error =>
     JSON.stringify({

@@ -4,7 +4,7 @@ import type { ChangePosition } from '../../../store/index.js'
 import { goDuration } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { beginOf, momentText } from '../../request/dates.js'
+import { dateOrTimeSchema, parsePeriodStartMs } from '../../request/dates.js'
 import { defineRoute, type Route, type Starting } from '../../route.js'
 import { AuditEntry, auditEntry } from './history.js'
 
@@ -45,7 +45,7 @@ const health = defineRoute({
     return { status: 503, body: Health.toJson({ ...starting, reason: `node: ${starting.why}` }) }
   },
   handle: ({ app }) => {
-    const reason = app.notReady()
+    const reason = app.notReadyReason()
     const { mode } = app.cluster
     const uptimeMs = app.clock.monotonicMs() - app.startedMs
     return {
@@ -73,14 +73,14 @@ const audit = defineRoute({
     limit: Type.Optional(
       Type.Integer({ minimum: 1, maximum: AUDIT_LIMIT_MAX, default: AUDIT_LIMIT }),
     ),
-    since: Type.Optional(momentText),
+    since: Type.Optional(dateOrTimeSchema),
   }),
   answers: { 200: { description: 'Newest first.', schema: Type.Array(AuditEntry.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { limit = AUDIT_LIMIT, since } = query
     // `since` may be a date or a time; a date means its first millisecond.
-    const sinceMs = since === undefined ? 0 : beginOf('since', since)
+    const sinceMs = since === undefined ? 0 : parsePeriodStartMs('since', since)
     const entries = await latestEntries(call, limit, sinceMs)
     return { status: 200, body: `[${entries.join(',')}]` }
   },

@@ -3,7 +3,12 @@
 import { Type } from '@sinclair/typebox'
 import { formatAddress, type Network } from '../../../ledger/index.js'
 import { type Occupant, rangeOfOccupant } from '../../../store/index.js'
-import { idText, strict, stringOrNull, timestampOrNull } from '../../answer/schema-parts.js'
+import {
+  idSchema,
+  noExtraFields,
+  nullableTimestampSchema,
+  stringOrNull,
+} from '../../answer/schema-parts.js'
 import { timestampOrNull as timeOrNull } from '../../answer/timestamps.js'
 import { formatId } from '../../request/ids.js'
 
@@ -20,13 +25,13 @@ export const TakenAddress = Type.Object(
     }),
     hostname: stringOrNull,
     description: stringOrNull,
-    allocation: Type.Optional(idText('alloc-789')),
+    allocation: Type.Optional(idSchema('alloc-789')),
     mac_address: Type.Optional(stringOrNull),
     owner: Type.Optional(stringOrNull),
     tags: Type.Optional(Type.Array(Type.String())),
-    ends_at: timestampOrNull,
+    ends_at: nullableTimestampSchema,
   },
-  { title: 'TakenAddress', ...strict },
+  { title: 'TakenAddress', ...noExtraFields },
 )
 
 export function presentTaken(occupant: Occupant) {

@@ -1,7 +1,13 @@
 // Transaction step schemas: the bodies of the standalone endpoints, extended with references to earlier steps.
 import { type Static, type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX } from '../../../ledger/index.js'
-import { idText, numberText, poolName, revision, strict } from '../../answer/schema-parts.js'
+import {
+  idSchema,
+  noExtraFields,
+  poolName,
+  poolNumberSchema,
+  revision,
+} from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Block, BlockRelease, IpPool, NewBlock, NewIpPool } from '../pools/ip-schemas.js'
 import { NewNumber, NewNumberPool, NumberClaim, NumberPool } from './number-schemas.js'
@@ -22,7 +28,7 @@ const StepReference = Type.Object(
   {
     title: 'StepReference',
     description: 'The result of an earlier step, numbered from 0.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
@@ -35,7 +41,7 @@ const orStep = <Value extends TSchema>(value: Value, description: string) =>
     [ERROR_CLAUSE]: `it must be ${description}, or {"step": n} for what an earlier step made`,
   })
 
-const networkId = orStep(idText('net-123'), "a network's id")
+const networkId = orStep(idSchema('net-123'), "a network's id")
 const cidr = orStep(Type.String({ minLength: 1, maxLength: 64 }), 'a CIDR')
 const pool = orStep(poolName, "a pool's name")
 
@@ -44,7 +50,7 @@ const { network_id: _networkId, ...otherAllocationFields } = NewAllocation.prope
 const { cidr: _poolCidr, pool_type: poolType, ...otherPoolFields } = NewIpPool.properties
 
 const step = <Fields extends TProperties>(title: string, fields: Fields) =>
-  Type.Object(fields, { title, ...strict })
+  Type.Object(fields, { title, ...noExtraFields })
 
 const steps = {
   create_network: step('CreateNetworkStep', {
@@ -62,14 +68,14 @@ const steps = {
   allocate_block: step('AllocateBlockStep', { pool, ...NewBlock.properties }),
   allocate_number: step('AllocateNumberStep', { pool, ...NewNumber.properties }),
   release: step('ReleaseStep', {
-    id: orStep(idText('alloc-789'), "an allocation's id"),
+    id: orStep(idSchema('alloc-789'), "an allocation's id"),
     ...Release.properties,
   }),
   restore: RestoreStep,
   renew: RenewStep,
   update: UpdateStep,
   update_network: step('UpdateNetworkStep', {
-    id: idText('net-123'),
+    id: idSchema('net-123'),
     revision: Type.Optional(revision),
     ...NetworkPatch.properties,
   }),
@@ -82,7 +88,7 @@ const steps = {
   }),
   release_number: step('ReleaseNumberStep', {
     pool: poolName,
-    value: numberText,
+    value: poolNumberSchema,
     revision: Type.Optional(revision),
   }),
 }
@@ -100,7 +106,7 @@ const Step = Type.Object(optionalSteps, {
   description: 'Exactly one operation.',
   minProperties: 1,
   maxProperties: 1,
-  ...strict,
+  ...noExtraFields,
 })
 
 export const Transaction = Type.Object(
@@ -108,7 +114,7 @@ export const Transaction = Type.Object(
   {
     title: 'Transaction',
     description: 'Steps run in order at one revision, all or nothing.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
@@ -120,5 +126,5 @@ export const TransactionResult = Type.Object(
       description: 'What each step created or released, as its own endpoint returns it.',
     }),
   },
-  { title: 'TransactionResult', ...strict },
+  { title: 'TransactionResult', ...noExtraFields },
 )

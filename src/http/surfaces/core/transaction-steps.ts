@@ -1,9 +1,13 @@
 // Maps each transaction step to its state machine command and the permission it requires. A `StepReference`
 // stands for the result of an earlier step.
 import type { Permission, StepReference, TransactionStep } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
-import { allocateNumber, createNumberPool } from '../../commands/number-commands.js'
-import { allocateBlock, checkedCidr, createPool } from '../../commands/pool-commands.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { allocateNumberCommand, createNumberPoolCommand } from '../../commands/number-commands.js'
+import {
+  allocateBlockCommand,
+  checkedCidr,
+  createPoolCommand,
+} from '../../commands/pool-commands.js'
 import { requireId } from '../../request/ids.js'
 import {
   allocationCommand,
@@ -12,7 +16,7 @@ import {
   restoreCommand,
   updateCommand,
 } from './allocation-command.js'
-import { changeCommand, networkCommand } from './network-command.js'
+import { networkCommand, networkUpdateCommand } from './network-command.js'
 import { reserveCommand, unreserveCommand } from './reservation-view.js'
 import type { StepBody, StepKind } from './transaction-schemas.js'
 
@@ -30,14 +34,20 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   create_pool: { permission: 'update', command: createPoolStep },
   create_number_pool: {
     permission: 'update',
-    command: body => createNumberPool(body.kind, body),
+    command: body => createNumberPoolCommand(body.kind, body),
   },
   allocate: {
     permission: 'allocate',
     command: (body, prefix) => allocationCommand<StepReference>(body, prefix),
   },
-  allocate_block: { permission: 'allocate', command: body => allocateBlock(body.pool, body) },
-  allocate_number: { permission: 'allocate', command: body => allocateNumber(body.pool, body) },
+  allocate_block: {
+    permission: 'allocate',
+    command: body => allocateBlockCommand(body.pool, body),
+  },
+  allocate_number: {
+    permission: 'allocate',
+    command: body => allocateNumberCommand(body.pool, body),
+  },
   release: {
     permission: 'release',
     command: body => releaseCommand<StepReference>(body),
@@ -57,7 +67,7 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   update_network: {
     permission: 'update',
     command: ({ id, revision = null, ...body }) =>
-      changeCommand(requireId('Network', id), revision, body),
+      networkUpdateCommand(requireId('Network', id), revision, body),
   },
   reserve: {
     permission: 'allocate',
@@ -86,10 +96,14 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
 
 function createPoolStep(body: StepBody<'create_pool'>, prefix: string): TransactionStep {
   const { cidr, pool_type: poolType } = body
-  if (typeof cidr === 'string') return createPool(body, checkedCidr(cidr, poolType, prefix))
+  if (typeof cidr === 'string') return createPoolCommand(body, checkedCidr(cidr, poolType, prefix))
   if (poolType !== undefined)
-    throw invalid(`${prefix}pool_type`, poolType, 'it is taken from the step that cidr names')
-  return createPool(body, cidr)
+    throw invalidValueError(
+      `${prefix}pool_type`,
+      poolType,
+      'it is taken from the step that cidr names',
+    )
+  return createPoolCommand(body, cidr)
 }
 
 export type PlannedStep = { readonly permission: Permission; readonly command: TransactionStep }

@@ -3,10 +3,10 @@ import type { Result } from '../../../ledger/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { Block, IpPool } from '../pools/ip-schemas.js'
-import { networkText } from './lookups.js'
+import { networkJson } from './lookups.js'
 import { NumberClaim, NumberPool } from './number-schemas.js'
 import { Reservation } from './reservation-view.js'
 import { ErrorBody } from './schemas.js'
@@ -43,7 +43,7 @@ const transact = defineRoute({
       await requirePermission(call, permission)
     const steps = planned.map(step => step.command)
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body)
-    const { results } = resultOf(result, 'transaction')
+    const { results } = expectResult(result, 'transaction')
     const rendered = results.map(stepResult => presentResult(call, stepResult))
     const onlyReleases = planned.every(step => step.permission === 'release')
     return {
@@ -73,7 +73,7 @@ function planStepWithIndex(
 export function presentResult(call: Call, result: Result): string {
   switch (result.type) {
     case 'network':
-      return networkText(call, result.network)
+      return networkJson(call, result.network)
     case 'allocation':
       return views.Allocation.toJson(result.allocation)
     case 'reservation':

@@ -37,7 +37,7 @@ const subnetFields: FieldNames = { gateway: 'gateway', vlan_id: 'vlanId', locati
 /** Fields that change as a side effect of any edit. */
 const DERIVED: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created_by'])
 
-export function allocationEdits(
+export function undoAllocationEdit(
   { id, revision, before, after }: NetChange,
   nowMs: number,
 ): readonly TransactionStep[] {
@@ -64,7 +64,7 @@ export function allocationEdits(
 }
 
 /** @returns the undo steps, or a phrase explaining why the edit cannot be undone */
-export function networkEdits(change: NetChange): readonly TransactionStep[] | string {
+export function undoNetworkEdit(change: NetChange): readonly TransactionStep[] | string {
   const { id, revision, before, after } = change
   const undoableFields = { ...networkFields, ...subnetFields, custom_fields: 'customFields' }
   const unsupported = changedFields(before, after).find(

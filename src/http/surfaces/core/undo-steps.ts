@@ -8,7 +8,7 @@ import type {
   Permission,
   TransactionStep,
 } from '../../../ledger/index.js'
-import { allocationEdits, networkEdits } from './undo-edits.js'
+import { undoAllocationEdit, undoNetworkEdit } from './undo-edits.js'
 
 /** The net effect of one log entry on one entity. */
 export type NetChange = {
@@ -43,7 +43,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     case 'network':
       return change.before === null || change.after === null
         ? 'creating or deleting a network is not reversible'
-        : asUpdateSteps(networkEdits(change))
+        : asUpdateSteps(undoNetworkEdit(change))
     case 'reservation':
       return undoReservation(change, context)
     case 'number':
@@ -74,7 +74,7 @@ function undoAllocation(
   const { id, revision, before, after } = change
   if (isAllocated(before) && isAllocated(after)) {
     if (before?.network_id !== after?.network_id) return 'it moved to another network'
-    return asUpdateSteps(allocationEdits(change, nowMs))
+    return asUpdateSteps(undoAllocationEdit(change, nowMs))
   }
   if (isAllocated(after)) {
     // Undoing one's own recent allocation skips the hold period, so the address is free at once.

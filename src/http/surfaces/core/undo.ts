@@ -2,11 +2,11 @@
 import { Type } from '@sinclair/typebox'
 import type { Change } from '../../../ledger/index.js'
 import { requirePermission } from '../../access/authorize.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, resultOf, submit } from '../../commands/submit.js'
+import { type CommandResult, expectResult, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { ErrorBody } from './schemas.js'
 import { TransactionResult } from './transaction-schemas.js'
@@ -30,7 +30,7 @@ const undo = defineRoute({
   description:
     "Undoes the revision's allocations, reservations, numbers and edits, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
   permission: 'read',
-  body: Type.Object({}, { title: 'Undo', ...strict }),
+  body: Type.Object({}, { title: 'Undo', ...noExtraFields }),
   bodyOptional: true,
   example: {},
   answers: {
@@ -40,7 +40,7 @@ const undo = defineRoute({
   },
   handle: async (call, { body }) => {
     const revision = revisionOf(call.param('revision'))
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const planned = stepsFor(call, changesOf(call, revision))
     for (const permission of new Set(planned.map(step => step.permission)))
       await requirePermission(call, permission)
@@ -48,7 +48,7 @@ const undo = defineRoute({
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body).catch(
       error => rethrowAsConflict(error, revision),
     )
-    const rendered = resultOf(result, 'transaction').results.map(stepResult =>
+    const rendered = expectResult(result, 'transaction').results.map(stepResult =>
       presentResult(call, stepResult),
     )
     return { status: 200, body: `{"results":[${rendered.join(',')}]}`, headers }
@@ -58,7 +58,7 @@ const undo = defineRoute({
 /** @throws ApiError 400 */
 function revisionOf(text: string): number {
   if (/^[1-9]\d{0,14}$/.test(text)) return Number(text)
-  throw invalid('revision', text, 'it must be a whole number')
+  throw invalidValueError('revision', text, 'it must be a whole number')
 }
 
 /** @throws ApiError 404 */

@@ -13,8 +13,8 @@ import {
 } from '../../../ledger/index.js'
 import { detailFields } from '../../answer/detail-fields.js'
 import { percentTenths } from '../../answer/percent.js'
-import { idText, nameIn, stringOrNull } from '../../answer/schema-parts.js'
-import { time, timeOrNull, type ViewFields, view } from '../../answer/view.js'
+import { enumSchemaOf, idSchema, stringOrNull } from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import { customFieldsResponse, factNames } from '../../commands/address-facts.js'
 import { formatId } from '../../request/ids.js'
 
@@ -22,15 +22,15 @@ const revision = Type.Integer({ description: 'Log index of its last change; its 
 const onlyIfSet = 'This and the following fields appear only where they were set.'
 
 export const Vrf = view<VrfRow>('Vrf', {
-  id: [idText('vrf-1'), ({ id }) => formatId.vrf(id)],
+  id: [idSchema('vrf-1'), ({ id }) => formatId.vrf(id)],
   name: [Type.String(), ({ name }) => name],
   description: [stringOrNull, ({ description }) => description],
-  created_at: time(({ createdMs }) => createdMs),
+  created_at: timestampField(({ createdMs }) => createdMs),
   revision: [Type.Integer(), ({ revision }) => revision],
   ...detailFields,
 })
 
-export const networkId = idText('net-123')
+export const networkId = idSchema('net-123')
 export const networkCidr = Type.String({ examples: ['192.168.1.0/24'] })
 export const networkVrf = Type.String({ description: 'Name of its address space.' })
 
@@ -48,8 +48,8 @@ export const Network = view<NetworkRow, string>('Network', {
   cidr: [networkCidr, formatCidr],
   description: [stringOrNull, ({ description }) => description],
   tags: [Type.Array(Type.String()), ({ tags }) => tags],
-  created_at: time(({ createdMs }) => createdMs),
-  updated_at: time(({ updatedMs }) => updatedMs),
+  created_at: timestampField(({ createdMs }) => createdMs),
+  updated_at: timestampField(({ updatedMs }) => updatedMs),
   vrf: [networkVrf, (_, vrfName) => vrfName],
   hold_hours: [Type.Integer(), ({ holdHours }) => holdHours],
   revision: [revision, ({ revision }) => revision],
@@ -94,7 +94,7 @@ const textFields: ViewFields<AllocationRow> = Object.fromEntries(
 )
 
 export const Allocation = view<AllocationRow>('Allocation', {
-  id: [idText('alloc-789'), ({ id }) => formatId.allocation(id)],
+  id: [idSchema('alloc-789'), ({ id }) => formatId.allocation(id)],
   network_id: [networkId, ({ networkId }) => formatId.network(networkId)],
   ip: [
     Type.String({ examples: ['192.168.1.10'] }),
@@ -106,17 +106,17 @@ export const Allocation = view<AllocationRow>('Allocation', {
   ],
   hostname: [stringOrNull, ({ hostname }) => hostname],
   description: [stringOrNull, ({ description }) => description],
-  status: [nameIn(allocationStatuses), ({ status }) => status],
-  allocated_at: time(({ allocatedMs }) => allocatedMs),
-  expires_at: timeOrNull(({ expiresMs }) => expiresMs),
-  released_at: timeOrNull(({ releasedMs }) => releasedMs),
+  status: [enumSchemaOf(allocationStatuses), ({ status }) => status],
+  allocated_at: timestampField(({ allocatedMs }) => allocatedMs),
+  expires_at: nullableTimestampField(({ expiresMs }) => expiresMs),
+  released_at: nullableTimestampField(({ releasedMs }) => releasedMs),
   allocated_cidr: [
     Type.String({ nullable: true, description: 'For aligned blocks only.' }),
     ({ family, first, prefixLength }) =>
       prefixLength === null ? null : formatCidr({ family, first, prefixLength }),
   ],
   tags: [Type.Array(Type.String()), ({ tags }) => tags],
-  held_until: timeOrNull(({ heldUntilMs }) => heldUntilMs),
+  held_until: nullableTimestampField(({ heldUntilMs }) => heldUntilMs),
   revision: [revision, ({ revision }) => revision],
   mac_address: [
     Type.Optional(Type.String({ nullable: true, description: onlyIfSet })),

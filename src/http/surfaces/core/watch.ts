@@ -1,7 +1,7 @@
 // GET /api/v1/watch: streams every change in order, as server-sent events or over WebSocket.
 import { type Static, Type } from '@sinclair/typebox'
 import { isStillAuthorized } from '../../access/caller.js'
-import { countAnswer, sendText } from '../../answer/send.js'
+import { recordResponseMetrics, sendText } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { EVENT_STREAM, openEventStream } from '../../watch/event-stream.js'
@@ -65,7 +65,7 @@ const watchRoute: Route = defineRoute({
       )
       response.once('close', () => {
         unsubscribe()
-        countAnswer(call, 200)
+        recordResponseMetrics(call, 200)
       })
     }
     return null

@@ -1,20 +1,20 @@
 // Lists a user's own resources. Admins can list those of all users, paginated.
 import { Type } from '@sinclair/typebox'
 import { requirePermission } from '../../access/authorize.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { callerIdOf } from './ownership.js'
 import { type PageRequest, Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
 import { newestFirst, TopK } from './top-k.js'
 
-export const ownOrAll = Type.Object({
+export const OwnOrAllQuery = Type.Object({
   all: Type.Optional(Type.Boolean({ description: 'List for all users, paginated; admins only.' })),
   ...pageQuery,
 })
 
 /** Response field that accompanies the list when `all=true`. */
-export const pagedIfAll = { pagination: Type.Optional(Pagination) }
+export const optionalPaginationField = { pagination: Type.Optional(Pagination) }
 
 type ListQuery = PageRequest & { readonly all?: boolean }
 type Created = { readonly id: number; readonly createdMs: number }
@@ -49,8 +49,9 @@ export async function listOwnOrAll<Item extends Created>(
 
 /** Pagination is only supported with `all=true`. @throws ApiError 400 */
 function rejectPageParameters({ page, page_size: size }: ListQuery): void {
-  if (page !== undefined) throw invalid('page', page, 'it can only be used with all=true')
-  if (size !== undefined) throw invalid('page_size', size, 'it can only be used with all=true')
+  if (page !== undefined) throw invalidValueError('page', page, 'it can only be used with all=true')
+  if (size !== undefined)
+    throw invalidValueError('page_size', size, 'it can only be used with all=true')
 }
 
 /** Also yields null for each user, so that `visitInSlices` can pause even in a long run of users who own nothing. */

@@ -1,13 +1,13 @@
 // Response helpers of the /ipam API, for pages of a list and for entities with an ETag.
 import { type TSchema, Type } from '@sinclair/typebox'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import type { CommandResult } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
 import { Pagination } from './pages.js'
 
 /** The schema of a page of items. @param title the OpenAPI component name */
 export const pageOf = <Item extends TSchema>(item: Item, title: string) =>
-  Type.Object({ results: Type.Array(item), pagination: Pagination }, { title, ...strict })
+  Type.Object({ results: Type.Array(item), pagination: Pagination }, { title, ...noExtraFields })
 
 type WithRevision = { readonly revision: number }
 
@@ -16,7 +16,7 @@ export function etag({ revision }: WithRevision): [string, string] {
 }
 
 /** The response to a write. @param location the path of a newly created entity; makes the status 201 */
-export function writeAnswer(
+export function answerWithEtag(
   { headers }: CommandResult,
   entity: WithRevision,
   body: string,

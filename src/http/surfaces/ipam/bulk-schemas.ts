@@ -8,10 +8,10 @@ import {
   type TagWork,
   tagOperations,
 } from '../../../ledger/index.js'
-import { nameIn, strict } from '../../answer/schema-parts.js'
-import { time, timeOrNull, view } from '../../answer/view.js'
+import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { RESOURCE_ID_CHARS_MAX } from './named-resources.js'
+import { RESOURCE_ID_CHARS_MAX } from './resource-ids.js'
 import { anyTagMap } from './tag-map.js'
 import { uuidOf } from './uuids.js'
 
@@ -26,10 +26,12 @@ export const NewBulkTags = Type.Object(
       uniqueItems: true,
       description: `Up to ${TAGGED_AT_ONCE_MAX} are processed immediately; more run as a job.`,
     }),
-    operation: nameIn(tagOperations, { description: 'remove deletes by key, whatever the value.' }),
+    operation: enumSchemaOf(tagOperations, {
+      description: 'remove deletes by key, whatever the value.',
+    }),
     tags: anyTagMap,
   },
-  { title: 'NewBulkTags', ...strict },
+  { title: 'NewBulkTags', ...noExtraFields },
 )
 
 /** The response when the items were tagged immediately. */
@@ -47,11 +49,11 @@ export const BulkTagged = Type.Object(
           message: Type.Optional(Type.String()),
           error: Type.Optional(Type.String()),
         },
-        { title: 'BulkTagResult', ...strict },
+        { title: 'BulkTagResult', ...noExtraFields },
       ),
     ),
   },
-  { title: 'BulkTagged', ...strict },
+  { title: 'BulkTagged', ...noExtraFields },
 )
 
 export const BulkQueued = Type.Object(
@@ -62,7 +64,7 @@ export const BulkQueued = Type.Object(
     message: Type.String(),
     status_url: Type.String(),
   },
-  { title: 'BulkQueued', ...strict },
+  { title: 'BulkQueued', ...noExtraFields },
 )
 
 // A view declares each response field as [schema, getter].
@@ -91,8 +93,8 @@ export const BulkJob = view<TagJob, Call>('BulkJob', {
         ? undefined
         : items.map((item, index) => JobResult.toObject(item, outcomes[index] ?? null)),
   ],
-  created_at: time(({ createdMs }) => createdMs),
-  completed_at: timeOrNull(({ completedMs }) => completedMs),
+  created_at: timestampField(({ createdMs }) => createdMs),
+  completed_at: nullableTimestampField(({ completedMs }) => completedMs),
 })
 
 function statusOf({ startedMs, completedMs }: TagJob): string {

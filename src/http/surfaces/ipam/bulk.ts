@@ -1,16 +1,16 @@
 // /ipam/bulk: tags many regions (10.X.Y.0/24 networks) or hosts, synchronously or as a background job.
 import { type Static, Type } from '@sinclair/typebox'
 import { TAGGED_AT_ONCE_MAX, type TagItem, type TagWork } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { compileCheck } from '../../request/validation.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import * as schemas from './bulk-schemas.js'
 import { requireOwn, requirePathId } from './ownership.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
 import { tagListOf, tagMap, tagMapOf } from './tag-map.js'
-import { idOf, uuidOf } from './uuids.js'
+import { internalIdOf, uuidOf } from './uuids.js'
 
 /** The OpenAPI tag of these routes. */
 const tag = 'Bulk operations'
@@ -98,8 +98,8 @@ function itemsOf(call: Call, body: Body): TagItem[] {
   const seen = new Set<number>()
   return body.resource_ids.map(key => {
     // No resource has id 0, so an invalid id fails as a single item rather than failing the request.
-    const id = idOf(call, body.resource_type, key) ?? 0
-    if (id > 0 && seen.has(id)) throw invalid('resource_ids', key, 'it is listed twice')
+    const id = internalIdOf(call, body.resource_type, key) ?? 0
+    if (id > 0 && seen.has(id)) throw invalidValueError('resource_ids', key, 'it is listed twice')
     seen.add(id)
     return { key, id }
   })
@@ -112,7 +112,7 @@ async function tagNow(
   body: Body,
 ): Promise<Answer> {
   const { result, headers } = await submit(call, { type: 'tags.apply', ...operation, items }, body)
-  const { outcomes } = resultOf(result, 'tagged')
+  const { outcomes } = expectResult(result, 'tagged')
   const results = outcomes.map(({ key, error }) =>
     error === null
       ? { resource_id: key, success: true, message: 'Tags updated successfully' }
@@ -136,7 +136,7 @@ async function queueJob(
   body: Body,
 ): Promise<Answer> {
   const { result, headers } = await submit(call, { type: 'job.create', ...operation, items }, body)
-  const job_id = uuidOf(call, 'job', resultOf(result, 'job').job.id)
+  const job_id = uuidOf(call, 'job', expectResult(result, 'job').job.id)
   const path = `${IPAM_PATH}/bulk/jobs/${job_id}`
   const response = {
     job_id,

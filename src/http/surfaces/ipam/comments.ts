@@ -2,7 +2,7 @@
 import type { Comment } from '../../../ledger/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
 import { type PageRequest, paginationOf, windowOf } from './pages.js'
 import * as schemas from './region-schemas.js'
@@ -25,6 +25,6 @@ export async function addComment(
 ): Promise<Answer> {
   const command = { type: 'comment.create', ...target, text: body.text } as const
   const { result, headers } = await submit(call, command, body)
-  const { comment } = resultOf(result, 'comment')
+  const { comment } = expectResult(result, 'comment')
   return { status: 201, body: schemas.Comment.toJson(comment, call), headers }
 }

@@ -2,14 +2,14 @@
 // each such /24 is a "region".
 
 import type { Command, RegionCommand } from '../../../ledger/index.js'
-import { fold, omitUndefined } from '../../../lib/index.js'
+import { foldCase, omitUndefined } from '../../../lib/index.js'
 import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, resultOf, submit } from '../../commands/submit.js'
+import { type CommandResult, expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { etag, writeAnswer } from './answers.js'
+import { answerWithEtag, etag } from './answers.js'
 import * as schemas from './country-schemas.js'
 import { countryNamed, findCountry } from './lookup.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
@@ -33,10 +33,10 @@ const listCountries = defineRoute({
   answers: { 200: { description: 'All countries.', schema: schemas.Countries } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const continent = fold(query.continent ?? '')
+    const continent = foldCase(query.continent ?? '')
     const countries = call.app.store.reads.regions
       .countries()
-      .filter(country => continent === '' || fold(country.continent) === continent)
+      .filter(country => continent === '' || foldCase(country.continent) === continent)
     const totals = regionTotals(call)
     return {
       status: 200,
@@ -168,7 +168,7 @@ const deleteCountry = defineRoute({
 /** Resolves the country in the path to its code. An unknown name is passed on for the state machine to handle. */
 async function codeOf(call: Call): Promise<string> {
   // A linearizable read, so that a country that was just added or renamed is found.
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   const nameOrCode = call.param('country')
   return countryNamed(call, nameOrCode)?.code ?? nameOrCode
 }
@@ -195,8 +195,8 @@ async function submitCountry(
 }
 
 function countryAnswer(call: Call, submitted: CommandResult, location?: string) {
-  const { country } = resultOf(submitted.result, 'country')
-  return writeAnswer(
+  const { country } = expectResult(submitted.result, 'country')
+  return answerWithEtag(
     submitted,
     country,
     schemas.Country.toJson(country, regionTotals(call)),

@@ -3,10 +3,10 @@
 import { Type } from '@sinclair/typebox'
 import type { Country as CountryRow, RegionTotals } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'
-import { line, strict } from '../../answer/schema-parts.js'
+import { noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
 import { type ViewFields, view } from '../../answer/view.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
-import { countryName, octet } from './parts.js'
+import { countryName, octet } from './shared-schemas.js'
 
 const REGIONS_PER_X = 256
 
@@ -16,7 +16,7 @@ const code = Type.String({
   description: 'ISO 3166-1 alpha-2.',
   examples: ['US'],
 })
-const continent = Type.String({ ...line(2, 100), examples: ['North America'] })
+const continent = Type.String({ ...singleLineOptions(2, 100), examples: ['North America'] })
 
 const regionCountOf = ({ xFirst, xLast }: CountryRow, { regions }: RegionTotals) =>
   regions.slice(xFirst, xLast + 1).reduce((sum, count) => sum + count, 0)
@@ -87,7 +87,7 @@ export const ListQuery = Type.Object({
 
 export const NewCountry = Type.Object(
   { country_code: code, country: countryName, continent, x_start: octet, x_end: octet },
-  strict,
+  noExtraFields,
 )
 export const CountryChange = Type.Object(
   {
@@ -96,5 +96,5 @@ export const CountryChange = Type.Object(
     x_start: Type.Optional(octet),
     x_end: Type.Optional(octet),
   },
-  { minProperties: 1, ...strict },
+  { minProperties: 1, ...noExtraFields },
 )

@@ -1,7 +1,7 @@
 // Computes the statistics of the /ipam dashboard. A region is a network 10.X.Y.0/24, and each country owns a range of
 // X. `RegionTotals` holds counts indexed by X: `regions`, `hosts`, `allocated` (addresses in use) and `full` (regions
 // that are at least 80% full).
-import { HOSTS_OF_REGION, type RegionTotals } from '../../../ledger/index.js'
+import { HOSTS_PER_REGION, type RegionTotals } from '../../../ledger/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -18,7 +18,7 @@ const X_MAX = 255
 const writeDashboard = jsonWriter(schemas.Dashboard)
 
 /** Returns the dashboard as JSON. The caller must first wait for `call.awaitRead()`, so that the state is fresh. */
-export async function dashboardText(call: Call): Promise<string> {
+export async function dashboardJson(call: Call): Promise<string> {
   const { app } = call
   const nowMs = app.nowMs()
   const recent = await recentlyCreatedCount(call, Math.floor(nowMs / DAY_MS))
@@ -66,7 +66,7 @@ function topCountries(call: Call, totals: RegionTotals) {
 }
 
 export function utilization(allocated: number, regions: number): number {
-  return percentTenths(BigInt(allocated), BigInt(regions * HOSTS_OF_REGION))
+  return percentTenths(BigInt(allocated), BigInt(regions * HOSTS_PER_REGION))
 }
 
 export function sum(numbers: readonly number[]): number {

@@ -1,7 +1,7 @@
 // The error format of /ipam: a machine-readable code, a message and optional details.
 import { Type } from '@sinclair/typebox'
 import type { ApiError, Clauses, ErrorFields } from '../../answer/api-error.js'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 
 export const ErrorBody = Type.Object(
   {
@@ -10,7 +10,7 @@ export const ErrorBody = Type.Object(
     message: Type.String(),
     details: Type.Optional(Type.Record(Type.String(), Type.Unknown())),
   },
-  { title: 'IpamError', ...strict },
+  { title: 'IpamError', ...noExtraFields },
 )
 
 /** Error codes by reason. Other errors use the code for their status, or else the reason in snake case. */

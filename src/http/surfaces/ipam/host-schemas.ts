@@ -1,6 +1,6 @@
 // Request and response schemas for hosts: addresses in use in a region, which is a network 10.X.Y.0/24.
 import { Type } from '@sinclair/typebox'
-import { line, strict } from '../../answer/schema-parts.js'
+import { noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { pageOf } from './answers.js'
 import { hostSchema, hostStatuses } from './host-view.js'
@@ -15,11 +15,11 @@ import {
   reason,
   success,
   textOrNone,
-} from './parts.js'
+} from './shared-schemas.js'
 import { tagMap } from './tag-map.js'
 
 export const hostname = Type.String({
-  ...line(1, 253),
+  ...singleLineOptions(1, 253),
   description: 'Dot-separated labels of letters, digits and hyphens; stored in lowercase.',
   examples: ['db-server-01'],
 })
@@ -34,7 +34,7 @@ const inexactTotalField = {
 const page = pageOf(hostSchema, 'IpamHostPage')
 export const HostPage = Type.Object(
   { ...page.properties, ...inexactTotalField },
-  { title: 'IpamHostPage', ...strict },
+  { title: 'IpamHostPage', ...noExtraFields },
 )
 
 /** Query parameters of the host list. */
@@ -83,25 +83,25 @@ export const hostInputFields = {
   tags: Type.Optional(tagMap),
 }
 
-export const NewHost = Type.Object({ region_id: id, hostname, ...hostInputFields }, strict)
+export const NewHost = Type.Object({ region_id: id, hostname, ...hostInputFields }, noExtraFields)
 
 export const NewHosts = Type.Object(
   {
     region_id: id,
     count: Type.Integer({ ...between(1, BULK_MAX) }),
     hostname_prefix: Type.String({
-      ...line(1, 249),
+      ...singleLineOptions(1, 249),
       description: 'The hosts are called prefix-001, prefix-002 …',
       examples: ['web'],
     }),
     ...hostInputFields,
   },
-  strict,
+  noExtraFields,
 )
 /** The response to `NewHosts`. */
 export const CreatedHosts = Type.Object(
   { hosts: Type.Array(hostSchema), count: Type.Integer() },
-  { title: 'IpamHostBatch', ...strict },
+  { title: 'IpamHostBatch', ...noExtraFields },
 )
 
 export const HostChange = Type.Object(
@@ -112,7 +112,7 @@ export const HostChange = Type.Object(
     ),
     ...hostInputFields,
   },
-  { minProperties: 1, ...strict },
+  { minProperties: 1, ...noExtraFields },
 )
 
 export const Lookup = Type.Object(
@@ -122,31 +122,31 @@ export const Lookup = Type.Object(
       Type.Array(Type.String({ maxLength: 50 }), { minItems: 1, maxItems: BULK_MAX }),
     ),
   },
-  strict,
+  noExtraFields,
 )
 export const LookupResult = Type.Object(
   {
     results: Type.Array(hostSchema),
     not_found: Type.Array(Type.String(), { description: 'As given in the request.' }),
   },
-  { title: 'IpamHostLookup', ...strict },
+  { title: 'IpamHostLookup', ...noExtraFields },
 )
 
 export const Release = Type.Object({ reason })
 export const Released = Type.Object(
   { status: success, message: Type.String(), host_id: id, ip_address: Type.String() },
-  { title: 'IpamHostReleased', ...strict },
+  { title: 'IpamHostReleased', ...noExtraFields },
 )
 
-export const BulkRelease = Type.Object({ host_ids: ids, reason }, strict)
+export const BulkRelease = Type.Object({ host_ids: ids, reason }, noExtraFields)
 export const BulkReleased = Type.Object(
   { status: success, message: Type.String(), host_ids: ids, hosts_released: Type.Integer() },
-  { title: 'IpamHostsReleased', ...strict },
+  { title: 'IpamHostsReleased', ...noExtraFields },
 )
 
 /** Query parameters for previewing a region's next host address. */
-export const OfRegion = Type.Object({ region_id: id })
+export const NextHostQuery = Type.Object({ region_id: id })
 export const NextHost = Type.Object(
   { region_id: id, ip_address: Type.String(), x_octet: octet, y_octet: octet, z_octet: octet },
-  { title: 'IpamNextHost', ...strict },
+  { title: 'IpamNextHost', ...noExtraFields },
 )

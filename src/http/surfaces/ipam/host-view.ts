@@ -3,12 +3,12 @@
 import { Type } from '@sinclair/typebox'
 import { type Allocation, formatAddress, type HostFacts } from '../../../ledger/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
-import { time, timeOrNull, view } from '../../answer/view.js'
+import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { type Region, regionOf } from './lookup.js'
-import { id, octet } from './parts.js'
 import { octetsOf } from './region-view.js'
-import { shownTags, tagMapOf } from './tag-map.js'
+import { id, octet } from './shared-schemas.js'
+import { responseTagMap, tagMapOf } from './tag-map.js'
 import { uuidOf } from './uuids.js'
 
 export const hostStatuses = ['Active', 'Reserved', 'Released']
@@ -51,18 +51,18 @@ const HostView = view<Allocation, HostContext>('IpamHost', {
   purpose: hostField('purpose'),
   description: [stringOrNull, ({ description }) => description],
   notes: hostField('notes'),
-  tags: [shownTags, ({ tags }) => tagMapOf(tags)],
+  tags: [responseTagMap, ({ tags }) => tagMapOf(tags)],
   status: [
     Type.String({ enum: hostStatuses }),
     ({ status }) => (status === 'allocated' ? 'Active' : 'Released'),
   ],
   created_by: [stringOrNull, creatorOf],
-  created_at: time(({ allocatedMs }) => allocatedMs),
-  updated_at: time(
+  created_at: timestampField(({ allocatedMs }) => allocatedMs),
+  updated_at: timestampField(
     ({ revision, allocatedMs }, { call }) =>
       call.app.store.reads.revisionTimeMs(revision) ?? allocatedMs,
   ),
-  expires_at: timeOrNull(({ expiresMs }) => expiresMs),
+  expires_at: nullableTimestampField(({ expiresMs }) => expiresMs),
 })
 export const { schema: hostSchema } = HostView
 
@@ -84,6 +84,6 @@ export function presentHosts(call: Call, allocations: readonly Allocation[]) {
 }
 
 /** Renders the host as JSON. */
-export function hostText(call: Call, host: Allocation): string {
+export function hostJson(call: Call, host: Allocation): string {
   return HostView.toJson(host, { call, region: regionOf(call, host) })
 }

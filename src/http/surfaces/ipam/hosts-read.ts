@@ -3,13 +3,13 @@ import {
   type Address,
   type AddressRange,
   type Allocation,
-  explainAddress,
+  explainInvalidAddress,
   formatAddress,
   networkRange,
   parseAddress,
 } from '../../../ledger/index.js'
 import type { HostQuery } from '../../../store/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -20,14 +20,19 @@ import { addComment, commentsAnswer } from './comments.js'
 import { sum } from './dashboard.js'
 import { ErrorBody } from './envelope.js'
 import * as schemas from './host-schemas.js'
-import { hostSchema, hostText, presentHosts } from './host-view.js'
+import { hostJson, hostSchema, presentHosts } from './host-view.js'
 import { findHost, findRegion, hostAt, notFound, regionOf, requireId } from './lookup.js'
 import { paginationOf, windowOf } from './pages.js'
 import { ipamPaths } from './paths.js'
-import { CommentPage, Comment as CommentSchema, Comments, NewComment } from './region-schemas.js'
+import {
+  CommentListQuery,
+  CommentPage,
+  Comment as CommentSchema,
+  NewComment,
+} from './region-schemas.js'
 import { octetsOf } from './region-view.js'
 import { regionTotals } from './totals.js'
-import { idOf } from './uuids.js'
+import { internalIdOf } from './uuids.js'
 
 export const HOSTS_TAG = 'Hosts'
 const tag = HOSTS_TAG
@@ -97,7 +102,7 @@ const listHosts = defineRoute({
 
 /** The region's address range, as a list of one; empty for an unknown region. */
 function regionRanges(call: Call, regionId: string): AddressRange[] {
-  const id = idOf(call, 'region', regionId)
+  const id = internalIdOf(call, 'region', regionId)
   const network = id === null ? null : call.app.store.reads.network(id)
   return network === null || network.region === null ? [] : [networkRange(network)]
 }
@@ -110,7 +115,7 @@ const previewNext = defineRoute({
   summary: 'Preview the next host address in a region',
   permission: 'read',
   reads: true,
-  query: schemas.OfRegion,
+  query: schemas.NextHostQuery,
   answers: {
     200: { description: 'The address. It is not reserved.', schema: schemas.NextHost },
     409: { description: 'The region has no free address, or is Reserved.', schema: ErrorBody },
@@ -192,7 +197,11 @@ const lookup = defineRoute({
   handle: async (call, { body }) => {
     const { host_ids: ids, ip_addresses: ips } = body
     if ((ids === undefined) === (ips === undefined))
-      throw invalid('host_ids', ids ?? null, 'give exactly one of host_ids and ip_addresses')
+      throw invalidValueError(
+        'host_ids',
+        ids ?? null,
+        'give exactly one of host_ids and ip_addresses',
+      )
     const addresses = (ips ?? []).map((ip, index) => addressOf(`ip_addresses[${index}]`, ip))
     await call.awaitRead()
     const found = ids?.map(id => activeHostById(call, id)) ?? addresses.map(ip => hostAt(call, ip))
@@ -206,7 +215,7 @@ const lookup = defineRoute({
 
 /** @param text the host's UUID */
 function activeHostById(call: Call, text: string): Allocation | null {
-  const id = idOf(call, 'host', text)
+  const id = internalIdOf(call, 'host', text)
   const allocation = id === null ? null : call.app.store.reads.allocation(id)
   if (allocation?.status !== 'allocated') return null
   return regionOf(call, allocation) === null ? null : allocation
@@ -215,7 +224,8 @@ function activeHostById(call: Call, text: string): Allocation | null {
 /** @throws ApiError 400 */
 export function addressOf(field: string, text: string): Address {
   const address = parseAddress(text)
-  if (address === null) throw invalid(field, text, explainAddress(text) ?? 'it is not an address')
+  if (address === null)
+    throw invalidValueError(field, text, explainInvalidAddress(text) ?? 'it is not an address')
   return address
 }
 
@@ -228,7 +238,7 @@ const listComments = defineRoute({
   description: 'Newest first.',
   permission: 'read',
   reads: true,
-  query: Comments,
+  query: CommentListQuery,
   answers: { 200: { description: 'A page of results.', schema: CommentPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
@@ -255,7 +265,7 @@ const createComment = defineRoute({
 
 function hostAnswer(call: Call, host: Allocation): Answer {
   if (regionOf(call, host) === null) throw notFound('host', call.param('id'))
-  return { status: 200, body: hostText(call, host), headers: etag(host) }
+  return { status: 200, body: hostJson(call, host), headers: etag(host) }
 }
 
 /** Fixed paths come before those with an id. */

@@ -7,23 +7,28 @@ import {
   type ReleaseAllocationCommand,
 } from '../../../ledger/index.js'
 import { requirePermission } from '../../access/authorize.js'
-import { type ApiError, invalid } from '../../answer/api-error.js'
+import { type ApiError, invalidValueError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, expectAllocation, resultOf, submit } from '../../commands/submit.js'
+import {
+  type CommandResult,
+  expectAllocation,
+  expectResult,
+  submit,
+} from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { isSame } from '../../request/sent-back.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { writeAnswer } from './answers.js'
+import { answerWithEtag } from './answers.js'
 import { type HostInput, hostFacts, newHost } from './host-facts.js'
 import * as schemas from './host-schemas.js'
-import { hostSchema, hostText, presentHost } from './host-view.js'
+import { hostJson, hostSchema, presentHost } from './host-view.js'
 import { HOSTS_TAG, hostReadRoutes } from './hosts-read.js'
 import { findHostInAnyStatus, notFound, requireId } from './lookup.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
 import { tagListOf } from './tag-map.js'
-import { idOf, uuidOf } from './uuids.js'
+import { internalIdOf, uuidOf } from './uuids.js'
 
 const tag = HOSTS_TAG
 const itemPaths = ipamPaths('/hosts/:id')
@@ -45,7 +50,7 @@ const createHost = defineRoute({
   answers: { 201: { description: 'The host.', schema: hostSchema } },
   handle: async (call, { body }) => {
     const applied = await submitHosts(call, body, [body.hostname])
-    const [host] = resultOf(applied.result, 'bulk').allocations
+    const [host] = expectResult(applied.result, 'bulk').allocations
     if (host === undefined) throw new Error('The ledger returned no host for the requested name.')
     return hostAnswer(call, applied, host, `${IPAM_PATH}/hosts/${uuidOf(call, 'host', host.id)}`)
   },
@@ -71,7 +76,7 @@ const createHosts = defineRoute({
       (_, index) => `${body.hostname_prefix}-${String(index + 1).padStart(NUMBER_DIGITS, '0')}`,
     )
     const { result, headers } = await submitHosts(call, body, names).catch(rethrowAsPrefixError)
-    const { allocations } = resultOf(result, 'bulk')
+    const { allocations } = expectResult(result, 'bulk')
     const hosts = allocations.map(host => presentHost(call, host))
     return { status: 201, body: writeCreated({ hosts, count: hosts.length }), headers }
   },
@@ -126,7 +131,7 @@ type HostChange = HostInput & { readonly hostname?: string; readonly status?: st
 /** Whether the update releases the host, in which case it must change nothing else. @throws ApiError 400, 404 */
 async function isRelease(call: Call, { status, ...otherFields }: HostChange): Promise<boolean> {
   if (status === 'Reserved')
-    throw invalid(
+    throw invalidValueError(
       'status',
       status,
       'it must be Active or Released: a reserved address is not a host',
@@ -134,7 +139,7 @@ async function isRelease(call: Call, { status, ...otherFields }: HostChange): Pr
   if (status !== 'Released') return false
   if (Object.keys(otherFields).length === 0) return true
   // A client may send the host back as it read it, with this one field changed.
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   const current = presentHost(call, findHostInAnyStatus(call, call.param('id')))
   if (
     isSame(
@@ -145,7 +150,7 @@ async function isRelease(call: Call, { status, ...otherFields }: HostChange): Pr
     )
   )
     return true
-  throw invalid('status', status, 'nothing else can be changed when it is Released')
+  throw invalidValueError('status', status, 'nothing else can be changed when it is Released')
 }
 
 /** @throws ApiError 400 */
@@ -187,7 +192,7 @@ type ReleaseOptions = Pick<ReleaseAllocationCommand, 'ifRevision' | 'reason'>
 /** Releases the host named in the path. @throws ApiError 404, Refused */
 async function release(call: Call, options: ReleaseOptions, body: object): Promise<CommandResult> {
   const uuid = call.param('id')
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   const { id } = findHostInAnyStatus(call, uuid)
   return orNotFound(
     submit(call, { type: 'allocation.release', id, ...options }, body),
@@ -208,7 +213,7 @@ const releaseHosts = defineRoute({
   handle: async (call, { body }) => {
     const { host_ids: hostIds, reason } = body
     rejectDuplicates(call, hostIds)
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const steps = hostIds.map(text => {
       const { id } = findHostInAnyStatus(call, text)
       return { type: 'allocation.release', id, ifRevision: null, reason } as const
@@ -218,7 +223,7 @@ const releaseHosts = defineRoute({
       submit(call, { type: 'bulk', steps }, body),
       notFoundError,
     )
-    const { length: count } = resultOf(result, 'bulk').allocations
+    const { length: count } = expectResult(result, 'bulk').allocations
     const message = `${count} ${count === 1 ? 'host was' : 'hosts were'} released.`
     const response = {
       status: 'success' as const,
@@ -232,9 +237,10 @@ const releaseHosts = defineRoute({
 
 /** @throws ApiError 400 */
 function rejectDuplicates(call: Call, hostIds: readonly string[]): void {
-  const keys = hostIds.map(text => idOf(call, 'host', text) ?? text)
+  const keys = hostIds.map(text => internalIdOf(call, 'host', text) ?? text)
   const duplicate = hostIds.find((_text, index) => keys.indexOf(keys[index] ?? '') !== index)
-  if (duplicate !== undefined) throw invalid('host_ids', duplicate, 'it must be listed only once')
+  if (duplicate !== undefined)
+    throw invalidValueError('host_ids', duplicate, 'it must be listed only once')
 }
 
 /** Reports released hosts as not found. @param notFoundError the error, or a function from step index to error */
@@ -260,7 +266,7 @@ function hostAnswer(
   host: Allocation,
   location?: string,
 ): Answer {
-  return writeAnswer(applied, host, hostText(call, host), location)
+  return answerWithEtag(applied, host, hostJson(call, host), location)
 }
 
 /** Fixed paths come before those with an id. */

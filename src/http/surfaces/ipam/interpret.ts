@@ -1,16 +1,16 @@
 // /ipam/interpret: resolves an address 10.X.Y.Z to its continent and country (by X), region (10.X.Y.0/24) and host.
 import { Type } from '@sinclair/typebox'
 import { type Address, type Country, formatAddress } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import { defineRoute, type Route } from '../../route.js'
 import { hostSchema, presentHosts } from './host-view.js'
 import { addressOf } from './hosts-read.js'
 import { hostAt, isRegion } from './lookup.js'
-import { octet } from './parts.js'
 import { ipamPaths } from './paths.js'
 import { octetsOf, presentRegion, regionSchema } from './region-view.js'
+import { octet } from './shared-schemas.js'
 
 const CountryOfAddress = Type.Object(
   {
@@ -20,7 +20,7 @@ const CountryOfAddress = Type.Object(
     x_start: octet,
     x_end: octet,
   },
-  { title: 'IpamCountryOfAddress', ...strict },
+  { title: 'IpamCountryOfAddress', ...noExtraFields },
 )
 
 const Interpretation = Type.Object(
@@ -34,7 +34,7 @@ const Interpretation = Type.Object(
     region: Type.Optional(regionSchema),
     host: Type.Optional(hostSchema),
   },
-  { title: 'IpamInterpretation', ...strict },
+  { title: 'IpamInterpretation', ...noExtraFields },
 )
 const writeInterpretation = jsonWriter(Interpretation)
 
@@ -48,14 +48,14 @@ const interpret = defineRoute({
   permission: 'read',
   body: Type.Object(
     { ip_address: Type.String({ maxLength: 50, examples: ['10.5.23.100'] }) },
-    strict,
+    noExtraFields,
   ),
   example: { ip_address: '10.5.23.100' },
   answers: { 200: { description: 'The levels found.', schema: Interpretation } },
   handle: async (call, { body }) => {
     const address = addressOf('ip_address', body.ip_address)
     if (!isInTenSlashEight(address))
-      throw invalid('ip_address', body.ip_address, 'it must be an address of 10.0.0.0/8')
+      throw invalidValueError('ip_address', body.ip_address, 'it must be an address of 10.0.0.0/8')
     await call.awaitRead()
     const { regions } = call.app.store.reads
     const { x, y, z } = octetsOf({ first: address.value })

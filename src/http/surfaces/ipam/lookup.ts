@@ -9,10 +9,10 @@ import {
   type Network,
   type RegionFacet,
 } from '../../../ledger/index.js'
-import { fold } from '../../../lib/index.js'
+import { foldCase } from '../../../lib/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { idOf, type UuidKind } from './uuids.js'
+import { internalIdOf, type UuidKind } from './uuids.js'
 
 /** A network that is a region; `region` holds its name, owner and status. */
 export type Region = Network & { readonly region: RegionFacet }
@@ -34,7 +34,7 @@ export function notFound(noun: Noun, text: string): ApiError {
 
 /** Converts a UUID to the internal numeric id. @throws ApiError 404 */
 export function requireId(call: Call, noun: Noun & UuidKind, text: string): number {
-  const id = idOf(call, noun, text)
+  const id = internalIdOf(call, noun, text)
   if (id === null) throw notFound(noun, text)
   return id
 }
@@ -80,11 +80,11 @@ export function regionOf(call: Call, allocation: Allocation): Region | null {
 
 /** Looks up by code or name, case-insensitively. @returns null if unknown */
 export function countryNamed(call: Call, text: string): Country | null {
-  const name = fold(text)
+  const name = foldCase(text)
   const countries = call.app.store.reads.regions.countries()
   return (
-    countries.find(({ code }) => fold(code) === name) ??
-    countries.find(country => fold(country.name) === name) ??
+    countries.find(({ code }) => foldCase(code) === name) ??
+    countries.find(country => foldCase(country.name) === name) ??
     null
   )
 }

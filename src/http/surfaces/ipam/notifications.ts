@@ -1,44 +1,49 @@
 // /ipam/notifications: the notifications raised by a user's utilization rules.
 import { Type } from '@sinclair/typebox'
 import { notificationSeverities, type Notification as Row } from '../../../ledger/index.js'
-import { nameIn, strict, stringOrNull, timestampOrNull } from '../../answer/schema-parts.js'
+import {
+  enumSchemaOf,
+  noExtraFields,
+  nullableTimestampSchema,
+  stringOrNull,
+} from '../../answer/schema-parts.js'
 import { timestampOrNull as timeText } from '../../answer/timestamps.js'
-import { time, timeOrNull, type ViewFields, view } from '../../answer/view.js'
+import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
-import { resourceLink, resourceName, resourceType, shownResourceId } from './named-resources.js'
 import { callerIdOf, notFound, requirePathId } from './ownership.js'
 import { Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
 import { ipamPaths } from './paths.js'
+import { publicResourceId, resourceLink, resourceType, responseResourceId } from './resource-ids.js'
 import { uuidOf } from './uuids.js'
 
 const tag = 'Notifications'
 const itemPaths = ipamPaths('/notifications/:id')
 const RECENT_MAX = 10
 
-export const severity = nameIn(notificationSeverities)
+export const severity = enumSchemaOf(notificationSeverities)
 
 const summaryFields: ViewFields<Row, Call> = {
   notification_id: [Type.String(), ({ id }, call) => uuidOf(call, 'notification', id)],
   severity: [severity, row => row.severity],
   message: [Type.String(), row => row.message],
-  created_at: time(row => row.createdMs),
+  created_at: timestampField(row => row.createdMs),
 }
 const Notification = view<Row, Call>('Notification', {
   ...summaryFields,
   notification_type: [Type.String({ examples: ['capacity_warning'] }), ({ type }) => type],
   resource_type: [resourceType, row => row.resourceType],
   resource_id: [
-    shownResourceId,
-    (row, call) => resourceName(call, row.resourceType, row.resourceId),
+    responseResourceId,
+    (row, call) => publicResourceId(call, row.resourceType, row.resourceId),
   ],
   resource_link: [
     stringOrNull,
     (row, call) => resourceLink(call, row.resourceType, row.resourceId),
   ],
   is_read: [Type.Boolean(), ({ readMs }) => readMs !== null],
-  read_at: timeOrNull(({ readMs }) => readMs),
+  read_at: nullableTimestampField(({ readMs }) => readMs),
 })
 const Recent = view<Row, Call>(null, summaryFields)
 const unread_count = Type.Integer({ description: 'Total unread, ignoring filters.' })
@@ -62,7 +67,7 @@ const listNotifications = defineRoute({
       description: 'A page of results.',
       schema: Type.Object(
         { notifications: Type.Array(Notification.schema), unread_count, pagination: Pagination },
-        { title: 'Notifications', ...strict },
+        { title: 'Notifications', ...noExtraFields },
       ),
     },
   },
@@ -95,7 +100,7 @@ const readUnread = defineRoute({
       description: `The newest ${RECENT_MAX} at most.`,
       schema: Type.Object(
         { unread_count, recent: Type.Array(Recent.schema) },
-        { title: 'UnreadNotifications', ...strict },
+        { title: 'UnreadNotifications', ...noExtraFields },
       ),
     },
   },
@@ -119,14 +124,14 @@ const markNotification = defineRoute({
   summary: 'Mark a notification as read, or as unread',
   permission: 'read',
   exampleId: uuid => uuid('notification', 1),
-  body: Type.Object({ is_read: Type.Boolean() }, { title: 'NotificationChange', ...strict }),
+  body: Type.Object({ is_read: Type.Boolean() }, { title: 'NotificationChange', ...noExtraFields }),
   example: { is_read: true },
   // The current notification. A client may send its read-only fields back unchanged.
   shown: {
     schema: Notification.schema,
     read: async call => {
       const id = requirePathId(call, 'Notification')
-      await call.awaitNewest()
+      await call.awaitLinearizableRead()
       const row = call.app.store.reads.personal.notification(id)
       if (row?.userId !== callerIdOf(call)) throw notFound('Notification', call.param('id'))
       return Notification.toObject(row, call)
@@ -136,8 +141,8 @@ const markNotification = defineRoute({
     200: {
       description: 'When it was read; null: it is unread.',
       schema: Type.Object(
-        { success: Type.Literal(true), read_at: timestampOrNull },
-        { title: 'NotificationMarked', ...strict },
+        { success: Type.Literal(true), read_at: nullableTimestampSchema },
+        { title: 'NotificationMarked', ...noExtraFields },
       ),
     },
   },
@@ -145,7 +150,7 @@ const markNotification = defineRoute({
     const id = requirePathId(call, 'Notification')
     const command = { type: 'notification.read', id, isRead: body.is_read } as const
     const { result, headers } = await submit(call, command, body)
-    const { readMs } = resultOf(result, 'notification').notification
+    const { readMs } = expectResult(result, 'notification').notification
     const marked = { success: true, read_at: timeText(readMs) }
     return { status: 200, body: JSON.stringify(marked), headers }
   },

@@ -2,7 +2,7 @@
 import { permits } from '../../../auth/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { idOf, type UuidKind } from './uuids.js'
+import { internalIdOf, type UuidKind } from './uuids.js'
 
 /** Headers for responses that must not be cached. */
 export const noStoreHeaders = ['Cache-Control', 'no-store']
@@ -18,7 +18,7 @@ type ResourceName = 'Share' | 'Filter' | 'Notification' | 'Rule' | 'Webhook' | '
 
 /** Parses the id in the path. @throws ApiError 404 if it is not an id of this kind */
 export function requirePathId(call: Call, noun: ResourceName, text = call.param('id')): number {
-  const id = idOf(call, noun.toLowerCase() as UuidKind, text)
+  const id = internalIdOf(call, noun.toLowerCase() as UuidKind, text)
   if (id === null) throw notFound(noun, text)
   return id
 }

@@ -1,7 +1,7 @@
 // Pagination in /ipam: pages are numbered from 1, and responses always have all six pagination fields.
 import { Type } from '@sinclair/typebox'
-import type { Window } from '../../../store/index.js'
-import { strict } from '../../answer/schema-parts.js'
+import type { OffsetPage } from '../../../store/index.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 
 const PAGE_SIZE_DEFAULT = 50
@@ -24,7 +24,10 @@ export const pageQuery = {
 /** The pagination parameters of a request. */
 export type PageRequest = { readonly page?: number; readonly page_size?: number }
 
-export function windowOf({ page = 1, page_size: size = PAGE_SIZE_DEFAULT }: PageRequest): Window {
+export function windowOf({
+  page = 1,
+  page_size: size = PAGE_SIZE_DEFAULT,
+}: PageRequest): OffsetPage {
   return { skip: (page - 1) * size, limit: size }
 }
 
@@ -37,7 +40,7 @@ export const Pagination = Type.Object(
     has_next: Type.Boolean(),
     has_prev: Type.Boolean(),
   },
-  { title: 'IpamPagination', ...strict },
+  { title: 'IpamPagination', ...noExtraFields },
 )
 
 export function paginationOf(query: PageRequest, total: number) {

@@ -1,15 +1,15 @@
 // /ipam/preferences: one JSON document for each user, merged over the defaults.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { type JsonObject, mergeJson, PREFERENCES_BYTES_MAX } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
-import { strict, timestamp as time } from '../../answer/schema-parts.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { noExtraFields, timestampOptions as time } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { defineRoute, type Route } from '../../route.js'
-import { SavedFilter } from './filters.js'
 import { callerIdOf, isTooDeep } from './ownership.js'
 import { ipamPaths } from './paths.js'
+import { SavedFilter } from './saved-filters.js'
 
 const tag = 'Preferences'
 const paths = ipamPaths('/preferences')
@@ -100,25 +100,29 @@ const changePreferences = defineRoute({
       description: 'Saved.',
       schema: Type.Object(
         { success: Type.Literal(true), updated_at: Type.String(time) },
-        { title: 'PreferencesChanged', ...strict },
+        { title: 'PreferencesChanged', ...noExtraFields },
       ),
     },
   },
   handle: async (call, { body }) => {
     const patch = patchOf(body)
     const { result, headers } = await submit(call, { type: 'preferences.merge', patch }, body)
-    const updated_at = timestamp(resultOf(result, 'preferences').updatedMs)
+    const updated_at = timestamp(expectResult(result, 'preferences').updatedMs)
     return { status: 200, body: JSON.stringify({ success: true, updated_at }), headers }
   },
 })
 
 /** @throws ApiError 400 */
 function patchOf(body: object): string {
-  if (isTooDeep(body)) throw invalid('body', '…', 'its objects are nested too deeply')
+  if (isTooDeep(body)) throw invalidValueError('body', '…', 'its objects are nested too deeply')
   const patch = JSON.stringify(body)
   const bytes = Buffer.byteLength(patch)
   if (bytes <= PREFERENCES_BYTES_MAX) return patch
-  throw invalid('body', '…', `it has ${bytes} bytes, and at most ${PREFERENCES_BYTES_MAX} are kept`)
+  throw invalidValueError(
+    'body',
+    '…',
+    `it has ${bytes} bytes, and at most ${PREFERENCES_BYTES_MAX} are kept`,
+  )
 }
 
 export const preferenceRoutes: readonly Route[] = [readPreferences, changePreferences]

@@ -1,8 +1,8 @@
 // /ipam/quotas/me: the caller's limits and usage.
 import { Type } from '@sinclair/typebox'
 import {
-  ATTEMPTS_MAX,
-  EVENTS_OF_WEBHOOK_MAX,
+  DELIVERY_ATTEMPTS_MAX,
+  EVENTS_PER_WEBHOOK_MAX,
   NOTIFICATIONS_MAX,
   PREFERENCES_BYTES_MAX,
   RULES_MAX,
@@ -12,7 +12,7 @@ import {
   TAGGED_BY_JOB_MAX,
   WEBHOOKS_MAX,
 } from '../../../ledger/index.js'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { limitTable } from './limits.js'
@@ -23,7 +23,7 @@ import { DAY_MS } from './share-schemas.js'
 
 const quota = Type.Object(
   { used: Type.Integer(), limit: Type.Integer() },
-  { title: 'Quota', ...strict },
+  { title: 'Quota', ...noExtraFields },
 )
 
 const Quotas = Type.Object(
@@ -38,7 +38,7 @@ const Quotas = Type.Object(
         notifications: quota,
         webhooks: quota,
       },
-      { title: 'QuotasUsed', ...strict },
+      { title: 'QuotasUsed', ...noExtraFields },
     ),
     limits: Type.Object(
       {
@@ -48,7 +48,7 @@ const Quotas = Type.Object(
         webhook_events: Type.Integer(),
         webhook_attempts: Type.Integer(),
       },
-      { title: 'QuotaLimits', description: 'Per object or request.', ...strict },
+      { title: 'QuotaLimits', description: 'Per object or request.', ...noExtraFields },
     ),
     rate_limits: Type.Array(
       Type.Object(
@@ -57,12 +57,12 @@ const Quotas = Type.Object(
           limit: Type.Integer(),
           period: Type.String({ enum: ['minute', 'hour'] }),
         },
-        { title: 'RateLimit', ...strict },
+        { title: 'RateLimit', ...noExtraFields },
       ),
       { description: 'As enforced by this node; empty when limits are off.' },
     ),
   },
-  { title: 'Quotas', ...strict },
+  { title: 'Quotas', ...noExtraFields },
 )
 
 const readQuotas = defineRoute({
@@ -84,8 +84,8 @@ const readQuotas = defineRoute({
         share_days: SHARE_TTL_MS_MAX / DAY_MS,
         reservation_days: EXPIRES_DAYS_MAX,
         bulk_items: TAGGED_BY_JOB_MAX,
-        webhook_events: EVENTS_OF_WEBHOOK_MAX,
-        webhook_attempts: ATTEMPTS_MAX,
+        webhook_events: EVENTS_PER_WEBHOOK_MAX,
+        webhook_attempts: DELIVERY_ATTEMPTS_MAX,
       },
       rate_limits: rateLimitsOf(call),
     }

@@ -21,7 +21,7 @@ type Ranking = { readonly ranks: readonly number[]; readonly count: number }
  * @returns two parallel arrays: `keys` identifies each region as X · 256 + Y, and `ranks` has its rank
  * @throws ClientGone
  */
-export async function ranked(
+export async function rankRegions(
   call: Call,
   hits: readonly RegionHit[],
   { keys: sortKeys }: SearchOrder,

@@ -1,14 +1,15 @@
 // Request and response schemas for regions (10.X.Y.0/24 networks) and their comments.
 import { Type } from '@sinclair/typebox'
 import type { Comment as CommentRow } from '../../../ledger/index.js'
-import { strict, stringOrNull } from '../../answer/schema-parts.js'
-import { time, view } from '../../answer/view.js'
+import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
+import { timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { pageOf } from './answers.js'
 import { pageQuery } from './pages.js'
+import { percentUsed, regionSchema, regionStatus } from './region-view.js'
 import {
   commentText,
-  countryNamed,
+  countryCodeOrName,
   id,
   lineOrNone,
   octet,
@@ -16,20 +17,19 @@ import {
   regionName,
   success,
   textOrNone,
-} from './parts.js'
-import { percentUsed, regionSchema, regionStatus } from './region-view.js'
+} from './shared-schemas.js'
 import { tagMap } from './tag-map.js'
 import { userIdText, uuidOf } from './uuids.js'
 
 export const RegionPage = pageOf(regionSchema, 'IpamRegionPage')
 
-/** Query parameters of the region list. `countryNamed` is the schema of a country's code or name. */
+/** Query parameters of the region list. `countryCodeOrName` is the schema of a country's code or name. */
 export const ListQuery = Type.Object({
   country: Type.Optional({
-    ...countryNamed,
+    ...countryCodeOrName,
     description: 'Its name or code; case is ignored.',
-  } as typeof countryNamed),
-  country_code: Type.Optional(countryNamed),
+  } as typeof countryCodeOrName),
+  country_code: Type.Optional(countryCodeOrName),
   status: Type.Optional(regionStatus),
   owner: Type.Optional(
     Type.String({ minLength: 1, maxLength: 100, description: 'Exact match, ignoring case.' }),
@@ -51,23 +51,23 @@ export const regionInputFields = { region_name: regionName, ...common }
 
 export const NewRegion = Type.Object(
   {
-    country: Type.Optional(countryNamed),
-    country_code: Type.Optional(countryNamed),
+    country: Type.Optional(countryCodeOrName),
+    country_code: Type.Optional(countryCodeOrName),
     cidr: Type.Optional(Type.String({ maxLength: 50, examples: ['10.5.23.0/24'] })),
     x_octet: Type.Optional(octet),
     y_octet: Type.Optional(octet),
     ...regionInputFields,
   },
-  strict,
+  noExtraFields,
 )
 
 export const RegionChange = Type.Object(
   { region_name: Type.Optional(regionName), status: Type.Optional(regionStatus), ...common },
-  { minProperties: 1, ...strict },
+  { minProperties: 1, ...noExtraFields },
 )
 
 /** Query parameters for retiring (deleting) a region. */
-export const Retirement = Type.Object({
+export const RetireRegionQuery = Type.Object({
   reason,
   cascade: Type.Optional(
     Type.Boolean({
@@ -84,11 +84,11 @@ export const Retired = Type.Object(
     cascade: Type.Boolean(),
     hosts_retired: Type.Integer(),
   },
-  { title: 'IpamRegionRetired', ...strict },
+  { title: 'IpamRegionRetired', ...noExtraFields },
 )
 
 /** Query parameters for previewing a country's next region. */
-export const CountryParam = Type.Object({ country: countryNamed })
+export const CountryParam = Type.Object({ country: countryCodeOrName })
 
 export const NextRegion = Type.Object(
   {
@@ -98,7 +98,7 @@ export const NextRegion = Type.Object(
     x_octet: octet,
     y_octet: octet,
   },
-  { title: 'IpamNextRegion', ...strict },
+  { title: 'IpamNextRegion', ...noExtraFields },
 )
 
 export const RegionUtilization = Type.Object(
@@ -112,7 +112,7 @@ export const RegionUtilization = Type.Object(
     host_count: Type.Integer(),
     utilization_percentage: percentUsed,
   },
-  { title: 'IpamRegionUtilization', ...strict },
+  { title: 'IpamRegionUtilization', ...noExtraFields },
 )
 
 export const Comment = view<CommentRow, Call>('IpamComment', {
@@ -120,9 +120,9 @@ export const Comment = view<CommentRow, Call>('IpamComment', {
   text: [Type.String(), comment => comment.text],
   created_by: [Type.String(), comment => comment.author],
   user_id: [stringOrNull, comment => userIdText(comment.userId)],
-  created_at: time(comment => comment.createdMs),
+  created_at: timestampField(comment => comment.createdMs),
 })
 export const CommentPage = pageOf(Comment.schema, 'IpamCommentPage')
 /** Query parameters of the comment list. */
-export const Comments = Type.Object(pageQuery)
-export const NewComment = Type.Object({ text: commentText }, strict)
+export const CommentListQuery = Type.Object(pageQuery)
+export const NewComment = Type.Object({ text: commentText }, noExtraFields)

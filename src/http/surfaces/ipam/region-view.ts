@@ -7,18 +7,18 @@ import {
   regionStatuses,
 } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'
-import { nameIn, stringOrNull } from '../../answer/schema-parts.js'
-import { time, view } from '../../answer/view.js'
+import { enumSchemaOf, stringOrNull } from '../../answer/schema-parts.js'
+import { timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import type { Region } from './lookup.js'
-import { id, octet } from './parts.js'
-import { shownTags, tagMapOf } from './tag-map.js'
+import { id, octet } from './shared-schemas.js'
+import { responseTagMap, tagMapOf } from './tag-map.js'
 import { uuidOf } from './uuids.js'
 
 /** Maximum number of hosts in a region. */
-export const CAPACITY = 254
+export const REGION_HOSTS_MAX = 254
 
-export const regionStatus = nameIn(regionStatuses, {
+export const regionStatus = enumSchemaOf(regionStatuses, {
   description: 'Reserved: no API can allocate in it.',
 })
 export const percentUsed = Type.Number({ description: 'Percentage of its 254 addresses in use.' })
@@ -41,7 +41,7 @@ const RegionView = view<Region, RegionContext>('IpamRegion', {
   description: [stringOrNull, ({ description }) => description],
   owner: [stringOrNull, ({ region }) => region.owner],
   status: [regionStatus, ({ region }) => region.status],
-  tags: [shownTags, ({ tags }) => tagMapOf(tags)],
+  tags: [responseTagMap, ({ tags }) => tagMapOf(tags)],
   utilization: [percentUsed, (_, { figures }) => utilizationOf(figures)],
   utilization_percentage: [percentUsed, (_, { figures }) => utilizationOf(figures)],
   host_count: [
@@ -52,19 +52,19 @@ const RegionView = view<Region, RegionContext>('IpamRegion', {
     Type.Integer({ description: 'Addresses in use.' }),
     (_, { figures }) => figures.allocated,
   ],
-  capacity: [Type.Integer(), () => CAPACITY],
+  capacity: [Type.Integer(), () => REGION_HOSTS_MAX],
   created_by: [stringOrNull, ({ region }) => region.createdByName],
-  created_at: time(({ region }) => region.createdMs),
-  updated_at: time(({ updatedMs, createdMs }) => Math.max(updatedMs, createdMs)),
+  created_at: timestampField(({ region }) => region.createdMs),
+  updated_at: timestampField(({ updatedMs, createdMs }) => Math.max(updatedMs, createdMs)),
 })
 export const { schema: regionSchema } = RegionView
 
-/** The region as an object. `regionText` gives the same as JSON text. */
+/** The region as an object. `regionJson` gives the same as JSON text. */
 export function presentRegion(call: Call, network: Region) {
   return RegionView.toObject(network, contextOf(call, network))
 }
 
-export function regionText(call: Call, network: Region): string {
+export function regionJson(call: Call, network: Region): string {
   return RegionView.toJson(network, contextOf(call, network))
 }
 
@@ -74,7 +74,7 @@ function contextOf(call: Call, network: Region): RegionContext {
 }
 
 export function utilizationOf({ allocated }: RegionFigures): number {
-  return percentTenths(BigInt(allocated), BigInt(CAPACITY))
+  return percentTenths(BigInt(allocated), BigInt(REGION_HOSTS_MAX))
 }
 
 /** The region's usage counts; zeros if it was deleted meanwhile. */

@@ -2,7 +2,7 @@
 // scan yields to other requests.
 
 import type { Network } from '../../../ledger/index.js'
-import { fold } from '../../../lib/index.js'
+import { foldCase } from '../../../lib/index.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { countryNamed, isRegion, type Region } from './lookup.js'
@@ -39,8 +39,8 @@ export async function findRegions(
 
 function filterOf(call: Call, query: RegionListQuery): (network: Region) => boolean {
   const { status, country, country_code } = query
-  // `fold` normalizes text for comparing without regard to case.
-  const [name, owner] = [fold(query.region_name ?? ''), fold(query.owner ?? '')]
+  // `foldCase` normalizes text for comparing without regard to case.
+  const [name, owner] = [foldCase(query.region_name ?? ''), foldCase(query.owner ?? '')]
   const countryTexts = [country, country_code].filter(text => text !== undefined)
   const countries = countryTexts.map(text => countryNamed(call, text))
   const isInCountry = (network: Network) => {
@@ -49,7 +49,7 @@ function filterOf(call: Call, query: RegionListQuery): (network: Region) => bool
   }
   return network =>
     (status === undefined || network.region.status === status) &&
-    fold(network.region.name).includes(name) &&
-    (owner === '' || fold(network.region.owner ?? '') === owner) &&
+    foldCase(network.region.name).includes(name) &&
+    (owner === '' || foldCase(network.region.owner ?? '') === owner) &&
     (countries.length === 0 || isInCountry(network))
 }

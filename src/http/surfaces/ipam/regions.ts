@@ -1,28 +1,28 @@
 // /ipam/regions: networks 10.X.Y.0/24 that are marked as regions. X identifies the country.
 import { type Command, formatCidr, parseCidr, type RegionFacts } from '../../../ledger/index.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, expectNetwork, resultOf, submit } from '../../commands/submit.js'
+import { type CommandResult, expectNetwork, expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { etag, writeAnswer } from './answers.js'
+import { answerWithEtag, etag } from './answers.js'
 import { addComment, commentsAnswer } from './comments.js'
 import { ErrorBody } from './envelope.js'
 import { findCountry, findRegion, isRegion, requireId } from './lookup.js'
-import { missing } from './missing.js'
+import { missingFieldError } from './missing-field.js'
 import { paginationOf } from './pages.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
 import * as schemas from './region-schemas.js'
 import {
-  CAPACITY,
   figuresOf,
   octetsOf,
   presentRegion,
+  REGION_HOSTS_MAX,
+  regionJson,
   regionSchema,
-  regionText,
 } from './region-view.js'
 import { findRegions } from './regions-list.js'
 import { type TagMap, tagListOf } from './tag-map.js'
@@ -90,9 +90,9 @@ async function requireSameCountry(call: Call, body: PlaceInput): Promise<void> {
   const { country, country_code: code } = body
   if (country === undefined || code === undefined) return
   // A linearizable read, so that a country that was just added is found.
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   if (findCountry(call, country).code !== findCountry(call, code).code)
-    throw invalid('country_code', code, 'it must name the same country as `country`')
+    throw invalidValueError('country_code', code, 'it must name the same country as `country`')
 }
 
 /** @throws ApiError 400 */
@@ -101,7 +101,11 @@ function placeOf(body: PlaceInput): Command<'region.create'>['place'] {
   const cidrFromOctets = x === undefined && y === undefined ? undefined : cidrOfOctets(x, y)
   const places = [country, cidr, cidrFromOctets].filter(place => place !== undefined)
   if (places.length !== 1)
-    throw invalid('country', country ?? null, 'give exactly one of country, cidr, or both octets')
+    throw invalidValueError(
+      'country',
+      country ?? null,
+      'give exactly one of country, cidr, or both octets',
+    )
   if (country !== undefined) return { country: normalizeCountry(country) }
   return cidr === undefined ? { cidr: cidrFromOctets ?? '' } : { cidr: canonicalCidr(cidr) }
 }
@@ -113,15 +117,15 @@ function normalizeCountry(country: string): string {
 
 /** @throws ApiError 400 */
 function cidrOfOctets(x: number | undefined, y: number | undefined): string {
-  if (x === undefined) throw missing('x_octet', 'y_octet alone is not enough')
-  if (y === undefined) throw missing('y_octet', 'x_octet alone is not enough')
+  if (x === undefined) throw missingFieldError('x_octet', 'y_octet alone is not enough')
+  if (y === undefined) throw missingFieldError('y_octet', 'x_octet alone is not enough')
   return `10.${x}.${y}.0/24`
 }
 
 /** @throws ApiError 400 */
 function canonicalCidr(text: string): string {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalid('cidr', text, cidr.reason)
+  if ('reason' in cidr) throw invalidValueError('cidr', text, cidr.reason)
   return formatCidr(cidr)
 }
 
@@ -185,7 +189,7 @@ const readRegion = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const region = findRegion(call, call.param('id'))
-    return { status: 200, body: regionText(call, region), headers: etag(region) }
+    return { status: 200, body: regionJson(call, region), headers: etag(region) }
   },
 })
 
@@ -206,11 +210,11 @@ const readUtilization = defineRoute({
       region_id: uuidOf(call, 'region', network.id),
       region_name: network.region.name,
       cidr: formatCidr(network),
-      capacity: CAPACITY,
+      capacity: REGION_HOSTS_MAX,
       allocated,
       available,
       host_count: hosts,
-      utilization_percentage: percentTenths(BigInt(allocated), BigInt(CAPACITY)),
+      utilization_percentage: percentTenths(BigInt(allocated), BigInt(REGION_HOSTS_MAX)),
     }
     return { status: 200, body: writeUtilization(response) }
   },
@@ -261,7 +265,7 @@ const retireRegion = defineRoute({
     'Deletes its network everywhere; networks inside it stay. If it has hosts or reservations, `cascade` is needed.',
   permission: 'release',
   conditional: true,
-  query: schemas.Retirement,
+  query: schemas.RetireRegionQuery,
   answers: { 200: { description: 'Deleted.', schema: schemas.Retired } },
   handle: async (call, { query }) => {
     const { reason, cascade = false } = query
@@ -269,7 +273,7 @@ const retireRegion = defineRoute({
     const ifRevision = ifMatchRevision(call)
     const command = { type: 'region.retire', id, ifRevision, cascade, reason } as const
     const { result, headers } = await submit(call, command, query).catch(rethrowWithHint)
-    const { hosts } = resultOf(result, 'region-retired')
+    const { hosts } = expectResult(result, 'region-retired')
     const body = writeRetired({
       status: 'success',
       message: 'The region was retired.',
@@ -298,7 +302,7 @@ const listComments = defineRoute({
   description: 'Newest first.',
   permission: 'read',
   reads: true,
-  query: schemas.Comments,
+  query: schemas.CommentListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.CommentPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
@@ -328,10 +332,10 @@ function regionAnswer(call: Call, submitted: CommandResult, status: 200 | 201): 
   if (!isRegion(network))
     throw new Error('The ledger created or updated a region, but the result is not a region.')
   const location = `${IPAM_PATH}/regions/${uuidOf(call, 'region', network.id)}`
-  return writeAnswer(
+  return answerWithEtag(
     submitted,
     network,
-    regionText(call, network),
+    regionJson(call, network),
     status === 201 ? location : undefined,
   )
 }

@@ -1,17 +1,17 @@
 // Turns a reservation into a region (if it reserves a network 10.X.Y.0/24) or a host (if it reserves one address).
 import { type Command, formatAddress, type Reservation } from '../../../ledger/index.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import type { ResultOf } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
 import { type HostInput, newHost } from './host-facts.js'
 import { presentHost } from './host-view.js'
 import { isRegion } from './lookup.js'
-import { missing } from './missing.js'
+import { missingFieldError } from './missing-field.js'
 import { IPAM_PATH } from './paths.js'
 import { presentRegion } from './region-view.js'
 import { factsOf } from './regions.js'
-import { isRegionSized } from './reservations-found.js'
+import { isRegionSized } from './reservation-lookup.js'
 
 type ConversionBody = HostInput & { readonly region_name?: string; readonly hostname?: string }
 
@@ -25,22 +25,27 @@ export function targetOf(
 ): Command<'reservation.convert'>['to'] {
   const { region_name, hostname } = body
   if (isRegionSized(reservation)) {
-    if (region_name === undefined) throw missing('region_name', 'it is required for a region')
+    if (region_name === undefined)
+      throw missingFieldError('region_name', 'it is required for a region')
     const hostField = Object.keys(body).find(
       field => field !== 'region_name' && !sharedFields.includes(field),
     )
     if (hostField !== undefined)
-      throw invalid(hostField, Reflect.get(body, hostField), 'it applies to hosts, not to a region')
+      throw invalidValueError(
+        hostField,
+        Reflect.get(body, hostField),
+        'it applies to hosts, not to a region',
+      )
     return { region: factsOf({ ...body, region_name }) }
   }
-  if (hostname === undefined) throw missing('hostname', 'it is required for a host')
+  if (hostname === undefined) throw missingFieldError('hostname', 'it is required for a host')
   if (region_name !== undefined)
-    throw invalid('region_name', region_name, 'it applies to regions, not to a host')
+    throw invalidValueError('region_name', region_name, 'it applies to regions, not to a host')
   return { host: { hostname, ...newHost(body) } }
 }
 
 /** /ipam only shows hosts in regions, so the reserved address must be in one. @throws ApiError 409 */
-export function checkRegionAround(call: Call, reservation: Reservation): void {
+export function requireEnclosingRegion(call: Call, reservation: Reservation): void {
   const { status, networkId, family, first: value } = reservation
   if (status !== 'active' || networkId === null) return
   if (call.app.store.reads.regions.regionAt({ family, value }) !== null) return

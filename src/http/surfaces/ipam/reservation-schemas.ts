@@ -1,17 +1,17 @@
 // Request and response schemas for /ipam reservations, each of a region (10.X.Y.0/24) or a host address (10.X.Y.Z).
 import { Type } from '@sinclair/typebox'
 import { formatAddress, formatCidr, type Reservation as Row } from '../../../ledger/index.js'
-import { strict, stringOrNull } from '../../answer/schema-parts.js'
-import { time, timeOrNull, view } from '../../answer/view.js'
+import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { pageOf } from './answers.js'
 import { hostInputFields, hostname } from './host-schemas.js'
 import { hostSchema } from './host-view.js'
 import { pageQuery } from './pages.js'
-import { between, id, lineOrNone, octet, reasonOrNone, regionName } from './parts.js'
 import { regionInputFields } from './region-schemas.js'
 import { octetsOf, regionSchema } from './region-view.js'
-import { isRegionSized } from './reservations-found.js'
+import { isRegionSized } from './reservation-lookup.js'
+import { between, id, lineOrNone, octet, reasonOrNone, regionName } from './shared-schemas.js'
 import { userIdText, uuidOf } from './uuids.js'
 
 export const EXPIRES_DAYS_MAX = 90
@@ -34,8 +34,8 @@ export const Reservation = view<Row, Call>('IpamReservation', {
   ],
   reason: [stringOrNull, ({ reason }) => reason],
   status: [status, ({ status }) => status],
-  expires_at: timeOrNull(({ expiresMs }) => expiresMs),
-  created_at: time(({ createdMs }) => createdMs),
+  expires_at: nullableTimestampField(({ expiresMs }) => expiresMs),
+  created_at: timestampField(({ createdMs }) => createdMs),
   created_by: [Type.String(), ({ holder }) => holder],
   metadata: [Type.Object({}, { description: 'Always empty.' }), () => ({})],
   resource_id: [
@@ -82,7 +82,7 @@ export const NewReservation = Type.Object(
       }),
     ),
   },
-  strict,
+  noExtraFields,
 )
 
 /** The body that converts a reservation. Which fields are allowed depends on whether it becomes a region or a host. */
@@ -94,7 +94,7 @@ export const Conversion = Type.Object(
     hostname: Type.Optional(hostname),
     owner: lineOrNone(100),
   },
-  strict,
+  noExtraFields,
 )
 
 /** The response to a conversion, with the new region or host. */
@@ -104,5 +104,5 @@ export const Converted = Type.Object(
     resource_type: resourceType,
     allocation: Type.Unsafe<object>(Type.Union([regionSchema, hostSchema])),
   },
-  { title: 'IpamConversion', ...strict },
+  { title: 'IpamConversion', ...noExtraFields },
 )

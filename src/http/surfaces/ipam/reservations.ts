@@ -4,18 +4,18 @@ import { randomUUID } from 'node:crypto'
 import { type Command, DEFAULT_VRF_NAME } from '../../../ledger/index.js'
 import type { ReservationFilter } from '../../../store/index.js'
 import { requirePermission } from '../../access/authorize.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { etag, writeAnswer } from './answers.js'
-import { missing } from './missing.js'
+import { answerWithEtag, etag } from './answers.js'
+import { missingFieldError } from './missing-field.js'
 import { paginationOf, windowOf } from './pages.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
-import { checkRegionAround, convertedAnswer, targetOf } from './reservation-conversion.js'
+import { convertedAnswer, requireEnclosingRegion, targetOf } from './reservation-conversion.js'
+import { callerOf, findReservation, findReservationInAnyStatus } from './reservation-lookup.js'
 import * as schemas from './reservation-schemas.js'
-import { callerOf, findReservation, findReservationInAnyStatus } from './reservations-found.js'
 
 const tag = 'Reservations'
 const itemPaths = ipamPaths('/reservations/:id')
@@ -52,9 +52,9 @@ const createReservation = defineRoute({
       ttlMs: days === undefined || days === null ? null : days * DAY_MS,
     } as const
     const submitted = await submit(call, command, body)
-    const { reservation } = resultOf(submitted.result, 'reservation')
+    const { reservation } = expectResult(submitted.result, 'reservation')
     const location = `${IPAM_PATH}/reservations/${reservation.uid}`
-    return writeAnswer(
+    return answerWithEtag(
       submitted,
       reservation,
       schemas.Reservation.toJson(reservation, call),
@@ -77,9 +77,9 @@ const Z_LAST = 254
 /** @throws ApiError 400 */
 function cidrOf({ resource_type, x_octet: x, y_octet: y, z_octet: z }: PlaceInput): string {
   if (resource_type === 'region') return `10.${x}.${y}.0/24`
-  if (z === undefined || z === null) throw missing('z_octet', 'it is required for a host')
+  if (z === undefined || z === null) throw missingFieldError('z_octet', 'it is required for a host')
   if (z < Z_FIRST || z > Z_LAST)
-    throw invalid('z_octet', z, `it must be between ${Z_FIRST} and ${Z_LAST}`)
+    throw invalidValueError('z_octet', z, `it must be between ${Z_FIRST} and ${Z_LAST}`)
   return `10.${x}.${y}.${z}/32`
 }
 
@@ -147,13 +147,13 @@ const convertReservation = defineRoute({
   answers: { 201: { description: 'The new region or host.', schema: schemas.Converted } },
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const reservation = findReservationInAnyStatus(call, call.param('id'))
     const to: Command<'reservation.convert'>['to'] = targetOf(reservation, body)
-    if ('host' in to) checkRegionAround(call, reservation)
+    if ('host' in to) requireEnclosingRegion(call, reservation)
     const command = { type: 'reservation.convert', id: reservation.id, ifRevision, to } as const
     const { result, headers } = await submit(call, command, body)
-    return convertedAnswer(call, resultOf(result, 'conversion'), headers)
+    return convertedAnswer(call, expectResult(result, 'conversion'), headers)
   },
 })
 
@@ -170,7 +170,7 @@ const deleteReservation = defineRoute({
   answers: { 204: { description: 'Deleted.' } },
   handle: async (call): Promise<Answer> => {
     const ifRevision = ifMatchRevision(call)
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     // With an Idempotency-Key this may be a retry, so submit it even if the reservation is already cancelled.
     const mayBeRetry = call.header('idempotency-key') !== undefined
     const find = mayBeRetry ? findReservationInAnyStatus : findReservation

@@ -1,29 +1,29 @@
 // Request and response schemas for notification rules, which fire when a country or region reaches a given utilization.
 import { type TSchema, Type } from '@sinclair/typebox'
 import {
-  channels,
   type NotificationRule,
+  notificationChannels,
   RULE_RESOURCES_MAX,
   watchedTypes,
 } from '../../../ledger/index.js'
-import { nameIn, strict, timestamp } from '../../answer/schema-parts.js'
-import { time, timeOrNull, view } from '../../answer/view.js'
+import { enumSchemaOf, noExtraFields, timestampOptions } from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
-import { resourceId, resourceName } from './named-resources.js'
 import { severity } from './notifications.js'
-import { between, nameLine } from './parts.js'
+import { publicResourceId, resourceId } from './resource-ids.js'
+import { between, nonBlankLine } from './shared-schemas.js'
 import { uuidOf } from './uuids.js'
 
 const NAME_CHARS_MAX = 100
 
-const name = Type.String(nameLine(NAME_CHARS_MAX))
+const name = Type.String(nonBlankLine(NAME_CHARS_MAX))
 const threshold = Type.Number({
   ...between(0, 100),
   description: 'Percent, to two decimals.',
 })
 /** An enum of what a rule can watch: country or region. */
-const watchedType = nameIn(watchedTypes)
+const watchedType = enumSchemaOf(watchedTypes)
 /** Uses a pattern, as a nullable enum would have to list null among its values. */
 const watchedTypeOrNull = Type.Unsafe<NotificationRule['resourceType']>(
   Type.String({
@@ -34,7 +34,7 @@ const watchedTypeOrNull = Type.Unsafe<NotificationRule['resourceType']>(
   }),
 )
 const resourceIds = Type.Array(resourceId, { maxItems: RULE_RESOURCES_MAX, uniqueItems: true })
-const channelList = Type.Array(nameIn(channels), {
+const channelList = Type.Array(enumSchemaOf(notificationChannels), {
   minItems: 1,
   uniqueItems: true,
   description: 'Only in_app is supported.',
@@ -55,12 +55,12 @@ export const NewRule = Type.Object(
     rule_name: name,
     conditions: Type.Object(
       { utilization_threshold: threshold, ...scopeFields },
-      { title: 'NewRuleConditions', ...strict },
+      { title: 'NewRuleConditions', ...noExtraFields },
     ),
     notification_channels: Type.Optional(channelList),
     severity: Type.Optional(severity),
   },
-  { title: 'NewRule', ...strict },
+  { title: 'NewRule', ...noExtraFields },
 )
 
 export const RuleChange = Type.Object(
@@ -69,14 +69,14 @@ export const RuleChange = Type.Object(
     conditions: Type.Optional(
       Type.Object(
         { utilization_threshold: Type.Optional(threshold), ...scopeFields },
-        { title: 'RuleConditionsChange', ...strict },
+        { title: 'RuleConditionsChange', ...noExtraFields },
       ),
     ),
     notification_channels: Type.Optional(channelList),
     severity: Type.Optional(severity),
     is_active: Type.Optional(Type.Boolean()),
   },
-  { title: 'RuleChange', minProperties: 1, ...strict },
+  { title: 'RuleChange', minProperties: 1, ...noExtraFields },
 )
 
 /** In a view, each field is a pair: its schema, and a function that reads its value from the rule. */
@@ -93,7 +93,7 @@ const Conditions = view<NotificationRule, Call>('RuleConditions', {
     ({ resourceType, resourceIds: ids }, call) =>
       ids.length === 0
         ? undefined
-        : ids.map(id => resourceName(call, resourceType ?? 'region', id)),
+        : ids.map(id => publicResourceId(call, resourceType ?? 'region', id)),
   ],
 })
 
@@ -104,14 +104,17 @@ export const Rule = view<NotificationRule, Call>('Rule', {
   notification_channels: [Type.Array(Type.String()), rule => rule.channels],
   severity: [severity, rule => rule.severity],
   is_active: [Type.Boolean(), ({ isActive }) => isActive],
-  last_triggered: timeOrNull(rule => rule.lastTriggeredMs),
-  created_at: time(rule => rule.createdMs),
-  updated_at: time(rule => rule.updatedMs),
+  last_triggered: nullableTimestampField(rule => rule.lastTriggeredMs),
+  created_at: timestampField(rule => rule.createdMs),
+  updated_at: timestampField(rule => rule.updatedMs),
 })
 
-export const Rules = Type.Object({ rules: Type.Array(Rule.schema) }, { title: 'Rules', ...strict })
+export const Rules = Type.Object(
+  { rules: Type.Array(Rule.schema) },
+  { title: 'Rules', ...noExtraFields },
+)
 
 export const RuleChanged = Type.Object(
-  { success: Type.Literal(true), updated_at: Type.String(timestamp) },
-  { title: 'RuleChanged', ...strict },
+  { success: Type.Literal(true), updated_at: Type.String(timestampOptions) },
+  { title: 'RuleChanged', ...noExtraFields },
 )

@@ -2,14 +2,14 @@
 import type { Static } from '@sinclair/typebox'
 import type { Command, NotificationRule } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
-import { requireResourceId } from './named-resources.js'
 import { callerIdOf, requireOwn, requirePathId } from './ownership.js'
 import { ipamPaths } from './paths.js'
+import { requireResourceId } from './resource-ids.js'
 import * as schemas from './rule-schemas.js'
 
 const tag = 'Notification rules'
@@ -32,9 +32,9 @@ const createRule = defineRoute({
   },
   answers: { 201: { description: 'The rule.', schema: schemas.Rule.schema } },
   handle: async (call, { body }) => {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const { result, headers } = await submit(call, commandOf(call, body), body)
-    const { rule } = resultOf(result, 'rule')
+    const { rule } = expectResult(result, 'rule')
     return { status: 201, body: schemas.Rule.toJson(rule, call), headers }
   },
 })
@@ -72,7 +72,7 @@ const updateRule = defineRoute({
     schema: schemas.Rule.schema,
     read: async call => {
       const id = requirePathId(call, 'Rule')
-      await call.awaitNewest()
+      await call.awaitLinearizableRead()
       const rule = requireOwn(call, 'Rule', call.app.store.reads.personal.rule(id))
       return schemas.Rule.toObject(rule, call)
     },
@@ -80,11 +80,11 @@ const updateRule = defineRoute({
   answers: { 200: { description: 'It is changed.', schema: schemas.RuleChanged } },
   handle: async (call, { body }) => {
     const id = requirePathId(call, 'Rule')
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const rule = call.app.store.reads.personal.rule(id)
     const set = changeOf(call, body, rule?.userId === callerIdOf(call) ? rule : null)
     const { result, headers } = await submit(call, { type: 'rule.update', id, set }, body)
-    const updated_at = timestamp(resultOf(result, 'rule').rule.updatedMs)
+    const updated_at = timestamp(expectResult(result, 'rule').rule.updatedMs)
     return { status: 200, body: JSON.stringify({ success: true, updated_at }), headers }
   },
 })
@@ -154,7 +154,7 @@ function scopeChanges(call: Call, scope: RuleScope, rule: NotificationRule | nul
     }
   if (type === undefined) return {}
   if (rule !== null && rule.resourceType !== type && rule.resourceIds.length > 0)
-    throw invalid(
+    throw invalidValueError(
       'conditions.resource_type',
       type,
       `the rule names resources of type ${rule.resourceType}; give resource_ids as well`,
@@ -170,7 +170,7 @@ function resolveResourceIds(
 ): number[] {
   if (texts.length === 0) return []
   if (type === null)
-    throw invalid(
+    throw invalidValueError(
       'conditions.resource_type',
       type,
       'it must be country or region when resource_ids is given',

@@ -3,7 +3,7 @@
 
 /** Returns up to `limit` hosts, starting at offset `skip`. */
 export type HostList<Host> = (skip: number, limit: number) => Promise<readonly Host[]>
-export type Merging<Region, Host> = {
+export type MergeSources<Region, Host> = {
   /** All regions, or enough for the page. */
   readonly regions: readonly Region[]
   readonly hostsAt: HostList<Host>
@@ -12,7 +12,7 @@ export type Merging<Region, Host> = {
 }
 
 export async function mergedPage<Region, Host>(
-  lists: Merging<Region, Host>,
+  lists: MergeSources<Region, Host>,
   { skip, limit }: { readonly skip: number; readonly limit: number },
 ): Promise<(Region | Host)[]> {
   const { regions, hostsAt, compare } = lists
@@ -34,7 +34,7 @@ export async function mergedPage<Region, Host>(
 
 /** Counts the regions among the first `skip` merged rows, by binary search. */
 async function countSkippedRegions<Region, Host>(
-  { regions, hostsAt, compare }: Merging<Region, Host>,
+  { regions, hostsAt, compare }: MergeSources<Region, Host>,
   skip: number,
 ): Promise<number> {
   let [low, high] = [0, Math.min(skip, regions.length)]

@@ -1,6 +1,6 @@
 // Sorting and relevance of /ipam search results, which mix regions (10.X.Y.0/24 networks) and the hosts in them.
-import { fold } from '../../../lib/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { foldCase } from '../../../lib/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { SearchQuery } from './search-query.js'
 
 const fields = [
@@ -17,11 +17,11 @@ export type SortField = (typeof fields)[number]
 export type SortKey = { readonly field: SortField; readonly descending: boolean }
 export type SearchOrder = {
   /** Which type of result comes first; null unless the first sort key is `type`. */
-  readonly first: 'region' | 'host' | null
+  readonly firstType: 'region' | 'host' | null
   /** The leading sort keys, whose values are the same for a region and all its hosts. */
   readonly keys: readonly SortKey[]
   /** The next sort key, which orders the hosts within a region; null = by address. */
-  readonly column: SortKey | null
+  readonly hostSortKey: SortKey | null
 }
 
 /** The values that a search result can be sorted by. */
@@ -47,7 +47,7 @@ const SUFFIX_SCORE = 0.7
 
 /** Scores how well the text matches. @param word a lowercase substring of the text */
 export function matchScore(text: string, word: string): number {
-  const folded = fold(text)
+  const folded = foldCase(text)
   if (folded === word) return EXACT_SCORE
   return folded.startsWith(word) ? PREFIX_SCORE : SUBSTRING_SCORE
 }
@@ -93,9 +93,9 @@ export function readOrder(text: string | undefined, query: SearchQuery): SearchO
   const hostKeyIndex = otherKeys.findIndex(({ field }) => variesByHost(field, query))
   checkRelevance(otherKeys, query, text)
   return {
-    first: typeKey === null ? null : typeKey.descending ? 'region' : 'host',
+    firstType: typeKey === null ? null : typeKey.descending ? 'region' : 'host',
     keys: hostKeyIndex === -1 ? otherKeys : otherKeys.slice(0, hostKeyIndex),
-    column: otherKeys[hostKeyIndex] ?? null,
+    hostSortKey: otherKeys[hostKeyIndex] ?? null,
   }
 }
 
@@ -105,9 +105,9 @@ function readKey(part: string, text: string | undefined): SortKey {
   const direction = rawDirection ?? (name === 'relevance' ? 'desc' : 'asc')
   const field = fields.find(known => known === name)
   if (field === undefined || extraParts.length > 0)
-    throw invalid('sort_by', text, `fields are ${fields.join(', ')}`)
+    throw invalidValueError('sort_by', text, `fields are ${fields.join(', ')}`)
   if (direction !== 'asc' && direction !== 'desc')
-    throw invalid('sort_by', text, 'a direction is asc or desc')
+    throw invalidValueError('sort_by', text, 'a direction is asc or desc')
   return { field, descending: direction === 'desc' }
 }
 
@@ -121,9 +121,9 @@ function checkRelevance(keys: readonly SortKey[], query: SearchQuery, text: stri
   const index = keys.findIndex(({ field }) => field === 'relevance')
   if (index === -1) return
   if (keys[index]?.descending === false)
-    throw invalid('sort_by', text, 'relevance has only one direction, desc')
+    throw invalidValueError('sort_by', text, 'relevance has only one direction, desc')
   if (index > 0 && variesByHost('relevance', query))
-    throw invalid(
+    throw invalidValueError(
       'sort_by',
       text,
       'when searching by host name, relevance must be the first sort field',
@@ -143,8 +143,8 @@ export function compareKeys(left: Sortable, right: Sortable, { keys }: SearchOrd
 export function compareHits(left: Sortable, right: Sortable, order: SearchOrder): number {
   const byKeys = compareKeys(left, right, order)
   if (byKeys !== 0) return byKeys
-  const { field, descending } = order.column ?? byAddress
-  const compared = order.column === null ? 0 : compareField(left, right, field)
+  const { field, descending } = order.hostSortKey ?? byAddress
+  const compared = order.hostSortKey === null ? 0 : compareField(left, right, field)
   if (compared !== 0) return descending ? -compared : compared
   if (left.type !== right.type) return left.type === 'region' ? -1 : 1
   const addressOrder = compareField(left, right, 'ip_address')

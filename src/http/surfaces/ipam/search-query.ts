@@ -8,10 +8,10 @@ import {
   parseCidr,
   type RegionStatus,
 } from '../../../ledger/index.js'
-import { fold } from '../../../lib/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { foldCase } from '../../../lib/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { beginOf } from '../../request/dates.js'
+import { parsePeriodStartMs } from '../../request/dates.js'
 import { countryNamed } from './lookup.js'
 import type { SearchParams } from './search-schemas.js'
 import { readTagQuery, type TagQuery } from './tag-query.js'
@@ -57,15 +57,15 @@ export function readSearch(call: Call, params: SearchParams): SearchQuery {
     status: (params.status as RegionStatus | undefined) ?? null,
     owner: searchTerm(params.owner),
     tags: tags === undefined || tags.trim() === '' ? { tags: [], any: false } : readTagQuery(tags),
-    fromMs: after === undefined ? null : beginOf('created_after', after),
-    beforeMs: before === undefined ? null : beginOf('created_before', before),
+    fromMs: after === undefined ? null : parsePeriodStartMs('created_after', after),
+    beforeMs: before === undefined ? null : parsePeriodStartMs('created_before', before),
     type: (params.resource_type as SearchQuery['type'] | undefined) ?? null,
   }
 }
 
 /** Trims and case-folds the text. @returns null if it is missing or blank */
 function searchTerm(text: string | undefined): string | null {
-  const term = fold(text?.trim() ?? '')
+  const term = foldCase(text?.trim() ?? '')
   return term === '' ? null : term
 }
 
@@ -73,13 +73,14 @@ function searchTerm(text: string | undefined): string | null {
 function checkNoOverlapWithQ(params: SearchParams, isAddress: boolean): void {
   const others = isAddress ? (['ip_address'] as const) : (['hostname', 'region_name'] as const)
   const other = others.find(name => searchTerm(params[name]) !== null)
-  if (other !== undefined) throw invalid('q', params.q, `it cannot be combined with ${other}`)
+  if (other !== undefined)
+    throw invalidValueError('q', params.q, `it cannot be combined with ${other}`)
 }
 
 function addressOf(text: string | undefined, field: string): string | null {
   const term = searchTerm(text)
   if (term === null || ADDRESS_PREFIX.test(term)) return term
-  throw invalid(field, text, 'it must be an IPv4 address, or its beginning')
+  throw invalidValueError(field, text, 'it must be an IPv4 address, or its beginning')
 }
 
 /** The intersection of `cidr` and `ip_range`; `first` is above `last` if they do not overlap. */
@@ -95,8 +96,8 @@ function rangeOf({ cidr, ip_range: range }: SearchParams): AddressRange | null {
 function readCidr(text: string | undefined): AddressRange | null {
   if (searchTerm(text) === null || text === undefined) return null
   const cidr = parseCidr(text.trim())
-  if ('reason' in cidr) throw invalid('cidr', text, cidr.reason)
-  if (cidr.family !== 4) throw invalid('cidr', text, 'it must be IPv4')
+  if ('reason' in cidr) throw invalidValueError('cidr', text, cidr.reason)
+  if (cidr.family !== 4) throw invalidValueError('cidr', text, 'it must be IPv4')
   return { first: cidr.first, last: lastAddress(cidr) }
 }
 
@@ -105,9 +106,13 @@ function readRange(text: string | undefined): AddressRange | null {
   const [, from = '', to = ''] = RANGE.exec(text) ?? []
   const [first, last] = [parseAddress(from), parseAddress(to)]
   if (first === null || last === null || first.family !== 4 || last.family !== 4)
-    throw invalid('ip_range', text, 'it must be two IPv4 addresses, like 10.5.23.1-10.5.23.50')
+    throw invalidValueError(
+      'ip_range',
+      text,
+      'it must be two IPv4 addresses, like 10.5.23.1-10.5.23.50',
+    )
   if (last.value < first.value)
-    throw invalid('ip_range', text, 'its last address must not be below its first')
+    throw invalidValueError('ip_range', text, 'its last address must not be below its first')
   return { first: first.value, last: last.value }
 }
 
@@ -118,6 +123,6 @@ function countriesOf(call: Call, { country, continent }: SearchParams): readonly
   const all = call.app.store.reads.regions.countries()
   const countries = name === null ? all : all.filter(({ id }) => id === namedCountry?.id)
   return countries.filter(
-    candidate => continentName === null || fold(candidate.continent) === continentName,
+    candidate => continentName === null || foldCase(candidate.continent) === continentName,
   )
 }

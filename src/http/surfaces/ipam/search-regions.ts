@@ -8,14 +8,14 @@ import {
   networkRange,
   parseAddress,
 } from '../../../ledger/index.js'
-import { fold } from '../../../lib/index.js'
+import { foldCase } from '../../../lib/index.js'
 import type { HostQuery } from '../../../store/index.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { sortInSlices } from '../../lists/sort-in-slices.js'
 import { isRegion, type Region } from './lookup.js'
 import { RegionHit } from './region-hit.js'
-import { ranked } from './region-ranks.js'
+import { rankRegions } from './region-ranks.js'
 import { octetsOf } from './region-view.js'
 import { compareHits, type SearchOrder } from './search-order.js'
 import type { SearchQuery } from './search-query.js'
@@ -29,9 +29,9 @@ const CANDIDATES_MAX = 512n
 /** The regions that match a search, and what they imply for the search for hosts. */
 export type SearchedRegions = {
   /** The best matching regions, sorted; enough to fill the requested page. */
-  readonly shown: readonly RegionHit[]
+  readonly topMatches: readonly RegionHit[]
   /** Total number of matching regions. */
-  readonly shownCount: number
+  readonly matchCount: number
   /** Keys and ranks of the regions to search for hosts; null if hosts are neither filtered nor sorted by region. */
   readonly hostRegions: NonNullable<HostQuery['regions']> | null
   /** Only hosts in these regions can match; null means any region. */
@@ -53,7 +53,7 @@ export async function searchRegions(
     query.type !== 'host' && (query.hostname === null || query.matchesEitherName)
   const [filtersHosts, sortsHosts] = [filtersHostsByRegion(query), sortsHostsByRegion(query, order)]
   if (!includesRegions && !filtersHosts && !sortsHosts)
-    return { shown: [], shownCount: 0, hostRegions: null, hostScope: null }
+    return { topMatches: [], matchCount: 0, hostRegions: null, hostScope: null }
   const compare = (left: RegionHit, right: RegionHit) => compareHits(left, right, order)
   const hostScope: RegionHit[] = []
   const bestHits = new TopK<RegionHit>(resultsNeeded, compare)
@@ -67,11 +67,11 @@ export async function searchRegions(
     if (isHit) bestHits.add(hit)
   })
   const matches = {
-    shown: await sortInSlices(call, bestHits.kept, compare),
-    shownCount: bestHits.count,
+    topMatches: await sortInSlices(call, bestHits.kept, compare),
+    matchCount: bestHits.count,
   }
   if (!filtersHosts && !sortsHosts) return { ...matches, hostRegions: null, hostScope: null }
-  const hostRegions = await ranked(call, hostScope, order)
+  const hostRegions = await rankRegions(call, hostScope, order)
   return { ...matches, hostRegions, hostScope: filtersHosts ? hostScope : null }
 }
 
@@ -119,7 +119,7 @@ function regionFilter({ countries, status, regionName, matchesEitherName }: Sear
       return false
     if (status !== null && network.region.status !== status) return false
     const filtersByName = regionName !== null && !matchesEitherName
-    return !filtersByName || fold(network.region.name).includes(regionName)
+    return !filtersByName || foldCase(network.region.name).includes(regionName)
   }
 }
 
@@ -127,8 +127,8 @@ function matchesRegion(network: Region, query: SearchQuery): boolean {
   const { matchesEitherName, regionName, owner, tags, fromMs, beforeMs, range } = query
   const { region } = network
   const { name, createdMs } = region
-  if (matchesEitherName && !fold(name).includes(regionName ?? '')) return false
-  if (owner !== null && fold(region.owner ?? '') !== owner) return false
+  if (matchesEitherName && !foldCase(name).includes(regionName ?? '')) return false
+  if (owner !== null && foldCase(region.owner ?? '') !== owner) return false
   if (fromMs !== null && createdMs < fromMs) return false
   if (beforeMs !== null && createdMs >= beforeMs) return false
   if (range !== null && !overlap(range, networkRange(network))) return false

@@ -2,8 +2,13 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import { regionStatuses } from '../../../ledger/index.js'
-import { line, nameIn, strict, stringOrNull } from '../../answer/schema-parts.js'
-import { momentText } from '../../request/dates.js'
+import {
+  enumSchemaOf,
+  noExtraFields,
+  singleLineOptions,
+  stringOrNull,
+} from '../../answer/schema-parts.js'
+import { dateOrTimeSchema } from '../../request/dates.js'
 import { Pagination, pageQuery } from './pages.js'
 
 const TEXT_CHARS_MAX = 255
@@ -12,7 +17,7 @@ const TAGS_CHARS_MAX = 10_000
 const text = (description: string, example?: string) =>
   Type.Optional(
     Type.String({
-      ...line(0, TEXT_CHARS_MAX),
+      ...singleLineOptions(0, TEXT_CHARS_MAX),
       description,
       ...(example === undefined ? {} : { examples: [example] }),
     }),
@@ -36,14 +41,14 @@ export const SearchParams = Type.Object({
   country: text('Its code or name.', 'US'),
   continent: text('Case is ignored.'),
   status: Type.Optional(
-    nameIn(regionStatuses, {
+    enumSchemaOf(regionStatuses, {
       description: "The region's status; for a host, its region's.",
     }),
   ),
   owner: text('Exact match, ignoring case.'),
-  created_after: Type.Optional(momentText),
+  created_after: Type.Optional(dateOrTimeSchema),
   created_before: Type.Optional(
-    Type.String({ ...momentText, description: 'A date (UTC) or time, exclusive.' }),
+    Type.String({ ...dateOrTimeSchema, description: 'A date (UTC) or time, exclusive.' }),
   ),
   resource_type: Type.Optional(Type.String({ enum: ['region', 'host'] })),
   sort_by: text(
@@ -73,7 +78,7 @@ const Hit = Type.Object(
     ip_address: Type.Optional(Type.String()),
     hostname: Type.Optional(stringOrNull),
   },
-  { title: 'IpamSearchHit', ...strict },
+  { title: 'IpamSearchHit', ...noExtraFields },
 )
 
 export const SearchPage = Type.Object(
@@ -86,5 +91,5 @@ export const SearchPage = Type.Object(
       }),
     ),
   },
-  { title: 'IpamSearchPage', ...strict },
+  { title: 'IpamSearchPage', ...noExtraFields },
 )

@@ -4,10 +4,10 @@ import {
   type Allocation,
   formatAddress,
   formatCidr,
-  HOSTS_OF_REGION,
+  HOSTS_PER_REGION,
 } from '../../../ledger/index.js'
-import { fold } from '../../../lib/index.js'
-import type { Found, HostQuery } from '../../../store/index.js'
+import { foldCase } from '../../../lib/index.js'
+import type { FinderResult, HostQuery } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
@@ -92,9 +92,9 @@ async function searchJson(call: Call, params: schemas.SearchParams): Promise<str
 
 type Window = { readonly skip: number; readonly limit: number }
 
-async function pageOf(search: Search, window: Window): Promise<Found<Hit>> {
+async function pageOf(search: Search, window: Window): Promise<FinderResult<Hit>> {
   const { order, regions, hostCount } = search
-  const { shown: regionHits, shownCount: regionCount } = regions
+  const { topMatches: regionHits, matchCount: regionCount } = regions
   const hostTotal = { total: 0, isExact: true }
   const hostsAt = async (skip: number, limit: number): Promise<HostHit[]> => {
     const found = await findHosts(search, { skip, limit })
@@ -104,7 +104,7 @@ async function pageOf(search: Search, window: Window): Promise<Found<Hit>> {
   }
   // When sorted by type, one list comes completely before the other.
   const compare = (region: RegionHit, host: HostHit) => {
-    if (order.first !== null) return order.first === 'region' ? -1 : 1
+    if (order.firstType !== null) return order.firstType === 'region' ? -1 : 1
     return compareHits(region, host, order)
   }
   const rows = await mergedPage<RegionHit, HostHit>(
@@ -118,7 +118,7 @@ async function pageOf(search: Search, window: Window): Promise<Found<Hit>> {
   }
 }
 
-async function findHosts(search: Search, window: Window): Promise<Found<Allocation>> {
+async function findHosts(search: Search, window: Window): Promise<FinderResult<Allocation>> {
   const { call, query, regions } = search
   // `hostRegions` lists the regions to search for hosts; null means all of them.
   const matchesNothing = query.type === 'region' || regions.hostRegions?.keys.length === 0
@@ -133,8 +133,8 @@ function hasEmptyRange({ range }: SearchQuery): boolean {
 }
 
 function hostQuery({ query, order, regions, hostCount }: Search, window: Window): HostQuery {
-  // `order.column` sorts the hosts within a region.
-  const { field, descending } = order.column ?? byAddress
+  // `order.hostSortKey` sorts the hosts within a region.
+  const { field, descending } = order.hostSortKey ?? byAddress
   return {
     ranges: query.range === null ? [] : [query.range],
     // Matched as a text prefix of the address.
@@ -190,7 +190,7 @@ function hostHit({ call, query }: Search, host: Allocation): HostHit[] {
       allocated,
       regionName,
       address: first,
-      hostname: hostname === null ? null : fold(hostname),
+      hostname: hostname === null ? null : foldCase(hostname),
       createdMs: host.allocatedMs,
     },
   ]
@@ -208,7 +208,7 @@ function presentHit(call: Call, hit: Hit) {
     region_id: uuidOf(call, 'region', network.id),
     country,
     country_code: countryCode,
-    utilization: percentTenths(BigInt(allocated), BigInt(HOSTS_OF_REGION)),
+    utilization: percentTenths(BigInt(allocated), BigInt(HOSTS_PER_REGION)),
     relevance_score: hit.relevance,
   }
   if (hit.type === 'region') {

@@ -2,14 +2,14 @@
 import { Type } from '@sinclair/typebox'
 import { SHARE_TTL_MS_MAX, type Share as ShareRow } from '../../../ledger/index.js'
 import { publicUrlOf } from '../../answer/public-url.js'
-import { description, strict, stringOrNull } from '../../answer/schema-parts.js'
-import { time, timeOrNull, type ViewFields, view } from '../../answer/view.js'
+import { description, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { pagedIfAll } from './admin-lists.js'
-import { resourceId, resourceName, resourceType, shownResourceId } from './named-resources.js'
-import { between } from './parts.js'
+import { optionalPaginationField } from './admin-lists.js'
 import { IPAM_PATH } from './paths.js'
+import { publicResourceId, resourceId, resourceType, responseResourceId } from './resource-ids.js'
 import { SharedData } from './shared-resource.js'
+import { between } from './shared-schemas.js'
 import { uuidOf } from './uuids.js'
 
 export const DAY_MS = 86_400_000
@@ -29,7 +29,7 @@ export const NewShare = Type.Object(
     ),
     description: Type.Optional({ ...description, maxLength: DESCRIPTION_CHARS_MAX }),
   },
-  { title: 'NewShare', ...strict },
+  { title: 'NewShare', ...noExtraFields },
 )
 
 const shareFields: ViewFields<ShareRow, Call> = {
@@ -40,14 +40,14 @@ const shareFields: ViewFields<ShareRow, Call> = {
   ],
   resource_type: [resourceType, share => share.resourceType],
   resource_id: [
-    shownResourceId,
-    (share, call) => resourceName(call, share.resourceType, share.resourceId),
+    responseResourceId,
+    (share, call) => publicResourceId(call, share.resourceType, share.resourceId),
   ],
   description: [stringOrNull, share => share.description],
   view_count: [Type.Integer(), share => share.viewCount],
-  last_accessed: timeOrNull(share => share.lastViewedMs),
-  expires_at: time(share => share.expiresMs),
-  created_at: time(share => share.createdMs),
+  last_accessed: nullableTimestampField(share => share.lastViewedMs),
+  expires_at: timestampField(share => share.expiresMs),
+  created_at: timestampField(share => share.createdMs),
   created_by: [Type.String(), share => share.username],
   is_active: [
     Type.Boolean({ description: 'false: expired or revoked.' }),
@@ -58,14 +58,14 @@ const shareFields: ViewFields<ShareRow, Call> = {
 export const Share = view<ShareRow, Call>('Share', shareFields)
 
 /** The response to creating a share. */
-export const MadeShare = view<ShareRow, Call>('MadeShare', {
+export const CreatedShare = view<ShareRow, Call>('MadeShare', {
   ...shareFields,
   share_token: [Type.String(), ({ token }) => token],
 })
 
 export const Shares = Type.Object(
-  { shares: Type.Array(Share.schema), ...pagedIfAll },
-  { title: 'Shares', ...strict },
+  { shares: Type.Array(Share.schema), ...optionalPaginationField },
+  { title: 'Shares', ...noExtraFields },
 )
 
 /** The response to opening a link. It is rendered from the share and the data of the shared resource. */
@@ -73,5 +73,5 @@ export const SharedResource = view<ShareRow, object>('SharedResource', {
   resource_type: [resourceType, share => share.resourceType],
   resource_data: [SharedData, (_, data) => data],
   shared_by: [Type.String(), share => share.username],
-  created_at: time(share => share.createdMs),
+  created_at: timestampField(share => share.createdMs),
 })

@@ -4,8 +4,8 @@ import { formatAddress, formatCidr, type Share } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 import { isRegion, regionOf } from './lookup.js'
-import { countryOfId } from './named-resources.js'
-import { shownTags, tagMapOf } from './tag-map.js'
+import { countryOfId } from './resource-ids.js'
+import { responseTagMap, tagMapOf } from './tag-map.js'
 import { regionTotals } from './totals.js'
 
 /** Usable host addresses per region. */
@@ -28,7 +28,7 @@ export const SharedData = Type.Object(
     region_name: Type.Optional(text),
     cidr: Type.Optional(text),
     status: Type.Optional(text),
-    tags: Type.Optional(shownTags),
+    tags: Type.Optional(responseTagMap),
     hostname: Type.Optional(textOrNull),
     ip_address: Type.Optional(text),
     device_type: Type.Optional(textOrNull),

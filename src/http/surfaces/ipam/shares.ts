@@ -4,15 +4,15 @@ import type { Share } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
-import { listOwnOrAll, ownOrAll } from './admin-lists.js'
+import { listOwnOrAll, OwnOrAllQuery } from './admin-lists.js'
 import { ErrorBody } from './envelope.js'
-import { requireResourceId } from './named-resources.js'
 import { noStoreHeaders, notFound, requirePathId } from './ownership.js'
 import { ipamPaths } from './paths.js'
+import { requireResourceId } from './resource-ids.js'
 import * as schemas from './share-schemas.js'
-import { shareViewsOf } from './share-views.js'
+import { shareViewCounterOf } from './share-view-counter.js'
 import { presentShared } from './shared-resource.js'
 import { uuidOf } from './uuids.js'
 
@@ -34,9 +34,9 @@ const createShare = defineRoute({
   permission: 'read',
   body: schemas.NewShare,
   example: { resource_type: 'country', resource_id: 'US', expires_in_days: 7 },
-  answers: { 201: { description: 'The share.', schema: schemas.MadeShare.schema } },
+  answers: { 201: { description: 'The share.', schema: schemas.CreatedShare.schema } },
   handle: async (call, { body }) => {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const { expires_in_days: days, description = null } = body
     const { result, headers } = await submit(
       call,
@@ -51,10 +51,10 @@ const createShare = defineRoute({
       body,
     )
     // Read the share from the state, as an earlier attempt with the same Idempotency-Key may have created it.
-    const { id } = resultOf(result, 'share').share
+    const { id } = expectResult(result, 'share').share
     const share = call.app.store.reads.personal.share(id)
     if (share === null) throw notFound('Share', uuidOf(call, 'share', id))
-    const text = schemas.MadeShare.toJson(share, call)
+    const text = schemas.CreatedShare.toJson(share, call)
     return { status: 201, body: text, headers: [...headers, ...noStoreHeaders] }
   },
 })
@@ -69,7 +69,7 @@ const listShares = defineRoute({
   permission: 'read',
   reads: true,
   // With `?all=true`, an admin lists every user's shares.
-  query: ownOrAll,
+  query: OwnOrAllQuery,
   answers: { 200: { description: 'Your shares.', schema: schemas.Shares } },
   handle: async (call, { query }) => {
     const { personal } = call.app.store.reads
@@ -99,7 +99,7 @@ const openShare = defineRoute({
     503: { description: 'Temporarily unavailable.', schema: ErrorBody },
   },
   handle: async call => {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const share = findValidShare(call, call.param('share'))
     const data = share === null ? null : presentShared(call, share)
     if (share === null || data === null)
@@ -141,7 +141,7 @@ function findValidShare({ app }: Call, token: string): Share | null {
 function countView(app: App, shareId: number): Promise<void> {
   return new Promise(resolve => {
     const cancel = app.clock.after(VIEW_COUNT_WAIT_MS, resolve)
-    void shareViewsOf(app)
+    void shareViewCounterOf(app)
       .count(shareId)
       .then(() => {
         cancel()

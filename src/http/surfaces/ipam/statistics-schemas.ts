@@ -2,9 +2,9 @@
 
 import { Type } from '@sinclair/typebox'
 import { resourceTypes } from '../../../ledger/index.js'
-import { nameIn, strict, timestamp } from '../../answer/schema-parts.js'
-import { momentText } from '../../request/dates.js'
-import { countryNamed } from './parts.js'
+import { enumSchemaOf, noExtraFields, timestampOptions } from '../../answer/schema-parts.js'
+import { dateOrTimeSchema } from '../../request/dates.js'
+import { countryCodeOrName } from './shared-schemas.js'
 
 const percent = Type.Number({ description: 'In percent, one decimal.' })
 
@@ -23,7 +23,7 @@ export const Dashboard = Type.Object(
           host_count: Type.Integer(),
           utilization: percent,
         },
-        { title: 'IpamTopCountry', ...strict },
+        { title: 'IpamTopCountry', ...noExtraFields },
       ),
       { description: 'The five fullest countries that have regions.' },
     ),
@@ -31,13 +31,13 @@ export const Dashboard = Type.Object(
       description: 'Regions and hosts created in the last seven days (UTC), including today.',
     }),
     capacity_warnings: Type.Integer({ description: 'Regions that are at least 80% full.' }),
-    generated_at: Type.String(timestamp),
+    generated_at: Type.String(timestampOptions),
   },
-  { title: 'IpamDashboard', ...strict },
+  { title: 'IpamDashboard', ...noExtraFields },
 )
 
 const resourceFields = {
-  resource_type: nameIn(resourceTypes),
+  resource_type: enumSchemaOf(resourceTypes),
   resource_id: Type.String({ description: 'As given in the request.' }),
 }
 
@@ -55,7 +55,7 @@ export const Forecast = Type.Object(
     daily_allocation_rate: Type.Optional(
       Type.Number({ description: 'Growth in addresses per day.' }),
     ),
-    estimated_exhaustion_date: Type.Optional(Type.String(timestamp)),
+    estimated_exhaustion_date: Type.Optional(Type.String(timestampOptions)),
     days_until_exhaustion: Type.Optional(
       Type.Integer({
         description:
@@ -67,12 +67,12 @@ export const Forecast = Type.Object(
     historical_data_points: Type.Optional(
       Type.Integer({ description: 'Allocations of the last 90 days.' }),
     ),
-    forecast_generated_at: Type.Optional(Type.String(timestamp)),
+    forecast_generated_at: Type.Optional(Type.String(timestampOptions)),
   },
-  { title: 'IpamForecast', ...strict },
+  { title: 'IpamForecast', ...noExtraFields },
 )
 
-/** The query parameters of a request for trends. `momentText` is a date or a time; `countryNamed` a code or a name. */
+/** The query parameters of a request for trends. `dateOrTimeSchema` is a date or a time; `countryCodeOrName` a code or a name. */
 export const TrendParams = Type.Object({
   group_by: Type.Optional(
     Type.String({
@@ -80,15 +80,15 @@ export const TrendParams = Type.Object({
       description: 'Default: day. Weeks begin on Monday.',
     }),
   ),
-  start_date: Type.Optional(momentText),
-  end_date: Type.Optional(momentText),
+  start_date: Type.Optional(dateOrTimeSchema),
+  end_date: Type.Optional(dateOrTimeSchema),
   resource_type: Type.Optional(
-    nameIn(resourceTypes, {
+    enumSchemaOf(resourceTypes, {
       description:
         'region: regions; host: hosts; country: both, but only those in a country. Default: both, anywhere.',
     }),
   ),
-  country_code: Type.Optional(countryNamed),
+  country_code: Type.Optional(countryCodeOrName),
 })
 
 const counts = { allocations: Type.Integer(), releases: Type.Integer(), net_growth: Type.Integer() }
@@ -97,8 +97,8 @@ export const Trends = Type.Object(
   {
     time_series: Type.Array(
       Type.Object(
-        { timestamp: Type.String(timestamp), ...counts },
-        { title: 'IpamTrend', ...strict },
+        { timestamp: Type.String(timestampOptions), ...counts },
+        { title: 'IpamTrend', ...noExtraFields },
       ),
       {
         description:
@@ -113,11 +113,11 @@ export const Trends = Type.Object(
         average_daily_rate: Type.Number({
           description: 'Allocations per day, including the first and last day.',
         }),
-        period_start: Type.String(timestamp),
-        period_end: Type.String(timestamp),
+        period_start: Type.String(timestampOptions),
+        period_end: Type.String(timestampOptions),
       },
-      { title: 'IpamTrendSummary', ...strict },
+      { title: 'IpamTrendSummary', ...noExtraFields },
     ),
   },
-  { title: 'IpamTrends', ...strict },
+  { title: 'IpamTrends', ...noExtraFields },
 )

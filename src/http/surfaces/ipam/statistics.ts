@@ -1,29 +1,29 @@
 // /ipam/statistics: the dashboard, forecasts and trends. A region is a network 10.X.Y.0/24, and each country owns a
 // range of X.
-import { HOSTS_OF_REGION } from '../../../ledger/index.js'
+import { HOSTS_PER_REGION } from '../../../ledger/index.js'
 import type { RegionDay } from '../../../store/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import {
+  countDataPoints,
   FORECAST_DAYS,
   type Forecast,
   forecastOf,
   POINTS_MIN,
-  pointsOf,
 } from '../../commands/forecast.js'
 import { DAY_MS } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { AnswerCache } from './answer-cache.js'
-import { dashboardText, sum } from './dashboard.js'
+import { dashboardJson, sum } from './dashboard.js'
 import { findCountry, findHost, findRegion } from './lookup.js'
 import { ipamPaths } from './paths.js'
 import * as schemas from './statistics-schemas.js'
 import { regionTotals } from './totals.js'
-import { periodOf, trendsText } from './trends.js'
+import { periodOf, trendsJson } from './trends.js'
 
 const tag = 'Statistics'
 const DASHBOARD_CACHE_MS = 5 * 60_000
@@ -47,7 +47,7 @@ const readDashboard = defineRoute({
   answers: { 200: { description: 'Overall statistics.', schema: schemas.Dashboard } },
   handle: async call => {
     await call.awaitRead()
-    const body = await dashboardCache.answer(call, 'dashboard', () => dashboardText(call))
+    const body = await dashboardCache.answer(call, 'dashboard', () => dashboardJson(call))
     return { status: 200, body }
   },
 })
@@ -92,7 +92,7 @@ function usageOf(call: Call, type: string, id: string): Usage {
   switch (type) {
     case 'country': {
       const { xFirst, xLast } = findCountry(call, id)
-      const capacity = (xLast - xFirst + 1) * REGIONS_PER_X * HOSTS_OF_REGION
+      const capacity = (xLast - xFirst + 1) * REGIONS_PER_X * HOSTS_PER_REGION
       const used = sum(regionTotals(call).allocated.slice(xFirst, xLast + 1))
       return { scope: { regionId: null, xFirst, xLast }, capacity, used }
     }
@@ -101,7 +101,7 @@ function usageOf(call: Call, type: string, id: string): Usage {
       const used = call.app.store.reads.regions.regionFigures(region.id)?.allocated ?? 0
       return {
         scope: { regionId: region.id, xFirst: 0, xLast: X_MAX },
-        capacity: HOSTS_OF_REGION,
+        capacity: HOSTS_PER_REGION,
         used,
       }
     }
@@ -109,7 +109,7 @@ function usageOf(call: Call, type: string, id: string): Usage {
       findHost(call, id)
       return { scope: null, capacity: 1, used: 1 }
     default:
-      throw invalid('resource_type', type, 'it must be country, region or host')
+      throw invalidValueError('resource_type', type, 'it must be country, region or host')
   }
 }
 
@@ -139,7 +139,7 @@ function insufficientData(days: readonly RegionDay[]) {
     status: 'insufficient_data',
     message: 'Need at least 10 allocations over 7 days for accurate forecast',
     // One data point is one allocation.
-    current_data_points: pointsOf(days),
+    current_data_points: countDataPoints(days),
     required_data_points: POINTS_MIN,
   }
 }
@@ -179,7 +179,7 @@ const readTrends = defineRoute({
   handle: async (call, { query }) => {
     const period = periodOf(query, Math.floor(call.app.nowMs() / DAY_MS))
     await call.awaitRead()
-    return { status: 200, body: await trendsText(call, query, period) }
+    return { status: 200, body: await trendsJson(call, query, period) }
   },
 })
 

@@ -4,8 +4,8 @@ import type { Surface } from '../../surface.js'
 import { bulkRoutes } from './bulk.js'
 import { countryRoutes } from './countries.js'
 import { ErrorBody, envelope } from './envelope.js'
-import { filterRoutes } from './filters.js'
 import { hostRoutes } from './hosts.js'
+import { ipamIdFormat } from './id-format.js'
 import { interpretRoutes } from './interpret.js'
 import { ipamLimits } from './limits.js'
 import { notificationRoutes } from './notifications.js'
@@ -14,9 +14,9 @@ import { quotaRoutes } from './quotas.js'
 import { regionRoutes } from './regions.js'
 import { reservationRoutes } from './reservations.js'
 import { ruleRoutes } from './rules.js'
+import { filterRoutes } from './saved-filters.js'
 import { searchRoutes } from './search.js'
 import { shareRoutes } from './shares.js'
-import { ipamIdFormat } from './spelling.js'
 import { statisticsRoutes } from './statistics.js'
 import { webhookRoutes } from './webhooks.js'
 
@@ -46,9 +46,9 @@ export const ipamSurface: Surface = {
   signIn: 'always',
   limits: ipamLimits,
   // Messages are always in English.
-  speaksLanguages: false,
+  localizesMessages: false,
   // In this API the error arises only when a reservation is turned into an allocation, so it is 409 rather than 404.
-  statuses: { 'address-in-no-network': 409 },
+  statusOverrides: { 'address-in-no-network': 409 },
   errorSchema: ErrorBody,
   envelope,
 }

@@ -32,7 +32,7 @@ export const anyTagMap = Type.Unsafe<TagMap>(
 )
 
 /** Tags in responses. Unrestricted, as the other APIs allow any characters. */
-export const shownTags = Type.Unsafe<TagMap>(
+export const responseTagMap = Type.Unsafe<TagMap>(
   Type.Object({}, { additionalProperties: Type.String(), description: 'Key and value.' }),
 )
 

@@ -1,5 +1,5 @@
 // Parses the `tags` search parameter. Its JSON may repeat keys, and JSON.parse would keep only the last.
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 
 export type TagQuery = {
   /** Each is `key=value`, or just `key` to match any value. */
@@ -19,7 +19,7 @@ type Pairs = { readonly pairs: readonly (readonly [string, Value])[] }
 
 /** Parses `{"logic":"AND","tags":{…}}`. A value may be a list; `logic` defaults to AND. @throws ApiError 400 */
 export function readTagQuery(text: string): TagQuery {
-  const refuse = (why: string) => invalid('tags', text, why)
+  const refuse = (why: string) => invalidValueError('tags', text, why)
   const value = new JsonReader(text).read()
   if (value === undefined) throw refuse('it must be JSON')
   if (!isPairs(value)) throw refuse('it must be an object with logic and tags')

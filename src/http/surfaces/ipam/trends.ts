@@ -3,12 +3,12 @@
 import type { Static } from '@sinclair/typebox'
 import type { Country } from '../../../ledger/index.js'
 import type { RegionDay } from '../../../store/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { beginOf, DAY_MS } from '../../request/dates.js'
+import { DAY_MS, parsePeriodStartMs } from '../../request/dates.js'
 import { sum } from './dashboard.js'
 import { findCountry } from './lookup.js'
 import * as schemas from './statistics-schemas.js'
@@ -31,18 +31,19 @@ const writeTrends = jsonWriter(schemas.Trends)
 
 /** The requested days; by default the last 30. @param today in days since 1970-01-01 @throws ApiError 400 */
 export function periodOf({ start_date: start, end_date: end }: TrendQuery, today: number): Period {
-  const dayOf = (field: string, text: string) => Math.floor(beginOf(field, text) / DAY_MS)
+  const dayOf = (field: string, text: string) =>
+    Math.floor(parsePeriodStartMs(field, text) / DAY_MS)
   const to = end === undefined ? null : dayOf('end_date', end)
   const from = start === undefined ? (to ?? today) - DAYS_DEFAULT + 1 : dayOf('start_date', start)
   const last = to ?? Math.max(today, from)
-  if (last < from) throw invalid('end_date', end, 'it must not be before start_date')
+  if (last < from) throw invalidValueError('end_date', end, 'it must not be before start_date')
   if (last - from >= DAYS_MAX)
-    throw invalid('start_date', start ?? null, `a period has at most ${DAYS_MAX} days`)
+    throw invalidValueError('start_date', start ?? null, `a period has at most ${DAYS_MAX} days`)
   return { from, to: last }
 }
 
 /** The response body as JSON. Await `call.awaitRead()` first, for a consistent read. @throws ApiError 404 */
-export async function trendsText(call: Call, params: TrendQuery, period: Period): Promise<string> {
+export async function trendsJson(call: Call, params: TrendQuery, period: Period): Promise<string> {
   const series = seriesOf(period, params.group_by ?? 'day')
   const countsOf = counterFor(params.resource_type)
   for (const range of xRangesOf(call, params)) {

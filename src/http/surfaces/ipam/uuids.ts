@@ -11,12 +11,12 @@ export function uuidOf(call: Call, kind: UuidKind, id: number): string {
 }
 
 /** @returns null unless the text is a UUID of this kind from this cluster */
-export function idOf(call: Call, kind: UuidKind, text: string): number | null {
+export function internalIdOf(call: Call, kind: UuidKind, text: string): number | null {
   return idFromUuid(idSpaceOf(call), kind, text)
 }
 
 /** The delivery id shared by all attempts to send one event to one webhook. */
-export function deliveryOf(call: Call, webhookId: number, position: HistoryPosition): string {
+export function deliveryUuidOf(call: Call, webhookId: number, position: HistoryPosition): string {
   return deliveryUuid(idSpaceOf(call), webhookId, position)
 }
 

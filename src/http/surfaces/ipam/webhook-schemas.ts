@@ -2,18 +2,18 @@
 import { Type } from '@sinclair/typebox'
 import {
   type DeliveryAttempt,
-  EVENTS_OF_WEBHOOK_MAX,
+  EVENTS_PER_WEBHOOK_MAX,
   type WebhookEvent,
   type Webhook as WebhookRow,
   webhookEvents,
 } from '../../../ledger/index.js'
-import { description, strict, stringOrNull } from '../../answer/schema-parts.js'
-import { time, timeOrNull, type ViewFields, view } from '../../answer/view.js'
+import { description, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import type { TestSender } from '../../ports.js'
-import { pagedIfAll } from './admin-lists.js'
+import { optionalPaginationField } from './admin-lists.js'
 import { Pagination } from './pages.js'
-import { deliveryOf, uuidOf } from './uuids.js'
+import { deliveryUuidOf, uuidOf } from './uuids.js'
 
 const URL_CHARS_MAX = 500
 const DESCRIPTION_CHARS_MAX = 500
@@ -21,7 +21,7 @@ const DESCRIPTION_CHARS_MAX = 500
 const event = Type.Unsafe<WebhookEvent>(Type.String({ enum: [...webhookEvents] }))
 const events = Type.Array(event, {
   minItems: 1,
-  maxItems: EVENTS_OF_WEBHOOK_MAX,
+  maxItems: EVENTS_PER_WEBHOOK_MAX,
   uniqueItems: true,
 })
 const url = Type.String({
@@ -34,7 +34,7 @@ const webhookDescription = { ...description, maxLength: DESCRIPTION_CHARS_MAX }
 
 export const NewWebhook = Type.Object(
   { webhook_url: url, events, description: Type.Optional(webhookDescription) },
-  { title: 'NewWebhook', ...strict },
+  { title: 'NewWebhook', ...noExtraFields },
 )
 
 export const WebhookChange = Type.Object(
@@ -44,7 +44,7 @@ export const WebhookChange = Type.Object(
     description: Type.Optional(webhookDescription),
     is_active: Type.Optional(Type.Boolean()),
   },
-  { title: 'WebhookChange', minProperties: 1, ...strict },
+  { title: 'WebhookChange', minProperties: 1, ...noExtraFields },
 )
 
 type WebhookWithoutSecret = Omit<WebhookRow, 'secret'>
@@ -58,14 +58,14 @@ const webhookFields: ViewFields<WebhookWithoutSecret, Call> = {
     Type.Boolean({ description: 'false: nothing is sent to it.' }),
     ({ isActive }) => isActive,
   ],
-  last_delivery: timeOrNull(({ lastDeliveryMs }) => lastDeliveryMs),
+  last_delivery: nullableTimestampField(({ lastDeliveryMs }) => lastDeliveryMs),
   failure_count: [
     Type.Integer({
       description: 'Consecutive events that could not be delivered; at 10 the webhook is disabled.',
     }),
     ({ failures }) => failures,
   ],
-  created_at: time(({ createdMs }) => createdMs),
+  created_at: timestampField(({ createdMs }) => createdMs),
   created_by: [
     stringOrNull,
     ({ userId }, { app }) => app.store.reads.identities().user(userId)?.username ?? null,
@@ -75,20 +75,20 @@ const webhookFields: ViewFields<WebhookWithoutSecret, Call> = {
 export const Webhook = view<WebhookWithoutSecret, Call>('Webhook', webhookFields)
 
 /** The response to creating a webhook. */
-export const MadeWebhook = Type.Object(
+export const CreatedWebhook = Type.Object(
   {
     ...Webhook.schema.properties,
     secret_key: Type.String({
       description: 'The signing key; use this text as is. Shown only once.',
     }),
   },
-  { title: 'MadeWebhook', ...strict },
+  { title: 'MadeWebhook', ...noExtraFields },
 )
 
-/** `pagedIfAll` adds the `pagination` field, which is present only with `all=true`. */
+/** `optionalPaginationField` adds the `pagination` field, which is present only with `all=true`. */
 export const Webhooks = Type.Object(
-  { webhooks: Type.Array(Webhook.schema), ...pagedIfAll },
-  { title: 'Webhooks', ...strict },
+  { webhooks: Type.Array(Webhook.schema), ...optionalPaginationField },
+  { title: 'Webhooks', ...noExtraFields },
 )
 
 const statusCode = Type.Integer({ nullable: true, description: 'null: there was no answer.' })
@@ -98,13 +98,13 @@ const errorMessage = Type.String({ nullable: true, description: 'null: accepted.
 export const Delivery = view<DeliveryAttempt, Call>('Delivery', {
   delivery_id: [
     Type.String({ description: 'The same for all attempts of an event, as in X-IPAM-Delivery.' }),
-    (attempt, call) => deliveryOf(call, attempt.webhookId, attempt.position),
+    (attempt, call) => deliveryUuidOf(call, attempt.webhookId, attempt.position),
   ],
   event_type: [event, attempt => attempt.event],
   status_code: [statusCode, attempt => attempt.statusCode],
   response_time_ms: [responseMs, attempt => attempt.responseMs],
   attempt_number: [Type.Integer(), ({ attempt }) => attempt],
-  delivered_at: time(attempt => attempt.attemptedMs),
+  delivered_at: timestampField(attempt => attempt.attemptedMs),
   error_message: [errorMessage, attempt => attempt.error],
 })
 
@@ -112,7 +112,7 @@ export const Delivery = view<DeliveryAttempt, Call>('Delivery', {
 type TestResult = Awaited<ReturnType<TestSender['webhook']>>
 
 /** The result of sending a test event. */
-export const TriedWebhook = view<TestResult>('TriedWebhook', {
+export const WebhookTestResult = view<TestResult>('TriedWebhook', {
   status_code: [statusCode, result => result.statusCode],
   response_time_ms: [responseMs, result => result.responseMs],
   error_message: [errorMessage, result => result.error],
@@ -120,5 +120,5 @@ export const TriedWebhook = view<TestResult>('TriedWebhook', {
 
 export const Deliveries = Type.Object(
   { deliveries: Type.Array(Delivery.schema), pagination: Pagination },
-  { title: 'Deliveries', ...strict },
+  { title: 'Deliveries', ...noExtraFields },
 )

@@ -1,14 +1,14 @@
 // /ipam/webhooks: URLs that receive events, and the log of delivery attempts.
 
 import { Type } from '@sinclair/typebox'
-import { type RandomBytes, WEBHOOK_SECRET } from '../../../auth/index.js'
+import { type RandomBytes, WEBHOOK_SECRET_PURPOSE } from '../../../auth/index.js'
 import { omitUndefined } from '../../../lib/index.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
-import { listOwnOrAll, ownOrAll } from './admin-lists.js'
+import { listOwnOrAll, OwnOrAllQuery } from './admin-lists.js'
 import { noStoreHeaders, requireOwn, requirePathId } from './ownership.js'
 import { type PageRequest, pageQuery, paginationOf, windowOf } from './pages.js'
 import { ipamPaths } from './paths.js'
@@ -34,7 +34,7 @@ const createWebhook = defineRoute({
     webhook_url: 'https://example.com/ipam-events',
     events: ['capacity.warning', 'capacity.critical'],
   },
-  answers: { 201: { description: 'The webhook.', schema: schemas.MadeWebhook } },
+  answers: { 201: { description: 'The webhook.', schema: schemas.CreatedWebhook } },
   handle: async (call, { body }) => {
     requireUrl(body.webhook_url)
     const { sealer, random } = call.app.identity
@@ -43,14 +43,14 @@ const createWebhook = defineRoute({
       {
         type: 'webhook.create',
         url: body.webhook_url,
-        // Stored encrypted. `WEBHOOK_SECRET` is not a key: it names what is being encrypted.
-        secret: sealer.seal(newSecret(random), WEBHOOK_SECRET),
+        // Stored encrypted. `WEBHOOK_SECRET_PURPOSE` is not a key: it names what is being encrypted.
+        secret: sealer.seal(newSecret(random), WEBHOOK_SECRET_PURPOSE),
         events: body.events,
         description: body.description ?? null,
       },
       body,
     )
-    const { webhook } = resultOf(result, 'webhook')
+    const { webhook } = expectResult(result, 'webhook')
     const response = {
       ...schemas.Webhook.toObject(webhook, call),
       secret_key: secretOf(call, webhook.id),
@@ -67,7 +67,7 @@ const listWebhooks = defineRoute({
   summary: 'List your webhooks, newest first',
   permission: 'read',
   reads: true,
-  query: ownOrAll,
+  query: OwnOrAllQuery,
   answers: { 200: { description: 'Without their secrets.', schema: schemas.Webhooks } },
   handle: async (call, { query }) => {
     const { webhooks } = call.app.store.reads
@@ -98,7 +98,7 @@ const updateWebhook = defineRoute({
     schema: schemas.Webhook.schema,
     read: async call => {
       const id = requirePathId(call, 'Webhook')
-      await call.awaitNewest()
+      await call.awaitLinearizableRead()
       const webhook = call.app.store.reads.webhooks.webhook(id)
       return schemas.Webhook.toObject(requireOwn(call, 'Webhook', webhook), call)
     },
@@ -114,7 +114,7 @@ const updateWebhook = defineRoute({
       isActive: body.is_active,
     })
     const { result, headers } = await submit(call, { type: 'webhook.update', id, set }, body)
-    const { webhook } = resultOf(result, 'webhook')
+    const { webhook } = expectResult(result, 'webhook')
     return { status: 200, body: schemas.Webhook.toJson(webhook, call), headers }
   },
 })
@@ -147,13 +147,13 @@ const testWebhook = defineRoute({
   description:
     'This node immediately sends a signed `test` event with no data, even if the webhook is disabled. It is not retried or listed under deliveries.',
   permission: 'update',
-  answers: { 200: { description: 'The result.', schema: schemas.TriedWebhook.schema } },
+  answers: { 200: { description: 'The result.', schema: schemas.WebhookTestResult.schema } },
   handle: async call => {
     const id = requirePathId(call, 'Webhook')
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const webhook = requireOwn(call, 'Webhook', call.app.store.reads.webhooks.webhook(id))
     const result = await withSignal(call, signal => call.app.testSender.webhook(webhook, signal))
-    return { status: 200, body: schemas.TriedWebhook.toJson(result) }
+    return { status: 200, body: schemas.WebhookTestResult.toJson(result) }
   },
 })
 
@@ -177,7 +177,11 @@ const deleteWebhook = defineRoute({
 function requireUrl(text: string): void {
   const url = URL.canParse(text) ? new URL(text) : null
   if (url === null || !/^https?:$/.test(url.protocol))
-    throw invalid('webhook_url', text, 'it must be a URL that begins with http:// or https://')
+    throw invalidValueError(
+      'webhook_url',
+      text,
+      'it must be a URL that begins with http:// or https://',
+    )
 }
 
 function newSecret(random: RandomBytes): string {
@@ -190,7 +194,8 @@ function newSecret(random: RandomBytes): string {
  */
 function secretOf({ app }: Call, id: number): string {
   const encrypted = app.store.reads.webhooks.webhook(id)?.secret ?? null
-  const secret = encrypted === null ? null : app.identity.sealer.open(encrypted, WEBHOOK_SECRET)
+  const secret =
+    encrypted === null ? null : app.identity.sealer.open(encrypted, WEBHOOK_SECRET_PURPOSE)
   if (secret !== null) return secret
   throw new ApiError(
     409,

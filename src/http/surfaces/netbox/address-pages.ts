@@ -8,12 +8,12 @@ import { cidrOf, isWithin, parseCidrSortKey, singleAddressOf } from './cidr-fiel
 import type { Context } from './context.js'
 import { type Page, upToLimit, type Window } from './lists.js'
 import type { ListQuery } from './query.js'
-import { requestedVrfIds } from './vrf-links.js'
+import { requestedVrfIds } from './vrf-references.js'
 
 const PAGE_ROWS = 200
 
 /** The addresses that may match the filters. A null item only lets the caller pause for other work. */
-export async function candidates(
+export async function candidateAddresses(
   context: Context,
   filters: ListQuery['filters'],
 ): Promise<Iterable<Allocation | null>> {
@@ -44,7 +44,7 @@ export function* inIdOrder(from: number, { reads }: Context): Generator<Allocati
 }
 
 /** Fast path that takes the total from per-network counters. @returns null if the filters need a scan */
-export async function pageOfAll(
+export async function pageFromCounters(
   filters: ListQuery['filters'],
   window: Window,
   context: Context,

@@ -4,8 +4,8 @@ import { type Allocation, DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import type { Occupant, SearchField } from '../../../store/index.js'
 import { withSignal } from '../../call-signal.js'
 import { visitInSlices } from '../../lists/slices.js'
+import { allEntriesOf, type EntryKey } from './catalogue-entries.js'
 import type { Context } from './context.js'
-import { allEntriesOf, type EntryKey } from './entries.js'
 import type { ListQuery } from './query.js'
 
 type Filters = ListQuery['filters']
@@ -98,7 +98,7 @@ async function inOtherVrfs(
   const words = [text, ...tags].filter(word => word !== null).join(' ')
   if (words.split(/\s+/).some(word => word.length < WORD_CHARACTERS_MIN)) return null
   const query = { text: words, networkId: null, limit: MATCHES_MAX }
-  const found = await withSignal(call, signal => finder.elsewhere(query, signal))
+  const found = await withSignal(call, signal => finder.searchOtherVrfs(query, signal))
   return found.length < MATCHES_MAX ? found : null
 }
 

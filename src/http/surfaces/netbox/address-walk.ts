@@ -18,7 +18,7 @@ const PAGE_ROWS = 200
 /** A single address, or a range of consecutive addresses (`run`). */
 type AllocationKind = 'address' | 'run'
 /** A cursor: the list resumes after this address. */
-export type Place = Pick<Allocation, 'vrfId' | 'family' | 'first'>
+export type AddressCursor = Pick<Allocation, 'vrfId' | 'family' | 'first'>
 
 /**
  * Yields allocations by VRF, then address. It also yields nulls, at which the caller may pause for other work.
@@ -50,7 +50,7 @@ function outermost(cidrs: readonly Cidr[]): readonly Cidr[] {
 }
 
 type WalkStart = {
-  readonly after: Place | null
+  readonly after: AddressCursor | null
   readonly skip: number
   /** Only networks that overlap this CIDR; null for all. */
   readonly cidr: Cidr | null
@@ -83,7 +83,7 @@ type WalkOptions = {
   /** Only addresses in this CIDR. */
   readonly cidr?: Cidr
   /** Only addresses after this cursor. */
-  readonly after?: Place | undefined
+  readonly after?: AddressCursor | undefined
   /** The remaining offset, shared with the caller so that whole networks can be skipped unread. */
   readonly remaining?: { skip: number }
 }
@@ -124,13 +124,17 @@ function* walkNetworks(
 }
 
 /** Whether the network has no address after the cursor. */
-function isBefore(network: Network, after: Place | undefined): boolean {
+function isBefore(network: Network, after: AddressCursor | undefined): boolean {
   if (after === undefined) return false
   if (network.family !== after.family) return network.family < after.family
   return lastAddress(network) <= after.first
 }
 
-function rangeIn(network: Network, cidr: Cidr | undefined, after: Place | undefined): AddressRange {
+function rangeIn(
+  network: Network,
+  cidr: Cidr | undefined,
+  after: AddressCursor | undefined,
+): AddressRange {
   const range = networkRange(cidr === undefined ? network : smaller(network, cidr))
   const startsAtCursor = after?.family === network.family && after.first >= range.first
   return startsAtCursor ? { ...range, first: after.first + 1n } : range

@@ -9,14 +9,14 @@ import {
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { cidrField, cidrSortKey, familyField, prefixFilter, shownFamily } from './cidr-fields.js'
+import { mergeBuiltInFields, tagsAfter } from './built-in-fields.js'
+import { cidrField, cidrSortKey, familyField, prefixFilter, presentFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { notFound, WrongFields } from './errors.js'
-import { mergeBuiltInFields, tagsAfter } from './facts.js'
 import { byNumber } from './filters.js'
-import { link, linkFilters, shownLink, tagValue } from './links.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
+import { presentReference, referenceField, referenceFilters, tagValue } from './tag-references.js'
 import { dayField } from './times.js'
 
 const NOUN = 'Aggregate'
@@ -24,8 +24,8 @@ const NOUN = 'Aggregate'
 const fields = {
   family: familyField,
   prefix: cidrField,
-  rir: { ...link('rir'), isRequired: true },
-  tenant: link('tenant'),
+  rir: { ...referenceField('rir'), isRequired: true },
+  tenant: referenceField('tenant'),
   date_added: dayField,
 }
 type Input = InputOf<typeof fields>
@@ -43,10 +43,10 @@ export const aggregateKind = defineKind({
   filters: {
     prefix: prefixFilter,
     family: byNumber(({ family }: Network) => family),
-    ...linkFilters<Network>(['rir', 'tenant']),
+    ...referenceFilters<Network>(['rir', 'tenant']),
   },
   find: findAggregate,
-  sortedBy: network => cidrSortKey(network.vrfId, network),
+  defaultSortKey: network => cidrSortKey(network.vrfId, network),
   all: function* ({ reads }) {
     for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
       if (isAggregate(network)) yield network
@@ -60,10 +60,10 @@ export const aggregateKind = defineKind({
     updatedMs: () => updatedMs,
   }),
   show: (network, context) => ({
-    family: shownFamily(network.family),
+    family: presentFamily(network.family),
     prefix: formatCidr(network),
-    rir: shownLink('rir', network.tags, context),
-    tenant: shownLink('tenant', network.tags, context),
+    rir: presentReference('rir', network.tags, context),
+    tenant: presentReference('tenant', network.tags, context),
     date_added: network.subnet?.customFields.date_added ?? null,
   }),
   create: (input, context) => {

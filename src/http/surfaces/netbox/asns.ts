@@ -6,21 +6,26 @@ import { formatNumber, type NumberPool, parseAddress, parseNumber } from '../../
 import type { Route } from '../../route.js'
 import { type Context, urlOf } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
-import { derived, type Field, text, wholeNumber } from './fields.js'
+import { type Field, readOnlyField, text, wholeNumber } from './fields.js'
 import { byNumber, byText } from './filters.js'
-import { link, notFoundBy, parseReference, shownLink } from './links.js'
-import { poolObjects } from './number-pools.js'
+import { definePoolKind } from './number-pools.js'
 import {
+  defineNumberKind,
   isHiddenPool,
-  type Numbered,
-  numbered,
-  numberObjects,
   numberWithId,
   type PoolChoice,
+  type PooledNumber,
   poolsOf,
   tagsOf,
+  toPooledNumber,
 } from './numbers.js'
 import { objectRoutes } from './object-routes.js'
+import {
+  parseReference,
+  presentReference,
+  referenceField,
+  referenceNotFound,
+} from './tag-references.js'
 
 const ASN_MAX = 4_294_967_295
 const TWO_OCTET_MAX = 65_535
@@ -30,17 +35,17 @@ const TARGET_CHARACTERS_MAX = 21
 /** AS numbers exceed the default maximum of `wholeNumber`. */
 const asn = (isRequired: boolean) => wholeNumber({ minimum: 1, maximum: ASN_MAX }, isRequired)
 
-export const asnKind = numberObjects({
+export const asnKind = defineNumberKind({
   kind: 'asn',
   path: 'ipam/asns',
   noun: 'ASN',
   nouns: 'ASNs',
   fields: {
     asn: asn(true),
-    rir: link('rir'),
-    tenant: link('tenant'),
-    site_count: derived(Type.Integer()),
-    provider_count: derived(Type.Integer()),
+    rir: referenceField('rir'),
+    tenant: referenceField('tenant'),
+    site_count: readOnlyField(Type.Integer()),
+    provider_count: readOnlyField(Type.Integer()),
   },
   brief: ['asn'],
   field: 'asn',
@@ -48,8 +53,8 @@ export const asnKind = numberObjects({
   display: ({ claim }) => `AS${claim.value}`,
   show: (item, context) => ({
     asn: item.claim.value,
-    rir: shownLink('rir', tagsOf(item), context),
-    tenant: shownLink('tenant', tagsOf(item), context),
+    rir: presentReference('rir', tagsOf(item), context),
+    tenant: presentReference('tenant', tagsOf(item), context),
     site_count: 0,
     provider_count: 0,
   }),
@@ -71,42 +76,42 @@ export const asnKind = numberObjects({
       : { asn: ['This field cannot be changed; delete the object and create another.'] },
 })
 
-export const asnRangeKind = poolObjects({
+export const asnRangeKind = definePoolKind({
   kind: 'asn',
   path: 'ipam/asn-ranges',
   noun: 'ASN range',
   nouns: 'ASN ranges',
   fields: {
-    rir: link('rir'),
+    rir: referenceField('rir'),
     start: asn(true),
     end: asn(true),
-    tenant: link('tenant'),
-    asn_count: derived(Type.Integer()),
+    tenant: referenceField('tenant'),
+    asn_count: readOnlyField(Type.Integer()),
   },
   defaultRange: null,
-  rangeIn: ({ start, end }) => [start, end] as (number | undefined)[],
+  requestedRange: ({ start, end }) => [start, end] as (number | undefined)[],
   show: ({ id, rangeStart, rangeEnd, details }, context) => ({
-    rir: shownLink('rir', details?.tags ?? [], context),
+    rir: presentReference('rir', details?.tags ?? [], context),
     start: rangeStart,
     end: rangeEnd,
-    tenant: shownLink('tenant', details?.tags ?? [], context),
+    tenant: presentReference('tenant', details?.tags ?? [], context),
     asn_count: context.reads.numberFigures(id)?.allocated ?? 0,
   }),
 })
 
-export const routeTargetKind = numberObjects({
+export const routeTargetKind = defineNumberKind({
   kind: 'rt',
   path: TARGETS_PATH,
   noun: 'Route target',
   nouns: 'Route targets',
-  fields: { name: text(TARGET_CHARACTERS_MAX, true), tenant: link('tenant') },
+  fields: { name: text(TARGET_CHARACTERS_MAX, true), tenant: referenceField('tenant') },
   brief: ['name'],
   field: 'name',
   filters: { name: byText(targetText) },
   display: targetText,
   show: (item, context) => ({
     name: targetText(item),
-    tenant: shownLink('tenant', tagsOf(item), context),
+    tenant: presentReference('tenant', tagsOf(item), context),
   }),
   placeOf: ({ name = '' }, context) => {
     // A route target is `administrator:number`, where the administrator is an AS number or an IPv4 address.
@@ -134,7 +139,7 @@ export const routeTargetKind = numberObjects({
 })
 
 /** A VRF's route targets, stored as space-separated names. */
-export const targetList: Field<string | null> = {
+export const routeTargetsField: Field<string | null> = {
   responseSchema: Type.Array(Type.Object({}, { additionalProperties: true })),
   requestSchema: Type.Array(
     Type.Unsafe<object>({ description: 'An id, or an object with a name.' }),
@@ -147,7 +152,7 @@ export const targetList: Field<string | null> = {
       const { id, name } = reference
       const found =
         id == null ? targetNamed(name, context) : numberWithId(Number(id), 'rt', context)
-      if (found === null) throw notFoundBy(reference, givenFields)
+      if (found === null) throw referenceNotFound(reference, givenFields)
       return targetText(found)
     })
     return names.join(' ') || null
@@ -155,7 +160,7 @@ export const targetList: Field<string | null> = {
 }
 
 /** Expands space-separated route target names into the nested objects of a response. */
-export function shownTargets(names: unknown, context: Context): readonly object[] {
+export function presentRouteTargets(names: unknown, context: Context): readonly object[] {
   if (typeof names !== 'string') return []
   return names.split(' ').flatMap(name => {
     const found = targetNamed(name, context)
@@ -166,16 +171,16 @@ export function shownTargets(names: unknown, context: Context): readonly object[
   })
 }
 
-function targetNamed(name: unknown, context: Context): Numbered | null {
+function targetNamed(name: unknown, context: Context): PooledNumber | null {
   for (const pool of poolsOf('rt', context)) {
     const value = parseNumber(pool, String(name))
     const claim = value === null ? null : context.reads.numberAt(pool.id, value)
-    if (claim !== null) return numbered(claim, pool)
+    if (claim !== null) return toPooledNumber(claim, pool)
   }
   return null
 }
 
-function targetText({ pool, claim }: Numbered): string {
+function targetText({ pool, claim }: PooledNumber): string {
   return formatNumber(pool, claim.value)
 }
 

@@ -3,14 +3,14 @@ import { type TSchema, Type } from '@sinclair/typebox'
 import type { NumberPool } from '../../../ledger/index.js'
 import type { Route } from '../../route.js'
 import { asnKind, asnRangeKind } from './asns.js'
-import { commonFields } from './common.js'
+import { commonFields } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
-import { type NumberBody, newNumber } from './numbers.js'
+import { allocateNumberCommand, type NumberBody } from './numbers.js'
 import type { AnyKind } from './object-kind.js'
 import { pathId, schemasOf } from './object-routes.js'
-import { reader, readList, searchOf } from './query.js'
-import { shownGroup, vlanGroupKind, vlanKind } from './vlans.js'
-import { createAs, requireObject } from './writes.js'
+import { rawQueryReader, readListQuery, searchParamsOf } from './query.js'
+import { presentVlanGroup, vlanGroupKind, vlanKind } from './vlans.js'
+import { createWithCommand, requireObject } from './writes.js'
 
 type AvailableEndpoint = {
   /** Last part of the path. */
@@ -34,7 +34,7 @@ function routesOf(available: AvailableEndpoint): readonly Route[] {
     paths: [`/api/${pools.path}/:id/${name}/`],
     tag: pools.nouns,
     // Passes the query string to the handler unparsed, apart from the read consistency parameters.
-    reader,
+    reader: rawQueryReader,
     bodyOptional: false,
   } as const
   const id = `${pools.path.replaceAll(/\W/g, '_')}_${name.replaceAll('-', '_')}`
@@ -55,7 +55,7 @@ function routesOf(available: AvailableEndpoint): readonly Route[] {
       body: null,
       answers: { 200: { description: 'A plain list.', schema: Type.Array(available.schema) } },
       handle: async (call, { query }) => {
-        const { limit } = readList(searchOf(query))
+        const { limit } = readListQuery(searchParamsOf(query))
         await call.awaitRead()
         const context = contextOf(call)
         const pool = requireObject(pools, pathId(pools, call), context) as unknown as NumberPool
@@ -84,9 +84,9 @@ function routesOf(available: AvailableEndpoint): readonly Route[] {
       handle: (call, { query, body: requestBody }) => {
         const poolId = pathId(pools, call)
         const request = { kind: numbers, call, query, body: requestBody, id: null }
-        return createAs(request, fields, (input, context) => {
+        return createWithCommand(request, fields, (input, context) => {
           const pool = requireObject(pools, poolId, context) as unknown as NumberPool
-          return newNumber(input as NumberBody, pool.name, null)
+          return allocateNumberCommand(input as NumberBody, pool.name, null)
         })
       },
     },
@@ -99,7 +99,7 @@ export const availableNumberRoutes: readonly Route[] = [
     pools: vlanGroupKind,
     numbers: vlanKind,
     field: 'vid',
-    present: (vid, pool, context) => ({ vid, group: shownGroup(pool, context) }),
+    present: (vid, pool, context) => ({ vid, group: presentVlanGroup(pool, context) }),
     schema: Type.Object({
       vid: Type.Integer(),
       group: Type.Object({}, { additionalProperties: true }),

@@ -15,16 +15,16 @@ import type { Reads } from '../../../store/index.js'
 import type { Call } from '../../call.js'
 import type { Answer, Route } from '../../route.js'
 import type { Body } from './bodies.js'
-import { commonFields } from './common.js'
+import { commonFields } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
 import { WrongFields } from './errors.js'
 import { wholeNumber } from './fields.js'
-import { addressFields, addressKind, newAddress } from './ip-addresses.js'
-import { type Handle, pathId, schemasOf } from './object-routes.js'
-import { newNetwork, prefixFields, prefixKind } from './prefixes.js'
-import { reader, readList, searchOf } from './query.js'
-import { shownVrf } from './vrf-links.js'
-import { createAs, requireObject } from './writes.js'
+import { addressFields, addressKind, createAddressCommand } from './ip-addresses.js'
+import { pathId, type RouteHandler, schemasOf } from './object-routes.js'
+import { createPrefixCommand, prefixFields, prefixKind } from './prefixes.js'
+import { rawQueryReader, readListQuery, searchParamsOf } from './query.js'
+import { presentVrf } from './vrf-references.js'
+import { createWithCommand, requireObject } from './writes.js'
 
 const PREFIX_LENGTH_MAX = 128
 /** At most this many free ranges are considered per request. */
@@ -49,7 +49,7 @@ const blockFields = {
 /** These fields are checked against the store, so a request that sets one first waits for a linearizable read. */
 const ipFieldsNeedingRead = ['tenant', 'tags', 'nat_inside', 'prefix_length']
 
-const createAddresses: Handle = (call, { query, body }) => {
+const createAddresses: RouteHandler = (call, { query, body }) => {
   const networkId = pathId(prefixKind, call)
   const request = { kind: addressKind, call, query, body: body ?? {}, id: null }
   const commandOf = (input: Body, context: Context) => {
@@ -61,17 +61,17 @@ const createAddresses: Handle = (call, { query, body }) => {
       })
     // null stands for the network's own prefix length.
     const mask = length === networkLength ? null : length
-    return newAddress(input, { networkId, place: { count: 1 }, mask }, context)
+    return createAddressCommand(input, { networkId, place: { count: 1 }, mask }, context)
   }
-  return createAs(request, ipFields, commandOf, ipFieldsNeedingRead)
+  return createWithCommand(request, ipFields, commandOf, ipFieldsNeedingRead)
 }
 
-const createPrefixes: Handle = (call, { query, body }) => {
+const createPrefixes: RouteHandler = (call, { query, body }) => {
   const parentId = pathId(prefixKind, call)
   const request = { kind: prefixKind, call, query, body, id: null }
-  return createAs(request, blockFields, (input, context) => {
+  return createWithCommand(request, blockFields, (input, context) => {
     const { prefix_length: prefixLength } = input as { readonly prefix_length: number }
-    return newNetwork(input, { parentId, prefixLength }, context)
+    return createPrefixCommand(input, { parentId, prefixLength }, context)
   })
 }
 
@@ -129,9 +129,9 @@ function blocksOf(family: Cidr['family'], { first, last }: AddressRange): Cidr[]
 /** Responds with a plain array, without pagination. */
 function listHandler(
   list: (reads: Reads, network: Network, limit: number) => readonly object[],
-): Handle {
+): RouteHandler {
   return async (call: Call, { query }): Promise<Answer> => {
-    const { limit } = readList(searchOf(query))
+    const { limit } = readListQuery(searchParamsOf(query))
     await call.awaitRead()
     const context = contextOf(call)
     const network = requireObject(
@@ -139,7 +139,7 @@ function listHandler(
       pathId(prefixKind, call),
       context,
     ) as unknown as Network
-    const vrf = shownVrf(network.vrfId, context)
+    const vrf = presentVrf(network.vrfId, context)
     const free = list(context.reads, network, limit).map(item => ({ ...item, vrf }))
     return { status: 200, body: JSON.stringify(free) }
   }
@@ -154,14 +154,18 @@ const freeListSchema = (name: string) =>
     }),
   )
 
-function routesOf(resource: 'ips' | 'prefixes', list: Handle, create: Handle): readonly Route[] {
+function routesOf(
+  resource: 'ips' | 'prefixes',
+  list: RouteHandler,
+  create: RouteHandler,
+): readonly Route[] {
   const isIps = resource === 'ips'
   const { shown: responseSchema } = schemasOf(isIps ? addressKind : prefixKind)
   const base = {
     paths: [`/api/ipam/prefixes/:id/available-${resource}/`],
     tag: prefixKind.nouns,
     // Parses the query in place of schema validation.
-    reader,
+    reader: rawQueryReader,
     bodyOptional: isIps,
   } as const
   const id = `ipam_prefixes_available_${resource}`

@@ -8,10 +8,10 @@ import type { Field, FieldTable } from './fields.js'
 
 export type Body = { readonly [field: string]: unknown }
 /** A request body: one object or a list. The response has the same form. */
-export type Sent = { readonly bodies: readonly Body[]; readonly isList: boolean }
+export type RequestBodies = { readonly bodies: readonly Body[]; readonly isList: boolean }
 
 /** @throws ApiError 400 */
-export function readSent(sent: unknown): Sent {
+export function readRequestBodies(sent: unknown): RequestBodies {
   const isList = Array.isArray(sent)
   const bodies: readonly unknown[] = isList ? sent : [sent]
   if (!bodies.every(isObject)) throw new ApiError(400, 'invalid', 'Expected an object.')
@@ -25,7 +25,7 @@ function isObject(value: unknown): value is Body {
 }
 
 /** The id of an item in a bulk update or delete. @throws WrongFields */
-export function idOf({ id }: Body): number {
+export function bulkItemId({ id }: Body): number {
   if (typeof id === 'number' && Number.isSafeInteger(id)) return id
   throw new WrongFields({ id: ['This field is required.'] })
 }
@@ -61,7 +61,7 @@ function takesNull({ requestSchema }: Field): boolean {
 
 /** Converts each body. Tries all before throwing, so the client gets all errors at once. @throws ApiError 400 */
 export function forEachBody<Output>(
-  { bodies, isList }: Sent,
+  { bodies, isList }: RequestBodies,
   convert: (body: Body) => Output,
 ): readonly Output[] {
   const errors: FieldErrors[] = []
@@ -97,7 +97,7 @@ function differences(body: Body, current: Body): Body {
 }
 
 /** Returns a function to call on each item of a list. It throws WrongFields if one of `fields` repeats a value. */
-export function repeatCheck(fields: readonly string[] = []): (input: Body) => void {
+export function createDuplicateCheck(fields: readonly string[] = []): (input: Body) => void {
   const seen = new Set<string>()
   return input => {
     for (const field of fields.filter(name => input[name])) {

@@ -1,7 +1,16 @@
 // Builds the NetBox object types for tenants, sites, roles, RIRs and tags. All are stored as tags (`tenant=acme`), each
 // with an entry in the tag catalogue that holds its id, title and details.
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
-import { resultOf } from '../../commands/submit.js'
+import { expectResult } from '../../commands/submit.js'
+import {
+  type CatalogueEntry,
+  type EntryKey,
+  entriesOf,
+  entryOf,
+  entryWithId,
+  isSlug,
+  slugOf,
+} from './catalogue-entries.js'
 import type { Context } from './context.js'
 import {
   changedDetails,
@@ -9,15 +18,6 @@ import {
   storedFieldValues,
   userDetails,
 } from './details.js'
-import {
-  type Entry,
-  type EntryKey,
-  entriesOf,
-  entryOf,
-  entryWithId,
-  isSlug,
-  slugOf,
-} from './entries.js'
 import { WrongFields, WrongValue } from './errors.js'
 import { type Field, type FieldTable, text } from './fields.js'
 import { byText, type FilterTable } from './filters.js'
@@ -25,7 +25,7 @@ import { type AnyKind, defineKind } from './object-kind.js'
 
 const NAME_CHARACTERS_MAX = 100
 
-export type CatalogueKind = {
+export type CatalogueKindOptions = {
   /** The part of the tag before `=`, such as `tenant`; null for plain tags. */
   readonly key: EntryKey
   readonly path: string
@@ -36,9 +36,9 @@ export type CatalogueKind = {
   readonly fields: FieldTable
   /** NetBox fields that are stored as custom fields, with their defaults. */
   readonly storedFields: StoredFieldDefaults
-  readonly filters?: FilterTable<Entry>
+  readonly filters?: FilterTable<CatalogueEntry>
   /** Builds the response fields that only this type has. */
-  readonly show?: (entry: Entry, context: Context) => { readonly [field: string]: unknown }
+  readonly show?: (entry: CatalogueEntry, context: Context) => { readonly [field: string]: unknown }
 }
 
 type Input = { readonly [field: string]: unknown } & {
@@ -62,11 +62,11 @@ const slug: Field<string> = {
   },
 }
 
-export function catalogueKind(kind: CatalogueKind): AnyKind {
+export function defineCatalogueKind(kind: CatalogueKindOptions): AnyKind {
   const { key, path, noun, nouns, storedFields } = kind
   const prefix = key === null ? '' : `${key}=`
   const tagOf = ({ name = '', slug: input = '' }: Input) => `${prefix}${input || slugOf(name)}`
-  const detailsOf = (entry: Entry | null, input: Input): DetailChanges => ({
+  const detailsOf = (entry: CatalogueEntry | null, input: Input): DetailChanges => ({
     ...(input.name === undefined ? {} : { title: input.name }),
     ...changedDetails(entry?.details ?? null, input, storedFields),
   })
@@ -77,7 +77,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
     description: description || null,
     details: detailsOf(null, { name: name ?? '', ...input }),
   })
-  return defineKind<Entry, FieldTable>({
+  return defineKind<CatalogueEntry, FieldTable>({
     path,
     noun,
     nouns,
@@ -91,7 +91,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
       ...kind.filters,
     },
     find: (id, context) => entryWithId(id, key, context),
-    sortedBy: ({ name }) => name,
+    defaultSortKey: ({ name }) => name,
     all: (context, filters) => [
       ...entriesOf(key, context, filters.get('name') ?? filters.get('slug')),
     ],
@@ -130,7 +130,7 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
       return [{ type: 'tag.update', id: entry.id, ifRevision: entry.revision, set }]
     },
     remove: (id, ifRevision) => ({ type: 'tag.delete', id, ifRevision }),
-    fromResult: (result: Result) => entryOf(resultOf(result, 'tag').tag),
+    fromResult: (result: Result) => entryOf(expectResult(result, 'tag').tag),
     refusalErrors: (refusal, { call }) => {
       if (refusal.code === 'tag-exists') return { slug: [`${noun} with this slug already exists.`] }
       if (refusal.code !== 'tag-in-use' || call.request.method === 'DELETE') return null
@@ -140,8 +140,8 @@ export function catalogueKind(kind: CatalogueKind): AnyKind {
 }
 
 /** Counts the objects that have the entry's tag, optionally of one type only. */
-export function usesOf(
-  { tag }: Entry,
+export function countTagUses(
+  { tag }: CatalogueEntry,
   { reads }: Context,
   objectType?: Parameters<TagUsesView['count']>[1],
 ): number {

@@ -1,32 +1,32 @@
 // /api/extras/tags/, /api/tenancy/tenants/, /api/dcim/sites/, /api/ipam/roles/ and /api/ipam/rirs/. All are stored as
 // tags (`tenant=acme`). In each definition, `storedFields` lists the fields kept as custom fields, with their defaults,
-// and `show` builds the other response fields. `key` is the part of the tag before `=`, and `usesOf` counts the objects
+// and `show` builds the other response fields. `key` is the part of the tag before `=`, and `countTagUses` counts the objects
 // that have the tag.
 import { Type } from '@sinclair/typebox'
 import type { Route } from '../../route.js'
-import { catalogueKind, usesOf } from './catalogue-kind.js'
+import { statusOf } from './built-in-fields.js'
+import { countTagUses, defineCatalogueKind } from './catalogue-kind.js'
 import { WrongValue } from './errors.js'
-import { statusOf } from './facts.js'
 import {
   choice,
-  derived,
   type Field,
   flag,
-  shownChoice,
+  presentChoice,
+  readOnlyField,
   text,
   textOrNull,
   wholeNumber,
 } from './fields.js'
 import { byFlag, byText } from './filters.js'
-import { DEFAULT_TAG_COLOR, link, shownLink } from './links.js'
 import { objectRoutes } from './object-routes.js'
+import { DEFAULT_TAG_COLOR, presentReference, referenceField } from './tag-references.js'
 
 const LINE_CHARACTERS_MAX = 200
 const DEFAULT_WEIGHT = 1000
 
 // Read-only fields.
-const countField = derived(Type.Integer())
-const nullField = derived(Type.Null())
+const countField = readOnlyField(Type.Integer())
+const nullField = readOnlyField(Type.Null())
 
 /** Six hexadecimal digits, as in NetBox. A leading `#` is accepted. */
 const color: Field<string | null> = {
@@ -51,7 +51,7 @@ function degrees(degreesMax: number): Field<number | null> {
   return { responseSchema: schema, requestSchema: schema, isRequired: false, read }
 }
 
-export const tagKind = catalogueKind({
+export const tagKind = defineCatalogueKind({
   key: null,
   path: 'extras/tags',
   noun: 'Tag',
@@ -59,7 +59,7 @@ export const tagKind = catalogueKind({
   fields: {
     color,
     weight: wholeNumber({}),
-    object_types: derived(Type.Array(Type.String())),
+    object_types: readOnlyField(Type.Array(Type.String())),
     tagged_items: countField,
   },
   storedFields: { weight: DEFAULT_WEIGHT },
@@ -67,11 +67,11 @@ export const tagKind = catalogueKind({
   show: (entry, context) => ({
     color: (entry.color ?? DEFAULT_TAG_COLOR).slice(1),
     object_types: [],
-    tagged_items: usesOf(entry, context),
+    tagged_items: countTagUses(entry, context),
   }),
 })
 
-export const tenantKind = catalogueKind({
+export const tenantKind = defineCatalogueKind({
   key: 'tenant',
   path: 'tenancy/tenants',
   noun: 'Tenant',
@@ -85,13 +85,13 @@ export const tenantKind = catalogueKind({
   storedFields: {},
   show: (entry, context) => ({
     group: null,
-    ipaddress_count: usesOf(entry, context, 'allocation'),
-    prefix_count: usesOf(entry, context, 'network'),
-    vlan_count: usesOf(entry, context, 'number'),
+    ipaddress_count: countTagUses(entry, context, 'allocation'),
+    prefix_count: countTagUses(entry, context, 'network'),
+    vlan_count: countTagUses(entry, context, 'number'),
   }),
 })
 
-export const siteKind = catalogueKind({
+export const siteKind = defineCatalogueKind({
   key: 'site',
   path: 'dcim/sites',
   noun: 'Site',
@@ -100,14 +100,14 @@ export const siteKind = catalogueKind({
     status: choice(['planned', 'staging', 'active', 'decommissioning', 'retired']),
     region: nullField,
     group: nullField,
-    tenant: link('tenant'),
+    tenant: referenceField('tenant'),
     facility: text(LINE_CHARACTERS_MAX),
     time_zone: textOrNull(LINE_CHARACTERS_MAX),
     physical_address: text(LINE_CHARACTERS_MAX),
     shipping_address: text(LINE_CHARACTERS_MAX),
     latitude: degrees(90),
     longitude: degrees(180),
-    asns: derived(Type.Array(Type.Null())),
+    asns: readOnlyField(Type.Array(Type.Null())),
     prefix_count: countField,
     vlan_count: countField,
   },
@@ -122,21 +122,21 @@ export const siteKind = catalogueKind({
   filters: {
     status: byText(({ details }) => statusOf(details?.tags ?? [])),
     tenant: byText(({ details }, context) => {
-      return shownLink('tenant', details?.tags ?? [], context)?.slug ?? null
+      return presentReference('tenant', details?.tags ?? [], context)?.slug ?? null
     }),
   },
   show: (entry, context) => ({
-    status: shownChoice(statusOf(entry.details?.tags ?? [])),
+    status: presentChoice(statusOf(entry.details?.tags ?? [])),
     region: null,
     group: null,
-    tenant: shownLink('tenant', entry.details?.tags ?? [], context),
+    tenant: presentReference('tenant', entry.details?.tags ?? [], context),
     asns: [],
-    prefix_count: usesOf(entry, context, 'network'),
-    vlan_count: usesOf(entry, context, 'number'),
+    prefix_count: countTagUses(entry, context, 'network'),
+    vlan_count: countTagUses(entry, context, 'number'),
   }),
 })
 
-export const roleKind = catalogueKind({
+export const roleKind = defineCatalogueKind({
   key: 'role',
   path: 'ipam/roles',
   noun: 'Role',
@@ -144,12 +144,12 @@ export const roleKind = catalogueKind({
   fields: { weight: wholeNumber({}), prefix_count: countField, vlan_count: countField },
   storedFields: { weight: DEFAULT_WEIGHT },
   show: (entry, context) => ({
-    prefix_count: usesOf(entry, context, 'network'),
-    vlan_count: usesOf(entry, context, 'number'),
+    prefix_count: countTagUses(entry, context, 'network'),
+    vlan_count: countTagUses(entry, context, 'number'),
   }),
 })
 
-export const rirKind = catalogueKind({
+export const rirKind = defineCatalogueKind({
   key: 'rir',
   path: 'ipam/rirs',
   noun: 'RIR',
@@ -159,7 +159,7 @@ export const rirKind = catalogueKind({
   filters: {
     is_private: byFlag(({ details }) => details?.customFields.is_private === true),
   },
-  show: (entry, context) => ({ aggregate_count: usesOf(entry, context, 'network') }),
+  show: (entry, context) => ({ aggregate_count: countTagUses(entry, context, 'network') }),
 })
 
 export const catalogueRoutes: readonly Route[] = [

@@ -5,7 +5,7 @@ import {
   type Address,
   addressBits,
   type Cidr,
-  explainAddress,
+  explainInvalidAddress,
   type Family,
   lastAddress,
   type Network,
@@ -13,11 +13,11 @@ import {
   parseCidr,
 } from '../../../ledger/index.js'
 import { WrongValue } from './errors.js'
-import { derived, type Field } from './fields.js'
+import { type Field, readOnlyField } from './fields.js'
 import { byPredicate, type Filter } from './filters.js'
 
 /** An address with a prefix length, such as 10.20.0.7/24. */
-export type Interface = Address & { readonly prefixLength: number }
+export type AddressWithMask = Address & { readonly prefixLength: number }
 
 /** A required CIDR field. Parsing clears the host bits. */
 export const cidrField: Field<Cidr> = {
@@ -31,23 +31,23 @@ export const cidrField: Field<Cidr> = {
 }
 
 /** A required field for an address with a mask, which defaults to /32 or /128. */
-export const interfaceField: Field<Interface> = {
+export const addressWithMaskField: Field<AddressWithMask> = {
   responseSchema: Type.String(),
   requestSchema: Type.String({ examples: ['10.20.0.7/24'] }),
   isRequired: true,
   read: value => {
     if (typeof value !== 'string') throw new WrongValue('Not a valid string.')
-    return interfaceOf(value)
+    return parseAddressWithMask(value)
   },
 }
 
 /** The read-only ("derived") field for the address family. */
-export const familyField = derived(
+export const familyField = readOnlyField(
   Type.Object({ value: Type.Integer(), label: Type.String() }, { additionalProperties: false }),
 )
 
 /** The address family as it appears in responses. */
-export function shownFamily(family: Family): { value: Family; label: string } {
+export function presentFamily(family: Family): { value: Family; label: string } {
   return { value: family, label: `IPv${family}` }
 }
 
@@ -60,13 +60,13 @@ export function cidrOf(text: string): Cidr {
 }
 
 /** @throws WrongValue */
-export function interfaceOf(input: string): Interface {
+export function parseAddressWithMask(input: string): AddressWithMask {
   const text = input.trim()
   const [ip = '', length] = text.split('/')
   const address = parseAddress(ip)
   if (address === null)
     throw new WrongValue(
-      `${text.slice(0, 100)} is not a valid address: ${explainAddress(ip) ?? 'not one'}.`,
+      `${text.slice(0, 100)} is not a valid address: ${explainInvalidAddress(ip) ?? 'not one'}.`,
     )
   const prefixLength =
     length === undefined ? addressBits(address.family) : cidrOf(text).prefixLength
@@ -75,7 +75,7 @@ export function interfaceOf(input: string): Interface {
 
 /** Parses an address as a /32 or /128, ignoring its mask. @throws WrongValue */
 export function singleAddressOf(text: string): Cidr {
-  const { family, value } = interfaceOf(text)
+  const { family, value } = parseAddressWithMask(text)
   return { family, first: value, prefixLength: addressBits(family) }
 }
 

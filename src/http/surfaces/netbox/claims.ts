@@ -16,11 +16,11 @@ import {
 } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { newCustomFields } from '../../commands/address-facts.js'
-import { cidrOf, cidrSortKey, type Interface } from './cidr-fields.js'
+import { mergeBuiltInFields } from './built-in-fields.js'
+import { type AddressWithMask, cidrOf, cidrSortKey } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
-import { mergeBuiltInFields } from './facts.js'
-import type { Common } from './object-kind.js'
+import type { CommonValues } from './object-kind.js'
 import { expiryField } from './times.js'
 
 /** The prefix length to suggest when no prefix contains an address. */
@@ -29,7 +29,7 @@ const SUGGESTED_LENGTH = { 4: 24, 6: 64 } as const
 const SECOND_MS = 1000
 
 /** Where to allocate: the network, and the address, range or count within it. */
-export type Place = Pick<CreateAllocationCommand, 'networkId' | 'place'> & {
+export type AllocationTarget = Pick<CreateAllocationCommand, 'networkId' | 'place'> & {
   /** null means the network's mask. */
   readonly mask: number | null
 }
@@ -43,9 +43,9 @@ type Input = {
 type StoredFields = { readonly [name: string]: CustomFields[string] | null | undefined }
 
 /** The command that creates an allocation. */
-export function newClaim(
+export function createClaimCommand(
   request: Input,
-  { mask, ...place }: Place,
+  { mask, ...place }: AllocationTarget,
   tags: readonly string[] | undefined,
   storedFields: StoredFields,
   context: Context,
@@ -70,7 +70,7 @@ export function newClaim(
 }
 
 /** The commands that update an allocation and, if its expiry changes, renew it. */
-export function changedClaim(
+export function updateClaimCommands(
   { id, revision: ifRevision }: Allocation,
   request: Input,
   tags: readonly string[] | undefined,
@@ -138,7 +138,11 @@ function attributesOf(
 }
 
 /** The allocation's values for the fields that all NetBox objects have. */
-export function commonOf(allocation: Allocation, display: string, context: Context): Common {
+export function claimCommonValues(
+  allocation: Allocation,
+  display: string,
+  context: Context,
+): CommonValues {
   const { owner, details, expiresMs, allocatedMs, revision, description, tags } = allocation
   const { mac = null, deviceType = null, location = null, customFields } = details ?? {}
   const lease =
@@ -168,7 +172,7 @@ export function maskOf({ networkId, details, family }: Allocation, { reads }: Co
 /** The prefix that an address belongs to. @throws WrongFields */
 export function networkOf(
   field: string,
-  address: Interface,
+  address: AddressWithMask,
   vrfId: number,
   { reads }: Context,
 ): Network {

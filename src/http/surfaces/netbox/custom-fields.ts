@@ -2,11 +2,19 @@
 // them, so definitions with the same name are shown as one.
 import { Type } from '@sinclair/typebox'
 import type { Command, CustomField, FieldEntity, FieldType, Result } from '../../../ledger/index.js'
-import { resultOf } from '../../commands/submit.js'
+import { expectResult } from '../../commands/submit.js'
 import type { Context } from './context.js'
 import { changedDetails, storedFieldValues, userDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'
-import { choice, derived, flag, listOfTexts, shownChoice, text, wholeNumber } from './fields.js'
+import {
+  choice,
+  flag,
+  listOfTexts,
+  presentChoice,
+  readOnlyField,
+  text,
+  wholeNumber,
+} from './fields.js'
 import { byText } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
@@ -62,16 +70,16 @@ const fields = {
   /** The name of `object_types` before NetBox 4.0. */
   content_types: objectTypesField,
   type: choice(Object.keys(types) as TypeName[]),
-  data_type: derived(Type.String()),
+  data_type: readOnlyField(Type.String()),
   name: text(NAME_CHARACTERS_MAX, true),
   label: text(NAME_CHARACTERS_MAX),
   group_name: text(NAME_CHARACTERS_MAX),
   required: flag(),
   weight: wholeNumber({}),
-  default: derived(Type.Null()),
+  default: readOnlyField(Type.Null()),
   /** The options of a select field. */
   choices: listOfTexts(requested => requested),
-  choice_set: derived(Type.Null()),
+  choice_set: readOnlyField(Type.Null()),
 }
 type Input = InputOf<typeof fields>
 
@@ -92,7 +100,7 @@ export const customFieldKind = defineKind({
       ? null
       : mergedField(newest)
   },
-  sortedBy: ({ newest }) => newest.fieldName,
+  defaultSortKey: ({ newest }) => newest.fieldName,
   all: context => {
     const newest = context.reads
       .catalogue()
@@ -125,7 +133,7 @@ export const customFieldKind = defineKind({
       }),
       object_types: objectTypeNames,
       content_types: objectTypeNames,
-      type: shownChoice(type),
+      type: presentChoice(type),
       data_type: types[type][1],
       name: fieldName,
       label: details?.title ?? '',
@@ -181,7 +189,7 @@ export const customFieldKind = defineKind({
         }
       })
   },
-  fromResult: (result: Result) => mergedField(resultOf(result, 'custom-field').field),
+  fromResult: (result: Result) => mergedField(expectResult(result, 'custom-field').field),
   refusalErrors: ({ code }) =>
     code === 'custom-field-exists' ? { name: [`${NOUN} with this name already exists.`] } : null,
 })

@@ -1,7 +1,7 @@
 // VRFs, VLANs, tenants and the like have `details`: a title, tags and custom fields. NetBox's built-in fields are
 // stored there too.
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
-import { mergeBuiltInFields, tagsAfter } from './facts.js'
+import { mergeBuiltInFields, tagsAfter } from './built-in-fields.js'
 
 type Value = CustomFields[string] | null
 

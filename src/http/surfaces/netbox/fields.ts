@@ -24,7 +24,7 @@ const WITHOUT_CONTROL_CHARACTERS = /^(?:[^\p{Cc}\p{Cs}]|[\t\n\r])*$/u
 const INT_MAX = 2_147_483_647
 
 /** A read-only field. */
-export function derived(responseSchema: TSchema): Field<never> {
+export function readOnlyField(responseSchema: TSchema): Field<never> {
   const read = () => {
     throw new Error('A read-only field was read from a request body.')
   }
@@ -117,7 +117,7 @@ export function choice<Choice extends string>(choices: readonly Choice[]): Field
 }
 
 /** A choice as it appears in responses. */
-export function shownChoice(option: string | null): { value: string; label: string } | null {
+export function presentChoice(option: string | null): { value: string; label: string } | null {
   return option === null ? null : { value: option, label: labelOf(option) }
 }
 

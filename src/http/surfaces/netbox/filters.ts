@@ -1,5 +1,5 @@
 // List filters. The parameter's suffix selects the comparison, as in `name__ic=web`.
-import { fold } from '../../../lib/index.js'
+import { foldCase } from '../../../lib/index.js'
 import type { Context } from './context.js'
 import { invalidBody, WrongValue } from './errors.js'
 import { parseTime } from './times.js'
@@ -52,15 +52,15 @@ export function bySearch<Item>(read: Filter<Item>['read']): Filter<Item> {
 }
 
 /**
- * Tests by suffix: exact match, then case-insensitive equals, contains, starts with and ends with. `fold` lowercases
+ * Tests by suffix: exact match, then case-insensitive equals, contains, starts with and ends with. `foldCase` lowercases
  * and normalizes Unicode.
  */
 const textTests: { readonly [suffix: string]: (wanted: string) => Test } = {
   '': wanted => value => String(value ?? '').normalize('NFC') === wanted.normalize('NFC'),
-  ie: wanted => ignoringCase(value => value === fold(wanted)),
-  ic: wanted => ignoringCase(value => value.includes(fold(wanted))),
-  isw: wanted => ignoringCase(value => value.startsWith(fold(wanted))),
-  iew: wanted => ignoringCase(value => value.endsWith(fold(wanted))),
+  ie: wanted => ignoringCase(value => value === foldCase(wanted)),
+  ic: wanted => ignoringCase(value => value.includes(foldCase(wanted))),
+  isw: wanted => ignoringCase(value => value.startsWith(foldCase(wanted))),
+  iew: wanted => ignoringCase(value => value.endsWith(foldCase(wanted))),
 }
 
 const numberTests: { readonly [suffix: string]: (wanted: string) => Test } = {
@@ -183,7 +183,7 @@ function asList(value: Value | readonly Value[]): readonly Value[] {
 }
 
 function ignoringCase(test: (value: string) => boolean): Test {
-  return value => test(fold(String(value ?? '')))
+  return value => test(foldCase(String(value ?? '')))
 }
 
 function numericTest(wanted: string, test: (value: number, limit: number) => boolean): Test {

@@ -1,4 +1,4 @@
-// /api/ipam/ip-addresses/: allocations of one address each. An `Interface` is an address with a prefix length (its
+// /api/ipam/ip-addresses/: allocations of one address each. An `AddressWithMask` is an address with a prefix length (its
 // "mask"), such as 10.20.0.7/24. Tenant, status and role are stored as tags; `shown…` helpers build response values.
 import { Type } from '@sinclair/typebox'
 import {
@@ -13,35 +13,35 @@ import {
 } from '../../../ledger/index.js'
 import { hostname } from '../../answer/schema-parts.js'
 import { expectAllocation } from '../../commands/submit.js'
-import { candidates, inIdOrder, pageOfAll } from './address-pages.js'
+import { candidateAddresses, inIdOrder, pageFromCounters } from './address-pages.js'
+import { statusOf, tagsAfter } from './built-in-fields.js'
 import {
+  type AddressWithMask,
+  addressWithMaskField,
   cidrOf,
   familyField,
-  type Interface,
-  interfaceField,
-  interfaceOf,
   isWithin,
-  shownFamily,
+  parseAddressWithMask,
+  presentFamily,
 } from './cidr-fields.js'
 import {
-  changedClaim,
+  type AllocationTarget,
+  claimCommonValues,
   claimSortKey,
-  commonOf,
+  createClaimCommand,
   maskOf,
   maskToKeep,
   networkOf,
-  newClaim,
-  type Place,
+  updateClaimCommands,
 } from './claims.js'
 import { type Context, urlOf } from './context.js'
 import { type FieldErrors, WrongFields, WrongValue } from './errors.js'
-import { statusOf, tagsAfter } from './facts.js'
-import { choice, derived, type Field, shownChoice, text, wholeNumber } from './fields.js'
+import { choice, type Field, presentChoice, readOnlyField, text, wholeNumber } from './fields.js'
 import { byFlag, byNumber, byPredicate, bySearch, byText, type FilterTable } from './filters.js'
-import { link, linkFilters, shownLink, tagValue } from './links.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
-import { shownVrf, vrfField, vrfFilters, vrfText } from './vrf-links.js'
+import { presentReference, referenceField, referenceFilters, tagValue } from './tag-references.js'
+import { presentVrf, vrfField, vrfFilters, vrfText } from './vrf-references.js'
 
 const ROLE_KEY = 'ip-role'
 const HOSTNAME = new RegExp(hostname.pattern ?? '')
@@ -75,9 +75,9 @@ const natInside: Field<number | null> = {
 
 export const addressFields = {
   family: familyField,
-  address: interfaceField,
+  address: addressWithMaskField,
   vrf: vrfField,
-  tenant: link('tenant'),
+  tenant: referenceField('tenant'),
   status: choice(['active', 'reserved', 'deprecated', 'dhcp', 'slaac']),
   role: choice(['loopback', 'secondary', 'anycast', 'vip', 'vrrp', 'hsrp', 'glbp', 'carp']),
   assigned_object_type: {
@@ -85,16 +85,16 @@ export const addressFields = {
     responseSchema: Type.String({ nullable: true }),
   },
   assigned_object_id: wholeNumber({ minimum: 1 }),
-  assigned_object: derived(Type.Null()),
+  assigned_object: readOnlyField(Type.Null()),
   nat_inside: natInside,
-  nat_outside: derived(Type.Array(Type.Null())),
+  nat_outside: readOnlyField(Type.Array(Type.Null())),
   dns_name: dnsName,
 }
 type Input = Partial<InputOf<typeof addressFields>>
 
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
-  ...linkFilters(['tenant']),
+  ...referenceFilters(['tenant']),
   q: bySearch((allocation, context) => {
     const { description, hostname: name, details } = allocation
     return [
@@ -105,7 +105,7 @@ const filters: FilterTable<Allocation> = {
     ]
   }),
   address: byPredicate((wanted, context) => {
-    const { family, value, prefixLength } = interfaceOf(wanted)
+    const { family, value, prefixLength } = parseAddressWithMask(wanted)
     const hasMask = wanted.includes('/')
     return allocation =>
       allocation.first === value &&
@@ -142,13 +142,13 @@ export const addressKind = defineKind({
   filters,
   permissions: { create: 'allocate', remove: 'release' },
   find: findAddress,
-  sortedBy: claimSortKey,
+  defaultSortKey: claimSortKey,
   // The addresses that may match a list's filters; `page` is a fast path for filters that need no scan.
-  all: candidates,
+  all: candidateAddresses,
   inIdOrder,
-  page: pageOfAll,
+  page: pageFromCounters,
   common: (allocation, context) =>
-    commonOf(allocation, addressWithMask(allocation, context), context),
+    claimCommonValues(allocation, addressWithMask(allocation, context), context),
   show: (allocation, context) => {
     const { family, vrfId, tags, hostname: name, details } = allocation
     const {
@@ -157,12 +157,12 @@ export const addressKind = defineKind({
       nat_inside: inside,
     } = details?.customFields ?? {}
     return {
-      family: shownFamily(family),
+      family: presentFamily(family),
       address: addressWithMask(allocation, context),
-      vrf: shownVrf(vrfId, context),
-      tenant: shownLink('tenant', tags, context),
-      status: shownChoice(statusOf(tags)),
-      role: shownChoice(tagValue(tags, ROLE_KEY)),
+      vrf: presentVrf(vrfId, context),
+      tenant: presentReference('tenant', tags, context),
+      status: presentChoice(statusOf(tags)),
+      role: presentChoice(tagValue(tags, ROLE_KEY)),
       assigned_object_type: type ?? null,
       assigned_object_id: id ?? null,
       assigned_object: null,
@@ -171,7 +171,7 @@ export const addressKind = defineKind({
       dns_name: name ?? '',
     }
   },
-  create: (input, context) => newAddress(input, placeOfNew(input, context), context),
+  create: (input, context) => createAddressCommand(input, placeOfNew(input, context), context),
   update: updateCommands,
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
   fromResult: expectAllocation,
@@ -196,12 +196,16 @@ function briefAddress(id: number, context: Context): object | null {
   if (found === null) return null
   const address = addressWithMask(found, context)
   const url = urlOf(context, 'ipam/ip-addresses', id)
-  return { id, url, display: address, family: shownFamily(found.family), address }
+  return { id, url, display: address, family: presentFamily(found.family), address }
 }
 
 /** @throws WrongFields */
-export function newAddress(input: Input, place: Place, context: Context): Command {
-  return newClaim(
+export function createAddressCommand(
+  input: Input,
+  place: AllocationTarget,
+  context: Context,
+): Command {
+  return createClaimCommand(
     input,
     place,
     tagsAfter([], input, { [ROLE_KEY]: input.role }),
@@ -211,10 +215,10 @@ export function newAddress(input: Input, place: Place, context: Context): Comman
 }
 
 /** @throws WrongFields */
-function placeOfNew({ address, vrf }: Input, context: Context): Place {
-  const { family, value, prefixLength } = address as Interface
+function placeOfNew({ address, vrf }: Input, context: Context): AllocationTarget {
+  const { family, value, prefixLength } = address as AddressWithMask
   const vrfId = vrf?.id ?? DEFAULT_VRF_ID
-  const network = networkOf('address', address as Interface, vrfId, context)
+  const network = networkOf('address', address as AddressWithMask, vrfId, context)
   const place = { ip: formatAddress(family, value) }
   // The mask is stored only if it differs from the network's.
   return { networkId: network.id, place, mask: maskToKeep(prefixLength, network) }
@@ -231,7 +235,7 @@ function updateCommands(
   if (input.vrf !== undefined && input.vrf.id !== vrfId)
     throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(vrfId, context)}.`] })
   const newTags = tagsAfter(tags, input, { [ROLE_KEY]: input.role })
-  return changedClaim(
+  return updateClaimCommands(
     allocation,
     input,
     newTags,

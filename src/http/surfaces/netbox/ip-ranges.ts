@@ -1,5 +1,5 @@
 // /api/ipam/ip-ranges/: allocations of consecutive addresses. Unlike in NetBox, a range occupies all its addresses, so
-// single ones must be allocated from the prefix. An `Interface` is an address with a mask, such as 10.20.0.7/24.
+// single ones must be allocated from the prefix. An `AddressWithMask` is an address with a mask, such as 10.20.0.7/24.
 import { Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -12,46 +12,46 @@ import { ApiError } from '../../answer/api-error.js'
 import { expectAllocation } from '../../commands/submit.js'
 import type { Route } from '../../route.js'
 import { claimsIn } from './address-walk.js'
+import { statusOf, tagsAfter } from './built-in-fields.js'
 import {
+  type AddressWithMask,
+  addressWithMaskField,
   cidrOf,
   cidrSortKey,
   familyField,
-  type Interface,
-  interfaceField,
-  interfaceOf,
-  shownFamily,
+  parseAddressWithMask,
+  presentFamily,
   singleAddressOf,
 } from './cidr-fields.js'
 import {
-  changedClaim,
+  claimCommonValues,
   claimSortKey,
-  commonOf,
+  createClaimCommand,
   maskOf,
   maskToKeep,
   networkOf,
-  newClaim,
+  updateClaimCommands,
 } from './claims.js'
 import { type Context, contextOf } from './context.js'
 import { type FieldErrors, WrongFields } from './errors.js'
-import { statusOf, tagsAfter } from './facts.js'
-import { choice, derived, flag, shownChoice } from './fields.js'
+import { choice, flag, presentChoice, readOnlyField } from './fields.js'
 import { byNumber, byPredicate, byText, type Filter, type FilterTable } from './filters.js'
-import { link, linkFilters, shownLink } from './links.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes, pathId } from './object-routes.js'
-import { type ListQuery, reader } from './query.js'
-import { requestedVrfIds, shownVrf, vrfField, vrfFilters, vrfText } from './vrf-links.js'
+import { type ListQuery, rawQueryReader } from './query.js'
+import { presentReference, referenceField, referenceFilters } from './tag-references.js'
+import { presentVrf, requestedVrfIds, vrfField, vrfFilters, vrfText } from './vrf-references.js'
 import { requireObject } from './writes.js'
 
 const fields = {
   family: familyField,
-  start_address: interfaceField,
-  end_address: interfaceField,
-  size: derived(Type.Integer()),
+  start_address: addressWithMaskField,
+  end_address: addressWithMaskField,
+  size: readOnlyField(Type.Integer()),
   vrf: vrfField,
-  tenant: link('tenant'),
+  tenant: referenceField('tenant'),
   status: choice(['active', 'reserved', 'deprecated']),
-  role: link('role'),
+  role: referenceField('role'),
   mark_populated: flag(),
   mark_utilized: flag(),
 }
@@ -61,7 +61,7 @@ type Input = Partial<InputOf<typeof fields>>
 const byAddress = (addressOf: (range: Allocation) => bigint): Filter<Allocation> =>
   byPredicate(
     wanted => {
-      const { family, value } = interfaceOf(wanted)
+      const { family, value } = parseAddressWithMask(wanted)
       return range => range.family === family && addressOf(range) === value
     },
     range =>
@@ -70,11 +70,11 @@ const byAddress = (addressOf: (range: Allocation) => bigint): Filter<Allocation>
 
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
-  ...linkFilters(['tenant', 'role']),
+  ...referenceFilters(['tenant', 'role']),
   start_address: byAddress(({ first }) => first),
   end_address: byAddress(({ last }) => last),
   contains: byPredicate(wanted => {
-    const { family, value } = interfaceOf(wanted)
+    const { family, value } = parseAddressWithMask(wanted)
     return range => range.family === family && range.first <= value && value <= range.last
   }),
   parent: byPredicate(wanted => {
@@ -101,28 +101,31 @@ export const rangeKind = defineKind({
     // A `run` is an allocation of consecutive addresses.
     return found?.status === 'allocated' && found.kind === 'run' ? found : null
   },
-  sortedBy: claimSortKey,
+  defaultSortKey: claimSortKey,
   all: (context, listFilters) =>
     claimsIn(context, requestedVrfIds(context, listFilters), requestedCidrs(listFilters), 'run'),
-  common: (range, context) => commonOf(range, displayName(range, context), context),
+  common: (range, context) => claimCommonValues(range, displayName(range, context), context),
   show: (range, context) => {
     const { family, first, last, vrfId, tags, details } = range
     const mask = maskOf(range, context)
     return {
-      family: shownFamily(family),
+      family: presentFamily(family),
       start_address: `${formatAddress(family, first)}/${mask}`,
       end_address: `${formatAddress(family, last)}/${mask}`,
       size: Number(last - first) + 1,
-      vrf: shownVrf(vrfId, context),
-      tenant: shownLink('tenant', tags, context),
-      status: shownChoice(statusOf(tags)),
-      role: shownLink('role', tags, context),
+      vrf: presentVrf(vrfId, context),
+      tenant: presentReference('tenant', tags, context),
+      status: presentChoice(statusOf(tags)),
+      role: presentReference('role', tags, context),
       mark_populated: details?.customFields.mark_populated === true,
       mark_utilized: details?.customFields.mark_utilized === true,
     }
   },
   create: (input, context) => {
-    const [start, end] = [input.start_address as Interface, input.end_address as Interface]
+    const [start, end] = [
+      input.start_address as AddressWithMask,
+      input.end_address as AddressWithMask,
+    ]
     if (end.family !== start.family || end.value <= start.value)
       throw new WrongFields({ end_address: ['It must come after start_address.'] })
     const network = networkOf(
@@ -135,7 +138,7 @@ export const rangeKind = defineKind({
     const place = { first: first ?? '', last: last ?? '' }
     const mask = maskToKeep(start.prefixLength, network)
     const tags = tagsAfter([], input, { role: input.role })
-    return newClaim(
+    return createClaimCommand(
       input,
       { networkId: network.id, place, mask },
       tags,
@@ -148,7 +151,7 @@ export const rangeKind = defineKind({
     if (input.vrf !== undefined && input.vrf.id !== range.vrfId)
       throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(range.vrfId, context)}.`] })
     const tags = tagsAfter(range.tags, input, { role: input.role })
-    return changedClaim(
+    return updateClaimCommands(
       range,
       input,
       tags,
@@ -165,7 +168,7 @@ export const rangeKind = defineKind({
  * Terraform sets the VRF only in a second request, but a range cannot be moved. So if no prefix in the default VRF
  * contains the range, use the only VRF that has such a prefix.
  */
-function vrfIdForNewRange({ vrf }: Input, start: Interface, { reads }: Context): number {
+function vrfIdForNewRange({ vrf }: Input, start: AddressWithMask, { reads }: Context): number {
   const requestedId = vrf?.id ?? DEFAULT_VRF_ID
   if (requestedId !== DEFAULT_VRF_ID || reads.networkAt(requestedId, start) !== null)
     return requestedId
@@ -188,7 +191,7 @@ function changedMask(
   { start_address: start, end_address: end }: Input,
   { reads }: Context,
 ): number | null | undefined {
-  const isSame = (address: Interface | undefined, value: bigint) =>
+  const isSame = (address: AddressWithMask | undefined, value: bigint) =>
     address === undefined || (address.family === family && address.value === value)
   if (!isSame(start, first) || !isSame(end, last))
     throw new WrongFields({
@@ -229,7 +232,7 @@ function rangeRefusalErrors(refusal: Refusal, context: Context): FieldErrors | n
 const availableIpsRouteBase = {
   paths: [`/api/${rangeKind.path}/:id/available-ips/`],
   tag: rangeKind.nouns,
-  reader,
+  reader: rawQueryReader,
   query: null,
   bodyOptional: true,
 } as const
@@ -260,7 +263,7 @@ const availableRoutes: readonly Route[] = [
     answers: {},
     handle: async call => {
       // A linearizable read, whatever level was requested.
-      await call.awaitNewest()
+      await call.awaitLinearizableRead()
       const context = contextOf(call)
       const range = requireObject(
         rangeKind,

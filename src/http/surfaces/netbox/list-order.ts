@@ -1,15 +1,15 @@
 // List ordering. A row's position is its sort key, so it works as a cursor even after the row is deleted.
-import { filtersOf } from './common.js'
+import { filtersOf } from './common-fields.js'
 import type { Context } from './context.js'
 import { invalidBody } from './errors.js'
-import type { AnyKind, Stored } from './object-kind.js'
+import type { AnyKind, StoredObject } from './object-kind.js'
 
 /** A row's sort values, followed by its id. */
-export type Position = readonly (string | number)[]
+export type SortPosition = readonly (string | number)[]
 
 export type ListOrder = {
-  readonly positionOf: (item: Stored) => Position
-  readonly compare: (left: Position, right: Position) => number
+  readonly positionOf: (item: StoredObject) => SortPosition
+  readonly compare: (left: SortPosition, right: SortPosition) => number
   /** Whether this is the object type's default order. */
   readonly isDefault: boolean
 }
@@ -28,9 +28,9 @@ export function listOrder(kind: AnyKind, ordering: readonly string[], context: C
     return filter.read
   })
   const signs = ordering.map(text => (text.startsWith('-') ? -1 : 1))
-  const readers = requested.length === 0 ? [kind.sortedBy] : requested
+  const readers = requested.length === 0 ? [kind.defaultSortKey] : requested
   return {
-    isDefault: readers.length === 1 && readers[0] === kind.sortedBy && signs[0] !== -1,
+    isDefault: readers.length === 1 && readers[0] === kind.defaultSortKey && signs[0] !== -1,
     positionOf: item => [...readers.map(read => sortable(read(item, context))), item.id],
     compare: (left, right) => {
       const firstDifference = left.findIndex((value, index) => value !== right[index])

@@ -1,23 +1,23 @@
 // Filters, sorts and pages a list, and builds its `next` and `previous` links.
-// A `kind` is a NetBox object type. `Stored` is one of its objects as stored, and `Shown` is one as sent in a response.
+// A `kind` is a NetBox object type. `StoredObject` is one of its objects as stored, and `ResponseObject` is one as sent in a response.
 
 import { pathAndParameters } from '../../lists/lists.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { sortInSlices } from '../../lists/sort-in-slices.js'
 import type { Answer } from '../../route.js'
-import { matcherOf, type Shown, showWhole } from './common.js'
+import { matcherOf, presentFullObject, type ResponseObject } from './common-fields.js'
 import type { Context } from './context.js'
-import { type ListOrder, listOrder, type Position } from './list-order.js'
-import { Lowest } from './lowest.js'
-import type { AnyKind, Stored } from './object-kind.js'
-import { cacheCursor, previousEnd } from './page-ends.js'
+import { type ListOrder, listOrder, type SortPosition } from './list-order.js'
+import type { AnyKind, StoredObject } from './object-kind.js'
+import { cacheCursor, previousPageCursor } from './page-cursors.js'
 import type { FieldSelection, ListQuery } from './query.js'
+import { SmallestItems } from './smallest-items.js'
 
-export type Page<Item = Stored> = { readonly items: readonly Item[]; readonly total: number }
+export type Page<Item = StoredObject> = { readonly items: readonly Item[]; readonly total: number }
 
 /** Starts after `after` (null for the beginning), skips `skip` rows and takes `count`. */
 export type Window = {
-  readonly after: Position | null
+  readonly after: SortPosition | null
   readonly skip: number
   readonly count: number
 }
@@ -25,10 +25,10 @@ export type Window = {
 type List = {
   readonly kind: AnyKind
   readonly query: ListQuery
-  readonly matches: (item: Stored) => boolean
+  readonly matches: (item: StoredObject) => boolean
   readonly context: Context
 }
-type Row = { readonly item: Stored; readonly position: Position }
+type Row = { readonly item: StoredObject; readonly position: SortPosition }
 
 /** Builds the response to a list request. The caller must first await `call.awaitRead()`, the read barrier. */
 export async function answerList(
@@ -40,18 +40,18 @@ export async function answerList(
   const { items, ...pagination } = await (query.start === null
     ? pageByOffset(list)
     : pageById(list, query.start))
-  const results = items.map(item => shownPart(kind, item, query.part, context))
+  const results = items.map(item => presentSelectedFields(kind, item, query.part, context))
   return { status: 200, body: JSON.stringify({ ...pagination, results }) }
 }
 
 /** The object's response body, reduced to the fields selected by `brief`, `fields` and `omit`. */
-export function shownPart(
+export function presentSelectedFields(
   kind: AnyKind,
-  item: Stored,
+  item: StoredObject,
   part: FieldSelection,
   context: Context,
-): Shown {
-  const full = showWhole(kind, item, context)
+): ResponseObject {
+  const full = presentFullObject(kind, item, context)
   const { isBrief, only, without } = part
   if (!isBrief && only === null && without.length === 0) return full
   const brief = ['id', 'url', 'display', 'description', ...kind.brief]
@@ -67,12 +67,12 @@ async function pageByOffset(list: List) {
   const { limit, offset, filters } = query
   const order = listOrder(kind, query.ordering, context)
   // If a cursor says where the previous page ended, continue from there instead of skipping `offset` rows.
-  const after = previousEnd(kind.path, query, context)
+  const after = previousPageCursor(kind.path, query, context)
   // Fetch one extra row to see whether another page follows.
   const window = { after, skip: after === null ? offset : 0, count: limit + 1 }
   const fastPage = order.isDefault ? await kind.page?.(filters, window, context) : null
   const { items, total } = fastPage ?? (await scanForPage(list, order, window))
-  const last = items.length > limit ? order.positionOf(items[limit - 1] as Stored) : null
+  const last = items.length > limit ? order.positionOf(items[limit - 1] as StoredObject) : null
   const cursor = cacheCursor(kind.path, query, last, context)
   return {
     count: total,
@@ -87,7 +87,7 @@ async function pageById(list: List, start: number) {
   const { kind, query, matches, context } = list
   // Fetch one extra row to find where the next page starts.
   const count = query.limit + 1
-  const collected: Stored[] = []
+  const collected: StoredObject[] = []
   if (kind.inIdOrder === undefined) {
     // A position is [sort value, id], and here the sort value is the id too.
     const window = { after: [start - 1, start - 1], skip: 0, count }
@@ -119,7 +119,7 @@ async function scanForPage(
   const dropped = order.isDefault && !Array.isArray(candidates) ? skip : 0
   const compare = (left: Row, right: Row) => order.compare(left.position, right.position)
   // Keeps only this many rows: those that sort first.
-  const lowest = new Lowest(skip - dropped + count, compare)
+  const lowest = new SmallestItems(skip - dropped + count, compare)
   let total = 0
   await visitInSlices(call, candidates, item => {
     if (item === null || !list.matches(item)) return

@@ -1,6 +1,7 @@
 // VLAN groups and ASN ranges, backed by number pools. NetBox's slug is the pool's name; NetBox's name is its title.
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
-import { resultOf } from '../../commands/submit.js'
+import { expectResult } from '../../commands/submit.js'
+import { isSlug, slugOf } from './catalogue-entries.js'
 import type { Context } from './context.js'
 import {
   changedDetails,
@@ -8,18 +9,17 @@ import {
   storedFieldValues,
   userDetails,
 } from './details.js'
-import { isSlug, slugOf } from './entries.js'
 import { notFound, WrongFields } from './errors.js'
 import { type FieldTable, text } from './fields.js'
 import { byText, type FilterTable } from './filters.js'
-import { linkFilters } from './links.js'
 import { isHiddenPool, type NumberBody, poolsOf } from './numbers.js'
 import { type AnyKind, defineKind } from './object-kind.js'
+import { referenceFilters } from './tag-references.js'
 
 const NAME_CHARACTERS_MAX = 100
 
 /** What distinguishes VLAN groups from ASN ranges. */
-export type PoolObjects = {
+export type PoolKindOptions = {
   readonly kind: Extract<NumberKind, 'vlan' | 'asn'>
   readonly path: string
   readonly noun: string
@@ -30,7 +30,7 @@ export type PoolObjects = {
   /** NetBox fields that are stored as custom fields, with their defaults. */
   readonly storedFields?: StoredFieldDefaults
   /** The first and last number in the request; undefined where omitted. */
-  readonly rangeIn: (input: NumberBody) => readonly (number | undefined)[]
+  readonly requestedRange: (input: NumberBody) => readonly (number | undefined)[]
   /** The default range; null if the request must give one. */
   readonly defaultRange: readonly [number, number] | null
   /** Builds the response fields that only this type has. */
@@ -40,8 +40,8 @@ export type PoolObjects = {
 type Input = NumberBody & { readonly slug?: string }
 
 /** Defines the NetBox object type for one kind of pool. */
-export function poolObjects(objects: PoolObjects): AnyKind {
-  const { kind, path, noun, nouns, storedFields = {}, rangeIn, defaultRange } = objects
+export function definePoolKind(objects: PoolKindOptions): AnyKind {
+  const { kind, path, noun, nouns, storedFields = {}, requestedRange, defaultRange } = objects
   /** NetBox sends the site as `scope_id`. */
   const detailChanges = (pool: NumberPool | null, input: Input) => {
     const { scope_id: site } = input as { readonly scope_id?: string | null }
@@ -62,11 +62,14 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     filters: {
       name: byText(nameOf),
       slug: byText(slugOfPool),
-      ...linkFilters<NumberPool>(['tenant', 'site', 'rir'], ({ details }) => details?.tags ?? []),
+      ...referenceFilters<NumberPool>(
+        ['tenant', 'site', 'rir'],
+        ({ details }) => details?.tags ?? [],
+      ),
       ...objects.filters,
     },
     find: (id, context) => poolWithId(id, kind, context),
-    sortedBy: nameOf,
+    defaultSortKey: nameOf,
     all: context => [...poolsOf(kind, context)].filter(pool => !isHiddenPool(pool)),
     common: pool => ({
       display: nameOf(pool),
@@ -84,7 +87,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     create: body => {
       const { name: title = '', slug = '', ...input } = body as Input
       const name = slug || slugOf(title)
-      const [rangeStart = defaultRange?.[0], rangeEnd = defaultRange?.[1]] = rangeIn(input)
+      const [rangeStart = defaultRange?.[0], rangeEnd = defaultRange?.[1]] = requestedRange(input)
       if (rangeStart === undefined || rangeEnd === undefined)
         throw new WrongFields({ start: ['This field is required.'] })
       return {
@@ -103,7 +106,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
     },
     update: (pool, body) => {
       const { name: title, slug, ...input } = body as Input
-      const [start = pool.rangeStart, end = pool.rangeEnd] = rangeIn(input)
+      const [start = pool.rangeStart, end = pool.rangeEnd] = requestedRange(input)
       if (start !== pool.rangeStart || end !== pool.rangeEnd)
         throw new WrongFields({ __all__: ['The range cannot be changed; create another one.'] })
       if (slug && slug !== slugOfPool(pool))
@@ -121,7 +124,7 @@ export function poolObjects(objects: PoolObjects): AnyKind {
       if (pool === null) throw notFound(noun)
       return { type: 'number-pool.delete', name: pool.name, ifRevision }
     },
-    fromResult: (result: Result) => resultOf(result, 'number-pool').pool,
+    fromResult: (result: Result) => expectResult(result, 'number-pool').pool,
     refusalErrors: refusal => {
       if (refusal.code !== 'pool-exists') return null
       return { slug: [`${noun} with this slug already exists.`] }

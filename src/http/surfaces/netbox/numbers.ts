@@ -7,7 +7,7 @@ import {
   type NumberPool,
   type Result,
 } from '../../../ledger/index.js'
-import { resultOf } from '../../commands/submit.js'
+import { expectResult } from '../../commands/submit.js'
 import type { Context } from './context.js'
 import {
   changedDetails,
@@ -18,15 +18,15 @@ import {
 import { type FieldErrors, notFound, WrongFields } from './errors.js'
 import type { FieldTable } from './fields.js'
 import type { FilterTable } from './filters.js'
-import { linkFilters } from './links.js'
 import { type AnyKind, defineKind } from './object-kind.js'
+import { referenceFilters } from './tag-references.js'
 
 const PAGE_ROWS = 500
 /** The custom field that marks a hidden pool. Such a pool holds the numbers that are in no user-created pool. */
 const HIDDEN_MARKER = 'unseen'
 
 /** An allocated number (`claim`) together with its pool. */
-export type Numbered = {
+export type PooledNumber = {
   readonly id: number
   readonly revision: number
   readonly claim: NumberClaim
@@ -41,7 +41,7 @@ export type HiddenPool = Pick<
 >
 
 /** What differs between VLANs, AS numbers and route targets. */
-export type NumberObjects = {
+export type NumberKindOptions = {
   readonly kind: NumberKind
   readonly path: string
   readonly noun: string
@@ -50,18 +50,18 @@ export type NumberObjects = {
   readonly fields: FieldTable
   /** The fields of NetBox's brief form of the object. */
   readonly brief: readonly string[]
-  readonly filters: FilterTable<Numbered>
+  readonly filters: FilterTable<PooledNumber>
   /** NetBox's built-in fields that are stored as custom fields, with their defaults. */
   readonly storedFields?: StoredFieldDefaults
-  readonly display: (item: Numbered) => string
-  readonly show: (item: Numbered, context: Context) => { readonly [field: string]: unknown }
+  readonly display: (item: PooledNumber) => string
+  readonly show: (item: PooledNumber, context: Context) => { readonly [field: string]: unknown }
   /** Picks the pool for a new number, and gives `value` in that pool's notation. @throws WrongFields */
   readonly placeOf: (
     input: NumberBody,
     context: Context,
   ) => { readonly choice: PoolChoice; readonly value: string }
   /** Returns an error for each immutable field that the update would change. */
-  readonly immutableErrors: (item: Numbered, input: NumberBody) => FieldErrors
+  readonly immutableErrors: (item: PooledNumber, input: NumberBody) => FieldErrors
   /** Name of the field that holds the number. */
   readonly field: string
 }
@@ -73,12 +73,12 @@ export type NumberBody = Parameters<typeof changedDetails>[1] & {
 }
 
 /** Defines the NetBox object type for one kind of number. */
-export function numberObjects(objects: NumberObjects): AnyKind {
+export function defineNumberKind(objects: NumberKindOptions): AnyKind {
   const { kind, path, noun, nouns, fields, brief, storedFields = {}, display, field } = objects
   /** Drops `name` if that field holds the number itself, as it does for route targets. */
   const withoutNumberName = ({ name, ...input }: NumberBody): NumberBody =>
     name === undefined || field === 'name' ? input : { ...input, name }
-  return defineKind<Numbered, FieldTable>({
+  return defineKind<PooledNumber, FieldTable>({
     path,
     noun,
     nouns,
@@ -86,11 +86,11 @@ export function numberObjects(objects: NumberObjects): AnyKind {
     brief,
     permissions: { create: 'allocate', remove: 'release' },
     filters: {
-      ...linkFilters<Numbered>(['tenant', 'site', 'role', 'rir'], tagsOf),
+      ...referenceFilters<PooledNumber>(['tenant', 'site', 'role', 'rir'], tagsOf),
       ...objects.filters,
     },
     find: (id, context) => numberWithId(id, kind, context),
-    sortedBy: ({ pool }) => pool.id,
+    defaultSortKey: ({ pool }) => pool.id,
     all: context => numbersOf(kind, context),
     common: (item, { reads }) => {
       const { details, description, allocatedMs, revision } = item.claim
@@ -109,9 +109,10 @@ export function numberObjects(objects: NumberObjects): AnyKind {
     create: (body, context) => {
       const { choice, value } = objects.placeOf(body as NumberBody, context)
       const input = withoutNumberName(body as NumberBody)
-      if ('pool' in choice) return newNumber(input, choice.pool.name, value, storedFields)
+      if ('pool' in choice)
+        return allocateNumberCommand(input, choice.pool.name, value, storedFields)
       const { hiddenPool } = choice
-      const step = newNumber(input, hiddenPool.name, value, storedFields)
+      const step = allocateNumberCommand(input, hiddenPool.name, value, storedFields)
       if (existsOrIsPlanned(hiddenPool.name, context)) return step
       const details = { customFields: { [HIDDEN_MARKER]: true } }
       const pool = {
@@ -148,7 +149,7 @@ export function numberObjects(objects: NumberObjects): AnyKind {
 }
 
 /** The command that allocates a number. @param value null for the lowest free number */
-export function newNumber(
+export function allocateNumberCommand(
   input: NumberBody,
   pool: string,
   value: string | null,
@@ -160,38 +161,38 @@ export function newNumber(
   return { type: 'number.allocate', ...fields, ...(name === undefined ? {} : { name }) }
 }
 
-function poolAndValueOf({ claim, pool }: Numbered) {
+function poolAndValueOf({ claim, pool }: PooledNumber) {
   return { pool: pool.name, value: formatNumber(pool, claim.value) }
 }
 
-function numberedFromResult(result: Result): Numbered {
+function numberedFromResult(result: Result): PooledNumber {
   const last = result.type === 'transaction' ? result.results.at(-1) : result
-  const { number: claim, pool } = resultOf(last as Result, 'number')
-  return numbered(claim, pool)
+  const { number: claim, pool } = expectResult(last as Result, 'number')
+  return toPooledNumber(claim, pool)
 }
 
-export function numbered(claim: NumberClaim, pool: NumberPool): Numbered {
+export function toPooledNumber(claim: NumberClaim, pool: NumberPool): PooledNumber {
   return { id: claim.id, revision: claim.revision, claim, pool }
 }
 
-export function tagsOf({ claim }: Numbered): readonly string[] {
+export function tagsOf({ claim }: PooledNumber): readonly string[] {
   return claim.details?.tags ?? []
 }
 
-export function numberWithId(id: number, kind: NumberKind, context: Context): Numbered | null {
+export function numberWithId(id: number, kind: NumberKind, context: Context): PooledNumber | null {
   const claim = context.reads.number(id)
   const pool = claim === null ? null : context.reads.rows.numberPools.byKey(claim.poolId)
-  return claim === null || pool?.kind !== kind ? null : numbered(claim, pool)
+  return claim === null || pool?.kind !== kind ? null : toPooledNumber(claim, pool)
 }
 
-export function* numbersOf(kind: NumberKind, context: Context): Generator<Numbered> {
+export function* numbersOf(kind: NumberKind, context: Context): Generator<PooledNumber> {
   for (const pool of poolsOf(kind, context)) yield* numbersIn(pool, context)
 }
 
-export function* numbersIn(pool: NumberPool, { reads }: Context): Generator<Numbered> {
+export function* numbersIn(pool: NumberPool, { reads }: Context): Generator<PooledNumber> {
   for (let afterId = 0; ; ) {
     const page = reads.numberPage(pool.id, { afterId, limit: PAGE_ROWS })
-    for (const claim of page) yield numbered(claim, pool)
+    for (const claim of page) yield toPooledNumber(claim, pool)
     const last = page.at(-1)
     if (last === undefined) return
     afterId = last.id

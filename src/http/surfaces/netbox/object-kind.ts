@@ -7,7 +7,7 @@ import type {
   Refusal,
   Result,
 } from '../../../ledger/index.js'
-import type { CommonFields } from './common.js'
+import type { CommonFields } from './common-fields.js'
 import type { Context } from './context.js'
 import type { FieldErrors } from './errors.js'
 import type { FieldTable, ParsedBody } from './fields.js'
@@ -16,10 +16,10 @@ import type { Page, Window } from './lists.js'
 import type { ListQuery } from './query.js'
 
 /** The minimum that a stored object has. */
-export type Stored = { readonly id: number; readonly revision: number }
+export type StoredObject = { readonly id: number; readonly revision: number }
 
 /** The values behind the response fields that every object has. */
-export type Common = {
+export type CommonValues = {
   /** Display name; never empty. */
   readonly display: string
   readonly description: string | null
@@ -33,13 +33,13 @@ export type Common = {
 /** A parsed request body, including the common fields. */
 export type InputOf<Fields extends FieldTable> = ParsedBody<Fields & CommonFields>
 
-export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
+export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
   /** The path under `/api/`, such as `ipam/vrfs`. */
   readonly path: string
   /** NetBox's singular and plural names. */
   readonly noun: string
   readonly nouns: string
-  /** This kind's own fields, in addition to those in common.ts. */
+  /** This kind's own fields, in addition to those in common-fields.ts. */
   readonly fields: Fields
   /** The fields of the brief form, in addition to id, url, display and description. */
   readonly brief: readonly (keyof Fields & string)[]
@@ -56,10 +56,10 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
 
   readonly find: (id: number, context: Context) => Item | null
   /** What lists are sorted by, before the id. */
-  readonly sortedBy: (item: Item, context: Context) => string | number
+  readonly defaultSortKey: (item: Item, context: Context) => string | number
   /**
    * The candidates for a list. The caller filters them, so `filters` may be ignored. An array may be in any order; any
-   * other iterable must be in `sortedBy` order, and may yield null to let the caller pause.
+   * other iterable must be in `defaultSortKey` order, and may yield null to let the caller pause.
    */
   readonly all: (
     context: Context,
@@ -74,7 +74,7 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
     context: Context,
   ) => Promise<Page<Item> | null>
   /** Extracts the values for the common fields. */
-  readonly common: (item: Item, context: Context) => Common
+  readonly common: (item: Item, context: Context) => CommonValues
   /** Builds the response fields that only this kind has. */
   readonly show: (item: Item, context: Context) => { readonly [Name in keyof Fields]: unknown }
 
@@ -105,9 +105,9 @@ export type ObjectKind<Item extends Stored, Fields extends FieldTable> = {
 }
 
 /** A kind without its type parameters, as routes use it. */
-export type AnyKind = ObjectKind<Stored, FieldTable>
+export type AnyKind = ObjectKind<StoredObject, FieldTable>
 
-export function defineKind<Item extends Stored, Fields extends FieldTable>(
+export function defineKind<Item extends StoredObject, Fields extends FieldTable>(
   kind: ObjectKind<Item, Fields>,
 ): AnyKind {
   return kind as unknown as AnyKind

@@ -4,17 +4,24 @@ import { type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import type { Call } from '../../call.js'
 import { isNotModified } from '../../request/request-headers.js'
 import type { Answer, Method, Route } from '../../route.js'
-import { commonFields, filtersOf, identifyingFields } from './common.js'
+import { commonFields, filtersOf, identifyingFields } from './common-fields.js'
 import { contextOf } from './context.js'
 import { entityTag } from './entity-tag.js'
 import { notFound } from './errors.js'
 import { type FieldTable, labelOf } from './fields.js'
-import { answerList, shownPart } from './lists.js'
+import { answerList, presentSelectedFields } from './lists.js'
 import type { AnyKind } from './object-kind.js'
-import { describedQuery, reader, readList, readPart, searchOf, selectionSchema } from './query.js'
+import {
+  listQuerySchema,
+  rawQueryReader,
+  readFieldSelection,
+  readListQuery,
+  searchParamsOf,
+  selectionSchema,
+} from './query.js'
 import { create, remove, requireObject, update, type WriteRequest } from './writes.js'
 
-export type Handle = (
+export type RouteHandler = (
   call: Call,
   input: { query: unknown; body: unknown },
 ) => Promise<Answer> | Answer
@@ -38,8 +45,8 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
   const [listPath, itemPath] = [`/api/${path}/`, `/api/${path}/:id/`]
   const base = {
     tag: nouns,
-    // Passes the raw query string on to the handler, which parses it with `searchOf`.
-    reader,
+    // Passes the raw query string on to the handler, which parses it with `searchParamsOf`.
+    reader: rawQueryReader,
     // The schema of `brief`, `fields` and `omit`, which select the "part" of an object that is returned.
     query: selectionSchema,
     body: null,
@@ -71,10 +78,10 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       paths: [listPath],
       permission: 'read',
       reads: true,
-      query: describedQuery(schemas.filters),
+      query: listQuerySchema(schemas.filters),
       answers: { 200: { description: 'A page.', schema: schemas.list } },
       handle: async (call, { query }) => {
-        const listQuery = readList(searchOf(query))
+        const listQuery = readListQuery(searchParamsOf(query))
         await call.awaitRead()
         return answerList(kind, listQuery, contextOf(call))
       },
@@ -147,7 +154,9 @@ async function retrieve(kind: AnyKind, call: Call, query: unknown): Promise<Answ
   await call.awaitRead()
   const context = contextOf(call)
   const item = requireObject(kind, pathId(kind, call), context)
-  const body = JSON.stringify(shownPart(kind, item, readPart(searchOf(query)), context))
+  const body = JSON.stringify(
+    presentSelectedFields(kind, item, readFieldSelection(searchParamsOf(query)), context),
+  )
   const tag = entityTag(item.revision, body)
   const headers = ['ETag', `"${tag}"`]
   if (isNotModified(call, tag)) return { status: 304, body: null, headers }
@@ -158,7 +167,7 @@ function writeHandler(
   kind: AnyKind,
   write: (request: WriteRequest) => Promise<Answer>,
   hasPathId: boolean,
-): Handle {
+): RouteHandler {
   return async (call, { query, body }) =>
     write({ kind, call, query, body, id: hasPathId ? pathId(kind, call) : null })
 }

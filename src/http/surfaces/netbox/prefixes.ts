@@ -1,5 +1,5 @@
 // /api/ipam/prefixes/: NetBox's name for networks. A network's `subnet` part holds its gateway, VLAN, location and
-// custom fields. A `link` is a reference to a tenant, site or role, stored as a tag; `shown…` helpers build response
+// custom fields. A `referenceField` is a reference to a tenant, site or role, stored as a tag; `shown…` helpers build response
 // values.
 import { Type } from '@sinclair/typebox'
 import {
@@ -15,6 +15,7 @@ import {
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
+import { mergeBuiltInFields, statusOf, tagsAfter } from './built-in-fields.js'
 import {
   cidrField,
   cidrOf,
@@ -23,18 +24,23 @@ import {
   inTreeOrder,
   isWithin,
   prefixFilter,
-  shownFamily,
+  presentFamily,
 } from './cidr-fields.js'
 import type { Context } from './context.js'
-import { mergeBuiltInFields, statusOf, tagsAfter } from './facts.js'
-import { choice, derived, flag, shownChoice } from './fields.js'
+import { choice, flag, presentChoice, readOnlyField } from './fields.js'
 import { byFlag, byNumber, byPredicate, byText, type FilterTable } from './filters.js'
-import { link, linkFilters, scopeFields, shownLink, shownScope } from './links.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import type { ListQuery } from './query.js'
-import { shownVlan, vlanField } from './vlans.js'
-import { requestedVrfIds, shownVrf, vrfField, vrfFilters } from './vrf-links.js'
+import {
+  presentReference,
+  presentScope,
+  referenceField,
+  referenceFilters,
+  scopeFields,
+} from './tag-references.js'
+import { presentVlan, vlanField } from './vlans.js'
+import { presentVrf, requestedVrfIds, vrfField, vrfFilters } from './vrf-references.js'
 
 export const prefixFields = {
   family: familyField,
@@ -42,21 +48,21 @@ export const prefixFields = {
   vrf: vrfField,
   ...scopeFields,
   /** Clients for NetBox before 4.2 send this instead of the scope. */
-  site: link('site'),
-  tenant: link('tenant'),
+  site: referenceField('site'),
+  tenant: referenceField('tenant'),
   vlan: vlanField,
   status: choice(['container', 'active', 'reserved', 'deprecated']),
-  role: link('role'),
+  role: referenceField('role'),
   is_pool: flag(),
   mark_utilized: flag(),
-  children: derived(Type.Integer()),
-  _depth: derived(Type.Integer()),
+  children: readOnlyField(Type.Integer()),
+  _depth: readOnlyField(Type.Integer()),
 }
 type Input = Partial<InputOf<typeof prefixFields>>
 
 const filters: FilterTable<Network> = {
   ...vrfFilters,
-  ...linkFilters(['tenant', 'site', 'role']),
+  ...referenceFilters(['tenant', 'site', 'role']),
   prefix: prefixFilter,
   within: byPredicate(wanted => {
     const outer = cidrOf(wanted)
@@ -77,7 +83,7 @@ const filters: FilterTable<Network> = {
   status: byText(({ tags }) => statusOf(tags)),
   is_pool: byFlag(({ subnet }) => subnet?.customFields.is_pool === true),
   mark_utilized: byFlag(({ subnet }) => subnet?.customFields.mark_utilized === true),
-  vlan_id: byNumber(({ subnet }, context) => shownVlan(subnet, context)?.id ?? null),
+  vlan_id: byNumber(({ subnet }, context) => presentVlan(subnet, context)?.id ?? null),
   // We do not store NetBox's regions, so no prefix has one.
   region_id: byNumber(() => null),
   vlan_vid: byNumber(({ subnet }) => subnet?.vlanId ?? null),
@@ -93,7 +99,7 @@ export const prefixKind = defineKind({
   filters,
   clearedByPut: ['scope_type', 'scope_id', 'site'],
   find: (id, { reads }) => reads.network(id),
-  sortedBy: network => cidrSortKey(network.vrfId, network),
+  defaultSortKey: network => cidrSortKey(network.vrfId, network),
   all: candidates,
   common: network => ({
     display: formatCidr(network),
@@ -105,18 +111,18 @@ export const prefixKind = defineKind({
   }),
   show: (network, context) => {
     const { id, tags, subnet, vrfId } = network
-    const scope = shownScope(tags, context)
+    const scope = presentScope(tags, context)
     const nesting = context.reads.nesting(id)
     return {
-      family: shownFamily(network.family),
+      family: presentFamily(network.family),
       prefix: formatCidr(network),
-      vrf: shownVrf(vrfId, context),
+      vrf: presentVrf(vrfId, context),
       ...scope,
       site: scope.scope,
-      tenant: shownLink('tenant', tags, context),
-      vlan: shownVlan(subnet, context),
-      status: shownChoice(statusOf(tags)),
-      role: shownLink('role', tags, context),
+      tenant: presentReference('tenant', tags, context),
+      vlan: presentVlan(subnet, context),
+      status: presentChoice(statusOf(tags)),
+      role: presentReference('role', tags, context),
       is_pool: subnet?.customFields.is_pool === true,
       mark_utilized: subnet?.customFields.mark_utilized === true,
       // The number of descendants, and of ancestors.
@@ -125,7 +131,7 @@ export const prefixKind = defineKind({
     }
   },
   create: (input, context) =>
-    newNetwork(input, { cidr: formatCidr(input.prefix as Cidr) }, context),
+    createPrefixCommand(input, { cidr: formatCidr(input.prefix as Cidr) }, context),
   update: updateCommands,
   remove: (id, ifRevision) => ({ type: 'network.delete', id, ifRevision }),
   fromResult: result => {
@@ -140,7 +146,7 @@ export const prefixKind = defineKind({
 })
 
 /** @param place a CIDR, or a parent and prefix length @throws WrongFields */
-export function newNetwork(
+export function createPrefixCommand(
   input: Input,
   place: Extract<Command, { type: 'network.create' }>['place'],
   context: Context,

@@ -5,13 +5,13 @@ import { type Allocation, formatAddress } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { visitInSlices } from '../../lists/slices.js'
 import type { Route } from '../../route.js'
-import { matcherOf } from './common.js'
+import { statusOf } from './built-in-fields.js'
+import { entryNamed } from './catalogue-entries.js'
+import { matcherOf } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
-import { entryNamed } from './entries.js'
-import { statusOf } from './facts.js'
 import { addressKind } from './ip-addresses.js'
-import { shownLink, slugsOf } from './links.js'
-import { describedQuery, reader, readList, searchOf } from './query.js'
+import { listQuerySchema, rawQueryReader, readListQuery, searchParamsOf } from './query.js'
+import { presentReference, slugsOf } from './tag-references.js'
 
 /** Caps the response, which is not paged. */
 const TARGETS_MAX = 50_000
@@ -30,16 +30,16 @@ export const prometheusRoutes: readonly Route[] = [
     tag: 'Prometheus',
     summary: 'List addresses with a host name as targets for Prometheus',
     description: `Takes the address filters, e.g. \`status=active\`; at most ${TARGETS_MAX} targets.`,
-    // Passes the raw query string on to the handler, where `searchOf` parses it.
-    reader,
+    // Passes the raw query string on to the handler, where `searchParamsOf` parses it.
+    reader: rawQueryReader,
     permission: 'read',
     reads: true,
-    query: describedQuery({}),
+    query: listQuerySchema({}),
     body: null,
     bodyOptional: false,
     answers: { 200: { description: 'All targets.', schema: Type.Array(targetSchema) } },
     handle: async (call, { query }) => {
-      const listQuery = readList(searchOf(query))
+      const listQuery = readListQuery(searchParamsOf(query))
       await call.awaitRead()
       const context = contextOf(call)
       const matches = matcherOf(addressKind, listQuery, context)
@@ -62,7 +62,7 @@ export const prometheusRoutes: readonly Route[] = [
 
 function targetOf(allocation: Allocation, context: Context) {
   const { id, family, first, hostname, tags, description, details } = allocation
-  const tenant = shownLink('tenant', tags, context)
+  const tenant = presentReference('tenant', tags, context)
   const slugs = slugsOf(tags, context)
   const tagEntries = tags
     .map(tag => entryNamed(tag, context))

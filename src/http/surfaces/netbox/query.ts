@@ -1,7 +1,7 @@
 // Parses list query strings: paging, ordering, field selection and filters. Parameters may be repeated.
 import { type TProperties, Type } from '@sinclair/typebox'
 import { ApiError } from '../../answer/api-error.js'
-import { compileQuery, type Query, readParameters } from '../../request/query.js'
+import { compileQuery, consistencyParameters, type Query } from '../../request/query.js'
 import type { Reader } from '../../route.js'
 import { invalidBody } from './errors.js'
 
@@ -67,25 +67,27 @@ const nonFilterParameters: ReadonlySet<string> = new Set([
   ...ignored,
 ])
 
-const readConsistency = compileQuery(Type.Object(readParameters, { additionalProperties: false }))
+const readConsistency = compileQuery(
+  Type.Object(consistencyParameters, { additionalProperties: false }),
+)
 
 /** Parses only the read consistency parameters, and passes the raw query string on to the handler. */
-export const reader: Reader = {
+export const rawQueryReader: Reader = {
   query: search => {
     const parameters = [...new URLSearchParams(search)]
-    const consistency = parameters.filter(([name]) => Object.hasOwn(readParameters, name))
+    const consistency = parameters.filter(([name]) => Object.hasOwn(consistencyParameters, name))
     return { ...readConsistency(String(new URLSearchParams(consistency))), search }
   },
   body: body => body,
 }
 
-/** Parses the raw query string that `reader` passed on. */
-export function searchOf(query: unknown): URLSearchParams {
+/** Parses the raw query string that `rawQueryReader` passed on. */
+export function searchParamsOf(query: unknown): URLSearchParams {
   return new URLSearchParams(String((query as Query).search ?? ''))
 }
 
 /** @throws ApiError 400 */
-export function readList(parameters: URLSearchParams): ListQuery {
+export function readListQuery(parameters: URLSearchParams): ListQuery {
   const limit = wholeNumber(parameters, 'limit') ?? PAGE_LIMIT
   const start = wholeNumber(parameters, 'start')
   const ordering = lastValue(parameters, 'ordering')
@@ -98,13 +100,13 @@ export function readList(parameters: URLSearchParams): ListQuery {
     after: lastValue(parameters, 'after'),
     start,
     ordering: splitAtCommas(ordering),
-    part: readPart(parameters),
+    part: readFieldSelection(parameters),
     ...filtersOf(parameters),
   }
 }
 
 /** Parses which fields the response should include. */
-export function readPart(parameters: URLSearchParams): FieldSelection {
+export function readFieldSelection(parameters: URLSearchParams): FieldSelection {
   const only = lastValue(parameters, 'fields')
   return {
     isBrief: lastValue(parameters, 'brief') !== null,
@@ -117,7 +119,7 @@ function filtersOf(parameters: URLSearchParams): Pick<ListQuery, 'filters' | 'em
   const emptyFilters: string[] = []
   const filters = new Map<string, string[]>()
   for (const [name, value] of parameters) {
-    if (nonFilterParameters.has(name) || Object.hasOwn(readParameters, name)) continue
+    if (nonFilterParameters.has(name) || Object.hasOwn(consistencyParameters, name)) continue
     const values = filters.get(name)
     if (value === '') emptyFilters.push(name)
     else if (values === undefined) filters.set(name, [value])
@@ -143,7 +145,7 @@ function wholeNumber(parameters: URLSearchParams, name: string): number | null {
 }
 
 /** The query parameters of a list, for the OpenAPI document. */
-export function describedQuery(filters: TProperties) {
+export function listQuerySchema(filters: TProperties) {
   return Type.Object({ ...listParameters, ...filters })
 }
 

@@ -1,6 +1,6 @@
 // The NetBox-compatible API, for pynetbox, Ansible's netbox.netbox and the Terraform provider.
 // It has its own OpenAPI document.
-import { plainIds } from '../../request/ids.js'
+import { plainIdFormat } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { aggregateRoutes } from './aggregates.js'
 import { asnRoutes } from './asns.js'
@@ -8,13 +8,13 @@ import { availableRoutes } from './available.js'
 import { availableNumberRoutes } from './available-numbers.js'
 import { catalogueRoutes } from './catalogue.js'
 import { customFieldRoutes } from './custom-fields.js'
+import { API_VERSION, discoveryRoutes } from './discovery.js'
 import { ErrorBody, envelope } from './errors.js'
-import { absentRoutes } from './inventory.js'
+import { inventoryStubRoutes } from './inventory-stubs.js'
 import { addressRoutes } from './ip-addresses.js'
 import { rangeRoutes } from './ip-ranges.js'
 import { prefixRoutes } from './prefixes.js'
 import { prometheusRoutes } from './prometheus.js'
-import { API_VERSION, discoveryRoutes } from './root.js'
 import { tokenRoutes } from './tokens.js'
 import { vlanRoutes } from './vlans.js'
 import { vrfRoutes } from './vrfs.js'
@@ -50,19 +50,19 @@ export const netboxSurface: Surface = {
     ...tokenRoutes,
     ...prometheusRoutes,
     // Empty lists for devices and other objects that this server does not store.
-    ...absentRoutes,
+    ...inventoryStubRoutes,
     ...discoveryRoutes(() => netboxSurface),
   ],
   // Error messages use plain numeric ids, without prefixes such as `net-`.
-  idFormat: plainIds,
+  idFormat: plainIdFormat,
   signIn: 'as-configured',
   headers: ['API-Version', API_VERSION],
   // NetBox clients send `Authorization: Token …`.
   takesTokenScheme: true,
   // Messages are always in English.
-  speaksLanguages: false,
+  localizesMessages: false,
   // No overrides of the default HTTP statuses for refusals.
-  statuses: {},
+  statusOverrides: {},
   errorSchema: ErrorBody,
   envelope,
 }

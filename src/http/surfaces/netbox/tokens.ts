@@ -6,15 +6,15 @@ import { type ApiToken, formatCidr, type User } from '../../../ledger/index.js'
 import { signIn } from '../../access/sign-in.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
-import { resultOf, submitInternal } from '../../commands/submit.js'
+import { expectResult, submitInternal } from '../../commands/submit.js'
 import { tokenExpiry } from '../../commands/token-expiry.js'
 import type { Route } from '../../route.js'
-import { type Body, forEachBody, readBody, readSent } from './bodies.js'
+import { type Body, forEachBody, readBody, readRequestBodies } from './bodies.js'
 import { cidrOf, singleAddressOf } from './cidr-fields.js'
 import { type Context, contextOf, urlOf } from './context.js'
 import { notFound, WrongFields } from './errors.js'
 import { flag, listOfTexts, type ParsedBody } from './fields.js'
-import { reader } from './query.js'
+import { rawQueryReader } from './query.js'
 import { expiryField } from './times.js'
 
 const PATH = 'users/tokens'
@@ -22,7 +22,7 @@ const NOUN = 'Token'
 const noStoreHeaders = ['Cache-Control', 'no-store']
 const tokenSchema = Type.Object({}, { title: 'Token', additionalProperties: true })
 /** `reader` replaces schema validation, so the schemas below only document the routes. */
-const base = { tag: 'Tokens', reader, query: null, bodyOptional: false } as const
+const base = { tag: 'Tokens', reader: rawQueryReader, query: null, bodyOptional: false } as const
 
 const restrictionFields = {
   expires: expiryField,
@@ -65,7 +65,7 @@ const provision: Route = {
   example: { username: 'anna', password: 'correct horse battery staple' },
   answers: { 201: { description: 'The token.', schema: tokenSchema } },
   handle: async (call, { body }) => {
-    const request = readSent(body)
+    const request = readRequestBodies(body)
     const { username, password, description } = request.bodies[0] ?? {}
     if (typeof username !== 'string' || typeof password !== 'string')
       throw new ApiError(400, 'invalid', 'A username and a password are required.')
@@ -80,7 +80,7 @@ const provision: Route = {
       { type: 'api-token.create', ...fields, ...restrictions },
       user.username,
     )
-    const { token } = resultOf(outcome.result, 'api-token')
+    const { token } = expectResult(outcome.result, 'api-token')
     const answer = { ...tokenResponse(token, user, contextOf(call)), key: text, token: text }
     return { status: 201, body: JSON.stringify(answer), headers: noStoreHeaders }
   },

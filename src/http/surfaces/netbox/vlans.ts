@@ -1,40 +1,40 @@
 // /api/ipam/vlan-groups/ and /api/ipam/vlans/: pools of VLAN ids and their allocations ("claims"). VLANs without a
 // group go into a pool that this API does not list, one per site.
-// A "VID" is a VLAN's number, 1 to 4094, as opposed to its object id. A `link` field refers to another object, a
-// `derived` field is read-only, and the `shown…` functions render a value for responses.
+// A "VID" is a VLAN's number, 1 to 4094, as opposed to its object id. A `referenceField` field refers to another object, a
+// `readOnlyField` field is read-only, and the `shown…` functions render a value for responses.
 
 import { Type } from '@sinclair/typebox'
 import type { NumberClaim, NumberPool, SubnetFacet } from '../../../ledger/index.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Route } from '../../route.js'
+import { statusOf } from './built-in-fields.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
-import { statusOf } from './facts.js'
-import { choice, derived, type Field, shownChoice, text, wholeNumber } from './fields.js'
+import { choice, type Field, presentChoice, readOnlyField, text, wholeNumber } from './fields.js'
 import { byNumber, byText } from './filters.js'
+import { definePoolKind, nameOf, slugOfPool } from './number-pools.js'
 import {
-  link,
-  linkRequestSchema,
-  notFoundBy,
-  parseReference,
-  scopeFields,
-  shownLink,
-  shownLinkSchema,
-  shownScope,
-} from './links.js'
-import { nameOf, poolObjects, slugOfPool } from './number-pools.js'
-import {
+  defineNumberKind,
   isHiddenPool,
   type NumberBody,
-  type Numbered,
-  numbered,
-  numberObjects,
   numbersOf,
   numberWithId,
+  type PooledNumber,
   poolsOf,
   tagsOf,
+  toPooledNumber,
 } from './numbers.js'
 import { objectRoutes } from './object-routes.js'
+import {
+  parseReference,
+  presentReference,
+  presentScope,
+  referenceField,
+  referenceNotFound,
+  referenceRequestSchema,
+  referenceResponseSchema,
+  scopeFields,
+} from './tag-references.js'
 
 const VID_MAX = 4094
 const NAME_CHARACTERS_MAX = 64
@@ -56,31 +56,33 @@ const vidRangesField: Field<readonly [number, number]> = {
 }
 
 /** Describes VLAN groups as a kind of NetBox object, from which `objectRoutes` makes the endpoints. */
-export const vlanGroupKind = poolObjects({
+export const vlanGroupKind = definePoolKind({
   kind: 'vlan',
   path: GROUPS_PATH,
   noun: 'VLAN group',
   nouns: 'VLAN groups',
   fields: {
     ...scopeFields,
-    tenant: link('tenant'),
+    tenant: referenceField('tenant'),
     vid_ranges: vidRangesField,
     // Clients for NetBox before 4.2 send these instead of `vid_ranges`.
     min_vid: wholeNumber({ minimum: 1, maximum: VID_MAX }),
     max_vid: wholeNumber({ minimum: 1, maximum: VID_MAX }),
-    total_vlan_ids: derived(Type.Integer()),
-    vlan_count: derived(Type.Integer()),
-    utilization: derived(Type.String()),
+    total_vlan_ids: readOnlyField(Type.Integer()),
+    vlan_count: readOnlyField(Type.Integer()),
+    utilization: readOnlyField(Type.String()),
   },
   filters: {
     scope_type: byText(
-      ({ details }, context) => shownScope(details?.tags ?? [], context).scope_type,
+      ({ details }, context) => presentScope(details?.tags ?? [], context).scope_type,
     ),
-    scope_id: byNumber(({ details }, context) => shownScope(details?.tags ?? [], context).scope_id),
+    scope_id: byNumber(
+      ({ details }, context) => presentScope(details?.tags ?? [], context).scope_id,
+    ),
   },
   defaultRange: [1, VID_MAX],
   // The first and last VID that the request asks for.
-  rangeIn: input => {
+  requestedRange: input => {
     const { vid_ranges: range, min_vid: first, max_vid: last } = input
     if (range !== undefined) return range as [number, number]
     return [first ?? undefined, last ?? undefined] as (number | undefined)[]
@@ -88,8 +90,8 @@ export const vlanGroupKind = poolObjects({
   show: (pool, context) => {
     const { total = 0, allocated = 0 } = context.reads.numberFigures(pool.id) ?? {}
     return {
-      ...shownScope(pool.details?.tags ?? [], context),
-      tenant: shownLink('tenant', pool.details?.tags ?? [], context),
+      ...presentScope(pool.details?.tags ?? [], context),
+      tenant: presentReference('tenant', pool.details?.tags ?? [], context),
       vid_ranges: [[pool.rangeStart, pool.rangeEnd]],
       min_vid: pool.rangeStart,
       max_vid: pool.rangeEnd,
@@ -101,8 +103,8 @@ export const vlanGroupKind = poolObjects({
 })
 
 const group: Field<NumberPool | null> = {
-  responseSchema: shownLinkSchema,
-  requestSchema: linkRequestSchema,
+  responseSchema: referenceResponseSchema,
+  requestSchema: referenceRequestSchema,
   isRequired: false,
   read: (value, context) => {
     if (value === null || value === '') return null
@@ -112,24 +114,24 @@ const group: Field<NumberPool | null> = {
       if (!isHiddenPool(pool) && givenFields.every(field => candidate[field] === reference[field]))
         return pool
     }
-    throw notFoundBy(reference, givenFields)
+    throw referenceNotFound(reference, givenFields)
   },
 }
 
 export const vlanFields = {
   vid: wholeNumber({ minimum: 1, maximum: VID_MAX }, true),
   name: text(NAME_CHARACTERS_MAX, true),
-  site: link('site'),
+  site: referenceField('site'),
   group,
-  tenant: link('tenant'),
+  tenant: referenceField('tenant'),
   status: choice(['active', 'reserved', 'deprecated']),
-  role: link('role'),
-  qinq_role: derived(Type.Null()),
-  qinq_svlan: derived(Type.Null()),
-  l2vpn_termination: derived(Type.Null()),
+  role: referenceField('role'),
+  qinq_role: readOnlyField(Type.Null()),
+  qinq_svlan: readOnlyField(Type.Null()),
+  l2vpn_termination: readOnlyField(Type.Null()),
 }
 
-export const vlanKind = numberObjects({
+export const vlanKind = defineNumberKind({
   kind: 'vlan',
   path: VLANS_PATH,
   noun: 'VLAN',
@@ -151,11 +153,11 @@ export const vlanKind = numberObjects({
     return {
       vid: claim.value,
       name: claim.name ?? '',
-      site: shownLink('site', tags, context),
-      group: isHiddenPool(pool) ? null : shownGroup(pool, context),
-      tenant: shownLink('tenant', tags, context),
-      status: shownChoice(statusOf(tags)),
-      role: shownLink('role', tags, context),
+      site: presentReference('site', tags, context),
+      group: isHiddenPool(pool) ? null : presentVlanGroup(pool, context),
+      tenant: presentReference('tenant', tags, context),
+      status: presentChoice(statusOf(tags)),
+      role: presentReference('role', tags, context),
       qinq_role: null,
       qinq_svlan: null,
       l2vpn_termination: null,
@@ -183,19 +185,19 @@ export const vlanKind = numberObjects({
 })
 
 /** The group as a nested object in responses. */
-export function shownGroup(pool: NumberPool, context: Context) {
+export function presentVlanGroup(pool: NumberPool, context: Context) {
   const [name, url] = [nameOf(pool), urlOf(context, GROUPS_PATH, pool.id)]
   const description = pool.description ?? ''
   return { id: pool.id, url, display: name, name, slug: slugOfPool(pool), description }
 }
 
 /**
- * The `vlan` field of a prefix. It parses to the VLAN's claim and pool (`Numbered`). A network stores only the VID
+ * The `vlan` field of a prefix. It parses to the VLAN's claim and pool (`PooledNumber`). A network stores only the VID
  * (`vlanId`), so the VLAN's object id goes in a custom field.
  */
-export const vlanField: Field<Numbered | null> = {
-  responseSchema: shownLinkSchema,
-  requestSchema: linkRequestSchema,
+export const vlanField: Field<PooledNumber | null> = {
+  responseSchema: referenceResponseSchema,
+  requestSchema: referenceRequestSchema,
   isRequired: false,
   read: (value, context) => {
     if (value === null || value === '') return null
@@ -208,12 +210,12 @@ export const vlanField: Field<Numbered | null> = {
       if (vlan !== null && givenFields.every(field => candidate[field] === reference[field]))
         return vlan
     }
-    throw notFoundBy(reference, givenFields)
+    throw referenceNotFound(reference, givenFields)
   },
 }
 
 /** The VLAN that the prefix was linked to, or else the only one with its VID. */
-export function shownVlan(subnet: SubnetFacet | null, context: Context) {
+export function presentVlan(subnet: SubnetFacet | null, context: Context) {
   const { vlanId = null, customFields = {} } = subnet ?? {}
   if (vlanId === null) return null
   const linked = numberWithId(Number(customFields.vlan ?? 0), 'vlan', context)
@@ -221,13 +223,13 @@ export function shownVlan(subnet: SubnetFacet | null, context: Context) {
   const { reads } = context
   const withSameVid = [...poolsOf('vlan', context)].flatMap(pool => {
     const claim = reads.numberAt(pool.id, vlanId)
-    return claim === null ? [] : [numbered(claim, pool)]
+    return claim === null ? [] : [toPooledNumber(claim, pool)]
   })
   const [only] = withSameVid
   return only === undefined || withSameVid.length > 1 ? null : briefVlan(only, context)
 }
 
-function briefVlan({ id, claim }: Numbered, context: Context) {
+function briefVlan({ id, claim }: PooledNumber, context: Context) {
   const { value: vid, description } = claim
   const display = displayOf(claim)
   const url = urlOf(context, VLANS_PATH, id)

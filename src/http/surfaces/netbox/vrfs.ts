@@ -1,16 +1,16 @@
 // /api/ipam/vrfs/. The default VRF is not listed, and other objects show it as `null`.
 import { DEFAULT_VRF_ID, type Vrf } from '../../../ledger/index.js'
 import { expectVrf } from '../../commands/submit.js'
-import { shownTargets, targetList } from './asns.js'
+import { presentRouteTargets, routeTargetsField } from './asns.js'
 import type { Context } from './context.js'
 import { changedDetails, userDetails } from './details.js'
 import { WrongFields } from './errors.js'
 import { flag, text, textOrNull } from './fields.js'
 import { byText } from './filters.js'
-import { link, linkFilters, shownLink } from './links.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
-import { displayOf, rdOf } from './vrf-links.js'
+import { presentReference, referenceField, referenceFilters } from './tag-references.js'
+import { displayOf, rdOf } from './vrf-references.js'
 
 const NAME_CHARACTERS_MAX = 100
 const RD_CHARACTERS_MAX = 21
@@ -21,10 +21,10 @@ const storedFields = { rd: null, import_targets: null, export_targets: null }
 const fields = {
   name: text(NAME_CHARACTERS_MAX, true),
   rd: textOrNull(RD_CHARACTERS_MAX),
-  tenant: link('tenant'),
+  tenant: referenceField('tenant'),
   enforce_unique: flag(),
-  import_targets: targetList,
-  export_targets: targetList,
+  import_targets: routeTargetsField,
+  export_targets: routeTargetsField,
 }
 
 type Input = InputOf<typeof fields>
@@ -42,10 +42,10 @@ export const vrfKind = defineKind({
   filters: {
     name: byText(({ name }: Vrf) => name),
     rd: byText(rdOf),
-    ...linkFilters<Vrf>(['tenant'], tagsOf),
+    ...referenceFilters<Vrf>(['tenant'], tagsOf),
   },
   find: (id, { reads }) => (id === DEFAULT_VRF_ID ? null : reads.vrf(id)),
-  sortedBy: ({ name }) => name,
+  defaultSortKey: ({ name }) => name,
   all: ({ reads }) => reads.vrfs().filter(({ id }) => id !== DEFAULT_VRF_ID),
   // `common` gives the fields that all NetBox objects have; `show` gives those specific to VRFs.
   common: (vrf, { reads }) => ({
@@ -60,10 +60,10 @@ export const vrfKind = defineKind({
     return {
       name: vrf.name,
       rd: rdOf(vrf),
-      tenant: shownLink('tenant', tagsOf(vrf), context),
+      tenant: presentReference('tenant', tagsOf(vrf), context),
       enforce_unique: true,
-      import_targets: shownTargets(imported, context),
-      export_targets: shownTargets(exported, context),
+      import_targets: presentRouteTargets(imported, context),
+      export_targets: presentRouteTargets(exported, context),
     }
   },
   create: (input, context) => {

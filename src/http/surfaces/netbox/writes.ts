@@ -14,22 +14,22 @@ import { ifMatchRevision, ifMatchTags, revisionsOf } from '../../request/request
 import type { Answer } from '../../route.js'
 import {
   type Body,
+  bulkItemId,
+  createDuplicateCheck,
   forEachBody,
-  idOf,
   readBody,
-  readSent,
-  repeatCheck,
+  readRequestBodies,
   withoutUnchanged,
 } from './bodies.js'
-import { commonFields, showWhole } from './common.js'
+import { commonFields, presentFullObject } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
 import { entityTag } from './entity-tag.js'
 import { invalidBody, notFound } from './errors.js'
 import type { FieldTable } from './fields.js'
-import { shownPart } from './lists.js'
-import type { AnyKind, Stored } from './object-kind.js'
-import { readPart, searchOf } from './query.js'
-import { isRevisionMismatch, refusalError } from './refused.js'
+import { presentSelectedFields } from './lists.js'
+import type { AnyKind, StoredObject } from './object-kind.js'
+import { readFieldSelection, searchParamsOf } from './query.js'
+import { isRevisionMismatch, refusalError } from './refusal-errors.js'
 
 /** How many times an update is retried after a concurrent write. */
 const ATTEMPTS_MAX = 10
@@ -59,7 +59,9 @@ export type WriteRequest = {
 export function create(request: WriteRequest): Promise<Answer> {
   const { kind } = request
   const fields = { ...kind.fields, ...commonFields }
-  return createAs(request, fields, (input, context) => kind.create(input as never, context))
+  return createWithCommand(request, fields, (input, context) =>
+    kind.create(input as never, context),
+  )
 }
 
 /**
@@ -67,21 +69,21 @@ export function create(request: WriteRequest): Promise<Answer> {
  * @param commandOf builds the command that creates one object
  * @param fieldsNeedingRead wait for the latest state only if one of these fields is set; by default, always wait
  */
-export async function createAs(
+export async function createWithCommand(
   request: WriteRequest,
   fields: FieldTable,
   commandOf: (input: Body, context: Context) => Command,
   fieldsNeedingRead?: readonly string[],
 ): Promise<Answer> {
   const { call, body } = request
-  const sent = readSent(body)
+  const sent = readRequestBodies(body)
   const hasInput = (value: unknown) =>
     value != null && !(Array.isArray(value) && value.length === 0)
   const needsRead = (itemBody: Body) =>
     fieldsNeedingRead?.some(field => hasInput(itemBody[field])) ?? true
-  if (sent.bodies.some(needsRead)) await call.awaitNewest()
+  if (sent.bodies.some(needsRead)) await call.awaitLinearizableRead()
   const context = contextOf(call)
-  const checkRepeat = repeatCheck(request.kind.unique)
+  const checkRepeat = createDuplicateCheck(request.kind.unique)
   const planned = forEachBody(sent, itemBody => {
     const input = readBody(itemBody, fields, context, true)
     checkRepeat(input)
@@ -98,10 +100,10 @@ async function finishCreating(
   request: Pick<WriteRequest, 'kind' | 'call' | 'body'>,
   results: readonly Result[],
   planned: readonly { readonly input: Body }[],
-): Promise<readonly Stored[]> {
+): Promise<readonly StoredObject[]> {
   const { kind, call } = request
   const context = contextOf(call)
-  const items: Stored[] = []
+  const items: StoredObject[] = []
   for (const [index, result] of results.entries()) {
     const created = kind.fromResult(result)
     const input = planned[index]?.input as never
@@ -119,15 +121,15 @@ async function finishCreating(
 
 export async function update(request: WriteRequest): Promise<Answer> {
   const { kind, call, body, id } = request
-  const sent = readSent(body)
+  const sent = readRequestBodies(body)
   if (sent.isList !== (id === null))
     throw invalidBody({ __all__: [`Expected ${id === null ? 'a list' : 'one object'}.`] })
   for (let attempt = 0; ; attempt += 1) {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const context = contextOf(call)
-    const checkRepeat = repeatCheck(kind.unique)
+    const checkRepeat = createDuplicateCheck(kind.unique)
     const planned = forEachBody(sent, entry => {
-      const item = requireObject(kind, id ?? idOf(entry), context)
+      const item = requireObject(kind, id ?? bulkItemId(entry), context)
       if (id !== null) checkIfMatch(call, item)
       const input = changesIn(entry, kind, item, context)
       checkRepeat(input)
@@ -163,13 +165,13 @@ export async function update(request: WriteRequest): Promise<Answer> {
 }
 
 /** Parses the fields of `body` that differ from the stored object. @throws WrongFields */
-function changesIn(body: Body, kind: AnyKind, item: Stored, context: Context): Body {
+function changesIn(body: Body, kind: AnyKind, item: StoredObject, context: Context): Body {
   const { call } = context
   // A PUT that sets none of these fields clears them all.
   const { clearedByPut = [] } = kind
   const clears = call.request.method === 'PUT' && clearedByPut.every(field => body[field] == null)
   const cleared = clears ? Object.fromEntries(clearedByPut.map(field => [field, null])) : {}
-  const current = showWhole(kind, item, context)
+  const current = presentFullObject(kind, item, context)
   const changes = withoutUnchanged({ ...cleared, ...body }, current)
   const input = readBody(changes, { ...kind.fields, ...commonFields }, context, false)
   // With an idempotency key, even a no-op must reach the ledger, which holds the original outcome. Adding the
@@ -180,9 +182,9 @@ function changesIn(body: Body, kind: AnyKind, item: Stored, context: Context): B
 
 export async function remove(request: WriteRequest): Promise<Answer> {
   const { kind, call, body, id } = request
-  const sent = id === null ? readSent(body) : { bodies: [{ id }], isList: false }
-  const ids = forEachBody(sent, idOf)
-  await call.awaitNewest()
+  const sent = id === null ? readRequestBodies(body) : { bodies: [{ id }], isList: false }
+  const ids = forEachBody(sent, bulkItemId)
+  await call.awaitLinearizableRead()
   const context = contextOf(call)
   // With an idempotency key, skip the existence check: the first attempt may have deleted the object.
   if (call.header('idempotency-key') === undefined)
@@ -194,14 +196,14 @@ export async function remove(request: WriteRequest): Promise<Answer> {
 }
 
 /** @throws ApiError 404 */
-export function requireObject(kind: AnyKind, id: number, context: Context): Stored {
+export function requireObject(kind: AnyKind, id: number, context: Context): StoredObject {
   const item = kind.find(id, context)
   if (item === null) throw notFound(kind.noun)
   return item
 }
 
 /** @throws Refused */
-function checkIfMatch(call: Call, { revision: actual }: Stored): void {
+function checkIfMatch(call: Call, { revision: actual }: StoredObject): void {
   const expected = ifMatchRevision(call)
   if (expected !== null && !revisionsOf(ifMatchTags(call) ?? []).includes(actual))
     throw new Refused({ code: 'revision-mismatch', expected, actual })
@@ -300,11 +302,11 @@ type AnswerOptions = {
 /** Responds with one object or a list, matching the request body. */
 function writeResponse(
   { kind, call, query }: Pick<WriteRequest, 'kind' | 'call' | 'query'>,
-  items: readonly Stored[],
+  items: readonly StoredObject[],
   { status, isList, headers }: AnswerOptions,
 ): Answer {
-  const [context, fieldSelection] = [contextOf(call), readPart(searchOf(query))]
-  const bodies = items.map(item => shownPart(kind, item, fieldSelection, context))
+  const [context, fieldSelection] = [contextOf(call), readFieldSelection(searchParamsOf(query))]
+  const bodies = items.map(item => presentSelectedFields(kind, item, fieldSelection, context))
   if (isList) return { status, body: JSON.stringify(bodies), headers }
   const body = JSON.stringify(bodies[0])
   const tag = ['ETag', `"${entityTag(items[0]?.revision ?? 0, body)}"`]

@@ -207,4 +207,4 @@ function presentFreed(
   }
 }
 
-export type ShownAddress = ReturnType<typeof presentOccupant> | ReturnType<typeof presentFree>
+export type AddressEntry = ReturnType<typeof presentOccupant> | ReturnType<typeof presentFree>

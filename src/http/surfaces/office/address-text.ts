@@ -1,5 +1,10 @@
 // Parses the IP addresses in requests to /api. Invalid ones get the error code INVALID_IP_FORMAT.
-import { type Address, explainAddress, formatAddress, parseAddress } from '../../../ledger/index.js'
+import {
+  type Address,
+  explainInvalidAddress,
+  formatAddress,
+  parseAddress,
+} from '../../../ledger/index.js'
 import { ApiError, quoted } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 
@@ -10,7 +15,7 @@ export const ADDRESS_CHARS_MAX = 64
 export function readAddress(field: string, text: string): Address {
   const address = parseAddress(text)
   if (address !== null) return address
-  const why = explainAddress(text) ?? 'it is not an address'
+  const why = explainInvalidAddress(text) ?? 'it is not an address'
   throw new ApiError(
     422,
     'invalid-ip-format',

@@ -2,23 +2,23 @@
 import { type Static, Type } from '@sinclair/typebox'
 import { type Alert, alertKinds, formatCidr, severities } from '../../../ledger/index.js'
 import type { Reads } from '../../../store/index.js'
-import { nameIn, strict } from '../../answer/schema-parts.js'
-import { time, timeOrNull, view } from '../../answer/view.js'
+import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { DAY_MS } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { alertMessage } from './alerts-messages.js'
-import { numberedPage, pageFields, paginationOf, windowOf } from './numbered-pages.js'
+import { pageFields, pageQueryParams, paginationOf, windowOf } from './numbered-pages.js'
 
 const ROWS_PER_READ = 200
 
-const severity = nameIn(severities)
+const severity = enumSchemaOf(severities)
 
 /** Each field is [schema, function that gets its value from the alert]. */
 const AlertView = view<Alert, Call>('Alert', {
   id: [Type.Integer(), ({ id }) => id],
-  type: [nameIn(alertKinds), ({ kind }) => kind],
+  type: [enumSchemaOf(alertKinds), ({ kind }) => kind],
   severity: [severity, ({ severity }) => severity],
   alert_message: [
     Type.String({ description: 'In the language of Content-Language.' }),
@@ -41,8 +41,8 @@ const AlertView = view<Alert, Call>('Alert', {
     valueOfAlert,
   ],
   is_resolved: [Type.Boolean(), ({ resolvedMs }) => resolvedMs !== null],
-  resolved_at: timeOrNull(({ resolvedMs }) => resolvedMs),
-  created_at: time(({ raisedMs }) => raisedMs),
+  resolved_at: nullableTimestampField(({ resolvedMs }) => resolvedMs),
+  created_at: timestampField(({ raisedMs }) => raisedMs),
 })
 
 const filters = Type.Object({
@@ -52,7 +52,7 @@ const filters = Type.Object({
     ),
   ),
   severity: Type.Optional(severity),
-  ...numberedPage,
+  ...pageQueryParams,
 })
 type Filters = Static<typeof filters>
 
@@ -71,7 +71,7 @@ const listAlerts = defineRoute({
       description: 'A page of results.',
       schema: Type.Object(
         { data: Type.Array(AlertView.schema), ...pageFields },
-        { title: 'Alerts', ...strict },
+        { title: 'Alerts', ...noExtraFields },
       ),
     },
   },

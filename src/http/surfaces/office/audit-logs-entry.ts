@@ -4,10 +4,10 @@ import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
 import { wholeSeconds } from '../../answer/timestamps.js'
-import { time, view } from '../../answer/view.js'
-import { actions, officeEntities } from '../../history/actions.js'
+import { timestampField, view } from '../../answer/view.js'
+import { actionNames, officeEntityNames } from '../../history/actions.js'
 import { mayBeUndone } from '../core/undo-steps.js'
-import { actionWords, entityWords } from './audit-logs-words.js'
+import { auditActionNames, auditEntityNames } from './audit-logs-names.js'
 import { changeId } from './change-id.js'
 
 /** Maps history field names to this API's, where they differ. */
@@ -36,8 +36,14 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
     ({ origin }) => origin.userId ?? null,
   ],
   user_name: [Type.String(), ({ origin }) => origin.actor],
-  action: [Type.String({ enum: [...actionWords] }), ({ action }) => actions[action].office],
-  entity_type: [Type.String({ enum: [...entityWords] }), ({ entity }) => officeEntities[entity]],
+  action: [
+    Type.String({ enum: [...auditActionNames] }),
+    ({ action }) => actionNames[action].office,
+  ],
+  entity_type: [
+    Type.String({ enum: [...auditEntityNames] }),
+    ({ entity }) => officeEntityNames[entity],
+  ],
   entity_id: [
     Type.Union([Type.Integer(), Type.String()], { description: 'For a reservation, its UUID.' }),
     entityIdOf,
@@ -49,7 +55,7 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
     ({ origin }) => origin.clientAddress,
   ],
   user_agent: [stringOrNull, ({ origin }) => origin.userAgent],
-  created_at: time(({ timeMs }) => timeMs),
+  created_at: timestampField(({ timeMs }) => timeMs),
   revision: [
     Type.Integer({ description: 'Shared by all changes from one request.' }),
     ({ revision }) => revision,

@@ -2,15 +2,20 @@
 import { type Static, Type } from '@sinclair/typebox'
 import { type Cidr, parseCidr } from '../../../ledger/index.js'
 import type { ChangeQuery } from '../../../store/index.js'
-import { invalid } from '../../answer/api-error.js'
-import { strict } from '../../answer/schema-parts.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import { withSignal } from '../../call-signal.js'
-import { inVrf } from '../../lists/address-changes.js'
-import { beginOf, endOf, momentText } from '../../request/dates.js'
+import { vrfHistoryFilter } from '../../lists/address-changes.js'
+import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { AuditEntry } from './audit-logs-entry.js'
-import { actionsCalled, actionWords, entitiesCalled, entityWords } from './audit-logs-words.js'
-import { numberedPage, pageFields, paginationOf, windowOf } from './numbered-pages.js'
+import {
+  actionsForAuditName,
+  auditActionNames,
+  auditEntityNames,
+  entitiesForAuditName,
+} from './audit-logs-names.js'
+import { pageFields, pageQueryParams, paginationOf, windowOf } from './numbered-pages.js'
 
 const NAME_CHARS_MAX = 64
 
@@ -19,13 +24,13 @@ const filters = Type.Object({
   action: Type.Optional(
     Type.String({
       maxLength: NAME_CHARS_MAX,
-      description: `One of ${actionWords.join(', ')}; case is ignored.`,
+      description: `One of ${auditActionNames.join(', ')}; case is ignored.`,
     }),
   ),
   entity_type: Type.Optional(
     Type.String({
       maxLength: NAME_CHARS_MAX,
-      description: `One of ${entityWords.join(', ')}; ip includes reservations.`,
+      description: `One of ${auditEntityNames.join(', ')}; ip includes reservations.`,
     }),
   ),
   network: Type.Optional(
@@ -41,9 +46,9 @@ const filters = Type.Object({
       description: 'The VRF of `network`; default: `default`.',
     }),
   ),
-  start_date: Type.Optional(momentText),
-  end_date: Type.Optional(momentText),
-  ...numberedPage,
+  start_date: Type.Optional(dateOrTimeSchema),
+  end_date: Type.Optional(dateOrTimeSchema),
+  ...pageQueryParams,
 })
 
 const listAuditLogs = defineRoute({
@@ -60,14 +65,14 @@ const listAuditLogs = defineRoute({
       description: 'A page of results.',
       schema: Type.Object(
         { data: Type.Array(AuditEntry.schema), ...pageFields },
-        { title: 'OfficeAuditLog', ...strict },
+        { title: 'OfficeAuditLog', ...noExtraFields },
       ),
     },
   },
   handle: async (call, { query }) => {
     const changeQuery = changeQueryOf(query)
     await call.awaitRead()
-    const vrfFilter = inVrf(call, query.vrf)
+    const vrfFilter = vrfHistoryFilter(call, query.vrf)
     const found = await withSignal(call, signal =>
       call.app.store.finder.changes({ ...changeQuery, ...vrfFilter }, signal),
     )
@@ -85,15 +90,17 @@ function changeQueryOf(query: Static<typeof filters>): ChangeQuery {
   return {
     userId: user_id,
     actions:
-      action === undefined ? null : resolveNames('action', action, actionsCalled, actionWords),
+      action === undefined
+        ? null
+        : resolveNames('action', action, actionsForAuditName, auditActionNames),
     entities:
       entity_type === undefined
         ? null
-        : resolveNames('entity_type', entity_type, entitiesCalled, entityWords),
+        : resolveNames('entity_type', entity_type, entitiesForAuditName, auditEntityNames),
     address: null,
     ...(network === undefined ? {} : { within: requireCidr(network) }),
-    fromMs: start_date === undefined ? null : beginOf('start_date', start_date),
-    beforeMs: end_date === undefined ? null : endOf('end_date', end_date),
+    fromMs: start_date === undefined ? null : parsePeriodStartMs('start_date', start_date),
+    beforeMs: end_date === undefined ? null : parsePeriodEndMs('end_date', end_date),
     ...windowOf(query),
   }
 }
@@ -101,7 +108,7 @@ function changeQueryOf(query: Static<typeof filters>): ChangeQuery {
 /** @throws ApiError 400 */
 function requireCidr(text: string): Cidr {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalid('network', text, cidr.reason)
+  if ('reason' in cidr) throw invalidValueError('network', text, cidr.reason)
   return cidr
 }
 
@@ -113,7 +120,8 @@ function resolveNames<Name>(
   validNames: readonly string[],
 ): readonly Name[] {
   const found = lookUp(name)
-  if (found.length === 0) throw invalid(field, name, `it must be one of ${validNames.join(', ')}`)
+  if (found.length === 0)
+    throw invalidValueError(field, name, `it must be one of ${validNames.join(', ')}`)
   return found
 }
 

@@ -9,7 +9,7 @@ import { AccessToken, Credentials, ErrorBody, Message, SignedIn } from './schema
 
 export const AUTH_TAG = 'Sign-in'
 /** Documents the 429 response of routes that check a password. */
-export const tooMany = {
+export const tooManyLoginsResponse = {
   description: 'Too many failed logins for this name from this address, or for this account.',
   schema: ErrorBody,
 }
@@ -25,7 +25,7 @@ const login = defineRoute({
   example: { username: 'anna', password: 'correct horse battery staple' },
   answers: {
     200: { description: 'A token valid for an hour.', schema: SignedIn.schema },
-    429: tooMany,
+    429: tooManyLoginsResponse,
   },
   handle: async (call, { body }) => {
     const { user, token } = await signIn(call, body)
@@ -73,7 +73,7 @@ const refresh = defineRoute({
   handle: async call => {
     requireAccessToken(callerOf(call).principal.kind)
     // A linearizable read, so that the new token is issued from the user's current record.
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const token = await issueToken(call, currentUserRecord(call))
     return { status: 200, body: AccessToken.toJson(token), headers: noStoreHeaders }
   },

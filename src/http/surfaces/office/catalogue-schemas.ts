@@ -1,5 +1,5 @@
-// Request and response schemas for tags, custom fields and settings. `line(min, max)` constrains a string to one line
-// of that length, `nameIn` makes an enum, and `strict` rejects unknown fields. Each field of a `view` is [schema,
+// Request and response schemas for tags, custom fields and settings. `singleLineOptions(min, max)` constrains a string to one line
+// of that length, `enumSchemaOf` makes an enum, and `noExtraFields` rejects unknown fields. Each field of a `view` is [schema,
 // function that gets its value].
 import { Type } from '@sinclair/typebox'
 import {
@@ -11,14 +11,14 @@ import {
 } from '../../../ledger/index.js'
 import {
   description,
-  line,
+  enumSchemaOf,
   NAME_CHARS_MAX,
-  nameIn,
-  strict,
+  noExtraFields,
+  singleLineOptions,
   stringOrNull,
-  timestamp,
+  timestampOptions,
 } from '../../answer/schema-parts.js'
-import { view, time as viewTime } from '../../answer/view.js'
+import { view, timestampField as viewTime } from '../../answer/view.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 
 const HOST_CHARS_MAX = 253
@@ -31,8 +31,8 @@ const DAYS_MAX = 3650
 /** Shown in place of a password. Sending it back leaves the password unchanged. */
 export const PASSWORD_MASK = '********'
 
-const time = Type.String(timestamp)
-const tagName = Type.String({ ...line(1, NAME_CHARS_MAX), examples: ['production'] })
+const time = Type.String(timestampOptions)
+const tagName = Type.String({ ...singleLineOptions(1, NAME_CHARS_MAX), examples: ['production'] })
 const color = Type.String({
   pattern: '^#[0-9A-Fa-f]{6}$',
   [ERROR_CLAUSE]: 'it must be a colour like #ff0000',
@@ -49,12 +49,12 @@ export const Tag = Type.Object(
     created_at: time,
     updated_at: time,
   },
-  { title: 'Tag', ...strict },
+  { title: 'Tag', ...noExtraFields },
 )
 
 export const NewTag = Type.Object(
   { name: tagName, color: Type.Optional(color), description: Type.Optional(description) },
-  { title: 'NewTag', ...strict },
+  { title: 'NewTag', ...noExtraFields },
 )
 
 export const TagChange = Type.Object(
@@ -63,18 +63,20 @@ export const TagChange = Type.Object(
     color: Type.Optional(color),
     description: Type.Optional(description),
   },
-  { title: 'TagChange', minProperties: 1, ...strict },
+  { title: 'TagChange', minProperties: 1, ...noExtraFields },
 )
 
-export const entityType = nameIn(fieldEntities, { description: 'The object type it applies to.' })
-const fieldName = Type.String({ ...line(1, NAME_CHARS_MAX), examples: ['department'] })
-const fieldType = nameIn(fieldTypes, {
+export const entityType = enumSchemaOf(fieldEntities, {
+  description: 'The object type it applies to.',
+})
+const fieldName = Type.String({ ...singleLineOptions(1, NAME_CHARS_MAX), examples: ['department'] })
+const fieldType = enumSchemaOf(fieldTypes, {
   description: 'date: YYYY-MM-DD; select: one of field_options.',
 })
 const isRequired = Type.Boolean({
   description: 'Required in future writes that include custom fields.',
 })
-const fieldOptions = Type.Array(Type.String(line(1, NAME_CHARS_MAX)), {
+const fieldOptions = Type.Array(Type.String(singleLineOptions(1, NAME_CHARS_MAX)), {
   minItems: 1,
   maxItems: FIELD_OPTIONS_MAX,
   nullable: true,
@@ -100,7 +102,7 @@ export const NewCustomField = Type.Object(
     is_required: Type.Optional(isRequired),
     field_options: Type.Optional(fieldOptions),
   },
-  { title: 'NewCustomField', ...strict },
+  { title: 'NewCustomField', ...noExtraFields },
 )
 
 export const CustomFieldChange = Type.Object(
@@ -110,7 +112,7 @@ export const CustomFieldChange = Type.Object(
     is_required: Type.Optional(isRequired),
     field_options: Type.Optional(fieldOptions),
   },
-  { title: 'CustomFieldChange', minProperties: 1, ...strict },
+  { title: 'CustomFieldChange', minProperties: 1, ...noExtraFields },
 )
 
 const days = { minimum: 1, maximum: DAYS_MAX }
@@ -151,24 +153,26 @@ export const SystemConfigChange = Type.Object(
       }),
     ),
     smtp_port: Type.Optional(Type.Integer({ ...port, nullable: true, examples: [587] })),
-    smtp_user: Type.Optional(Type.String({ ...line(1, USER_CHARS_MAX), nullable: true })),
+    smtp_user: Type.Optional(
+      Type.String({ ...singleLineOptions(1, USER_CHARS_MAX), nullable: true }),
+    ),
     smtp_password: Type.Optional(
-      Type.String({ ...line(1, PASSWORD_CHARS_MAX), nullable: true, writeOnly: true }),
+      Type.String({ ...singleLineOptions(1, PASSWORD_CHARS_MAX), nullable: true, writeOnly: true }),
     ),
     smtp_from: Type.Optional(email),
     alert_email: Type.Optional(email),
     backup_retention_days: Type.Optional(Type.Integer({ ...days, nullable: true, examples: [30] })),
   },
-  { title: 'SystemConfigChange', minProperties: 1, ...strict },
+  { title: 'SystemConfigChange', minProperties: 1, ...noExtraFields },
 )
 
 /** The result of sending a test mail. */
-export const TriedMail = Type.Object(
+export const TestMailResult = Type.Object(
   {
     error_message: Type.String({
       nullable: true,
       description: 'Why sending failed; null if the mail server accepted it.',
     }),
   },
-  { title: 'TriedMail', ...strict },
+  { title: 'TriedMail', ...noExtraFields },
 )

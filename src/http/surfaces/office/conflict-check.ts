@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox'
 import { type Address, DEFAULT_VRF_ID, formatCidr, usableRange } from '../../../ledger/index.js'
 import type { Occupant } from '../../../store/index.js'
-import { strict, stringOrNull } from '../../answer/schema-parts.js'
+import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -33,7 +33,7 @@ const CheckedIp = Type.Object(
     reserved_by: Type.String({ nullable: true, description: 'User name.' }),
     is_gateway: Type.Boolean({ description: "Whether it is its subnet's gateway." }),
   },
-  { title: 'CheckedIp', ...strict },
+  { title: 'CheckedIp', ...noExtraFields },
 )
 
 const checkConflicts = defineRoute({
@@ -51,7 +51,7 @@ const checkConflicts = defineRoute({
         maxItems: ADDRESSES_MAX,
       }),
     },
-    { title: 'IpsToCheck', ...strict },
+    { title: 'IpsToCheck', ...noExtraFields },
   ),
   example: { ip_addresses: ['192.168.1.2', '192.168.1.50'] },
   answers: {
@@ -59,7 +59,7 @@ const checkConflicts = defineRoute({
       description: 'All results in request order, plus a list of the conflicts.',
       schema: Type.Object(
         { data: Type.Array(CheckedIp), conflicts: Type.Array(CheckedIp) },
-        { title: 'CheckedIps', ...strict },
+        { title: 'CheckedIps', ...noExtraFields },
       ),
     },
   },

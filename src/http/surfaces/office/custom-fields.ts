@@ -4,10 +4,10 @@ import { type Static, Type } from '@sinclair/typebox'
 import type { Command } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { changedAnswer, idOf, messageAnswer, readAnswer } from './answers.js'
+import { answerWithEtag, conditionalGetAnswer, idOf, messageAnswer } from './answers.js'
 import * as schemas from './catalogue-schemas.js'
 import { Message } from './schemas.js'
 
@@ -65,9 +65,9 @@ const createCustomField = defineRoute({
       fieldOptions: body.field_options ?? null,
     } as const
     const submitted = await submit(call, command, body)
-    const { field } = resultOf(submitted.result, 'custom-field')
+    const { field } = expectResult(submitted.result, 'custom-field')
     submitted.headers.push('Location', `${PATH}/${field.id}`)
-    return changedAnswer(submitted, field, schemas.CustomField.toObject(field), 201)
+    return answerWithEtag(submitted, field, schemas.CustomField.toObject(field), 201)
   },
 })
 
@@ -86,7 +86,7 @@ const readCustomField = defineRoute({
     await call.awaitRead()
     const field = call.app.store.reads.catalogue().customField(id)
     if (field === null) throw notFound(String(id))
-    return readAnswer(call, field, schemas.CustomField.toObject(field))
+    return conditionalGetAnswer(call, field, schemas.CustomField.toObject(field))
   },
 })
 
@@ -107,8 +107,8 @@ const updateCustomField = defineRoute({
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
     const command = { type: 'custom-field.update', id, ifRevision, set: fieldsToSet(body) } as const
     const submitted = await submit(call, command, body)
-    const { field } = resultOf(submitted.result, 'custom-field')
-    return changedAnswer(submitted, field, schemas.CustomField.toObject(field))
+    const { field } = expectResult(submitted.result, 'custom-field')
+    return answerWithEtag(submitted, field, schemas.CustomField.toObject(field))
   },
 })
 

@@ -1,7 +1,7 @@
 // The error format of /api: a machine-readable code, a localized message and details.
 import type { ApiError } from '../../answer/api-error.js'
 import type { Language } from '../../request/language.js'
-import { chineseClause } from './chinese-clauses.js'
+import { chineseClause } from './chinese-field-errors.js'
 import { chineseMessage } from './chinese-messages.js'
 
 /** The error codes that clients of /api expect. Any other error uses its reason in upper case. */

@@ -1,6 +1,6 @@
 // GET /api/health: the readiness and machine load of this node.
 import { Type } from '@sinclair/typebox'
-import { strict, timestamp as timestampText } from '../../answer/schema-parts.js'
+import { noExtraFields, timestampOptions as timestampText } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { defineRoute, type Route } from '../../route.js'
 import { MachineLoad } from './machine-load.js'
@@ -19,14 +19,14 @@ const OfficeHealth = Type.Object(
       {
         database: Type.Object(
           { status: healthStatus, response_time: Type.Number({ description: 'Milliseconds.' }) },
-          strict,
+          noExtraFields,
         ),
         redis: Type.Object(
           { status: Type.String({ enum: ['disabled'], description: 'Redis is not used.' }) },
-          strict,
+          noExtraFields,
         ),
       },
-      strict,
+      noExtraFields,
     ),
     metrics: Type.Object(
       {
@@ -34,10 +34,10 @@ const OfficeHealth = Type.Object(
         memory_usage: percent,
         cpu_usage: percent,
       },
-      { ...strict, description: 'For the whole machine, in percent.' },
+      { ...noExtraFields, description: 'For the whole machine, in percent.' },
     ),
   },
-  { title: 'OfficeHealth', ...strict },
+  { title: 'OfficeHealth', ...noExtraFields },
 )
 
 const load = new MachineLoad()

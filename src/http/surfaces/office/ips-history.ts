@@ -3,9 +3,9 @@
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import { wholeSeconds } from '../../answer/timestamps.js'
-import { time, view } from '../../answer/view.js'
+import { timestampField, view } from '../../answer/view.js'
 import { factNames } from '../../commands/address-facts.js'
-import { actions } from '../../history/actions.js'
+import { actionNames } from '../../history/actions.js'
 import { changeId } from './change-id.js'
 
 /** Maps history field names to this API's. Unlisted fields are omitted. */
@@ -44,7 +44,7 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
   id: [Type.Integer(), changeId],
   action: [
     Type.String({ examples: ['allocate'] }),
-    ({ action }) => actions[action].addressHistory ?? action,
+    ({ action }) => actionNames[action].addressHistory ?? action,
   ],
   old_values: [
     valuesSchema,
@@ -56,7 +56,7 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
   ],
   user_id: [Type.Integer({ nullable: true }), ({ origin }) => origin.userId ?? null],
   user_name: [Type.String(), ({ origin }) => origin.actor],
-  created_at: time(({ timeMs }) => timeMs),
+  created_at: timestampField(({ timeMs }) => timeMs),
 })
 
 /** The fields of an image that this API exposes. */

@@ -14,16 +14,16 @@ import {
   rangeOfOccupant,
   type SearchField,
 } from '../../../store/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { visitInSlices } from '../../lists/slices.js'
 import {
+  type AddressEntry,
   isConflict,
   presentFree,
   presentOccupant,
   presentTaken,
-  type ShownAddress,
 } from './address-presenter.js'
 import type { Status } from './ips-schemas.js'
 import type { Window } from './numbered-pages.js'
@@ -35,7 +35,7 @@ export type AddressListQuery = Window & {
   readonly status: Status | null
   readonly text: string | null
   /** The parameter name to report for `text` in errors. */
-  readonly textName: string
+  readonly textParameterName: string
   /** The fields to search; empty means all. */
   readonly fields: readonly SearchField[]
   readonly tags: readonly string[]
@@ -45,7 +45,7 @@ export type AddressListQuery = Window & {
 
 export type FoundAddresses = {
   /** The entries of the requested page. */
-  readonly shown: readonly ShownAddress[]
+  readonly pageEntries: readonly AddressEntry[]
   readonly total: number | bigint
   readonly totalIsExact: boolean
 }
@@ -62,8 +62,8 @@ export async function findAddresses(
   const { subnet, status, order } = request
   const isSearch = request.text !== null || request.tags.length > 0
   if (isSearch && (status === 'available' || status === 'conflict')) {
-    const name = request.text === null ? 'tags' : request.textName
-    throw invalid(
+    const name = request.text === null ? 'tags' : request.textParameterName
+    throw invalidValueError(
       name,
       request.text ?? request.tags.join(),
       `it cannot be combined with the status ${status}`,
@@ -92,7 +92,7 @@ async function takenAddresses(
   const { rows, ...totals } = await withSignal(call, signal =>
     store.finder.addresses(query, signal),
   )
-  return { shown: rows.map(row => presentOccupant(store.reads, row)), ...totals }
+  return { pageEntries: rows.map(row => presentOccupant(store.reads, row)), ...totals }
 }
 
 /** Free addresses have no value for the sort field, so they come last. */
@@ -104,13 +104,13 @@ async function takenThenFree(
   const found = await takenAddresses(call, request, null)
   const { reads } = call.app.store
   const total = BigInt(found.total) + (reads.figures(subnet.id)?.available ?? 0n)
-  const slotsLeft = request.limit - found.shown.length
+  const slotsLeft = request.limit - found.pageEntries.length
   if (slotsLeft === 0 || !found.totalIsExact) return { ...found, total }
   const skip = BigInt(Math.max(request.skip - found.total, 0))
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, slotsLeft))
   return {
     ...found,
-    shown: [...found.shown, ...free.map(address => presentFree(subnet, address))],
+    pageEntries: [...found.pageEntries, ...free.map(address => presentFree(subnet, address))],
     total,
   }
 }
@@ -123,10 +123,14 @@ function allAddresses({ app }: Call, subnet: Network, request: AddressListQuery)
   const entries = reads
     .ownAddresses(subnet.id, skip, limit)
     .flatMap(range => presentRange(reads, subnet, range))
-  return { shown: request.descending ? entries.reverse() : entries, total, totalIsExact: true }
+  return {
+    pageEntries: request.descending ? entries.reverse() : entries,
+    total,
+    totalIsExact: true,
+  }
 }
 
-function presentRange(reads: Reads, subnet: Network, range: AddressRange): ShownAddress[] {
+function presentRange(reads: Reads, subnet: Network, range: AddressRange): AddressEntry[] {
   const occupants = reads.occupants(subnet.id, range.first, range.last, Number(rangeSize(range)))
   let next = 0
   return addressesIn([range]).map(address => {
@@ -145,7 +149,11 @@ function freeInSubnet({ app }: Call, subnet: Network, request: AddressListQuery)
   const { skip, limit } = ascendingWindow(request, total)
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, limit))
   const entries = free.map(address => presentFree(subnet, address))
-  return { shown: request.descending ? entries.reverse() : entries, total, totalIsExact: true }
+  return {
+    pageEntries: request.descending ? entries.reverse() : entries,
+    total,
+    totalIsExact: true,
+  }
 }
 
 /** Free addresses of all subnets, in order. */
@@ -159,17 +167,17 @@ async function freeInAllSubnets(call: Call, request: AddressListQuery): Promise<
     subnets.push({ subnet, available })
     total += available
   })
-  const entries: ShownAddress[] = []
+  const entries: AddressEntry[] = []
   let skip = BigInt(request.skip)
   for (const { subnet, available } of request.descending ? subnets.reverse() : subnets) {
     if (entries.length === request.limit) break
     if (skip < available) {
       const window = { ...request, skip: Number(skip), limit: request.limit - entries.length }
-      entries.push(...freeInSubnet(call, subnet, window).shown)
+      entries.push(...freeInSubnet(call, subnet, window).pageEntries)
     }
     skip = skip < available ? 0n : skip - available
   }
-  return { shown: entries, total, totalIsExact: true }
+  return { pageEntries: entries, total, totalIsExact: true }
 }
 
 function conflicts({ app }: Call, request: AddressListQuery): FoundAddresses {
@@ -184,7 +192,11 @@ function conflicts({ app }: Call, request: AddressListQuery): FoundAddresses {
   const entries = found
     .slice(request.skip, request.skip + request.limit)
     .map(allocation => presentOccupant(reads, { kind: 'allocation', allocation }))
-  return { shown: entries, total: found.length, totalIsExact: allConflicts.length < CONFLICTS_MAX }
+  return {
+    pageEntries: entries,
+    total: found.length,
+    totalIsExact: allConflicts.length < CONFLICTS_MAX,
+  }
 }
 
 function readConflicts(reads: Reads): Allocation[] {

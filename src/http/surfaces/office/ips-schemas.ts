@@ -4,12 +4,12 @@ import { type AddressOrder, addressOrders } from '../../../store/index.js'
 import {
   description,
   hostname,
-  line,
-  strict,
+  noExtraFields,
+  nullableTimestampSchema,
+  singleLineOptions,
   stringOrNull,
   tags,
-  timestamp,
-  timestampOrNull,
+  timestampOptions,
 } from '../../answer/schema-parts.js'
 import {
   customFieldsResponse,
@@ -17,17 +17,17 @@ import {
   textFieldSchemas,
 } from '../../commands/address-facts.js'
 import { tagsParameter } from '../../lists/tag-filter.js'
-import { endText } from '../../request/dates.js'
+import { expiryTimeSchema } from '../../request/dates.js'
 import { ADDRESS_CHARS_MAX } from './address-text.js'
 import { HistoryEntry } from './ips-history.js'
-import { numberedPage, pageFields } from './numbered-pages.js'
+import { pageFields, pageQueryParams } from './numbered-pages.js'
 
 const RESERVE_REASON_CHARS_MAX = 1000
 const RELEASE_REASON_CHARS_MAX = 500
 const SEARCH_CHARS_MAX = 200
 const FIELD_LIST_CHARS_MAX = 1000
 
-const time = Type.String(timestamp)
+const time = Type.String(timestampOptions)
 export const subnetId = Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })
 
 export type Status = 'available' | 'allocated' | 'reserved' | 'conflict'
@@ -50,7 +50,7 @@ export const IpAddress = Type.Object(
     ...textFieldSchemas,
     assigned_to: stringOrNull,
     description: Type.String({ nullable: true, description: 'For a reservation, its reason.' }),
-    allocated_at: timestampOrNull,
+    allocated_at: nullableTimestampSchema,
     allocated_by: Type.Integer({ nullable: true, description: 'A user.' }),
     tags: Type.Array(Type.String()),
     custom_fields: customFieldsResponse,
@@ -63,28 +63,28 @@ export const IpAddress = Type.Object(
       Type.Array(Type.String(), { description: 'For a conflict; latest first.' }),
     ),
     expires_at: Type.Optional(
-      Type.String({ ...timestamp, description: 'When the lease expires.' }),
+      Type.String({ ...timestampOptions, description: 'When the lease expires.' }),
     ),
     reserved_by: Type.Optional(Type.String({ description: 'User name.' })),
     reserved_until: Type.Optional(
       Type.String({
-        ...timestamp,
+        ...timestampOptions,
         description: 'When the reservation or hold expires, if it does.',
       }),
     ),
     is_gateway: Type.Optional(Type.Boolean({ description: "Whether it is its subnet's gateway." })),
   },
-  { title: 'IpAddress', ...strict },
+  { title: 'IpAddress', ...noExtraFields },
 )
 
 export const IpPage = Type.Object(
   { data: Type.Array(IpAddress), ...pageFields },
-  { title: 'IpAddresses', ...strict },
+  { title: 'IpAddresses', ...noExtraFields },
 )
 
 export const IpChanged = Type.Object(
   { ...IpAddress.properties, message: Type.String() },
-  { title: 'IpAddressChanged', ...strict },
+  { title: 'IpAddressChanged', ...noExtraFields },
 )
 
 const status = Type.Unsafe<Status>(Type.String({ enum: [...statuses] }))
@@ -99,8 +99,8 @@ const order = Type.Unsafe<'asc' | 'desc'>(
 )
 
 /** Query parameters for listing the addresses of one subnet. */
-export const listedInSubnet = {
-  ...numberedPage,
+export const subnetAddressListParams = {
+  ...pageQueryParams,
   status: Type.Optional(status),
   search: Type.Optional(
     searchText(
@@ -112,10 +112,13 @@ export const listedInSubnet = {
 }
 
 /** Query parameters of the address list. */
-export const ListQuery = Type.Object({ subnet_id: Type.Optional(subnetId), ...listedInSubnet })
+export const ListQuery = Type.Object({
+  subnet_id: Type.Optional(subnetId),
+  ...subnetAddressListParams,
+})
 
 /** Query parameters of the address search. */
-export const Searched = Type.Object({
+export const IpSearchQuery = Type.Object({
   q: Type.Optional(searchText('Words that must all be found.')),
   fields: Type.Optional(
     Type.String({
@@ -127,11 +130,11 @@ export const Searched = Type.Object({
   subnet_id: Type.Optional(subnetId),
   status: Type.Optional(status),
   tags: Type.Optional(tagsParameter),
-  ...numberedPage,
+  ...pageQueryParams,
 })
 
-export type ListedQuery = Static<typeof ListQuery>
-export type SearchedQuery = Static<typeof Searched>
+export type IpListParams = Static<typeof ListQuery>
+export type IpSearchParams = Static<typeof IpSearchQuery>
 
 export const NewIp = Type.Object(
   {
@@ -148,29 +151,37 @@ export const NewIp = Type.Object(
     tags: Type.Optional(tags),
     ...factInputSchemas,
   },
-  { title: 'NewIpAddress', ...strict },
+  { title: 'NewIpAddress', ...noExtraFields },
 )
 
-/** `line(min, max)` allows one line of text of that length, and `endText` an expiry date or time. */
+/** `singleLineOptions(min, max)` allows one line of text of that length, and `expiryTimeSchema` an expiry date or time. */
 export const IpReservation = Type.Object(
   {
     reason: Type.Optional(
-      Type.String({ ...line(0, RESERVE_REASON_CHARS_MAX), nullable: true, examples: ['server'] }),
+      Type.String({
+        ...singleLineOptions(0, RESERVE_REASON_CHARS_MAX),
+        nullable: true,
+        examples: ['server'],
+      }),
     ),
     reserved_until: Type.Optional(
-      endText('A future time; null or left out: until it is released.'),
+      expiryTimeSchema('A future time; null or left out: until it is released.'),
     ),
   },
-  { title: 'IpReservation', ...strict },
+  { title: 'IpReservation', ...noExtraFields },
 )
 
 export const IpRelease = Type.Object(
   {
     reason: Type.Optional(
-      Type.String({ ...line(0, RELEASE_REASON_CHARS_MAX), nullable: true, examples: ['retired'] }),
+      Type.String({
+        ...singleLineOptions(0, RELEASE_REASON_CHARS_MAX),
+        nullable: true,
+        examples: ['retired'],
+      }),
     ),
   },
-  { title: 'IpRelease', ...strict },
+  { title: 'IpRelease', ...noExtraFields },
 )
 
 export const IpHistory = Type.Object(
@@ -178,5 +189,5 @@ export const IpHistory = Type.Object(
     data: Type.Array(HistoryEntry.schema),
     ...pageFields,
   },
-  { title: 'IpHistory', ...strict },
+  { title: 'IpHistory', ...noExtraFields },
 )

@@ -17,7 +17,12 @@ import { ApiError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
 import { readNewFacts } from '../../commands/address-facts.js'
-import { type CommandResult, expectAllocation, resultOf, submit } from '../../commands/submit.js'
+import {
+  type CommandResult,
+  expectAllocation,
+  expectResult,
+  submit,
+} from '../../commands/submit.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -27,11 +32,11 @@ import {
   presentReservation,
   presentUnreserved,
 } from './address-presenter.js'
-import { inNoSubnet, subnetToChange } from './address-subnets.js'
 import { addressOf, canonicalAddress, canonicalOrNull } from './address-text.js'
-import { changedAnswer } from './answers.js'
-import { IPS_PATH, oneIp, IPS_TAG as tag } from './ips.js'
+import { answerWithEtag } from './answers.js'
+import { IPS_PATH, SINGLE_IP_PATH, IPS_TAG as tag } from './ips.js'
 import * as schemas from './ips-schemas.js'
+import { addressNotInSubnetError, subnetToChange } from './subnet-lookup.js'
 
 const changedSchema = { schema: schemas.IpChanged }
 
@@ -66,13 +71,13 @@ const allocateIp = defineRoute({
     const entry = presentOccupant(call.app.store.reads, occupant)
     submitted.headers.push('Location', `${IPS_PATH}/${entry.ip_address}`)
     const message = localize(call, 'The IP address was allocated.', 'IP地址分配成功')
-    return changedAnswer(submitted, allocation, { ...entry, message })
+    return answerWithEtag(submitted, allocation, { ...entry, message })
   },
 })
 
 const reserveIp = defineRoute({
   method: 'PUT',
-  paths: [`${oneIp}/reserve`],
+  paths: [`${SINGLE_IP_PATH}/reserve`],
   id: 'reserveIp',
   tag,
   summary: 'Reserve a free IP address',
@@ -102,16 +107,16 @@ const reserveIp = defineRoute({
       expiresMs: until ? parseFutureTime('reserved_until', until, call.app.nowMs()) : null,
     } as const
     const submitted = await submit(call, command, body)
-    const { reservation } = resultOf(submitted.result, 'reservation')
+    const { reservation } = expectResult(submitted.result, 'reservation')
     const entry = presentReservation(call.app.store.reads, reservation, reservation.first)
     const message = localize(call, 'The IP address was reserved.', 'IP地址保留成功')
-    return changedAnswer(submitted, reservation, { ...entry, message })
+    return answerWithEtag(submitted, reservation, { ...entry, message })
   },
 })
 
 const releaseIp = defineRoute({
   method: 'PUT',
-  paths: [`${oneIp}/release`],
+  paths: [`${SINGLE_IP_PATH}/release`],
   id: 'releaseIp',
   tag,
   summary: 'Release an IP address',
@@ -148,7 +153,7 @@ async function release(
   body: ReleaseBody,
 ): Promise<CommandResult> {
   const mayBeRetry = call.header('idempotency-key') !== undefined
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   const commandOrError = releaseCommandOrError(call, address, ifRevision, body.reason || null)
   if (commandOrError instanceof ApiError && !mayBeRetry) throw commandOrError
   // With nothing to release, this may be a retry of a release that succeeded. Submitting a dummy release then returns
@@ -206,7 +211,7 @@ function releaseCommandOrError(
 function occupantAt(call: Call, address: Address): Occupant | ApiError | undefined {
   const { reads } = call.app.store
   const subnet = reads.networkAt(DEFAULT_VRF_ID, address)
-  if (subnet === null) return inNoSubnet(address)
+  if (subnet === null) return addressNotInSubnetError(address)
   return reads.occupants(subnet.id, address.value, address.value, 1)[0]
 }
 

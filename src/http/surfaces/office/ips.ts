@@ -3,25 +3,25 @@
 import { Type } from '@sinclair/typebox'
 import { type Network, usableRange } from '../../../ledger/index.js'
 import type { SearchField } from '../../../store/index.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { changesOfAddress } from '../../lists/address-changes.js'
+import { addressChangeFilter } from '../../lists/address-changes.js'
 import { requestedTags, splitCommaList } from '../../lists/tag-filter.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { presentFree, presentTaken, revisionOf } from './address-presenter.js'
-import { findSubnet, subnetAt } from './address-subnets.js'
 import { addressOf, canonicalAddress } from './address-text.js'
-import { readAnswer } from './answers.js'
+import { conditionalGetAnswer } from './answers.js'
 import { HistoryEntry } from './ips-history.js'
 import { type AddressListQuery, findAddresses } from './ips-list.js'
 import * as schemas from './ips-schemas.js'
-import { numberedPage, type PageRequest, paginationOf, windowOf } from './numbered-pages.js'
+import { type PageRequest, pageQueryParams, paginationOf, windowOf } from './numbered-pages.js'
+import { findSubnet, subnetAt } from './subnet-lookup.js'
 
 export const IPS_TAG = 'IP addresses'
 export const IPS_PATH = '/api/ips'
-export const oneIp = `${IPS_PATH}/:ip_address`
+export const SINGLE_IP_PATH = `${IPS_PATH}/:ip_address`
 
 const writePage = jsonWriter(schemas.IpPage)
 const writeHistory = jsonWriter(schemas.IpHistory)
@@ -50,15 +50,15 @@ const listIps = defineRoute({
 /** @param subnet null for all subnets */
 export function listAnswer(
   call: Call,
-  query: Omit<schemas.ListedQuery, 'subnet_id'>,
+  query: Omit<schemas.IpListParams, 'subnet_id'>,
   subnet: Network | null,
 ): Promise<Answer> {
   return answerPage(call, query, {
     ...windowOf(query),
     subnet,
     status: query.status ?? null,
-    text: wordsOf(query.search),
-    textName: 'search',
+    text: trimmedSearchText(query.search),
+    textParameterName: 'search',
     fields: [],
     tags: [],
     order: query.sort ?? 'ip_address',
@@ -71,7 +71,7 @@ async function answerPage(
   page: PageRequest,
   request: AddressListQuery,
 ): Promise<Answer> {
-  const { shown: entries, total, totalIsExact } = await findAddresses(call, request)
+  const { pageEntries: entries, total, totalIsExact } = await findAddresses(call, request)
   const body = writePage({ data: entries, ...paginationOf(page, total, totalIsExact) })
   return { status: 200, body }
 }
@@ -86,7 +86,7 @@ const searchIps = defineRoute({
   permission: 'read',
   limit: 'search',
   reads: true,
-  query: schemas.Searched,
+  query: schemas.IpSearchQuery,
   answers: pageAnswers,
   handle: async (call, { query }) => {
     const fields = fieldsOf(query.fields)
@@ -96,8 +96,8 @@ const searchIps = defineRoute({
       ...windowOf(query),
       subnet: id === undefined ? null : findSubnet(call, id),
       status: query.status ?? null,
-      text: wordsOf(query.q),
-      textName: 'q',
+      text: trimmedSearchText(query.q),
+      textParameterName: 'q',
       fields,
       tags: requestedTags(query.tags),
       order: 'ip_address',
@@ -118,19 +118,19 @@ function fieldsOf(text: string | undefined): SearchField[] {
   return splitCommaList(text).map(name => {
     const field = searchFields.find(known => known === name)
     if (field !== undefined) return field
-    throw invalid('fields', name, `it must be one of ${searchFields.join(', ')}`)
+    throw invalidValueError('fields', name, `it must be one of ${searchFields.join(', ')}`)
   })
 }
 
 /** Trims a search text. @returns null if it is missing or blank */
-export function wordsOf(text: string | undefined): string | null {
+export function trimmedSearchText(text: string | undefined): string | null {
   const words = (text ?? '').trim()
   return words === '' ? null : words
 }
 
 const readIp = defineRoute({
   method: 'GET',
-  paths: [oneIp],
+  paths: [SINGLE_IP_PATH],
   id: 'readIp',
   tag: IPS_TAG,
   summary: 'Read an IP address',
@@ -148,7 +148,7 @@ const readIp = defineRoute({
     const { reads } = call.app.store
     const [occupant] = reads.occupants(subnet.id, address.value, address.value, 1)
     if (occupant !== undefined)
-      return readAnswer(
+      return conditionalGetAnswer(
         call,
         { revision: revisionOf(occupant) },
         presentTaken(reads, occupant, address.value),
@@ -166,7 +166,7 @@ const readIp = defineRoute({
 
 const readIpHistory = defineRoute({
   method: 'GET',
-  paths: [`${oneIp}/history`],
+  paths: [`${SINGLE_IP_PATH}/history`],
   id: 'readIpHistory',
   tag: IPS_TAG,
   summary: 'Read the history of an IP address, newest first',
@@ -174,7 +174,7 @@ const readIpHistory = defineRoute({
     'Actions: allocate, update, renew, move, release, expire, free (hold ended), reserve, convert (reservation to allocation), gateway (its subnet was created or changed). old_values and new_values show what changed.',
   permission: 'read',
   reads: true,
-  query: Type.Object(numberedPage),
+  query: Type.Object(pageQueryParams),
   answers: { 200: { description: 'A page of results.', schema: schemas.IpHistory } },
   handle: async (call, { query }) => {
     const address = addressOf(call)
@@ -182,7 +182,7 @@ const readIpHistory = defineRoute({
     // Throws 404 if the address is in no subnet.
     subnetAt(call, address)
     const { finder } = call.app.store
-    const changeQuery = { ...changesOfAddress, address, ...windowOf(query) }
+    const changeQuery = { ...addressChangeFilter, address, ...windowOf(query) }
     const { rows, total, totalIsExact } = await withSignal(call, signal =>
       finder.changes(changeQuery, signal),
     )

@@ -1,13 +1,13 @@
 // Pagination in /api: pages are numbered from 1, and responses include row and page totals.
 import { Type } from '@sinclair/typebox'
-import { strict } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 
 const SIZE_DEFAULT = 50
 const SIZE_MAX = 1000
 /** Keeps row offsets within the safe integer range. */
 const PAGE_MAX = Math.floor(Number.MAX_SAFE_INTEGER / SIZE_MAX)
 
-export const numberedPage = {
+export const pageQueryParams = {
   page: Type.Optional(Type.Integer({ minimum: 1, maximum: PAGE_MAX, description: 'Default: 1.' })),
   size: Type.Optional(
     Type.Integer({
@@ -34,7 +34,7 @@ export const pageFields = {
       total: Type.Integer(),
       pages: Type.Integer(),
     },
-    { title: 'Pagination', ...strict },
+    { title: 'Pagination', ...noExtraFields },
   ),
   total_is_minimum: Type.Optional(
     Type.Boolean({

@@ -5,16 +5,16 @@ import { Type } from '@sinclair/typebox'
 import { makeApiToken, permits } from '../../../auth/index.js'
 import { parseAddress, parseCidr } from '../../../ledger/index.js'
 import { requirePermission } from '../../access/authorize.js'
-import { ApiError, invalid } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { tokenExpiry } from '../../commands/token-expiry.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { callerOf, findUser, messageAnswer, noStoreHeaders } from './answers.js'
 import { requireAccessToken } from './auth.js'
 import {
-  MadePermanentToken,
+  CreatedPermanentToken,
   Message,
   NewPermanentToken,
   PermanentToken,
@@ -38,7 +38,7 @@ const createToken = defineRoute({
   body: NewPermanentToken,
   bodyOptional: true,
   example: { description: 'Backup script' },
-  answers: { 201: { description: 'The token.', schema: MadePermanentToken.schema } },
+  answers: { 201: { description: 'The token.', schema: CreatedPermanentToken.schema } },
   handle: async (call, { body }) => {
     const { user, principal } = callerOf(call)
     // The caller must have signed in with a password; a permanent token cannot create another.
@@ -58,12 +58,12 @@ const createToken = defineRoute({
       },
       body,
     )
-    const { token } = resultOf(result, 'api-token')
+    const { token } = expectResult(result, 'api-token')
     const id = tokenId(token.id)
     // A different hash means the result was replayed for a repeated Idempotency-Key.
     if (token.hash !== hash) throw tokenAlreadyShownError(id)
     headers.push('Location', `${PATH}/${id}`, ...noStoreHeaders)
-    return { status: 201, body: MadePermanentToken.toJson(token, text), headers }
+    return { status: 201, body: CreatedPermanentToken.toJson(token, text), headers }
   },
 })
 
@@ -114,7 +114,7 @@ const revokeToken = defineRoute({
 /** The numeric id of the caller's token; an admin may also ask for another user's. @throws ApiError 404 */
 async function findToken(call: Call, text: string): Promise<number> {
   const { user } = callerOf(call)
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   const id = parseTokenId(text)
   const token = id === null ? null : call.app.store.reads.identities().apiToken(id)
   const isCallersToken = token?.userId === user.id
@@ -130,7 +130,7 @@ function requireCidr(text: string): string {
   const cidrText = address === null ? text : `${text}/${address.family === 4 ? 32 : 128}`
   const cidr = parseCidr(cidrText)
   if (!('reason' in cidr)) return cidrText
-  throw invalid('ip_restrictions', text, 'it must be an address or a CIDR')
+  throw invalidValueError('ip_restrictions', text, 'it must be an address or a CIDR')
 }
 
 /** @throws ApiError 422 */

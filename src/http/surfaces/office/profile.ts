@@ -1,19 +1,19 @@
 // /api/auth/profile and /api/auth/password: users view and change their own account.
-import { explainPassword, passwordSentences } from '../../../auth/index.js'
+import { findPasswordProblem, passwordProblemMessages } from '../../../auth/index.js'
 import type { User } from '../../../ledger/index.js'
 import { checkPassword, issueToken } from '../../access/sign-in.js'
 import { invalidSecret } from '../../answer/api-error.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import {
   callerOf,
-  changedUserAnswer,
+  conditionalGetAnswer,
   currentUserRecord,
   noStoreHeaders,
-  readAnswer,
+  userWriteAnswer,
 } from './answers.js'
-import { AUTH_TAG as tag, tooMany } from './auth.js'
+import { AUTH_TAG as tag, tooManyLoginsResponse } from './auth.js'
 import { AccessToken, PasswordChange, PasswordChanged, Profile, ProfileChange } from './schemas.js'
 
 const paths: readonly [string] = ['/api/auth/profile']
@@ -31,7 +31,7 @@ const readProfile = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const user = currentUserRecord(call)
-    return readAnswer(call, user, Profile.toObject(user))
+    return conditionalGetAnswer(call, user, Profile.toObject(user))
   },
 })
 
@@ -49,7 +49,7 @@ const updateProfile = defineRoute({
   handle: async (call, { body: set }) => {
     const { id } = callerOf(call).user
     const command = { type: 'user.update', id, ifRevision: ifMatchRevision(call), set } as const
-    return changedUserAnswer(await submit(call, command, set), Profile)
+    return userWriteAnswer(await submit(call, command, set), Profile)
   },
 })
 
@@ -67,9 +67,12 @@ const changePassword = defineRoute({
     old_password: 'correct horse battery staple',
     new_password: 'staple battery horse correct',
   },
-  answers: { 200: { description: 'It is changed.', schema: PasswordChanged }, 429: tooMany },
+  answers: {
+    200: { description: 'It is changed.', schema: PasswordChanged },
+    429: tooManyLoginsResponse,
+  },
   handle: async (call, { body }) => {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const user = currentUserRecord(call)
     requireValidPassword('new_password', body.new_password, user.username)
     const attempt = { username: user.username, user, password: body.old_password }
@@ -78,7 +81,7 @@ const changePassword = defineRoute({
     const set = { passwordHash }
     const command = { type: 'user.update', id: user.id, ifRevision: null, set } as const
     const { result, headers } = await submit(call, command, body)
-    const updatedUser = resultOf(result, 'user').user
+    const updatedUser = expectResult(result, 'user').user
     const token =
       callerOf(call).principal.kind === 'access' ? await issueToken(call, updatedUser) : null
     const messages = { en: 'The password was changed.', zh: '密码修改成功' }
@@ -93,8 +96,8 @@ export function requireValidPassword(
   password: string,
   username: User['username'],
 ): void {
-  const reason = explainPassword(password, username)
-  if (reason !== null) throw invalidSecret(field, passwordSentences[reason])
+  const reason = findPasswordProblem(password, username)
+  if (reason !== null) throw invalidSecret(field, passwordProblemMessages[reason])
 }
 
 export const profileRoutes: readonly Route[] = [readProfile, updateProfile, changePassword]

@@ -2,17 +2,10 @@
 import { formatCidr } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
-import { stream } from '../../lists/lists.js'
+import { streamResponse } from '../../lists/lists.js'
 import { TimeSlicer } from '../../lists/time-slicer.js'
 import { csvOf } from './reports-csv.js'
-import {
-  type InventoryCounts,
-  inventoryDocument,
-  inventoryPageCells,
-  utilizationCells,
-  utilizationDocument,
-} from './reports-documents.js'
-import { Fullest, subnetsOf } from './reports-figures.js'
+import { FullestSubnets, subnetsOf } from './reports-figures.js'
 import {
   type InventoryFilters,
   type InventoryRow,
@@ -21,7 +14,15 @@ import {
   inventoryJson,
   inventoryRows,
 } from './reports-inventory.js'
-import { gather, pdfOf } from './reports-pdf.js'
+import { reportLabelsIn } from './reports-labels.js'
+import { collectPdfRows, pdfOf } from './reports-pdf.js'
+import {
+  type InventoryCounts,
+  inventoryDocument,
+  inventoryPageCells,
+  utilizationCells,
+  utilizationDocument,
+} from './reports-pdf-layout.js'
 import type { Format } from './reports-schemas.js'
 import {
   detailCells,
@@ -30,7 +31,6 @@ import {
   utilizationColumns,
   utilizationJson,
 } from './reports-utilization.js'
-import { wordsIn } from './reports-words.js'
 
 const FULLEST_SUBNETS_MAX = 10
 
@@ -69,14 +69,14 @@ function utilizationChunks(call: Call, report: Utilization, format: Format): Chu
 }
 
 /**
- * Collects the rows first, as the summary's totals accumulate while they are read. `cutAt` is the row count at which
+ * Collects the rows first, as the summary's totals accumulate while they are read. `truncatedAtRow` is the row count at which
  * the PDF's table was truncated, or null.
  */
 async function utilizationPdfContent(call: Call, report: Utilization) {
   const batches = report.rows()
-  const { rows, cutAt } = await gather(call, batches, { cells: utilizationCells })
+  const { rows, truncatedAtRow } = await collectPdfRows(call, batches, { cells: utilizationCells })
   return {
-    document: utilizationDocument(report, documentContextOf(call, report.params, cutAt)),
+    document: utilizationDocument(report, documentContextOf(call, report.params, truncatedAtRow)),
     rows,
   }
 }
@@ -108,12 +108,12 @@ async function inventoryPdfContent(
   params: InventoryFilters,
   batches: AsyncIterable<readonly InventoryRow[]>,
 ) {
-  const labels = wordsIn(call.language)
+  const labels = reportLabelsIn(call.language)
   const counts: InventoryCounts = { allocated: 0, reserved: 0, conflict: 0 }
-  const fullest = new Fullest(FULLEST_SUBNETS_MAX)
+  const fullest = new FullestSubnets(FULLEST_SUBNETS_MAX)
   const { reads } = call.app.store
   let previousNetworkId = 0
-  const { rows, cutAt } = await gather(call, batches, {
+  const { rows, truncatedAtRow } = await collectPdfRows(call, batches, {
     cells: row => inventoryPageCells(row, labels),
     onItem: ({ entry, network }) => {
       counts[entry.status] += 1
@@ -124,21 +124,21 @@ async function inventoryPdfContent(
     },
   })
   const status = params.status === null ? null : labels.statuses[params.status]
-  const context = { ...documentContextOf(call, params, cutAt), status }
+  const context = { ...documentContextOf(call, params, truncatedAtRow), status }
   return { document: inventoryDocument(counts, fullest, context), rows }
 }
 
 function documentContextOf(
   call: Call,
   { subnetId }: { subnetId: number | null },
-  cutAt: number | null,
+  truncatedAtRow: number | null,
 ) {
   const network = subnetId === null ? null : call.app.store.reads.network(subnetId)
   return {
-    words: wordsIn(call.language),
+    words: reportLabelsIn(call.language),
     madeMs: call.app.nowMs(),
     subnet: network === null ? null : formatCidr(network),
-    cutAt,
+    truncatedAtRow,
   }
 }
 
@@ -155,6 +155,11 @@ async function sendReport(
     'Content-Disposition',
     `${disposition}; filename="ipam-${name}-${day}.${format}"`,
   ]
-  await stream(call, chunks, isAttachment || format !== 'json' ? headers : [], contentTypes[format])
+  await streamResponse(
+    call,
+    chunks,
+    isAttachment || format !== 'json' ? headers : [],
+    contentTypes[format],
+  )
   return null
 }

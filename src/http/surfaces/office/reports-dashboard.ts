@@ -4,7 +4,7 @@ import type { ChangePosition, ChangeRow, Reads } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { App } from '../../app.js'
 import { TimeSlicer } from '../../lists/time-slicer.js'
-import { Fullest, Sums } from './reports-figures.js'
+import { FullestSubnets, SubnetTotals } from './reports-figures.js'
 import { Activity, Dashboard, SubnetUtilization, Summary } from './reports-schemas.js'
 
 const FULLEST_SUBNETS_MAX = 10
@@ -21,7 +21,7 @@ type CacheEntry = { readonly revision: number; readonly text: Promise<string> }
 const cache = new WeakMap<App, CacheEntry>()
 
 /** Returns JSON. Requests at the same applied index share one result. */
-export function dashboardText(app: App): Promise<string> {
+export function dashboardJson(app: App): Promise<string> {
   const revision = app.store.appliedIndex()
   const cached = cache.get(app)
   if (cached !== undefined && cached.revision === revision) return cached.text
@@ -47,7 +47,7 @@ async function dashboardOf(app: App): Promise<string> {
 }
 
 async function summarizeSubnets(reads: Reads, slicer: TimeSlicer) {
-  const [sums, fullest] = [new Sums(), new Fullest(FULLEST_SUBNETS_MAX)]
+  const [sums, fullest] = [new SubnetTotals(), new FullestSubnets(FULLEST_SUBNETS_MAX)]
   let visited = 0
   for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID)) {
     const usage = reads.figures(network.id)

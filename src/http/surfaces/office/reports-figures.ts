@@ -1,19 +1,19 @@
-// Subnet usage totals and rankings for reports. `Figures` are a network's address counts.
-import { DEFAULT_VRF_ID, isLink, type Network } from '../../../ledger/index.js'
-import type { Figures } from '../../../store/index.js'
+// Subnet usage totals and rankings for reports. `NetworkCounts` are a network's address counts.
+import { DEFAULT_VRF_ID, isPointToPoint, type Network } from '../../../ledger/index.js'
+import type { NetworkCounts } from '../../../store/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 
 /** Address counts summed over the IPv4 subnets. `subnets` counts the IPv6 subnets too. */
-export class Sums {
+export class SubnetTotals {
   subnets = 0
   total = 0n
   allocated = 0n
   reserved = 0n
   available = 0n
 
-  add(network: Network, figures: Figures): void {
+  add(network: Network, figures: NetworkCounts): void {
     this.subnets += 1
     if (network.family !== 4) return
     this.total += figures.total
@@ -23,19 +23,19 @@ export class Sums {
   }
 }
 
-export type FullSubnet = {
+export type RankedSubnet = {
   readonly network: Network
-  readonly figures: Figures
+  readonly figures: NetworkCounts
   readonly percent: number
 }
 
 /** The fullest subnets. Point-to-point links come last, as they are meant to be full. */
-export class Fullest {
-  readonly #subnets: FullSubnet[] = []
+export class FullestSubnets {
+  readonly #subnets: RankedSubnet[] = []
 
   constructor(readonly limit: number) {}
 
-  add(network: Network, figures: Figures): void {
+  add(network: Network, figures: NetworkCounts): void {
     const subnets = this.#subnets
     const isAtLimit = subnets.length === this.limit
     if (isAtLimit && figures.allocated === 0n) return
@@ -50,14 +50,16 @@ export class Fullest {
     if (subnets.length > this.limit) subnets.pop()
   }
 
-  get subnets(): readonly FullSubnet[] {
+  get subnets(): readonly RankedSubnet[] {
     return this.#subnets
   }
 }
 
-function ranksAbove(candidate: FullSubnet, other: FullSubnet): boolean {
-  const otherIsLink = isLink(other.network)
-  return isLink(candidate.network) === otherIsLink ? candidate.percent > other.percent : otherIsLink
+function ranksAbove(candidate: RankedSubnet, other: RankedSubnet): boolean {
+  const otherIsLink = isPointToPoint(other.network)
+  return isPointToPoint(candidate.network) === otherIsLink
+    ? candidate.percent > other.percent
+    : otherIsLink
 }
 
 /** The given subnet, or all in the default VRF, skipping any deleted during iteration. @throws ApiError 404 */

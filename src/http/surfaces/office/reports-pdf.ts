@@ -8,15 +8,18 @@ const ROWS_PER_BATCH = 200
 /** Number of PDFs being generated on each server. */
 const pdfsInProgress = new WeakMap<App, number>()
 
-/** `cutAt` is the row count at which the table was truncated; null if it is complete. */
-export type Gathered = { readonly rows: readonly Row[]; readonly cutAt: number | null }
+/** `truncatedAtRow` is the row count at which the table was truncated; null if it is complete. */
+export type CollectedPdfRows = {
+  readonly rows: readonly Row[]
+  readonly truncatedAtRow: number | null
+}
 
 /** Reads all items, so that the summary also counts rows that are not printed. @param onItem called for every item */
-export async function gather<Item>(
+export async function collectPdfRows<Item>(
   call: Call,
   batches: AsyncIterable<readonly Item[]>,
   { cells, onItem }: { cells: (item: Item) => Row; onItem?: (item: Item) => void },
-): Promise<Gathered> {
+): Promise<CollectedPdfRows> {
   const { pdfRowsMax } = call.app.options.reports
   const rows: Row[] = []
   let count = 0
@@ -26,7 +29,7 @@ export async function gather<Item>(
       onItem?.(item)
     }
   }
-  return { rows, cutAt: count > pdfRowsMax ? pdfRowsMax : null }
+  return { rows, truncatedAtRow: count > pdfRowsMax ? pdfRowsMax : null }
 }
 
 /** @throws ApiError 503 if too many PDFs are being generated */

@@ -1,11 +1,11 @@
 // A report's date range, and the allocations and releases on each day.
 
 import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import type { TimeSlicer } from '../../lists/time-slicer.js'
-import { DAY_MS, dayOf } from '../../request/dates.js'
+import { DAY_MS, parseEpochDay } from '../../request/dates.js'
 
 const DAYS_DEFAULT = 30
 /** Ten years. */
@@ -20,34 +20,39 @@ type PeriodQuery = { readonly start_date?: string; readonly end_date?: string }
 /** @throws ApiError 400 if the period begins after its end, or is too long */
 export function periodOf(call: Call, { start_date, end_date }: PeriodQuery): Period {
   const today = Math.floor(call.app.nowMs() / DAY_MS)
-  const toDay = end_date === undefined ? today : dayOf('end_date', end_date)
+  const toDay = end_date === undefined ? today : parseEpochDay('end_date', end_date)
   const fromDay =
-    start_date === undefined ? toDay - DAYS_DEFAULT + 1 : dayOf('start_date', start_date)
+    start_date === undefined ? toDay - DAYS_DEFAULT + 1 : parseEpochDay('start_date', start_date)
   const startText = start_date ?? ''
-  if (fromDay > toDay) throw invalid('start_date', startText, 'it must not be after end_date')
+  if (fromDay > toDay)
+    throw invalidValueError('start_date', startText, 'it must not be after end_date')
   if (toDay - fromDay >= DAYS_MAX)
-    throw invalid('start_date', startText, `it must be less than ${DAYS_MAX} days before end_date`)
+    throw invalidValueError(
+      'start_date',
+      startText,
+      `it must be less than ${DAYS_MAX} days before end_date`,
+    )
   return { fromDay, toDay }
 }
 
-export type Counts = { allocated: number; released: number }
+export type ActivityCounts = { allocated: number; released: number }
 
 /** Allocation and release counts, by day and by network. */
-export class Movements {
-  readonly days: readonly Counts[]
-  readonly all: Counts = { allocated: 0, released: 0 }
-  readonly #networks = new Map<number, Counts>()
+export class AllocationActivity {
+  readonly days: readonly ActivityCounts[]
+  readonly all: ActivityCounts = { allocated: 0, released: 0 }
+  readonly #networks = new Map<number, ActivityCounts>()
 
   constructor(readonly period: Period) {
     const length = period.toDay - period.fromDay + 1
     this.days = Array.from({ length }, () => ({ allocated: 0, released: 0 }))
   }
 
-  of(networkId: number): Counts {
+  of(networkId: number): ActivityCounts {
     return this.#networks.get(networkId) ?? { allocated: 0, released: 0 }
   }
 
-  add(networkId: number, day: number, counts: Counts): void {
+  add(networkId: number, day: number, counts: ActivityCounts): void {
     const networkCounts = this.of(networkId)
     this.#networks.set(networkId, networkCounts)
     for (const sum of [this.all, networkCounts, this.days[day - this.period.fromDay]]) {
@@ -59,12 +64,12 @@ export class Movements {
 }
 
 /** @param networkId null for all networks in the default VRF, plus deleted ones */
-export async function movementsOf(
+export async function loadAllocationActivity(
   call: Call,
   { networkId, period, slicer }: { networkId: number | null; period: Period; slicer: TimeSlicer },
-): Promise<Movements> {
+): Promise<AllocationActivity> {
   const { finder, reads } = call.app.store
-  const movements = new Movements(period)
+  const movements = new AllocationActivity(period)
   const rows = await withSignal(call, signal => finder.days({ networkId, ...period }, signal))
   for (const [index, row] of rows.entries()) {
     const vrfId = reads.network(row.networkId)?.vrfId ?? DEFAULT_VRF_ID

@@ -4,29 +4,32 @@ import { formatCidr } from '../../../ledger/index.js'
 import type { ChangeRow } from '../../../store/index.js'
 import { percentHundredths } from '../../answer/percent.js'
 import {
-  line,
-  strict,
+  noExtraFields,
+  nullableTimestampSchema,
+  singleLineOptions,
   stringOrNull,
-  timestamp,
-  timestampOrNull,
+  timestampOptions,
 } from '../../answer/schema-parts.js'
-import { time, view } from '../../answer/view.js'
+import { timestampField, view } from '../../answer/view.js'
 import { customFieldsResponse } from '../../commands/address-facts.js'
-import { actions } from '../../history/actions.js'
-import { dayText } from '../../request/dates.js'
-import { FILTERS } from '../../request/validation.js'
-import type { FullSubnet, Sums } from './reports-figures.js'
+import { actionNames } from '../../history/actions.js'
+import { dateSchema } from '../../request/dates.js'
+import { FILTERS_KEYWORD } from '../../request/validation.js'
+import type { RankedSubnet, SubnetTotals } from './reports-figures.js'
 import type { DetailRow } from './reports-utilization.js'
 
 const NETWORK_CHARS_MAX = 43
 
 const count = Type.Integer({ minimum: 0 })
 const percent = Type.Number({ description: 'Percent allocated, to two decimals.' })
-const network = Type.String({ ...line(1, NETWORK_CHARS_MAX), examples: ['192.168.1.0/24'] })
+const network = Type.String({
+  ...singleLineOptions(1, NETWORK_CHARS_MAX),
+  examples: ['192.168.1.0/24'],
+})
 
 const sumsNote = 'Address counts cover IPv4 only; the subnet count includes IPv6.'
 
-export const Summary = view<Sums>(
+export const Summary = view<SubnetTotals>(
   'Summary',
   {
     total_subnets: [count, ({ subnets }) => subnets],
@@ -40,7 +43,7 @@ export const Summary = view<Sums>(
 )
 
 /** One of the fullest subnets, for the dashboard. */
-export const SubnetUtilization = view<FullSubnet>('SubnetUtilization', {
+export const SubnetUtilization = view<RankedSubnet>('SubnetUtilization', {
   subnet_id: [Type.Integer(), subnet => subnet.network.id],
   network: [network, subnet => formatCidr(subnet.network)],
   utilization: [percent, subnet => subnet.percent],
@@ -52,11 +55,11 @@ export const Activity = view<ChangeRow>('Activity', {
   action: [
     Type.String({ examples: ['allocate'] }),
     // `office` is the action's name in this API.
-    ({ action }) => actions[action].office.toLowerCase(),
+    ({ action }) => actionNames[action].office.toLowerCase(),
   ],
   ip_address: [Type.String(), ({ before, after }) => String((after ?? before)?.ip ?? '')],
   user: [Type.String(), ({ origin }) => origin.actor],
-  timestamp: time(({ timeMs }) => timeMs),
+  timestamp: timestampField(({ timeMs }) => timeMs),
 })
 
 export const Dashboard = Type.Object(
@@ -67,7 +70,7 @@ export const Dashboard = Type.Object(
       description: 'Recent address changes, latest first.',
     }),
   },
-  { title: 'Dashboard', ...strict },
+  { title: 'Dashboard', ...noExtraFields },
 )
 
 export const SubnetDetail = view<DetailRow>('SubnetDetail', {
@@ -85,20 +88,20 @@ export const SubnetDetail = view<DetailRow>('SubnetDetail', {
 export const UtilizationSummary = Type.Object(
   {
     ...Summary.schema.properties,
-    start_date: dayText,
-    end_date: dayText,
+    start_date: dateSchema,
+    end_date: dateSchema,
     allocated_in_period: count,
     released_in_period: count,
   },
-  { title: 'UtilizationSummary', description: sumsNote, ...strict },
+  { title: 'UtilizationSummary', description: sumsNote, ...noExtraFields },
 )
 
 export const Trend = Type.Object(
-  { date: dayText, allocated: count, released: count },
+  { date: dateSchema, allocated: count, released: count },
   {
     title: 'Trend',
     description: 'Allocations started and allocations ended that day, each counted once.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
@@ -108,7 +111,7 @@ export const UtilizationReport = Type.Object(
     summary: UtilizationSummary,
     allocation_trends: Type.Array(Trend),
   },
-  { title: 'UtilizationReport', ...strict },
+  { title: 'UtilizationReport', ...noExtraFields },
 )
 
 export const InventoryEntry = Type.Object(
@@ -129,15 +132,15 @@ export const InventoryEntry = Type.Object(
     description: stringOrNull,
     tags: Type.Array(Type.String()),
     custom_fields: customFieldsResponse,
-    allocated_at: timestampOrNull,
-    created_at: Type.String(timestamp),
+    allocated_at: nullableTimestampSchema,
+    created_at: Type.String(timestampOptions),
   },
-  { title: 'InventoryEntry', ...strict },
+  { title: 'InventoryEntry', ...noExtraFields },
 )
 
 export const InventoryReport = Type.Object(
   { ip_addresses: Type.Array(InventoryEntry), total_count: count },
-  { title: 'InventoryReport', ...strict },
+  { title: 'InventoryReport', ...noExtraFields },
 )
 
 export type Format = 'json' | 'csv' | 'pdf'
@@ -158,8 +161,8 @@ const status = Type.Unsafe<InventoryStatus>(
 
 export const utilizationFilters = {
   subnet_id: Type.Optional(subnetId),
-  start_date: Type.Optional({ ...dayText, description: 'Default: 30 days before end_date.' }),
-  end_date: Type.Optional({ ...dayText, description: 'Default: today (UTC).' }),
+  start_date: Type.Optional({ ...dateSchema, description: 'Default: 30 days before end_date.' }),
+  end_date: Type.Optional({ ...dateSchema, description: 'Default: today (UTC).' }),
 }
 export const inventoryFilters = {
   subnet_id: Type.Optional(subnetId),
@@ -179,11 +182,11 @@ export const ReportExportRequest = Type.Object(
           title: 'ExportFilters',
           description: 'start_date and end_date apply to utilization, status to inventory.',
           // Makes an empty string count as an absent field.
-          [FILTERS]: true,
-          ...strict,
+          [FILTERS_KEYWORD]: true,
+          ...noExtraFields,
         },
       ),
     ),
   },
-  { title: 'ExportOrder', ...strict },
+  { title: 'ExportOrder', ...noExtraFields },
 )

@@ -1,13 +1,18 @@
 // The utilization report: each subnet's usage, and its allocations and releases in a period. Built in one pass.
 import type { Network } from '../../../ledger/index.js'
-import type { Figures } from '../../../store/index.js'
+import type { NetworkCounts } from '../../../store/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 import type { TimeSlicer } from '../../lists/time-slicer.js'
-import { dayName } from '../../request/dates.js'
-import { Fullest, Sums, subnetsOf } from './reports-figures.js'
-import { type Counts, type Movements, movementsOf, type Period } from './reports-period.js'
+import { formatEpochDay } from '../../request/dates.js'
+import { FullestSubnets, SubnetTotals, subnetsOf } from './reports-figures.js'
+import {
+  type ActivityCounts,
+  type AllocationActivity,
+  loadAllocationActivity,
+  type Period,
+} from './reports-period.js'
 import { SubnetDetail, Summary, Trend, UtilizationSummary } from './reports-schemas.js'
 
 const FULLEST_SUBNETS_MAX = 15
@@ -21,15 +26,15 @@ const writeTrend = jsonWriter(Trend)
 export type UtilizationParams = { readonly subnetId: number | null; readonly period: Period }
 export type DetailRow = {
   readonly network: Network
-  readonly figures: Figures
-  readonly periodCounts: Counts
+  readonly figures: NetworkCounts
+  readonly periodCounts: ActivityCounts
 }
 
 /** `sums` is complete only after all rows have been read. */
 export class Utilization {
-  readonly sums = new Sums()
-  readonly fullest = new Fullest(FULLEST_SUBNETS_MAX)
-  #movements: Movements | null = null
+  readonly sums = new SubnetTotals()
+  readonly fullest = new FullestSubnets(FULLEST_SUBNETS_MAX)
+  #movements: AllocationActivity | null = null
 
   constructor(
     readonly call: Call,
@@ -47,11 +52,11 @@ export class Utilization {
     const { subnetId: networkId, period } = params
     // Called only to throw for an unknown subnet.
     subnetsOf(call, networkId)
-    this.#movements = await movementsOf(call, { networkId, period, slicer })
+    this.#movements = await loadAllocationActivity(call, { networkId, period, slicer })
     return this
   }
 
-  get movements(): Movements {
+  get activity(): AllocationActivity {
     if (this.#movements === null) throw new Error('A report was read before it was started.')
     return this.#movements
   }
@@ -72,15 +77,15 @@ export class Utilization {
     yield rows
   }
 
-  #addToTotals(network: Network, figures: Figures): DetailRow {
+  #addToTotals(network: Network, figures: NetworkCounts): DetailRow {
     this.sums.add(network, figures)
     this.fullest.add(network, figures)
-    return { network, figures, periodCounts: this.movements.of(network.id) }
+    return { network, figures, periodCounts: this.activity.of(network.id) }
   }
 }
 
 /** The utilization in percent, to two decimals. */
-export function rateOf({ allocated, total }: Figures): number {
+export function utilizationPercent({ allocated, total }: NetworkCounts): number {
   return percentHundredths(allocated, total)
 }
 
@@ -94,7 +99,7 @@ export async function* utilizationJson(report: Utilization): AsyncGenerator<stri
   }
   // Without any rows, the opening text has not been sent yet.
   const opening = separator === ',' ? '' : separator
-  const trends = trendsOf(report.movements).map(trend => writeTrend(trend))
+  const trends = trendsOf(report.activity).map(trend => writeTrend(trend))
   const summary = writeSummary(summaryOf(report))
   yield `${opening}],"summary":${summary},"allocation_trends":[${trends.join(',')}]}`
 }
@@ -106,16 +111,16 @@ export function detailCells(row: DetailRow): (string | number | bigint)[] {
   return Object.values(SubnetDetail.toObject(row)) as (string | number | bigint)[]
 }
 
-function summaryOf({ sums, movements, params }: Utilization) {
+function summaryOf({ sums, activity, params }: Utilization) {
   return {
     ...Summary.toObject(sums),
-    start_date: dayName(params.period.fromDay),
-    end_date: dayName(params.period.toDay),
-    allocated_in_period: movements.all.allocated,
-    released_in_period: movements.all.released,
+    start_date: formatEpochDay(params.period.fromDay),
+    end_date: formatEpochDay(params.period.toDay),
+    allocated_in_period: activity.all.allocated,
+    released_in_period: activity.all.released,
   }
 }
 
-export function trendsOf({ days, period }: Movements) {
-  return days.map((counts, index) => ({ date: dayName(period.fromDay + index), ...counts }))
+export function trendsOf({ days, period }: AllocationActivity) {
+  return days.map((counts, index) => ({ date: formatEpochDay(period.fromDay + index), ...counts }))
 }

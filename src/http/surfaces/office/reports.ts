@@ -1,11 +1,11 @@
 // /api/reports: the dashboard, and the utilization and inventory reports with their file exports.
 import type { Static } from '@sinclair/typebox'
 import { Type } from '@sinclair/typebox'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { sendInventory, sendUtilization } from './reports-answers.js'
-import { dashboardText } from './reports-dashboard.js'
+import { dashboardJson } from './reports-dashboard.js'
 import { periodOf } from './reports-period.js'
 import * as schemas from './reports-schemas.js'
 
@@ -23,7 +23,7 @@ const dashboard = defineRoute({
   answers: { 200: { description: 'The dashboard.', schema: schemas.Dashboard } },
   handle: async call => {
     await call.awaitRead()
-    return { status: 200, body: await dashboardText(call.app) }
+    return { status: 200, body: await dashboardJson(call.app) }
   },
 })
 
@@ -77,7 +77,7 @@ const inventory = defineRoute({
   },
 })
 
-/** A POST has no `level` parameter, so this always does a linearizable read (`awaitNewest`). */
+/** A POST has no `level` parameter, so this always does a linearizable read (`awaitLinearizableRead`). */
 const exportReport = defineRoute({
   method: 'POST',
   paths: ['/api/reports/export'],
@@ -101,12 +101,12 @@ const exportReport = defineRoute({
     const output = { format, isAttachment: true }
     if (report_type === 'inventory') {
       refuseUnsupported(filters, schemas.inventoryFilters)
-      await call.awaitNewest()
+      await call.awaitLinearizableRead()
       return sendInventory(call, inventoryParams(filters), output)
     }
     refuseUnsupported(filters, schemas.utilizationFilters)
     const params = utilizationParams(call, filters)
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     return sendUtilization(call, params, output)
   },
 })
@@ -116,7 +116,8 @@ type Filters = NonNullable<Static<typeof schemas.ReportExportRequest>['filters']
 /** Rejects filters that this report does not support, rather than silently ignoring them. @throws ApiError 400 */
 function refuseUnsupported(filters: Filters, known: { readonly [name: string]: unknown }): void {
   for (const [name, value] of Object.entries(filters))
-    if (!Object.hasOwn(known, name)) throw invalid(`filters.${name}`, value, 'it is not known here')
+    if (!Object.hasOwn(known, name))
+      throw invalidValueError(`filters.${name}`, value, 'it is not known here')
 }
 
 /** @throws ApiError 400 */

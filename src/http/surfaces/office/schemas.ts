@@ -3,9 +3,14 @@
 import { Type } from '@sinclair/typebox'
 import type { IssuedToken } from '../../../auth/index.js'
 import { type ApiToken, roles, themes, type User as UserRow } from '../../../ledger/index.js'
-import { line, nameIn, strict, stringOrNull } from '../../answer/schema-parts.js'
-import { time, timeOrNull, type ViewFields, view } from '../../answer/view.js'
-import { endText } from '../../request/dates.js'
+import {
+  enumSchemaOf,
+  noExtraFields,
+  singleLineOptions,
+  stringOrNull,
+} from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
+import { expiryTimeSchema } from '../../request/dates.js'
 
 const USERNAME_CHARS_MAX = 256
 const EMAIL_CHARS_MAX = 254
@@ -14,8 +19,8 @@ const DESCRIPTION_CHARS_MAX = 255
 const RESTRICTIONS_MAX = 32
 
 const email = Type.String({ maxLength: EMAIL_CHARS_MAX, examples: ['admin@example.com'] })
-const role = nameIn(roles)
-const theme = nameIn(themes)
+const role = enumSchemaOf(roles)
+const theme = enumSchemaOf(themes)
 /** Never echoed in responses, and never stored with an Idempotency-Key. */
 const password = Type.String({ maxLength: PASSWORD_CHARS_MAX, writeOnly: true })
 const userId = Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })
@@ -34,17 +39,20 @@ export const ErrorBody = Type.Object(
           { additionalProperties: true },
         ),
       },
-      strict,
+      noExtraFields,
     ),
   },
-  { title: 'OfficeError', ...strict },
+  { title: 'OfficeError', ...noExtraFields },
 )
 
-export const Message = Type.Object({ message: Type.String() }, { title: 'Message', ...strict })
+export const Message = Type.Object(
+  { message: Type.String() },
+  { title: 'Message', ...noExtraFields },
+)
 
 export const Credentials = Type.Object(
   { username: Type.String({ maxLength: USERNAME_CHARS_MAX }), password },
-  { title: 'Credentials', ...strict },
+  { title: 'Credentials', ...noExtraFields },
 )
 
 const accessTokenFields: ViewFields<IssuedToken, unknown> = {
@@ -63,8 +71,8 @@ const userFields: ViewFields<UserRow> = {
 }
 const profileFields: ViewFields<UserRow> = {
   ...userFields,
-  created_at: time(user => user.createdMs),
-  updated_at: time(user => user.updatedMs),
+  created_at: timestampField(user => user.createdMs),
+  updated_at: timestampField(user => user.updatedMs),
 }
 const SignedInUser = view<UserRow>('SignedInUser', userFields)
 
@@ -78,17 +86,17 @@ export const Profile = view<UserRow>('Profile', profileFields)
 export const User = view<UserRow>('User', {
   ...profileFields,
   is_active: [Type.Boolean(), user => user.isActive],
-  last_login: timeOrNull(user => user.lastLoginMs),
+  last_login: nullableTimestampField(user => user.lastLoginMs),
 })
 
 export const ProfileChange = Type.Object(
   { email: Type.Optional(email), theme: Type.Optional(theme) },
-  { title: 'ProfileChange', minProperties: 1, ...strict },
+  { title: 'ProfileChange', minProperties: 1, ...noExtraFields },
 )
 
 export const PasswordChange = Type.Object(
   { old_password: password, new_password: password },
-  { title: 'PasswordChange', ...strict },
+  { title: 'PasswordChange', ...noExtraFields },
 )
 
 export const PasswordChanged = Type.Object(
@@ -96,7 +104,7 @@ export const PasswordChanged = Type.Object(
     message: Type.String(),
     ...Type.Partial(AccessToken.schema).properties,
   },
-  { title: 'PasswordChanged', ...strict },
+  { title: 'PasswordChanged', ...noExtraFields },
 )
 
 export const NewUser = Type.Object(
@@ -107,7 +115,7 @@ export const NewUser = Type.Object(
     role: Type.Optional(role),
     theme: Type.Optional(theme),
   },
-  { title: 'NewUser', ...strict },
+  { title: 'NewUser', ...noExtraFields },
 )
 
 export const UserChange = Type.Object(
@@ -118,10 +126,10 @@ export const UserChange = Type.Object(
     is_active: Type.Optional(Type.Boolean()),
     password: Type.Optional(password),
   },
-  { title: 'UserChange', minProperties: 1, ...strict },
+  { title: 'UserChange', minProperties: 1, ...noExtraFields },
 )
 
-export const RoleChange = Type.Object({ role }, { title: 'RoleChange', ...strict })
+export const RoleChange = Type.Object({ role }, { title: 'RoleChange', ...noExtraFields })
 
 const isAllowed = Type.Boolean()
 export const Permissions = Type.Object(
@@ -143,18 +151,20 @@ export const Permissions = Type.Object(
       {
         title: 'OfficeFunctions',
         description: 'What the role allows.',
-        ...strict,
+        ...noExtraFields,
       },
     ),
     permissions: Type.Array(Type.String({ examples: ['ipam:read'] })),
   },
-  { title: 'Permissions', ...strict },
+  { title: 'Permissions', ...noExtraFields },
 )
 
 export const NewPermanentToken = Type.Object(
   {
-    // `line` is one line of text, with a minimum and maximum length.
-    description: Type.Optional(Type.String({ ...line(0, DESCRIPTION_CHARS_MAX), nullable: true })),
+    // `singleLineOptions` is one line of text, with a minimum and maximum length.
+    description: Type.Optional(
+      Type.String({ ...singleLineOptions(0, DESCRIPTION_CHARS_MAX), nullable: true }),
+    ),
     ip_restrictions: Type.Optional(
       Type.Array(Type.String({ maxLength: 64, examples: ['10.0.0.0/8'] }), {
         maxItems: RESTRICTIONS_MAX,
@@ -162,10 +172,10 @@ export const NewPermanentToken = Type.Object(
         description: 'Addresses and CIDRs from which it may be used; empty: from anywhere.',
       }),
     ),
-    // `endText` is the schema of an expiry time.
-    expires_at: Type.Optional(endText('To the second; null or left out: never.')),
+    // `expiryTimeSchema` is the schema of an expiry time.
+    expires_at: Type.Optional(expiryTimeSchema('To the second; null or left out: never.')),
   },
-  { title: 'NewPermanentToken', ...strict },
+  { title: 'NewPermanentToken', ...noExtraFields },
 )
 
 export const tokenId = (id: number) => `pt_${id}`
@@ -179,9 +189,9 @@ const tokenFields: ViewFields<ApiToken, unknown> = {
   token_id: [Type.String({ examples: ['pt_1'] }), ({ id }) => tokenId(id)],
   hint: [Type.String({ description: 'The start of the token.' }), ({ hint }) => hint],
   description: [stringOrNull, ({ description }) => description],
-  expires_at: timeOrNull(({ expiresMs }) => expiresMs),
+  expires_at: nullableTimestampField(({ expiresMs }) => expiresMs),
   ip_restrictions: [Type.Array(Type.String()), ({ addresses }) => addresses],
-  created_at: time(({ createdMs }) => createdMs),
+  created_at: timestampField(({ createdMs }) => createdMs),
   is_revoked: [
     Type.Boolean({ description: 'Always false: revoked tokens are not listed.' }),
     () => false,
@@ -191,7 +201,7 @@ const tokenFields: ViewFields<ApiToken, unknown> = {
 export const PermanentToken = view<ApiToken>('PermanentToken', tokenFields)
 
 /** The response to creating a token. The second argument is the token's secret text. */
-export const MadePermanentToken = view<ApiToken, string>('MadePermanentToken', {
+export const CreatedPermanentToken = view<ApiToken, string>('MadePermanentToken', {
   token: [Type.String({ description: 'Shown only once.' }), (_, token) => token],
   ...tokenFields,
 })

@@ -1,16 +1,16 @@
 // Filters and pages subnets in memory, yielding to other requests during the scan.
 import { DEFAULT_VRF_ID, formatCidr, type Network } from '../../../ledger/index.js'
-import { fold } from '../../../lib/index.js'
+import { foldCase } from '../../../lib/index.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { tagMatcher } from '../../lists/tag-filter.js'
 import { windowOf } from './numbered-pages.js'
-import type { ListedQuery } from './subnets-schemas.js'
+import type { SubnetListParams } from './subnets-schemas.js'
 
 type FoundSubnets = { readonly page: readonly Network[]; readonly total: number }
 
 /** Call `call.awaitRead()` first. */
-export async function findSubnets(call: Call, query: ListedQuery): Promise<FoundSubnets> {
+export async function findSubnets(call: Call, query: SubnetListParams): Promise<FoundSubnets> {
   const matches = filterOf(query)
   const found: Network[] = []
   await visitInSlices(call, call.app.store.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
@@ -22,8 +22,8 @@ export async function findSubnets(call: Call, query: ListedQuery): Promise<Found
   return { page: found.slice(skip, skip + limit), total: found.length }
 }
 
-function filterOf({ search = '', vlan_id, tags }: ListedQuery) {
-  const words = fold(search).split(/\s+/).filter(Boolean)
+function filterOf({ search = '', vlan_id, tags }: SubnetListParams) {
+  const words = foldCase(search).split(/\s+/).filter(Boolean)
   const hasTag = tagMatcher(tags)
   return (network: Network) =>
     (vlan_id === undefined || network.subnet?.vlanId === vlan_id) &&
@@ -31,11 +31,11 @@ function filterOf({ search = '', vlan_id, tags }: ListedQuery) {
     (words.length === 0 || hasWords(network, words))
 }
 
-/** Whether every word is in the network's CIDR or texts. `fold` lowercases and normalizes text. */
+/** Whether every word is in the network's CIDR or texts. `foldCase` lowercases and normalizes text. */
 function hasWords(network: Network, words: readonly string[]): boolean {
   const cidr = formatCidr(network)
   const texts = [network.description, network.subnet?.location, ...network.tags].map(text =>
-    fold(text ?? ''),
+    foldCase(text ?? ''),
   )
   const matchesCidr = (word: string) =>
     word.startsWith('.') ? cidr.includes(word) : cidr.startsWith(word)

@@ -9,8 +9,8 @@ import {
   type NetworkStatistics,
 } from '../../../ledger/index.js'
 import { percentHundredths } from '../../answer/percent.js'
-import { description, strict, stringOrNull, tags } from '../../answer/schema-parts.js'
-import { time, view } from '../../answer/view.js'
+import { description, noExtraFields, stringOrNull, tags } from '../../answer/schema-parts.js'
+import { timestampField, view } from '../../answer/view.js'
 import {
   customFields,
   customFieldsResponse,
@@ -19,7 +19,7 @@ import {
 } from '../../commands/address-facts.js'
 import { tagsParameter } from '../../lists/tag-filter.js'
 import { ADDRESS_CHARS_MAX } from './address-text.js'
-import { numberedPage, pageFields } from './numbered-pages.js'
+import { pageFields, pageQueryParams } from './numbered-pages.js'
 
 const CIDR_CHARS_MAX = 64
 const TEXT_CHARS_MAX = 200
@@ -69,8 +69,8 @@ export const Subnet = view<Network, NetworkStatistics>('Subnet', {
     Type.Integer({ nullable: true, description: 'A user.' }),
     ({ subnet }) => subnet?.createdBy ?? null,
   ],
-  created_at: time(({ createdMs }) => createdMs),
-  updated_at: time(({ updatedMs }) => updatedMs),
+  created_at: timestampField(({ createdMs }) => createdMs),
+  updated_at: timestampField(({ updatedMs }) => updatedMs),
 })
 
 function gatewayOf({ family, subnet }: Network): string | null {
@@ -87,7 +87,7 @@ function netmaskOf({ family, prefixLength }: Network): string | null {
 
 export const SubnetPage = Type.Object(
   { data: Type.Array(Subnet.schema), ...pageFields },
-  { title: 'Subnets', ...strict },
+  { title: 'Subnets', ...noExtraFields },
 )
 
 const editableFields = {
@@ -101,7 +101,7 @@ const editableFields = {
 
 export const NewSubnet = Type.Object(
   { network, ...editableFields },
-  { title: 'NewSubnet', ...strict },
+  { title: 'NewSubnet', ...noExtraFields },
 )
 
 export const SubnetChange = Type.Object(
@@ -112,12 +112,12 @@ export const SubnetChange = Type.Object(
     }),
     ...editableFields,
   },
-  { title: 'SubnetChange', minProperties: 1, ...strict },
+  { title: 'SubnetChange', minProperties: 1, ...noExtraFields },
 )
 
 /** Query parameters of the subnet list. */
 export const ListQuery = Type.Object({
-  ...numberedPage,
+  ...pageQueryParams,
   search: Type.Optional(
     Type.String({
       maxLength: TEXT_CHARS_MAX,
@@ -141,11 +141,11 @@ export const ListQuery = Type.Object({
 
 export const SubnetToValidate = Type.Object(
   { network: Type.String({ maxLength: TEXT_CHARS_MAX, examples: ['192.168.1.0/24'] }) },
-  { title: 'SubnetWish', ...strict },
+  { title: 'SubnetWish', ...noExtraFields },
 )
 
 /** The response to a request to validate a subnet. */
-export const Verdict = Type.Object(
+export const SubnetValidationResult = Type.Object(
   {
     is_valid: Type.Boolean({ description: 'Whether the subnet can be created.' }),
     message: Type.String(),
@@ -159,13 +159,13 @@ export const Verdict = Type.Object(
             description: 'contains: it contains the requested network; inside: it lies within it.',
           }),
         },
-        { title: 'OverlappingSubnet', ...strict },
+        { title: 'OverlappingSubnet', ...noExtraFields },
       ),
       { description: 'All networks that contain it, and at most 100 directly inside it.' },
     ),
   },
-  { title: 'SubnetVerdict', ...strict },
+  { title: 'SubnetVerdict', ...noExtraFields },
 )
 
 export type SubnetInput = Omit<Static<typeof SubnetChange>, 'network'>
-export type ListedQuery = Static<typeof ListQuery>
+export type SubnetListParams = Static<typeof ListQuery>

@@ -2,7 +2,7 @@
 import { DEFAULT_VRF_ID, formatCidr, type Network, parseCidr } from '../../../ledger/index.js'
 import type { Surroundings } from '../../../store/index.js'
 import type { Call } from '../../call.js'
-import type { Wording } from '../../request/language.js'
+import type { LocalizedText } from '../../request/language.js'
 import { defineRoute } from '../../route.js'
 import * as schemas from './subnets-schemas.js'
 
@@ -19,7 +19,7 @@ export const validateSubnet = defineRoute({
   reads: true,
   body: schemas.SubnetToValidate,
   example: { network: '192.168.2.0/24' },
-  answers: { 200: { description: 'The result.', schema: schemas.Verdict } },
+  answers: { 200: { description: 'The result.', schema: schemas.SubnetValidationResult } },
   handle: async (call, { body }) => {
     await call.awaitRead()
     const cidr = parseCidr(body.network.trim())
@@ -39,21 +39,24 @@ export const validateSubnet = defineRoute({
   },
 })
 
-const malformedMessage: Wording = {
+const malformedMessage: LocalizedText = {
   en: 'This is not a network; write it as a CIDR, like 192.168.1.0/24.',
   zh: '无效的网段格式，请使用CIDR格式如192.168.1.0/24',
 }
-const subnetExistsMessage: Wording = { en: 'This subnet already exists.', zh: '网段已存在' }
-const networkExistsMessage: Wording = {
+const subnetExistsMessage: LocalizedText = { en: 'This subnet already exists.', zh: '网段已存在' }
+const networkExistsMessage: LocalizedText = {
   en: 'The network already exists and can be made a subnet.',
   zh: '该网络已存在，可以创建为网段',
 }
-const validMessage: Wording = { en: 'A subnet can be made of this network.', zh: '网段验证通过' }
+const validMessage: LocalizedText = {
+  en: 'A subnet can be made of this network.',
+  zh: '网段验证通过',
+}
 
 function verdictAnswer(
   call: Call,
   is_valid: boolean,
-  wording: Wording,
+  wording: LocalizedText,
   overlapping_subnets: object[],
 ) {
   const body = { is_valid, message: wording[call.language], overlapping_subnets }

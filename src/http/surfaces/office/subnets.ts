@@ -9,20 +9,20 @@ import {
   parseCidr,
 } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
-import { invalid } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { type CommandResult, expectNetwork, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { findSubnet, noSuchSubnet, subnetToChange } from './address-subnets.js'
 import { canonicalOrNull } from './address-text.js'
 import { idOf, messageAnswer } from './answers.js'
 import { listAnswer } from './ips.js'
-import { IpPage, listedInSubnet } from './ips-schemas.js'
+import { IpPage, subnetAddressListParams } from './ips-schemas.js'
 import { paginationOf } from './numbered-pages.js'
 import { Message } from './schemas.js'
+import { findSubnet, noSuchSubnet, subnetToChange } from './subnet-lookup.js'
 import { findSubnets } from './subnets-list.js'
 import * as schemas from './subnets-schemas.js'
 import { validateSubnet } from './subnets-validate.js'
@@ -71,7 +71,7 @@ const createSubnet = defineRoute({
   answers: { 201: { description: 'The subnet.', schema: schemas.Subnet.schema } },
   handle: async (call, { body }) => {
     const cidr = parseCidr(body.network)
-    if ('reason' in cidr) throw invalid('network', body.network, cidr.reason)
+    if ('reason' in cidr) throw invalidValueError('network', body.network, cidr.reason)
     const command = {
       type: 'subnet.create',
       vrf: DEFAULT_VRF_NAME,
@@ -135,9 +135,13 @@ const updateSubnet = defineRoute({
 /** @throws ApiError 422 */
 function requireSameCidr(network: Network, text: string): void {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalid('network', text, cidr.reason)
+  if ('reason' in cidr) throw invalidValueError('network', text, cidr.reason)
   if (formatCidr(cidr) !== formatCidr(network))
-    throw invalid('network', text, "a subnet's range is fixed: delete it and make another one")
+    throw invalidValueError(
+      'network',
+      text,
+      "a subnet's range is fixed: delete it and make another one",
+    )
 }
 
 function changesOf(body: schemas.SubnetInput): Command<'subnet.update'>['set'] {
@@ -179,7 +183,7 @@ const listSubnetIps = defineRoute({
   description: 'Same as GET /api/ips with subnet_id.',
   permission: 'read',
   reads: true,
-  query: Type.Object(listedInSubnet),
+  query: Type.Object(subnetAddressListParams),
   answers: { 200: { description: 'A page of results.', schema: IpPage } },
   handle: async (call, { query }) => {
     const id = idOf(call, noSuchSubnet)

@@ -1,5 +1,5 @@
 // The API under /api, known in the code as "office": subnets, addresses, users and reports.
-import { plainIds } from '../../request/ids.js'
+import { plainIdFormat } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { alertRoutes } from './alerts.js'
 import { auditLogRoutes } from './audit-logs.js'
@@ -42,13 +42,13 @@ export const officeSurface: Surface = {
     ...systemConfigRoutes,
     ...healthRoutes,
   ],
-  idFormat: plainIds,
+  idFormat: plainIdFormat,
   signIn: 'always',
   limits: officeLimits,
   // Messages follow the Accept-Language header.
-  speaksLanguages: true,
+  localizesMessages: true,
   // This API reports invalid input and these conflicts as 422, not 400, 403 or 409.
-  statuses: {
+  statusOverrides: {
     invalid: 422,
     'user-exists': 422,
     'tag-exists': 422,

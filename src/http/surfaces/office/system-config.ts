@@ -1,14 +1,19 @@
 // /api/system/config: settings that the whole cluster shares. For admins.
 import type { Static } from '@sinclair/typebox'
-import { SMTP_PASSWORD } from '../../../auth/index.js'
+import { SMTP_PASSWORD_PURPOSE } from '../../../auth/index.js'
 import type { Command, SettingName } from '../../../ledger/index.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { changedAnswer, readAnswer } from './answers.js'
-import { PASSWORD_MASK, SystemConfig, SystemConfigChange, TriedMail } from './catalogue-schemas.js'
+import { answerWithEtag, conditionalGetAnswer } from './answers.js'
+import {
+  PASSWORD_MASK,
+  SystemConfig,
+  SystemConfigChange,
+  TestMailResult,
+} from './catalogue-schemas.js'
 
 const tag = 'System configuration'
 const paths: readonly [string] = ['/api/system/config']
@@ -27,7 +32,7 @@ const readConfig = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const settings = call.app.store.reads.catalogue().settings()
-    return readAnswer(call, settings, SystemConfig.toObject(settings))
+    return conditionalGetAnswer(call, settings, SystemConfig.toObject(settings))
   },
 })
 
@@ -47,8 +52,8 @@ const updateConfig = defineRoute({
     const ifRevision = ifMatchRevision(call)
     const set = withEncryptedPassword(changesOf(body), call)
     const submitted = await submit(call, { type: 'settings.update', ifRevision, set }, body)
-    const { settings } = resultOf(submitted.result, 'settings')
-    return changedAnswer(submitted, settings, SystemConfig.toObject(settings))
+    const { settings } = expectResult(submitted.result, 'settings')
+    return answerWithEtag(submitted, settings, SystemConfig.toObject(settings))
   },
 })
 
@@ -60,9 +65,9 @@ const testMail = defineRoute({
   summary: 'Send a test mail to the alert recipients',
   description: 'Sent immediately from this node with the current settings; not retried.',
   permission: 'admin',
-  answers: { 200: { description: 'The result.', schema: TriedMail } },
+  answers: { 200: { description: 'The result.', schema: TestMailResult } },
   handle: async call => {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const error = await withSignal(call, signal => call.app.testSender.mail(signal))
     return { status: 200, body: JSON.stringify({ error_message: error }) }
   },
@@ -94,7 +99,7 @@ function changesOf(body: Change): Settings {
 function withEncryptedPassword(set: Settings, { app }: Call): Settings {
   const { smtpPassword } = set
   if (typeof smtpPassword !== 'string') return set
-  return { ...set, smtpPassword: app.identity.sealer.seal(smtpPassword, SMTP_PASSWORD) }
+  return { ...set, smtpPassword: app.identity.sealer.seal(smtpPassword, SMTP_PASSWORD_PURPOSE) }
 }
 
 export const systemConfigRoutes: readonly Route[] = [readConfig, updateConfig, testMail]

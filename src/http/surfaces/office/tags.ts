@@ -4,10 +4,10 @@ import type { Tag } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { changedAnswer, idOf, messageAnswer, readAnswer } from './answers.js'
+import { answerWithEtag, conditionalGetAnswer, idOf, messageAnswer } from './answers.js'
 import * as schemas from './catalogue-schemas.js'
 import { Message } from './schemas.js'
 
@@ -55,9 +55,9 @@ const createTag = defineRoute({
   handle: async (call, { body }) => {
     const { name, color = null, description = null } = body
     const submitted = await submit(call, { type: 'tag.create', name, color, description }, body)
-    const created = resultOf(submitted.result, 'tag').tag
+    const created = expectResult(submitted.result, 'tag').tag
     submitted.headers.push('Location', `${PATH}/${created.id}`)
-    return changedAnswer(submitted, created, present(created), 201)
+    return answerWithEtag(submitted, created, present(created), 201)
   },
 })
 
@@ -76,7 +76,7 @@ const readTag = defineRoute({
     await call.awaitRead()
     const found = call.app.store.reads.catalogue().tag(id)
     if (found === null) throw notFound(String(id))
-    return readAnswer(call, found, present(found))
+    return conditionalGetAnswer(call, found, present(found))
   },
 })
 
@@ -96,8 +96,8 @@ const updateTag = defineRoute({
   handle: async (call, { body: set }) => {
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
     const submitted = await submit(call, { type: 'tag.update', id, ifRevision, set }, set)
-    const updated = resultOf(submitted.result, 'tag').tag
-    return changedAnswer(submitted, updated, present(updated))
+    const updated = expectResult(submitted.result, 'tag').tag
+    return answerWithEtag(submitted, updated, present(updated))
   },
 })
 

@@ -5,16 +5,16 @@ import { type Command, rolePermissions, type User } from '../../../ledger/index.
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import {
   callerOf,
-  changedUserAnswer,
+  conditionalGetAnswer,
   findUser,
   messageAnswer,
-  readAnswer,
   userIdOf,
+  userWriteAnswer,
 } from './answers.js'
 import { requireValidPassword } from './profile.js'
 import * as schemas from './schemas.js'
@@ -66,8 +66,11 @@ const createUser = defineRoute({
     const passwordHash = await call.app.identity.hasher.hash(password)
     const identity = { username, email, passwordHash }
     const submitted = await submit(call, { type: 'user.create', ...identity, role, theme }, body)
-    submitted.headers.push('Location', `/api/users/${resultOf(submitted.result, 'user').user.id}`)
-    return changedUserAnswer(submitted, schemas.User, 201)
+    submitted.headers.push(
+      'Location',
+      `/api/users/${expectResult(submitted.result, 'user').user.id}`,
+    )
+    return userWriteAnswer(submitted, schemas.User, 201)
   },
 })
 
@@ -83,7 +86,7 @@ const readUser = defineRoute({
   answers: { 200: { description: 'The user.', schema: schemas.User.schema } },
   handle: async call => {
     const user = await readAsAdminOrSelf(call)
-    return readAnswer(call, user, schemas.User.toObject(user))
+    return conditionalGetAnswer(call, user, schemas.User.toObject(user))
   },
 })
 
@@ -198,11 +201,11 @@ type UserChange = { readonly id: number; readonly set: Command<'user.update'>['s
 async function submitUpdate(call: Call, { id, set }: UserChange, body: unknown) {
   const ifRevision = ifMatchRevision(call)
   const command = { type: 'user.update', id, ifRevision, set } as const
-  return changedUserAnswer(await submit(call, command, body), schemas.User)
+  return userWriteAnswer(await submit(call, command, body), schemas.User)
 }
 
 async function validateAndHash(call: Call, id: number, password: string): Promise<string> {
-  await call.awaitNewest()
+  await call.awaitLinearizableRead()
   requireValidPassword('password', password, findUser(call, id).username)
   return call.app.identity.hasher.hash(password)
 }

@@ -1,22 +1,22 @@
 // /api/v1/ip-pools/{name}/allocate, release, allocations: the blocks of a pool.
 import { Type } from '@sinclair/typebox'
 import { formatCidr } from '../../../ledger/index.js'
-import { allocateBlock } from '../../commands/pool-commands.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { allocateBlockCommand } from '../../commands/pool-commands.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf } from '../../request/pool-names.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { blocksOf, findIpPool, IP_POOLS, IP_TAG } from './found-ip-pool.js'
+import { blockListSource, findIpPool, IP_POOLS_DOCS_TAG, IP_POOLS_PATH } from './ip-pool-lookup.js'
 import * as schemas from './ip-schemas.js'
 import { allocationsHead, presentReleased, Released } from './schemas.js'
 
 const allocate = defineRoute({
   method: 'POST',
-  paths: [`${IP_POOLS}/:name/allocate`],
+  paths: [`${IP_POOLS_PATH}/:name/allocate`],
   id: 'allocateBlock',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'Allocate a block',
   description: "An aligned free block of that prefix length, chosen by the pool's strategy.",
   permission: 'allocate',
@@ -24,9 +24,9 @@ const allocate = defineRoute({
   example: { prefix_length: 30, allocated_to: 'router-1' },
   answers: { 200: { description: 'The block.', schema: schemas.Block.schema } },
   handle: async (call, { body }) => {
-    const command = allocateBlock(poolNameOf(call, 'ip'), body)
+    const command = allocateBlockCommand(poolNameOf(call, 'ip'), body)
     const { result, headers } = await submit(call, command, body)
-    const { allocation, network } = resultOf(result, 'block')
+    const { allocation, network } = expectResult(result, 'block')
     headers.push('ETag', `"${allocation.revision}"`)
     return { status: 200, body: schemas.Block.toJson(allocation, network), headers }
   },
@@ -34,9 +34,9 @@ const allocate = defineRoute({
 
 const next = defineRoute({
   method: 'GET',
-  paths: [`${IP_POOLS}/:name/next`],
+  paths: [`${IP_POOLS_PATH}/:name/next`],
   id: 'nextBlock',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'Which block would be allocated next',
   permission: 'read',
   reads: true,
@@ -51,9 +51,9 @@ const next = defineRoute({
 
 const release = defineRoute({
   method: 'POST',
-  paths: [`${IP_POOLS}/:name/release`],
+  paths: [`${IP_POOLS_PATH}/:name/release`],
   id: 'releaseBlock',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'Release a block',
   description: 'Exactly that block; 409 while it contains networks.',
   permission: 'release',
@@ -72,16 +72,16 @@ const release = defineRoute({
       },
       body,
     )
-    const cidr = schemas.blockCidr(resultOf(result, 'block').allocation)
+    const cidr = schemas.blockCidr(expectResult(result, 'block').allocation)
     return { status: 200, body: presentReleased('Block', formatCidr(cidr)), headers }
   },
 })
 
 const list = defineRoute({
   method: 'GET',
-  paths: [`${IP_POOLS}/:name/allocations`],
+  paths: [`${IP_POOLS_PATH}/:name/allocations`],
   id: 'listBlocks',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'List the allocations of an IP pool',
   permission: 'read',
   reads: true,
@@ -93,7 +93,7 @@ const list = defineRoute({
     const { name } = schemas.facetOf(network)
     // The response's JSON up to the opening bracket of its list of blocks.
     const head = (total: number) => allocationsHead(name, total)
-    return answerInnerList(call, query, { ...blocksOf(call, network), head }, [])
+    return answerInnerList(call, query, { ...blockListSource(call, network), head }, [])
   },
 })
 

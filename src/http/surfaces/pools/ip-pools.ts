@@ -1,42 +1,42 @@
 // /api/v1/ip-pools: pools, which are networks that hand out aligned blocks of addresses.
 import { Type } from '@sinclair/typebox'
 import { listOf } from '../../answer/schema-parts.js'
-import { checkedCidr, createPool } from '../../commands/pool-commands.js'
-import { type ResultOf, resultOf, submit } from '../../commands/submit.js'
+import { checkedCidr, createPoolCommand } from '../../commands/pool-commands.js'
+import { expectResult, type ResultOf, submit } from '../../commands/submit.js'
 import { answerInnerList, answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf, poolNotFound, poolPath } from '../../request/pool-names.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { blocksOf, findIpPool, IP_POOLS, IP_TAG } from './found-ip-pool.js'
+import { blockListSource, findIpPool, IP_POOLS_DOCS_TAG, IP_POOLS_PATH } from './ip-pool-lookup.js'
 import * as schemas from './ip-schemas.js'
-import { withAllocations } from './schemas.js'
-import { poolResourceWithAllocations } from './shown-pool.js'
+import { poolResourceWithAllocations } from './pool-resource.js'
+import { poolDetailJsonHead } from './schemas.js'
 
 const createIpPool = defineRoute({
   method: 'POST',
-  paths: [IP_POOLS],
+  paths: [IP_POOLS_PATH],
   id: 'createIpPool',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'Create an IP pool',
   permission: 'update',
   body: schemas.NewIpPool,
   example: { name: 'links', pool_type: 'ipv4', cidr: '10.100.0.0/24' },
   answers: { 201: { description: 'The new pool.', schema: schemas.IpPool.schema } },
   handle: async (call, { body }) => {
-    const command = createPool(body, checkedCidr(body.cidr, body.pool_type, ''))
+    const command = createPoolCommand(body, checkedCidr(body.cidr, body.pool_type, ''))
     const { result, headers } = await submit(call, command, body)
-    const pool = resultOf(result, 'pool')
-    headers.push('Location', poolPath(IP_POOLS, schemas.facetOf(pool.network).name))
+    const pool = expectResult(result, 'pool')
+    headers.push('Location', poolPath(IP_POOLS_PATH, schemas.facetOf(pool.network).name))
     return poolAnswer(pool, 201, headers)
   },
 })
 
 const listIpPools = defineRoute({
   method: 'GET',
-  paths: [IP_POOLS],
+  paths: [IP_POOLS_PATH],
   id: 'listIpPools',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'List all IP pools',
   permission: 'read',
   reads: true,
@@ -59,9 +59,9 @@ const listIpPools = defineRoute({
 
 const readIpPool = defineRoute({
   method: 'GET',
-  paths: [`${IP_POOLS}/:name`],
+  paths: [`${IP_POOLS_PATH}/:name`],
   id: 'readIpPool',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'Read an IP pool with all its allocations',
   permission: 'read',
   exampleId: 'links',
@@ -73,18 +73,23 @@ const readIpPool = defineRoute({
     const usage = call.app.store.reads.poolFigures(network.id)
     if (usage === null) throw poolNotFound('ip', call.param('name'))
     // The response's JSON up to the `[` of its allocations.
-    const head = withAllocations(schemas.IpPool.toJson(network, usage))
+    const head = poolDetailJsonHead(schemas.IpPool.toJson(network, usage))
     // The ETag is for If-Match only. Allocations do not change the pool's revision, so this route never returns 304.
     const headers = ['ETag', `"${network.revision}"`]
-    return answerInnerList(call, {}, { ...blocksOf(call, network), head: () => head }, headers)
+    return answerInnerList(
+      call,
+      {},
+      { ...blockListSource(call, network), head: () => head },
+      headers,
+    )
   },
 })
 
 const updateIpPool = defineRoute({
   method: 'PATCH',
-  paths: [`${IP_POOLS}/:name`],
+  paths: [`${IP_POOLS_PATH}/:name`],
   id: 'updateIpPool',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'Change the description or the strategy of an IP pool',
   permission: 'update',
   conditional: true,
@@ -92,11 +97,14 @@ const updateIpPool = defineRoute({
   example: { strategy: 'best' },
   // The pool as GET returns it, so that a client may send its read-only fields back in the patch.
   shown: poolResourceWithAllocations(schemas.IpPoolDetail, async call => {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const network = findIpPool(call)
     const usage = call.app.store.reads.poolFigures(network.id)
     if (usage === null) throw poolNotFound('ip', call.param('name'))
-    return { pool: schemas.IpPool.toJson(network, usage), allocations: blocksOf(call, network) }
+    return {
+      pool: schemas.IpPool.toJson(network, usage),
+      allocations: blockListSource(call, network),
+    }
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.IpPool.schema } },
   handle: async (call, { body }) => {
@@ -114,15 +122,15 @@ const updateIpPool = defineRoute({
       },
       body,
     )
-    return poolAnswer(resultOf(result, 'pool'), 200, headers)
+    return poolAnswer(expectResult(result, 'pool'), 200, headers)
   },
 })
 
 const deleteIpPool = defineRoute({
   method: 'DELETE',
-  paths: [`${IP_POOLS}/:name`],
+  paths: [`${IP_POOLS_PATH}/:name`],
   id: 'deleteIpPool',
-  tag: IP_TAG,
+  tag: IP_POOLS_DOCS_TAG,
   summary: 'Delete an IP pool and all its allocations',
   permission: 'update',
   conditional: true,

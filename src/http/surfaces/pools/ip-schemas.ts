@@ -1,5 +1,5 @@
 // Request and response schemas for IP pools and their blocks. A `view` defines a response object, each field as
-// [schema, getter]. `nameIn` makes an enum schema, and `strict` rejects unknown fields.
+// [schema, getter]. `enumSchemaOf` makes an enum schema, and `noExtraFields` rejects unknown fields.
 import { type Static, Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -17,24 +17,24 @@ import {
 } from '../../../ledger/index.js'
 import { assert } from '../../../lib/index.js'
 import {
+  allocatedToSchema,
   description,
-  holder,
-  nameIn,
+  enumSchemaOf,
+  noExtraFields,
   poolName,
   prefixLength,
-  strict,
   stringOrNull,
-  timestamp,
+  timestampOptions,
   ttlHours,
 } from '../../answer/schema-parts.js'
 import { timestamp as timeText } from '../../answer/timestamps.js'
-import { time, view } from '../../answer/view.js'
-import { allocationsOf } from './schemas.js'
+import { timestampField, view } from '../../answer/view.js'
+import { allocationListSchema } from './schemas.js'
 
 /** Largest block whose addresses are listed individually. */
 export const ADDRESSES_LISTED_MAX = 1024
 
-export const strategy = nameIn(strategies, {
+export const strategy = enumSchemaOf(strategies, {
   description:
     'Which free block is allocated. first (default): the lowest; last: the highest; best: from the smallest gap that fits; least_recently_released: the one free for longest; sparse (IPv6): from the middle of the largest gap, so that each block has room to grow.',
 })
@@ -71,7 +71,7 @@ export const IpPool = view<Network, PoolFigures>(
       (_, { allocated }) => allocated,
     ],
     available_count: [Type.Integer(), (_, { available }) => available],
-    created_at: time(network => facetOf(network).createdMs),
+    created_at: timestampField(network => facetOf(network).createdMs),
     strategy: [Type.Optional(strategy), strategyIfNotFirst],
   },
   { description: '`strategy` is omitted when it is `first`.' },
@@ -115,10 +115,10 @@ export const Block = view<Allocation, Network>(
     subnet_mask: [nullForIpv6, subnetMask],
     description: [stringOrNull, ({ description }) => description],
     allocated_to: [stringOrNull, ({ owner }) => owner],
-    status: [nameIn(allocationStatuses), ({ status }) => status],
-    allocated_at: time(({ allocatedMs }) => allocatedMs),
+    status: [enumSchemaOf(allocationStatuses), ({ status }) => status],
+    allocated_at: timestampField(({ allocatedMs }) => allocatedMs),
     expires_at: [
-      Type.Optional(Type.String(timestamp)),
+      Type.Optional(Type.String(timestampOptions)),
       ({ expiresMs }) => (expiresMs === null ? undefined : timeText(expiresMs)),
     ],
   },
@@ -162,7 +162,7 @@ export const IpPoolDetail = Type.Object(
     title: 'IpPoolDetail',
     description:
       'All current allocations. During concurrent writes, the counts may lag slightly behind a long list.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
@@ -178,36 +178,36 @@ export const NewIpPool = Type.Object(
     title: 'NewIpPool',
     description:
       'Host bits of the CIDR are cleared. An existing network of that CIDR becomes the pool.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
 export const IpPoolPatch = Type.Object(
   { description: Type.Optional(description), strategy: Type.Optional(strategy) },
-  { title: 'IpPoolPatch', minProperties: 1, ...strict },
+  { title: 'IpPoolPatch', minProperties: 1, ...noExtraFields },
 )
 
 export const NewBlock = Type.Object(
   {
     prefix_length: prefixLength,
     description: Type.Optional(description),
-    allocated_to: Type.Optional(holder),
+    allocated_to: Type.Optional(allocatedToSchema),
     ttl_hours: Type.Optional(ttlHours),
   },
-  { title: 'NewBlock', ...strict },
+  { title: 'NewBlock', ...noExtraFields },
 )
 
 export const NextBlock = Type.Object(
   { cidr: Type.String({ nullable: true, description: 'null: no such block is free.' }) },
-  { title: 'NextBlock', ...strict },
+  { title: 'NextBlock', ...noExtraFields },
 )
 
 export const BlockRelease = Type.Object(
   { allocated_cidr: cidrText },
-  { title: 'BlockRelease', ...strict },
+  { title: 'BlockRelease', ...noExtraFields },
 )
 
-export const BlockList = allocationsOf(Block.schema, 'BlockList')
+export const BlockList = allocationListSchema(Block.schema, 'BlockList')
 
 export type NewIpPool = Static<typeof NewIpPool>
 export type NewBlock = Static<typeof NewBlock>

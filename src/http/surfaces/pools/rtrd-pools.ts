@@ -1,30 +1,30 @@
 // /api/v1/rtrd-pools: pools of route targets and route distinguishers.
 import { Type } from '@sinclair/typebox'
 import { listOf } from '../../answer/schema-parts.js'
-import { createNumberPool } from '../../commands/number-commands.js'
-import { type ResultOf, resultOf, submit } from '../../commands/submit.js'
+import { createNumberPoolCommand } from '../../commands/number-commands.js'
+import { expectResult, type ResultOf, submit } from '../../commands/submit.js'
 import { answerInnerList, answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNotFound, poolPath } from '../../request/pool-names.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
+import { poolResourceWithAllocations } from './pool-resource.js'
 import {
   findRtrdPool,
   RTRD_KINDS,
-  RTRD_POOLS,
-  RTRD_TAG,
+  RTRD_POOLS_DOCS_TAG,
+  RTRD_POOLS_PATH,
   rtrdPoolNameForWrite,
-  valuesOf,
-} from './found-rtrd-pool.js'
+  valueListSource,
+} from './rtrd-pool-lookup.js'
 import * as schemas from './rtrd-schemas.js'
-import { withAllocations } from './schemas.js'
-import { poolResourceWithAllocations } from './shown-pool.js'
+import { poolDetailJsonHead } from './schemas.js'
 
 const createRtrdPool = defineRoute({
   method: 'POST',
-  paths: [RTRD_POOLS],
+  paths: [RTRD_POOLS_PATH],
   id: 'createRtrdPool',
-  tag: RTRD_TAG,
+  tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Create an RT/RD pool',
   description:
     'Pools of one kind, format and admin_value may overlap: a value taken in one of them is taken in all.',
@@ -40,18 +40,22 @@ const createRtrdPool = defineRoute({
   },
   answers: { 201: { description: 'The new pool.', schema: schemas.RtrdPool.schema } },
   handle: async (call, { body }) => {
-    const { result, headers } = await submit(call, createNumberPool(body.pool_type, body), body)
-    const created = resultOf(result, 'number-pool')
-    headers.push('Location', poolPath(RTRD_POOLS, created.pool.name))
+    const { result, headers } = await submit(
+      call,
+      createNumberPoolCommand(body.pool_type, body),
+      body,
+    )
+    const created = expectResult(result, 'number-pool')
+    headers.push('Location', poolPath(RTRD_POOLS_PATH, created.pool.name))
     return poolAnswer(created, 201, headers)
   },
 })
 
 const listRtrdPools = defineRoute({
   method: 'GET',
-  paths: [RTRD_POOLS],
+  paths: [RTRD_POOLS_PATH],
   id: 'listRtrdPools',
-  tag: RTRD_TAG,
+  tag: RTRD_POOLS_DOCS_TAG,
   summary: 'List all RT/RD pools',
   permission: 'read',
   reads: true,
@@ -74,9 +78,9 @@ const listRtrdPools = defineRoute({
 
 const readRtrdPool = defineRoute({
   method: 'GET',
-  paths: [`${RTRD_POOLS}/:name`],
+  paths: [`${RTRD_POOLS_PATH}/:name`],
   id: 'readRtrdPool',
-  tag: RTRD_TAG,
+  tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Read an RT/RD pool with all its allocations',
   permission: 'read',
   exampleId: 'customers',
@@ -88,17 +92,17 @@ const readRtrdPool = defineRoute({
     const usage = call.app.store.reads.numberFigures(pool.id)
     if (usage === null) throw poolNotFound('number', pool.name)
     // The pool's JSON up to the opening bracket of `allocations`; the allocated values follow it.
-    const head = withAllocations(schemas.RtrdPool.toJson(pool, usage))
+    const head = poolDetailJsonHead(schemas.RtrdPool.toJson(pool, usage))
     const headers = ['ETag', `"${pool.revision}"`]
-    return answerInnerList(call, {}, { ...valuesOf(call, pool), head: () => head }, headers)
+    return answerInnerList(call, {}, { ...valueListSource(call, pool), head: () => head }, headers)
   },
 })
 
 const updateRtrdPool = defineRoute({
   method: 'PATCH',
-  paths: [`${RTRD_POOLS}/:name`],
+  paths: [`${RTRD_POOLS_PATH}/:name`],
   id: 'updateRtrdPool',
-  tag: RTRD_TAG,
+  tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Change the description of an RT/RD pool',
   permission: 'update',
   conditional: true,
@@ -106,11 +110,11 @@ const updateRtrdPool = defineRoute({
   example: { description: 'Route targets of customers' },
   // Reads the pool as GET shows it, so that a client may send its read-only fields back unchanged.
   shown: poolResourceWithAllocations(schemas.RtrdPoolDetail, async call => {
-    await call.awaitNewest()
+    await call.awaitLinearizableRead()
     const pool = findRtrdPool(call)
     const usage = call.app.store.reads.numberFigures(pool.id)
     if (usage === null) throw poolNotFound('number', pool.name)
-    return { pool: schemas.RtrdPool.toJson(pool, usage), allocations: valuesOf(call, pool) }
+    return { pool: schemas.RtrdPool.toJson(pool, usage), allocations: valueListSource(call, pool) }
   }),
   answers: { 200: { description: 'The updated pool.', schema: schemas.RtrdPool.schema } },
   handle: async (call, { body }) => {
@@ -119,15 +123,15 @@ const updateRtrdPool = defineRoute({
     const set = { description: body.description }
     const command = { type: 'number-pool.update' as const, name, ifRevision, set }
     const { result, headers } = await submit(call, command, body)
-    return poolAnswer(resultOf(result, 'number-pool'), 200, headers)
+    return poolAnswer(expectResult(result, 'number-pool'), 200, headers)
   },
 })
 
 const deleteRtrdPool = defineRoute({
   method: 'DELETE',
-  paths: [`${RTRD_POOLS}/:name`],
+  paths: [`${RTRD_POOLS_PATH}/:name`],
   id: 'deleteRtrdPool',
-  tag: RTRD_TAG,
+  tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Delete an RT/RD pool and all its allocations',
   permission: 'update',
   conditional: true,

@@ -9,18 +9,18 @@ import {
 } from '../../../ledger/index.js'
 import {
   adminValue,
+  allocatedToSchema,
   description,
   formatType,
-  holder,
-  numberText,
+  noExtraFields,
   poolName,
+  poolNumberSchema,
   rangeNumber,
-  strict,
   stringOrNull,
 } from '../../answer/schema-parts.js'
-import { time, view } from '../../answer/view.js'
+import { timestampField, view } from '../../answer/view.js'
 import { rangeText } from '../../commands/number-text.js'
-import { allocationsOf } from './schemas.js'
+import { allocationListSchema } from './schemas.js'
 
 const rtrdPoolType = Type.String({ enum: ['rt', 'rd'] })
 
@@ -43,7 +43,7 @@ export const RtrdPool = view<NumberPool, NumberFigures>('RtrdPool', {
     }),
     (_, usage) => usage.available,
   ],
-  created_at: time(pool => pool.createdMs),
+  created_at: timestampField(pool => pool.createdMs),
 })
 
 export const RtrdValue = view<NumberClaim, NumberPool>('RtrdValue', {
@@ -57,7 +57,7 @@ export const RtrdValue = view<NumberClaim, NumberPool>('RtrdValue', {
   description: [stringOrNull, number => number.description],
   allocated_to: [stringOrNull, number => number.owner],
   status: [Type.String({ enum: ['allocated', 'released'] }), number => number.status],
-  allocated_at: time(number => number.allocatedMs),
+  allocated_at: timestampField(number => number.allocatedMs),
 })
 
 export const RtrdPoolDetail = Type.Object(
@@ -66,7 +66,7 @@ export const RtrdPoolDetail = Type.Object(
     title: 'RtrdPoolDetail',
     description:
       'All current allocations. During concurrent writes, the counts may lag slightly behind a long list.',
-    ...strict,
+    ...noExtraFields,
   },
 )
 
@@ -80,16 +80,22 @@ export const NewRtrdPool = Type.Object(
     range_start: rangeNumber,
     range_end: rangeNumber,
   },
-  { title: 'NewRtrdPool', ...strict },
+  { title: 'NewRtrdPool', ...noExtraFields },
 )
 
-export const RtrdPoolPatch = Type.Object({ description }, { title: 'RtrdPoolPatch', ...strict })
+export const RtrdPoolPatch = Type.Object(
+  { description },
+  { title: 'RtrdPoolPatch', ...noExtraFields },
+)
 
 export const NewRtrdValue = Type.Object(
-  { description: Type.Optional(description), allocated_to: Type.Optional(holder) },
-  { title: 'NewRtrdValue', ...strict },
+  { description: Type.Optional(description), allocated_to: Type.Optional(allocatedToSchema) },
+  { title: 'NewRtrdValue', ...noExtraFields },
 )
 
-export const ValueRelease = Type.Object({ value: numberText }, { title: 'ValueRelease', ...strict })
+export const ValueRelease = Type.Object(
+  { value: poolNumberSchema },
+  { title: 'ValueRelease', ...noExtraFields },
+)
 
-export const RtrdValueList = allocationsOf(RtrdValue.schema, 'RtrdValueList')
+export const RtrdValueList = allocationListSchema(RtrdValue.schema, 'RtrdValueList')

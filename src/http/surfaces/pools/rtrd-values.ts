@@ -2,27 +2,27 @@
 // `rtrdPoolNameForWrite` reads the pool's name from the path, and refuses a pool of another kind.
 import { Type } from '@sinclair/typebox'
 import { formatNumber } from '../../../ledger/index.js'
-import { allocateNumber } from '../../commands/number-commands.js'
-import { resultOf, submit } from '../../commands/submit.js'
+import { allocateNumberCommand } from '../../commands/number-commands.js'
+import { expectResult, submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import {
   findRtrdPool,
-  RTRD_POOLS,
-  RTRD_TAG,
+  RTRD_POOLS_DOCS_TAG,
+  RTRD_POOLS_PATH,
   rtrdPoolNameForWrite,
-  valuesOf,
-} from './found-rtrd-pool.js'
+  valueListSource,
+} from './rtrd-pool-lookup.js'
 import * as schemas from './rtrd-schemas.js'
 import { allocationsHead, presentReleased, Released } from './schemas.js'
 
 const allocate = defineRoute({
   method: 'POST',
-  paths: [`${RTRD_POOLS}/:name/allocate`],
+  paths: [`${RTRD_POOLS_PATH}/:name/allocate`],
   id: 'allocateValue',
-  tag: RTRD_TAG,
+  tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Allocate a value',
   description: 'The lowest free one. The body may be left out.',
   permission: 'allocate',
@@ -31,9 +31,9 @@ const allocate = defineRoute({
   example: { allocated_to: 'Customer A' },
   answers: { 200: { description: 'The value.', schema: schemas.RtrdValue.schema } },
   handle: async (call, { body }) => {
-    const command = allocateNumber(await rtrdPoolNameForWrite(call), body)
+    const command = allocateNumberCommand(await rtrdPoolNameForWrite(call), body)
     const { result, headers } = await submit(call, command, body)
-    const { number, pool } = resultOf(result, 'number')
+    const { number, pool } = expectResult(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
     return { status: 200, body: schemas.RtrdValue.toJson(number, pool), headers }
   },
@@ -41,9 +41,9 @@ const allocate = defineRoute({
 
 const release = defineRoute({
   method: 'POST',
-  paths: [`${RTRD_POOLS}/:name/release`],
+  paths: [`${RTRD_POOLS_PATH}/:name/release`],
   id: 'releaseValue',
-  tag: RTRD_TAG,
+  tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Release a value',
   permission: 'release',
   conditional: true,
@@ -56,7 +56,7 @@ const release = defineRoute({
     const ifRevision = ifMatchRevision(call)
     const command = { type: 'number.release' as const, pool, value, ifRevision }
     const { result, headers } = await submit(call, command, body)
-    const released = resultOf(result, 'number')
+    const released = expectResult(result, 'number')
     const text = formatNumber(released.pool, released.number.value)
     return { status: 200, body: presentReleased('Value', text), headers }
   },
@@ -64,9 +64,9 @@ const release = defineRoute({
 
 const list = defineRoute({
   method: 'GET',
-  paths: [`${RTRD_POOLS}/:name/allocations`],
+  paths: [`${RTRD_POOLS_PATH}/:name/allocations`],
   id: 'listValues',
-  tag: RTRD_TAG,
+  tag: RTRD_POOLS_DOCS_TAG,
   summary: 'List the allocations of an RT/RD pool',
   permission: 'read',
   reads: true,
@@ -77,7 +77,7 @@ const list = defineRoute({
     const pool = findRtrdPool(call)
     // The response is an object with the list inside it. `head` is its JSON text up to the start of that list.
     const head = (total: number) => allocationsHead(pool.name, total)
-    return answerInnerList(call, query, { ...valuesOf(call, pool), head }, [])
+    return answerInnerList(call, query, { ...valueListSource(call, pool), head }, [])
   },
 })
 

@@ -1,7 +1,7 @@
 // GET / and GET /health: a service summary, a page for browsers, and database health.
 import { Type } from '@sinclair/typebox'
-import { linkedPage } from '../../answer/public-path.js'
-import { strict } from '../../answer/schema-parts.js'
+import { prefixPageUrls } from '../../answer/public-path.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import { sendText } from '../../answer/send.js'
 import { prefersHtml } from '../../request/accepts.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -17,12 +17,12 @@ const reason = Type.Optional(Type.String({ description: 'Why it is unhealthy.' }
 
 const Service = Type.Object(
   { service: Type.String({ examples: [SERVICE] }), status, version: Type.String(), reason },
-  { title: 'Service', ...strict },
+  { title: 'Service', ...noExtraFields },
 )
 
 const DatabaseHealth = Type.Object(
   { status, database: Type.String({ enum: ['connected', 'disconnected'] }), reason },
-  { title: 'DatabaseHealth', ...strict },
+  { title: 'DatabaseHealth', ...noExtraFields },
 )
 
 const root = defineRoute({
@@ -43,19 +43,19 @@ const root = defineRoute({
   }),
   handle: call => {
     const { app } = call
-    const why = app.notReady()
+    const why = app.notReadyReason()
     const code = why === null ? 200 : 503
     const headers = ['Vary', 'Accept', ...retryAfter(why)]
     const info = serviceInfo(why, app.version)
     if (prefersHtml(call.header('accept'))) {
       if (why === null)
         return { status: 302, body: null, headers: [...headers, 'Location', '/ui/'] }
-      // `linkedPage` prefixes the page's links with the path under which a proxy serves this server.
+      // `prefixPageUrls` prefixes the page's links with the path under which a proxy serves this server.
       const type = 'text/html; charset=utf-8'
       sendText(
         call,
         code,
-        linkedPage(servicePage(info), app.publicPath),
+        prefixPageUrls(servicePage(info), app.publicPath),
         type,
         headers,
         app.fixedPageHeaders,

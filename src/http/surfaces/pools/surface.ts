@@ -2,10 +2,10 @@
 import { formatId } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { blockRoutes } from './blocks.js'
-import { IP_POOLS, IP_TAG } from './found-ip-pool.js'
-import { RTRD_POOLS, RTRD_TAG } from './found-rtrd-pool.js'
+import { IP_POOLS_DOCS_TAG, IP_POOLS_PATH } from './ip-pool-lookup.js'
 import { ipPoolRoutes } from './ip-pools.js'
 import { ipReference, rtrdReference } from './reference-tables.js'
+import { RTRD_POOLS_DOCS_TAG, RTRD_POOLS_PATH } from './rtrd-pool-lookup.js'
 import { rtrdPoolRoutes } from './rtrd-pools.js'
 import { rtrdValueRoutes } from './rtrd-values.js'
 import { ErrorBody } from './schemas.js'
@@ -13,10 +13,10 @@ import { serviceRoutes } from './service.js'
 
 export const poolsSurface: Surface = {
   name: 'pools',
-  prefixes: [IP_POOLS, RTRD_POOLS, '/health', '/'],
+  prefixes: [IP_POOLS_PATH, RTRD_POOLS_PATH, '/health', '/'],
   tags: [
-    { name: IP_TAG, description: ipReference },
-    { name: RTRD_TAG, description: rtrdReference },
+    { name: IP_POOLS_DOCS_TAG, description: ipReference },
+    { name: RTRD_POOLS_DOCS_TAG, description: rtrdReference },
   ],
   routes: [
     ...blockRoutes,
@@ -29,9 +29,9 @@ export const poolsSurface: Surface = {
   idFormat: { ...formatId, pool: (_kind, id) => id },
   signIn: 'as-configured',
   // Messages are always in English.
-  speaksLanguages: false,
+  localizesMessages: false,
   // No overrides of the default HTTP statuses for refusals.
-  statuses: {},
+  statusOverrides: {},
   errorSchema: ErrorBody,
   envelope: error =>
     JSON.stringify({ detail: error.message, reason: error.reason, ...error.fields }),

@@ -1,0 +1,32 @@
+// Explains why a membership change is blocked (`held` in the cluster status). The leader applies the same rules in
+// effects/member-steps.ts.
+import {
+  describeRisk,
+  type LeaderView,
+  quorumRisk,
+  quorumRiskOfRemoving,
+} from '../../../gateway/index.js'
+import type { Member } from '../../../ledger/index.js'
+
+/** @returns a phrase that says why the member's removal or promotion must wait, or null if it need not */
+export function memberChangeBlockedReason(
+  member: Member,
+  members: readonly Member[],
+  view: LeaderView,
+): string | null {
+  const { nodeId, leaving, forced, replaces } = member
+  const { voters, learners, progress } = view
+  const isActive = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
+  if (leaving === true) {
+    const successor = members.find(other => other.replaces === nodeId)
+    if (successor !== undefined && !voters.includes(successor.nodeId))
+      return `node ${successor.nodeId} has to catch up first`
+    // A risk means that no majority of the voters would be reachable after the change.
+    const risk = forced === true ? null : quorumRiskOfRemoving(nodeId, voters, isActive)
+    return risk === null ? null : `without it ${describeRisk(risk)}`
+  }
+  if (!learners.includes(nodeId)) return null
+  if (!isActive(nodeId)) return 'it does not answer the leader: is it started with --join?'
+  const risk = quorumRisk([...voters.filter(id => id !== replaces), nodeId], isActive)
+  return risk === null ? null : `with it ${describeRisk(risk)}`
+}

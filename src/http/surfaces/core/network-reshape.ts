@@ -1,0 +1,124 @@
+// /api/v1/networks/{id}/resize, split, merge and move: reshapes a network in use while keeping its allocations.
+import { type TObject, type TProperties, Type } from '@sinclair/typebox'
+import { type ReshapeCommand, SPLIT_PARTS_MAX } from '../../../ledger/index.js'
+import { listOf, noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
+import { expectNetwork, expectResult, submit } from '../../commands/submit.js'
+import { requireId } from '../../request/ids.js'
+import { defineRoute, type Route } from '../../route.js'
+import { networkJson } from './lookups.js'
+import { ifMatchNetwork } from './networks.js'
+import * as views from './views.js'
+
+const tag = 'Networks'
+const refusalNote =
+  'Refused, with no changes, if an address in use would be left without a network or become an unusable first or last address.'
+
+type TargetNetwork = { readonly id: number; readonly ifRevision: number | null }
+
+function bodySchema<Fields extends TProperties>(title: string, fields: Fields): TObject<Fields> {
+  return Type.Object(fields, { title, ...noExtraFields })
+}
+
+const resizeNetwork = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/networks/:id/resize'],
+  id: 'resizeNetwork',
+  tag,
+  summary: 'Make a network larger or smaller',
+  description: `The new CIDR must contain the old one or lie within it. A network that grows takes over its parent's entries in that range. ${refusalNote}`,
+  permission: 'update',
+  conditional: true,
+  example: { cidr: '10.0.0.0/23' },
+  body: bodySchema('Resize', { cidr: Type.String({ examples: ['10.0.0.0/23'] }) }),
+  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
+  handle: (call, { body }) =>
+    submitReshape(call, body, target => ({ type: 'network.resize', ...target, cidr: body.cidr })),
+})
+
+const splitNetwork = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/networks/:id/split'],
+  id: 'splitNetwork',
+  tag,
+  summary: 'Split a network into equal parts',
+  description: `At most ${SPLIT_PARTS_MAX} parts. The first keeps the id, and all inherit the network's attributes. ${refusalNote}`,
+  permission: 'update',
+  conditional: true,
+  example: { prefix_length: 24 },
+  body: bodySchema('Split', { prefix_length: Type.Integer({ minimum: 1, maximum: 128 }) }),
+  answers: {
+    200: { description: 'The parts, in address order.', schema: listOf(views.Network.schema) },
+  },
+  handle: async (call, { body }) => {
+    const command = { type: 'network.split', prefixLength: body.prefix_length } as const
+    const { result, headers } = await submit(call, { ...command, ...(await targetOf(call)) }, body)
+    const networks = expectResult(result, 'transaction').results.map(expectNetwork)
+    const rendered = networks.map(network => networkJson(call, network))
+    return { status: 200, body: `[${rendered.join(',')}]`, headers }
+  },
+})
+
+const mergeNetworks = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/networks/:id/merge'],
+  id: 'mergeNetworks',
+  tag,
+  summary: 'Merge networks into one',
+  description: `This network grows to the smallest CIDR that covers them all, and keeps its id and attributes; the others are deleted. ${refusalNote}`,
+  permission: 'update',
+  conditional: true,
+  example: { with: ['net-2'] },
+  body: bodySchema('Merge', {
+    with: Type.Array(Type.String({ examples: ['net-2'] }), {
+      minItems: 1,
+      maxItems: SPLIT_PARTS_MAX,
+    }),
+  }),
+  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
+  handle: (call, { body }) => {
+    const others = body.with.map(text => requireId('Network', text))
+    return submitReshape(call, body, target => ({ type: 'network.merge', ...target, others }))
+  },
+})
+
+const moveNetwork = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/networks/:id/move'],
+  id: 'moveNetwork',
+  tag,
+  summary: 'Move a network to another VRF',
+  description:
+    'Its child networks and addresses move too. Refused if any of its range is in use in the target VRF.',
+  permission: 'update',
+  conditional: true,
+  example: { vrf: 'default' },
+  body: bodySchema('Move', {
+    vrf: Type.String({ ...singleLineOptions(1, 100), examples: ['guest'] }),
+  }),
+  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
+  handle: (call, { body }) =>
+    submitReshape(call, body, target => ({ type: 'network.move', ...target, vrf: body.vrf })),
+})
+
+async function submitReshape(
+  call: Call,
+  body: object,
+  commandOf: (target: TargetNetwork) => ReshapeCommand,
+) {
+  const { result, headers } = await submit(call, commandOf(await targetOf(call)), body)
+  const network = expectNetwork(result)
+  headers.push('ETag', `"${network.revision}"`)
+  return { status: 200, body: networkJson(call, network), headers }
+}
+
+async function targetOf(call: Call): Promise<TargetNetwork> {
+  return { id: requireId('Network', call.param('id')), ifRevision: await ifMatchNetwork(call) }
+}
+
+export const networkReshapeRoutes: readonly Route[] = [
+  resizeNetwork,
+  splitNetwork,
+  mergeNetworks,
+  moveNetwork,
+]

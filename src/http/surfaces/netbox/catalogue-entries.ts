@@ -1,0 +1,140 @@
+// Presents the tag catalogue's entries as NetBox tenants, sites, roles, RIRs and tags. A tag that is in use but not in
+// the catalogue gets an implicit entry, whose id is a hash of the tag. The catalogue holds the tags that were created
+// explicitly, with a colour and a description.
+
+import { type Details, TAGS_MAX, type Tag } from '../../../ledger/index.js'
+import { foldCase } from '../../../lib/index.js'
+import type { Context } from './context.js'
+
+/** Maps a tag key to the API path of the objects it refers to. */
+export const referencePaths = {
+  tenant: 'tenancy/tenants',
+  site: 'dcim/sites',
+  role: 'ipam/roles',
+  rir: 'ipam/rirs',
+} as const
+export type ReferenceKey = keyof typeof referencePaths
+
+/** Tags with these keys hold the `status` and `role` fields, so they are not listed as tags. */
+const fieldKeys: ReadonlySet<string> = new Set(['status', 'ip-role'])
+
+/** The part of a tag before `=` if it is one of `referencePaths`; null for any other (plain) tag. */
+export type EntryKey = ReferenceKey | null
+
+export type CatalogueEntry = {
+  readonly id: number
+  /** 0 for an implicit entry. */
+  readonly revision: number
+  /** The tag as stored on objects, such as `tenant=acme`. */
+  readonly tag: string
+  readonly name: string
+  readonly slug: string
+  readonly description: string | null
+  /** `#rrggbb` */
+  readonly color: string | null
+  readonly details: Details | null
+  readonly createdMs: number
+  readonly updatedMs: number
+}
+
+/** Implicit ids start here, far above any catalogue id. */
+const IMPLICIT_ID_BASE = 2 ** 30
+/** The same limit as for the catalogue. */
+const IMPLICIT_ENTRIES_MAX = TAGS_MAX
+
+/** @returns null for a plain tag, or undefined for one that backs a field such as `status` */
+export function entryKeyOf(tag: string): EntryKey | undefined {
+  const separator = tag.indexOf('=')
+  if (separator < 0) return null
+  const key = tag.slice(0, separator)
+  if (fieldKeys.has(key)) return undefined
+  return Object.hasOwn(referencePaths, key) ? (key as ReferenceKey) : null
+}
+
+export function entryOf(tag: Tag): CatalogueEntry {
+  const { id, revision, description, color, details, createdMs, updatedMs } = tag
+  const title = details?.title ?? null
+  const times = { createdMs, updatedMs }
+  return { ...namesOf(tag.name, title), id, revision, description, color, details, ...times }
+}
+
+/** The tag's catalogue entry, or else an implicit one. */
+export function entryNamed(tag: string, { reads }: Context): CatalogueEntry {
+  const catalogued = reads.catalogue().tagNamed(tag)
+  return catalogued === null ? implicitEntry(tag) : entryOf(catalogued)
+}
+
+export function entryWithId(id: number, key: EntryKey, context: Context): CatalogueEntry | null {
+  if (id >= IMPLICIT_ID_BASE) {
+    for (const entry of implicitEntries(key, context)) if (entry.id === id) return entry
+    return null
+  }
+  const tag = context.reads.catalogue().tag(id)
+  return tag !== null && entryKeyOf(tag.name) === key ? entryOf(tag) : null
+}
+
+/**
+ * Lists entries, capping the implicit ones because every object could have a tag of its own.
+ * @param names implicit entries to include even beyond the cap
+ */
+export function* entriesOf(
+  key: EntryKey,
+  context: Context,
+  names: readonly string[] = [],
+): Generator<CatalogueEntry> {
+  const missing = new Set(names.map(name => (key === null ? name : `${key}=${name}`)))
+  let remaining = IMPLICIT_ENTRIES_MAX
+  for (const entry of allEntriesOf(key, context)) {
+    if (entry.revision === 0) remaining -= 1
+    if (remaining < 0) break
+    missing.delete(entry.tag)
+    yield entry
+  }
+  for (const tag of missing)
+    if (entryKeyOf(tag) === key && context.reads.tagUses().count(tag) > 0) yield implicitEntry(tag)
+}
+
+/** Lists all entries. There may be very many, so the caller must yield to the event loop while iterating. */
+export function* allEntriesOf(key: EntryKey, context: Context): Generator<CatalogueEntry> {
+  for (const tag of context.reads.catalogue().tags())
+    if (entryKeyOf(tag.name) === key) yield entryOf(tag)
+  yield* implicitEntries(key, context)
+}
+
+function* implicitEntries(key: EntryKey, { reads }: Context): Generator<CatalogueEntry> {
+  const catalogue = reads.catalogue()
+  for (const tag of reads.tagUses().names())
+    if (entryKeyOf(tag) === key && catalogue.tagNamed(tag) === null) yield implicitEntry(tag)
+}
+
+function implicitEntry(tag: string): CatalogueEntry {
+  const defaults = { revision: 0, description: null, color: null, details: null }
+  return { ...namesOf(tag, null), id: idFrom(tag), ...defaults, createdMs: 0, updatedMs: 0 }
+}
+
+function namesOf(tag: string, title: string | null): Pick<CatalogueEntry, 'tag' | 'name' | 'slug'> {
+  const key = entryKeyOf(tag) ?? null
+  const value = key === null ? tag : tag.slice(key.length + 1)
+  // An entry with a title had its slug chosen explicitly, so keep it unchanged.
+  const slug = title !== null && isSlug(value) ? value : slugOf(value)
+  return { tag, name: title ?? value, slug }
+}
+
+export function isSlug(text: string): boolean {
+  return /^[-\w]+$/.test(text)
+}
+
+/** Slugifies like NetBox and its clients: lowercase letters, digits, `-` and `_`. */
+export function slugOf(text: string): string {
+  const slug = foldCase(text)
+    .replaceAll(/[^\p{L}\p{N}_]+/gu, '-')
+    .replaceAll(/^-+|-+$/g, '')
+  return slug === '' ? '-' : slug
+}
+
+/** A 30-bit FNV-1a hash, so that the id is stable across nodes and restarts. */
+function idFrom(tag: string): number {
+  let hash = 0x811c9dc5
+  for (const byte of Buffer.from(tag)) hash = Math.imul(hash ^ byte, 0x01000193) >>> 0
+  return IMPLICIT_ID_BASE + (hash % IMPLICIT_ID_BASE)
+}

@@ -1,0 +1,67 @@
+// Translates a refusal (the state machine's reason for rejecting a command) to NetBox's error message and status.
+import type { Refusal } from '../../../ledger/index.js'
+import { ApiError } from '../../answer/api-error.js'
+import { Refused } from '../../answer/fail.js'
+import { refusalMessage, refusalStatus } from '../../refusals/refusals.js'
+import { plainIdFormat } from '../../request/ids.js'
+import { type FieldErrors, invalidBody } from './errors.js'
+
+const noSpaceCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
+  'no-space',
+  'larger-than-network',
+  'pool-exhausted',
+])
+const inUseCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
+  'vrf-in-use',
+  'network-in-use',
+  'pool-in-use',
+  'block-in-use',
+  'tag-in-use',
+])
+
+type RequestShape = {
+  /** The number of objects in the request. */
+  readonly count: number
+  readonly isList: boolean
+  /** Maps a transaction step to the index of its object in the request. */
+  readonly itemIndexOf: (step: number) => number
+  /** Translates a refusal to field errors; null if it concerns no particular field. */
+  readonly fieldsOf: (refusal: Refusal) => FieldErrors | null
+}
+
+/** pynetbox treats any 409 on a POST as "no space left", so most other conflicts are 400. */
+export function refusalError({ refusal: outer, headers }: Refused, request: RequestShape): Error {
+  // A refused transaction wraps the refusal of the step that failed.
+  const [refusal, itemIndex] =
+    outer.code === 'step-refused'
+      ? [outer.refusal, request.itemIndexOf(outer.step)]
+      : [outer, request.itemIndexOf(0)]
+  const message = refusalMessage(refusal, plainIdFormat)
+  const apiError = (status: number, text: string) =>
+    new ApiError(status, refusal.code, text, {}, headers)
+  if (noSpaceCodes.has(refusal.code))
+    return apiError(409, `Insufficient resources are available to satisfy the request. ${message}`)
+  const errors = request.fieldsOf(refusal) ?? invalidField(refusal)
+  if (errors !== null) {
+    const errorsByItem = Array.from({ length: request.count }, (_, index) =>
+      index === itemIndex ? errors : {},
+    )
+    return invalidBody(request.isList ? errorsByItem : errors)
+  }
+  if (inUseCodes.has(refusal.code)) return apiError(409, `Unable to delete object. ${message}`)
+  const status = refusalStatus(refusal, {})
+  return apiError(status === 409 ? 400 : status, message)
+}
+
+function invalidField(refusal: Refusal): FieldErrors | null {
+  if (refusal.code !== 'invalid') return null
+  const { field, value, reason } = refusal
+  return { [field]: [`${value === '' ? '' : `${value}: `}${reason}.`] }
+}
+
+/** Whether the write failed because the object changed after it was read. */
+export function isRevisionMismatch(error: unknown): boolean {
+  if (!(error instanceof Refused)) return false
+  const { refusal } = error
+  return (refusal.code === 'step-refused' ? refusal.refusal : refusal).code === 'revision-mismatch'
+}

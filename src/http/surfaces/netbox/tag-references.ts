@@ -1,0 +1,198 @@
+// References ("links") to tenants, sites, roles and tags. They are nested objects in responses, and are stored as tags
+// such as `tenant=acme`. An `CatalogueEntry` is the tenant, site, role or plain tag that a stored tag stands for. "Shown" means
+// as it appears in a response.
+import { Type } from '@sinclair/typebox'
+import {
+  type CatalogueEntry,
+  type EntryKey,
+  entriesOf,
+  entryKeyOf,
+  entryNamed,
+  entryWithId,
+  type ReferenceKey,
+  referencePaths,
+} from './catalogue-entries.js'
+import { type Context, urlOf } from './context.js'
+import { WrongValue } from './errors.js'
+import { choice, type Field, readOnlyField } from './fields.js'
+import { byNumber, byText, type FilterTable } from './filters.js'
+
+const TAG_PATH = 'extras/tags'
+/** NetBox's default tag color. */
+export const DEFAULT_TAG_COLOR = '#9e9e9e'
+
+type Tagged = { readonly tags: readonly string[] }
+
+/** A reference, given as an id or as an object with an id, slug or name. It parses to the tag's value, or null. */
+export function referenceField(key: ReferenceKey): Field<string | null> {
+  const read = (value: unknown, context: Context) => {
+    if (value === null || value === '') return null
+    return resolveEntry(value, key, context).tag.slice(key.length + 1)
+  }
+  return {
+    responseSchema: referenceResponseSchema,
+    requestSchema: referenceRequestSchema,
+    isRequired: false,
+    read,
+  }
+}
+
+export const referenceRequestSchema = Type.Unsafe<object>({
+  description: 'An id, or an object with a slug or name.',
+})
+export const referenceResponseSchema = Type.Unsafe<object>(
+  Type.Object({}, { nullable: true, additionalProperties: true }),
+)
+
+/** Parses to tag names. A list in a request replaces the existing plain tags. */
+export const tagListField: Field<readonly string[]> = {
+  responseSchema: Type.Array(Type.Object({}, { additionalProperties: true })),
+  requestSchema: Type.Array(Type.Unsafe<object>({ description: 'An id, or an object.' })),
+  isRequired: false,
+  read: (value, context) => {
+    if (!Array.isArray(value)) throw new WrongValue('Expected a list of items.')
+    return value.map(reference => resolveEntry(reference, null, context).tag)
+  },
+}
+
+export type NestedReference = {
+  readonly id: number
+  readonly slug: string
+  readonly [field: string]: unknown
+}
+
+/** The nested response object for the `key=…` tag, or null if there is no such tag. */
+export function presentReference(
+  key: ReferenceKey,
+  tags: readonly string[],
+  context: Context,
+): NestedReference | null {
+  const entry = linkedEntry(tags, key, context)
+  if (entry === null) return null
+  const { id, name, slug, description } = entry
+  const url = urlOf(context, referencePaths[key], id)
+  return { id, url, display: name, name, slug, description: description ?? '' }
+}
+
+/** The nested response objects for the plain tags: those that store neither a reference nor a field like `status`. */
+export function presentPlainTags(tags: readonly string[], context: Context): readonly object[] {
+  return tags.filter(isPlain).map(tag => {
+    const { id, name, slug, color } = entryNamed(tag, context)
+    const url = urlOf(context, TAG_PATH, id)
+    return { id, url, display: name, name, slug, color: (color ?? DEFAULT_TAG_COLOR).slice(1) }
+  })
+}
+
+const SITE_SCOPE_TYPE = 'dcim.site'
+
+/** The scope of a prefix or VLAN group. Only sites are supported. */
+export const scopeFields = {
+  scope_type: { ...choice([SITE_SCOPE_TYPE]), responseSchema: Type.String({ nullable: true }) },
+  scope_id: { ...referenceField('site'), responseSchema: Type.Integer({ nullable: true }) },
+  scope: readOnlyField(Type.Object({}, { additionalProperties: true, nullable: true })),
+}
+
+export function presentScope(tags: readonly string[], context: Context) {
+  const site = presentReference('site', tags, context)
+  return {
+    scope_type: site === null ? null : SITE_SCOPE_TYPE,
+    scope_id: site?.id ?? null,
+    scope: site,
+  }
+}
+
+/** Two filters per key: for example, `tenant` matches the slug and `tenant_id` the id. */
+export function referenceFilters<Item = Tagged>(
+  keys: readonly ReferenceKey[],
+  tagsOf: (item: Item) => readonly string[] = item => (item as Tagged).tags,
+): FilterTable<Item> {
+  const filters = keys.map(key => {
+    const linked = (item: Item, context: Context) => linkedEntry(tagsOf(item), key, context)
+    return [
+      [key, byText<Item>((item, context) => linked(item, context)?.slug ?? null)],
+      [`${key}_id`, byNumber<Item>((item, context) => linked(item, context)?.id ?? null)],
+    ]
+  })
+  return Object.fromEntries(filters.flat())
+}
+
+/** The slugs of the plain tags, for the `tag` filter. */
+export function slugsOf(tags: readonly string[], context: Context): readonly string[] {
+  return tags.filter(isPlain).map(tag => entryNamed(tag, context).slug)
+}
+
+/** The value of the `key=value` tag, or null if there is none. */
+export function tagValue(tags: readonly string[], key: string): string | null {
+  return tags.find(tag => tag.startsWith(`${key}=`))?.slice(key.length + 1) ?? null
+}
+
+/**
+ * Applies a request's changes to an object's tags.
+ * @param list replaces the plain tags, unless undefined
+ * @param values `key=value` tags to set; null removes one and undefined leaves it
+ */
+export function changedTags(
+  old: readonly string[],
+  list: readonly string[] | undefined,
+  values: { readonly [key: string]: string | null | undefined },
+): readonly string[] {
+  const givenValues = Object.entries(values).filter(([, value]) => value !== undefined)
+  const remaining = old.filter(
+    tag =>
+      !(list !== undefined && isPlain(tag)) &&
+      !givenValues.some(([key]) => tag.startsWith(`${key}=`)),
+  )
+  const added = givenValues.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
+  const wanted = new Set([...remaining, ...(list ?? []), ...added])
+  // Keep the order of existing tags, because the ledger treats reordering as a change.
+  return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]
+}
+
+function linkedEntry(
+  tags: readonly string[],
+  key: ReferenceKey,
+  context: Context,
+): CatalogueEntry | null {
+  const tag = tags.find(candidate => candidate.startsWith(`${key}=`))
+  return tag === undefined ? null : entryNamed(tag, context)
+}
+
+function isPlain(tag: string): boolean {
+  return entryKeyOf(tag) === null
+}
+
+/** @throws WrongValue */
+function resolveEntry(value: unknown, key: EntryKey, context: Context): CatalogueEntry {
+  const { reference, givenFields } = parseReference(value, ['id', 'slug', 'name'])
+  const { id } = reference
+  const names = [reference.name, reference.slug].filter(name => typeof name === 'string')
+  const entries =
+    typeof id === 'number' ? [entryWithId(id, key, context)] : entriesOf(key, context, names)
+  for (const entry of entries)
+    if (entry !== null && givenFields.every(field => entry[field] === reference[field]))
+      return entry
+  throw referenceNotFound(reference, givenFields)
+}
+
+type Reference = { readonly [field: string]: unknown }
+
+/** Parses a reference to another object. @param fields the fields that can identify it @throws WrongValue */
+export function parseReference<Name extends string>(
+  value: unknown,
+  fields: readonly Name[],
+): { readonly reference: Reference; readonly givenFields: readonly Name[] } {
+  const reference = typeof value === 'number' ? { id: value } : value
+  if (typeof reference !== 'object' || reference === null)
+    throw new WrongValue('It must be an id, or an object such as {"slug": "…"}.')
+  const givenFields = fields.filter(field => (reference as Reference)[field] != null)
+  if (givenFields.length === 0) throw referenceNotFound({}, [])
+  return { reference: reference as Reference, givenFields }
+}
+
+export function referenceNotFound(
+  reference: Reference,
+  givenFields: readonly string[],
+): WrongValue {
+  const input = givenFields.map(field => `${field} ${reference[field]}`).join(' and ')
+  return new WrongValue(`Related object not found using ${input || `no id, slug or name`}.`)
+}

@@ -1,0 +1,286 @@
+// Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
+// `lines` are the rows of the input, and `rows` collects what is parsed from them.
+import { addressBits, type NumberKind, numberKinds, strategies } from '../../ledger/index.js'
+import { readAddress } from '../address-cell.js'
+import { cidrOf } from '../cidr-cell.js'
+import { readDateCell } from '../date-cell.js'
+import { excerptOf } from '../fitting.js'
+import { addressFrom } from '../plan/merge-fields.js'
+import { type Fields, type Item, type RowEmitter, type RowType, rowTypes } from '../rows.js'
+import type { Cell, Sheet, SheetRow } from '../sheet.js'
+import type { TableFormat, TextFormat } from './format.js'
+import { parseJson } from './json-values.js'
+
+/** Reads a field of one record. @returns null if it is empty */
+type FieldGetter = (field: string) => string | null
+
+/** How far to search for the header. People edit exports: they add titles, move columns and capitalize headers. */
+const TITLE_ROWS_MAX = 20
+const ENTRY_KIND = /^(vrf|network|address|range|block|region|reservation|pool|number)$/
+
+export function isOwnTable(lines: readonly SheetRow[]): boolean {
+  return headerIndex(lines) >= 0
+}
+
+function headerIndex(lines: readonly SheetRow[]): number {
+  return lines.slice(0, TITLE_ROWS_MAX + 1).findIndex(({ cells }, at) => {
+    const names = cells.map(normalizedName)
+    if (!names.includes('vrf') && !names.includes('pool')) return false
+    if (at === 0 && cells[0] === 'entry') return true
+    // A hand-made table may also have an "Entry" column, with row numbers, so check the value below the header.
+    return ENTRY_KIND.test(normalizedName(lines[at + 1]?.cells[names.indexOf('entry')]))
+  })
+}
+
+function normalizedName(cell: Cell | undefined): string {
+  return (rawText(cell) ?? '').trim().toLowerCase().replaceAll(' ', '_')
+}
+
+export function readOwnTables(sheets: readonly Sheet[], rows: RowEmitter): void {
+  for (const sheet of sheets) {
+    rows.sheet = sheets.length > 1 ? sheet.name : null
+    readLines(sheet.rows, rows, rawText)
+  }
+}
+
+export const ownTable: TableFormat = {
+  kind: 'ipam',
+  recognizes: isOwnTable,
+  read: (lines, rows) => readLines(lines, rows, unescaped),
+}
+
+function readLines(
+  lines: readonly SheetRow[],
+  rows: RowEmitter,
+  textOf: (cell: Cell | undefined) => string | null,
+): void {
+  const headerAt = headerIndex(lines)
+  const header = lines[headerAt]?.cells ?? []
+  const columns = new Map(header.map((cell, at) => [normalizedName(cell), at]))
+  // Spaces belong to a value, unless the header shows that the whole table is padded.
+  const isPadded = header.some(cell => rawText(cell)?.startsWith(' '))
+  const valueIn = isPadded ? (cell?: Cell) => textOf(cell)?.trim() || null : textOf
+  for (const { row, cells } of lines.slice(headerAt + 1))
+    readEntry(row, field => valueIn(cells[columns.get(field) ?? -1]), rows)
+}
+
+export const ownJson: TextFormat = {
+  kind: 'ipam',
+  recognizes: text => /^\s*\{\s*"revision"\s*:\s*\d+\s*,\s*"entries"\s*:/.test(text),
+  read(text, rows) {
+    const { entries } = parseJson(text) as {
+      readonly entries: readonly { [field: string]: unknown }[]
+    }
+    for (const [at, entry] of entries.entries()) {
+      const get = (field: string) => {
+        const value = entry[field]
+        if (value === undefined || value === null) return null
+        return typeof value === 'object' ? JSON.stringify(value) : String(value)
+      }
+      readEntry(at + 1, get, rows)
+    }
+  },
+}
+
+/** The raw text, without placeholder detection: a description may really be "none". */
+function rawText(cell: Cell | undefined): string | null {
+  if (cell === null || cell === undefined || cell === '') return null
+  return cell instanceof Date ? cell.toISOString() : String(cell)
+}
+
+/** Removes the apostrophe that the CSV export adds to escape formulas. */
+function unescaped(cell: Cell | undefined): string | null {
+  const text = rawText(cell)
+  return text !== null && /^'+[=+\-@\t\r]/.test(text) ? text.slice(1) : text
+}
+
+function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
+  const entry = normalizedName(get('entry'))
+  if (entry === '') return
+  try {
+    const item = itemOf(entry, get)
+    const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
+    if ('reason' in item) rows.leaveOut(row, item.type, item.value, item.reason)
+    else if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
+      rows.leaveOut(row, typeOf(entry), get('address') ?? '', 'it has already expired')
+    else rows.add(row, item)
+  } catch (error) {
+    if (!(error instanceof InvalidValue)) throw error
+    rows.refuse(row, typeOf(entry), get('address') ?? get('network') ?? entry, error.message)
+  }
+}
+
+/** An invalid value, which means the file was edited after the export. */
+class InvalidValue extends Error {}
+
+function typeOf(entry: string): RowType {
+  return rowTypes.find(type => type === entry) ?? 'address'
+}
+
+/** An entry that an import cannot create, and therefore skips. */
+type SkippedEntry = { readonly type: RowType; readonly value: string; readonly reason: string }
+
+/** @throws InvalidValue */
+function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
+  const [vrf, description] = [get('vrf'), get('description')]
+  const common = () => ({
+    vrf,
+    description,
+    tags: tagsIn(get('tags')),
+    customFields: fieldsIn(get('custom_fields')),
+  })
+  switch (entry) {
+    case 'vrf':
+      return { type: 'vrf', name: vrf ?? '', description, ...detailsIn(get) }
+    case 'network': {
+      const gateway = get('gateway')
+      return {
+        ...{ type: 'network', ...common(), cidr: cidrIn(get), location: get('location') },
+        gateway: gateway === null ? null : addressIn(gateway),
+        vlanId: numberIn(get, 'vlan'),
+        holdHours: numberIn(get, 'hold_hours'),
+      }
+    }
+    case 'address':
+      return {
+        type: 'address',
+        ip: addressIn(get('address')),
+        isGateway: false,
+        knownOnly: false, // Import it even if it lies in no known network.
+        vlanId: null,
+        ...common(),
+        ...allocationFieldsIn(get),
+      }
+    case 'range': {
+      const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
+      return { type: 'range', ...common(), ...allocationFieldsIn(get), first, last }
+    }
+    case 'block':
+      return {
+        type: 'block',
+        ...common(),
+        ...allocationFieldsIn(get),
+        network: cidrIn(get),
+        cidr: cidrIn(get, 'block'),
+      }
+    case 'region':
+      return { type: 'network', value: cidrIn(get), reason: 'regions cannot be imported' }
+    case 'reservation':
+      return reservationIn(get)
+    case 'pool':
+      if (get('kind') === 'ip') return ipPoolIn(get)
+      return {
+        ...{ type: 'pool', kind: kindIn(get), name: get('pool') ?? '', description },
+        ...{ administrator: get('administrator'), format: numberIn(get, 'format') },
+        ...{ first: numberIn(get, 'number') ?? 0, last: numberIn(get, 'last_number') ?? 0 },
+        ...detailsIn(get),
+      }
+    case 'number':
+      return {
+        ...{ type: 'number', kind: kindIn(get), pool: get('pool'), value: get('number') ?? '' },
+        ...{ name: get('name'), description, owner: get('owner') },
+        ...detailsIn(get),
+      }
+    default:
+      throw new InvalidValue(`'${excerptOf(entry)}' is not a known kind of entry`)
+  }
+}
+
+function detailsIn(get: FieldGetter) {
+  const [tags, customFields] = [tagsIn(get('tags')), fieldsIn(get('custom_fields'))]
+  return { title: get('title'), tags, customFields }
+}
+
+function allocationFieldsIn(get: FieldGetter) {
+  const network = get('network')
+  return {
+    hostname: get('hostname'),
+    mac: get('mac'),
+    owner: get('owner'),
+    deviceType: get('device_type'),
+    location: get('location'),
+    expiresMs: expiryIn(get),
+    prefixLength: network === null ? null : Number(cidrIn(get).split('/')[1]),
+  }
+}
+
+function reservationIn(get: FieldGetter): Item {
+  const { prefixLength, expiresMs, owner: holder } = allocationFieldsIn(get)
+  const common = { vrf: get('vrf'), description: get('description'), expiresMs, holder }
+  const ip = addressIn(get('address'))
+  const last = addressIn(get('last_address') ?? ip)
+  if (last === ip && prefixLength !== null)
+    return { type: 'reservation', ...common, ip, prefixLength }
+  return { type: 'reserved-cidr', ...common, cidr: cidrBetween(ip, last) }
+}
+
+function cidrBetween(first: string, last: string): string {
+  const [from, to] = [addressFrom(first), addressFrom(last)]
+  const size = to.value - from.value + 1n
+  const bits = size.toString(2).length - 1
+  const isCidr =
+    from.family === to.family && size === 1n << BigInt(bits) && from.value % size === 0n
+  if (!isCidr) return throwInvalid(`${first}-${last}`, 'a CIDR; write range instead of reservation')
+  return `${first}/${addressBits(from.family) - bits}`
+}
+
+function ipPoolIn(get: FieldGetter): Item {
+  const text = get('strategy') ?? 'first'
+  const strategy = strategies.names.find(name => name === text) ?? throwInvalid(text, 'a strategy')
+  const [vrf, name, description] = [get('vrf'), get('pool') ?? '', get('description')]
+  return { type: 'ip-pool', vrf, network: cidrIn(get), name, strategy, description }
+}
+
+function cidrIn(get: FieldGetter, field = 'network'): string {
+  const text = get(field) ?? ''
+  return cidrOf(text) ?? throwInvalid(text, 'a network')
+}
+
+function addressIn(text: string | null): string {
+  return readAddress(text ?? '') ?? throwInvalid(text ?? '', 'an address')
+}
+
+function expiryIn(get: FieldGetter): number | null {
+  const text = get('expires_at')
+  const moment = text === null ? { ms: null } : readDateCell(text, null)
+  return 'ms' in moment ? moment.ms : throwInvalid(text ?? '', 'a date or time')
+}
+
+function numberIn(get: FieldGetter, field: string): number | null {
+  const text = get(field)
+  if (text === null) return null
+  return /^\d{1,10}$/.test(text) ? Number(text) : throwInvalid(text, `a whole number for ${field}`)
+}
+
+function kindIn(get: FieldGetter): NumberKind {
+  const text = get('kind')
+  return (
+    numberKinds.names.find(kind => kind === text) ?? throwInvalid(text ?? '', 'a kind of number')
+  )
+}
+
+function tagsIn(text: string | null): readonly string[] {
+  if (text === null) return []
+  if (!text.startsWith('[')) return text.split(/,\s*/)
+  const tags = jsonIn(text) as unknown[]
+  return tags.every(tag => typeof tag === 'string') ? tags : throwInvalid(text, 'a list of tags')
+}
+
+function fieldsIn(text: string | null): Fields {
+  if (text === null) return {}
+  const fields = text.trimStart().startsWith('{') ? (jsonIn(text) as Fields) : null
+  const isFlat = fields !== null && Object.values(fields).every(value => typeof value !== 'object')
+  return isFlat ? fields : throwInvalid(text, 'a JSON object of strings, numbers and booleans')
+}
+
+function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return throwInvalid(text, 'JSON')
+  }
+}
+
+function throwInvalid(text: string, expected: string): never {
+  throw new InvalidValue(`'${excerptOf(text)}' is not ${expected}`)
+}

@@ -1,0 +1,70 @@
+// Detects and describes conflicts with addresses that are already taken.
+import {
+  type AddressRange,
+  type Allocation,
+  type Cidr,
+  type Family,
+  formatAddress,
+  networkRange,
+  rangeContains,
+} from '../../ledger/index.js'
+import type { Holder, PlanningState } from './types.js'
+import { refused, unchangedVerdict, type Verdict } from './verdict.js'
+
+/**
+ * Checks whether an allocation crosses either end of a new network.
+ * @returns null if none does; `unchangedVerdict` (nothing to import) if the CIDR is already allocated as a block
+ */
+export function checkAgainstAllocations(
+  state: PlanningState,
+  vrf: string,
+  cidr: Cidr,
+): Verdict | null {
+  const range = networkRange(cidr)
+  for (const value of [range.first, range.last]) {
+    const enclosing = state.networkAt(vrf, { family: cidr.family, value })
+    if (enclosing === null || enclosing.prefixLength >= cidr.prefixLength) continue
+    const [holder] = state.holders(enclosing, { first: value, last: value }, 1)
+    if (holder?.kind !== 'allocation') continue
+    const { allocation } = holder
+    if (isSameBlock(allocation, cidr)) return unchangedVerdict('it is already allocated as a block')
+    const isInBlock = allocation.prefixLength !== null && rangeContains(allocation, range)
+    if (isInBlock || rangeContains(range, allocation)) continue
+    return refused(`it would cut through ${rangeText(allocation)}, which is in use`)
+  }
+  return null
+}
+
+const isSameBlock = (allocation: Allocation, { first, prefixLength }: Cidr): boolean =>
+  allocation.first === first && allocation.prefixLength === prefixLength
+
+/** How messages describe an address that is occupied by something other than an allocation. */
+export const holderWords = {
+  gateway: 'the gateway of its network',
+  reservation: 'reserved already',
+  hold: 'kept back for a while after its release',
+} as const
+
+/** For a range or block that overlaps `holder`: unchanged if it matches an allocation exactly, otherwise refused. */
+export function overlapVerdict(holder: Holder, family: Family, range: AddressRange): Verdict {
+  if (holder.kind !== 'allocation')
+    return refused(
+      `${formatAddress(family, holder.range.first)} in it is ${holderWords[holder.kind]}`,
+    )
+  const { allocation } = holder
+  return allocation.first === range.first && allocation.last === range.last
+    ? unchangedVerdict()
+    : refused(`${rangeText(allocation)} is already in it`)
+}
+
+/** The host name as a phrase for messages: `as web-1`, or '' if there is none. */
+export function nameOf({ hostname }: Allocation): string {
+  return hostname === null ? '' : `as ${hostname}`
+}
+
+/** `10.0.0.5-10.0.0.9 as web-1` */
+export function rangeText(allocation: Allocation): string {
+  const { family, first, last } = allocation
+  const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
+  return `${first === last ? from : `${from}-${to}`} ${nameOf(allocation)}`.trim()
+}

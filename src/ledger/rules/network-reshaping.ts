@@ -1,0 +1,157 @@
+// Resizes, splits, merges or moves a network: works out the resulting networks, which `reshapeNetworks` then puts in place.
+
+import { formatCidr, parseCidr } from '../address/cidr-text.js'
+import { addressBits } from '../address/family.js'
+import { type Cidr, networkRange, rangeContains } from '../address/range.js'
+import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
+import { relatedNetworksOf } from '../address-space/tree-queries.js'
+import type { Command } from '../commands.js'
+import type { Network } from '../entities.js'
+import { SPLIT_PARTS_MAX } from '../networks/commands.js'
+import { checkPrefixLength, checkRevision } from './checks.js'
+import type { CommandContext } from './command-context.js'
+import { answer, type Decision, invalid, refuse } from './decision.js'
+import { overlappingNetworkRefusal, reshapeNetworks } from './reshape-networks.js'
+
+export function resizeNetwork(
+  context: CommandContext,
+  command: Command<'network.resize'>,
+): Decision {
+  const node = findNetwork(context, command)
+  if ('ok' in node) return node
+  const { network } = node
+  const cidr = parseCidr(command.cidr)
+  if ('reason' in cidr) return invalid('cidr', command.cidr, cidr.reason)
+  if (cidr.family !== network.family || !(contains(cidr, network) || contains(network, cidr)))
+    return invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
+  if (cidr.prefixLength === network.prefixLength) return answer({ type: 'network', network })
+  return firstNetworkResult(reshapeNetworks(context, [node], [{ ...network, ...cidr }]))
+}
+
+export function splitNetwork(context: CommandContext, command: Command<'network.split'>): Decision {
+  const node = findNetwork(context, command)
+  if ('ok' in node) return node
+  const { network } = node
+  const { family, first, prefixLength, subnet } = network
+  const refused = checkPrefixLength(command.prefixLength, addressBits(family))
+  if (refused !== null) return refused
+  const addedBits = command.prefixLength - prefixLength
+  if (addedBits < 1 || 2 ** addedBits > SPLIT_PARTS_MAX)
+    return invalid(
+      'prefix_length',
+      command.prefixLength,
+      `must make 2 to ${SPLIT_PARTS_MAX} parts of a /${prefixLength}`,
+    )
+  const size = 1n << BigInt(addressBits(family) - command.prefixLength)
+  // Only the part that contains the gateway keeps it. All parts keep a link-local one, for which `gatewayOf` is null.
+  const gateway = gatewayOf(network)
+  const targets = Array.from({ length: 2 ** addedBits }, (_, index) => {
+    const cidr = { family, first: first + BigInt(index) * size, prefixLength: command.prefixLength }
+    const hasGateway = gateway === null || containsAddress(cidr, gateway)
+    const facet = subnet && { ...subnet, gateway: hasGateway ? subnet.gateway : null }
+    // The first part keeps the network's id; 0 marks a new network.
+    return { ...network, ...cidr, subnet: facet, id: index === 0 ? network.id : 0 }
+  })
+  const networks = reshapeNetworks(context, [node], targets)
+  if ('ok' in networks) return networks
+  const results = networks.map(part => ({ type: 'network', network: part }) as const)
+  return answer({ type: 'transaction', results })
+}
+
+export function mergeNetworks(
+  context: CommandContext,
+  command: Command<'network.merge'>,
+): Decision {
+  const node = findNetwork(context, command)
+  if ('ok' in node) return node
+  const nodes = [node]
+  for (const id of new Set(command.others)) {
+    const other = context.space.node(id)
+    if (other === null) return refuse({ code: 'network-not-found', id })
+    const { vrfId, family } = other.network
+    if (vrfId !== node.network.vrfId || family !== node.network.family)
+      return invalid(
+        'with',
+        formatCidr(other.network),
+        'lies in another VRF, or is of another family',
+      )
+    if (other !== node) nodes.push(other)
+  }
+  if (nodes.length < 2) return invalid('with', '', 'must name another network')
+  const { network } = node
+  const cidr = nodes.reduce<Cidr>(
+    (supernet, { network }) => commonSupernet(supernet, network),
+    network,
+  )
+  const gateways = nodes.flatMap(source => gatewayOf(source.network) ?? [])
+  // The merged network keeps its own gateway and subnet attributes; failing that, it takes another network's.
+  const { subnet } = network
+  const configuredGateways = nodes.flatMap(source => source.network.subnet?.gateway ?? [])
+  const gateway = subnet?.gateway ?? gateways[0] ?? configuredGateways[0] ?? null
+  const facet =
+    subnet ??
+    nodes.find(source => (source.network.subnet?.gateway ?? null) === gateway)?.network.subnet ??
+    null
+  const merged = { ...network, ...cidr, subnet: facet && { ...facet, gateway } }
+  return firstNetworkResult(reshapeNetworks(context, inTreeOrder(nodes), [merged]))
+}
+
+export function moveNetwork(context: CommandContext, command: Command<'network.move'>): Decision {
+  const node = findNetwork(context, command)
+  if ('ok' in node) return node
+  const { network } = node
+  const vrf = context.vrfs.named(command.vrf)
+  if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: command.vrf })
+  if (vrf.id === network.vrfId) return answer({ type: 'network', network })
+  // In the target VRF: a network with the same CIDR, and at most one network inside it. Either blocks the move.
+  const { exact, inside } = relatedNetworksOf(context.space, vrf.id, network, 1)
+  const obstacle = exact ?? inside[0]
+  if (obstacle !== undefined) return overlappingNetworkRefusal(network, obstacle)
+  const tree = subtreeOf(node)
+  const targets = tree.map(source => ({ ...source.network, vrfId: vrf.id }))
+  return firstNetworkResult(reshapeNetworks(context, tree, targets))
+}
+
+/** Returns the first network as the result, or passes on a refusal. */
+function firstNetworkResult(networks: readonly Network[] | Decision): Decision {
+  if ('ok' in networks) return networks
+  return answer({ type: 'network', network: networks[0] as Network })
+}
+
+function findNetwork(
+  { space }: CommandContext,
+  { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
+): NetworkNode | Decision {
+  const node = space.node(id)
+  if (node === null) return refuse({ code: 'network-not-found', id })
+  return checkRevision(ifRevision, node.network.revision) ?? node
+}
+
+/** Largest network first, so parents come before their children. */
+function inTreeOrder(nodes: readonly NetworkNode[]): NetworkNode[] {
+  return [...nodes].sort((a, b) => a.network.prefixLength - b.network.prefixLength)
+}
+
+function subtreeOf(node: NetworkNode): NetworkNode[] {
+  return inTreeOrder([node, ...node.children.flatMap(subtreeOf)])
+}
+
+/** The smallest CIDR that contains both. */
+function commonSupernet(a: Cidr, b: Cidr): Cidr {
+  const { family } = a
+  let prefixLength = Math.min(a.prefixLength, b.prefixLength)
+  const maskedStart = ({ first }: Cidr) => {
+    const bits = BigInt(addressBits(family) - prefixLength)
+    return (first >> bits) << bits
+  }
+  while (maskedStart(a) !== maskedStart(b)) prefixLength--
+  return { family, first: maskedStart(a), prefixLength }
+}
+
+function contains(outer: Cidr, inner: Cidr): boolean {
+  return rangeContains(networkRange(outer), networkRange(inner))
+}
+
+function containsAddress(cidr: Cidr, address: bigint): boolean {
+  return rangeContains(networkRange(cidr), { first: address, last: address })
+}

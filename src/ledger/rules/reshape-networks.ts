@@ -1,0 +1,312 @@
+// Resizes, splits, merges or moves networks that are in use. Their contents move with them, or nothing changes.
+// The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
+import { formatAddress } from '../address/address-text.js'
+import { formatCidr } from '../address/cidr-text.js'
+import { isSingleAddress, networkRange, rangeContains, usableRange } from '../address/range.js'
+import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
+import { claimText } from '../changes/images.js'
+import { COMMAND_ROWS_MAX } from '../commands.js'
+import { type Allocation, Network } from '../entities.js'
+import type { ClaimHolder } from '../outcomes.js'
+import { imageOf } from '../records/record.js'
+import type { Reservation } from '../reservations/entities.js'
+import { reservationText } from '../reservations/reservation-text.js'
+import { gatewayHolder, holderOf, reservationHolderOf } from './address-holders.js'
+import { type Adoption, adopt, planAdoption } from './adoption.js'
+import type { CommandContext } from './command-context.js'
+import { type Decision, invalid, refuse } from './decision.js'
+import { enclosingBlockStateOf } from './networks.js'
+import { recordAllocationChange } from './region-checks.js'
+import { replaceReservation } from './reservation-life.js'
+import { reservationsAt } from './reservation-placement.js'
+
+/** The most claims and reservations to read in one command; more would stall the log. */
+const CLAIMS_MAX = 65_536
+
+/** A network's desired state; `id` is 0 for a new one. */
+export type TargetNetwork = Network
+/** One target with what it takes over from its parent (`adoption`) and from the sources. */
+type TargetPlan = {
+  readonly target: TargetNetwork
+  readonly adoption: Adoption
+  readonly claims: Allocation[]
+  readonly reservations: Reservation[]
+}
+type Content = {
+  readonly claims: readonly Allocation[]
+  readonly reservations: readonly Reservation[]
+}
+
+/**
+ * @param sources the networks to replace; each is deleted unless a target has its id
+ * @param targets largest first
+ * @returns the resulting networks, in the order of the targets, or a refusal
+ */
+export function reshapeNetworks(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+): readonly Network[] | Decision {
+  const poolOrRegion = sources.find(
+    ({ network }) => network.pool !== null || network.region !== null,
+  )
+  if (poolOrRegion !== undefined) return networkFixed(poolOrRegion.network)
+  const obstacle = checkNoNetworkBetween(sources, targets) ?? checkLinkLocal(sources, targets)
+  if (obstacle !== null) return obstacle
+  const content = contentOf(context, sources)
+  if ('ok' in content) return content
+  const plans: TargetPlan[] = []
+  const vrfIds = new Set(sources.map(({ network }) => network.vrfId))
+  for (const target of targets) {
+    const adoption = adoptionOf(context, sources, targets, target)
+    if ('ok' in adoption) return adoption
+    const taken = vrfIds.has(target.vrfId) ? null : checkTargetFree(target, adoption)
+    if (taken !== null) return taken
+    plans.push({ target, adoption, claims: [], reservations: [] })
+  }
+  const refused = distribute(sources, content, plans)
+  return refused ?? applyPlans(context, sources, plans)
+}
+
+/**
+ * Refuses if a link-local gateway would end up inside its network, where it would occupy an address that may be in use.
+ */
+function checkLinkLocal(
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+): Decision | null {
+  const oldGateways = new Set(sources.map(({ network }) => gatewayOf(network)))
+  for (const target of targets) {
+    const gateway = gatewayOf(target)
+    if (gateway === null || oldGateways.has(gateway)) continue
+    const text = formatAddress(target.family, gateway)
+    return invalid('gateway', text, 'would lie inside the network; take it away first')
+  }
+  return null
+}
+
+/** Refuses if another network is nested between a source and its target, as the addresses would belong to it. */
+function checkNoNetworkBetween(
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+): Decision | null {
+  for (const target of targets)
+    for (const { parent } of sources)
+      for (let ancestor = parent; ancestor !== null; ancestor = ancestor.parent)
+        if (!sources.includes(ancestor) && contains(target, ancestor.network))
+          return overlappingNetworkRefusal(target, ancestor.network)
+  return null
+}
+
+/** The refusal for a pool or region, whose CIDR and VRF cannot change. */
+function networkFixed({ id, pool, ...network }: Network): Decision {
+  const facet = pool === null ? 'region' : 'pool'
+  return refuse({ code: 'network-fixed', id, cidr: formatCidr(network), facet })
+}
+
+function contentOf(context: CommandContext, sources: readonly NetworkNode[]): Content | Decision {
+  const claims: Allocation[] = []
+  const reservations: Reservation[] = []
+  for (const node of sources) {
+    const { id, vrfId } = node.network
+    const limit = CLAIMS_MAX + 1 - claims.length - reservations.length
+    claims.push(...context.rows.claimsIn(id, node.range.first, node.range.last, limit))
+    reservations.push(...reservationsAt(context, { node, vrfId, cidr: node.network }, limit))
+    const rows = claims.length + reservations.length
+    if (rows > CLAIMS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: CLAIMS_MAX })
+  }
+  return { claims, reservations }
+}
+
+/** Refuses a move if the addresses are already taken in the target VRF. */
+function checkTargetFree(
+  target: TargetNetwork,
+  { moved: [claim], reservations: [reservation] }: Adoption,
+): Decision | null {
+  const cidr = formatCidr(target)
+  if (claim !== undefined)
+    return refuse({ code: 'place-taken', cidr, taken: claimText(claim), holder: holderOf(claim) })
+  if (reservation === undefined) return null
+  const taken = reservationText(reservation)
+  return refuse({ code: 'place-taken', cidr, taken, holder: reservationHolderOf(reservation) })
+}
+
+/** What the target adopts from its parent once the source networks are removed. */
+function adoptionOf(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+  target: TargetNetwork,
+): Adoption | Decision {
+  const outer = targets.find(other => other !== target && contains(other, target))
+  if (outer !== undefined) {
+    const node = sources.find(({ network }) => network.id === target.id)
+    // The enclosure is `live` if the network lies inside a block that is allocated in its parent.
+    const isInBlock = node !== undefined && enclosingBlockStateOf(context, node) === 'live'
+    return { moved: [], reservations: [], enclosure: isInBlock ? 'live' : 'none' }
+  }
+  const { vrfId } = target
+  const { exact, parent: directParent } = context.space.locate(vrfId, target)
+  if (exact !== null && !sources.includes(exact)) {
+    const { network } = exact
+    return refuse({ code: 'network-exists', id: network.id, cidr: formatCidr(network) })
+  }
+  let parent = directParent
+  while (parent !== null && sources.includes(parent)) parent = parent.parent
+  const enclosing = parent?.network
+  if (enclosing !== undefined && sources.some(old => contains(old.network, enclosing)))
+    return overlappingNetworkRefusal(target, enclosing)
+  return planAdoption(context, {
+    vrfId,
+    cidr: target,
+    parent,
+    gateway: gatewayOf(target),
+    converting: null,
+  })
+}
+
+export function overlappingNetworkRefusal(target: Network, network: Network): Decision {
+  const obstacle = { networkId: network.id, network: formatCidr(network) }
+  return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle })
+}
+
+/** Assigns each claim and reservation to a target, preferring its current network. @returns a refusal, or null */
+function distribute(
+  sources: readonly NetworkNode[],
+  { claims, reservations }: Content,
+  plans: readonly TargetPlan[],
+): Decision | null {
+  const cidr = plans.map(({ target }) => formatCidr(target)).join(', ')
+  const leftOutside = (what: string, holder: ClaimHolder) =>
+    refuse({ code: 'left-outside', cidr, what, holder })
+  const plansById = new Map(plans.map(plan => [plan.target.id, plan]))
+  const planFor = (networkId: number | null, fits: (target: TargetNetwork) => boolean) => {
+    const plan = plansById.get(networkId ?? 0)
+    return plan !== undefined && fits(plan.target) ? plan : plans.find(other => fits(other.target))
+  }
+  let moveCount = 0
+  for (const claim of claims) {
+    const plan = planFor(claim.networkId, target => rangeContains(usableRange(target), claim))
+    if (plan === undefined) return leftOutside(claimText(claim), holderOf(claim))
+    plan.claims.push(claim)
+    if (mustMove(plan, claim)) moveCount++
+  }
+  for (const reservation of reservations) {
+    const plan = planFor(reservation.networkId, target => mayReserve(target, reservation))
+    if (plan === undefined)
+      return leftOutside(reservationText(reservation), reservationHolderOf(reservation))
+    plan.reservations.push(reservation)
+    if (mustMove(plan, reservation)) moveCount++
+  }
+  const overlapping = plans.map(checkNoOverlap).find(refused => refused !== null)
+  if (overlapping) return overlapping
+  const networkLosingGateway = sources.find(({ network }) => !keepsGateway(network, plans))?.network
+  if (networkLosingGateway !== undefined)
+    return leftOutside(
+      formatAddress(networkLosingGateway.family, gatewayOf(networkLosingGateway) ?? 0n),
+      gatewayHolder(networkLosingGateway),
+    )
+  if (moveCount <= COMMAND_ROWS_MAX) return null
+  return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: COMMAND_ROWS_MAX })
+}
+
+/** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
+function checkNoOverlap({ target, claims }: TargetPlan): Decision | null {
+  const sorted = [...claims].sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
+  const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
+  const claim = sorted[index]
+  if (claim === undefined) return null
+  const [cidr, allocationId] = [formatCidr(target), claim.id]
+  return refuse({ code: 'claim-in-the-way', cidr, allocationId, claim: claimText(claim) })
+}
+
+/** A CIDR reservation may include the network and broadcast addresses; a single address may not. */
+function mayReserve(target: TargetNetwork, reservation: Reservation): boolean {
+  const range = networkRange(reservation)
+  return isSingleAddress(reservation)
+    ? rangeContains(usableRange(target), range)
+    : reservation.prefixLength > target.prefixLength && rangeContains(networkRange(target), range)
+}
+
+function mustMove(
+  { target }: TargetPlan,
+  item: { readonly networkId: number | null; readonly vrfId: number },
+): boolean {
+  return target.id !== item.networkId || target.vrfId !== item.vrfId
+}
+
+/** Whether the network's gateway, if any, is still the gateway and a usable address of some target. */
+function keepsGateway(network: Network, plans: readonly TargetPlan[]): boolean {
+  const gateway = gatewayOf(network)
+  return (
+    gateway === null ||
+    plans.some(
+      ({ target }) =>
+        gatewayOf(target) === gateway &&
+        rangeContains(usableRange(target), { first: gateway, last: gateway }),
+    )
+  )
+}
+
+function applyPlans(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+): readonly Network[] {
+  const { rows, space } = context
+  const before = new Map(sources.map(({ network }) => [network.id, network]))
+  const enclosures = sources.map(node => enclosingBlockStateOf(context, node))
+  // Remove the most specific first, so each returns its range to its parent.
+  for (const [index, node] of [...sources.entries()].reverse())
+    space.removeNetwork(node, enclosures[index] ?? 'none')
+  const keptIds = new Set(plans.map(({ target }) => target.id))
+  for (const network of before.values()) {
+    if (keptIds.has(network.id)) continue
+    rows.networks.delete(network.id)
+    context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
+  }
+  return plans.map(plan => {
+    const old = before.get(plan.target.id) ?? null
+    const { timeMs, revision } = context
+    const network = {
+      ...plan.target,
+      ...(old === null ? { id: rows.nextId('network'), createdMs: timeMs } : {}),
+      updatedMs: timeMs,
+      revision,
+    }
+    rows.networks.save(network)
+    const [action, image] =
+      old === null
+        ? (['network.created', null] as const)
+        : (['network.updated', imageOf(Network, old)] as const)
+    context.record(action, 'network', network.id, image, imageOf(Network, network))
+    adopt(context, network, plan.adoption, plan)
+    moveContents(context, network, plan)
+    return network
+  })
+}
+
+/** Updates the claims and reservations that changed network or VRF. */
+function moveContents(context: CommandContext, network: Network, plan: TargetPlan): void {
+  const { revision } = context
+  const location = { networkId: network.id, vrfId: network.vrfId, revision }
+  const savedPlan = { ...plan, target: network }
+  for (const claim of plan.claims) {
+    if (!mustMove(savedPlan, claim)) continue
+    const after = { ...claim, ...location }
+    context.rows.updateAllocation(after)
+    recordAllocationChange(context, 'allocation.moved', claim, after)
+  }
+  for (const reservation of plan.reservations)
+    if (mustMove(savedPlan, reservation))
+      replaceReservation(context, 'reservation.moved', reservation, { ...reservation, ...location })
+}
+
+function contains(outer: Network, inner: Network): boolean {
+  return (
+    outer.vrfId === inner.vrfId &&
+    outer.family === inner.family &&
+    outer.prefixLength < inner.prefixLength &&
+    rangeContains(networkRange(outer), networkRange(inner))
+  )
+}

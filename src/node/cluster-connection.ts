@@ -1,0 +1,240 @@
+// Connects to the peers and waits until the cluster is bootstrapped or this node is added to it.
+import { type Config, formatHostPort } from '../config/index.js'
+import type { ConnectedNode } from '../effects/index.js'
+import { type ClusterIdentity, COMMAND_VERSION, type Member } from '../ledger/index.js'
+import { softwareVersion } from '../lib/index.js'
+import {
+  type Clock,
+  ClusterBootstrap,
+  createPeerPolicy,
+  type Log,
+  type PeerAddress,
+  type PeerTls,
+  type Random,
+  WsTransport,
+} from '../raft/index.js'
+import type { CertificateFiles } from './certificate-files.js'
+import type { NodeLog } from './open-log-and-state.js'
+import { StandaloneTransport } from './standalone-transport.js'
+import type { ProgramVersion } from './versions.js'
+
+export type ClusterConnection = {
+  readonly transport: WsTransport | StandaloneTransport
+  readonly bootstrap: ClusterBootstrap
+  /** Connected nodes and this one, as they describe themselves. */
+  connected(): readonly ConnectedNode[]
+  /** Software versions of this node and of every peer seen since startup, by node id. */
+  peerVersions(): ReadonlyMap<number, ProgramVersion>
+  /** Why this node is no longer a member; null if it knows of no removal. */
+  removalReason(): string | null
+  /** Takes peer addresses from the replicated state from now on. Returns an unsubscribe function. */
+  useState(state: MembersState): () => void
+}
+
+/** What the state knows about the members. */
+export type MembersState = {
+  readonly reads: { cluster(): ClusterIdentity | null }
+  onApplied(listener: () => void): () => void
+}
+
+/** Creates the transport without starting it: the Raft driver sets its handlers. */
+export function createClusterConnection(
+  config: Config,
+  { directory, empty }: NodeLog,
+  dependencies: { readonly clock: Clock; readonly random: Random; readonly log: Log },
+  certificates: CertificateFiles | null = null,
+): ClusterConnection {
+  const self = ownNodeSpec(config)
+  const { dataUuid, bootstrap: recordedBootstrap } = directory.identity
+  // The configured initial members. A node that joins an existing cluster lists none.
+  const listed = config.join ? [] : config.nodes.length > 0 ? [...config.nodes] : [self]
+  listed.sort((left, right) => left.nodeId - right.nodeId)
+  const bootstrap = new ClusterBootstrap(
+    { listed, join: config.join },
+    {
+      ...self,
+      dataUuid,
+      logEmpty: empty,
+      // The initial members as recorded on disk; null before bootstrap.
+      beginning: recordedBootstrap,
+    },
+    { saveInitialMembers: members => directory.recordBootstrap(members), log: dependencies.log },
+  )
+  // Cached, because peer links may still need it after the store has closed or failed.
+  let cluster: ClusterIdentity | null = null
+  const ownVersions = { program: softwareVersion, commandVersion: COMMAND_VERSION }
+  const policy = createPeerPolicy({ clusterId: config.clusterId, ...ownVersions }, bootstrap, {
+    members: () => cluster?.members ?? null,
+    isRemoved: nodeId => cluster?.removed?.includes(nodeId) === true,
+    clusterUuid: () => cluster?.clusterUuid ?? directory.identity.clusterUuid,
+    commandVersion: () => cluster?.commandVersion ?? 1,
+  })
+  const transport =
+    config.peerListen.length === 0 || config.secret === null
+      ? new StandaloneTransport()
+      : new WsTransport(
+          {
+            nodeId: config.nodeId,
+            listen: config.peerListen,
+            secret: new TextEncoder().encode(config.secret),
+            ...(certificates === null ? {} : { tls: currentTls(certificates) }),
+          },
+          { policy, ...dependencies },
+        )
+  certificates?.onChange(() => {
+    if (transport instanceof WsTransport) transport.renewCertificates()
+  })
+  const setPeers = (): void =>
+    transport.setPeers(
+      peerAddresses(bootstrap.peers(), cluster, config.nodes).filter(
+        // Skip a member that this node replaces at the same address, or this node would dial itself.
+        ({ raftAddress }) => raftAddress !== self.raftAddress,
+      ),
+    )
+  setPeers()
+  bootstrap.onChange(() => {
+    setPeers()
+    transport.announce()
+  })
+  return {
+    transport,
+    bootstrap,
+    connected: () => {
+      const { nodeId, raftAddress, apiAddress } = self
+      // `named`: the addresses come from the `nodes` option and are not just listen addresses.
+      const thisNode = { nodeId, raftAddress, apiAddress, dataUuid, named: !config.join }
+      return [thisNode, ...bootstrap.connectedPeers()]
+    },
+    peerVersions: () => {
+      return new Map(
+        [...bootstrap.seenPeers(), { nodeId: self.nodeId, ...ownVersions }].map(version => [
+          version.nodeId,
+          version,
+        ]),
+      )
+    },
+    removalReason: () => {
+      if (cluster?.removed?.includes(config.nodeId)) return 'this node was removed from its cluster'
+      const refusal = bootstrap.refusal()
+      return refusal?.code === 'removed' ? refusal.message : null
+    },
+    useState(state) {
+      const refreshCluster = (): void => {
+        const previous = cluster
+        cluster = state.reads.cluster()
+        if (cluster === previous) return
+        setPeers()
+        // Rechecks all peer links, so that a removed member learns of its removal.
+        transport.announce()
+      }
+      refreshCluster()
+      return state.onApplied(refreshCluster)
+    },
+  }
+}
+
+/**
+ * Takes peer addresses from the replicated member list, falling back to configured or discovered addresses. The
+ * fallbacks are also tried as alternatives: if many nodes move at once, there is no leader to update the list.
+ */
+function peerAddresses(
+  listedOrDiscovered: readonly PeerAddress[],
+  cluster: ClusterIdentity | null,
+  configured: readonly PeerAddress[],
+): readonly PeerAddress[] {
+  const addresses = new Map(listedOrDiscovered.map(peer => [peer.nodeId, peer.raftAddress]))
+  for (const { nodeId, raftAddress } of cluster?.members ?? [])
+    if (raftAddress !== '') addresses.set(nodeId, raftAddress)
+  for (const nodeId of cluster?.removed ?? []) addresses.delete(nodeId)
+  for (const nodeId of displacedNodeIds(cluster?.members ?? [])) addresses.delete(nodeId)
+  return [...addresses].map(([nodeId, raftAddress]) => {
+    const others = [...configured, ...listedOrDiscovered]
+      .filter(other => other.nodeId === nodeId && other.raftAddress !== raftAddress)
+      .map(other => other.raftAddress)
+    return { nodeId, raftAddress, otherAddresses: [...new Set(others)] }
+  })
+}
+
+/** Members whose replacement has connected from the same address, as after losing the disk of a machine. */
+function displacedNodeIds(members: readonly Member[]): readonly number[] {
+  // An added member has no `dataUuid` until it first connects.
+  const contactedMembers = members.filter(({ dataUuid }) => dataUuid !== null)
+  return members
+    .filter(({ nodeId, leaving, raftAddress }) => {
+      const isSuccessor = (other: Member) =>
+        other.replaces === nodeId && other.raftAddress === raftAddress
+      return leaving === true && contactedMembers.some(isSuccessor)
+    })
+    .map(({ nodeId }) => nodeId)
+}
+
+function ownNodeSpec(config: Config): { nodeId: number; raftAddress: string; apiAddress: string } {
+  const listed = config.nodes.find(node => node.nodeId === config.nodeId)
+  if (listed !== undefined) return listed
+  const [peer] = config.peerListen
+  const [api] = config.listen
+  return {
+    nodeId: config.nodeId,
+    raftAddress: peer === undefined ? '' : formatHostPort(peer),
+    apiAddress: api === undefined ? '' : formatHostPort(api),
+  }
+}
+
+/**
+ * Rejects once a member says that this data directory does not belong to its cluster (wiped, copied, removed).
+ * Waiting cannot change that, so the process ends and says what to do.
+ */
+export function rejectOnFinalRefusal(bootstrap: ClusterBootstrap): Promise<never> {
+  return new Promise((_, reject) => {
+    const check = (): void => {
+      const refusal = bootstrap.refusal()
+      if (refusal !== null) reject(new Error(`This node is refused: ${refusal.message}`))
+    }
+    bootstrap.onChange(check)
+    check()
+  })
+}
+
+/** @throws if the operator aborts the wait */
+export async function unlessAborted<T>(wait: Promise<T>, abort: AbortSignal): Promise<T> {
+  const aborted = new Promise<never>((_, reject) => {
+    const stop = (): void => reject(new Error('stopped before the cluster had formed'))
+    if (abort.aborted) stop()
+    else abort.addEventListener('abort', stop, { once: true })
+  })
+  return Promise.race([wait, aborted])
+}
+
+/**
+ * Why a listening node cannot serve requests yet, as text for a longer message.
+ * @param isStateLoaded whether its state has been loaded
+ */
+export function describeWait(bootstrap: ClusterBootstrap, isStateLoaded: boolean): string {
+  const state = bootstrap.state()
+  const refusal = bootstrap.refusal()
+  if (refusal !== null) return `${refusal.code}: ${refusal.message}`
+  if (state.type === 'member')
+    return isStateLoaded ? 'waiting for the first leader of the cluster' : 'its state is being read'
+  if (state.type === 'waiting') return `waiting: ${state.reason}`
+  const [problem] = state.problems
+  if (problem !== undefined) return `waiting: ${problem}`
+  // Either this node has just started, or all nodes are connected and the lowest id has yet to bootstrap.
+  if (state.missing.length === 0) return 'waiting for the cluster to form'
+  return `waiting for node ${state.missing.join(' and node ')} of the new cluster`
+}
+
+/** Uses getters, so that new connections pick up reloaded certificates. */
+function currentTls(certificates: CertificateFiles): PeerTls {
+  return {
+    get cert() {
+      return certificates.cert
+    },
+    get key() {
+      return certificates.key
+    },
+    get ca() {
+      // The configuration requires a CA whenever a peer certificate is set.
+      return certificates.ca as string
+    },
+  }
+}

@@ -1,0 +1,57 @@
+// Types for the resources a node has open when it starts participating in the cluster.
+import type { Config } from '../config/index.js'
+import type { Gateway } from '../gateway/index.js'
+import type { HttpServer, IdentityTools } from '../http/index.js'
+import type { createRegistry } from '../observe/index.js'
+import type { BootstrapMember, Log, RaftDriver } from '../raft/index.js'
+import type { CleanupStack } from './cleanup-stack.js'
+import type { ClusterConnection } from './cluster-connection.js'
+import type { DivergenceMonitor } from './divergence-monitor.js'
+import type { HistoryConflictHandler } from './history-conflict.js'
+import type { NodeLog, NodeState } from './open-log-and-state.js'
+
+/** Provided by the code that starts the node. */
+export type NodeEnvironment = {
+  /** Aborts the wait for the cluster to bootstrap. */
+  readonly abort: AbortSignal
+  readonly environment: Readonly<Record<string, string | undefined>>
+  /** Writes to standard output, for text that the operator must see but that must not be logged. */
+  readonly print: (text: string) => void
+}
+
+export type NodeResources = {
+  readonly config: Config
+  readonly nodeEnvironment: NodeEnvironment
+  readonly log: Log
+  /** Collects cleanup steps, which run in reverse order on shutdown. */
+  readonly closing: CleanupStack
+  /** The Raft log on disk; `log` is the logger. */
+  readonly nodeLog: NodeLog
+  /** The peer transport and the bootstrap state. */
+  readonly joining: ClusterConnection
+  /** The cluster's initial members. */
+  readonly members: readonly BootstrapMember[]
+  readonly state: NodeState
+  /** Password hashing, token verification and encryption. */
+  readonly identity: IdentityTools
+  /** Already listening; holds requests until the node can serve them. */
+  readonly http: HttpServer
+  /** The metrics registry. */
+  readonly registry: ReturnType<typeof createRegistry>
+  /** Reports a fatal error. Only the first call has an effect. */
+  readonly fail: (error: Error) => void
+  /** Resolves with the error passed to `fail`. */
+  readonly failed: Promise<Error>
+}
+
+/** A node that takes part in its cluster. */
+export type RunningMember = {
+  readonly driver: RaftDriver
+  /** Submits commands to the leader, and waits for consistent reads. */
+  readonly gateway: Gateway
+  /** Detects that this node's state differs from the majority's. */
+  readonly comparison: DivergenceMonitor
+  /** Detects that this node's disk was rolled back. */
+  readonly conflicts: HistoryConflictHandler
+  readonly registry: ReturnType<typeof createRegistry>
+}

@@ -1,0 +1,121 @@
+// Background work on a state file: the worker thread, scans (long reads) and SQLite checkpoints.
+import type { Clock, Index, Log } from '../raft/index.js'
+import { Checkpointer } from './checkpointer.js'
+import { FileScans } from './scan/file-scans.js'
+import { ScanSlots } from './scan/scan-slots.js'
+import { StateWorker } from './scan/state-worker-client.js'
+import type { Transaction } from './transaction.js'
+import type { OpenStoreOptions } from './types.js'
+
+const CHECKPOINT_MS = 1000
+/**
+ * Large, because each reset of the write-ahead log blocks commits for two fsyncs. At full load that happens every few
+ * seconds.
+ */
+const WAL_BYTES_MAX = 128 << 20
+/** Below this size no checkpoint is needed, so a quiet node can delay starting the worker and save 20 MB. */
+const SMALL_WAL_BYTES = 8 << 20
+const PAGE_BYTES = 4096
+/** Far above what a scan of the largest state takes. */
+const SCAN_MS_MAX = 600_000
+/** Hashing reads the entire state. */
+const HASH_MS_MAX = 120_000
+/** Maximum concurrent scans; each has its own connection and cache. */
+const SCANS_ACTIVE_MAX = 4
+const SCANS_WAITING_MAX = 64
+const SCAN_CACHE_BYTES = 2 << 20
+
+export type FileBackgroundDependencies = {
+  readonly log: Log
+  readonly clock: Clock
+  /** The open write transaction. While `isEager` is set, it commits after every batch of entries. */
+  readonly transaction: Pick<Transaction, 'commit' | 'isEager'>
+  readonly appliedIndex: () => Index
+  readonly onFailure: (error: Error) => void
+}
+
+export class BackgroundTasks {
+  readonly #slots: ScanSlots
+  readonly #transaction: Pick<Transaction, 'commit' | 'isEager'>
+  readonly #scans: FileScans
+  readonly #worker: StateWorker
+  readonly #checkpointer: Checkpointer
+
+  /** All applied entries must be durable at this point, as they are right after opening. */
+  constructor(
+    databasePath: string,
+    options: OpenStoreOptions,
+    dependencies: FileBackgroundDependencies,
+  ) {
+    const slots = new ScanSlots({ activeMax: SCANS_ACTIVE_MAX, waitingMax: SCANS_WAITING_MAX })
+    const worker = new StateWorker(
+      { databasePath, cacheBytes: SCAN_CACHE_BYTES },
+      { publish: () => dependencies.transaction.commit(), onFailure: dependencies.onFailure },
+    )
+    this.#slots = slots
+    this.#transaction = dependencies.transaction
+    const scanMsMax = options.scanMsMax ?? SCAN_MS_MAX
+    const { clock } = dependencies
+    this.#scans = new FileScans({ scanMsMax, hashMsMax: HASH_MS_MAX }, { worker, slots, clock })
+    this.#worker = worker
+    const { walBytesMax = WAL_BYTES_MAX } = options
+    this.#checkpointer = new Checkpointer(
+      {
+        intervalMs: options.checkpointMs ?? CHECKPOINT_MS,
+        walPath: `${databasePath}-wal`,
+        smallWalBytes: Math.min(SMALL_WAL_BYTES, walBytesMax),
+        walPagesMax: Math.ceil(walBytesMax / PAGE_BYTES),
+      },
+      { ...dependencies, worker, slots },
+      dependencies.appliedIndex(),
+    )
+  }
+
+  get scans(): FileScans {
+    return this.#scans
+  }
+
+  durableIndex(): Index {
+    return this.#checkpointer.durableIndex()
+  }
+
+  checkpoint(): Promise<void> {
+    return this.#checkpointer.run()
+  }
+
+  /**
+   * Runs work that reads the file from another thread. It counts as a scan, since it too blocks WAL resets.
+   * @throws ScanError, or the signal's reason
+   */
+  whileReading<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    return this.#reading(this.#slots.take(signal), work)
+  }
+
+  /** The same for brief reads, which do not wait for scans. @throws the signal's reason */
+  whileReadingBriefly<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    return this.#reading(this.#slots.takeBriefly(signal), work)
+  }
+
+  async #reading<T>(slot: Promise<() => void>, work: () => Promise<T>): Promise<T> {
+    const release = await slot
+    try {
+      this.#transaction.commit()
+      return await work()
+    } finally {
+      release()
+    }
+  }
+
+  /** Stops checkpoints and waits for the remaining scans, which the scan timeout bounds. */
+  async drain(): Promise<void> {
+    await this.#checkpointer.stop()
+    this.#slots.resume()
+    await this.#slots.idle()
+  }
+
+  async close(): Promise<void> {
+    await this.#checkpointer.stop()
+    this.#scans.close()
+    await this.#worker.close()
+  }
+}

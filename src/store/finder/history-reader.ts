@@ -1,0 +1,60 @@
+// Reads the state's history, a hash chain of changes, for the search index.
+import type { Database, Statement } from '../open.js'
+import type { ChangeRow } from '../reads.js'
+import { parseChangeLine } from '../tables/change-encoding.js'
+import type { ChangeRaw } from '../tables/change-rows.js'
+
+/** Where the stored history begins (the anchor) and ends (the head). */
+export type HistoryBounds = {
+  /** The cluster's UUID; empty if there is no cluster yet. */
+  readonly cluster: string
+  /** Position of the last change that was pruned; 0 when none was. */
+  readonly anchorPosition: number
+  readonly anchorHash: Uint8Array
+  /** Position of the newest change. */
+  readonly headPosition: number
+  readonly changeCount: number
+  /** The last id given to an allocation. */
+  readonly lastAllocationId: number
+}
+
+type EndsRaw = Omit<HistoryBounds, 'cluster'> & { readonly cluster: string | null }
+
+export class HistoryReader {
+  readonly #ends: Statement<[], EndsRaw>
+  readonly #after: Statement<[number], ChangeRaw>
+  readonly #at: Statement<[number], ChangeRaw>
+
+  constructor(db: Database) {
+    this.#ends = db.prepare(
+      `SELECT cluster, anchor_position AS anchorPosition, anchor_hash AS anchorHash,
+         head_position AS headPosition, change_count AS changeCount,
+         last_allocation_id AS lastAllocationId FROM state`,
+    )
+    this.#after = db.prepare('SELECT * FROM changes WHERE position > ? ORDER BY position')
+    this.#at = db.prepare('SELECT * FROM changes WHERE position = ?')
+  }
+
+  ends(): HistoryBounds {
+    const raw = this.#ends.get()
+    if (raw === undefined) throw new Error('The state table is empty.')
+    const uuid = raw.cluster === null ? '' : String(JSON.parse(raw.cluster).clusterUuid)
+    return { ...raw, cluster: uuid }
+  }
+
+  after(position: number): IterableIterator<ChangeRaw> {
+    return this.#after.iterate(position)
+  }
+
+  at(position: number): ChangeRow | null {
+    const raw = this.#at.get(position)
+    return raw === undefined ? null : { ...parseChangeLine(raw.line), hash: raw.hash }
+  }
+
+  /** Whether the change at `position` has this hash. Also works for the last pruned change. */
+  has(position: number, hash: Uint8Array, ends: HistoryBounds): boolean {
+    const storedHash =
+      position === ends.anchorPosition ? ends.anchorHash : this.#at.get(position)?.hash
+    return storedHash !== undefined && Buffer.compare(storedHash, hash) === 0
+  }
+}

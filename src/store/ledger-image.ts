@@ -1,0 +1,136 @@
+// Reads the `LedgerImage`: all the data that the ledger keeps in memory (unrelated to the images in history). Runs at
+// startup, while nothing writes to the file. Claims (allocated addresses and numbers) are streamed in pages.
+import {
+  addressBits,
+  bytesToAddress,
+  type EndedClaim,
+  families,
+  type LedgerImage,
+  type Reservation,
+  type StoredCatalogue,
+  type StoredIdentities,
+} from '../ledger/index.js'
+import { readClaims } from './image-claims.js'
+import type { Database } from './open.js'
+import { RecordReader } from './records/record-table.js'
+import { type StoredTable, storedTables } from './records/stored-tables.js'
+import { readSettings } from './tables/catalogue-rows.js'
+import { readDeletions } from './tables/deletion-rows.js'
+import { NO_NETWORK } from './tables/reservation-rows.js'
+import { readSessions } from './tables/session-rows.js'
+import { readState } from './tables/state-row.js'
+import { textToTags } from './tables/tags-text.js'
+
+const PAGE_ROWS = 1000
+
+type LoadedNumberClaim =
+  ReturnType<LedgerImage['numberClaims']> extends Iterable<infer Item> ? Item : never
+type NumberClaimRaw = [id: number, poolId: number, value: number, tags: string | null]
+type LoadedReservation = Pick<Reservation, 'id' | 'family' | 'first' | 'prefixLength'> & {
+  readonly networkId: number
+}
+type ReservationRaw = [number, number, number, Uint8Array, number | null]
+
+export function readLedgerImage(db: Database): LedgerImage {
+  const { cluster, sequences } = readState(db)
+  return {
+    cluster,
+    vrfs: readAll(db, storedTables.vrfs),
+    networks: readAll(db, storedTables.networks),
+    sessions: readSessions(db),
+    identity: readIdentity(db),
+    catalogue: readCatalogue(db),
+    // If no country id was ever issued, the built-in defaults apply.
+    countries: sequences.country === 0 ? null : readAll(db, storedTables.countries),
+    numberPools: readAll(db, storedTables.numberPools),
+    deletions: readDeletions(db),
+    reservations: () => readReservations(db),
+    claims: () => readClaims(db),
+    numberClaims: () => readNumberClaims(db),
+    endedClaims: (networkId, sinceRevision) => readEndedClaims(db, networkId, sinceRevision),
+  }
+}
+
+/** All rows of a table, in primary key order. */
+export function readAll<Value>(db: Database, kind: StoredTable<Value, unknown>): Value[] {
+  return new RecordReader(db, kind).all()
+}
+
+export function readIdentity(db: Database): StoredIdentities {
+  return {
+    users: readAll(db, storedTables.users),
+    apiTokens: readAll(db, storedTables.apiTokens),
+    signingKeys: readAll(db, storedTables.signingKeys),
+    revocations: readAll(db, storedTables.revocations),
+    loginFailures: readAll(db, storedTables.loginFailures),
+  }
+}
+
+function readCatalogue(db: Database): StoredCatalogue {
+  return {
+    tags: readAll(db, storedTables.tags),
+    customFields: readAll(db, storedTables.customFields),
+    settings: readSettings(db),
+  }
+}
+
+/** Pages by (pool, value), which is unique because a pool allocates each number once. */
+function* readNumberClaims(db: Database): Generator<LoadedNumberClaim> {
+  const select = db
+    .prepare<[number, number, number], NumberClaimRaw>(
+      `SELECT id, pool_id, value, details_tags FROM number_claims INDEXED BY number_claims_by_value
+       WHERE (pool_id, value) > (?, ?) ORDER BY pool_id, value LIMIT ?`,
+    )
+    .raw()
+  let after: [poolId: number, value: number] = [0, -1]
+  for (;;) {
+    const page = select.all(...after, PAGE_ROWS) as unknown as NumberClaimRaw[]
+    for (const [id, poolId, value, tags] of page) {
+      yield { id, poolId, value, details: tags === null ? null : { tags: textToTags(tags) } }
+      after = [poolId, value]
+    }
+    if (page.length === 0) return
+  }
+}
+
+/** Active reservations that are inside a network, in id order. */
+function* readReservations(db: Database): Generator<LoadedReservation> {
+  const select = db
+    .prepare<[number, number], ReservationRaw>(
+      `SELECT id, network_id, family, first, prefix_length FROM reservations
+       WHERE id > ? AND network_id <> ${NO_NETWORK} ORDER BY id LIMIT ?`,
+    )
+    .raw()
+  let after = 0
+  for (;;) {
+    const page = select.all(after, PAGE_ROWS) as unknown as ReservationRaw[]
+    for (const [id, networkId, code, first, length] of page) {
+      const family = families.nameOf(code)
+      const prefixLength = length ?? addressBits(family)
+      yield { id, networkId, family, first: bytesToAddress(first), prefixLength }
+      after = id
+    }
+    if (page.length === 0) return
+  }
+}
+
+/**
+ * Ended allocations in the order they ended. That order has no index, as one would slow every release. It is needed
+ * only at startup, by pools that prefer the least recently used block.
+ */
+function* readEndedClaims(
+  db: Database,
+  networkId: number,
+  sinceRevision: number,
+): Generator<EndedClaim> {
+  const select = db
+    .prepare<[number, number], [number, number, Uint8Array, Uint8Array]>(
+      `SELECT id, revision, first, last FROM past_allocations INDEXED BY past_allocations_by_network
+       WHERE network_id = ? AND revision >= ? ORDER BY revision, id`,
+    )
+    .raw()
+  for (const raw of select.iterate(networkId, sinceRevision)) {
+    const [id, revision, first, last] = raw as unknown as [number, number, Uint8Array, Uint8Array]
+    yield { id, revision, first: bytesToAddress(first), last: bytesToAddress(last) }
+  }
+}

@@ -1,0 +1,71 @@
+// The import options: what to do with existing entries, whether to import DHCP leases, the date format and the
+// encoding. Changing one recomputes the preview.
+import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
+import { SelectField } from '../parts/Form'
+import { type Choices, changeChoices, type Import, usePendingChoices } from './imports'
+
+const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
+const leaseFileKinds = new Set([
+  'netsh',
+  'windows-dhcp',
+  'dhcpd-leases',
+  'kea-leases',
+  'dnsmasq-leases',
+])
+
+type Props = { readonly importJob: Import; readonly choices: Choices }
+
+export function ImportOptions({ importJob, choices: savedChoices }: Props): ReactNode {
+  // Pending choices are those that the user has changed and the preview does not reflect yet.
+  const choices = { ...savedChoices, ...usePendingChoices() }
+  const mappedFields = importJob.columns.map(({ use }) => use)
+  const hasLeases =
+    leaseFileKinds.has(importJob.kind) ||
+    (mappedFields.includes('clientId') && mappedFields.includes('expires'))
+  return (
+    <fieldset className="bar answers">
+      <SelectField
+        label={t('existingEntries')}
+        value={choices.existing ?? 'fill'}
+        onChange={existing => changeChoices({ existing })}
+        options={[
+          ['fill', t('fillEmpty')],
+          ['overwrite', t('overwrite')],
+          ['keep', t('keepUnchanged')],
+        ]}
+      />
+      {hasLeases && (
+        <SelectField
+          label={t('currentLeases')}
+          value={String(choices.leases ?? false)}
+          onChange={value => changeChoices({ leases: value === 'true' })}
+          options={[
+            ['false', t('skip')],
+            ['true', t('importWithExpiry')],
+          ]}
+        />
+      )}
+      {mappedFields.includes('expires') && (
+        <SelectField
+          label={t('dates')}
+          value={choices.day_order ?? ''}
+          onChange={day_order => changeChoices({ day_order })}
+          options={[
+            ['', t('auto')],
+            ['day-first', '31/12/2030'],
+            ['month-first', '12/31/2030'],
+          ]}
+        />
+      )}
+      {importJob.encoding !== null && importJob.encoding !== 'utf-8' && (
+        <SelectField
+          label={t('encoding')}
+          value={importJob.encoding}
+          onChange={encoding => changeChoices({ encoding })}
+          options={[...new Set([importJob.encoding, ...encodings])].map(name => [name, name])}
+        />
+      )}
+    </fieldset>
+  )
+}

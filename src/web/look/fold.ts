@@ -1,2 +1,0 @@
-/** Normalizes text for comparison: lower case and NFC, because macOS writes `é` as two code points. */
-export const fold = (text: string): string => text.toLowerCase().normalize('NFC')

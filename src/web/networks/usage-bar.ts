@@ -1,0 +1,55 @@
+// Draws a network's address range as a bar, dark where taken. Uses one CSS gradient instead of DOM elements.
+import type { TreeNode } from './tree'
+
+/** Colour intensity of a nearly empty segment, in per cent. */
+const INTENSITY_MIN = 14
+const HEX_MAX = 15
+
+/** A parent network shows where its children are. A leaf shows how full each segment is. */
+export function gradientOf({ network, children }: TreeNode): string {
+  const stops: string[] = []
+  const paint = (from: number, to: number, fullness: number): void => {
+    const colour = `color-mix(in srgb, var(--used) ${INTENSITY_MIN + fullness * (100 - INTENSITY_MIN)}%, transparent)`
+    stops.push(`transparent ${from}%`, `${colour} ${from}% ${to}%`, `transparent ${to}%`)
+  }
+  if (children.length > 0) {
+    const percent = (address: bigint): number =>
+      (Number(address - network.start) / Number(network.end - network.start)) * 100
+    for (const { network: child } of children) {
+      const from = percent(child.start)
+      // At least 0.6 % wide, so tiny children stay visible.
+      paint(from, Math.max(percent(child.end), from + 0.6), 1)
+    }
+  } else {
+    // `strip` has one hex digit per segment, from 0 (empty) to f (full).
+    for (const [index, digit] of [...network.strip].entries()) {
+      const fullness = Number.parseInt(digit, 16) / HEX_MAX
+      const segmentWidth = 100 / network.strip.length
+      if (fullness > 0) paint(index * segmentWidth, (index + 1) * segmentWidth, fullness)
+    }
+  }
+  return stops.length === 0 ? 'none' : `linear-gradient(90deg, ${stops.join(', ')})`
+}
+
+const NEARLY_FULL_PERCENT = 85
+
+/** Point-to-point links and single addresses are meant to be full, so they are never flagged. */
+export function isNearlyFull(branch: TreeNode): boolean {
+  const { version, length } = branch.network
+  const isLink = (version === 4 ? 32 : 128) - length <= 2
+  return branch.children.length === 0 && !isLink && fullnessOf(branch) >= NEARLY_FULL_PERCENT
+}
+
+/** @returns the percentage covered by child networks or, for a leaf, the percentage of addresses taken */
+export function fullnessOf({ network, children }: TreeNode): number {
+  const { used, reserved, free, start, end } = network
+  if (children.length === 0) {
+    const size = used + reserved + free
+    return size === 0 ? 0 : (100 * (used + reserved)) / size
+  }
+  const childrenSize = children.reduce(
+    (sum, child) => sum + child.network.end - child.network.start,
+    0n,
+  )
+  return (100 * Number(childrenSize)) / Number(end - start)
+}

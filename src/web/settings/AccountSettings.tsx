@@ -1,0 +1,76 @@
+// The settings section for the user's own e-mail address and password.
+import type { ReactNode } from 'react'
+import { call, Refusal } from '../api/call'
+import { queryClient } from '../api/client'
+import { signIn } from '../api/session'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { Field, type FieldReader, Form } from '../parts/Form'
+import { SummaryPage } from '../parts/Page'
+import { useData } from '../parts/useData'
+import { type Role, roleMeanings } from './people'
+import type { SectionProps } from './SettingsPage'
+
+type Profile = { readonly username: string; readonly email: string; readonly role: Role }
+const PATH = 'api/auth/profile'
+const key = ['profile']
+
+export function AccountSettings({ sections }: SectionProps): ReactNode {
+  const profile = useData<Profile>(key, PATH)
+  const setEmail = async (email: string): Promise<void> => {
+    await call('PUT', PATH, { email })
+    await queryClient.invalidateQueries({ queryKey: key })
+  }
+  const save = async (readField: FieldReader): Promise<void> => {
+    if (!profile) return
+    await setEmail(readField('email'))
+    showNotice(t('itemSaved', { name: profile.username }), () => setEmail(profile.email))
+  }
+  const changePassword = async (
+    _readTrimmed: FieldReader,
+    form: HTMLFormElement,
+  ): Promise<void> => {
+    // Passwords are not trimmed, as spaces may be part of them.
+    const readField: FieldReader = name => String(new FormData(form).get(name))
+    const newPassword = readField('new_password')
+    if (newPassword !== readField('again'))
+      throw new Refusal(400, t('passwordsDoNotMatch'), 'again')
+    await call('PUT', 'api/auth/password', {
+      old_password: readField('old_password'),
+      new_password: newPassword,
+    })
+    form.reset()
+    // Changing the password ends all the user's sessions, including this one.
+    if (profile) await signIn(profile.username, newPassword)
+    showNotice(t('passwordChanged'))
+  }
+  return (
+    <SummaryPage
+      title={t('you')}
+      headline={
+        profile
+          ? t('youAre', { name: profile.username, may: t(roleMeanings[profile.role]) })
+          : t('you')
+      }
+    >
+      {sections}
+      {profile && (
+        <Form key={profile.email} className="edit mail" button={t('save')} send={save}>
+          <Field
+            name="email"
+            label={t('email')}
+            type="email"
+            defaultValue={profile.email}
+            required
+          />
+        </Form>
+      )}
+      <h2>{t('changePassword')}</h2>
+      <Form className="edit mail" button={t('changePassword')} send={changePassword}>
+        <Field name="old_password" type="password" label={t('oldPassword')} required />
+        <Field name="new_password" type="password" label={t('newPassword')} required />
+        <Field name="again" type="password" label={t('confirmPassword')} required />
+      </Form>
+    </SummaryPage>
+  )
+}

@@ -1,0 +1,27 @@
+// Ledger rows in SQLite, set up as the store does it, for tests that compare them with `MemoryRows`.
+import { readLedgerImage } from '../../src/store/ledger-image.js'
+import { migrate } from '../../src/store/migrations/index.js'
+import { openDatabase } from '../../src/store/open.js'
+import { SqliteRows } from '../../src/store/rows.js'
+import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
+import type { ChangeRaw } from '../../src/store/tables/change-rows.js'
+
+const CACHE_BYTES = 1 << 20
+
+/** Opens a fresh in-memory database. `image()` flushes it and returns the state that a ledger loads at startup. */
+export function openSqliteRows() {
+  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: CACHE_BYTES })
+  migrate(db)
+  db.exec('BEGIN')
+  const rows = new SqliteRows(db)
+  const changes = () => {
+    const select = db.prepare<[], ChangeRaw>('SELECT * FROM changes ORDER BY position')
+    return select.all().map(row => parseChangeLine(row.line))
+  }
+  const image = () => {
+    rows.state.appliedIndex += 1
+    rows.flush()
+    return readLedgerImage(db)
+  }
+  return { rows, changes, image, close: () => db.close() }
+}

@@ -1,0 +1,49 @@
+// Test helper: runs `npm install -g` in an empty folder, as a new user would, and checks that the program starts and
+// allocates an address.
+import { spawn } from 'node:child_process'
+import { mkdirSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Test } from 'tap'
+import { freePorts, projectRoot } from '../support/processes.js'
+import { allocate, call, createNetwork } from './http.js'
+import { until } from './until.js'
+import { runBash } from './workflow.js'
+
+/** Compiles SQLite without optimization, which would take most of the time, and turns off install analytics. */
+export const FAST_BUILD = 'export CFLAGS=-O0 CXXFLAGS=-O0 SCARF_ANALYTICS=false'
+/** Lets better-sqlite3 run its install script. npm 12 requires this option, and older versions ignore it. */
+export const ALLOW_SCRIPTS = '--allow-scripts=better-sqlite3'
+
+export async function checkInstallAndRun(
+  t: Test,
+  directory: string,
+  installArguments: string,
+): Promise<void> {
+  const empty = join(directory, 'empty')
+  const prefix = join(directory, 'prefix')
+  mkdirSync(empty)
+  const installed = await runBash(
+    `${FAST_BUILD}; npm install -g --prefix '${prefix}' ${installArguments}`,
+    {
+      directory: empty,
+    },
+  )
+  t.equal(installed.exitCode, 0, installed.errors)
+  const ipam = join(prefix, 'bin', 'ipam')
+  const commit = (await runBash(`git -C '${projectRoot()}' rev-parse HEAD`)).printed.slice(0, 12)
+  const { printed } = await runBash(`'${ipam}' --version`, { directory: empty })
+  t.match(printed, new RegExp(`^ipam \\d+\\.\\d+\\.\\d+ \\(${commit}(-dirty)?\\)\\n$`))
+
+  const [port] = await freePorts(1)
+  const url = `http://127.0.0.1:${port}`
+  const daemon = spawn(ipam, ['serve', '--port', String(port)], { cwd: empty, stdio: 'ignore' })
+  const ended = new Promise(resolve => daemon.once('exit', resolve))
+  t.teardown(() => void daemon.kill('SIGKILL'))
+  await until('the daemon is ready', async () => (await call(url, '/readyz')).status === 200)
+  const network = await createNetwork(url, '10.0.0.0/24')
+  t.match(await allocate(url, { network_id: network.id }), { ip: '10.0.0.1' })
+  t.match((await call(url, '/version')).body, { commit })
+  t.same(readdirSync(empty), ['ipam-data'])
+  daemon.kill('SIGTERM')
+  t.equal(await ended, 0)
+}
