@@ -1,4 +1,5 @@
 // A node's main loop: each "turn" takes work from the Raft core, then sends, writes and applies it, and reports back.
+
 import { assert } from '../lib/index.js'
 import { ApplyLoop } from './apply-loop.js'
 import { nextCompactionIndex } from './compaction.js'
@@ -7,62 +8,25 @@ import type {
   Message,
   NodeId,
   RaftNode,
-  ReadState,
   Ready,
   SnapshotMark,
   Wanted,
   Write,
 } from './core/index.js'
+import type { CoreLoopDependencies, CoreLoopEvents } from './core-loop-ports.js'
 import { DiskWatch } from './disk-watch.js'
-import type { RaftDriverOptions, RaftStatus, RoleStatus } from './driver.js'
+import type { RaftDriverOptions, RaftStatus } from './driver.js'
 import { EarlyElections } from './early-elections.js'
 import { EntryClock } from './entry-clock.js'
 import type { SeenConflicts } from './history/history-watch.js'
 import { LeaderContact } from './leader-contact.js'
 import { LedgerClock } from './ledger-clock.js'
 import { LogWriter } from './log-writer.js'
-import type { RaftMetrics } from './metrics.js'
 import { Outbox } from './outbox.js'
-import type {
-  ApplyEntry,
-  Clock,
-  Log,
-  LogStore,
-  Random,
-  StateMachine,
-  Transport,
-  TransportHandlers,
-} from './ports.js'
+import type { ApplyEntry, TransportHandlers } from './ports.js'
 import { SnapshotCoordinator } from './snapshots/snapshot-coordinator.js'
-import type { SnapshotPorts, SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
+import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 import { Ticker } from './ticker.js'
-
-export type CoreLoopDependencies = {
-  readonly core: RaftNode
-  readonly logStore: LogStore
-  readonly transport: Transport
-  readonly stateMachine: StateMachine
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
-  readonly metrics: RaftMetrics
-  /** If omitted, no snapshots are sent and only entries that every member has are compacted. */
-  readonly snapshots?: SnapshotPorts
-}
-
-/** Called inside a turn, where a throw is fatal. */
-export type CoreLoopEvents = {
-  /** Called after messages and ticks are processed. Requests made to the core here are handled in the same turn. */
-  readonly onTurn: () => void
-  readonly onTime: (nowMs: number) => void
-  readonly onRole: (role: RoleStatus) => void
-  readonly onReadState: (readState: ReadState) => void
-  readonly onEntry: (entry: ApplyEntry) => void
-  readonly onApplied: (index: Index) => void
-  readonly onTurnEnd: () => void
-  /** The disk, the state machine or an assertion failed, and the loop has ended. Called once, outside any turn. */
-  readonly onFailed: (error: Error) => void
-}
 
 /** Maximum batches of work (`Ready`) taken from the core per turn; the rest wait for the next turn. */
 const READY_ROUNDS_MAX = 8

@@ -5,39 +5,41 @@ export type { CheckArea, CheckFinding } from './check/findings.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
 export { occupantMatcher } from './finder/occupant-words.js'
 export { FinderBusyError } from './finder-busy-error.js'
-export { SCHEMA_VERSION } from './migrations/index.js'
-export { rangeOfOccupant } from './occupants.js'
-export { migrateStateFile } from './open-state.js'
-export type { NotificationFilter, PersonalReads } from './personal-view.js'
 export type {
   AddressOrder,
   AddressQuery,
-  AllocationFilter,
-  ChangePosition,
   ChangeQuery,
-  ChangeRow,
   DayCount,
   Finder,
   FinderResult,
   HostOrder,
   HostQuery,
+  OtherVrfQuery,
+  RegionDay,
+  RegionDayQuery,
+  SearchField,
+} from './finder-queries.js'
+export { addressOrders } from './finder-queries.js'
+export { SCHEMA_VERSION } from './migrations/index.js'
+export { rangeOfOccupant } from './occupants.js'
+export { migrateStateFile } from './open-state.js'
+export type { NotificationFilter, PersonalReads } from './personal-view.js'
+export type {
+  AllocationFilter,
+  ChangePosition,
+  ChangeRow,
   JobReads,
   NetworkCounts,
   Occupant,
   OffsetPage,
-  OtherVrfQuery,
   PageRequest,
   PageWithTotal,
   Reads,
-  RegionDay,
-  RegionDayQuery,
   RegionReads,
   ReservationFilter,
   RetentionStats,
-  SearchField,
   Surroundings,
 } from './reads.js'
-export { addressOrders } from './reads.js'
 export type { NewClusterOptions, OfflineState } from './refound/refound-state.js'
 export {
   installAsCurrentState,

@@ -1,6 +1,5 @@
 // Reads on the main thread. Each is one indexed statement or a lookup in the memory of the ledger (the state machine).
-// reads.ts documents the methods. In the SQL, `claims` holds live (status 0) and held allocations, and
-// `changes.line` is a serialized change.
+// reads.ts documents the methods. In the SQL, `claims` holds live (status 0) and held allocations.
 import type {
   Address,
   AddressRange,
@@ -28,6 +27,7 @@ import type {
 import { ActiveReservations, hasExactReservation } from './active-reservations.js'
 import { AlertPages } from './alert-pages.js'
 import { ClaimPages } from './claim-pages.js'
+import { HistoryReads } from './history-reads.js'
 import { SqliteImportReads } from './import-reads.js'
 import { SqliteJobReads } from './job-reads.js'
 import { occupantsOf } from './occupants.js'
@@ -48,13 +48,6 @@ import type {
 } from './reads.js'
 import { PlainTables } from './records/record-table.js'
 import { SqliteRegionReads } from './region-reads.js'
-import {
-  changeNumberOf,
-  packChangePosition,
-  parseChangeLine,
-  revisionOf,
-} from './tables/change-encoding.js'
-import type { ChangeRaw } from './tables/change-rows.js'
 import {
   type DeletedPools,
   deletedPoolsReader,
@@ -80,13 +73,9 @@ export class SqliteReads implements Reads {
   readonly #activeReservations: ActiveReservations
   readonly #alertPages: AlertPages
   readonly #deleted: () => DeletedPools
-  readonly #changesAfter: Statement<[number, number], ChangeRaw>
-  readonly #changesBefore: Statement<[number, number], ChangeRaw>
-  readonly #firstOfRevision: Statement<[number, number], string>
-  readonly #oldestPosition: Statement<[], number>
+  readonly #history: HistoryReads
   readonly #due: Statement<[], Due>
   readonly #expiredCountAt: Statement<[number, number, number], number>
-  readonly #oldestChangeLine: Statement<[], string>
   readonly #oldestIdempotencyKeyMs: Statement<[], number | null>
 
   constructor(db: Database, dependencies: { readonly ledger: Ledger; readonly state: State }) {
@@ -103,20 +92,7 @@ export class SqliteReads implements Reads {
     this.#activeReservations = new ActiveReservations(db)
     this.#alertPages = new AlertPages(db)
     this.#deleted = deletedPoolsReader(db)
-    this.#changesAfter = db.prepare(
-      'SELECT * FROM changes WHERE position > ? ORDER BY position LIMIT ?',
-    )
-    this.#changesBefore = db.prepare(
-      'SELECT * FROM changes WHERE position < ? ORDER BY position DESC LIMIT ?',
-    )
-    this.#firstOfRevision = db
-      .prepare<[number, number], string>(
-        'SELECT line FROM changes WHERE position BETWEEN ? AND ? ORDER BY position LIMIT 1',
-      )
-      .pluck() as Statement<[number, number], string>
-    this.#oldestPosition = db
-      .prepare<[], number>('SELECT position FROM changes ORDER BY position LIMIT 1')
-      .pluck() as Statement<[], number>
+    this.#history = new HistoryReads(db, dependencies.state)
     this.#due = db.prepare(
       `SELECT (SELECT min(expires_ms) FROM claims WHERE status = 0 AND expires_ms IS NOT NULL) AS expires,
               (SELECT min(held_until_ms) FROM claims WHERE held_until_ms IS NOT NULL) AS held,
@@ -129,9 +105,6 @@ export class SqliteReads implements Reads {
            + (SELECT count(*) FROM reservations WHERE expires_ms <= ?)`,
       )
       .pluck() as Statement<[number, number, number], number>
-    this.#oldestChangeLine = db
-      .prepare<[], string>('SELECT line FROM changes ORDER BY position LIMIT 1')
-      .pluck() as Statement<[], string>
     this.#oldestIdempotencyKeyMs = db
       .prepare<[], number | null>('SELECT min(time_ms) FROM idempotency')
       .pluck() as Statement<[], number | null>
@@ -241,15 +214,6 @@ export class SqliteReads implements Reads {
     return this.#ledger.rows.reservation(id)
   }
 
-  revisionTimeMs(revision: number): number | null {
-    const [from, to] = [
-      packChangePosition({ revision, n: 0 }),
-      packChangePosition({ revision, n: Infinity }),
-    ]
-    const line = this.#firstOfRevision.get(from, to)
-    return line === undefined ? null : parseChangeLine(line).timeMs
-  }
-
   alert(id: number): Alert | null {
     return this.#ledger.rows.alerts.byKey(id)
   }
@@ -350,15 +314,6 @@ export class SqliteReads implements Reads {
     return this.#ledger.hasPendingDeletions()
   }
 
-  changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[] {
-    return this.#changesAfter.all(packChangePosition(position), limit).map(changeRowOf)
-  }
-
-  changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[] {
-    const before = position === null ? Number.MAX_SAFE_INTEGER : packChangePosition(position)
-    return this.#changesBefore.all(before, limit).map(changeRowOf)
-  }
-
   nextDueMs(): number | null {
     const due = this.#due.get()
     const times = [due?.expires, due?.held, due?.reserved].filter(time => typeof time === 'number')
@@ -371,11 +326,10 @@ export class SqliteReads implements Reads {
 
   retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
     const { changeCount, idempotencyCount } = this.#state
-    const line = this.#oldestChangeLine.get()
     return {
       changes: {
         count: changeCount,
-        oldestMs: line === undefined ? null : parseChangeLine(line).timeMs,
+        oldestMs: this.#history.oldestChangeMs(),
       },
       idempotency: {
         count: idempotencyCount,
@@ -384,26 +338,27 @@ export class SqliteReads implements Reads {
     }
   }
 
-  /** Returns the oldest complete revision; a partly pruned one does not count. */
-  oldestRevision(): number {
-    // The anchor is the last pruned change; 0 if nothing was pruned.
-    const { anchorPosition } = this.#state
-    if (anchorPosition === 0) return 0
-    const oldest = this.#oldestPosition.get()
-    const isComplete = oldest !== undefined && changeNumberOf(oldest) === 0
-    return isComplete ? revisionOf(oldest) : revisionOf(anchorPosition) + 1
-  }
-
   searchPast(range: PruneScanRange, limit: number): PrunableClaimSearch {
     return this.#ledger.searchPast(range, limit)
   }
 
-  chainHead(): { readonly revision: number; readonly n: number; readonly hash: Uint8Array } {
-    const { headPosition, headHash } = this.#state
-    return { revision: revisionOf(headPosition), n: changeNumberOf(headPosition), hash: headHash }
+  revisionTimeMs(revision: number): number | null {
+    return this.#history.revisionTimeMs(revision)
   }
-}
 
-function changeRowOf(raw: ChangeRaw): ChangeRow {
-  return { ...parseChangeLine(raw.line), hash: raw.hash }
+  changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[] {
+    return this.#history.changesAfter(position, limit)
+  }
+
+  changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[] {
+    return this.#history.changesBefore(position, limit)
+  }
+
+  oldestRevision(): number {
+    return this.#history.oldestRevision()
+  }
+
+  chainHead(): ReturnType<Reads['chainHead']> {
+    return this.#history.chainHead()
+  }
 }

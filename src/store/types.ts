@@ -1,7 +1,8 @@
 // The store as other modules see it, and its options.
 import type { Outcome } from '../ledger/index.js'
 import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
-import type { Finder, Reads } from './reads.js'
+import type { Finder } from './finder-queries.js'
+import type { Reads } from './reads.js'
 import type { Scans } from './scan/scans.js'
 import type { InstallStep } from './snapshot/file-snapshots.js'
 import type { DiskSpace } from './snapshot/no-room-error.js'

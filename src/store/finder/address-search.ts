@@ -1,7 +1,8 @@
 // Searches the index for occupants: allocations, holds, reservations and gateways. If few rows match the most selective
 // condition, they are filtered and sorted; otherwise rows are scanned in the requested order until the page is full.
+
+import type { AddressOrder, AddressQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
-import type { AddressOrder, AddressQuery } from '../reads.js'
 import {
   type CandidateSources,
   type Condition,

@@ -2,8 +2,8 @@
 // filter them. A position identifies a change in the history. The `audit` table has one row per change, `places` has
 // the address ranges that it affected, and `names` maps the names of actions and entities to numeric codes.
 import { type Address, type Cidr, networkRange } from '../../ledger/index.js'
+import type { ChangeQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
-import type { ChangeQuery } from '../reads.js'
 import { type Sql, sql } from './conditions.js'
 import { prepareSizeClassLookup } from './enclosing-ranges.js'
 import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'

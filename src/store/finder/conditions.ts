@@ -1,7 +1,7 @@
 // Translates a search for occupants (allocations, holds, reservations and gateways; `o` in the SQL) to a per-row check
 // and, where an index applies, a source of candidates. "Facts" are tags, device types and owners, as numeric codes.
 import { foldCase } from '../../lib/index.js'
-import type { AddressQuery, SearchField } from '../reads.js'
+import type { AddressQuery, SearchField } from '../finder-queries.js'
 import { FACT_TAG, type FactCodes, factSearchToken } from './fact-codes.js'
 import { macQuery, wordQuery } from './full-text.js'
 import { KIND_GATEWAY, STATUS_ALLOCATED, STATUS_RESERVED } from './occupant.js'

@@ -1,6 +1,7 @@
 // Queries the daily counts of allocations and releases.
+
+import type { DayCount } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
-import type { DayCount } from '../reads.js'
 import type { DayQuery } from './messages.js'
 import { DEFAULT_VRF } from './occupant.js'
 

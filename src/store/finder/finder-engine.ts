@@ -1,15 +1,9 @@
 // Runs queries on the search index. Each call first spends one time slice updating the index. If the index has then
 // caught up with the state database, the query runs. Both happen in one read transaction on that database.
 import type { Allocation } from '../../ledger/index.js'
+import type { AddressQuery, ChangeQuery, FinderResult, HostQuery } from '../finder-queries.js'
 import type { Database } from '../open.js'
-import type {
-  AddressQuery,
-  ChangeQuery,
-  ChangeRow,
-  FinderResult,
-  HostQuery,
-  Occupant,
-} from '../reads.js'
+import type { ChangeRow, Occupant } from '../reads.js'
 import { AddressSearch } from './address-search.js'
 import { ChangeSearch } from './change-search.js'
 import { DaySearch } from './day-search.js'

@@ -2,8 +2,9 @@
 // sorted. Otherwise hosts are scanned in the requested order until the page is full, falling back to collecting all
 // matches if that takes too many rows. A "source" is a SELECT of candidate ids from an index. `places` holds the
 // regions and addresses that the query is limited to, as ranges of row ids, which are in address order.
+
+import type { HostQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
-import type { HostQuery } from '../reads.js'
 import { type FindEnclosing, type Sql, sql } from './conditions.js'
 import { prepareFindEnclosing } from './enclosing-ranges.js'
 import { FactCodes } from './fact-codes.js'

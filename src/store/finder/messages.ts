@@ -3,15 +3,14 @@ import type { Allocation } from '../../ledger/index.js'
 import type {
   AddressQuery,
   ChangeQuery,
-  ChangeRow,
   DayCount,
   FinderResult,
   HostQuery,
-  Occupant,
   OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
-} from '../reads.js'
+} from '../finder-queries.js'
+import type { ChangeRow, Occupant } from '../reads.js'
 
 /** Asks for the number of allocations and releases per day. */
 export type DayQuery = {

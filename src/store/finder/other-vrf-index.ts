@@ -1,7 +1,8 @@
 // Text search for occupants (allocations, holds and reservations) outside the default VRF. They have only a word index,
 // the table `elsewhere`, so each candidate is read from the state and checked.
+
+import type { OtherVrfQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
-import type { OtherVrfQuery } from '../reads.js'
 import type { CancellationCheck } from './found-ids.js'
 import { indexedText, macQuery, wordQuery } from './full-text.js'
 import type { IndexedOccupant } from './occupant.js'

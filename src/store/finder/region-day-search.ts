@@ -1,7 +1,8 @@
 // Queries the daily counts of regions created and retired, and of hosts allocated and released. A region is a
 // 10.X.Y.0/24 network; `x_days` sums the counts by X.
+
+import type { RegionDay, RegionDayQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
-import type { RegionDay, RegionDayQuery } from '../reads.js'
 
 const COLUMNS = [
   'regions_created AS regionsCreated',

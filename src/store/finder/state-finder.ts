@@ -8,16 +8,15 @@ import { FinderBusyError } from '../finder-busy-error.js'
 import type {
   AddressQuery,
   ChangeQuery,
-  ChangeRow,
   DayCount,
   Finder,
   FinderResult,
   HostQuery,
-  Occupant,
   OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
-} from '../reads.js'
+} from '../finder-queries.js'
+import type { ChangeRow, Occupant } from '../reads.js'
 import { ScanError } from '../scan/scan-slots.js'
 import { QUERY_TIMEOUT_MS } from './finder-engine.js'
 import type {

@@ -5,16 +5,15 @@ import { FinderBusyError } from '../finder-busy-error.js'
 import type {
   AddressQuery,
   ChangeQuery,
-  ChangeRow,
   DayCount,
   Finder,
   FinderResult,
   HostQuery,
-  Occupant,
   OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
-} from '../reads.js'
+} from '../finder-queries.js'
+import type { ChangeRow, Occupant } from '../reads.js'
 import type { DayQuery } from './messages.js'
 import type { StateFinder } from './state-finder.js'
 
