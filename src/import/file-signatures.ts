@@ -16,7 +16,7 @@ export function workbookKindOf(bytes: Buffer): 'xlsx' | 'xls' | 'html' | null {
 }
 
 /** Unsupported file types that users upload by mistake, or rename to a supported extension. */
-export const foreignKinds: readonly { readonly start: Buffer; readonly name: string }[] = [
+export const unsupportedFileTypes: readonly { readonly start: Buffer; readonly name: string }[] = [
   { start: Buffer.from('%PDF-'), name: 'a PDF' },
   { start: Buffer.from('\x89PNG', 'latin1'), name: 'a picture' },
   { start: Buffer.from('ffd8ff', 'hex'), name: 'a picture' },

@@ -1,12 +1,12 @@
 // Detects a file's format and parses it into rows.
 import type { Choices } from './choices.js'
 import type { FileColumn } from './file-columns.js'
-import { foreignKinds, workbookKindOf } from './file-signatures.js'
+import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
 import { tableFormats, textFormats } from './formats/formats.js'
 import { isOwnTable, ownTable, readOwnTables } from './formats/ipam-export.js'
 import { FileRefused } from './refusal.js'
 import { type ParsedRow, RowEmitter } from './rows.js'
-import { readSeparated } from './separated.js'
+import { readDelimitedText } from './separated.js'
 import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
 import { readWorkbook } from './workbook.js'
@@ -34,7 +34,9 @@ export function readFile(
   onRow: (row: ParsedRow) => void,
 ): FileMetadata {
   if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
-  const unsupported = foreignKinds.find(({ start }) => bytes.subarray(0, 16).includes(start))
+  const unsupported = unsupportedFileTypes.find(({ start }) =>
+    bytes.subarray(0, 16).includes(start),
+  )
   if (unsupported !== undefined)
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
   const rows = new RowEmitter(choices, onRow)
@@ -44,16 +46,16 @@ export function readFile(
     const isIpamExport = sheets.length > 0 && sheets.every(sheet => isOwnTable(sheet.rows))
     if (isIpamExport) readOwnTables(sheets, rows)
     else readTables(sheets, rows)
-    return readingOf(isIpamExport ? ownTable.kind : workbookKind, null, rows)
+    return buildMetadata(isIpamExport ? ownTable.kind : workbookKind, null, rows)
   }
   const text = decode(bytes, choices.encoding)
   if (text.text.trim() === '') throw new FileRefused('file-empty', 'The file is empty.')
   noteGuessedEncoding(text, rows)
-  return readingOf(readText(text.text, rows), text.encoding, rows)
+  return buildMetadata(readText(text.text, rows), text.encoding, rows)
 }
 
 /** @throws FileRefused when nothing was found */
-function readingOf(kind: string, encoding: Encoding | null, rows: RowEmitter): FileMetadata {
+function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter): FileMetadata {
   const { columns, notes } = rows
   if (columns.leftOut.length > 0 && rows.count > 0)
     notes.push(`Columns that are left out: ${columns.leftOut.join(', ')}.`)
@@ -75,7 +77,7 @@ function readText(text: string, rows: RowEmitter): string {
     format.read(text, rows)
     return format.kind
   }
-  const sheet = readSeparated(text)
+  const sheet = readDelimitedText(text)
   const tableFormat = tableFormats.find(({ recognizes }) => recognizes(sheet.rows))
   if (tableFormat === undefined) readTables([sheet], rows)
   else tableFormat.read(sheet.rows, rows)

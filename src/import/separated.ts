@@ -12,7 +12,7 @@ const SAMPLE_CHARACTERS = 64 * 1024
 const PREAMBLE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
 
 /** @throws FileRefused */
-export function readSeparated(text: string): Sheet {
+export function readDelimitedText(text: string): Sheet {
   const lastBlankLineEnd = /^\s*/.exec(text)?.[0].lastIndexOf('\n') ?? -1
   const preamble = PREAMBLE.exec(text.slice(lastBlankLineEnd + 1))
   // Leave an empty line in place of the preamble to preserve row numbers.

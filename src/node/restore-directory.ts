@@ -59,6 +59,7 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
       removed: [],
       // Nothing expires and no mail or webhook is sent until the operator runs `ipam effects on`.
       effectsOff: true,
+      // The new cluster's term must be higher than the backup's.
       termAbove: header.term,
     })
     await installAsCurrentState(directory, path, logPosition)

@@ -22,10 +22,10 @@ function open(options: Partial<PasswordHasherOptions> = {}, argon2: Argon2 = nat
 
 /** The real Argon2, wrapped to record its calls and the highest number running at once. */
 function recordingArgon2() {
-  const calls = { hash: 0, verified: [] as string[], running: 0, runningMost: 0 }
+  const calls = { hash: 0, verified: [] as string[], running: 0, maxConcurrent: 0 }
   const counted = async <T>(job: Promise<T>): Promise<T> => {
     calls.running += 1
-    calls.runningMost = Math.max(calls.runningMost, calls.running)
+    calls.maxConcurrent = Math.max(calls.maxConcurrent, calls.running)
     return job.finally(() => {
       calls.running -= 1
     })
@@ -110,7 +110,7 @@ t.test('fifty logins at once run one by one, and those beyond the queue are refu
   const logins = Array.from({ length: 50 }, () => hasher.verify(null, 'correct horse'))
   t.equal(hasher.waitingCount, 20)
   const answers = await Promise.allSettled(logins)
-  t.equal(calls.runningMost, 1)
+  t.equal(calls.maxConcurrent, 1)
   t.equal(answers.filter(({ status }) => status === 'fulfilled').length, 21)
   for (const answer of answers) {
     if (answer.status === 'rejected') t.ok(answer.reason instanceof TooBusyError)

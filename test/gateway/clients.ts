@@ -39,7 +39,7 @@ type Attempt = {
 export type ClientOptions = {
   readonly name: string
   /** Whether the client sends an Idempotency-Key. Without one it does not retry after an unknown outcome. */
-  readonly hasKeys: boolean
+  readonly usesIdempotencyKeys: boolean
 }
 
 export type ClientDependencies = {
@@ -96,7 +96,7 @@ export class Client {
 
   /** A claim abandoned with an unknown outcome, which a retry with the same key can resolve. */
   #unresolved(): Claim | undefined {
-    if (!this.#options.hasKeys) return undefined
+    if (!this.#options.usesIdempotencyKeys) return undefined
     return this.#ownClaims.find(({ allocationRequest, release }) => {
       const last = release ?? allocationRequest
       return last.mayHaveApplied && last.ending === 'given-up'
@@ -144,7 +144,7 @@ export class Client {
     current.attempts += 1
     const command = allocation === null ? allocate(networkId, hostname) : release(allocation.id)
     const key = { scopeHash: current.key, requestHash: command.type }
-    const idempotency = this.#options.hasKeys ? key : null
+    const idempotency = this.#options.usesIdempotencyKeys ? key : null
     const timeoutMs = TIMEOUTS_MS[Math.floor(random() * TIMEOUTS_MS.length)] ?? 0
     const watched = watch(node.submit(command, { idempotency, timeoutMs }))
     this.#attempt = { node, life: node.startCount, watched }
@@ -165,7 +165,7 @@ export class Client {
       return
     }
     if (ending === null || ending.error.outcome === 'unknown') request.mayHaveApplied = true
-    const mayRetry = this.#options.hasKeys || !request.mayHaveApplied
+    const mayRetry = this.#options.usesIdempotencyKeys || !request.mayHaveApplied
     const wantsToRetry = this.isFinishing || this.#dependencies.random() > GIVE_UP_RATE
     if (mayRetry && wantsToRetry) return
     request.ending = 'given-up'

@@ -26,7 +26,7 @@ export class Scenario {
   readonly #faulty = new Map<GatewayNode, Fault>()
 
   constructor(seed: number) {
-    // The peer link is a TCP stream: a frame may be lost, but is never delivered twice.
+    // The peer link is a TCP stream: a frame may be lost on a reconnect, but is never delivered twice.
     const network = { dropRate: seed % 2 === 0 ? 0.02 : 0, delayMaxMs: seed % 3 === 0 ? 40 : 2 }
     const nodeIds = seed % 4 === 0 ? [1, 2, 3, 4, 5] : [1, 2, 3]
     // Some seeds allow only about three uncommitted commands.
@@ -58,7 +58,7 @@ export class Scenario {
 
   #client(at: number, networkId: number): Client {
     return new Client(
-      { name: `client${at}`, hasKeys: at % 3 !== 0 },
+      { name: `client${at}`, usesIdempotencyKeys: at % 3 !== 0 },
       {
         networkId,
         random: this.#random,

@@ -39,6 +39,7 @@ t.test('a held address moves too and stays held', async t => {
   t.equal(world.figures(1), '190 0 0 190')
   t.equal(world.figures(2), '62 0 1 61')
   world.timeMs += HOUR_MS
+  // A `slice` result reports one batch of background work.
   t.strictSame(world.result(expire()), { type: 'slice', rows: 1, more: false })
   t.equal(world.figures(2), '62 0 0 62')
 })
@@ -48,7 +49,12 @@ t.test('a claim that would not fit in the new network prevents its creation', as
     { place: { ip: '10.0.0.64' }, claim: '10.0.0.64', why: 'becomes the network address' },
     { place: { ip: '10.0.0.127' }, claim: '10.0.0.127', why: 'becomes the broadcast address' },
     { place: { count: 70 }, claim: '10.0.0.1-10.0.0.70', why: 'straddles the lower edge' },
-    { place: { prefixLength: 27 }, claim: '10.0.0.32/27', cidr: '10.0.0.0/26', why: 'is a block' },
+    {
+      place: { prefixLength: 27 },
+      claim: '10.0.0.32/27',
+      cidr: '10.0.0.0/26',
+      why: 'blocks never move',
+    },
   ] as const
   for (const { place, claim, why, ...rest } of cases) {
     const world = new World()

@@ -41,7 +41,8 @@ async function work(): Promise<void> {
   }
 }
 
-// Runs one worker more than there are processors, as tests also wait for timers and disks.
-await Promise.all(Array.from({ length: availableParallelism() + 1 }, work))
+// Long tests spend much of their time waiting for timers and other processes, so one more can run beside them.
+const workerCount = availableParallelism() + (values.all ? 1 : 0)
+await Promise.all(Array.from({ length: workerCount }, work))
 report.end({ costs: values.costs ?? false })
 process.exitCode = report.ok ? 0 : 1

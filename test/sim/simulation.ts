@@ -171,7 +171,7 @@ export class Simulation {
     const world = this.#world
     return new Client(
       // All clients but the first send idempotency keys.
-      { name: `client${at}`, hasKeys: at > 0 },
+      { name: `client${at}`, usesIdempotencyKeys: at > 0 },
       {
         get networkId() {
           return world.networkId

@@ -36,7 +36,7 @@ export function goldenLogPath(number: number): string {
 }
 
 /**
- * The numbers of the logs, by the features each adds. 1: everything before pools; 2: pools; 3: members, users, subnets,
+ * The ids of the logs, and the features each one adds. 1: everything before pools; 2: pools; 3: members, users, subnets,
  * reservations and alerts; 4: regions and per-user data; 5: clock corrections; 6: details of VRFs, tags and numbers.
  */
 export const goldenLogs = [1, 2, 3, 4, 5, 6] as const

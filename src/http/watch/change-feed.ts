@@ -23,7 +23,7 @@ export type FeedPage = {
 }
 
 export class ChangeFeed {
-  /** Every change after `#tailStart`, without gaps. Empty while nobody watches. */
+  /** Every change after `#tailStart`, without gaps. Stale while nobody watches; the first watcher resets it. */
   #tail: TailRow[] = []
   #tailStart: ChangePosition = { revision: 0, n: 0 }
   #isPullScheduled = false
@@ -84,7 +84,7 @@ export class ChangeFeed {
     return low
   }
 
-  /** Many transactions may be applied in one turn; they are read together in the next. */
+  /** Many transactions may be applied in one event-loop iteration; they are read together in the next. */
   #pullSoon(): void {
     if (this.#isPullScheduled || this.#watchers.size === 0) return
     this.#isPullScheduled = true

@@ -5,5 +5,5 @@ export type ImportRefusal =
   | { readonly code: 'import-not-found'; readonly uid: string }
   /** The command is not allowed in the import's current state. */
   | { readonly code: 'import-state'; readonly uid: string; readonly state: ImportState }
-  /** The limit is reached and every stored import is in progress. */
+  /** The maximum number of imports is stored, and all are in progress, so none can be dropped. */
   | { readonly code: 'too-many-imports'; readonly max: number }

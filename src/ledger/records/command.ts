@@ -17,10 +17,10 @@ export type CommandDescription<Values> = RecordDescription<Values> & {
 /** @param fields in the order they are encoded in the log */
 export function command<F extends FieldsOf>(
   code: number,
-  since: number,
+  firstVersion: number,
   fields: F,
 ): CommandDescription<ValuesOf<F>> {
-  return { ...(record(fields) as RecordDescription<ValuesOf<F>>), code, since }
+  return { ...(record(fields) as RecordDescription<ValuesOf<F>>), code, since: firstVersion }
 }
 
 export type Commands = Readonly<Record<string, CommandDescription<unknown>>>

@@ -9,8 +9,8 @@ import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import {
   changeUser,
+  createUser,
   deleteUser,
-  invite,
   newPassword,
   type Role,
   roleMeanings,
@@ -43,7 +43,7 @@ export function Invitation({ onClose }: { readonly onClose: () => void }): React
         onCancel={onClose}
         send={async readField => {
           const username = readField('username')
-          await invite({
+          await createUser({
             username,
             password,
             email: readField('email'),

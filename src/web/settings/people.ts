@@ -27,8 +27,7 @@ const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: [
 
 export type NewUser = Pick<User, 'username' | 'email' | 'role'> & { readonly password: string }
 
-/** Creates the user. */
-export async function invite(user: NewUser): Promise<void> {
+export async function createUser(user: NewUser): Promise<void> {
   await call('POST', 'api/users', user)
   await refresh()
 }
