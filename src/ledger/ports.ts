@@ -65,6 +65,7 @@ export type SessionState = {
 }
 
 export type IdempotencyRecord = {
+  /** Hash of the caller, method, path and Idempotency-Key. */
   readonly scopeHash: string
   readonly requestHash: string
   readonly timeMs: number
@@ -89,9 +90,13 @@ export type EndedClaim = {
 
 export type EndedAllocation = EndedClaim & { readonly networkId: number }
 
-/** `GenericEntityRows` has one table for each kind of entity that needs no queries of its own (kinds.ts). */
+/**
+ * All the tables that the ledger reads and writes. `GenericEntityRows` covers the entities that need no queries of
+ * their own (kinds.ts); `CatalogueRows` the tag definitions, custom fields and settings.
+ */
 export interface LedgerRows extends GenericEntityRows, CatalogueRows, ReservationRows, AlertRows {
   readonly regions: RegionRows
+  /** What users keep for themselves, such as shares, notifications and preferences. */
   readonly personal: PersonalRows
   readonly webhooks: WebhookRows
   readonly jobs: JobRows
@@ -108,7 +113,10 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   updateAllocation(allocation: Allocation): void
   /** Up to `limit` live or held claims directly in the network that overlap first..last. Disjoint and sorted. */
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[]
-  /** Up to `limit` live blocks of a network, even a deleted one, in (blockId, id) order with nulls first. */
+  /**
+   * Up to `limit` live blocks of a network, even a deleted one, in (blockId, id) order. Only a pool's blocks have a
+   * `blockId`; the others come first.
+   */
   liveBlocks(networkId: number, limit: number): Allocation[]
   /** The live claim (not a hold) directly in the network with the highest addresses; null when there is none. */
   highestClaim(networkId: number): Allocation | null
@@ -175,6 +183,7 @@ export interface LedgerImage {
   readonly vrfs: readonly Vrf[]
   readonly networks: readonly Network[]
   readonly sessions: readonly SessionState[]
+  /** Users, tokens and signing keys. */
   readonly identity: StoredIdentities
   readonly catalogue: StoredCatalogue
   /** In id order. */
@@ -189,7 +198,7 @@ export interface LedgerImage {
   >
   /** Past claims of a network whose last revision is `sinceRevision` or later, in (revision, id) order. */
   endedClaims(networkId: number, sinceRevision: number): Iterable<EndedClaim>
-  /** Active reservations inside a network, in id order. */
+  /** All active reservations that lie in some network, in id order. */
   reservations(): Iterable<
     Pick<Reservation, 'id' | 'family' | 'first' | 'prefixLength'> & { readonly networkId: number }
   >

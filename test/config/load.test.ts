@@ -348,7 +348,7 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
     error: /auth.core: required/,
   },
   {
-    name: 'an election faster than heartbeats',
+    name: 'an election timeout of too few heartbeats',
     text: 'raft: { election: 100ms }',
     error: /four times raft.heartbeat/,
   },

@@ -13,6 +13,7 @@ import {
 } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
 
+/** A learner is promoted after it has lagged by at most `lagMax` entries for `stableMs`. */
 const options = { everyMs: 50, stableMs: 300, lagMax: 50 }
 
 const add = (nodeId: number, replaces: number | null = null): Command => ({
@@ -221,6 +222,7 @@ t.test('a follower fetches the replication progress from the leader', async t =>
   for (const node of others) await node.crash()
   const asked = watch(follower.gateway.leaderView(60))
   await cluster.clock.run(200)
+  // `known`: the request certainly had no effect.
   t.match(asked.ending, { error: { code: 'no-leader', outcome: 'known' } })
   const later = watch(follower.gateway.leaderView(20_000))
   for (const node of others) await node.start()

@@ -173,7 +173,7 @@ function aimedCidr(
 
 /**
  * Sometimes replaces `cidr` with one around, equal to or inside a "waiting" reservation, which is in no network yet.
- * In a transaction `cidr` may be a step reference, which is left alone.
+ * In a transaction `cidr` may refer to an earlier step's result, and then is left alone.
  */
 export function atWaiting(cidr: string, { reservations }: Targets): string {
   if (typeof cidr !== 'string') return cidr

@@ -14,7 +14,7 @@ export type AppliedCommand = {
 export class MemoryStateMachine implements StateMachine {
   /** The highest index that survives a power cut. By default everything does. */
   durable: 'all' | number = 'all'
-  /** Set to make the next apply throw. */
+  /** While set, every apply throws. */
   failure: Error | null = null
   /** The number of entries in each `apply` call. */
   readonly slices: number[] = []

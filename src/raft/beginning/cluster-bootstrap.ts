@@ -16,7 +16,7 @@ import {
 } from './bootstrap-decision.js'
 
 export type ClusterBootstrapDependencies = {
-  /** Writes the members to disk. A rejection is final: `begun` rejects with it. */
+  /** Writes the members to disk. A rejection is final: `whenBootstrapped` rejects with it. */
   readonly saveInitialMembers: (members: readonly BootstrapMember[]) => Promise<void>
   readonly log: Log
 }

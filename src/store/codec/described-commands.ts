@@ -1,5 +1,6 @@
 // Encodes and decodes "described" commands: those defined by a declarative field list (src/ledger/records/command.ts).
-// The encoding is the numeric code of the command's type, then the fields in order.
+// The encoding is the numeric code of the command's type, then the fields in order. `specialPackers` encodes the few
+// values that take several fields.
 import {
   type Command,
   type CommandDescription,

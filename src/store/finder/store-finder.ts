@@ -36,7 +36,7 @@ export class StoreFinder implements Finder {
     return this.#query(finder => finder.changes(query, signal), signal)
   }
 
-  /** The days with activity, with their counts. */
+  /** How many allocations began and ended, per network and day. */
   days(query: DayQuery, signal: AbortSignal): Promise<readonly DayCount[]> {
     return this.#query(finder => finder.days(query, signal), signal)
   }
@@ -50,6 +50,7 @@ export class StoreFinder implements Finder {
     return this.#query(finder => finder.hosts(query, signal), signal)
   }
 
+  /** How many regions and hosts were created and removed, per day. */
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]> {
     return this.#query(finder => finder.regionDays(query, signal), signal)
   }
@@ -61,6 +62,7 @@ export class StoreFinder implements Finder {
 
   /** Call after a snapshot has replaced the state. Resolves once the old state is no longer being read. */
   onStateReplaced(): Promise<void> {
+    // The index must be rebuilt, so pending queries are told that it is 0 % done.
     return this.#close(new FinderBusyError(0))
   }
 

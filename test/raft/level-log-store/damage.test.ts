@@ -195,7 +195,7 @@ t.test('after a random bit flip in any file the log is refused or intact', async
       }
     }
   }
-  t.ok(outcomes.refused > 20, `most were refused: ${JSON.stringify(outcomes)}`)
+  t.ok(outcomes.refused > 20, `more than 20 were refused: ${JSON.stringify(outcomes)}`)
 })
 
 async function writeCopies(

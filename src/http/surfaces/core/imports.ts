@@ -87,7 +87,7 @@ const readImport = defineRoute({
   summary: 'Read an import and its progress',
   permission: 'read',
   reads: true,
-  // The documentation does not list If-None-Match and 304 for this route.
+  // `tagged` is about ETags: false leaves If-None-Match and 304 out of this route's documentation.
   tagged: false,
   answers: { 200: { description: 'The import.', schema: Import } },
   handle: async call => {
