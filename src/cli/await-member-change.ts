@@ -37,6 +37,8 @@ const POLL_MS = 500
 const REQUEST_TIMEOUT_SECONDS = 2
 /** After this long without a response, try another node. */
 const RESPONSE_TIMEOUT_MS = 5_000
+/** Timeouts tolerated before any server has responded: a busy one may be carrying out the change. */
+const FIRST_TIMEOUTS_MAX = 4
 const STATUS_REQUEST = {
   method: 'GET',
   path: '/api/v1/cluster/status',
@@ -77,8 +79,9 @@ class ChangeWatch {
   isAccepted = false
   /** An earlier request may have arrived, although its answer was lost. */
   #mayHaveArrived = false
-  /** Whether any node has ever responded. Until then, an unreachable server is a fatal error. */
+  /** Whether any node has ever responded. Until then, an unreachable server is a fatal error, unless it is only slow. */
   #hasResponse = false
+  #timeoutCount = 0
   /** Revision of the change; the status of a node that has not reached it is ignored. */
   #revision = 0
 
@@ -159,7 +162,11 @@ class ChangeWatch {
     if (error instanceof RefusedError) {
       this.#hasResponse = true
       if (error.status < 500) throw error
-    } else if (!(error instanceof UnreachableError) || !this.#hasResponse) throw error
-    return (error as Error).message
+      return error.message
+    }
+    if (!(error instanceof UnreachableError)) throw error
+    const mayBeSlow = error.timedOut && ++this.#timeoutCount <= FIRST_TIMEOUTS_MAX
+    if (!this.#hasResponse && !mayBeSlow) throw error
+    return error.message
   }
 }

@@ -29,6 +29,13 @@ export class RefusedError extends Error {
 /** No server answered. */
 export class UnreachableError extends Error {
   override readonly name = 'UnreachableError'
+  /** @param timedOut a server was too slow, rather than absent; it may have received the request */
+  constructor(
+    message: string,
+    readonly timedOut = false,
+  ) {
+    super(message)
+  }
 }
 
 export type ApiRequest = {
@@ -128,6 +135,7 @@ export class Client {
     const { ca } = this.#options
     const body = request.file ?? (request.body === undefined ? null : JSON.stringify(request.body))
     const failures: string[] = []
+    let timedOut = false
     // Every attempt uses the same Idempotency-Key, as a server that did not respond may have applied the write.
     const headers = this.#headers(request)
     for (const server of this.#servers) {
@@ -137,9 +145,10 @@ export class Client {
         return await send(urlOf(server, request), { method, headers, body, signal, ca })
       } catch (error) {
         failures.push(`${server}: ${describeConnectionError(error, server)}`)
+        timedOut ||= signal.aborted
       }
     }
-    throw new UnreachableError(`no server answered (${failures.join('; ')})`)
+    throw new UnreachableError(`no server answered (${failures.join('; ')})`, timedOut)
   }
 
   #headers(request: ApiRequest): Record<string, string> {

@@ -2,6 +2,7 @@
 // departing nodes.
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
+import { deferred } from '../../src/lib/index.js'
 import { type Harness, startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { freePorts } from '../support/processes.js'
@@ -92,6 +93,20 @@ t.test(
   },
 )
 
+t.test('a first response that comes too late does not end the command', async t => {
+  const harness = await startThreeMembers(t)
+  const { gateway } = harness
+  const submit = gateway.submit.bind(gateway)
+  gateway.submit = async (command, context) => {
+    const outcome = await submit(command, context)
+    // The command line gives up on this request, and asks for the status next.
+    await new Promise<void>(resolve => afterFirstStatusRead(harness, resolve))
+    completeRemoval(harness, 3)
+    return outcome
+  }
+  t.match(await runCluster(harness.url, 'remove', '3'), { code: 0, out: /Node 3 is removed/ })
+})
+
 t.test('the node being removed may be the one the CLI talks to', async t => {
   const harness = await startThreeMembers(t)
   harness.gateway.failure = new GatewayError('removed', 'unknown', 'this node was removed')
@@ -154,20 +169,26 @@ t.test('shows why a removal is on hold, and the removal can be cancelled', async
   const harness = await startThreeMembers(t)
   const { gateway } = harness
   harness.raftStatus = { ...harness.raftStatus, leaderId: 1 }
-  afterFirstStatusRead(harness, async () => {
+  afterFirstStatusRead(harness, () => {
     const { progress } = gateway.view
     const withNode2Silent = progress.map(peer =>
       peer.nodeId === 2 ? { ...peer, active: false } : peer,
     )
     gateway.view = { ...gateway.view, progress: withNode2Silent }
-    setTimeout(async () => {
-      t.match(await runCluster(harness.url, 'status'), {
-        out: /leaving \(held: without it the vot/,
-      })
-      t.match(await runCluster(harness.url, 'keep', '3'), { code: 0, out: 'Node 3 stays.\n' })
-    }, 1_000)
   })
-  t.match(await runCluster(harness.url, 'remove', '3'), {
+  const onHold = deferred<void>()
+  const removal = ipam(
+    ['cluster', 'remove', '3'],
+    { IPAM_SERVER: harness.url },
+    undefined,
+    text => {
+      if (text.includes('on hold')) onHold.resolve()
+    },
+  )
+  await Promise.race([onHold.promise, removal])
+  t.match(await runCluster(harness.url, 'status'), { out: /leaving \(held: without it the vot/ })
+  t.match(await runCluster(harness.url, 'keep', '3'), { code: 0, out: 'Node 3 stays.\n' })
+  t.match(await removal, {
     code: 1,
     err: /removal of node 3 is on hold: without it .* no majority \(to cancel: ipam cluster keep 3\) …\nerror: node 3 stays/,
   })
