@@ -282,13 +282,11 @@ t.test('closing the server ends streams with an explicit event or close code', a
 })
 
 t.test('a WebSocket carries the same JSON, one message per change', async t => {
-  const harness = await start(t, { watchHeartbeatMs: 200 })
+  const harness = await start(t)
   allocate(harness, 300)
   const stream = await Stream.open(t, harness, '?from=2')
   const socket = new WebSocket(`${harness.url.replace('http', 'ws')}/api/v1/watch?from=2`)
   const messages: string[] = []
-  let pings = 0
-  socket.on('ping', () => pings++)
   const done = new Promise<void>(resolve => {
     socket.on('message', data => {
       messages.push(String(data))
@@ -303,7 +301,19 @@ t.test('a WebSocket carries the same JSON, one message per change', async t => {
     messages.map(text => JSON.parse(text)),
     events.map(event => event.data),
   )
-  while (pings < 2) await new Promise(resolve => setTimeout(resolve, 10))
+  socket.close()
+})
+
+t.test('a WebSocket that answers pings stays open', async t => {
+  // Nothing else runs here: work that delayed a pong by one heartbeat would get the socket closed.
+  const harness = await start(t, { watchHeartbeatMs: 1_000 })
+  const socket = new WebSocket(`${harness.url.replace('http', 'ws')}/api/v1/watch`)
+  let pings = 0
+  await new Promise<void>(resolve => {
+    socket.on('ping', () => ++pings === 2 && resolve())
+    socket.on('close', () => resolve())
+  })
+  t.equal(pings, 2)
   t.equal(socket.readyState, WebSocket.OPEN)
   socket.close()
 })
