@@ -40,7 +40,7 @@ export function PoolsPage({ subpath }: PageProps): ReactNode {
   const regions = useData<Regions>([...countriesKey, 'any'], 'ipam/regions?page_size=1', isSignedIn)
   const [family, name] = subpath.split('/')
   if (name && (family === 'ip' || family === 'number'))
-    return <PoolPage key={subpath} family={family} name={decodeName(name)} />
+    return <PoolPage key={subpath} family={family} name={decodeURIComponent(name)} />
   if (!ipPools || !numberPools) return <Loading />
   const rows = [...ipPools.map(ipRow), ...numberPools.map(numberRow)]
   const nearlyFull = rows.filter(isNearlyFull)
@@ -145,12 +145,3 @@ const columns = (): Column<Row>[] => [
   },
   { title: t('free'), cellClass: 'right num', cell: ({ free }) => formatCount(free) },
 ]
-
-/** A name typed into the address bar may not be encoded, like `50%`. */
-function decodeName(segment: string): string {
-  try {
-    return decodeURIComponent(segment)
-  } catch {
-    return segment
-  }
-}
