@@ -32,7 +32,8 @@ export async function compileAddons(steps) {
 
 /**
  * SQLite is a single source file, so -flto is used to let GCC parallelize most of the work, with a plain build as the
- * fallback. SQLite recommends -O2: it runs as fast as the package's -O3 and compiles sooner.
+ * fallback. -O1 compiles a third sooner than -O2; it slows plain SQL by a tenth, and an allocation by less than we can
+ * measure.
  */
 async function compile(steps, name, label) {
   const jobs = String(availableParallelism())
@@ -48,10 +49,10 @@ async function compile(steps, name, label) {
     return runNpm(steps, args, { environment, what: label })
   }
   if (process.platform === 'linux' && jobs !== '1' && process.env.CFLAGS === undefined) {
-    await build(`-O2 -flto=${jobs}`).catch(() => {})
+    await build(`-O1 -flto=${jobs}`).catch(() => {})
     if (loads(name)) return
   }
-  await build('-O2')
+  await build('-O1')
   if (!loads(name)) throw new Error(`${name} was compiled and still does not load.`)
 }
 

@@ -28,7 +28,9 @@ if (files.length === 0) {
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1))
 
 const report = new Report(process.stdout, files.length)
-const waiting = groupFiles(files)
+// Tests wait for timers, disks and other processes, the long ones most, so there are more workers than processors.
+const workerCount = availableParallelism() + (values.all ? 2 : 1)
+const waiting = groupFiles(files, workerCount)
 
 async function work(): Promise<void> {
   for (let group = waiting.shift(); group; group = waiting.shift()) {
@@ -41,8 +43,6 @@ async function work(): Promise<void> {
   }
 }
 
-// Long tests spend much of their time waiting for timers and other processes, so one more can run beside them.
-const workerCount = availableParallelism() + (values.all ? 1 : 0)
 await Promise.all(Array.from({ length: workerCount }, work))
 report.end({ costs: values.costs ?? false })
 process.exitCode = report.ok ? 0 : 1

@@ -3,9 +3,9 @@ import { readdirSync } from 'node:fs'
 
 /** Slow by nature: simulations, tests that kill real processes, and acceptance tests of the API documents. */
 const LONG = /^(acceptance|sim|system)\/|\.long$/
-/** These take minutes, so they start first: otherwise one of them would run alone at the end. */
-const LONGEST = /^(sim\/mutations|system\/(install|prepare))/
-const FILES_PER_PROCESS_MAX = 24
+/** These take longest, so they start first: otherwise one of them would run alone at the end. */
+const LONGEST = /^(sim\/|system\/(install|prepare|snapshot)|web\/(addresses|api-pages|console))/
+const FILES_PER_GROUP_MIN = 12
 
 /** Which tests to run: the quick ones, the long ones, or those under `paths`. */
 export type Choice = {
@@ -38,27 +38,27 @@ export function chooseFiles(files: readonly string[], { quick, long, paths }: Ch
   })
 }
 
-/** One list of files for each process. Long files run alone; quick ones share with others of their top-level folder. */
-export function groupFiles(files: readonly string[]): string[][] {
+/** One list of files for each process, in the order in which to start them. Long files run alone. */
+export function groupFiles(files: readonly string[], workerCount: number): string[][] {
   const rank = (file: string) => (LONGEST.test(nameOf(file)) ? 0 : 1)
   const alone = files
     .filter(isLong)
     .sort((a, b) => rank(a) - rank(b))
     .map(file => [file])
-  const folders = new Map<string, string[]>()
-  for (const file of files.filter(file => !isLong(file))) {
-    const folder = nameOf(file).split('/')[0] ?? ''
-    folders.set(folder, [...(folders.get(folder) ?? []), file])
-  }
-  // Small groups last, so that all processes finish at about the same time.
-  const shared = [...folders.values()].flatMap(inEqualParts).sort((a, b) => b.length - a.length)
-  return [...alone, ...shared]
+  const quick = files.filter(file => !isLong(file))
+  return [...alone, ...inShrinkingGroups(quick, workerCount)]
 }
 
-function inEqualParts(files: readonly string[]): string[][] {
-  const parts = Math.ceil(files.length / FILES_PER_PROCESS_MAX)
-  return Array.from({ length: parts }, (_, n) => {
-    const from = Math.floor((n * files.length) / parts)
-    return files.slice(from, Math.floor(((n + 1) * files.length) / parts))
-  })
+/**
+ * Each process loads and optimizes the same code again, so the first groups are large. The last are small, so that all
+ * workers finish at about the same time.
+ */
+function inShrinkingGroups(files: readonly string[], workerCount: number): string[][] {
+  const left = [...files]
+  const groups: string[][] = []
+  while (left.length > 0) {
+    const size = Math.max(FILES_PER_GROUP_MIN, Math.ceil(left.length / (2 * workerCount)))
+    groups.push(left.splice(0, size))
+  }
+  return groups
 }

@@ -99,9 +99,15 @@ t.test('quick files share processes, long ones have their own', async t => {
     'a named file runs even if it is long',
   )
   t.same(choose(true, false, 'ledger'), files.slice(0, 2))
+  t.same(groupFiles(files, 2), [files.slice(3, 4), files.slice(4), files.slice(0, 3)])
+})
+
+t.test('groups of quick files shrink, and hold each file once', async t => {
+  const files = Array.from({ length: 100 }, (_, at) => `dist/test/ledger/${at}.test.js`)
+  const groups = groupFiles(files, 2)
+  t.same(groups.flat(), files)
   t.same(
-    // The two long files run alone; the quick ones are grouped by top-level folder.
-    groupFiles(files).map(group => group.length),
-    [1, 1, 2, 1],
+    groups.map(group => group.length),
+    [25, 19, 14, 12, 12, 12, 6],
   )
 })

@@ -7,8 +7,14 @@ const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
 /** Catches endless loops, which the 20-minute timeout per file in run-files.ts cannot interrupt. */
 const SILENT_MS_MAX = 1_500_000
 const STDERR_CHARACTERS_MAX = 4000
-/** A larger young heap means less garbage collection. */
-const NODE_FLAGS = ['--enable-source-maps', '--min-semi-space-size=32', '--max-semi-space-size=64']
+const NODE_FLAGS = [
+  '--enable-source-maps',
+  // A larger young heap means less garbage collection.
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=64',
+  // Most code runs too briefly to repay the time that V8's optimizer spends on inlining.
+  '--no-turbo-inlining',
+]
 
 export type Listener = {
   /** Called for each assertion. */

@@ -7,7 +7,10 @@ import { mutations } from './mutations.js'
 
 const SEEDS_MAX = 200
 /** Failures of the planted edit itself, or of the simulator's process. They do not count as finding the bug. */
-const BROKEN_RUN = /^its process ended|ReferenceError|SyntaxError|is not a function/
+const BROKEN_RUN =
+  /^its process ended|^the simulation did not finish|ReferenceError|SyntaxError|is not a function/
+/** Source maps are of no use here, and are slow to load. */
+const nodeFlags = process.execArgv.filter(flag => flag !== '--enable-source-maps')
 const main = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? '../main.ts' : '../main.js', import.meta.url),
 )
@@ -17,7 +20,7 @@ for (const { name, foundAt } of mutations) {
     // `foundAt` is a seed known to find the bug. If it no longer does, the search continues with the next seeds.
     const seeds = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--jobs', '1']
     const args = [main, '--mutation', name, ...seeds]
-    const { stdout, stderr } = spawnSync(process.execPath, [...process.execArgv, ...args], {
+    const { stdout, stderr } = spawnSync(process.execPath, [...nodeFlags, ...args], {
       encoding: 'utf8',
       maxBuffer: 1 << 26,
     })
