@@ -1,11 +1,12 @@
 // Which test files run, and which of them share a process.
 import { readdirSync } from 'node:fs'
 
-/** Slow by nature: simulations, tests that kill real processes, and acceptance tests of the API documents. */
+/** Slow by nature: simulations, large data, real processes and browsers, and acceptance tests of the API documents. */
 const LONG = /^(acceptance|sim|system)\/|\.long$/
-/** These take longest, so they start first: otherwise one of them would run alone at the end. */
-const LONGEST = /^(sim\/|system\/(install|prepare|snapshot)|web\/(addresses|api-pages|console))/
-const FILES_PER_GROUP_MIN = 12
+/** These take longest, so each has its own process and starts first: otherwise one would run alone at the end. */
+const LONGEST =
+  /^(sim\/|system\/(install|prepare|snapshot)|web\/(addresses|api-pages|console)\.long)/
+const QUICK_FILES_PER_GROUP_MIN = 12
 
 /** Which tests to run: the quick ones, the long ones, or those under `paths`. */
 export type Choice = {
@@ -38,26 +39,31 @@ export function chooseFiles(files: readonly string[], { quick, long, paths }: Ch
   })
 }
 
-/** One list of files for each process, in the order in which to start them. Long files run alone. */
+/** One list of files for each process, in the order in which to start them. */
 export function groupFiles(files: readonly string[], workerCount: number): string[][] {
-  const rank = (file: string) => (LONGEST.test(nameOf(file)) ? 0 : 1)
-  const alone = files
-    .filter(isLong)
-    .sort((a, b) => rank(a) - rank(b))
-    .map(file => [file])
+  const isLongest = (file: string) => LONGEST.test(nameOf(file))
+  const long = files.filter(file => isLong(file) && !isLongest(file))
   const quick = files.filter(file => !isLong(file))
-  return [...alone, ...inShrinkingGroups(quick, workerCount)]
+  return [
+    ...files.filter(isLongest).map(file => [file]),
+    ...inShrinkingGroups(long, workerCount, 1),
+    ...inShrinkingGroups(quick, workerCount, QUICK_FILES_PER_GROUP_MIN),
+  ]
 }
 
 /**
  * Each process loads and optimizes the same code again, so the first groups are large. The last are small, so that all
  * workers finish at about the same time.
  */
-function inShrinkingGroups(files: readonly string[], workerCount: number): string[][] {
+function inShrinkingGroups(
+  files: readonly string[],
+  workerCount: number,
+  sizeMin: number,
+): string[][] {
   const left = [...files]
   const groups: string[][] = []
   while (left.length > 0) {
-    const size = Math.max(FILES_PER_GROUP_MIN, Math.ceil(left.length / (2 * workerCount)))
+    const size = Math.max(sizeMin, Math.ceil(left.length / (2 * workerCount)))
     groups.push(left.splice(0, size))
   }
   return groups

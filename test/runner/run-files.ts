@@ -30,6 +30,14 @@ for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
   })
 }
 
+const environment = { ...process.env }
+
+/** So that a variable set by one file, such as one that turns off certificate checks, does not reach the next. */
+function restoreEnvironment(): void {
+  for (const name of Object.keys(process.env)) if (!(name in environment)) delete process.env[name]
+  Object.assign(process.env, environment)
+}
+
 t.setTimeout(0) // No overall timeout; each file has its own.
 for (const file of files) {
   const startedMs = performance.now()
@@ -37,6 +45,7 @@ for (const file of files) {
     current.test = t
     await import(pathToFileURL(resolve(file)).href)
   })
+  restoreEnvironment()
   t.comment(`took: ${Math.round(performance.now() - startedMs)} ms, ${file}`)
 }
 

@@ -1,6 +1,6 @@
 // Runs a cluster under random faults. No address may be allocated twice, no acknowledged write may be lost, and no
 // refused request may take effect. A scenario's `findings` are the violations.
-// CI runs 8 seeds. More: SEEDS=500 node --import tsx test/gateway/random.test.ts; one: SEED=17.
+// CI runs 8 seeds. More: SEEDS=500 node --import tsx test/gateway/random.long.test.ts; one: SEED=17.
 import t from 'tap'
 import { Scenario } from './scenario.js'
 
