@@ -16,6 +16,8 @@ const prebuilt = ['@node-rs/argon2', '@node-rs/crc32']
 const UNUSED_FEATURES = ['FTS3', 'FTS3_PARENTHESIS', 'FTS4', 'RTREE', 'GEOPOLY', 'DBSTAT_VTAB']
   .map(feature => `-USQLITE_ENABLE_${feature}`)
   .join(' ')
+/** GCC spends 20 seconds on this check in a file of SQLite's size, even though its warnings are hidden. */
+const NO_INDENTATION_CHECK = '-Wno-misleading-indentation'
 
 /** @param steps the progress display: `steps.during(text, work)` shows the text while the work runs */
 export async function compileAddons(steps) {
@@ -32,19 +34,20 @@ export async function compileAddons(steps) {
 
 /**
  * SQLite is a single source file, so -flto is used to let GCC parallelize most of the work, with a plain build as the
- * fallback. -O1 compiles a third sooner than -O2; it slows plain SQL by a tenth, and an allocation by less than we can
+ * fallback. -O1 compiles in half the time of -O2; it slows plain SQL by a tenth, and an allocation by less than we can
  * measure.
  */
 async function compile(steps, name, label) {
   const jobs = String(availableParallelism())
   const build = flags => {
-    const defaults = {
-      CFLAGS: `${flags} ${UNUSED_FEATURES}`,
+    const environment = {
       CXXFLAGS: flags,
       LDFLAGS: flags,
       JOBS: jobs,
+      ...process.env,
+      // The user's flags come last, so they win.
+      CFLAGS: [flags, UNUSED_FEATURES, NO_INDENTATION_CHECK, process.env.CFLAGS ?? ''].join(' '),
     }
-    const environment = { ...defaults, ...process.env }
     const args = ['rebuild', name, '--ignore-scripts=false', '--foreground-scripts']
     return runNpm(steps, args, { environment, what: label })
   }

@@ -9,8 +9,9 @@ import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 import { runBash } from './workflow.js'
 
-/** Compiles SQLite without optimization, which would take most of the time, and turns off install analytics. */
-export const FAST_BUILD = 'export CFLAGS=-O0 CXXFLAGS=-O0 SCARF_ANALYTICS=false'
+/** Turns off the optimizer and one slow warning, which would take most of the time, and install analytics. */
+export const FAST_BUILD =
+  "export CFLAGS='-O0 -Wno-misleading-indentation' CXXFLAGS=-O0 SCARF_ANALYTICS=false"
 /** Lets better-sqlite3 run its install script. npm 12 requires this option, and older versions ignore it. */
 export const ALLOW_SCRIPTS = '--allow-scripts=better-sqlite3'
 
