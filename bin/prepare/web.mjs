@@ -25,25 +25,25 @@ const stampFile = join(root, 'dist', '.web')
  * @param steps reports the progress
  * @param purpose what the build is for: 'tests', 'program' (`npm start`) or 'package'
  */
-export async function buildWeb(steps, purpose) {
+export async function installWebPackages(steps, purpose) {
+  const withDevPackages = purpose === 'tests'
+  if (isInstalled(withDevPackages)) return
+  const what = 'installing the packages of the console'
+  const devOption = withDevPackages ? '--include=dev' : '--omit=dev'
+  const args = ['install', '--ignore-scripts', '--no-save', devOption, '--prefix', source]
+  await steps.during(what, () => runNpm(steps, args, { what }))
+}
+
+/** @param installing the promise of `installWebPackages` */
+export async function buildWeb(steps, purpose, installing) {
   try {
-    await installAndBundle(steps, purpose === 'tests')
+    await installing
+    if (!isCurrent()) await steps.during('building the console', bundle)
   } catch (error) {
     if (purpose !== 'program') throw error
     // The API is still useful without the console.
     process.stderr.write(`ipam: starting without the console: ${error.message}\n`)
   }
-}
-
-async function installAndBundle(steps, withDevPackages) {
-  if (!isInstalled(withDevPackages)) {
-    const devOption = withDevPackages ? '--include=dev' : '--omit=dev'
-    const args = ['install', '--ignore-scripts', '--no-save', devOption, '--prefix', source]
-    await steps.during('installing the packages of the console', () =>
-      runNpm(steps, args, { what: 'installing the packages of the console' }),
-    )
-  }
-  if (!isCurrent()) await steps.during('building the console', bundle)
 }
 
 function isInstalled(withDevPackages) {
