@@ -10,14 +10,14 @@ type Event = { readonly id: string; readonly event: string; readonly data: Recor
 /** Each server starts with two revisions: 1 creates the cluster, and 2 this network. */
 const start = harnessStarter('10.0.0.0/16')
 
-function allocate(harness: Harness, times: number): void {
+function allocate(harness: Harness, times: number, description: string | null = null): void {
   for (let index = 0; index < times; index++)
     harness.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
       place: { count: 1 },
       hostname: `h${index}`,
-      description: null,
+      description,
       tags: [],
       ttlMs: 3_600_000,
     })
@@ -262,7 +262,8 @@ t.test('a client that stops reading is dropped, others are not held up', async t
   while (!(await harness.registry.metrics()).includes('http_watchers 2'))
     await new Promise(resolve => setTimeout(resolve, 20))
   while (!(await harness.registry.metrics()).includes('http_watchers_dropped_total 1')) {
-    allocate(harness, 100)
+    // Long events fill the socket's buffers sooner.
+    allocate(harness, 100, 'x'.repeat(4000))
     // Keep reading, or this stream would stall and be dropped too.
     t.equal((await stream.take(100)).length, 100)
   }

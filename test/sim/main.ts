@@ -1,5 +1,6 @@
 // npm run simulate -- --seeds N [--from BASE] [--seconds S] [--jobs J] runs new seeds, one per processor at a time,
-// until one violates an invariant. --seed S replays one and prints its whole trace; --mutation NAME plants a bug first.
+// until one violates an invariant. --seed S replays one and prints its whole trace, with --scenario NAME only one of its
+// three parts. --mutation NAME plants a bug first.
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { installMutation } from './mutations/install-mutation.js'
@@ -11,6 +12,7 @@ const { values } = parseArgs({
     seeds: { type: 'string', default: '100' },
     from: { type: 'string' },
     seed: { type: 'string' },
+    scenario: { type: 'string' },
     seconds: { type: 'string' },
     jobs: { type: 'string' },
     mutation: { type: 'string' },
@@ -19,6 +21,8 @@ const { values } = parseArgs({
 const mutation = values.mutation ?? null
 const numberOf = (text: string | undefined) => (text === undefined ? null : Number(text))
 const singleSeed = numberOf(values.seed)
+if (values.scenario !== undefined && singleSeed === null)
+  throw new Error('--scenario needs --seed.')
 const seeds = singleSeed === null ? Number(values.seeds) : 1
 const jobs = Math.min(numberOf(values.jobs) ?? availableParallelism(), seeds)
 
@@ -28,7 +32,7 @@ async function createRunners(): Promise<readonly SeedRunner[]> {
   if (singleSeed === null) return Array.from({ length: jobs }, () => new ProcessRunner(mutation))
   // Imported only after `installMutation`, so that its loader hooks can patch the product's modules.
   const { runSeed } = await import('./run-seed.js')
-  return [{ run: runSeed, close: () => {} }]
+  return [{ run: seed => runSeed(seed, values.scenario), close: () => {} }]
 }
 
 const summary = await simulate({

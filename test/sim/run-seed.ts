@@ -5,12 +5,25 @@ import { type SeedReport, Totals } from './report.js'
 import { Simulation } from './simulation.js'
 import { ClockSimulation } from './wrong-clocks/clock-simulation.js'
 
-/** Stops at the first simulation that reports a violation. */
-export async function runSeed(seed: number): Promise<SeedReport> {
+const scenarios = {
+  'wrong-clocks': ClockSimulation,
+  main: Simulation,
+  'put-back': RestoreSimulation,
+}
+export type ScenarioName = keyof typeof scenarios
+
+/**
+ * Stops at the first simulation that reports a violation.
+ * @param only the name of one scenario; by default all run
+ */
+export async function runSeed(seed: number, only?: string): Promise<SeedReport> {
+  const chosen = Object.entries(scenarios).filter(([name]) => only === undefined || name === only)
+  if (chosen.length === 0)
+    throw new Error(`There is no scenario ${only}: there are ${Object.keys(scenarios).join(', ')}.`)
   const totals = new Totals()
   const trace: string[] = []
   let findings: readonly string[] = []
-  for (const SimulationClass of [ClockSimulation, Simulation, RestoreSimulation]) {
+  for (const [, SimulationClass] of chosen) {
     const report = await new SimulationClass(seed).run()
     totals.add(report)
     trace.push(...report.trace)

@@ -39,6 +39,8 @@ export class Simulation {
   /** Requests membership changes. */
   readonly #administrator: Administrator
   readonly #claimCounts = newClaimCounts()
+  /** The webhook deliveries that were last found outstanding, and at which log index. */
+  #outstanding: { readonly index: number; readonly deliveries: readonly string[] } | null = null
 
   constructor(seed: number) {
     // The plan has its own random generator, so that changing the plan does not shift the run's random numbers.
@@ -120,9 +122,17 @@ export class Simulation {
       if (gateway.pendingCount() !== 0) unmet.push(`node ${nodeId} still waits for an outcome`)
     const leader = world.leaderNow()
     if (unmet.length > 0 || leader === undefined) return unmet
-    const { store, driver } = leader
-    // The last condition: no webhook delivery is outstanding.
-    return world.observer.webhooks.outstandingDeliveries(store.reads, driver.entryTimeMs())
+    return this.#outstandingDeliveries(leader)
+  }
+
+  /** Slow to work out, and only a new entry can settle a delivery, so the answer is kept until then. */
+  #outstandingDeliveries({ store, driver }: SimulatedNode): readonly string[] {
+    const index = store.appliedIndex()
+    if (this.#outstanding?.index === index) return this.#outstanding.deliveries
+    const { webhooks } = this.#world.observer
+    const deliveries = webhooks.outstandingDeliveries(store.reads, driver.entryTimeMs())
+    if (deliveries.length > 0) this.#outstanding = { index, deliveries }
+    return deliveries
   }
 
   /** Checks that all states are equal and consistent, and that they match what clients were told. */

@@ -9,9 +9,9 @@ import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 import { runBash } from './workflow.js'
 
-/** Turns off the optimizer and one slow warning, which would take most of the time, and install analytics. */
+/** Turns off the optimizer and one slow warning, which would take most of the time, and needless network requests. */
 export const FAST_BUILD =
-  "export CFLAGS='-O0 -Wno-misleading-indentation' CXXFLAGS=-O0 SCARF_ANALYTICS=false"
+  "export CFLAGS='-O0 -Wno-misleading-indentation' CXXFLAGS=-O0 SCARF_ANALYTICS=false npm_config_prefer_offline=true"
 /** Lets better-sqlite3 run its install script. npm 12 requires this option, and older versions ignore it. */
 export const ALLOW_SCRIPTS = '--allow-scripts=better-sqlite3'
 
@@ -19,12 +19,13 @@ export async function checkInstallAndRun(
   t: Test,
   directory: string,
   installArguments: string,
+  variables = '',
 ): Promise<void> {
   const empty = join(directory, 'empty')
   const prefix = join(directory, 'prefix')
   mkdirSync(empty)
   const installed = await runBash(
-    `${FAST_BUILD}; npm install -g --prefix '${prefix}' ${installArguments}`,
+    `${FAST_BUILD}; ${variables} npm install -g --prefix '${prefix}' ${installArguments}`,
     {
       directory: empty,
     },

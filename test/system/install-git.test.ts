@@ -1,11 +1,31 @@
 // Tests installing with `npm install -g` from a git URL.
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import t from 'tap'
 import { projectRoot } from '../support/processes.js'
 import { ALLOW_SCRIPTS, checkInstallAndRun } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
+import { runBash } from './workflow.js'
+
+/**
+ * Offers this checkout's SQLite as the prebuilt one that most users download. npm installs from git twice, and
+ * install.test.ts already covers compiling.
+ * @returns the variable that makes better-sqlite3's install script look in the directory
+ */
+async function offerPrebuiltSqlite(directory: string): Promise<string> {
+  const sqlite = join(projectRoot(), 'node_modules', 'better-sqlite3')
+  const { version } = JSON.parse(readFileSync(join(sqlite, 'package.json'), 'utf8'))
+  const { versions, platform, arch } = process
+  const name = `better-sqlite3-v${version}-node-v${versions.modules}-${platform}-${arch}.tar.gz`
+  const addon = 'build/Release/better_sqlite3.node'
+  await runBash(`tar czf '${join(directory, name)}' -C '${sqlite}' ${addon}`)
+  return `npm_config_better_sqlite3_local_prebuilds='${directory}'`
+}
 
 /** Without `--install-links`, npm leaves a link to a folder that it deletes (github.com/npm/cli/issues/9406). */
 t.test('npm install -g from a git URL', async t => {
   const options = `--install-links --allow-git=all ${ALLOW_SCRIPTS}`
-  await checkInstallAndRun(t, temporaryDirectory(t), `${options} 'git+file://${projectRoot()}'`)
+  const directory = temporaryDirectory(t)
+  const variables = await offerPrebuiltSqlite(directory)
+  await checkInstallAndRun(t, directory, `${options} 'git+file://${projectRoot()}'`, variables)
 })

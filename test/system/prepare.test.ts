@@ -25,7 +25,7 @@ function prepare(
   const child = spawn(process.execPath, args, {
     cwd: clone,
     stdio: ['ignore', 'ignore', 'pipe'],
-    env: { ...environmentWithoutTestHooks(), ...environment },
+    env: { ...environmentWithoutTestHooks(), npm_config_prefer_offline: 'true', ...environment },
     ...(user === undefined ? {} : { uid: user, gid: user }),
   })
   let printed = ''

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
+import { SEED_MS_MAX } from '../runner.js'
 import { edited } from './mutate.js'
 import { mutations } from './mutations.js'
 
@@ -15,17 +16,25 @@ const main = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? '../main.ts' : '../main.js', import.meta.url),
 )
 
-for (const { name, foundAt } of mutations) {
+/** Runs the simulator with a planted bug. @returns the first finding and its seed, if any */
+function simulate(mutation: string, args: readonly string[], timeout?: number) {
+  const command = [...nodeFlags, main, '--mutation', mutation, ...args]
+  const { stdout, stderr } = spawnSync(process.execPath, command, {
+    encoding: 'utf8',
+    maxBuffer: 1 << 26,
+    timeout,
+  })
+  const found = /^FOUND: (.*)/m.exec(stdout)?.[1]
+  const seed = /^again: .* --seed (\d+)$/m.exec(stdout)?.[1]
+  return { found, seed, stderr }
+}
+
+for (const { name, foundAt, foundIn = 'main' } of mutations) {
   t.test(`${name} is found`, async t => {
-    // `foundAt` is a seed known to find the bug. If it no longer does, the search continues with the next seeds.
-    const seeds = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--jobs', '1']
-    const args = [main, '--mutation', name, ...seeds]
-    const { stdout, stderr } = spawnSync(process.execPath, [...nodeFlags, ...args], {
-      encoding: 'utf8',
-      maxBuffer: 1 << 26,
-    })
-    const found = /^FOUND: (.*)/m.exec(stdout)?.[1]
-    const seed = /^again: .* --seed (\d+)$/m.exec(stdout)?.[1]
+    const known = simulate(name, ['--seed', `${foundAt}`, '--scenario', foundIn], SEED_MS_MAX)
+    if (known.found === undefined) t.comment('foundAt or foundIn is out of date: searching')
+    const search = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--jobs', '1']
+    const { found, seed, stderr } = known.found === undefined ? simulate(name, search) : known
     t.comment(`seed ${seed}: ${found}`)
     t.ok(found !== undefined && seed !== undefined, name, { stderr })
     t.notMatch(

@@ -1,9 +1,12 @@
 // Bugs that the simulator must find, as small edits to the product's source. mutate.ts applies them at load time.
+import type { ScenarioName } from '../run-seed.js'
 
 export type Mutation = {
   readonly name: string
   /** A seed known to find the bug; the search starts there. */
   readonly foundAt: number
+  /** The scenario of that seed that finds it; default: 'main'. */
+  readonly foundIn?: ScenarioName
   /** Path of the source file from the project's root, without extension. */
   readonly module: string
   readonly edits: readonly Edit[]
@@ -261,6 +264,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'go-by-the-wall-clock',
     foundAt: 1,
+    foundIn: 'wrong-clocks',
     module: 'src/raft/elapsed-time',
     edits: [
       {
@@ -272,30 +276,35 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'set-the-time-and-move-no-ends',
     foundAt: 1,
+    foundIn: 'wrong-clocks',
     module: 'src/ledger/rules/clock',
     edits: [{ find: "context.rows.ends.queueClaimsAndReservations('all')", replace: 'void 0' }],
   },
   {
     name: 'follow-the-fastest-clock',
     foundAt: 3,
+    foundIn: 'wrong-clocks',
     module: 'src/raft/entry-clock',
     edits: [{ find: 'clocks[Math.floor((clocks.length - 1) / 2)]', replace: 'clocks.at(-1)' }],
   },
   {
     name: 'forget-what-was-slept-through',
     foundAt: 1,
+    foundIn: 'wrong-clocks',
     module: 'src/raft/elapsed-time',
     edits: [{ find: 'if (sleptMs > SLEEP_MIN_MS)', replace: 'if (sleptMs < 0)' }],
   },
   {
     name: 'take-standing-still-for-silence',
     foundAt: 3,
+    foundIn: 'wrong-clocks',
     module: 'src/raft/ticker',
     edits: [{ find: 'if (ticks > stallTicksMax)', replace: 'if (ticks < 0)' }],
   },
   {
     name: 'forget-what-others-have-told',
     foundAt: 1,
+    foundIn: 'put-back',
     module: 'src/raft/history/history-watch',
     edits: [
       {
@@ -312,12 +321,14 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'elect-who-lacks-what-is-committed',
     foundAt: 15,
+    foundIn: 'put-back',
     module: 'src/raft/core/node-state',
     edits: [{ find: 'lastTerm !== term ? lastTerm < term : lastIndex < index', replace: 'false' }],
   },
   {
     name: 'hold-an-old-history-against-nobody',
     foundAt: 4,
+    foundIn: 'put-back',
     module: 'src/raft/history/judge',
     edits: [
       {
