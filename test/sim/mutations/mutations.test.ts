@@ -7,6 +7,7 @@ import { edited } from './mutate.js'
 import { mutations } from './mutations.js'
 
 const SEEDS_MAX = 200
+const BUG_MS_MAX = 1_200_000
 /** Failures of the planted edit itself, or of the simulator's process. They do not count as finding the bug. */
 const BROKEN_RUN =
   /^its process ended|^the simulation did not finish|ReferenceError|SyntaxError|is not a function/
@@ -28,6 +29,9 @@ function simulate(mutation: string, args: readonly string[], timeout?: number) {
   const seed = /^again: .* --seed (\d+)$/m.exec(stdout)?.[1]
   return { found, seed, stderr }
 }
+
+// The time limit is for each bug, as all together can take longer on a busy machine.
+t.beforeEach(() => t.setTimeout(BUG_MS_MAX))
 
 for (const { name, foundAt, foundIn = 'main' } of mutations) {
   t.test(`${name} is found`, async t => {
