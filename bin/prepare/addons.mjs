@@ -34,8 +34,8 @@ export async function compileAddons(steps) {
 
 /**
  * SQLite is a single source file, so -flto is used to let GCC parallelize most of the work, with a plain build as the
- * fallback. -O1 compiles in half the time of -O2; it slows plain SQL by a tenth, and an allocation by less than we can
- * measure.
+ * fallback. -O1 compiles in about half the time of -O2. It slows plain SQL by a tenth, and allocations by less than
+ * we can measure.
  */
 async function compile(steps, name, label) {
   const jobs = String(availableParallelism())
