@@ -99,6 +99,21 @@ t.test('a removal that would leave no live majority is refused, unless forced', 
   t.equal((await removal).status, 204, 'a dead node that is not a voter can be removed')
 })
 
+t.test('a removal waits for a new leader to hear from its followers', async t => {
+  const harness = await start(t)
+  const { gateway } = harness
+  const heard = gateway.view
+  const progress = heard.progress.map(peer => ({ ...peer, active: peer.nodeId === heard.leaderId }))
+  const views = [{ ...heard, progress }]
+  gateway.leaderView = async () => views.shift() ?? heard
+  let isAnswered = false
+  const removal = harness.call('DELETE', `${NODES}/3`).finally(() => (isAnswered = true))
+  while (!isAnswered && lastCommand(harness)?.type !== 'member.remove')
+    await new Promise(resolve => setTimeout(resolve, 5))
+  gateway.apply({ type: 'member.forget', nodeId: 3 })
+  t.equal((await removal).status, 204)
+})
+
 t.test('a removal that the leader postpones shows the reason, and can be cancelled', async t => {
   const harness = await start(t)
   harness.raftStatus = { ...leaderlessFollower, leaderId: 1 }

@@ -1,10 +1,16 @@
 // Test helpers that query nodes for their allocations, state hash, applied index and metrics.
 import { setTimeout as sleep } from 'node:timers/promises'
-import { call } from './http.js'
+import { type Allocation, call } from './http.js'
+import { until } from './until.js'
 
-export async function listAllocations(url: string): Promise<{ id: string; ip: string }[]> {
-  const response = await fetch(`${url}/api/v1/allocations`)
-  return (await response.json()) as { id: string; ip: string }[]
+export async function listAllocations(url: string): Promise<Allocation[]> {
+  // A busy node may answer 503, which tells a client to try again.
+  const { status, body } = await until(`${url} lists its allocations`, async () => {
+    const answer = await call(url, '/api/v1/allocations')
+    return answer.status === 503 ? null : answer
+  })
+  if (status !== 200) throw new Error(`${url} answered ${status}: ${JSON.stringify(body)}`)
+  return body as Allocation[]
 }
 
 type StateHash = { readonly applied_index: number; readonly hash: string }

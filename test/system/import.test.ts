@@ -3,7 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
-import { type Allocation, call } from './http.js'
+import { listAllocations } from './cluster-queries.js'
+import { call } from './http.js'
 import { until } from './until.js'
 
 const ROWS = Number(process.env.IPAM_IMPORT_ROWS ?? 5_000)
@@ -74,6 +75,5 @@ const finished = (cluster: ClusterOfThree, id: string): Promise<Import> =>
   })
 
 async function hostnamesAt(url: string): Promise<(string | null)[]> {
-  const { body } = await call(url, '/api/v1/allocations')
-  return (body as Allocation[]).map(({ hostname }) => hostname)
+  return (await listAllocations(url)).map(({ hostname }) => hostname)
 }

@@ -12,10 +12,11 @@ for (const count of [3, 2])
     const { directory, daemons, urls } = await startCluster(t)
     const [firstUrl = ''] = urls
     const network = await createNetwork(firstUrl, '10.0.0.0/16')
+    // Chosen while the nodes run, so that none of their ports counts as free.
+    const ports = await freePorts(count)
     await Promise.all(daemons.map(daemon => daemon.end('SIGTERM')))
     const file = join(directory, 'cluster.yaml')
     let text = readFileSync(file, 'utf8')
-    const ports = await freePorts(count)
     for (const [at, port] of ports.entries()) {
       const line = new RegExp(`(node_id: ${at + 1}, raft_addr: "127.0.0.1:)\\d+`)
       text = text.replace(line, `$1${port}`)

@@ -70,7 +70,7 @@ const removeNode = defineRoute({
   handle: async (call, { query }) => {
     requireCluster(call)
     const nodeId = nodeIdOf(call.param('id'))
-    if (query.force !== true) requireLiveQuorum(await leaderView(call), nodeId)
+    if (query.force !== true) await requireLiveQuorum(call, nodeId)
     const forced = query.force === true ? ({ forced: true } as const) : {}
     const { headers } = await submit(call, { type: 'member.remove', nodeId, ...forced }, null)
     const { cluster, store } = call.app
@@ -153,7 +153,10 @@ const transferLeadership = defineRoute({
   handle: async (call, { body }) => {
     requireCluster(call)
     const { raft } = call.app
-    const view = await leaderViewAfterContact(call, body.node_id ?? null)
+    const view = await leaderViewAfterContact(
+      call,
+      view => !awaitsSuccessor(view, body.node_id ?? null),
+    )
     const target = body.node_id ?? mostCaughtUp(view)
     if (target === view.leaderId) return { status: 204, body: null }
     requireMember(call, target)
@@ -173,25 +176,35 @@ const transferLeadership = defineRoute({
   },
 })
 
-/** Waits briefly until the leader has heard from the target, or from any other voter if there is no target. */
-async function leaderViewAfterContact(call: Call, target: number | null): Promise<LeaderView> {
+/** A new leader has not yet heard from its followers, so this waits briefly for a view that `isEnough`. */
+async function leaderViewAfterContact(
+  call: Call,
+  isEnough: (view: LeaderView) => boolean,
+): Promise<LeaderView> {
   const { clock } = call.app
   const untilMs = clock.monotonicMs() + Math.min(HEARD_WITHIN_MS, call.timeoutMs)
   for (;;) {
-    const view = await leaderView(call)
-    const { leaderId, voters, progress } = view
-    const candidates = (target === null ? voters : [target]).filter(id => id !== leaderId)
-    const isHeard = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
-    const isDoneWaiting = candidates.some(isHeard) || !candidates.some(id => voters.includes(id))
-    if (isDoneWaiting || clock.monotonicMs() >= untilMs) return view
+    const view = await call.app.gateway.leaderView(call.timeoutMs)
+    if (isEnough(view) || clock.monotonicMs() >= untilMs) return view
     await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
   }
 }
 
+function isHeard({ progress }: LeaderView, nodeId: number): boolean {
+  return progress.find(peer => peer.nodeId === nodeId)?.active === true
+}
+
+/** Whether the target, or any other voter if there is no target, has yet to answer the leader. */
+function awaitsSuccessor(view: LeaderView, target: number | null): boolean {
+  const { leaderId, voters } = view
+  const candidates = (target === null ? voters : [target]).filter(id => id !== leaderId)
+  return !candidates.some(id => isHeard(view, id)) && candidates.some(id => voters.includes(id))
+}
+
 /** @throws ApiError 409 */
-function requireElectable({ voters, progress }: LeaderView, target: number): void {
-  const isVoter = voters.includes(target)
-  if (isVoter && progress.find(({ nodeId }) => nodeId === target)?.active === true) return
+function requireElectable(view: LeaderView, target: number): void {
+  const isVoter = view.voters.includes(target)
+  if (isVoter && isHeard(view, target)) return
   const why = isVoter ? 'does not answer the leader' : 'is not a voter'
   throw new ApiError(409, 'not-electable', `Node ${target} cannot lead now: it ${why}.`)
 }
@@ -220,10 +233,6 @@ function addMemberCommand(body: { node_id: number; addr: string; api_addr?: stri
   return { type: 'member.add', nodeId, raftAddress, apiAddress } as const
 }
 
-function leaderView(call: Call): Promise<LeaderView> {
-  return call.app.gateway.leaderView(call.timeoutMs)
-}
-
 /** @throws ApiError 400 */
 function nodeIdOf(text: string): number {
   if (!/^[1-9]\d{0,14}$/.test(text))
@@ -239,9 +248,10 @@ function requireMember(call: Call, nodeId: number): void {
 }
 
 /** @throws ApiError 409 */
-function requireLiveQuorum({ voters, progress }: LeaderView, removedId: number): void {
-  const isActive = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
-  const risk = quorumRiskOfRemoving(removedId, voters, isActive)
+async function requireLiveQuorum(call: Call, removedId: number): Promise<void> {
+  const riskIn = (view: LeaderView) =>
+    quorumRiskOfRemoving(removedId, view.voters, id => isHeard(view, id))
+  const risk = riskIn(await leaderViewAfterContact(call, view => riskIn(view) === null))
   if (risk === null) return
   throw new ApiError(
     409,
