@@ -105,8 +105,11 @@ export class ClockJob {
     const { reading, time, clock } = this.#dependencies
     if ((time()?.movingMs ?? 0) !== 0) return true
     const termState = this.#currentTermState()
-    if (termState === null || termState.hasRecordedDowntime || (reading()?.standstillMs ?? 0) === 0)
-      return false
+    if (termState === null || termState.hasRecordedDowntime) return false
+    const clockReading = reading()
+    // A leader that has just started must apply its log before it knows whether there was downtime.
+    if (clockReading === null) return true
+    if (clockReading.standstillMs === 0) return false
     // If a member's version is too old for `clock.set`, the leader enforces the grace period after downtime locally.
     return clock.monotonicMs() - termState.sinceMs < DOWNTIME_GRACE_MS
   }

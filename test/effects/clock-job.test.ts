@@ -12,9 +12,11 @@ const START_MS = Date.UTC(2027, 0, 1)
 
 /**
  * A leader whose commands are all refused, because a member runs an older version. `differenceMs` is how far the nodes'
- * clocks are ahead of cluster time.
+ * clocks are ahead of cluster time. `reading` is null while a new leader has not yet compared the clocks.
  */
-async function leaderWithOlderMember(reading: { differenceMs: number; standstillMs: number }) {
+async function leaderWithOlderMember(
+  reading: { differenceMs: number; standstillMs: number } | null,
+) {
   const clock = new SimClock()
   const node = clock.node()
   const submitted: Command[] = []
@@ -31,7 +33,7 @@ async function leaderWithOlderMember(reading: { differenceMs: number; standstill
       },
       leadingTerm: () => 3,
       onStatus: () => () => {},
-      reading: () => ({ ...reading, isStart: false }),
+      reading: () => reading && { ...reading, isStart: false },
       time: () => UNCORRECTED_TIME,
       timeMs: () => START_MS + clock.nowMs,
       effectsOff: () => false,
@@ -76,6 +78,11 @@ t.test('expiry is suspended for an hour after a standstill that could not be rec
   ])
   await clock.run(20_000)
   t.notOk(job.isExpirySuspended)
+})
+
+t.test('nothing expires before a new leader knows whether there was a standstill', async t => {
+  const { job } = await leaderWithOlderMember(null)
+  t.ok(job.isExpirySuspended)
 })
 
 t.test('history is not pruned by age for a week after expiry dates were shifted', async t => {
