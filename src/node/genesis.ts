@@ -28,8 +28,7 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
   const { members, versionLimit, raft, store, clock, log } = dependencies
   let busy = false
   const attempt = async (): Promise<void> => {
-    // The state is safe to read on a leader, since a node whose store has failed does not lead.
-    if (busy || raft.status().role !== 'leader') return
+    if (busy || raft.status().role !== 'leader' || hasFailed(store)) return
     const cluster = store.reads.cluster()
     const initialMembers = cluster === null ? members() : []
     if (initialMembers === null) return
@@ -51,6 +50,7 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
   let cancel = () => {}
   const schedulePoll = (): void => {
     cancel = clock.after(POLL_MS, () => {
+      if (hasFailed(store)) return
       void attempt()
       if ((store.reads.cluster()?.commandVersion ?? 1) < COMMAND_VERSION) schedulePoll()
     })
@@ -61,6 +61,16 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
   return () => {
     unsubscribe()
     cancel()
+  }
+}
+
+/** Reading a failed store throws. The node is then stopping, and reports the cause itself. */
+function hasFailed(store: StoreView): boolean {
+  try {
+    store.reads.cluster()
+    return false
+  } catch {
+    return true
   }
 }
 

@@ -16,12 +16,13 @@ const noop = () => {}
 function startLeader(limit: number, clusterVersion: number | null) {
   const submitted: { command: Command; context: SubmitContext }[] = []
   const timers: (() => void)[] = []
-  const state = { limit, version: clusterVersion, role: 'leader' }
+  const state = { limit, version: clusterVersion, role: 'leader', hasFailed: false }
   const { store } = new FakeGateway()
-  const cluster = () =>
-    state.version === null
-      ? null
-      : { clusterId: 1, clusterUuid: 'c-1', members: [], commandVersion: state.version }
+  const cluster = () => {
+    if (state.hasFailed) throw new Error('The state of this node failed')
+    if (state.version === null) return null
+    return { clusterId: 1, clusterUuid: 'c-1', members: [], commandVersion: state.version }
+  }
   const stop = proposeGenesis({
     clusterId: 1,
     members: () => [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd-1' }],
@@ -72,4 +73,12 @@ t.test('a cluster moves to the new command version once its last member is upgra
   t.equal(state.version, COMMAND_VERSION)
   await runCheck()
   t.equal(submitted.length, 1, 'it is proposed only once')
+})
+
+t.test('the periodic check does not crash a node whose state has failed', async t => {
+  const { state, submitted, runCheck } = startLeader(6, 6)
+  state.limit = COMMAND_VERSION
+  state.hasFailed = true
+  await t.resolves(runCheck())
+  t.same(submitted, [])
 })
