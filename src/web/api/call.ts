@@ -113,7 +113,7 @@ async function fetchWithRetry(
       return null
     })
     if (response === null || (!skipsRetry && retryableStatuses.has(response.status))) {
-      isIndexing = await reportUnavailable(response)
+      isIndexing = await reportUnavailable(response, signal)
       await new Promise(done => setTimeout(done, RETRY_MS[Math.min(attempt, RETRY_MS.length - 1)]))
       signal?.throwIfAborted()
       continue
@@ -128,8 +128,13 @@ async function fetchWithRetry(
 }
 
 /** @returns whether the only problem is that the search index is not ready */
-async function reportUnavailable(response: Response | null): Promise<boolean> {
+async function reportUnavailable(
+  response: Response | null,
+  signal?: AbortSignal,
+): Promise<boolean> {
   const body = response && ((await response.json().catch(() => null)) as ErrorBody | null)
+  // Cancelling a request cuts off its body, which says nothing about the node.
+  signal?.throwIfAborted()
   const isIndexing = body?.reason === 'search-not-ready'
   if (isIndexing) indexing.set(true)
   else connectionProblem.set(body?.reason ? 'undecided' : 'silent')
