@@ -18,7 +18,9 @@ const SECRET = 'a secret for tests only, long enough'
 const WRONG_SECRET = 'not the secret of this cluster at all'
 
 t.test('nodes that must not join are refused, and the cluster keeps running', async t => {
-  const cluster = await startCluster(t)
+  // So that a busy machine causes no election. The node with the wrong secret keeps the short default.
+  const environment = { IPAM_RAFT_ELECTION: '3s' }
+  const cluster = await startCluster(t, ({ options }) => new Daemon({ ...options, environment }))
   const network = await createNetwork(cluster.urls[0] as string, '10.0.0.0/16')
   await t.test('a second daemon on the same directory', t => checkSecondDaemon(t, cluster))
   await t.test('a wrong secret', t => checkWrongSecret(t, cluster, network.id))
