@@ -1,6 +1,9 @@
 // A test client that allocates addresses in a loop. If the connection breaks or the node is still starting, it retries
 // on the next node with the same idempotency key.
 import { randomUUID } from 'node:crypto'
+import http from 'node:http'
+import https from 'node:https'
+import { text as readText } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { notInService } from './http.js'
 
@@ -73,17 +76,24 @@ type Answer =
 
 async function allocate(url: string, networkId: string, key: string): Promise<Answer> {
   try {
-    const response = await fetch(`${url}/api/v1/allocations`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json', 'idempotency-key': key },
-      body: JSON.stringify({ network_id: networkId, hostname: `host-${key.slice(0, 8)}` }),
-    })
-    const text = await response.text()
-    if (notInService(response.status, text)) return { type: 'broken' }
-    if (response.status !== 201) return { type: 'refused', text: `${response.status} ${text}` }
+    const body = { network_id: networkId, hostname: `host-${key.slice(0, 8)}` }
+    const response = await post(`${url}/api/v1/allocations`, key, body)
+    const status = response.statusCode ?? 0
+    const text = await readText(response)
+    if (notInService(status, text)) return { type: 'broken' }
+    if (status !== 201) return { type: 'refused', text: `${status} ${text}` }
     const { id, ip, hostname } = JSON.parse(text) as Omit<AcknowledgedAllocation, 'atMs'>
     return { type: 'done', id, ip, hostname }
   } catch {
     return { type: 'broken' }
   }
+}
+
+/** Not with `fetch`, which costs the client as much processor time as the request costs a node. */
+function post(url: string, key: string, body: object): Promise<http.IncomingMessage> {
+  const { request } = url.startsWith('https:') ? https : http
+  const headers = { 'content-type': 'application/json', 'idempotency-key': key }
+  return new Promise((resolve, reject) => {
+    request(url, { method: 'POST', headers }, resolve).on('error', reject).end(JSON.stringify(body))
+  })
 }

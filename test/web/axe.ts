@@ -7,7 +7,11 @@ const axeSource = readFileSync(
   createRequire(import.meta.url).resolve('axe-core/axe.min.js'),
   'utf8',
 )
-const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
+const OPTIONS = {
+  runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'],
+  // Otherwise axe also describes every element that passed.
+  resultTypes: ['violations'],
+}
 
 type Finding = {
   readonly id: string
@@ -17,8 +21,8 @@ type Finding = {
 
 /** @returns one line for each serious or critical violation */
 export async function accessibilityViolations(page: Page): Promise<string[]> {
-  await page.evaluate(axeSource)
-  const runAxe = `axe.run({ runOnly: ${JSON.stringify(TAGS)} }).then(({ violations }) => violations)`
+  if (await page.evaluate('window.axe === undefined')) await page.evaluate(axeSource)
+  const runAxe = `axe.run(${JSON.stringify(OPTIONS)}).then(({ violations }) => violations)`
   const violations = (await page.evaluate(runAxe)) as Finding[]
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
