@@ -108,10 +108,15 @@ export function parseNodes(value: unknown): NodeSpec[] {
   if (!Array.isArray(value))
     throw new ConfigError('nodes must be a list of {node_id, raft_addr, api_addr}')
   const nodes = value.map((entry: unknown, position) => parseNode(entry, `nodes[${position}]`))
-  for (const field of ['nodeId', 'raftAddress', 'apiAddress'] as const) {
+  const uniqueFields = [
+    ['nodeId', 'node_id'],
+    ['raftAddress', 'raft_addr'],
+    ['apiAddress', 'api_addr'],
+  ] as const
+  for (const [field, key] of uniqueFields) {
     const seen = new Set<string | number>()
     for (const node of nodes) {
-      if (seen.has(node[field])) throw new ConfigError(`nodes names ${field} ${node[field]} twice`)
+      if (seen.has(node[field])) throw new ConfigError(`nodes names ${key} ${node[field]} twice`)
       seen.add(node[field])
     }
   }

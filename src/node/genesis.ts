@@ -28,7 +28,7 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
   const { members, versionLimit, raft, store, clock, log } = dependencies
   let busy = false
   const attempt = async (): Promise<void> => {
-    if (busy || raft.status().role !== 'leader' || hasFailed(store)) return
+    if (busy || raft.status().role !== 'leader' || store.hasFailed()) return
     const cluster = store.reads.cluster()
     const initialMembers = cluster === null ? members() : []
     if (initialMembers === null) return
@@ -50,7 +50,7 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
   let cancel = () => {}
   const schedulePoll = (): void => {
     cancel = clock.after(POLL_MS, () => {
-      if (hasFailed(store)) return
+      if (store.hasFailed()) return
       void attempt()
       if ((store.reads.cluster()?.commandVersion ?? 1) < COMMAND_VERSION) schedulePoll()
     })
@@ -61,16 +61,6 @@ export function proposeGenesis(dependencies: GenesisDependencies): () => void {
   return () => {
     unsubscribe()
     cancel()
-  }
-}
-
-/** Reading a failed store throws. The node is then stopping, and reports the cause itself. */
-function hasFailed(store: StoreView): boolean {
-  try {
-    store.reads.cluster()
-    return false
-  } catch {
-    return true
   }
 }
 

@@ -134,6 +134,10 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#live.background?.durableIndex() ?? this.appliedIndex()
   }
 
+  hasFailed(): boolean {
+    return this.#failure !== null
+  }
+
   appliedIndex(): number {
     return this.#live.appliedIndex
   }

@@ -55,6 +55,8 @@ export interface StoreView {
   readonly scans: Scans
   /** The search index. */
   readonly finder: Finder
+  /** After a disk failure every read throws. The node is then stopping, and reports the cause itself. */
+  hasFailed(): boolean
   /** Index of the last applied entry. */
   appliedIndex(): number
   /** The cluster's time as of the last applied entry, ms since 1970. */

@@ -320,7 +320,7 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
   {
     name: 'a duplicate node id',
     text: 'nodes: [{ node_id: 1, raft_addr: "a:1", api_addr: "a:2" }, { node_id: 1, raft_addr: "b:1", api_addr: "b:2" }]',
-    error: /nodeId 1 twice/,
+    error: /node_id 1 twice/,
   },
   {
     name: 'a node list without this node',

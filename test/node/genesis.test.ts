@@ -28,7 +28,7 @@ function startLeader(limit: number, clusterVersion: number | null) {
     members: () => [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd-1' }],
     versionLimit: () => state.limit,
     raft: { status: () => ({ role: state.role }), onStatus: () => noop } as never,
-    store: { ...store, reads: { ...store.reads, cluster } },
+    store: { ...store, reads: { ...store.reads, cluster }, hasFailed: () => state.hasFailed },
     gateway: {
       submit: async (command, context) => {
         submitted.push({ command, context })

@@ -84,6 +84,7 @@ export class FakeGateway implements GatewayView {
       reads: this.#reads(),
       scans: this.#scans(),
       finder: this.finder,
+      hasFailed: () => false,
       appliedIndex: () => this.#revision,
       appliedTimeMs: () => this.timeMs,
       session: () => null,

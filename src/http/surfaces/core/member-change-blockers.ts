@@ -8,6 +8,11 @@ import {
 } from '../../../gateway/index.js'
 import type { Member } from '../../../ledger/index.js'
 
+/** Whether the node has answered the leader recently. */
+export function isHeard({ progress }: LeaderView, nodeId: number): boolean {
+  return progress.find(peer => peer.nodeId === nodeId)?.active === true
+}
+
 /** @returns a phrase that says why the member's removal or promotion must wait, or null if it need not */
 export function memberChangeBlockedReason(
   member: Member,
@@ -15,8 +20,8 @@ export function memberChangeBlockedReason(
   view: LeaderView,
 ): string | null {
   const { nodeId, leaving, forced, replaces } = member
-  const { voters, learners, progress } = view
-  const isActive = (id: number) => progress.find(peer => peer.nodeId === id)?.active === true
+  const { voters, learners } = view
+  const isActive = (id: number) => isHeard(view, id)
   if (leaving === true) {
     const successor = members.find(other => other.replaces === nodeId)
     if (successor !== undefined && !voters.includes(successor.nodeId))

@@ -1,6 +1,7 @@
 // Membership routes. Any node accepts a request and records it in the replicated member list; the leader then
 // carries out the change. A `guarded` route needs an admin token from non-loopback clients, even where sign-in is
 // otherwise off. A `direct` route submits no command.
+
 import { isIP } from 'node:net'
 import { Type } from '@sinclair/typebox'
 import {
@@ -16,6 +17,7 @@ import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { requireCluster } from './cluster.js'
 import { KeepRequest, NewMember, Replacement, Transfer } from './member-bodies.js'
+import { isHeard } from './member-change-blockers.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Cluster'
@@ -188,10 +190,6 @@ async function leaderViewAfterContact(
     if (isEnough(view) || clock.monotonicMs() >= untilMs) return view
     await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
   }
-}
-
-function isHeard({ progress }: LeaderView, nodeId: number): boolean {
-  return progress.find(peer => peer.nodeId === nodeId)?.active === true
 }
 
 /** Whether the target, or any other voter if there is no target, has yet to answer the leader. */
