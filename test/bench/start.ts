@@ -1,8 +1,10 @@
 // npm run bench:start: measures how long one node takes until /readyz succeeds, and its memory use at that point.
 // It does so with an empty node, then with START_ADDRESSES addresses (default: a million).
+
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Daemon, freePorts } from '../support/processes.js'
 import { call } from '../system/http.js'
 import { fill } from './fill.js'
@@ -35,7 +37,7 @@ async function measureStarts(label: string): Promise<void> {
     await daemon.end('SIGTERM')
     const begunMs = performance.now()
     daemon.start()
-    await daemon.ready()
+    await daemon.ready(() => sleep(25)) // A fixed pause keeps the measurement precise.
     times.push(performance.now() - begunMs)
   }
   print(`${label}: ready in ${milliseconds(median(times))}, ${formatCurrentMemory([daemon])}`)

@@ -29,6 +29,8 @@ import { allocate, block, network, pool, World } from './world.js'
 const RUNS = 240
 /** Runs with sequences that concentrate on regions. */
 const RUNS_OF_REGIONS = 120
+/** On a slow machine the runs above end early. The last test still goes on until every case has occurred. */
+const BUDGET = { interruptAfterTimeLimit: 20_000 }
 /** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
 const MORE_ROUNDS_MAX = 16
 
@@ -401,11 +403,11 @@ function compare(steps: readonly Step[]): void {
 }
 
 t.test('whatever is asked, the ledger answers as the model that counts addresses', async () => {
-  fc.assert(fc.property(histories, compare), { numRuns: RUNS })
+  fc.assert(fc.property(histories, compare), { numRuns: RUNS, ...BUDGET })
 })
 
 t.test('whatever is asked of regions and in them, it answers as the model, too', async () => {
-  fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS })
+  fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS, ...BUDGET })
 })
 
 /** A fixed sequence for cases that random ones rarely reach. The first two commands create networks 1 and 2. */

@@ -68,34 +68,48 @@ const createdByNextAvailable: readonly Task[] = [
 
 /** Ansible's result for one task. If it failed, `msg` says why. */
 type TaskResult = { readonly changed: boolean; readonly failed?: boolean; readonly msg: string }
+type PlayResult = { readonly tasks: readonly { hosts: { localhost: TaskResult } }[] }
 
 type Step = { readonly task: Task; readonly state: 'present' | 'absent'; readonly check?: boolean }
 
-/** Runs a playbook. @returns the messages of the tasks that report a change @throws Error if a task fails */
-async function play(
+/**
+ * Runs one playbook with a play for each list of steps. Ansible packs each module once per playbook, which is slow.
+ * @returns for each play, the messages of the tasks that report a change
+ * @throws Error if a task fails
+ */
+async function runPlays(
   { url, token }: NetBoxHarness,
-  steps: readonly Step[],
-): Promise<readonly string[]> {
-  const tasks = steps.map(({ task: [module, data, extraOptions], state, check = false }) => ({
+  plays: readonly (readonly Step[])[],
+): Promise<string[][]> {
+  const taskOf = ({ task: [module, data, extraOptions], state, check = false }: Step) => ({
     name: module,
     check_mode: check,
     [`netbox.netbox.netbox_${module}`]: {
       ...{ netbox_url: url, netbox_token: token, state, data, ...extraOptions },
     },
-  }))
+  })
   const playOptions = { hosts: 'localhost', connection: 'local', gather_facts: false }
+  const playbook = plays.map(steps => ({ ...playOptions, tasks: steps.map(taskOf) }))
   const directory = mkdtempSync(join(tmpdir(), 'playbook-'))
   const file = join(directory, 'playbook.json')
-  writeFileSync(file, JSON.stringify([{ ...playOptions, tasks }]))
+  writeFileSync(file, JSON.stringify(playbook))
   try {
-    return changesIn(await run(file, directory))
+    const output = await run(file, directory)
+    return JSON.parse(output.slice(output.indexOf('{'))).plays.map(changesIn)
   } finally {
     rmSync(directory, { recursive: true, force: true })
   }
 }
 
 function run(playbook: string, home: string): Promise<string> {
-  const env = { ...process.env, HOME: home, ANSIBLE_STDOUT_CALLBACK: 'json' }
+  const env = {
+    ...process.env,
+    HOME: home,
+    ANSIBLE_STDOUT_CALLBACK: 'json',
+    // These only make Ansible faster.
+    ANSIBLE_PIPELINING: 'true',
+    ANSIBLE_MODULE_COMPRESSION: 'ZIP_STORED',
+  }
   return new Promise(resolve => {
     const options = ['-i', 'localhost,', playbook]
     // Ignore the exit code: the output says which task failed and why.
@@ -103,9 +117,7 @@ function run(playbook: string, home: string): Promise<string> {
   })
 }
 
-function changesIn(output: string): readonly string[] {
-  const { plays } = JSON.parse(output.slice(output.indexOf('{')))
-  const tasks: readonly { hosts: { localhost: TaskResult } }[] = plays[0].tasks
+function changesIn({ tasks }: PlayResult): string[] {
   const all = tasks.map(({ hosts }) => hosts.localhost)
   const failed = all.find(result => result.failed)
   if (failed !== undefined) throw new Error(JSON.stringify(failed.msg))
@@ -117,19 +129,22 @@ t.test('a playbook creates, reruns, dry-runs and deletes', { skip: skipReason },
   const present = (task: Task): Step => ({ task, state: 'present' })
   const absent = (task: Task): Step => ({ task, state: 'absent' })
   const backwards = [...objects].reverse()
+  const dryRunDeletes = backwards.map(task => ({ ...absent(task), check: true }))
+  const [created = [], rerun, deleted = []] = await runPlays(netbox, [
+    [...objects, ...nextAvailable].map(present),
+    [...dryRunDeletes, ...objects.map(present)],
+    [...createdByNextAvailable, ...backwards].map(absent),
+  ])
 
-  const created = await play(netbox, [...objects, ...nextAvailable].map(present))
   t.equal(created.length, objects.length + nextAvailable.length, created.join(', '))
   t.strictSame(created.slice(-2), ['ip_address 10.20.0.1/24 created', 'prefix 10.0.0.0/24 created'])
 
-  const dryRunDeletes = backwards.map(task => ({ ...absent(task), check: true }))
   const removable = created.slice(0, objects.length).reverse()
   t.strictSame(
-    await play(netbox, [...dryRunDeletes, ...objects.map(present)]),
+    rerun,
     removable.map(message => message.replace('created', 'deleted')),
     'existing objects are unchanged, and --check only reports what it would delete',
   )
 
-  const deleted = await play(netbox, [...createdByNextAvailable, ...backwards].map(absent))
   t.equal(deleted.length, objects.length + createdByNextAvailable.length, deleted.join(', '))
 })

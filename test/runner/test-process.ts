@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { Parser, type Result } from 'tap-parser'
+import { hideExtraCertificates } from '../support/extra-certificates.js'
 
 const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
 /** Catches endless loops, which the 20-minute timeout per file in run-files.ts cannot interrupt. */
@@ -28,6 +29,7 @@ export type Listener = {
 export function runProcess(files: readonly string[], listener: Listener): Promise<string | null> {
   const child = spawn(process.execPath, [...NODE_FLAGS, program, ...files], {
     stdio: ['ignore', 'pipe', 'pipe'],
+    env: hideExtraCertificates(process.env),
     // Its own process group, so that anything the tests start can be killed with it.
     detached: true,
   })

@@ -4,8 +4,8 @@ import { randomInt } from 'node:crypto'
 import { createWriteStream, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:net'
 import { dirname, join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import { pollPause } from './poll-pause.js'
 
 /** The directory of package.json, whether this file runs from the sources or from dist. */
 export function projectRoot(): string {
@@ -62,6 +62,8 @@ export type DaemonOptions = {
   /** The program to run instead of this checkout's build. */
   readonly program?: string
 }
+
+const READY_MS_MAX = 120_000
 
 /** One daemon process. */
 export class Daemon {
@@ -124,11 +126,11 @@ export class Daemon {
     return this.#exit
   }
 
-  /** Waits until /readyz says 200. @throws after `timeoutMs`, or when the process has ended. */
-  async ready(timeoutMs = 120_000): Promise<void> {
-    const deadline = Date.now() + timeoutMs
+  /** Waits until /readyz says 200. @throws after two minutes, or when the process has ended. */
+  async ready(pause = pollPause): Promise<void> {
+    const startedMs = Date.now()
     let lastAnswer = 'nothing answered'
-    while (Date.now() < deadline) {
+    while (Date.now() < startedMs + READY_MS_MAX) {
       const code = this.#child?.exitCode ?? this.#child?.signalCode ?? null
       if (code !== null)
         throw new Error(`${this.url} has ended with ${code}; see ${this.options.logFile}`)
@@ -139,10 +141,10 @@ export class Daemon {
       } catch (error) {
         lastAnswer = String(error)
       }
-      await sleep(25)
+      await pause(startedMs)
     }
     throw new Error(
-      `${this.url} was not ready in ${timeoutMs} ms: ${lastAnswer}; see ${this.options.logFile}`,
+      `${this.url} was not ready in ${READY_MS_MAX} ms: ${lastAnswer}; see ${this.options.logFile}`,
     )
   }
 }

@@ -15,12 +15,13 @@ export const FAST_BUILD =
 /** Lets better-sqlite3 run its install script. npm 12 requires this option, and older versions ignore it. */
 export const ALLOW_SCRIPTS = '--allow-scripts=better-sqlite3'
 
+/** @returns the prefix under which the package was installed */
 export async function checkInstallAndRun(
   t: Test,
   directory: string,
   installArguments: string,
   variables = '',
-): Promise<void> {
+): Promise<string> {
   const empty = join(directory, 'empty')
   const prefix = join(directory, 'prefix')
   mkdirSync(empty)
@@ -48,4 +49,5 @@ export async function checkInstallAndRun(
   t.same(readdirSync(empty), ['ipam-data'])
   daemon.kill('SIGTERM')
   t.equal(await ended, 0)
+  return prefix
 }

@@ -1,11 +1,14 @@
 // Tests installing with `npm install -g` from a git URL.
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { projectRoot } from '../support/processes.js'
 import { ALLOW_SCRIPTS, checkInstallAndRun } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { runBash } from './workflow.js'
+
+restoreExtraCertificates()
 
 /**
  * Offers this checkout's SQLite as the prebuilt one that most users download. npm installs from git twice, and
@@ -27,5 +30,11 @@ t.test('npm install -g from a git URL', async t => {
   const options = `--install-links --allow-git=all ${ALLOW_SCRIPTS}`
   const directory = temporaryDirectory(t)
   const variables = await offerPrebuiltSqlite(directory)
-  await checkInstallAndRun(t, directory, `${options} 'git+file://${projectRoot()}'`, variables)
+  // Without the history, which npm would copy twice.
+  const repository = join(directory, 'ipam.git')
+  await runBash(`git clone -q --bare --depth 1 'file://${projectRoot()}' '${repository}'`)
+  const url = `git+file://${repository}`
+  const prefix = await checkInstallAndRun(t, directory, `${options} '${url}'`, variables)
+  const sqliteBuild = join(prefix, 'lib/node_modules/ipam/node_modules/better-sqlite3/build')
+  t.same(readdirSync(sqliteBuild), ['Release'], 'the prebuilt SQLite was used')
 })

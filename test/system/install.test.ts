@@ -1,10 +1,13 @@
 // Tests that a package built in a fresh clone can be installed and run.
 import { join } from 'node:path'
 import t from 'tap'
+import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { projectRoot } from '../support/processes.js'
 import { ALLOW_SCRIPTS, checkInstallAndRun, FAST_BUILD } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { runBash } from './workflow.js'
+
+restoreExtraCertificates()
 
 const PACKAGE_BYTES_MAX = 3 * 1024 * 1024
 
@@ -12,7 +15,7 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
   const directory = temporaryDirectory(t)
   const clone = join(directory, 'clone')
   const packed = await runBash(
-    `${FAST_BUILD}; set -e; git clone -q 'file://${projectRoot()}' '${clone}'; cd '${clone}'; npm pack --silent --pack-destination '${directory}'; git status --short`,
+    `${FAST_BUILD}; set -e; git clone -q --depth 1 'file://${projectRoot()}' '${clone}'; cd '${clone}'; npm pack --silent --pack-destination '${directory}'; git status --short`,
   )
   t.equal(packed.exitCode, 0, packed.errors)
   const name = packed.printed.trim().split('\n').at(-1) ?? ''

@@ -4,10 +4,13 @@ import { spawn } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { mountDisk } from './small-disk.js'
 import { environmentWithoutTestHooks, runBash } from './workflow.js'
+
+restoreExtraCertificates()
 
 const SMALL_DISK_BYTES = 48 * 1024 * 1024
 const NOBODY_UID = 65_534

@@ -1,7 +1,6 @@
 // Polls for a condition, with a timeout.
-import { setTimeout as sleep } from 'node:timers/promises'
+import { pollPause } from '../support/poll-pause.js'
 
-const POLL_MS = 25
 /** Far longer than even a slow, busy machine needs. */
 const WAIT_MS_MAX = 120_000
 
@@ -14,16 +13,16 @@ export async function until<T>(
   what: string,
   check: () => Promise<T | null | false> | T | null | false,
 ): Promise<T> {
-  const deadline = Date.now() + WAIT_MS_MAX
+  const startedMs = Date.now()
   let lastError = ''
-  while (Date.now() < deadline) {
+  while (Date.now() < startedMs + WAIT_MS_MAX) {
     try {
       const result = await check()
       if (result !== null && result !== false) return result
     } catch (error) {
       lastError = `: ${String(error)}`
     }
-    await sleep(POLL_MS)
+    await pollPause(startedMs)
   }
   throw new Error(`waited in vain until ${what}${lastError}`)
 }

@@ -12,7 +12,8 @@ const browserPath = names
 
 /** The reason to skip browser tests, or false if a browser is installed. */
 export const noBrowser =
-  browserPath === undefined && 'no Chromium is installed (Debian: apt install chromium-headless-shell)'
+  browserPath === undefined &&
+  'no Chromium is installed (Debian: apt install chromium-headless-shell)'
 
 export function chromiumOptions(): LaunchOptions {
   // Chromium refuses to start as root unless its sandbox is off.
