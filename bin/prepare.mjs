@@ -21,8 +21,11 @@ if (Number(process.versions.node.split('.')[0]) < NODE_MAJOR_MIN) {
 const steps = new Steps()
 try {
   const installingWeb = installWebPackages(steps, purpose)
-  installingWeb.catch(() => {}) // `buildWeb` reports the failure.
-  await installPackages(steps, purpose)
+  const webSettled = installingWeb.catch(() => {}) // `buildWeb` reports the failure.
+  await installPackages(steps, purpose).catch(async error => {
+    await webSettled // An interrupted install would leave half-written packages.
+    throw error
+  })
   const work = [
     build(steps, purpose),
     buildWeb(steps, purpose, installingWeb),

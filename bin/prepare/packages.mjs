@@ -55,6 +55,7 @@ function npmInstall(steps, isLockCurrent, installArgs) {
   const save = isLockCurrent ? ['--no-save'] : []
   return runNpm(steps, ['install', '--ignore-scripts', ...save, ...installArgs], {
     what: 'installing',
+    installsInto: join(root, 'node_modules'),
   })
 }
 

@@ -1,7 +1,7 @@
 // Runs the setup steps. Shows a live status line on a terminal, otherwise one line per step; tool output goes to a log
 // file.
 import { spawn } from 'node:child_process'
-import { closeSync, mkdirSync, openSync, writeSync } from 'node:fs'
+import { closeSync, mkdirSync, openSync, rmSync, writeSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { explain } from './explain.mjs'
@@ -10,6 +10,8 @@ export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 const logFile = join(root, 'dist', 'prepare.log')
 const CLEAR_LINE = '\r\u001b[K'
 const DRAW_EVERY_MS = 250
+/** On a full disk npm only warns about each file that it cannot write, goes on for minutes, and may even succeed. */
+const NPM_DISK_FULL = 'TAR_ENTRY_ERROR ENOSPC'
 
 export function fail(reason) {
   process.stderr.write(`ipam: ${reason}\n`)
@@ -45,9 +47,10 @@ export class Steps {
 
   /**
    * Runs a tool and logs its output. On failure, throws a short message naming the cause and the log file.
-   * `what` names the step in that message, such as 'building'.
+   * `what` names the step in that message, such as 'building'. `installsInto` is removed if the disk fills up, as npm
+   * would later take half-written packages for complete ones.
    */
-  async run(command, args, { environment = {}, what }) {
+  async run(command, args, { environment = {}, what, installsInto }) {
     const log = this.#openLog()
     writeSync(log, `\n$ ${command} ${args.join(' ')}\n`)
     const child = spawn(command, args, {
@@ -60,6 +63,7 @@ export class Steps {
     for (const stream of [child.stdout, child.stderr]) {
       stream.on('data', chunk => {
         printed.push(chunk)
+        if (chunk.includes(NPM_DISK_FULL)) child.kill('SIGKILL')
         try {
           writeSync(log, chunk)
         } catch {
@@ -75,8 +79,9 @@ export class Steps {
     })
     this.#children.delete(child)
     const output = Buffer.concat(printed).toString()
-    // npm only warns about files it could not write, and still succeeds.
-    if (failure === null && !output.includes('TAR_ENTRY_ERROR ENOSPC')) return
+    const isDiskFull = output.includes(NPM_DISK_FULL)
+    if (failure === null && !isDiskFull) return
+    if (isDiskFull && installsInto) rmSync(installsInto, { recursive: true, force: true })
     throw new Error(explain(what, failure ?? 'files are missing', output, logFile))
   }
 

@@ -31,7 +31,8 @@ export async function installWebPackages(steps, purpose) {
   const what = 'installing the packages of the console'
   const devOption = withDevPackages ? '--include=dev' : '--omit=dev'
   const args = ['install', '--ignore-scripts', '--no-save', devOption, '--prefix', source]
-  await steps.during(what, () => runNpm(steps, args, { what }))
+  const installsInto = join(source, 'node_modules')
+  await steps.during(what, () => runNpm(steps, args, { what, installsInto }))
 }
 
 /** @param installing the promise of `installWebPackages` */

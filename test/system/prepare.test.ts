@@ -1,7 +1,7 @@
 // Tests the error messages of `npm start` (bin/prepare.mjs) on machines where it cannot work, in a fresh clone with
 // real npm and a real compiler.
 import { spawn } from 'node:child_process'
-import { chmodSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
@@ -119,4 +119,5 @@ t.test('the disk fills up while packages are installed', async t => {
   const { exitCode, printed } = await prepare(clone)
   t.equal(exitCode, 1)
   t.match(printed, /installing failed: the disk is full/)
+  t.notOk(existsSync(join(clone, 'node_modules')), 'no half-written packages are left')
 })
