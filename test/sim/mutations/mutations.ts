@@ -30,7 +30,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'count-a-learner',
-    foundAt: 2,
+    foundAt: 5,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -99,7 +99,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'leave-joint-early',
-    foundAt: 5,
+    foundAt: 1,
     module: 'src/raft/core/reconfiguration',
     edits: [
       {
@@ -111,7 +111,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'drop-the-dedupe-record',
-    foundAt: 3,
+    foundAt: 1,
     module: 'src/ledger/sessions',
     edits: [
       {
@@ -180,7 +180,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'promote-a-learner-that-is-behind',
-    foundAt: 2,
+    foundAt: 4,
     module: 'src/effects/member-job',
     edits: [{ find: 'active && match > 0 && lastIndex - match <= lagMax', replace: 'active' }],
   },
@@ -252,7 +252,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'see-an-event-before-its-attempt-has-ended',
-    foundAt: 12,
+    foundAt: 3,
     module: 'src/effects/webhooks/webhook-queue',
     edits: [
       {
