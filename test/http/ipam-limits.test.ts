@@ -5,6 +5,7 @@ import { limitTable } from '../../src/http/surfaces/ipam/limits.js'
 import { ipamSurface } from '../../src/http/surfaces/ipam/surface.js'
 import type { Reply } from './harness.js'
 import { startIpam, statusAndCode } from './ipam.js'
+import { PASSWORD } from './office.js'
 
 const { limits } = defaultHttpOptions
 
@@ -65,6 +66,27 @@ t.test('every response has rate-limit headers, including errors', async t => {
   ipam.gateway.failure = new Error('no leader')
   const failed = await ipam.callAs('other', 'GET', '/ipam/quotas/me')
   t.match([failed.status, quotaLeft(failed)], [500, '99 of 100'])
+})
+
+t.test('a signed-in console counts only against the limits of single operations', async t => {
+  const ipam = await startWithLimits(t, { perMinute: 2, queriesPerHour: 2, webhooksPerHour: 1 })
+  const { harness } = ipam.office
+  const admin = { username: 'admin', password: PASSWORD }
+  const signedIn = await harness.call('POST', '/api/v1/session', admin)
+  const [cookie = ''] = (signedIn.headers.get('set-cookie') ?? '').split(';', 1)
+  const readThrice = async (headers: { [name: string]: string }) => {
+    const read = async () =>
+      (await harness.call('GET', '/ipam/countries', undefined, headers)).status
+    return [await read(), await read(), await read()]
+  }
+  t.strictSame(await readThrice({ cookie }), [200, 200, 200])
+  const createWebhook = () => harness.call('POST', '/ipam/webhooks', {}, { cookie })
+  t.equal(quotaLeft(await createWebhook()), '0 of 1')
+  t.equal((await createWebhook()).status, 429)
+
+  const authorization = `Bearer ${await ipam.office.token('admin')}`
+  t.strictSame(await readThrice({ cookie, authorization }), [200, 200, 429], 'a token is counted')
+  t.strictSame(await readThrice({ cookie: `${cookie}x` }), [401, 401, 429], 'so is a wrong cookie')
 })
 
 t.test('over an hourly limit, the 429 names the limit and when to retry', async t => {

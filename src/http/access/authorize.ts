@@ -66,6 +66,11 @@ export async function sessionCaller(call: Call): Promise<Caller | null> {
   }
 }
 
+/** Whether the caller was identified by the console's session cookie. Call it after `authorize`. */
+export function isConsoleSession(call: Call): boolean {
+  return call.caller !== null && bearerOf(call) === null
+}
+
 /** Ignores other Authorization schemes, which may be meant for a proxy. */
 function bearerOf({ request, surface }: Call): string | null {
   const header = request.headers.authorization

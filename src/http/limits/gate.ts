@@ -1,5 +1,6 @@
 // Applies all rate limits of a route, and tells the client how many requests are left.
 import type { Counter } from 'prom-client'
+import { isConsoleSession } from '../access/authorize.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { ClientGone } from '../request/body.js'
@@ -42,6 +43,7 @@ export class RateLimitGate {
     const waitMaxMs = Math.min(this.waitMs, call.timeoutMs)
     let strictest: LimitStatus | null = null
     for (const { rule, queues, refusedCounter } of this.limits) {
+      if (rule.exemptsConsole === true && isConsoleSession(call)) continue
       const waitMs = rule.refusesAtOnce === true ? 0 : waitMaxMs
       const status = await queues.take(rule.key(call), waitMs)
       if (!status.allowed) {

@@ -18,6 +18,8 @@ export type LimitRule = Allowance & {
    * names this rule. Or a predicate.
    */
   readonly routes: 'all' | 'named' | ((route: Route) => boolean)
+  /** Does not count a signed-in console, which reads its page again after every change in the cluster. */
+  readonly exemptsConsole?: boolean
   /** 429 at once instead of waiting. */
   readonly refusesAtOnce?: true
   /** Replaces the default 429 message. @param retrySeconds time until the next window */

@@ -16,6 +16,7 @@ export type IpamLimit = {
   readonly points: number
   readonly period: Period
   readonly routes: LimitRule['routes']
+  readonly exemptsConsole?: true
 }
 
 export function ipamLimits(options: LimitOptions): readonly LimitRule[] {
@@ -30,7 +31,7 @@ export function limitTable({ ipam }: LimitOptions): readonly IpamLimit[] {
     routes,
   })
   return [
-    { name: 'ipam', points: ipam.perMinute, period: 'minute', routes: 'all' },
+    { name: 'ipam', points: ipam.perMinute, period: 'minute', routes: 'all', exemptsConsole: true },
     {
       name: 'ipam-dashboard',
       points: ipam.dashboardPerMinute,
@@ -42,17 +43,18 @@ export function limitTable({ ipam }: LimitOptions): readonly IpamLimit[] {
     perHour('ipam-rules', ipam.rulesPerHour, onlyRoute('POST', '/notifications/rules')),
     perHour('ipam-webhooks', ipam.webhooksPerHour, onlyRoute('POST', '/webhooks')),
     perHour('ipam-bulk', ipam.bulkPerHour, onlyRoute('POST', '/bulk/tags')),
-    perHour('ipam-queries', ipam.queriesPerHour, isQuery),
+    { ...perHour('ipam-queries', ipam.queriesPerHour, isQuery), exemptsConsole: true },
   ]
 }
 
-function ruleOf({ name, points, period, routes }: IpamLimit): LimitRule {
+function ruleOf({ name, points, period, routes, exemptsConsole }: IpamLimit): LimitRule {
   return {
     name,
     points,
     windowMs: periods[period],
     key: callerKey,
     routes,
+    exemptsConsole: exemptsConsole ?? false,
     // A request over the limit gets a 429 instead of waiting for the next window.
     refusesAtOnce: true,
     refusal: retrySeconds => ({
