@@ -89,7 +89,7 @@ async function allocate(url: string, networkId: string, key: string): Promise<An
   }
 }
 
-/** Not with `fetch`, which costs the client as much processor time as the request costs a node. */
+/** Avoids `fetch`, which takes more processor time away from the nodes. */
 function post(url: string, key: string, body: object): Promise<http.IncomingMessage> {
   const { request } = url.startsWith('https:') ? https : http
   const headers = { 'content-type': 'application/json', 'idempotency-key': key }

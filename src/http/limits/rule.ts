@@ -18,7 +18,7 @@ export type LimitRule = Allowance & {
    * names this rule. Or a predicate.
    */
   readonly routes: 'all' | 'named' | ((route: Route) => boolean)
-  /** Does not count a signed-in console, which reads its page again after every change in the cluster. */
+  /** Does not count a signed-in console, which refetches its data after every change. */
   readonly exemptsConsole?: boolean
   /** 429 at once instead of waiting. */
   readonly refusesAtOnce?: true
