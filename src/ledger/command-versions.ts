@@ -16,7 +16,7 @@ import type { Principal } from './identity/entities.js'
 import { hasSealedSecret } from './sealed.js'
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 8
+export const COMMAND_VERSION = 9
 
 /** The version that introduced each command. Those in `describedCommands` state their own, as `since`. */
 const introducedIn: {

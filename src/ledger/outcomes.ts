@@ -174,6 +174,8 @@ export type Refusal =
   | { readonly code: 'step-refused'; readonly step: number; readonly refusal: Refusal }
   /** The request's session has ended or no longer waits for it, so the request had no effect. */
   | { readonly code: 'stale-request' }
+  /** The command's rule has a bug, and nothing was changed. No details, as they could differ between nodes. */
+  | { readonly code: 'internal-error' }
 
 /** `ip`: address blocks; `number`: RT, RD, VLAN, ASN. Each kind has its own namespace. */
 export type PoolKind = 'ip' | 'number'

@@ -335,6 +335,7 @@ const samples: { readonly [Code in Refusal['code']]: Extract<Refusal, { code: Co
     refusal: { code: 'revision-mismatch', expected: 1, actual: 2 },
   },
   'stale-request': { code: 'stale-request' },
+  'internal-error': { code: 'internal-error' },
 }
 
 /** Only the `/api` ("office") endpoints return these. Their ids do not match the `/api/v1` response schema. */

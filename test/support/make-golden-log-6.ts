@@ -1,8 +1,7 @@
 // Makes test/fixtures/golden-log-6.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. This
 // one covers the details (title, tags, custom fields) of VRFs, tags, numbers and number pools. Each "chapter" function
 // appends the commands for one topic to the script.
-// Until command version 8 is released, record the log again whenever that version changes:
-// RECORD=1 node --import tsx test/support/make-golden-log-6.ts
+// Command version 8 is released, so its entries are final. Run: node --import tsx test/support/make-golden-log-6.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { details } from './golden-chapters/details.js'
 import { identities } from './golden-chapters/identities.js'
@@ -37,4 +36,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(6, record, { isReleased: false })
+await writeGoldenFixture(6, record)

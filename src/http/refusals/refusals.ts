@@ -60,6 +60,14 @@ export const refusals: RefusalTable = {
     chinese: '请求已过时，请重新发送',
     fields: () => ({ outcome: 'known' }),
   },
+  'internal-error': {
+    status: 500,
+    english: () =>
+      "This request met a bug in the server; the node's log has the details. Read the current state before you try another way.",
+    chinese: '服务器内部错误，详情见节点日志',
+    // One node cannot tell a bug from its own damage, in which case the others have applied the command.
+    fields: () => ({ outcome: 'unknown' }),
+  },
   ...networkRefusals,
   ...allocationRefusals,
   ...reservationRefusals,
