@@ -90,6 +90,7 @@ export {
 } from './rules/alert-conditions.js'
 export { HOLD_HOURS_MAX } from './rules/checks.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './rules/cluster.js'
+export { currentVrfId, type NetworkLookup } from './rules/current-vrf.js'
 export { refusePrincipal } from './rules/principal.js'
 export type { PrunableClaimSearch } from './rules/prune-ended.js'
 export { VRFS_MAX } from './rules/vrfs.js'

@@ -49,6 +49,8 @@ export class CommandContext {
   private changeCount = 0
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
   private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
+  /** Cache of `networkChangesOf`, by revision. */
+  private readonly networkChanges = new Map<number, readonly Change[]>()
   /** The log entry's own timestamp: `timeMs` without the offset from clock corrections. It never decreases. */
   readonly stampMs: number
 
@@ -109,6 +111,7 @@ export class CommandContext {
     const change = { revision, n, timeMs, origin, action, entity, entityId, before, after }
     this.rows.addChange(regionId === null ? change : { regionId, ...change })
     this.changeCount += 1
+    if (entity === 'network') this.networkChanges.delete(revision)
     this.state.tagUses.changed(entity, before, after)
   }
 
@@ -123,6 +126,15 @@ export class CommandContext {
       this.changesByRevision.set(revision, changes)
     }
     return changes.get(id) ?? null
+  }
+
+  /** What one log entry did to networks, in order, as far as history has kept it. */
+  networkChangesOf(revision: number): readonly Change[] {
+    const changes =
+      this.networkChanges.get(revision) ??
+      this.rows.changesOf(revision).filter(({ entity }) => entity === 'network')
+    this.networkChanges.set(revision, changes)
+    return changes
   }
 
   /** Notes a claim that ended without a hold. */

@@ -1,7 +1,10 @@
 // Restores a released or expired allocation ("claim"), as long as its addresses are on hold or still free.
+// From command version 9 it returns into the network that contains it now; before that, only into its former network.
 
+import { formatAddress } from '../address/address-text.js'
+import { rangeContains } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
-import { nodeAtAddress } from '../address-space/tree-queries.js'
+import { nodeAtAddress, relatedNetworksOf } from '../address-space/tree-queries.js'
 import { isoTime } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
@@ -11,6 +14,7 @@ import { restoredDetails } from './allocation-details.js'
 import { replaceAllocation } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
+import { currentVrfId, type NetworkLookup } from './current-vrf.js'
 import { answer, type Decision, refuse } from './decision.js'
 import { checkMayAllocate } from './region-checks.js'
 
@@ -22,15 +26,16 @@ export function restoreAllocation(
   const { id, ifRevision } = command
   const found = context.rows.allocation(id)
   if (found === null) return refuse({ code: 'allocation-not-found', id })
-  const node = context.space.node(found.networkId)
-  if (node === null) return refuse({ code: 'network-not-found', id: found.networkId })
+  const node = networkFor(context, found)
+  if ('ok' in node) return node
   const stale = checkRevision(ifRevision, found.revision)
   if (stale !== null) return stale
   if (found.status === 'allocated') return answer({ type: 'allocation', allocation: found })
   const expiry = restoredExpiry(context, found, command.ttlMs)
   if ('ok' in expiry) return expiry // a refusal
-  const isHeld = found.heldUntilMs !== null
-  const refused = checkMayAllocate(node) ?? (isHeld ? null : checkFree(context, node, found))
+  // A hold ends with its network, although the row says so only later.
+  const isHeld = found.heldUntilMs !== null && node.network.id === found.networkId
+  const refused = checkMayAllocate(node) ?? (isHeld ? null : checkPlace(context, node, found))
   if (refused !== null) return refused
 
   if (isHeld) context.space.resumeClaim(node, found)
@@ -38,6 +43,8 @@ export function restoreAllocation(
   context.forgetEndedClaim(id)
   const allocation = replaceAllocation(context, 'allocation.restored', found, {
     ...found,
+    networkId: node.network.id,
+    vrfId: context.version >= 9 ? node.network.vrfId : found.vrfId,
     blockId: blockIdOf(context, node, found),
     details: restoredDetails(found.details),
     status: 'allocated',
@@ -47,6 +54,38 @@ export function restoreAllocation(
     revision: context.revision,
   })
   return answer({ type: 'allocation', allocation })
+}
+
+/** The network that the claim is in, or returns into. It may lack the claim's last addresses. */
+function networkFor(context: CommandContext, claim: Allocation): NetworkNode | Decision {
+  const { networkId, family, first, status } = claim
+  const former = context.space.node(networkId)
+  // A live claim without a network is a block of a deleted pool, which `sweep` has yet to release.
+  if (context.version < 9 || status === 'allocated')
+    return former ?? refuse({ code: 'network-not-found', id: networkId })
+  if (former !== null && claim.heldUntilMs !== null) return former
+  const vrfId = currentVrfId(lookupOf(context), claim)
+  let node = nodeAtAddress(context.space, vrfId, { family, value: first })
+  if (node === null)
+    return refuse({ code: 'address-in-no-network', ip: formatAddress(family, first) })
+  while (node.parent !== null && !isAround(node, claim)) node = node.parent
+  return node
+}
+
+/** Another network with a block's own CIDR counts as lying inside the block. */
+function isAround({ network, range }: NetworkNode, claim: Allocation): boolean {
+  const isInBlock = network.prefixLength === claim.prefixLength && network.id !== claim.networkId
+  return rangeContains(range, claim) && !isInBlock
+}
+
+function lookupOf(context: CommandContext): NetworkLookup {
+  const { space, vrfs } = context
+  return {
+    vrfs: vrfs.all(),
+    network: id => space.node(id)?.network ?? null,
+    surroundings: (vrfId, cidr) => relatedNetworksOf(space, vrfId, cidr, 0),
+    networkChangesOf: revision => context.networkChangesOf(revision),
+  }
 }
 
 /** With `ttlMs` undefined, the old expiry time is kept, and the restore is refused if that has passed. */
@@ -62,30 +101,63 @@ function restoredExpiry(
   return checkTtl(ttlMs, timeMs) ?? { expiresMs: ttlMs === null ? null : timeMs + ttlMs }
 }
 
-/**
- * Checks that a claim that is not on hold can get its addresses back. The refusal names the holder of its lowest taken
- * address.
- */
+/** Checks that a claim that is not on hold can get its addresses back. */
+function checkPlace(
+  context: CommandContext,
+  node: NetworkNode,
+  claim: Allocation,
+): Decision | null {
+  return (
+    (context.version >= 9 ? checkEnds(context, node, claim) : null) ??
+    checkFree(context, node, claim) ??
+    checkPoolOrder(context, node, claim)
+  )
+}
+
+/** Free space alone does not tell: it ends with the network, and a pool's includes addresses that hosts cannot use. */
+function checkEnds(context: CommandContext, node: NetworkNode, claim: Allocation): Decision | null {
+  const check = (value: bigint) =>
+    checkAddressInNetwork(context, node.network, { family: claim.family, value })
+  if (!rangeContains(node.range, claim)) return check(claim.last)
+  return claim.kind === 'block' ? null : (check(claim.first) ?? check(claim.last))
+}
+
+/** The refusal names the holder of the claim's lowest taken address. */
 function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation): Decision | null {
   const { network, space } = node
-  if (!space.isFree(claim.first, claim.last)) {
-    const value = lowestTaken(node, claim)
-    const address = { family: network.family, value }
-    const [holder] = context.rows.claimsIn(network.id, value, value, 1)
-    // Inside a block, the address may belong to a child network.
-    const isInOwnNetwork = nodeAtAddress(context.space, network.vrfId, address) === node
-    const refused =
-      holder === undefined || !isInOwnNetwork
-        ? checkAddressInNetwork(context, network, address)
-        : null
-    return refused ?? addressTaken(context, node, value)
-  }
-  // Refuse an address whose release still affects which block a `least_recently_released` pool chooses. Such a pool
-  // rebuilds its release history from the network's rows at startup. A restored address could later move to another
-  // network (a block cannot), and restarted nodes would then choose differently from the others.
-  const isRememberedByPool = claim.kind !== 'block' && node.choice?.remembers(claim) === true
-  if (!isRememberedByPool) return null
-  return refuse({ code: 'allocation-rests', id: claim.id, pool: network.pool?.name ?? '' })
+  if (space.isFree(claim.first, claim.last)) return null
+  const value = lowestTaken(node, claim)
+  const address = { family: network.family, value }
+  const [holder] = context.rows.claimsIn(network.id, value, value, 1)
+  // Inside a block, the address may belong to a child network.
+  const isInOwnNetwork = nodeAtAddress(context.space, network.vrfId, address) === node
+  const refused =
+    holder === undefined || !isInOwnNetwork
+      ? checkAddressInNetwork(context, network, address)
+      : null
+  return refused ?? addressTaken(context, node, value)
+}
+
+/**
+ * Refuses a claim whose release still affects which block a `least_recently_released` pool chooses. Such a pool rebuilds
+ * its release history from the network's rows at startup. If the row went to another network, now or later (a live block
+ * does not), restarted nodes would choose differently from the others.
+ */
+function checkPoolOrder(
+  { space }: CommandContext,
+  node: NetworkNode,
+  claim: Allocation,
+): Decision | null {
+  const former = space.node(claim.networkId)
+  const pool = former?.network.pool
+  if (pool?.strategy !== 'least_recently_released') return null
+  // Under a restored block, what a pool remembers depends on when its node started. Only a claim that leaves the pool,
+  // for a network inside that block, can be free there; so for such claims the rows alone decide.
+  const isNeeded =
+    former === node
+      ? claim.kind !== 'block' && node.choice?.remembers(claim) === true
+      : claim.revision >= pool.strategyRevision
+  return isNeeded ? refuse({ code: 'allocation-rests', id: claim.id, pool: pool.name }) : null
 }
 
 function lowestTaken({ space }: NetworkNode, claim: Allocation): bigint {
@@ -93,7 +165,7 @@ function lowestTaken({ space }: NetworkNode, claim: Allocation): bigint {
   return lowest?.part.first === claim.first ? lowest.part.last + 1n : claim.first
 }
 
-/** Assigns a block id if the network has become a pool since the release. */
+/** Assigns a block id if the block returns into a pool, and was not in one before. */
 function blockIdOf(
   { rows }: CommandContext,
   { network }: NetworkNode,
