@@ -114,3 +114,60 @@ t.test('undoing a VLAN rename is refused, and the VLAN stays allocated', async t
   })
   t.match((await harness.call('GET', `/api/ipam/vlans/${id}/`)).json, { vid: 10, name: 'doors' })
 })
+
+t.test('a revision of which retention has deleted a part is not undone', async t => {
+  const harness = await start(t)
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
+  const steps = Array.from({ length: 64 }, () => ({ allocate: { network_id: 'net-1' } }))
+  await harness.call('POST', `${PATH}/bulk`, { steps })
+  const cut = await lastRevision(harness)
+  await harness.call('POST', `${PATH}/bulk`, { steps })
+  const whole = await lastRevision(harness)
+  const keep = { changesBeforeMs: 0, idempotencyBeforeMs: 0, idempotencyMax: null }
+  harness.gateway.apply({ type: 'prune', ...keep, changesMax: 127, rowsMax: 1000 })
+  const allocated = async () =>
+    (await harness.call('GET', '/api/v1/networks/net-1/stats')).json.allocated_ips
+  t.match(await undo(harness, cut), { status: 410, json: { reason: 'history-pruned' } })
+  t.equal(await allocated(), 128)
+  t.equal((await undo(harness, whole)).status, 200)
+  t.equal(await allocated(), 64)
+})
+
+t.test(
+  'releases and reservations are undone in the network that has their address now',
+  async t => {
+    const harness = await start(t)
+    const post = async (path: string, body: object) => {
+      const reply = await harness.call('POST', `/api/v1/${path}`, body)
+      t.ok(reply.status < 300, reply.text)
+      return lastRevision(harness)
+    }
+    await post('vrfs', { name: 'red' })
+    await post('networks', { cidr: '10.0.0.0/25' })
+    await post('networks', { cidr: '10.0.0.128/25' })
+    const at = (ip: string) => ({ network_id: 'net-2', ip })
+    const allocated = await post('allocations/bulk', {
+      steps: [{ allocate: at('10.0.0.200') }, { reserve: at('10.0.0.201') }],
+    })
+    const reserved = await post('allocations/bulk', { steps: [{ reserve: at('10.0.0.202') }] })
+    const ended = await post(`changes/${allocated}/undo`, {})
+    await post('networks/net-1/merge', { with: ['net-2'] })
+    await post('networks/net-1/move', { vrf: 'red' })
+    await post('networks', { cidr: '10.0.0.128/25' })
+    const allocatedAndReserved = async (id: string) => {
+      const { json } = await harness.call('GET', `/api/v1/networks/${id}/stats`)
+      return [json.allocated_ips, json.reserved_ips]
+    }
+    await post(`changes/${reserved}/undo`, {})
+    t.strictSame(await allocatedAndReserved('net-1'), [0, 0])
+    await post(`changes/${ended}/undo`, {})
+    t.strictSame(await allocatedAndReserved('net-1'), [1, 1])
+    t.strictSame(await allocatedAndReserved('net-3'), [0, 0])
+    const inDefault = { network_id: 'net-3', ip: '10.0.0.230' }
+    const again = await post('allocations/bulk', { steps: [{ reserve: inDefault }] })
+    const cancelled = await post(`changes/${again}/undo`, {})
+    await post('networks/net-3/split', { prefix_length: 26 })
+    await post(`changes/${cancelled}/undo`, {})
+    t.strictSame(await allocatedAndReserved('net-4'), [0, 1])
+  },
+)

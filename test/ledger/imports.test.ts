@@ -12,7 +12,7 @@ import {
 } from '../../src/ledger/index.js'
 import { asUser, refusalOf, subnet } from './office.js'
 import { worldOfUsers } from './users.js'
-import { allocate, network, release, World } from './world.js'
+import { allocate, block, deletePool, network, pool, release, sweep, World } from './world.js'
 
 const UID = '5f0c1a2b3c4d'
 const [ANN, BEN] = [2, 3]
@@ -192,6 +192,24 @@ t.test('a large import runs in small commands and resumes at the exact step', t 
   world.result({ type: 'import.undo', uid: UID })
   runToEnd(world)
   t.match(world.ledger.statistics(1), { allocated: 0n })
+  t.end()
+})
+
+t.test('an undo leaves the blocks of a deleted pool to the sweep', t => {
+  const world = new World()
+  world.result(pool('links', '10.4.0.0/22'))
+  for (let count = 0; count < 900; count++) world.result(block('links', 32))
+  const place = { vrf: 'default', network: '10.4.0.0/22', cidr: '10.4.3.252/30' }
+  world.result(create([{ type: 'block.place', ...place }]))
+  world.result({ type: 'import.apply', uid: UID })
+  runToEnd(world)
+  world.result(deletePool('links'))
+  t.match(world.rows.allocation(901), { status: 'allocated' })
+  world.result({ type: 'import.undo', uid: UID })
+  runToEnd(world)
+  t.match(storedImport(world), { state: 'undone', kept: 0 })
+  world.result(sweep())
+  t.match(world.rows.allocation(901), { status: 'released' })
   t.end()
 })
 

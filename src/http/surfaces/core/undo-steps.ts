@@ -33,6 +33,8 @@ export type UndoContext = {
   readonly nowMs: number
   /** Whether the same caller made the change within the last few minutes. */
   readonly isFresh: boolean
+  /** The network that contains the reservation's address now. */
+  readonly networkIdOf: (reservation: NetChange) => number
 }
 
 /** @returns the undo steps, or a phrase explaining why the change cannot be undone */
@@ -88,15 +90,13 @@ function undoAllocation(
   return [{ permission: 'allocate', command, frees: false }]
 }
 
-function undoReservation(
-  { before, after }: NetChange,
-  context: UndoContext,
-): readonly UndoStep[] | string {
+function undoReservation(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
+  const { before, after } = change
   const image = after ?? before
-  const { network_id: networkId, ip, holder, holder_id: holderId, reason } = image ?? {}
+  const { ip, holder, holder_id: holderId, reason } = image ?? {}
   if (!isAddressInNetwork(image))
     return 'it reserves a range, or lies in no network: use /api/v1/reservations'
-  const place = { networkId: Number(networkId), ip: String(ip) }
+  const place = { networkId: context.networkIdOf(change), ip: String(ip) }
   if (after?.status === 'active') {
     if (before !== null) return 'it only moved'
     const command = { type: 'reservation.drop', ...place } as const

@@ -11,6 +11,7 @@ import { defineRoute, type Route } from '../../route.js'
 import { ErrorBody } from './schemas.js'
 import { TransactionResult } from './transaction-schemas.js'
 import { presentResult } from './transactions.js'
+import { reservationLocator, retainedChangesOf } from './undo-reads.js'
 import { type NetChange, type UndoStep, undoStepsOf } from './undo-steps.js'
 
 /**
@@ -18,8 +19,6 @@ import { type NetChange, type UndoStep, undoStepsOf } from './undo-steps.js'
  * undo to be applied.
  */
 const RECENT_MS = 9 * 60_000
-/** Upper bound on the number of changes that a single command can write. */
-const CHANGES_MAX = 4096
 
 const undo = defineRoute({
   method: 'POST',
@@ -37,6 +36,7 @@ const undo = defineRoute({
     200: { description: 'One result per undo step.', schema: TransactionResult },
     404: { description: 'Revision not found.', schema: ErrorBody },
     409: { description: 'Nothing was undone.', schema: ErrorBody },
+    410: { description: 'History has lost a part of the revision.', schema: ErrorBody },
   },
   handle: async (call, { body }) => {
     const revision = revisionOf(call.param('revision'))
@@ -61,13 +61,20 @@ function revisionOf(text: string): number {
   throw invalidValueError('revision', text, 'it must be a whole number')
 }
 
-/** @throws ApiError 404 */
+/** All changes of the revision. @throws ApiError 404, or 410 if only a part of them is left */
 function changesOf(call: Call, revision: number): readonly Change[] {
-  // `n: -1` is the position just before the revision's first change.
-  const rows = call.app.store.reads.changesAfter({ revision, n: -1 }, CHANGES_MAX)
-  const changes = rows.filter(row => row.revision === revision)
-  if (changes.length > 0) return changes
-  throw new ApiError(404, 'change-not-found', `No change was found at ${revision}.`)
+  const changes = retainedChangesOf(call, revision)
+  const [first] = changes
+  if (first === undefined)
+    throw new ApiError(404, 'change-not-found', `No change was found at ${revision}.`)
+  // Retention deletes the oldest changes first, and may stop in the middle of a revision.
+  if (first.n === 0) return changes
+  throw new ApiError(
+    410,
+    'history-pruned',
+    `A part of revision ${revision} is no longer kept, so nothing was undone.`,
+    { oldest_revision: call.app.store.reads.oldestRevision() },
+  )
 }
 
 /** @throws ApiError 409 */
@@ -77,7 +84,7 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   const isCallersChange = (first?.origin.userId ?? null) === userId
   // Undoing one's own recent allocation skips the hold period.
   const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
-  const context = { userId, nowMs, isFresh }
+  const context = { userId, nowMs, isFresh, networkIdOf: reservationLocator(call) }
   const steps = netChangesOf(changes).flatMap(change => {
     // Undoing a reservation cancels by address, so it could hit a newer reservation of the same address.
     if (isReservationGoneOrReplaced(call, change)) throw changedSinceError(change.revision)

@@ -1,0 +1,53 @@
+// Reads for an undo: the changes of one revision, and the network that a reserved address is in by now.
+import { type Change, currentVrfId, type NetworkLookup } from '../../../ledger/index.js'
+import type { Call } from '../../call.js'
+import type { NetChange } from './undo-steps.js'
+
+/** Small, as most log entries have few changes, and the rest of the last page is read in vain. */
+const PAGE_ROWS = 32
+
+/** What history has kept of one log entry, in order. */
+export function retainedChangesOf({ app }: Call, revision: number): readonly Change[] {
+  const changes: Change[] = []
+  for (;;) {
+    // `n: -1` is the position just before the revision's first change.
+    const position = { revision, n: changes.at(-1)?.n ?? -1 }
+    const page = app.store.reads.changesAfter(position, PAGE_ROWS)
+    changes.push(...page.filter(row => row.revision === revision))
+    if (page.at(PAGE_ROWS - 1)?.revision !== revision) return changes
+  }
+}
+
+/**
+ * Returns a function that finds the id of the network that contains a reservation's address now. If there is none, it
+ * gives the former network, for the step's refusal to name.
+ */
+export function reservationLocator(call: Call): (reservation: NetChange) => number {
+  const { reads } = call.app.store
+  const lookup = lookupOf(call)
+  return ({ id, revision, after }) => {
+    const reservation = reads.reservation(id)
+    const networkId = reservation?.networkId ?? Number(after?.network_id)
+    if (reservation === null || reservation.status === 'active') return networkId
+    const { family, first: value } = reservation
+    const vrfId = currentVrfId(lookup, { ...reservation, networkId, revision })
+    return reads.networkAt(vrfId, { family, value })?.id ?? networkId
+  }
+}
+
+function lookupOf(call: Call): NetworkLookup {
+  const { reads } = call.app.store
+  const cache = new Map<number, readonly Change[]>()
+  return {
+    vrfs: reads.vrfs(),
+    network: id => reads.network(id),
+    surroundings: (vrfId, cidr) => reads.surroundings(vrfId, cidr, 0),
+    networkChangesOf: revision => {
+      const changes =
+        cache.get(revision) ??
+        retainedChangesOf(call, revision).filter(({ entity }) => entity === 'network')
+      cache.set(revision, changes)
+      return changes
+    },
+  }
+}
