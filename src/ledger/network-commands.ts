@@ -8,6 +8,7 @@ import {
   customFieldChanges,
   customFields,
   field,
+  ids,
   maybe,
   number,
   optional,
@@ -82,4 +83,6 @@ export const networkCommands = {
       holdHours: number,
     }),
   }),
+  /** Proposed by the leader. Moves those of the allocations whose VRF is not their network's to that VRF. */
+  'allocations.repair': command(201, 9, { ids }),
 }

@@ -17,7 +17,9 @@ import {
   mailJobDefaults,
   mayForgetByAge,
   memberJobDefaults,
+  RepairJob,
   RuleJob,
+  repairJobDefaults,
   WebhookJob,
   webhookJobDefaults,
 } from '../effects/index.js'
@@ -46,6 +48,8 @@ export function startJobs(opened: NodeResources, member: RunningMember): Promise
   closing.add('jobs of the leader', () => jobs.close())
   const importJob = startImportJob(opened, member)
   closing.add('imports', () => importJob.close())
+  const repairJob = startRepairJob(opened, member)
+  closing.add('repair of allocations', () => repairJob.close())
   const identityJob = startIdentityJob(opened, member)
   closing.add('keys and the first admin', () => identityJob.close())
   closing.add('admin password reset watcher', startWatchForReset(opened, member))
@@ -161,6 +165,20 @@ function startImportJob(
     gateway,
     isLeader: () => driver.roleStatus().role === 'leader',
     runningImports: limit => state.store.reads.imports.running(limit),
+    clock: systemClock,
+    log,
+  })
+}
+
+function startRepairJob(
+  { state: { store }, log }: NodeResources,
+  { gateway, driver }: RunningMember,
+): RepairJob {
+  return new RepairJob(repairJobDefaults, {
+    gateway,
+    isLeader: () => driver.roleStatus().role === 'leader',
+    commandVersion: () => store.reads.cluster()?.commandVersion ?? 1,
+    misplacedClaims: signal => store.scans.misplacedClaims(signal),
     clock: systemClock,
     log,
   })

@@ -268,6 +268,9 @@ export class FakeGateway implements GatewayView {
           beforeSlice,
         ),
       allocations: (filter, signal) => slices(this.#allocations(filter), signal, beforeSlice),
+      misplacedClaims: () => {
+        throw new Error('the search for misplaced claims is tested on a real store')
+      },
       blocks: (networkId, signal) => slicesWithTotal(this.#blocks(networkId), signal, beforeSlice),
       numbers: (poolId, signal) => slicesWithTotal(this.#numbers(poolId), signal, beforeSlice),
       pools: signal => slices(this.ledger.poolNetworks(), signal, beforeSlice),

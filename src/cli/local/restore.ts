@@ -27,7 +27,11 @@ function json({ header, report, clusterUuid, index }: RestoreResult): string {
   const { clusterId } = header
   const from = { cluster_uuid: header.clusterUuid, index: header.index, term: header.term }
   const summary = { cluster_id: clusterId, cluster_uuid: clusterUuid, index, effects: false }
-  return JSON.stringify({ ...summary, from, verified: report.verified }, null, 2)
+  return JSON.stringify(
+    { ...summary, from, verified: report.verified, notes: report.notes },
+    null,
+    2,
+  )
 }
 
 function describe(
@@ -42,6 +46,7 @@ function describe(
     `backup:   index ${header.index} of cluster ${header.clusterUuid}, taken ${new Date(header.timeMs).toISOString()}`,
     `cluster:  ${clusterUuid}, a new one; node ${nodeId} is its only member, and its log begins at ${index}`,
     'effects:  off. No lease ends and no history is pruned until you say: ipam effects on',
+    ...report.notes.map(note => `note:     ${note}`),
     ...(hasSecret ? [] : [missingSecretNote(dataDir)]),
     '',
     `start it: ${clusterIdVariable}ipam serve --node ${nodeId} --data-dir ${dataDir}`,

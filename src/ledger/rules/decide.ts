@@ -27,6 +27,7 @@ import { applyImport, createImport, deleteImport, fillImport, undoImport } from 
 import { advanceJob, applyTags, createTagJob } from './jobs.js'
 import { recordLogin, recordLoginFailure } from './logins.js'
 import { addMember, forgetMember, keepMember, removeMember, updateMember } from './members.js'
+import { repairAllocations } from './misplaced.js'
 import { mergeNetworks, moveNetwork, resizeNetwork, splitNetwork } from './network-reshaping.js'
 import { createNetwork, deleteNetwork, updateNetwork } from './networks.js'
 import { createRule, deleteRule, updateRule } from './notification-rules.js'
@@ -106,6 +107,7 @@ const rules: Rules = {
   'allocation.renew': renewAllocation,
   'allocation.release': releaseAllocation,
   'allocation.restore': restoreAllocation,
+  'allocations.repair': repairAllocations,
   bulk: decideBulk,
   'pool.create': createPool,
   'pool.update': updatePool,

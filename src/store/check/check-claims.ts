@@ -19,11 +19,15 @@ import {
   allocationFromRaw,
 } from '../tables/allocation-row.js'
 import { deletedPoolsReader } from '../tables/deletion-rows.js'
+import { NETWORK_VRF_SQL } from '../tables/misplaced-claims.js'
 import type { Findings } from './findings.js'
 
 type Span = { readonly network: Network; readonly first: bigint; readonly last: bigint }
 
-/** @returns how many live claims were verified. */
+/**
+ * Judges each claim in its network's VRF, whichever VRF its row names (see `misplacedNotes`).
+ * @returns how many live claims were verified.
+ */
 export function checkClaims(db: Database, findings: Findings): number {
   const networks = readAll(db, storedTables.networks)
   const sweep = new ClaimSweep(networks, findings)
@@ -31,7 +35,8 @@ export function checkClaims(db: Database, findings: Findings): number {
   const { networks: deleted } = deletedPoolsReader(db)()
   // SQLite sorts in memory, so select only ids rather than whole rows.
   const sorted = db.prepare<[], number>(
-    `SELECT id FROM claims WHERE status = 0 ORDER BY vrf_id, family, first, last DESC, id`,
+    `SELECT id FROM claims WHERE status = 0
+     ORDER BY coalesce(${NETWORK_VRF_SQL}, vrf_id), family, first, last DESC, id`,
   )
   const read = db
     .prepare<[number], AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM claims WHERE id = ?`)
@@ -83,12 +88,14 @@ class ClaimSweep {
     this.#byId = new Map(this.#spans.map(span => [span.network.id, span]))
   }
 
-  visit(claim: Allocation): void {
-    const span = this.#byId.get(claim.networkId)
+  visit(stored: Allocation): void {
+    const span = this.#byId.get(stored.networkId)
     if (span === undefined) {
-      this.#findings.add('placement', `${describeClaim(claim)} lies in no network.`)
+      this.#findings.add('placement', `${describeClaim(stored)} lies in no network.`)
       return
     }
+    const { vrfId } = span.network
+    const claim = stored.vrfId === vrfId ? stored : { ...stored, vrfId }
     this.#checkOverlap(claim, span)
     this.#enclosingClaims.push(claim)
     this.#moveTo(claim)

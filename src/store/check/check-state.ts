@@ -14,6 +14,7 @@ import { checkHistory } from './check-history.js'
 import { checkPools } from './check-pools.js'
 import { checkReservations } from './check-reservations.js'
 import { type CheckFinding, Findings } from './findings.js'
+import { misplacedNotes } from './misplaced-notes.js'
 
 /** Small, to leave memory for other processes. The OS caches the file anyway. */
 const CACHE_BYTES = 16 << 20
@@ -22,6 +23,8 @@ export type CheckReport = {
   readonly ok: boolean
   /** At most the first hundred. */
   readonly findings: readonly CheckFinding[]
+  /** Sentences that name the allocations whose VRF is not their network's. They do not affect `ok`. */
+  readonly notes: readonly string[]
   /** Counts of what was checked. */
   readonly verified: {
     readonly changes: number
@@ -120,6 +123,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
   return {
     ok: findings.list.length === 0,
     findings: findings.list,
+    notes: misplacedNotes(db),
     verified: { changes, ...counts, liveClaims },
     databasePath: db.name,
     appliedIndex: state.appliedIndex,
@@ -246,6 +250,7 @@ function unreadableReport(databasePath: string, { list }: Findings): CheckReport
   return {
     ok: false,
     findings: list,
+    notes: [],
     verified: {
       changes: 0,
       vrfs: 0,

@@ -20,6 +20,10 @@ export abstract class BaseScans implements Scans {
     return this.pages<Allocation>({ table: 'allocations', filter }, signal)
   }
 
+  misplacedClaims(signal: AbortSignal): AsyncIterable<readonly Allocation[]> {
+    return this.pages<Allocation>({ table: 'misplaced-claims' }, signal)
+  }
+
   blocks(networkId: number, signal: AbortSignal): AsyncIterable<CountedSlice<Allocation>> {
     return this.slices<Allocation>({ table: 'blocks', networkId }, signal)
   }

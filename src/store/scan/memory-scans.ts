@@ -1,20 +1,20 @@
 // Scans (long reads) of an in-memory database, for tests. They page through its single connection.
 import { setImmediate } from 'node:timers/promises'
 import type { Database } from '../open.js'
-import { PageQueries } from '../page-queries.js'
 import { BaseScans } from './base-scans.js'
+import { ScanQueries } from './scan-queries.js'
 import { countRows, pageReader, type ScanRow, type ScanSource } from './scan-source.js'
 import type { CountedSlice } from './scans.js'
 import { hashState, type StateHash } from './state-hash.js'
 
 export class MemoryScans extends BaseScans {
   readonly #db: Database
-  readonly #readPages: PageQueries
+  readonly #readPages: ScanQueries
 
   constructor(db: Database) {
     super()
     this.#db = db
-    this.#readPages = new PageQueries(db)
+    this.#readPages = new ScanQueries(db)
   }
 
   /** Runs synchronously, so it sees a single applied index. */

@@ -7,12 +7,13 @@ import type {
   NumberPool,
 } from '../../ledger/index.js'
 import { assert, unreachable } from '../../lib/index.js'
-import type { PageQueries } from '../page-queries.js'
 import type { AllocationFilter, PageRequest } from '../reads.js'
+import type { ScanQueries } from './scan-queries.js'
 
 export type ScanSource =
   | { readonly table: 'networks'; readonly vrfId: number }
   | { readonly table: 'allocations'; readonly filter: AllocationFilter }
+  | { readonly table: 'misplaced-claims' }
   | { readonly table: 'pools' }
   | { readonly table: 'blocks'; readonly networkId: number }
   | { readonly table: 'number-pools'; readonly kinds: readonly NumberKind[] }
@@ -24,7 +25,7 @@ export type ScanPage = readonly ScanRow[]
 const PAGE_ROWS = 500
 
 /** @returns a function that returns the next page on each call, and an empty page at the end */
-export function pageReader(pages: PageQueries, source: ScanSource): () => ScanPage {
+export function pageReader(pages: ScanQueries, source: ScanSource): () => ScanPage {
   let afterId = 0
   return () => {
     const page = readPage(pages, source, { afterId, limit: PAGE_ROWS })
@@ -35,17 +36,19 @@ export function pageReader(pages: PageQueries, source: ScanSource): () => ScanPa
 }
 
 /** The total row count for lists that report one up front; null for the others. */
-export function countRows(pages: PageQueries, source: ScanSource): number | null {
+export function countRows(pages: ScanQueries, source: ScanSource): number | null {
   if (source.table === 'blocks') return pages.blockCount(source.networkId)
   return source.table === 'numbers' ? pages.numberCount(source.poolId) : null
 }
 
-function readPage(pages: PageQueries, source: ScanSource, page: PageRequest): ScanPage {
+function readPage(pages: ScanQueries, source: ScanSource, page: PageRequest): ScanPage {
   switch (source.table) {
     case 'networks':
       return pages.networks(source.vrfId, page)
     case 'allocations':
       return pages.allocations(source.filter, page)
+    case 'misplaced-claims':
+      return pages.misplacedClaims(page)
     case 'pools':
       return pages.pools(page)
     case 'blocks':

@@ -15,6 +15,8 @@ export type CountedSlice<Row> = { readonly total: number; readonly rows: readonl
 export interface Scans {
   networks(vrfId: number, signal: AbortSignal): AsyncIterable<readonly Network[]>
   allocations(filter: AllocationFilter, signal: AbortSignal): AsyncIterable<readonly Allocation[]>
+  /** Allocations, live or on hold, whose VRF is not their network's. */
+  misplacedClaims(signal: AbortSignal): AsyncIterable<readonly Allocation[]>
   blocks(networkId: number, signal: AbortSignal): AsyncIterable<CountedSlice<Allocation>>
   numbers(poolId: number, signal: AbortSignal): AsyncIterable<CountedSlice<NumberClaim>>
   pools(signal: AbortSignal): AsyncIterable<readonly Network[]>

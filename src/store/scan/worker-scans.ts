@@ -2,8 +2,8 @@
 import { setImmediate } from 'node:timers/promises'
 import { assert } from '../../lib/index.js'
 import { type Database, openDatabase } from '../open.js'
-import { PageQueries } from '../page-queries.js'
 import type { WorkerOptions } from './messages.js'
+import { ScanQueries } from './scan-queries.js'
 import { countRows, pageReader, type ScanPage, type ScanSource } from './scan-source.js'
 import { hashState, type StateHash } from './state-hash.js'
 
@@ -25,7 +25,7 @@ export class WorkerScans {
   /** @returns the total row count, for lists that report one up front */
   open(scan: number, source: ScanSource): number | null {
     const db = this.#begin()
-    const pages = new PageQueries(db)
+    const pages = new ScanQueries(db)
     this.#scans.set(scan, { db, next: pageReader(pages, source) })
     return countRows(pages, source)
   }

@@ -1,0 +1,19 @@
+// The page queries, and those that have no index and so must stay off the main thread.
+import type { Allocation } from '../../ledger/index.js'
+import type { Database } from '../open.js'
+import { PageQueries } from '../page-queries.js'
+import type { PageRequest } from '../reads.js'
+import { readMisplacedClaims } from '../tables/misplaced-claims.js'
+
+export class ScanQueries extends PageQueries {
+  readonly #db: Database
+
+  constructor(db: Database) {
+    super(db)
+    this.#db = db
+  }
+
+  misplacedClaims(page: PageRequest): Allocation[] {
+    return readMisplacedClaims(this.#db, page)
+  }
+}
