@@ -1,13 +1,14 @@
 // Encrypts ("seals") and decrypts ("opens") values with the cluster secret, so that the log, state and backups hold
 // only ciphertext, and never the secret itself. Uses AES-256-GCM (NIST SP 800-38D) with a key derived by HKDF-SHA256
 // (RFC 5869).
-import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto'
+import { createCipheriv, createDecipheriv, createHmac, hkdfSync } from 'node:crypto'
 import { isSealed, SEALED_PREFIX } from '../ledger/index.js'
 import type { RandomBytes } from './random.js'
 
 const ALGORITHM = 'aes-256-gcm'
 const KEY_BYTES = 32
 const KEY_INFO = 'ipam sealing 1'
+const DIGEST_KEY_INFO = 'ipam digest 1'
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
 /** The nonce, then the ciphertext with its tag appended. */
@@ -24,6 +25,7 @@ export function signingKeyPurpose(keyId: string): string {
 export class Sealer {
   readonly #key: Buffer | null
   readonly #olderKeys: readonly Buffer[]
+  readonly #digestKey: Buffer
   readonly #random: RandomBytes
 
   /**
@@ -32,7 +34,8 @@ export class Sealer {
    */
   constructor(secret: string | null, random: RandomBytes, older: readonly string[] = []) {
     this.#key = secret === null ? null : deriveKey(secret)
-    this.#olderKeys = older.map(deriveKey)
+    this.#olderKeys = older.map(each => deriveKey(each))
+    this.#digestKey = deriveKey(secret ?? '', DIGEST_KEY_INFO)
     this.#random = random
   }
 
@@ -64,6 +67,11 @@ export class Sealer {
     return null
   }
 
+  /** A hash that is the same on every node, and against which nobody can try guesses without the secret. */
+  digest(text: string): string {
+    return createHmac('sha256', this.#digestKey).update(text).digest('base64url')
+  }
+
   /** Re-encrypts with the current secret. Returns null if that is unnecessary or impossible. */
   reseal(text: string, purpose: string): string | null {
     if (this.#key === null) return null
@@ -86,8 +94,8 @@ function openWith(key: Buffer, text: string, purpose: string): string | null {
   return isAuthentic(() => decipher.final()) ? plaintext.toString('utf8') : null
 }
 
-function deriveKey(secret: string): Buffer {
-  return Buffer.from(hkdfSync('sha256', secret, '', KEY_INFO, KEY_BYTES))
+function deriveKey(secret: string, info = KEY_INFO): Buffer {
+  return Buffer.from(hkdfSync('sha256', secret, '', info, KEY_BYTES))
 }
 
 /** Node reports a failed tag check only by throwing a generic error. */

@@ -80,9 +80,9 @@ function requireBelowLimits(call: Call, { username, user }: Attempt): void {
   }
   const isLocked =
     user === null
-      ? isOverLimit(nameKey(username), lockAfter, lockMs)
+      ? isOverLimit(nameKey(call, username), lockAfter, lockMs)
       : (identities.user(user.id)?.lockedUntilMs ?? 0) > nowMs
-  if (isLocked || isOverLimit(nameAndAddressKey(call, username), failuresMax, windowMs))
+  if (isLocked || isOverLimit(nameAndAddressKey(call, { username, user }), failuresMax, windowMs))
     throw tooManyAttempts(call)
 }
 
@@ -90,14 +90,14 @@ function requireBelowLimits(call: Call, { username, user }: Attempt): void {
 async function countFailure(call: Call, { username, user }: Attempt): Promise<number> {
   const { windowMs, lockAfter, lockMs } = call.app.options.login
   const command = { type: 'login.fail', lockAfter, lockMs } as const
-  const failuresKey = nameAndAddressKey(call, username)
+  const failuresKey = nameAndAddressKey(call, { username, user })
   const [outcome] = await Promise.all([
     submitInternal(call, { ...command, userId: user?.id ?? null, failuresKey, windowMs }),
     user === null &&
       submitInternal(call, {
         ...command,
         userId: null,
-        failuresKey: nameKey(username),
+        failuresKey: nameKey(call, username),
         windowMs: lockMs,
       }),
   ])
@@ -113,7 +113,7 @@ async function recordLogin(call: Call, user: User, password: string): Promise<Us
   const { id: userId, username, passwordHash, epoch } = user
   const { hasher } = call.app.identity
   const renewedHash = hasher.needsRehash(passwordHash) ? await hasher.hash(password) : null
-  const failuresKey = nameAndAddressKey(call, username)
+  const failuresKey = nameAndAddressKey(call, { username, user })
   const command = { type: 'login.record', userId, failuresKey, renewedHash } as const
   try {
     const { user: updated } = expectResult(
@@ -182,18 +182,20 @@ function tooManyAttempts({ app }: Call): ApiError {
   )
 }
 
-/** The key that counts failures for this name from this address. Hashed, so that mistyped names are not stored. */
-function nameAndAddressKey(call: Call, username: string): string {
-  return hashed(`${lowerCase(username)}\n${rateLimitAddress(clientAddressOf(call))}`)
+/** The key that counts failures for this name from this address. */
+function nameAndAddressKey(call: Call, { username, user }: Omit<Attempt, 'password'>): string {
+  const text = `${lowerCase(username)}\n${rateLimitAddress(clientAddressOf(call))}`
+  // A user's name is no secret, and nodes of older releases must count under the same key.
+  if (user !== null) return createHash('sha256').update(text).digest('base64url')
+  return call.app.identity.sealer.digest(text)
 }
 
-/** The key that counts failures for an unknown name, from any address. */
-function nameKey(username: string): string {
-  return hashed(lowerCase(username))
-}
-
-function hashed(text: string): string {
-  return createHash('sha256').update(text).digest('base64url')
+/**
+ * The key that counts failures for an unknown name, from any address. Such a name may be a password typed into the wrong
+ * field, which could be guessed from a plain hash in a backup.
+ */
+function nameKey({ app }: Call, username: string): string {
+  return app.identity.sealer.digest(lowerCase(username))
 }
 
 /** Lowercases only ASCII letters, matching how user names are compared in the replicated state. */

@@ -41,6 +41,8 @@ export class ApiError extends Error {
   }
 }
 
+export const HISTORY_DAMAGED_MESSAGE = 'The history on this node is damaged; ask another node.'
+
 /** 400 about one named field and the value it had. */
 export function invalidValueError(field: string, value: unknown, why: string): ApiError {
   const message = `Invalid value ${quoted(value)} for ${field}: ${why}.`
@@ -56,10 +58,11 @@ const QUOTED_CHARS_MAX = 100
 
 /** The error's `value` field: short strings unchanged, anything else as truncated JSON. */
 function valueField(value: unknown): string {
-  return typeof value === 'string' && value.length <= QUOTED_CHARS_MAX ? value : quoted(value)
+  const isShort = typeof value === 'string' && value.length <= QUOTED_CHARS_MAX
+  return isShort ? withoutUserInfo(value) : quoted(value)
 }
 
-/** A client's value as truncated JSON, for error messages. */
+/** A client's value as truncated JSON, for error messages. Passwords in URLs and in nested fields are left out. */
 export function quoted(value: unknown): string {
   const text = jsonPrefix(value, QUOTED_CHARS_MAX)
   return text.length <= QUOTED_CHARS_MAX ? text : `${text.slice(0, QUOTED_CHARS_MAX)}…`
@@ -70,6 +73,7 @@ export function quoted(value: unknown): string {
  * `charsMax` limits the depth.
  */
 function jsonPrefix(value: unknown, charsMax: number): string {
+  if (typeof value === 'string') return JSON.stringify(withoutUserInfo(value))
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? String(value)
   const isList = Array.isArray(value)
   let text = isList ? '[' : '{'
@@ -77,10 +81,14 @@ function jsonPrefix(value: unknown, charsMax: number): string {
     if (text.length > charsMax) break
     if (text.length > 1) text += ','
     if (!isList) text += `${JSON.stringify(name)}:`
-    text += jsonPrefix(
-      (value as { readonly [name: string]: unknown })[name],
-      charsMax - text.length,
-    )
+    const member = (value as { readonly [name: string]: unknown })[name]
+    text += jsonPrefix(name.endsWith('password') ? '…' : member, charsMax - text.length)
   }
   return text + (isList ? ']' : '}')
+}
+
+/** Cuts to the last `@`, as a password that is not percent-encoded may hold any character. */
+function withoutUserInfo(text: string): string {
+  const [start, end] = [text.indexOf('://'), text.lastIndexOf('@')]
+  return start === -1 || end < start ? text : `${text.slice(0, start)}://…${text.slice(end)}`
 }

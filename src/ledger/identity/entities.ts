@@ -88,7 +88,7 @@ export type Revocation = RecordOf<typeof Revocation>
 
 /** Failed logins under one name from one address, since `sinceMs`. */
 export const LoginFailures = record({
-  /** base64url SHA-256 of the lowercase name and address, so unknown usernames are not stored. */
+  /** A hash of the lowercase name and address, so unknown usernames are not stored. */
   key: text,
   count,
   sinceMs: time,

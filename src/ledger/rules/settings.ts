@@ -61,7 +61,7 @@ function applyChanges(
 function checkSettings(settings: Settings): Decision | null {
   const { smtpHost, smtpPort, smtpUser, smtpFrom, alertEmail, backupRetentionDays } = settings
   return (
-    (smtpHost === null ? null : checkHost(smtpHost)) ??
+    (smtpHost === null ? null : checkMailHost(smtpHost)) ??
     checkInteger('smtp_port', smtpPort, PORT_MAX) ??
     (smtpUser === null ? null : checkLine('smtp_user', smtpUser, USER_CHARACTERS_MAX)) ??
     checkPassword(settings) ??
@@ -72,7 +72,7 @@ function checkSettings(settings: Settings): Decision | null {
 }
 
 /** If the last label is numeric, the host must be an IP address. */
-function checkHost(host: string): Decision | null {
+export function checkMailHost(host: string): Decision | null {
   const isName =
     HOST_NAME.test(host) && host.length <= HOST_LENGTH_MAX && !/(?:^|\.)[0-9]+$/.test(host)
   return isName || parseAddress(host) !== null

@@ -20,7 +20,7 @@ export function checkWebhook(
 ): Decision | null {
   const { url, events, description } = facts
   return (
-    checkUrl(url) ??
+    checkWebhookUrl(url) ??
     checkEvents(events) ??
     (description === null
       ? null
@@ -29,7 +29,7 @@ export function checkWebhook(
 }
 
 /** Backslashes are refused because URL parsers treat them as slashes, which end the host. */
-function checkUrl(url: string): Decision | null {
+export function checkWebhookUrl(url: string): Decision | null {
   const refused = checkLine('webhook_url', url, URL_CHARACTERS_MAX)
   if (refused !== null) return refused
   if (/[\s\\]/u.test(url)) return invalid('webhook_url', url, 'must not hold spaces or backslashes')

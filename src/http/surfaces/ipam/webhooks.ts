@@ -2,10 +2,12 @@
 
 import { Type } from '@sinclair/typebox'
 import { type RandomBytes, WEBHOOK_SECRET_PURPOSE } from '../../../auth/index.js'
+import { checkWebhookUrl } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
-import { ApiError, invalidValueError } from '../../answer/api-error.js'
+import { ApiError, invalidSecret } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
+import { refuseBeforeLog } from '../../commands/refuse-before-log.js'
 import { expectResult, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, OwnOrAllQuery } from './admin-lists.js'
@@ -177,11 +179,8 @@ const deleteWebhook = defineRoute({
 function requireUrl(text: string): void {
   const url = URL.canParse(text) ? new URL(text) : null
   if (url === null || !/^https?:$/.test(url.protocol))
-    throw invalidValueError(
-      'webhook_url',
-      text,
-      'it must be a URL that begins with http:// or https://',
-    )
+    throw invalidSecret('webhook_url', 'it must be a URL that begins with http:// or https://')
+  refuseBeforeLog(checkWebhookUrl(text))
 }
 
 function newSecret(random: RandomBytes): string {

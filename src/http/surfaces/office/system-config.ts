@@ -1,9 +1,10 @@
 // /api/system/config: settings that the whole cluster shares. For admins.
 import type { Static } from '@sinclair/typebox'
 import { SMTP_PASSWORD_PURPOSE } from '../../../auth/index.js'
-import type { Command, SettingName } from '../../../ledger/index.js'
+import { type Command, checkMailHost, type SettingName } from '../../../ledger/index.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
+import { refuseBeforeLog } from '../../commands/refuse-before-log.js'
 import { expectResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -50,6 +51,8 @@ const updateConfig = defineRoute({
   answers: { 200: { description: 'All settings, after the change.', schema: SystemConfig.schema } },
   handle: async (call, { body }) => {
     const ifRevision = ifMatchRevision(call)
+    // People paste `smtp://user:password@host` here.
+    if (typeof body.smtp_host === 'string') refuseBeforeLog(checkMailHost(body.smtp_host))
     const set = withEncryptedPassword(changesOf(body), call)
     const submitted = await submit(call, { type: 'settings.update', ifRevision, set }, body)
     const { settings } = expectResult(submitted.result, 'settings')
