@@ -134,7 +134,7 @@ export function nameOf(entry: Entry): string {
   const { old_values: before, new_values: after, entity_id: id, entity_type: type } = entry
   const values = after ?? before ?? {}
   if (singletons.has(type)) return ''
-  if (type === 'user') return asText(values.username)
+  if (type === 'user') return asText(values.username) || String(id)
   const { ip_address: ip, end_ip_address: end, allocated_cidr: cidr } = values
   // A reservation may cover a whole network.
   const cidrName = asText(cidr) || (type === 'ip' && asText(values.network))

@@ -7,6 +7,7 @@ import { stringOrNull } from '../../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import { actionNames, allocatedRangeText, reservedRangeText } from '../../history/actions.js'
+import { isForEveryone } from '../../history/readers.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 
 const timeFields: ReadonlySet<string> = new Set([
@@ -61,7 +62,7 @@ export const WatchEvent = view<Change>('WatchEvent', {
 
 /** @returns the entry as JSON, or null if /api/v1 does not expose the action */
 export function auditEntry(change: Change): string | null {
-  if (actionNames[change.action].event === undefined) return null
+  if (actionNames[change.action].event === undefined || !isForEveryone(change)) return null
   return JSON.stringify(AuditEntry.toObject(change, subjectOf(change)))
 }
 
@@ -100,7 +101,7 @@ function subjectOf({ entity, entityId, before, after }: Change) {
 /** @returns the action name and the event as JSON, or null if /api/v1 does not expose the action */
 export function watchEvent(change: ChangeRow): { action: string; json: string } | null {
   const { event } = actionNames[change.action]
-  if (event === undefined) return null
+  if (event === undefined || !isForEveryone(change)) return null
   return { action: event, json: JSON.stringify(WatchEvent.toObject(change)) }
 }
 

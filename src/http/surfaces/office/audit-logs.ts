@@ -1,10 +1,11 @@
-// GET /api/audit-logs: the full change history, for managers and admins.
+// GET /api/audit-logs: the whole change history, for managers and admins, with the values that each may read.
 import { type Static, Type } from '@sinclair/typebox'
 import { type Cidr, parseCidr } from '../../../ledger/index.js'
 import type { ChangeQuery } from '../../../store/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { withSignal } from '../../call-signal.js'
+import { changeSeenBy } from '../../history/readers.js'
 import { vrfHistoryFilter } from '../../lists/address-changes.js'
 import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -57,6 +58,8 @@ const listAuditLogs = defineRoute({
   id: 'listAuditLogs',
   tag: 'Audit log',
   summary: 'Who did what, latest first',
+  description:
+    'Old and new values are empty for what you may not read elsewhere, such as the settings, other users and their webhooks.',
   permission: 'update',
   reads: true,
   query: filters,
@@ -76,8 +79,10 @@ const listAuditLogs = defineRoute({
     const found = await withSignal(call, signal =>
       call.app.store.finder.changes({ ...changeQuery, ...vrfFilter }, signal),
     )
+    // The role as it is now: the one in `caller` may be from before the node caught up.
+    const reader = call.caller && call.app.store.reads.identities().user(call.caller.user.id)
     const body = {
-      data: found.rows.map(AuditEntry.toObject),
+      data: found.rows.map(change => AuditEntry.toObject(changeSeenBy(reader, change))),
       ...paginationOf(query, found.total, found.totalIsExact),
     }
     return { status: 200, body: JSON.stringify(body, bigintsAsNumbers) }
