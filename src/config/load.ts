@@ -12,6 +12,7 @@ import {
   formatDuration,
   formatSize,
   type HostPort,
+  hostNamesOf,
   isLoopbackHost,
   type NodeSpec,
   parseDuration,
@@ -60,6 +61,7 @@ export type Config = {
   readonly corsOrigins: readonly string[]
   /** Host names that clients use to reach the nodes. */
   readonly allowedHostNames: readonly string[]
+  readonly listsHostNames: boolean
   /** Addresses and CIDRs. */
   readonly trustedProxies: readonly string[]
   /** Has no trailing slash. If null, the URL is derived from each request. */
@@ -330,12 +332,8 @@ function buildConfig(values: OptionValues, port: number): Config {
     watchersMax: values['http.watchers_max'] as number,
     drainMs: (values['http.drain'] as number | null) ?? (peerListen.length > 0 ? DRAIN_MS : 0),
     corsOrigins: (values['http.cors_origins'] as readonly string[] | null) ?? [],
-    allowedHostNames: [
-      ...((values['http.hosts'] as readonly string[] | null) ?? []),
-      ...[...nodes.map(node => parseHostPort(node.apiAddress)), ...listen].map(
-        address => address?.host.toLowerCase() ?? '',
-      ),
-    ],
+    allowedHostNames: hostNamesOf(values['http.hosts'] as readonly string[] | null, nodes, listen),
+    listsHostNames: values['http.hosts'] !== null,
     trustedProxies: (values['http.trusted_proxies'] as readonly string[] | null) ?? [],
     publicUrl: readPublicUrl(values['http.public_url'] as string | null),
     reportFontPath: values['reports.font'] as string | null,

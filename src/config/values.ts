@@ -158,3 +158,13 @@ function parseNodeAddress(value: unknown, where: string): string {
   }
   return formatHostPort(parsed)
 }
+
+/** The names by which clients may reach the nodes. @param listed `http.hosts` */
+export function hostNamesOf(
+  listed: readonly string[] | null,
+  nodes: readonly NodeSpec[],
+  listen: readonly HostPort[],
+): string[] {
+  const addresses = [...nodes.map(node => parseHostPort(node.apiAddress)), ...listen]
+  return [...(listed ?? []), ...addresses.map(address => address?.host.toLowerCase() ?? '')]
+}

@@ -73,6 +73,8 @@ export class App {
   backupUnderWay = false
   /** Number of open change streams, both server-sent events and WebSocket. */
   watcherCount = 0
+  /** Whether the log already says that an unknown host name was accepted. */
+  hasWarnedOfHostName = false
   readonly #timeMs: () => number
   readonly #connections: AppParts['connections']
 

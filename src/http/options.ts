@@ -83,6 +83,8 @@ export type HttpOptions = {
   readonly corsOrigins: readonly string[]
   /** Accepted Host names, in addition to that of `publicUrl`. */
   readonly allowedHostNames: readonly string[]
+  /** Whether `http.hosts` is set. */
+  readonly listsHostNames: boolean
   /** E.g. https://ipam.example.com; null = derived from each request. */
   readonly publicUrl: string | null
   /** Proxies whose X-Forwarded-For is trusted. */
@@ -154,6 +156,7 @@ export const defaultHttpOptions: HttpOptions = {
   },
   corsOrigins: [],
   allowedHostNames: [],
+  listsHostNames: false,
   trustedProxies: [],
   publicUrl: null,
   tls: null,

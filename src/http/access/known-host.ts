@@ -1,7 +1,11 @@
 // Checks the Host header of requests that carry no token.
 import { isIP } from 'node:net'
 import { ApiError } from '../answer/api-error.js'
+import type { App } from '../app.js'
 import type { Call } from '../call.js'
+import { predatesHostCheck } from './older-cluster.js'
+
+const NAME_CHARS_MAX = 253
 
 /**
  * Prevents DNS rebinding, where an attacker points their own domain at this machine so that browsers treat it as
@@ -16,11 +20,24 @@ export function requireKnownHost({ request, app }: Call): void {
   const { allowedHostNames, publicUrl } = app.options
   if (allowedHostNames.includes(name)) return
   if (publicUrl !== null && new URL(publicUrl).hostname === name) return
+  if (request.headers.origin === undefined && admitsAnyName(app, name)) return
   throw new ApiError(
     403,
     'unknown-host',
-    `This server does not recognize the host name ${name.slice(0, 253)}: add it to http.hosts or http.public_url, or send a token.`,
+    `This server does not recognize the host name ${name.slice(0, NAME_CHARS_MAX)}: add it to http.hosts or http.public_url, or send a token.`,
   )
+}
+
+/** An upgrade must not lock out the programs of a cluster that never had to list its names. Warns once. */
+function admitsAnyName(app: App, name: string): boolean {
+  if (app.options.listsHostNames || !predatesHostCheck(app.store.reads)) return false
+  if (!app.hasWarnedOfHostName)
+    app.log.warn(
+      { host: name.slice(0, NAME_CHARS_MAX) },
+      'requests without a token are accepted under any host name; set http.hosts to keep other websites out',
+    )
+  app.hasWarnedOfHostName = true
+  return true
 }
 
 /** Lowercases the host and strips the port, IPv6 brackets and trailing dot. */
