@@ -31,6 +31,10 @@ type ServerEvent = {
 const RECONNECT_MS = 1000
 /** Servers send a heartbeat every few seconds, so a connection idle for this long is dead. */
 const IDLE_TIMEOUT_MS = 60_000
+/** The reasons for ending a stream that concern only the node that gave them. */
+const NODE_FAULTS: ReadonlySet<string> = new Set(['history-damaged', 'internal'])
+/** More than one try even with a single server, which may be a load balancer. */
+const NODE_FAULTS_MAX = 5
 
 /** Streams every change from a given position. */
 export class ChangeStream {
@@ -39,6 +43,8 @@ export class ChangeStream {
   /** Where the next connection resumes: `from` a revision, or `after` an event id. Empty means from now on. */
   #position: { readonly from?: number; readonly after?: string }
   #wasConnected = false
+  /** Streams ended by a node's fault since the last change arrived. */
+  #nodeFaults = 0
 
   constructor(
     client: Client,
@@ -55,6 +61,7 @@ export class ChangeStream {
     for (;;) {
       await this.#readStream()
       onDisconnect()
+      this.#client.rotateServer()
       await sleep(RECONNECT_MS)
     }
   }
@@ -70,7 +77,7 @@ export class ChangeStream {
         await this.#handleEvent(event)
     } catch (error) {
       const canRetry = error instanceof UnreachableError || isTransient(error)
-      if (!this.#wasConnected || !canRetry) throw error
+      if (!this.#wasConnected || !canRetry || this.#nodeFaults >= NODE_FAULTS_MAX) throw error
     } finally {
       clearTimeout(timer)
     }
@@ -87,10 +94,17 @@ export class ChangeStream {
   async #handleEvent({ id, type, data }: ServerEvent): Promise<void> {
     if (id !== null) this.#position = { after: id }
     if (data === '') return
-    if (type !== 'end') return this.#onEvent(JSON.parse(data) as WatchEvent)
-    const { error, reason } = JSON.parse(data) as WatchEnd
-    // If the node is only shutting down, reconnect to another one.
-    if (reason !== 'closing') throw new RefusedError(410, escapeControls(error))
+    if (type === 'end') return this.#handleEnd(JSON.parse(data) as WatchEnd)
+    this.#nodeFaults = 0
+    return this.#onEvent(JSON.parse(data) as WatchEvent)
+  }
+
+  /** @throws RefusedError, unless the node is only shutting down; 503 if another node may do better */
+  #handleEnd({ error, reason }: WatchEnd): void {
+    if (reason === 'closing') return
+    if (!NODE_FAULTS.has(reason)) throw new RefusedError(410, escapeControls(error))
+    this.#nodeFaults += 1
+    throw new RefusedError(503, escapeControls(error))
   }
 }
 

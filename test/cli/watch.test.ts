@@ -3,6 +3,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { createProgram, runProgram } from '../../src/cli/index.js'
+import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 
@@ -80,4 +81,15 @@ t.test('changes made while disconnected are printed after reconnecting', async t
   const { out, err } = await watching
   t.match(out, /10\.0\.0\.1\n.*10\.0\.0\.2\n$/)
   t.match(err, 'connection lost; trying again\n')
+})
+
+t.test('damaged history is read from the next server, or reported if there is none', async t => {
+  const [damaged, healthy] = [await startHarness(t), await startHarness(t)]
+  Object.assign(damaged.gateway.store.reads, { changesAfter: () => parseChangeLine('[') })
+  const [both, alone] = await Promise.all([
+    watch(`${damaged.url},${healthy.url}`, ['--from', '0'], 2),
+    watch(damaged.url, ['--from', '0'], 1),
+  ])
+  t.match(both.out, /cluster_created.*\n.*vrf_created/)
+  t.match(alone, { out: /^$/, err: /history on this node is damaged; ask another node/ })
 })

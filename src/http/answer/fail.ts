@@ -2,14 +2,14 @@
 // failures, client errors and bugs.
 import { TooBusyError } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
-import type { Refusal } from '../../ledger/index.js'
+import { DamagedHistoryError, type Refusal } from '../../ledger/index.js'
 import { FinderBusyError, ScanError } from '../../store/index.js'
 import { wwwAuthenticateHeader } from '../access/token-errors.js'
 import type { Call } from '../call.js'
 import { refusalFields, refusalMessage, refusalStatus } from '../refusals/refusals.js'
 import { ClientGone } from '../request/body.js'
 import type { Surface } from '../surface.js'
-import { ApiError } from './api-error.js'
+import { ApiError, HISTORY_DAMAGED_MESSAGE } from './api-error.js'
 import { gatewayErrors } from './gateway-errors.js'
 import { send } from './send.js'
 
@@ -44,7 +44,7 @@ function answerError(call: Call, error: unknown): void {
     return
   }
   const apiError = withApiSpecificStatus(toApiError(call, error), call.surface)
-  if (apiError.status === 500)
+  if (apiError.status === 500 || error instanceof DamagedHistoryError)
     call.app.log.error({ error, requestId: call.requestId, url: loggedUrl(call) }, 'request failed')
   if (call.response.headersSent) {
     // Drop the connection, so that a partial response does not look complete.
@@ -97,6 +97,11 @@ function toApiError(call: Call, error: unknown): ApiError {
       String(retryAfterSeconds),
     ])
   }
+  if (error instanceof DamagedHistoryError)
+    return new ApiError(503, 'history-damaged', HISTORY_DAMAGED_MESSAGE, { outcome: 'known' }, [
+      'Retry-After',
+      '1',
+    ])
   if (error instanceof ScanError)
     return overloaded(
       `The list cannot be read now: ${error.message}. Try again, or ask for pages with limit.`,
@@ -125,8 +130,9 @@ function overloaded(message: string): ApiError {
 function gatewayMessage(error: GatewayError): string {
   const capitalized = error.message.charAt(0).toUpperCase() + error.message.slice(1)
   const sentence = /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`
+  const { advice = 'try again' } = gatewayErrors[error.code]
   return error.outcome === 'known'
-    ? `${sentence} Nothing was changed; try again.`
+    ? `${sentence} Nothing was changed; ${advice}.`
     : `${sentence} Whether the change was made is unknown; try again with the same Idempotency-Key.`
 }
 

@@ -2,23 +2,33 @@
 // the message for Chinese-language clients; the English one comes with the error.
 import type { GatewayError } from '../../gateway/index.js'
 
+const AFTER_UPGRADE = 'try again when every node has been upgraded'
+
 export const gatewayErrors: {
   readonly [Code in GatewayError['code']]: {
     readonly status: number
     readonly retryAfterSeconds: number
     readonly chinese: string
+    /** What to do about it, if trying again is not enough. */
+    readonly advice?: string
   }
 } = {
   'no-leader': { status: 503, retryAfterSeconds: 1, chinese: '集群暂无主节点，请稍后再试' },
   timeout: { status: 503, retryAfterSeconds: 1, chinese: '请求超时，请稍后再试' },
   overloaded: { status: 503, retryAfterSeconds: 1, chinese: '服务器繁忙，请稍后再试' },
-  // The leader's version does not know this command.
-  'not-understood': { status: 503, retryAfterSeconds: 60, chinese: '节点版本不一致，请稍后再试' },
+  // As `version-gate`, but the member that is too old is the leader. Both codes stay, as programs match on them.
+  'not-understood': {
+    status: 503,
+    retryAfterSeconds: 60,
+    chinese: '主节点版本过低，暂不支持该操作',
+    advice: AFTER_UPGRADE,
+  },
   // Some member's version is too old for this command.
   'version-gate': {
     status: 503,
     retryAfterSeconds: 60,
     chinese: '部分节点版本过低，暂不支持该操作',
+    advice: AFTER_UPGRADE,
   },
   'disk-stalled': {
     status: 503,

@@ -46,20 +46,22 @@ export class ChangeFeed {
 
   /** @param wake called whenever there may be new events @returns a function that unsubscribes */
   subscribe(wake: () => void): () => void {
-    if (this.#watchers.size === 0) {
-      this.#tail = []
-      // The position after the last change of the newest revision.
-      this.#tailStart = { revision: this.store.appliedIndex(), n: WHOLE_REVISION }
-    }
+    if (this.#watchers.size === 0) this.#resetTail()
     this.#watchers.add(wake)
     return () => this.#watchers.delete(wake)
   }
 
-  /** The next page of events after a position. @throws whatever `requireRetained` throws if that history was pruned */
+  /** The next page of events after a position. @throws whatever `requireRetained` throws if that history was pruned; DamagedHistoryError */
   pageAfter(position: ChangePosition): FeedPage {
     if (isAfter(this.#tailStart, position)) return this.#fromStore(position)
     const first = this.#firstAfter(position)
     return pageOf(this.#tail.slice(first, first + PAGE_ROWS), position)
+  }
+
+  #resetTail(): void {
+    this.#tail = []
+    // The position after the last change of the newest revision.
+    this.#tailStart = { revision: this.store.appliedIndex(), n: WHOLE_REVISION }
   }
 
   #fromStore(position: ChangePosition): FeedPage {
@@ -90,7 +92,13 @@ export class ChangeFeed {
     this.#isPullScheduled = true
     setImmediate(() => {
       this.#isPullScheduled = false
-      this.#pull()
+      try {
+        this.#pull()
+      } catch {
+        // Each watcher now reads these changes from the store, meets the error itself, and reports it.
+        this.#resetTail()
+        for (const wake of this.#watchers) wake()
+      }
     })
   }
 

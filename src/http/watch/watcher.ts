@@ -1,5 +1,7 @@
 // One client of the change stream: moves events from the shared feed to its connection, with backpressure.
+import { DamagedHistoryError } from '../../ledger/index.js'
 import type { ChangePosition } from '../../store/index.js'
+import { ApiError, HISTORY_DAMAGED_MESSAGE } from '../answer/api-error.js'
 import type { App } from '../app.js'
 import type { ChangeFeed, WatchEvent } from './change-feed.js'
 
@@ -18,10 +20,11 @@ export type WatchSink = {
 /** A sink, and whether its client may still watch. */
 export type WatchClient = WatchSink & { isAuthorized(): boolean }
 
-export type WatchEnd =
-  | { readonly code: 'signed-out'; readonly message: string }
-  | { readonly code: 'closing'; readonly message: string }
-  | { readonly code: 'history-pruned'; readonly message: string }
+export type WatchEnd = {
+  /** After `closing`, `history-damaged` and `internal`, another node can go on from the same position. */
+  readonly code: 'signed-out' | 'history-pruned' | 'closing' | 'history-damaged' | 'internal'
+  readonly message: string
+}
 
 export class Watcher {
   #position: ChangePosition
@@ -71,10 +74,10 @@ export class Watcher {
       else if (page.more) setImmediate(() => this.#pump())
     } catch (error) {
       this.stop()
-      // History was pruned before a slow watcher read it: a gap must be reported.
-      const message = error instanceof Error ? error.message : String(error)
-      this.app.log.warn({ error }, 'watch ended')
-      this.sink.end({ code: 'history-pruned', message })
+      const end = endFor(error)
+      const level = end.code === 'history-pruned' ? 'warn' : 'error'
+      this.app.log[level]({ error, position: this.#position }, 'watch ended')
+      this.sink.end(end)
     }
   }
 
@@ -112,4 +115,13 @@ export class Watcher {
       this.#scheduleHeartbeat()
     })
   }
+}
+
+function endFor(error: unknown): WatchEnd {
+  // History was pruned before a slow watcher read it: a gap must be reported.
+  if (error instanceof ApiError && error.reason === 'history-pruned')
+    return { code: 'history-pruned', message: error.message }
+  if (error instanceof DamagedHistoryError)
+    return { code: 'history-damaged', message: HISTORY_DAMAGED_MESSAGE }
+  return { code: 'internal', message: 'Something went wrong on this node; ask another node.' }
 }

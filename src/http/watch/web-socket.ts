@@ -11,6 +11,8 @@ import type { WatchSink } from './watcher.js'
 const UNREAD_BYTES_MAX = 256 * 1024
 /** Close codes: RFC 6455, 7.4.1; 4000–4999 are ours. */
 const GOING_AWAY = 1001
+const INTERNAL_ERROR = 1011
+const HISTORY_DAMAGED = 4503
 const HISTORY_PRUNED = 4410
 const SIGNED_OUT = 4401
 const CLOSE_REASON_BYTES_MAX = 123
@@ -53,6 +55,8 @@ export function acceptWebSocket(
 const closeCodes = {
   closing: GOING_AWAY,
   'history-pruned': HISTORY_PRUNED,
+  'history-damaged': HISTORY_DAMAGED,
+  internal: INTERNAL_ERROR,
   'signed-out': SIGNED_OUT,
 } as const
 

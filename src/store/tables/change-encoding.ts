@@ -2,7 +2,13 @@
 // exactly as it is stored. A change's position is (revision, n): the log index, and the change's number within that
 // log entry.
 import * as crypto from 'node:crypto'
-import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index.js'
+import {
+  type Change,
+  type ChangeAction,
+  DamagedHistoryError,
+  type EntityKind,
+  type Image,
+} from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 
 /** Exceeds what a single command can write (COMMAND_ROWS_MAX). Must never change, as positions are on disk. */
@@ -77,19 +83,26 @@ export function serializeChange(change: Change): string {
   return JSON.stringify(line)
 }
 
-/** @throws if the line is not JSON or has the wrong number of fields */
+/** @throws DamagedHistoryError if the line is not JSON or has the wrong number of fields */
 export function parseChangeLine(line: string): Change {
-  const fields = JSON.parse(line) as Line
-  assert(
-    Array.isArray(fields) && [11, 12, 13].includes(fields.length),
-    'a line of history has 11 to 13 fields',
-  )
+  const fields = fieldsOf(line)
   const [revision, n, timeMs, actor, clientAddress, userAgent, action, entity, entityId] = fields
   const userId = fields[11] ?? null
   const origin = { actor, clientAddress, userAgent, ...(userId === null ? {} : { userId }) }
   const region = fields[12] === undefined ? {} : { regionId: fields[12] }
   const [before, after] = [fields[9], fields[10]]
   return { revision, n, timeMs, origin, action, entity, entityId, ...region, before, after }
+}
+
+function fieldsOf(line: string): Line {
+  let fields: unknown
+  try {
+    fields = JSON.parse(line)
+  } catch (cause) {
+    throw new DamagedHistoryError('A line of history is not JSON.', { cause })
+  }
+  if (Array.isArray(fields) && [11, 12, 13].includes(fields.length)) return fields as Line
+  throw new DamagedHistoryError('A line of history does not have 11 to 13 fields.')
 }
 
 /** Twice as fast as createHash, but missing in early Node 20 releases. */

@@ -33,7 +33,7 @@ const watchRoute: Route = defineRoute({
   tag: 'Watch',
   summary: 'Stream changes live, in order, without gaps or duplicates',
   description:
-    'Server-sent events: `id: revision.n`, `event: <action>`, `data:` a WatchEvent. With `Upgrade: websocket` the same JSON comes as one message per change.',
+    'Server-sent events: `id: revision.n`, `event: <action>`, `data:` a WatchEvent. With `Upgrade: websocket` the same JSON comes as one message per change. `event: end` gives a `reason`; after `closing`, `history-damaged` or `internal`, resume on another node.',
   permission: 'read',
   reads: true,
   query: WatchQuery,

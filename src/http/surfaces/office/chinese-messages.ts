@@ -21,6 +21,7 @@ const httpMessages: { readonly [reason: string]: string } = {
   'unsupported-content-encoding': '请求正文不能压缩',
   'no-such-path': '资源不存在',
   'method-not-allowed': '不支持该请求方法',
+  'history-damaged': '本节点的历史记录已损坏，请访问其他节点',
   'too-many-headers': '请求头过多',
   'not-in-service': '本节点正在启动，请稍后再试',
   'search-not-ready': '搜索索引正在建立，请稍后再试',
