@@ -1,10 +1,55 @@
-// Worker thread that builds one workbook.
-import { parentPort, workerData } from 'node:worker_threads'
+// Builds one workbook, in a child process. Its rows arrive in batches, and the file goes back in pieces.
+import { parentPort } from 'node:worker_threads'
 import workbooks from 'node-xlsx'
-import type { Sheet } from './workbook.js'
+import { PIECE_BYTES } from '../lib/index.js'
+import { columnsOf, type Entry, type EntryKind } from './entry.js'
+import { type Cells, cellsOf, headerOf } from './formats/table.js'
 
-const sheets = workerData as readonly Sheet[]
-const workbook = workbooks.build(
-  sheets.map(({ name, rows }) => ({ name, data: rows as unknown[][], options: {} })),
-)
-parentPort?.postMessage(new Uint8Array(workbook))
+/** First the entries; then the kinds, one for each sheet, until the answer is null instead of a piece of the file. */
+export type WorkbookQuestion =
+  | { readonly entries: readonly Entry[] }
+  | { readonly kinds: readonly EntryKind[] }
+
+const sheetNames: { readonly [Kind in EntryKind]: string } = {
+  vrf: 'VRFs',
+  network: 'Networks',
+  address: 'Addresses',
+  range: 'Ranges',
+  block: 'Blocks',
+  region: 'Regions',
+  reservation: 'Reservations',
+  pool: 'Pools',
+  number: 'Numbers',
+}
+
+const rowsByKind = new Map<EntryKind, Cells[]>()
+
+function add(entry: Entry): void {
+  // `entry.entry` is the entry's kind.
+  const rows = rowsByKind.get(entry.entry) ?? []
+  rows.push(cellsOf(entry, columnsOf([entry.entry])))
+  rowsByKind.set(entry.entry, rows)
+}
+
+/** Strings are stored as text cells, so none is treated as a formula. */
+function* piecesOfFile(kinds: readonly EntryKind[]): Generator<Uint8Array> {
+  // Empty sheets are left out, except the first: a workbook needs at least one.
+  const sheets = kinds
+    .filter((kind, index) => rowsByKind.has(kind) || index === 0)
+    .map(kind => ({
+      name: sheetNames[kind],
+      data: [headerOf([kind]), ...(rowsByKind.get(kind) ?? [])] as unknown[][],
+      options: {},
+    }))
+  const file = workbooks.build(sheets, { parseOptions: { dense: true } })
+  // A copy, as a view would be sent with the whole file behind it.
+  for (let at = 0; at < file.length; at += PIECE_BYTES)
+    yield new Uint8Array(file.subarray(at, at + PIECE_BYTES))
+}
+
+let pieces: Generator<Uint8Array> | null = null
+parentPort?.on('message', (question: WorkbookQuestion) => {
+  if ('entries' in question) question.entries.forEach(add)
+  else pieces ??= piecesOfFile(question.kinds)
+  parentPort?.postMessage(pieces?.next().value ?? null)
+})

@@ -67,6 +67,8 @@ export class App {
   readonly stablePagination = new StablePagination()
   /** Number of import files being parsed right now. */
   importsBeingParsed = 0
+  /** Number of files being written right now, each in a child process. */
+  readonly filesBeingWritten = { PDF: 0, workbook: 0 }
   /** Number of lists being streamed. */
   streamingListCount = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */

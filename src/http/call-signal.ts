@@ -4,6 +4,15 @@ import { FinderBusyError } from '../store/index.js'
 import type { Call } from './call.js'
 import { ClientGone } from './request/body.js'
 
+/** A signal that aborts with ClientGone once nobody waits for the response. */
+export function whenClientGone({ response }: Call): AbortSignal {
+  const controller = new AbortController()
+  const abort = () => controller.abort(new ClientGone('The client closed the connection.'))
+  if (response.destroyed) abort()
+  else response.once('close', abort)
+  return controller.signal
+}
+
 /**
  * @param run receives a signal that aborts on client disconnect or request timeout
  * @throws ClientGone, GatewayError, or whatever `run` throws

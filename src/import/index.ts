@@ -17,6 +17,6 @@ export {
   type RowResult,
   results,
 } from './plan/types.js'
-export { readInThread } from './read-in-thread.js'
+export { readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
 export { encodings } from './text.js'

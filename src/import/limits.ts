@@ -1,7 +1,10 @@
 // Import limits other than file size. Exceeding one rejects the whole file immediately.
+import type { Caps } from '../lib/index.js'
 
 /** Maximum uncompressed size of a workbook. */
 export const UNPACKED_BYTES_MAX = 256 * 1024 * 1024
+/** Cells of an XLSX workbook that are not empty, in all its sheets. */
+export const CELLS_MAX = 10_000_000
 /** Enough for a million addresses and their networks. */
 export const ROWS_MAX = 1_100_000
 /** Limit for networks, ranges and numbers. Unlike single addresses, they are kept uncompressed in memory. */
@@ -11,7 +14,18 @@ export const SHEET_ROWS_MAX = 200_000
 export const COLUMNS_MAX = 1000
 export const SHEETS_MAX = 200
 export const CELL_CHARACTERS_MAX = 32_767
-/** Time limit of the worker thread that parses a file. */
-export const READING_MS_MAX = 120_000
-/** Heap limit of that worker thread. */
-export const HEAP_MB_MAX = 1024
+/** For the process that parses a file. */
+export const READING_CAPS: Caps = { memoryMb: 2048, timeMs: 120_000 }
+
+// A small file can stand for much text, as when many rows refer to one string. These limit what the node gets back from
+// the process. Rows are measured as JSON.
+
+/** One row. The stored fields of an entry take a quarter of this. */
+export const ROW_CHARACTERS_MAX = 256 * 1024
+export const ROWS_CHARACTERS_MAX = 1024 * 1024 * 1024
+/** All rows when compressed, which is how the node holds them. */
+export const PACKED_BYTES_MAX = 128 * 1024 * 1024
+/** The networks, ranges and numbers, which it holds uncompressed. */
+export const OTHER_ROWS_CHARACTERS_MAX = 64 * 1024 * 1024
+/** The notes on a file, and the titles of its columns. */
+export const METADATA_BYTES_MAX = 64 * 1024

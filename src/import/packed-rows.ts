@@ -1,21 +1,33 @@
 // A file's rows, compressed in small batches. As objects, a million rows would take a gigabyte, and GC pauses would
 // delay the node's heartbeats.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
+import {
+  OTHER_ROWS_CHARACTERS_MAX,
+  PACKED_BYTES_MAX,
+  ROW_CHARACTERS_MAX,
+  ROWS_CHARACTERS_MAX,
+} from './limits.js'
+import { FileRefused, tooLarge } from './refusal.js'
 import type { Item, ItemRow, ParsedRow } from './rows.js'
 
 const BATCH_ROWS = 128
 
-/** Can be sent to another thread. `bytes`: one line of JSON per row, compressed. `types`: the item types in it. */
+/** Can be sent to another process. `bytes`: one line of JSON per row, compressed. `types`: the item types in it. */
 export type RowBatch = { readonly types: readonly Item['type'][]; readonly bytes: Uint8Array }
 
 export class RowPacker {
   readonly #batches: RowBatch[] = []
   #rows: ParsedRow[] = []
+  #characters = 0
+  #otherCharacters = 0
+  #packedBytes = 0
 
+  /** @throws FileRefused */
   readonly add = (row: ParsedRow): void => {
     if (this.#rows.push(row) === BATCH_ROWS) this.#pack()
   }
 
+  /** @throws FileRefused */
   finish(): readonly RowBatch[] {
     if (this.#rows.length > 0) this.#pack()
     return this.#batches
@@ -24,12 +36,24 @@ export class RowPacker {
   #pack(): void {
     const types = new Set<Item['type']>()
     for (const row of this.#rows) if ('item' in row) types.add(row.item.type)
-    const packed = deflateRawSync(this.#rows.map(row => JSON.stringify(row)).join('\n'), {
-      level: 1,
-    })
+    const packed = deflateRawSync(this.#rows.map(row => this.#lineOf(row)).join('\n'), { level: 1 })
+    this.#packedBytes += packed.length
+    if (this.#packedBytes > PACKED_BYTES_MAX || this.#characters > ROWS_CHARACTERS_MAX)
+      throw tooLarge('has too much text')
     // A copy, as zlib's result keeps a much larger buffer alive.
     this.#batches.push({ types: [...types], bytes: new Uint8Array(packed) })
     this.#rows = []
+  }
+
+  #lineOf(row: ParsedRow): string {
+    const line = JSON.stringify(row)
+    if (line.length > ROW_CHARACTERS_MAX)
+      throw new FileRefused('file-too-large', `Row ${row.row} has too much text; shorten it.`)
+    this.#characters += line.length
+    if ('item' in row && !('ip' in row.item)) this.#otherCharacters += line.length
+    if (this.#otherCharacters > OTHER_ROWS_CHARACTERS_MAX)
+      throw tooLarge('has too much text in its networks, ranges and numbers')
+    return line
   }
 }
 

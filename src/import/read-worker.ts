@@ -1,34 +1,59 @@
-// Worker thread that parses one file.
+// Parses one file, in a child process. The file arrives in pieces, and its rows go back in pieces.
 import { parentPort, workerData } from 'node:worker_threads'
+import { PIECE_BYTES } from '../lib/index.js'
 import type { Choices } from './choices.js'
+import { METADATA_BYTES_MAX } from './limits.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
-import { type FileFault, FileRefused } from './refusal.js'
+import { type FileFault, FileRefused, tooLarge } from './refusal.js'
 
 /** `choices` are the user's choices for interpreting an ambiguous file. */
-export type ReadRequest = { readonly bytes: Uint8Array; readonly choices: Choices }
-/** `reading` describes the file (format, encoding, columns), and `batches` hold its rows. */
+export type ReadWork = { readonly fileBytes: number; readonly choices: Choices }
+/** First the pieces of the file; then `next`, until the answer is `done` or `refused`. */
+export type ReadQuestion = { readonly at: number; readonly piece: Uint8Array } | 'next'
 export type ReadAnswer =
-  | { readonly reading: FileMetadata; readonly batches: readonly RowBatch[] }
-  | { readonly reason: FileFault; readonly message: string }
+  | { readonly type: 'received' }
+  | { readonly type: 'rows'; readonly batches: readonly RowBatch[] }
+  | { readonly type: 'done'; readonly metadata: FileMetadata }
+  | { readonly type: 'refused'; readonly reason: FileFault; readonly message: string }
 
-/** One reply per message from the parent. The first says that the worker is ready, which starts the time limit. */
-function* answers(): Generator<'ready' | ReadAnswer> {
-  yield 'ready'
-  yield read()
-}
+/** A refusal may quote the file. */
+const MESSAGE_CHARACTERS_MAX = 2000
 
-function read(): ReadAnswer {
-  const { bytes, choices } = workerData as ReadRequest
+const { fileBytes, choices } = workerData as ReadWork
+const file = Buffer.alloc(fileBytes)
+
+function* read(): Generator<ReadAnswer> {
   const packer = new RowPacker()
   try {
-    const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-    return { reading: readFile(file, choices, packer.add), batches: packer.finish() }
+    const metadata = readFile(file, choices, packer.add)
+    if (Buffer.byteLength(JSON.stringify(metadata)) > METADATA_BYTES_MAX)
+      throw tooLarge('has too much text in its headers')
+    yield* inPieces(packer.finish())
+    yield { type: 'done', metadata }
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error
-    return { reason: error.reason, message: error.message }
+    const message = error.message.slice(0, MESSAGE_CHARACTERS_MAX)
+    yield { type: 'refused', reason: error.reason, message }
   }
 }
 
-const replies = answers()
-parentPort?.on('message', () => parentPort?.postMessage(replies.next().value))
+function* inPieces(all: readonly RowBatch[]): Generator<ReadAnswer> {
+  let batches: RowBatch[] = []
+  let bytes = 0
+  for (const batch of all) {
+    batches.push(batch)
+    bytes += batch.bytes.length
+    if (bytes < PIECE_BYTES) continue
+    yield { type: 'rows', batches }
+    batches = []
+    bytes = 0
+  }
+  yield { type: 'rows', batches }
+}
+
+const answers = read()
+parentPort?.on('message', (question: ReadQuestion) => {
+  if (question !== 'next') file.set(question.piece, question.at)
+  parentPort?.postMessage(question === 'next' ? answers.next().value : { type: 'received' })
+})

@@ -1,7 +1,7 @@
 // Reads XLSX, XLS, ODS, and HTML or XML saved as .xls, into sheets. Formulas are never evaluated; their cached results
 // are used.
 import { createRequire } from 'node:module'
-import { COLUMNS_MAX, SHEET_ROWS_MAX, SHEETS_MAX, UNPACKED_BYTES_MAX } from './limits.js'
+import { CELLS_MAX, COLUMNS_MAX, SHEET_ROWS_MAX, SHEETS_MAX, UNPACKED_BYTES_MAX } from './limits.js'
 import { FileRefused } from './refusal.js'
 import type { Cell, Sheet } from './sheet.js'
 import { checkUnpacked } from './unpacked-size.js'
@@ -14,7 +14,11 @@ type Corner = { readonly r: number; readonly c: number }
 type Area = { readonly s: Corner; readonly e: Corner }
 /** A SheetJS cell: `t` is the type (`e` error, `s` string), `v` the value, `f` the formula, `w` the displayed text. */
 type RawCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
-type RawSheet = { readonly [name: string]: unknown }
+/** `!data` has the cells by row and column, with holes. */
+type RawSheet = {
+  readonly '!data'?: readonly (readonly RawCell[])[]
+  readonly [name: string]: unknown
+}
 /** The index of a sheet's first row (`top`), and the values of its merged cells (see `mergedValuesOf`). */
 type Layout = { readonly top: number; readonly merged: ReadonlyMap<number, Map<number, Cell>> }
 
@@ -24,7 +28,7 @@ const markerFiles = ['xl/workbook.xml', 'xl/workbook.bin', 'content.xml']
 /** @throws FileRefused */
 export function readWorkbook(bytes: Buffer): Sheet[] {
   if (bytes.subarray(0, 2).toString('latin1') === 'PK') {
-    const names = checkUnpacked(bytes, UNPACKED_BYTES_MAX)
+    const names = checkUnpacked(bytes, { bytesMax: UNPACKED_BYTES_MAX, cellsMax: CELLS_MAX })
     if (!markerFiles.some(name => names.has(name)))
       throw new FileRefused('file-unknown', 'This is a ZIP file, but not a workbook.')
   }
@@ -37,7 +41,7 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
   const sheets = translateErrors(() =>
     library().parse<Cell[]>(bytes, {
       ...{ sheetRows: SHEET_ROWS_MAX + 1, cellDates: true, cellHTML: false, UTC: true },
-      ...{ raw: true, blankrows: true, range },
+      ...{ raw: true, blankrows: true, dense: true, range },
     }),
   )
   return sheets.map(({ name, data }, at) => {
@@ -62,12 +66,12 @@ function layoutOf(sheet: RawSheet, sheetIndex: number): Layout {
   const { s, e } = areaOf(String(sheet['!fullref'] ?? sheet['!ref'] ?? 'A1'))
   if (e.c >= COLUMNS_MAX) throw tooLarge(sheetIndex, `${COLUMNS_MAX} columns`)
   if (e.r >= SHEET_ROWS_MAX) throw tooLarge(sheetIndex, `${SHEET_ROWS_MAX} rows`)
-  for (const name in sheet) {
-    const cell = sheet[name] as RawCell
-    if (cell.t !== 'e') continue
-    cell.t = 's'
-    cell.v = cell.v === undefined && cell.f !== undefined ? `=${cell.f}` : (cell.w ?? '#ERROR')
-  }
+  for (const cells of Object.values(sheet['!data'] ?? []))
+    for (const cell of Object.values(cells ?? [])) {
+      if (cell?.t !== 'e') continue
+      cell.t = 's'
+      cell.v = cell.v === undefined && cell.f !== undefined ? `=${cell.f}` : (cell.w ?? '#ERROR')
+    }
   return { top: s.r, merged: mergedValuesOf(sheet, { s, e }) }
 }
 
@@ -75,7 +79,7 @@ function layoutOf(sheet: RawSheet, sheetIndex: number): Layout {
 function mergedValuesOf(sheet: RawSheet, area: Area): Map<number, Map<number, Cell>> {
   const merged = new Map<number, Map<number, Cell>>()
   for (const { s, e } of (sheet['!merges'] ?? []) as readonly Area[]) {
-    const cell = sheet[`${columnLetters(s.c)}${s.r + 1}`] as RawCell | undefined
+    const cell = sheet['!data']?.[s.r]?.[s.c]
     if (cell?.v === undefined) continue
     for (let row = s.r + 1; row <= Math.min(e.r, area.e.r); row++) {
       const cells = merged.get(row) ?? new Map<number, Cell>()
@@ -95,11 +99,6 @@ function cornerOf(text: string): Corner {
   const [, column = 'A', row = '1'] = /^\$?([A-Z]+)\$?(\d+)$/.exec(text) ?? []
   const c = [...column].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) - 1
   return { r: Number(row) - 1, c }
-}
-
-function columnLetters(column: number): string {
-  const last = String.fromCharCode(65 + (column % 26))
-  return column < 26 ? last : `${columnLetters(Math.floor(column / 26) - 1)}${last}`
 }
 
 function tooLarge(sheetIndex: number, what: string): FileRefused {

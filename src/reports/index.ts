@@ -1,7 +1,8 @@
 // Renders plain data as CSV or PDF.
 export { BYTE_ORDER_MARK, type CsvCell, csvText } from './csv.js'
 export { FONT_PACKAGES } from './fonts.js'
-export { makePdf, type PdfOutcome } from './pdf.js'
+export { makePdf } from './pdf.js'
+export type { PdfOutcome } from './pdf-messages.js'
 export type {
   Bar,
   Chart,

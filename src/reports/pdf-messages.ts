@@ -1,4 +1,4 @@
-// Messages between the PDF worker and the main thread.
+// Messages between the PDF worker and the node.
 import type { ReportDocument, Row } from './report.js'
 
 export type PdfWork = {
@@ -7,15 +7,19 @@ export type PdfWork = {
   readonly fontPath: string | null
 }
 
-export type ToPdfWorker =
-  | { readonly type: 'rows'; readonly rows: readonly Row[] }
-  | { readonly type: 'end' }
+export type PdfOutcome = {
+  /** The number of characters that no font covers. */
+  readonly lost: number
+  /** Why a font could not be read; null if none failed. */
+  readonly fontFailure: string | null
+}
+
+/** First the rows; then `next`, until the answer is `done`. */
+export type ToPdfWorker = { readonly rows: readonly Row[] } | 'next'
 
 export type FromPdfWorker =
   /** Acknowledges `rows`; the next batch may be sent. */
   | { readonly type: 'laid-out' }
   /** The next bytes of the PDF file. */
   | { readonly type: 'piece'; readonly bytes: Uint8Array }
-  | { readonly type: 'font-unreadable'; readonly why: string }
-  /** The final message. `lost` counts the characters that no font covers. */
-  | { readonly type: 'done'; readonly lost: number }
+  | { readonly type: 'done'; readonly outcome: PdfOutcome }

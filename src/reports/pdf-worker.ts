@@ -1,29 +1,30 @@
-// The worker thread that renders one PDF. Laying out thousands of rows takes seconds and would block heartbeats.
+// Renders one PDF, in a child process. Laying out thousands of rows takes seconds and would block heartbeats.
 import { parentPort, workerData } from 'node:worker_threads'
+import { PIECE_BYTES } from '../lib/index.js'
 import { Composer } from './compose.js'
 import type { FromPdfWorker, PdfWork, ToPdfWorker } from './pdf-messages.js'
 
-function post(message: FromPdfWorker, transferred: ArrayBuffer[] = []): void {
-  parentPort?.postMessage(message, transferred)
-}
-
+const chunks: Uint8Array[] = []
+let fontFailure: string | null = null
 const composer = new Composer(
   workerData as PdfWork,
-  chunk => {
-    const bytes = Uint8Array.from(chunk)
-    post({ type: 'piece', bytes }, [bytes.buffer])
+  chunk => chunks.push(chunk),
+  reason => {
+    fontFailure = reason
   },
-  reason => post({ type: 'font-unreadable', why: reason }),
 )
 
-parentPort?.on('message', (message: ToPdfWorker) => {
-  if (message.type === 'rows') {
-    composer.add(message.rows)
-    post({ type: 'laid-out' })
-    return
-  }
-  composer.end(missingGlyphs => {
-    post({ type: 'done', lost: missingGlyphs })
-    parentPort?.close()
-  })
+async function* finish(): AsyncGenerator<FromPdfWorker> {
+  const lost = await new Promise<number>(resolve => composer.end(resolve))
+  const file = Buffer.concat(chunks.splice(0))
+  // A copy, as a view would be sent with the whole file behind it.
+  for (let at = 0; at < file.length; at += PIECE_BYTES)
+    yield { type: 'piece', bytes: new Uint8Array(file.subarray(at, at + PIECE_BYTES)) }
+  yield { type: 'done', outcome: { lost, fontFailure } }
+}
+
+const answers = finish()
+parentPort?.on('message', async (message: ToPdfWorker) => {
+  if (message !== 'next') composer.add(message.rows)
+  parentPort?.postMessage(message === 'next' ? (await answers.next()).value : { type: 'laid-out' })
 })

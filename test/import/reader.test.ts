@@ -2,7 +2,9 @@
 import { deflateRawSync } from 'node:zlib'
 import workbooks from 'node-xlsx'
 import t from 'tap'
-import { readInThread } from '../../src/import/read-in-thread.js'
+import { noChoices } from '../../src/import/choices.js'
+import { READING_CAPS } from '../../src/import/limits.js'
+import { readInProcess } from '../../src/import/read-in-process.js'
 import type { ParsedRow } from '../../src/import/rows.js'
 import { checkUnpacked } from '../../src/import/unpacked-size.js'
 import { parseImportFile } from './read.js'
@@ -138,13 +140,16 @@ t.test('an unsupported, damaged or oversized file is refused with a clear messag
   assertRefused(Buffer.from('PK\x03\x04 cut off', 'latin1'), 'file-not-readable', /damaged/)
   assertRefused(encryptedWorkbook(), 'file-encrypted', /has a password/)
   const megabyte = 1024 * 1024
-  t.throws(() => checkUnpacked(zipBomb(8 * megabyte), megabyte), /Unpacked/)
+  const limits = { bytesMax: megabyte, cellsMax: 1 }
+  t.throws(() => checkUnpacked(zipBomb(8 * megabyte), limits), /Unpacked/)
 })
 
-t.test('reading is aborted when it takes too long', async t => {
-  const message = /too long/
-  // The last argument is the time limit in milliseconds.
-  await t.rejects(readInThread(Buffer.from('IP,Name\n'.repeat(100_000)), undefined, 1), { message })
+t.test('reading is ended when it takes too much time or memory', async t => {
+  const file = Buffer.from(`IP,Name\n${'10.0.0.1,a\n'.repeat(500_000)}`)
+  const readWithin = (caps: Partial<typeof READING_CAPS>) =>
+    readInProcess(file, noChoices, new AbortController().signal, { ...READING_CAPS, ...caps })
+  await t.rejects(readWithin({ timeMs: 1 }), { reason: 'file-too-slow', message: /too long/ })
+  await t.rejects(readWithin({ memoryMb: 64 }), { reason: 'file-too-large', message: /memory/ })
 })
 
 /**

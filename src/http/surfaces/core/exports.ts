@@ -7,10 +7,10 @@ import {
   entryKinds,
   type FormatName,
   formats,
+  makeWorkbook,
   reverseZoneOf,
   WORKBOOK_ROWS_MAX,
   WORKBOOK_TYPE,
-  Workbook,
 } from '../../../export/index.js'
 import { type Cidr, DEFAULT_VRF_NAME, parseCidr } from '../../../ledger/index.js'
 import { exportFormats } from '../../../lib/index.js'
@@ -18,9 +18,9 @@ import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { poolName } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
+import { cappedFile } from '../../lists/capped-file.js'
 import { streamResponse } from '../../lists/lists.js'
 import { TimeSlicer } from '../../lists/time-slicer.js'
-import { ClientGone } from '../../request/body.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
 import { type ExportSelection, scanExportEntries } from './export-entries.js'
@@ -28,6 +28,8 @@ import { exportFilter, exportFilterParameters } from './export-filter.js'
 import { vrfName } from './schemas.js'
 
 const XLSX = 'xlsx'
+/** Each needs its own process and memory. */
+const WORKBOOKS_AT_ONCE_MAX = 2
 const DOMAIN_PATTERN = '^[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_])?$'
 
 const ExportQuery = Type.Object({
@@ -132,37 +134,31 @@ async function* exportChunks(
 
 async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
   const selection = selectionOf(call, query, cidr, { kinds: entryKinds })
-  const workbook = new Workbook()
-  const controller = new AbortController()
-  call.response.once('close', () =>
-    controller.abort(new ClientGone('The client closed the connection.')),
-  )
-  const slicer = new TimeSlicer(call.app.clock, controller.signal)
-  for await (const entries of scanExportEntries(call.app.store.reads, selection, slicer))
-    for (const entry of entries) addTo(workbook, entry)
-  const bytes = await workbook.bytes([...selection.kinds], controller.signal)
-  await streamResponse(
-    call,
-    () => asSingleChunk(bytes),
-    attachmentHeader(call, XLSX, XLSX),
-    WORKBOOK_TYPE,
-  )
+  const chunks = (signal: AbortSignal) => {
+    const slicer = new TimeSlicer(call.app.clock, signal)
+    const batches = withinRowLimit(scanExportEntries(call.app.store.reads, selection, slicer))
+    const file = makeWorkbook([...selection.kinds], batches, signal)
+    return cappedFile(call.app, 'workbook', WORKBOOKS_AT_ONCE_MAX, file)
+  }
+  await streamResponse(call, chunks, attachmentHeader(call, XLSX, XLSX), WORKBOOK_TYPE)
   return null
 }
 
 /** @throws ApiError 413 */
-function addTo(workbook: Workbook, entry: Entry): void {
-  if (workbook.isFull)
-    throw new ApiError(
-      413,
-      'too-many-rows',
-      `A workbook has at most ${WORKBOOK_ROWS_MAX} rows; ask for CSV, or for a part with network or entries.`,
-    )
-  workbook.add(entry)
-}
-
-async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array, void, void> {
-  yield bytes
+async function* withinRowLimit(
+  batches: AsyncIterable<readonly Entry[]>,
+): AsyncGenerator<readonly Entry[], void, void> {
+  let count = 0
+  for await (const entries of batches) {
+    count += entries.length
+    if (count > WORKBOOK_ROWS_MAX)
+      throw new ApiError(
+        413,
+        'too-many-rows',
+        `A workbook has at most ${WORKBOOK_ROWS_MAX} rows; ask for CSV, or for a part with network or entries.`,
+      )
+    yield entries
+  }
 }
 
 type FormatSupport = { readonly kinds: readonly EntryKind[]; readonly isSingleVrf?: true }

@@ -8,7 +8,7 @@ import {
   makePlan,
   PlanParts,
   type RowResult,
-  readInThread,
+  readInProcess,
   results,
 } from '../../../import/index.js'
 import { IMPORTS_MAX } from '../../../ledger/index.js'
@@ -19,6 +19,7 @@ import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
+import { whenClientGone } from '../../call-signal.js'
 import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { visitInSlices } from '../../lists/slices.js'
@@ -32,7 +33,7 @@ import { type ImportMetadata, ImportView, type NumberedRow } from './imports-vie
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Imports'
-/** Maximum number of files parsed at once. Each needs its own thread and memory. */
+/** Maximum number of files parsed at once. Each needs its own process and memory. */
 const CONCURRENT_PARSES_MAX = 2
 const SLICE_ROWS = 500
 
@@ -195,7 +196,7 @@ async function withParseSlot(app: App, work: () => Promise<string>): Promise<str
 /** Parses the upload and stores its import plan, yielding to other requests meanwhile. @returns the import's id */
 async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<string> {
   const { name, bytes, choices, options } = await readUpload(call, query)
-  const { rows, ...fileInfo } = await readInThread(bytes, choices)
+  const { rows, ...fileInfo } = await readInProcess(bytes, choices, whenClientGone(call))
   await call.awaitRead()
   // The plan is stored in parts, each small enough for the replicated state.
   const parts = new PlanParts(rows.roughCount)

@@ -1,12 +1,9 @@
 // Reports as PDF. Rows are gathered first, as the summary needs them.
 import { makePdf, type ReportDocument, type Row } from '../../../reports/index.js'
-import { ApiError } from '../../answer/api-error.js'
-import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
+import { cappedFile } from '../../lists/capped-file.js'
 
 const ROWS_PER_BATCH = 200
-/** Number of PDFs being generated on each server. */
-const pdfsInProgress = new WeakMap<App, number>()
 
 /** `truncatedAtRow` is the row count at which the table was truncated; null if it is complete. */
 export type CollectedPdfRows = {
@@ -32,35 +29,19 @@ export async function collectPdfRows<Item>(
   return { rows, truncatedAtRow: count > pdfRowsMax ? pdfRowsMax : null }
 }
 
-/** @throws ApiError 503 if too many PDFs are being generated */
-export async function* pdfOf(
+/** @throws ApiError 413, 503 */
+export function pdfOf(
   call: Call,
   buildContent: () => Promise<{ document: ReportDocument; rows: readonly Row[] }>,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array, void, void> {
-  const { app } = call
-  const inProgress = pdfsInProgress.get(app) ?? 0
-  if (inProgress >= app.options.reports.pdfsMax)
-    throw new ApiError(
-      503,
-      'overloaded',
-      `${inProgress} PDFs are already being generated; try again, or ask for CSV.`,
-      { outcome: 'known' },
-      ['Retry-After', '2'],
-    )
-  pdfsInProgress.set(app, inProgress + 1)
-  try {
+  const { pdfsMax, fontPath } = call.app.options.reports
+  async function* file(): AsyncGenerator<Uint8Array, void, void> {
     const { document, rows } = await buildContent()
-    yield* makePdf({
-      document,
-      rows: inBatches(rows),
-      fontPath: app.options.reports.fontPath,
-      signal,
-      onDone: outcome => logFontProblems(call, outcome),
-    })
-  } finally {
-    pdfsInProgress.set(app, (pdfsInProgress.get(app) ?? 1) - 1)
+    const onDone = (outcome: FontOutcome) => logFontProblems(call, outcome)
+    yield* makePdf({ document, rows: inBatches(rows), fontPath, signal, onDone })
   }
+  return cappedFile(call.app, 'PDF', pdfsMax, file())
 }
 
 async function* inBatches(rows: readonly Row[]): AsyncGenerator<readonly Row[], void, void> {

@@ -1,0 +1,43 @@
+// Parses a file in a child process, so that even a malicious file cannot block or end the node.
+import { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from '../lib/index.js'
+import type { Choices } from './choices.js'
+import { READING_CAPS } from './limits.js'
+import { PackedRows, type RowBatch } from './packed-rows.js'
+import type { FileMetadata } from './read-file.js'
+import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
+import { FileRefused } from './refusal.js'
+
+const ENTRY = new URL('./read-worker.js', import.meta.url)
+
+/** @throws FileRefused, the signal's reason, or an internal Error */
+export async function readInProcess(
+  bytes: Uint8Array,
+  choices: Choices,
+  signal: AbortSignal,
+  caps: Caps = READING_CAPS,
+): Promise<FileMetadata & { readonly rows: PackedRows }> {
+  const work: ReadWork = { fileBytes: bytes.length, choices }
+  const reader = new CappedProcess<ReadQuestion, ReadAnswer>(ENTRY, work, caps, signal)
+  try {
+    for (let at = 0; at < bytes.length; at += PIECE_BYTES)
+      await reader.ask({ at, piece: bytes.subarray(at, at + PIECE_BYTES) })
+    const batches: RowBatch[] = []
+    for (;;) {
+      const answer = await reader.ask('next')
+      if (answer.type === 'refused') throw new FileRefused(answer.reason, answer.message)
+      if (answer.type === 'done') return { ...answer.metadata, rows: new PackedRows(batches) }
+      if (answer.type === 'rows') batches.push(...answer.batches)
+    }
+  } catch (error) {
+    throw error instanceof CapExceeded ? refusalOf(error) : error
+  } finally {
+    await reader.close()
+  }
+}
+
+function refusalOf({ cap }: CapExceeded): FileRefused {
+  const advice = 'send it in parts, or save a workbook as CSV'
+  return cap === 'memory'
+    ? new FileRefused('file-too-large', `The file takes too much memory to read; ${advice}.`)
+    : new FileRefused('file-too-slow', `The file takes too long to read; ${advice}.`)
+}
