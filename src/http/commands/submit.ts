@@ -77,7 +77,7 @@ export async function submitInternal(
 }
 
 /** @throws Refused */
-function resultOrThrow(call: Call, outcome: Outcome): CommandResult {
+export function resultOrThrow(call: Call, outcome: Outcome): CommandResult {
   call.revision = outcome.revision
   const headers =
     outcome.originalRevision === outcome.revision

@@ -1,5 +1,6 @@
 // Splits an import plan into parts, each small enough to be stored in the replicated state: compressed rows for the
 // preview, and steps in execution order.
+import { createHash } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { IMPORT_PARTS_MAX, type ImportStep, PART_CHARACTERS_MAX } from '../../ledger/index.js'
 import { tooLarge } from '../refusal.js'
@@ -23,6 +24,8 @@ export type Counts = readonly (readonly number[])[]
 export class PlanParts {
   readonly counts: number[][] = []
   stepCount = 0
+  /** Equal for equal plans. Set by `fill`. */
+  digest = ''
   readonly #rows: string[] = []
   #pendingRows: ShownRow[] = []
   #rowCount = 0
@@ -53,6 +56,12 @@ export class PlanParts {
     const { vrf, network, address, number } = this.#steps
     this.#stepParts = [vrf, network, address, number].flatMap(parts => parts.finish())
     if (this.count > IMPORT_PARTS_MAX) throw tooLarge('has too much text')
+    const hash = createHash('sha256')
+    for (const part of [...this.#rows, ...this.#stepParts]) {
+      hash.update(part)
+      yield
+    }
+    this.digest = hash.digest('base64url')
   }
 
   get count(): number {

@@ -1,61 +1,124 @@
 // Writes an import plan to the replicated state. A large plan is split into parts, one command each.
+import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import { GatewayError } from '../../../gateway/index.js'
 import type { PlanParts } from '../../../import/index.js'
-import { COMMAND_VERSION, type ImportsCommand } from '../../../ledger/index.js'
+import type { IdempotencyKey, Import, ImportsCommand } from '../../../ledger/index.js'
 import { originOf, principalOf } from '../../access/caller.js'
+import { ApiError } from '../../answer/api-error.js'
 import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
+import { type CommandResult, resultOrThrow } from '../../commands/submit.js'
+import type { ImportMetadata } from './imports-view.js'
 
 /** Maximum number of parts in flight. */
 const PARTS_IN_FLIGHT_MAX = 4
 const RETRIES_MAX = 5
 const RETRY_PAUSE_MS = 500
+/** The command version of the newest step that a plan may contain. All nodes must apply it identically. */
+const PLAN_VERSION = 8
 
-/** `name` is the file name; `about` is JSON that describes the file. */
-type PlanHeader = { readonly uid: string; readonly name: string | null; readonly about: string }
+export type Plan = {
+  /** The file name. */
+  readonly name: string | null
+  readonly about: ImportMetadata
+  readonly parts: PlanParts
+}
+/** `headers` are for the response. */
+export type StoredPlan = { readonly uid: string; readonly headers: readonly string[] }
 
-/** @throws GatewayError, Refused */
+/**
+ * The ledger decides whether the key is new. If it is not, the result is the import of the earlier try.
+ * @throws GatewayError, Refused, ApiError 404
+ */
 export async function storePlan(
   call: Call,
-  { uid, name, about }: PlanHeader,
-  parts: PlanParts,
-): Promise<void> {
-  const partCount = parts.count
-  const counts = { partCount, stepCount: parts.stepCount }
-  await submitWithRetry(call, {
+  plan: Plan,
+  key: IdempotencyKey | null,
+): Promise<StoredPlan> {
+  const upload = key && { key: key.scopeHash, plan: plan.parts.digest }
+  const create = createCommand(
+    upload === null ? plan : { ...plan, about: { ...plan.about, upload } },
+  )
+  const { headers } = await submitWithRetry(call, create, key)
+  const isReplay = headers.length > 0
+  if (upload === null || !isReplay) {
+    await fill(call, create.uid, plan.parts)
+    return { uid: create.uid, headers }
+  }
+  const earlier = importWithKey(call, upload.key)
+  if (earlier.state !== 'filling') return { uid: earlier.uid, headers }
+  // The earlier try was cut off, or is still at work. Its parts may be mixed only with those of the same plan.
+  if (uploadOf(earlier)?.plan === upload.plan) {
+    await fill(call, earlier.uid, plan.parts)
+    return { uid: earlier.uid, headers }
+  }
+  await submitWithRetry(call, create)
+  await submitWithRetry(call, { type: 'import.delete', uid: earlier.uid })
+  await fill(call, create.uid, plan.parts)
+  return { uid: create.uid, headers: [] }
+}
+
+function createCommand({ name, about, parts }: Plan) {
+  return {
     type: 'import.create',
-    uid,
+    uid: randomBytes(6).toString('hex'),
     name,
-    about,
-    ...counts,
+    about: JSON.stringify(about),
+    partCount: parts.count,
+    stepCount: parts.stepCount,
     ...parts.part(0),
-  })
+  } as const
+}
+
+function uploadOf({ about }: Import): ImportMetadata['upload'] {
+  return (JSON.parse(about) as ImportMetadata).upload
+}
+
+/** @throws ApiError 404 */
+function importWithKey({ app }: Call, key: string): Import {
+  const found = app.store.reads.imports.newest().find(stored => uploadOf(stored)?.key === key)
+  if (found !== undefined) return found
+  throw new ApiError(
+    404,
+    'import-not-found',
+    'An earlier try with this Idempotency-Key made an import that has been deleted since; send the file with a new key.',
+  )
+}
+
+/** Stores the parts after the first. */
+async function fill(call: Call, uid: string, parts: PlanParts): Promise<void> {
   let nextPart = 1
   const sendRemainingParts = async () => {
-    while (nextPart < partCount) {
+    while (nextPart < parts.count) {
       const part = nextPart++
       await submitWithRetry(call, { type: 'import.fill', uid, part, ...parts.part(part) })
     }
   }
-  await Promise.all(Array.from({ length: PARTS_IN_FLIGHT_MAX }, sendRemainingParts))
+  try {
+    await Promise.all(Array.from({ length: PARTS_IN_FLIGHT_MAX }, sendRemainingParts))
+  } catch (error) {
+    // Another try with the same key has stored the rest, and its client has applied the import already.
+    if (!(error instanceof Refused) || error.refusal.code !== 'import-state') throw error
+  }
 }
 
 /** Retries transient errors such as a leader election; the commands are idempotent. @throws GatewayError, Refused */
-async function submitWithRetry(call: Call, command: ImportsCommand): Promise<void> {
+async function submitWithRetry(
+  call: Call,
+  command: ImportsCommand,
+  idempotency: IdempotencyKey | null = null,
+): Promise<CommandResult> {
   for (let retriesLeft = RETRIES_MAX; ; retriesLeft--) {
     try {
       const outcome = await call.app.gateway.submit(command, {
         origin: originOf(call),
         principal: principalOf(call),
-        idempotency: null,
+        idempotency,
         timeoutMs: call.timeoutMs,
-        // The plan may contain any step type that this version knows, and all nodes must apply it identically.
-        version: COMMAND_VERSION,
+        version: PLAN_VERSION,
       })
-      if (!outcome.ok) throw new Refused(outcome.refusal, [])
-      call.revision = outcome.revision
-      return
+      return resultOrThrow(call, outcome)
     } catch (error) {
       const isTransient = error instanceof GatewayError && transientCodes.has(error.code)
       if (!isTransient || retriesLeft === 0 || call.app.draining) throw error

@@ -1,12 +1,16 @@
 // Reads an import's file and options from a raw or multipart request body.
+import { createHash } from 'node:crypto'
 import type { Static } from '@sinclair/typebox'
 import { type Choices, noChoices, type PlanOptions } from '../../../import/index.js'
-import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
+import { DEFAULT_VRF_NAME, type IdempotencyKey } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
+import { idempotencyScope } from '../../access/caller.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
+import { visitInSlices } from '../../lists/slices.js'
 import { bodyTooLarge, readBytes } from '../../request/body.js'
 import { withoutNulls } from '../../request/body-check.js'
+import { idempotencyOf } from '../../request/request-headers.js'
 import { withUploadTimeout } from '../../request/upload-timeout.js'
 import { compileCheck } from '../../request/validation.js'
 import { ImportChoices, type ImportQuery } from './imports-schemas.js'
@@ -24,6 +28,7 @@ const NAME_CHARACTERS_MAX = 200
 const FORM_FIELDS: readonly string[] = ['file', 'choices']
 /** Allowance for everything in a form other than the file. */
 const FORM_BYTES_MAX = 2 << 20
+const HASHED_AT_ONCE_BYTES = 64 << 10
 
 const checkChoices = compileCheck(ImportChoices, 'choices')
 
@@ -54,6 +59,26 @@ export async function readUpload(
   const formOptions = parseChoices(form.get('choices'))
   const bytes = Buffer.from(await file.arrayBuffer())
   return uploadOf(call, bytes, name ?? (file.name || null), { ...requestOptions, ...formOptions })
+}
+
+/**
+ * Compares the file and the options, not the body: each form has a boundary of its own.
+ * @returns null if the request has no Idempotency-Key @throws ApiError 400
+ */
+export async function idempotencyOfUpload(
+  call: Call,
+  { name, bytes, choices, options }: Upload,
+): Promise<IdempotencyKey | null> {
+  if (call.header('idempotency-key') === undefined) return null
+  const hash = createHash('sha256')
+  await visitInSlices(call, piecesOf(bytes), piece => hash.update(piece))
+  const request = { name, file: hash.digest('hex'), ...choices, nowMs: null, ...options }
+  return idempotencyOf(call, idempotencyScope(call), request)
+}
+
+function* piecesOf(bytes: Buffer): Generator<Buffer> {
+  for (let at = 0; at < bytes.length; at += HASHED_AT_ONCE_BYTES)
+    yield bytes.subarray(at, at + HASHED_AT_ONCE_BYTES)
 }
 
 function uploadOf(

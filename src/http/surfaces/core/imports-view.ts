@@ -22,6 +22,8 @@ export type ImportMetadata = {
   readonly columns: readonly FileColumn[]
   /** For each part, how many rows were planned with each result, in the order of `results`. */
   readonly counts: Counts
+  /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
+  readonly upload?: { readonly key: string; readonly plan: string }
 }
 
 export type NumberedRow = { readonly id: number; readonly row: ShownRow }

@@ -1,6 +1,5 @@
 // /api/v1/imports: upload a file, review the plan, have the leader apply it, and undo it. Uploading changes no data,
 // so the plan can be reviewed first.
-import { randomBytes } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
 import {
@@ -25,10 +24,10 @@ import { answerList, pageParameters } from '../../lists/lists.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { storePlan } from './imports-parts.js'
+import { type StoredPlan, storePlan } from './imports-parts.js'
 import { Import, ImportQuery, ImportRow } from './imports-schemas.js'
 import { ImportState } from './imports-state.js'
-import { readUpload } from './imports-upload.js'
+import { idempotencyOfUpload, readUpload } from './imports-upload.js'
 import { type ImportMetadata, ImportView, type NumberedRow } from './imports-view.js'
 import { ErrorBody } from './schemas.js'
 
@@ -57,8 +56,9 @@ const createImport = defineRoute({
     422: { description: 'The file cannot be imported.', schema: ErrorBody },
   },
   handle: async (call, { query }) => {
-    const uid = await withParseSlot(call.app, () => planUpload(call, query))
-    return importAnswer(findImport(call, uid), 201, ['Location', `/api/v1/imports/${uid}`])
+    const { uid, headers } = await withParseSlot(call.app, () => planUpload(call, query))
+    const view = asUploaded(findImport(call, uid))
+    return importAnswer(view, 201, [...headers, 'Location', `/api/v1/imports/${uid}`])
   },
 })
 
@@ -162,18 +162,18 @@ const deleteImport = defineRoute({
   conditional: false,
   answers: { 204: { description: 'The record is deleted.' } },
   handle: async call => {
-    await submit(call, { type: 'import.delete', uid: call.param('id') }, {})
-    return { status: 204, body: null }
+    const { headers } = await submit(call, { type: 'import.delete', uid: call.param('id') }, {})
+    return { status: 204, body: null, headers }
   },
 })
 
 async function applyOrUndo(call: Call, type: 'import.apply' | 'import.undo'): Promise<Answer> {
-  await submit(call, { type, uid: call.param('id') }, {})
-  return importAnswer(findImport(call), 202)
+  const { headers } = await submit(call, { type, uid: call.param('id') }, {})
+  return importAnswer(findImport(call), 202, headers)
 }
 
 /** Limits concurrent parsing; `app.importsBeingParsed` counts the files being parsed now. @throws ApiError 422, 429 */
-async function withParseSlot(app: App, work: () => Promise<string>): Promise<string> {
+async function withParseSlot(app: App, work: () => Promise<StoredPlan>): Promise<StoredPlan> {
   if (app.importsBeingParsed >= CONCURRENT_PARSES_MAX)
     throw new ApiError(
       429,
@@ -193,19 +193,25 @@ async function withParseSlot(app: App, work: () => Promise<string>): Promise<str
   }
 }
 
-/** Parses the upload and stores its import plan, yielding to other requests meanwhile. @returns the import's id */
-async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<string> {
-  const { name, bytes, choices, options } = await readUpload(call, query)
+/** Parses the upload and stores its import plan, yielding to other requests meanwhile. */
+async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promise<StoredPlan> {
+  const upload = await readUpload(call, query)
+  const { name, bytes, choices, options } = upload
+  const key = await idempotencyOfUpload(call, upload)
   const { rows, ...fileInfo } = await readInProcess(bytes, choices, whenClientGone(call))
   await call.awaitRead()
   // The plan is stored in parts, each small enough for the replicated state.
   const parts = new PlanParts(rows.roughCount)
   const plan = makePlan(rows, new ImportState(call.app.store), options)
   await visitInSlices(call, parts.fill(plan), () => {})
-  const uid = randomBytes(6).toString('hex')
   const about: ImportMetadata = { ...fileInfo, counts: parts.counts }
-  await storePlan(call, { uid, name, about: JSON.stringify(about) }, parts)
-  return uid
+  return storePlan(call, { name, about, parts }, key)
+}
+
+/** The import as it was before it was applied, so that a retry of the upload gets the first answer. */
+function asUploaded({ reads, stored }: ImportView): ImportView {
+  const progress = { taken: 0, refused: 0, made: 0, kept: 0, endedMs: null }
+  return new ImportView(reads, { ...stored, ...progress, state: 'planned' })
 }
 
 /** Users see their own imports and admins see all. Anonymous callers see only imports that were created anonymously. */
