@@ -1,39 +1,15 @@
 // Sends the request examples of the OpenAPI document in order; each must succeed. The browser version of this test is
 // test/web/docs.long.test.ts.
 import t from 'tap'
-import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
+import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import {
   ADMIN,
-  type ApiExample,
   apiExamples,
+  LinkedParameters,
   startMemberStubs,
   startOneNodeCluster,
 } from '../support/api-examples.js'
 import { until } from '../system/until.js'
-
-/** Path parameters taken from earlier responses, following the OpenAPI `links`. */
-class LinkedParameters {
-  readonly #values = new Map<string, string>()
-
-  async remember({ responses }: OpenApiOperation, response: Response, text: string): Promise<void> {
-    const links = Object.values(responses[response.status]?.links ?? {})
-    for (const { operationId, parameters } of links)
-      for (const [name, expression] of Object.entries(parameters)) {
-        const header = /^\$response\.header\.(.+)$/.exec(expression)?.[1]
-        const field = /^\$response\.body#\/(\w+)$/.exec(expression)?.[1]
-        const value = header ? response.headers.get(header) : JSON.parse(text)[field ?? '']
-        this.#values.set(`${operationId} ${name}`, String(value))
-      }
-  }
-
-  pathOf({ path, operation }: ApiExample): string {
-    return path.replaceAll(/\{(\w+)\}/g, (_, name) => {
-      const parameter = operation.parameters.find(one => one.in === 'path' && one.name === name)
-      const value = this.#values.get(`${operation.operationId} ${name}`) ?? parameter?.example
-      return encodeURIComponent(value ?? 'none')
-    })
-  }
-}
 
 t.test('each example of a request body works on a new system, from top to bottom', async t => {
   const { url } = await startOneNodeCluster(t)

@@ -129,7 +129,7 @@ t.test('an aborted report stops, and reads no more rows', async t => {
       onDone: () => t.fail('an aborted report must not finish'),
     }));
   })()
-  await t.rejects(reading, /was cancelled/)
+  await t.rejects(reading, { name: 'AbortError' })
   t.equal(batches, 3)
 })
 

@@ -32,6 +32,30 @@ export function apiExamples({ tags, paths }: OpenApiDocument): ApiExample[] {
   return tags.flatMap(({ name }) => all.filter(({ group }) => group === name))
 }
 
+/** Path parameters taken from earlier responses, following the OpenAPI `links`. */
+export class LinkedParameters {
+  readonly #values = new Map<string, string>()
+
+  async remember({ responses }: OpenApiOperation, response: Response, text: string): Promise<void> {
+    const links = Object.values(responses[response.status]?.links ?? {})
+    for (const { operationId, parameters } of links)
+      for (const [name, expression] of Object.entries(parameters)) {
+        const header = /^\$response\.header\.(.+)$/.exec(expression)?.[1]
+        const field = /^\$response\.body#\/(\w+)$/.exec(expression)?.[1]
+        const value = header ? response.headers.get(header) : JSON.parse(text)[field ?? '']
+        this.#values.set(`${operationId} ${name}`, String(value))
+      }
+  }
+
+  pathOf({ path, operation }: ApiExample): string {
+    return path.replaceAll(/\{(\w+)\}/g, (_, name) => {
+      const parameter = operation.parameters.find(one => one.in === 'path' && one.name === name)
+      const value = this.#values.get(`${operation.operationId} ${name}`) ?? parameter?.example
+      return encodeURIComponent(value ?? 'none')
+    })
+  }
+}
+
 /** Starts a one-node cluster rather than a standalone node, so that the examples that change members work too. */
 export async function startOneNodeCluster(t: Test): Promise<Daemon> {
   const [daemon] = await makeCluster({
