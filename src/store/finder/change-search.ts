@@ -146,7 +146,8 @@ export class ChangeSearch {
     const { first, last } = networkRange(cidr)
     const arms = this.#sizeClasses({ vrfId, family }).map(spanClass =>
       sql(
-        'SELECT position FROM places WHERE class = ? AND first BETWEEN ? AND ?',
+        // A change of gateway has two places.
+        'SELECT DISTINCT position FROM places WHERE class = ? AND first BETWEEN ? AND ?',
         spanClass,
         addressKey(family, first),
         addressKey(family, last),

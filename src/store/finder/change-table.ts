@@ -1,17 +1,17 @@
 // Writes history to the search index: each change's filter columns and affected address ranges ("places"), and daily
 // counts of allocations and releases.
-import { type Change, type Image, parseAddress } from '../../ledger/index.js'
+import type { Change } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { packChangePosition } from '../tables/change-encoding.js'
-import { type IndexedRange, type OccupantRows, singleAddressRange } from './occupant-rows.js'
+import type { OccupantRows } from './occupant-rows.js'
+import { PlaceTable } from './place-table.js'
 import { addressCountOf, RegionDayTable } from './region-day-table.js'
 
 const DAY_MS = 86_400_000
 
 export class ChangeTable {
-  readonly #rows: OccupantRows
   readonly #insertChange: Statement
-  readonly #insertPlace: Statement
+  readonly #places: PlaceTable
   readonly #insertName: Statement<[string]>
   readonly #selectCode: Statement<[string], number>
   readonly #codes = new Map<string, number>()
@@ -21,11 +21,10 @@ export class ChangeTable {
   readonly #oldestMs: Statement<[], number>
   readonly #regionDays: RegionDayTable
 
-  /** @param rows the state's rows, used to look up an allocation's address range */
+  /** @param rows the state's rows, used to look up a reservation's address range */
   constructor(db: Database, rows: OccupantRows) {
-    this.#rows = rows
     this.#insertChange = db.prepare('INSERT INTO audit VALUES (?, ?, ?, ?, ?)')
-    this.#insertPlace = db.prepare('INSERT OR IGNORE INTO places VALUES (?, ?, ?, ?)')
+    this.#places = new PlaceTable(db, rows)
     this.#insertName = db.prepare('INSERT OR IGNORE INTO names (name) VALUES (?)')
     this.#selectCode = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
@@ -53,9 +52,7 @@ export class ChangeTable {
     const position = packChangePosition(change)
     const codes = [this.#codeOf(action), this.#codeOf(entity)]
     this.#insertChange.run(position, origin.userId ?? null, ...codes, timeMs)
-    for (const { spanClass, first, last } of this.#placesOf(change)) {
-      this.#insertPlace.run(spanClass, first, position, last)
-    }
+    this.#places.add(position, change)
     this.#countDay(change)
     this.#regionDays.add(change)
   }
@@ -90,13 +87,6 @@ export class ChangeTable {
     return code
   }
 
-  #placesOf({ entity, entityId, before, after }: Change): readonly IndexedRange[] {
-    if (entity === 'allocation') return withoutNulls([this.#rows.allocationRange(entityId)])
-    if (entity === 'reservation') return withoutNulls([this.#rows.reservationRange(entityId)])
-    if (entity === 'network') return withoutNulls([gatewayPlace(before), gatewayPlace(after)])
-    return []
-  }
-
   #countDay({ action, timeMs, after }: Change): void {
     if (after === null) return
     const isAllocation = action === 'allocation.created' || action === 'allocation.restored'
@@ -107,19 +97,4 @@ export class ChangeTable {
     if (isAllocation) this.#addToDay.run(day, network, vrf, 1, 0, addresses, 0)
     else this.#addToDay.run(day, network, vrf, 0, 1, 0, addresses)
   }
-}
-
-function withoutNulls(places: readonly (IndexedRange | null)[]): IndexedRange[] {
-  return places.filter(place => place !== null)
-}
-
-/** @param image a network as history recorded it, before or after a change */
-function gatewayPlace(image: Image | null): IndexedRange | null {
-  if (image === null) return null
-  const address = typeof image.gateway === 'string' ? parseAddress(image.gateway) : null
-  if (address === null) return null
-  return singleAddressRange(
-    { vrfId: image.vrf_id as number, family: address.family },
-    address.value,
-  )
 }

@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, rmSync } from 'node:fs'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 
 /** Bump whenever the file format changes. Files with another version are deleted. */
-const FINDER_VERSION = 6
+const FINDER_VERSION = 7
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -111,15 +111,18 @@ CREATE INDEX audit_by_user ON audit (user_id) WHERE user_id IS NOT NULL;
 CREATE INDEX audit_by_action ON audit (action);
 CREATE INDEX audit_by_entity ON audit (entity);
 CREATE INDEX audit_by_time ON audit (time_ms);
--- The address ranges that each change in history affected.
+-- The address ranges that each change in history affected. kind and ref are those of the occupant that had the range.
 CREATE TABLE places (
   class INTEGER NOT NULL,
   first BLOB NOT NULL,
   position INTEGER NOT NULL,
   last BLOB NOT NULL,
+  kind INTEGER NOT NULL,
+  ref INTEGER NOT NULL,
   PRIMARY KEY (class, first, position)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX places_by_position ON places (position);
+CREATE INDEX places_by_reservation ON places (ref) WHERE kind = 1;
 CREATE TABLE days (
   day INTEGER NOT NULL,
   network_id INTEGER NOT NULL,

@@ -1,13 +1,11 @@
 // Reads occupants from the state for the search index, by id or in pages. An occupant is a claim (a live or held
 // allocation), a reservation or a gateway. No other file of the index knows how they are stored.
 import {
-  type AddressRange,
   type Allocation,
   addressToBytes,
-  bytesToAddress,
   gatewayOf,
   type Network,
-  networkRange,
+  type Reservation,
 } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import type { Occupant } from '../reads.js'
@@ -28,18 +26,8 @@ import {
   KIND_RESERVATION,
   reservationOccupant,
 } from './occupant.js'
-import { addressKey, spanClass, type VrfAndFamily } from './row-keys.js'
 
 type Page = [afterId: number, limit: number]
-type PlaceRaw = [vrfId: number, family: 4 | 6, first: Uint8Array, last: Uint8Array]
-
-/** The address range of a current or past occupant. */
-export type IndexedRange = {
-  /** Identifies the VRF, the family and log2 of the range's size. */
-  readonly spanClass: number
-  readonly first: Uint8Array
-  readonly last: Uint8Array
-}
 
 export class OccupantRows {
   readonly #claim: Statement<[number], AllocationRaw>
@@ -49,7 +37,6 @@ export class OccupantRows {
   readonly #coveringClaimCount: Statement<[number, Uint8Array, Uint8Array], number>
   readonly #reservations: SqliteReservationRows
   readonly #reservationIds: Statement<Page, number>
-  readonly #allocationPlace: Statement<[number, number], PlaceRaw>
 
   constructor(db: Database) {
     const prepare = <P extends unknown[], Row>(sql: string) =>
@@ -74,10 +61,6 @@ export class OccupantRows {
     this.#reservationIds = db
       .prepare('SELECT id FROM reservations WHERE id > ? ORDER BY id LIMIT ?')
       .pluck() as Statement<Page, number>
-    this.#allocationPlace = prepare(
-      `SELECT vrf_id, family, first, last FROM claims WHERE id = ?
-       UNION ALL SELECT vrf_id, family, first, last FROM past_allocations WHERE id = ?`,
-    )
   }
 
   /** The allocation as the index stores it; null if it occupies no addresses. */
@@ -128,16 +111,9 @@ export class OccupantRows {
       : null
   }
 
-  /** Also finds allocations that have ended. */
-  allocationRange(id: number): IndexedRange | null {
-    const raw = this.#allocationPlace.get(id, id)
-    return raw === undefined ? null : placeOf(raw)
-  }
-
   /** Also finds reservations that have ended. */
-  reservationRange(id: number): IndexedRange | null {
-    const reservation = this.#reservations.reservation(id)
-    return reservation === null ? null : rangePlace(reservation, networkRange(reservation))
+  storedReservation(id: number): Reservation | null {
+    return this.#reservations.reservation(id)
   }
 
   /** Loads the entity that an index row refers to. @param ref its id; for a gateway, the id of its network */
@@ -158,21 +134,4 @@ export class OccupantRows {
 
 function asOccupant(allocation: Allocation): Occupant {
   return { kind: allocation.status === 'allocated' ? 'allocation' : 'hold', allocation }
-}
-
-export function singleAddressRange(space: VrfAndFamily, address: bigint): IndexedRange {
-  return rangePlace(space, { first: address, last: address })
-}
-
-function placeOf([vrfId, family, from, to]: PlaceRaw): IndexedRange {
-  const range = { first: bytesToAddress(from), last: bytesToAddress(to) }
-  return rangePlace({ vrfId, family }, range)
-}
-
-function rangePlace(space: VrfAndFamily, { first, last }: AddressRange): IndexedRange {
-  return {
-    spanClass: spanClass(space, first, last),
-    first: addressKey(space.family, first),
-    last: addressKey(space.family, last),
-  }
 }

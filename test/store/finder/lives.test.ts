@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import Database from 'better-sqlite3'
 import t from 'tap'
+import { parseAddress } from '../../../src/ledger/index.js'
 import type { AddressQuery, Store } from '../../../src/store/index.js'
 import {
   createAllocation,
@@ -164,6 +165,21 @@ t.test('a corrupt or foreign index file is rebuilt', async t => {
     )
     await store.close()
   }
+})
+
+t.test('an index of format 6, whose histories may be wrong, is rebuilt', async t => {
+  const directory = temporaryDirectory(t)
+  const first = await openStore(t, directory)
+  await initialize(first, new EntryMaker(), 10)
+  await countMatches(first)
+  await first.close()
+  const db = new Database(join(directory, 'finder.db'))
+  db.exec('DELETE FROM places; PRAGMA user_version = 6')
+  db.close()
+  const { finder } = await openStore(t, directory)
+  const anyChange = { userId: null, actions: null, entities: null, fromMs: null, beforeMs: null }
+  const query = { ...anyChange, address: parseAddress('10.0.0.1'), skip: 0, limit: 10 }
+  t.match(await retryWhileBusy(() => finder.changes(query, neverAborted)), { total: 1 })
 })
 
 t.test('an index file from another state is not trusted', async t => {

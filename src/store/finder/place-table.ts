@@ -1,0 +1,113 @@
+// Writes the address ranges ("places") that each change in history affected. When an allocation, reservation or gateway
+// goes to another VRF, its earlier places go with it. Its history is then whole in the new VRF and absent from the old
+// one, however much of it had been indexed before.
+import {
+  type AddressRange,
+  type Change,
+  type Image,
+  networkRange,
+  parseAddress,
+} from '../../ledger/index.js'
+import type { Database, Statement } from '../open.js'
+import { KIND_ALLOCATION, KIND_GATEWAY, KIND_RESERVATION } from './occupant.js'
+import type { OccupantRows } from './occupant-rows.js'
+import { addressKey, spanClass, type VrfAndFamily } from './row-keys.js'
+
+type Place = {
+  /** Identifies the VRF, the family and log2 of the range's size. */
+  readonly spanClass: number
+  readonly first: Uint8Array
+  readonly last: Uint8Array
+}
+/** `ref` is the occupant's id; for a gateway, the id of its network. */
+type Source = { readonly position: number; readonly kind: number; readonly ref: number }
+
+export class PlaceTable {
+  readonly #rows: OccupantRows
+  readonly #insert: Statement
+  readonly #move: Statement
+  readonly #moveReservation: Statement
+
+  constructor(db: Database, rows: OccupantRows) {
+    this.#rows = rows
+    this.#insert = db.prepare('INSERT OR IGNORE INTO places VALUES (?, ?, ?, ?, ?, ?)')
+    this.#move = db.prepare(
+      'UPDATE places SET class = ? WHERE class = ? AND first = ? AND kind = ? AND ref = ?',
+    )
+    this.#moveReservation = db.prepare(
+      `UPDATE places INDEXED BY places_by_reservation SET class = ?
+       WHERE kind = ${KIND_RESERVATION} AND ref = ?`,
+    )
+  }
+
+  /** Changes must be added in the order of history. */
+  add(position: number, change: Change): void {
+    const { entity, entityId: ref } = change
+    if (entity === 'allocation')
+      this.#addAllocation({ position, kind: KIND_ALLOCATION, ref }, change)
+    if (entity === 'network') this.#addGateways({ position, kind: KIND_GATEWAY, ref }, change)
+    if (entity === 'reservation')
+      this.#addReservation({ position, kind: KIND_RESERVATION, ref }, change)
+  }
+
+  #addAllocation(source: Source, { before, after }: Change): void {
+    const place = allocationPlace(after ?? before)
+    if (changesVrf(before, after)) this.#moveEarlier(source, allocationPlace(before), place)
+    this.#write(source, place)
+  }
+
+  #addGateways(source: Source, { before, after }: Change): void {
+    const [old, current] = [gatewayPlace(before), gatewayPlace(after)]
+    if (changesVrf(before, after)) this.#moveEarlier(source, old, current)
+    else this.#write(source, old)
+    this.#write(source, current)
+  }
+
+  /** Its images name no VRF, so the current row decides. If that is ahead of this change, a move is yet to be added. */
+  #addReservation(source: Source, { action }: Change): void {
+    const reservation = this.#rows.storedReservation(source.ref)
+    if (reservation === null) return
+    const place = placeOf(reservation, networkRange(reservation))
+    if (action === 'reservation.moved') this.#moveReservation.run(place.spanClass, source.ref)
+    this.#write(source, place)
+  }
+
+  /** A move to another VRF never changes the addresses. */
+  #moveEarlier({ kind, ref }: Source, from: Place | null, to: Place | null): void {
+    if (from !== null && to !== null)
+      this.#move.run(to.spanClass, from.spanClass, from.first, kind, ref)
+  }
+
+  #write({ position, kind, ref }: Source, place: Place | null): void {
+    if (place !== null)
+      this.#insert.run(place.spanClass, place.first, position, place.last, kind, ref)
+  }
+}
+
+function changesVrf(before: Image | null, after: Image | null): boolean {
+  return before !== null && after !== null && before.vrf_id !== after.vrf_id
+}
+
+function allocationPlace(image: Image | null): Place | null {
+  return image && imagePlace(image, image.ip, image.end_ip ?? image.ip)
+}
+
+function gatewayPlace(image: Image | null): Place | null {
+  return image && imagePlace(image, image.gateway, image.gateway)
+}
+
+/** null unless both ends are addresses. */
+function imagePlace({ vrf_id }: Image, from: unknown, to: unknown): Place | null {
+  const [first, last] = [from, to].map(ip => (typeof ip === 'string' ? parseAddress(ip) : null))
+  if (!first || !last) return null
+  const space = { vrfId: vrf_id as number, family: first.family }
+  return placeOf(space, { first: first.value, last: last.value })
+}
+
+function placeOf(space: VrfAndFamily, { first, last }: AddressRange): Place {
+  return {
+    spanClass: spanClass(space, first, last),
+    first: addressKey(space.family, first),
+    last: addressKey(space.family, last),
+  }
+}
