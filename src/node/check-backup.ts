@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import type { BackupHeader } from '../backup/index.js'
+import { COMMAND_VERSION } from '../ledger/index.js'
 import { type CheckReport, checkStateFile, migrateStateFile } from '../store/index.js'
 import { extractBackup } from './extract-backup.js'
 
@@ -22,8 +23,16 @@ export async function checkBackup(file: string): Promise<BackupReport> {
   }
 }
 
-/** Migrates a backup from an older release first, as the daemon would. */
+/**
+ * Migrates a backup from an older release first, as the daemon would.
+ * @throws a readable error for one from a newer release, whose rules this program cannot judge
+ */
 export function checkExtracted(path: string): CheckReport {
   migrateStateFile(path)
-  return checkStateFile(path)
+  const report = checkStateFile(path)
+  const version = report.commandVersion ?? 1
+  if (version <= COMMAND_VERSION) return report
+  throw new Error(
+    `The backup has command version ${version}, and this program knows versions up to ${COMMAND_VERSION}: use the version of ipam that wrote it, or a newer one.`,
+  )
 }

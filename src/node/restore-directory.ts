@@ -6,9 +6,11 @@ import { join, resolve } from 'node:path'
 import type { BackupHeader } from '../backup/index.js'
 import {
   createLogForNewCluster,
+  type DirectoryIdentity,
   DirectoryLock,
   freshIdentity,
   OWN_SECRET_FILE,
+  type SnapshotMark,
 } from '../raft/index.js'
 import { type CheckReport, installAsCurrentState, resetStateForNewCluster } from '../store/index.js'
 import { checkExtracted } from './check-backup.js'
@@ -30,6 +32,11 @@ export type RestoreResult = {
   readonly hasSecret: boolean
 }
 
+type RestoredState = Pick<RestoreResult, 'header' | 'report' | 'clusterUuid'> & {
+  readonly identity: Omit<DirectoryIdentity, 'term' | 'vote'>
+  readonly logPosition: SnapshotMark
+}
+
 /** A directory with only these entries still counts as empty. */
 const IGNORED_NAMES = new Set(['lost+found', OWN_SECRET_FILE])
 
@@ -44,24 +51,11 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
   const lock = await DirectoryLock.take(directory)
   try {
     const path = join(directory, 'restoring.db')
-    const header = await extractBackup(file, path)
-    const report = checkExtracted(path)
-    if (!report.ok) throw new Error(damagedMessage(report))
-    const clusterUuid = randomUUID()
-    const identity = freshIdentity(nodeId, clusterUuid)
-    const { dataUuid } = identity
-    // Rewrite the state as a new single-member cluster, make it current, and start an empty Raft log at its index.
-    const logPosition = resetStateForNewCluster(path, {
-      action: 'cluster.restored',
-      clusterUuid,
-      member: { nodeId, raftAddress: '', apiAddress: '', dataUuid },
-      // No old node can talk to this cluster, so all ids are free again.
-      removed: [],
-      // Nothing expires and no mail or webhook is sent until the operator runs `ipam effects on`.
-      effectsOff: true,
-      // The new cluster's term must be higher than the backup's.
-      termAbove: header.term,
+    const { header, report, clusterUuid, identity, logPosition } = await restoreState(file, {
+      path,
+      nodeId,
     })
+    // Make the state current, and start an empty Raft log at its index.
     await installAsCurrentState(directory, path, logPosition)
     await createLogForNewCluster(directory, identity, logPosition)
     await lock.release()
@@ -72,6 +66,35 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
     await clear(directory)
     throw error
   }
+}
+
+/**
+ * All of a restore that depends on the backup: extracts the state to `path`, checks it, and rewrites it as that of a
+ * new single-member cluster.
+ * @throws a readable error
+ */
+export async function restoreState(
+  file: string,
+  { path, nodeId }: { readonly path: string; readonly nodeId: number },
+): Promise<RestoredState> {
+  const header = await extractBackup(file, path)
+  const report = checkExtracted(path)
+  if (!report.ok) throw new Error(damagedMessage(report))
+  const clusterUuid = randomUUID()
+  const identity = freshIdentity(nodeId, clusterUuid)
+  const { dataUuid } = identity
+  const logPosition = resetStateForNewCluster(path, {
+    action: 'cluster.restored',
+    clusterUuid,
+    member: { nodeId, raftAddress: '', apiAddress: '', dataUuid },
+    // No old node can talk to this cluster, so all ids are free again.
+    removed: [],
+    // Nothing expires and no mail or webhook is sent until the operator runs `ipam effects on`.
+    effectsOff: true,
+    // The new cluster's term must be higher than the backup's.
+    termAbove: header.term,
+  })
+  return { header, report, clusterUuid, identity, logPosition }
 }
 
 async function requireEmptyDirectory(directory: string): Promise<void> {

@@ -30,11 +30,13 @@ t.test('a new backup is checked before the oldest is deleted', async t => {
 
   const backups = join(directory, 'backups')
   mkdirSync(backups)
-  // A wrapper for `ipam` that corrupts the backup just before it is checked, if IPAM_TEST_DAMAGE is set.
+  // A wrapper for `ipam` that corrupts the backup just before it is checked, if IPAM_TEST_DAMAGE is set. With
+  // IPAM_TEST_UNRESTORABLE, `ipam backup` keeps its file and fails.
   writeFileSync(
     join(directory, 'ipam'),
     `#!/bin/sh
 [ "$1" = check ] && [ -n "$IPAM_TEST_DAMAGE" ] && printf damage | dd of="$2" bs=1 seek=9000 conv=notrunc 2>/dev/null
+[ "$1" = backup ] && [ -n "$IPAM_TEST_UNRESTORABLE" ] && { '${process.execPath}' '${ipamProgram()}' "$@"; exit 1; }
 exec '${process.execPath}' '${ipamProgram()}' "$@"
 `,
   )
@@ -77,6 +79,10 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
   t.match(damaged, { exitCode: 1, errors: failureNamingNewest })
   t.match(damaged.errors, /damaged did not pass its check/)
   t.same(backupNames(), ['damaged', ...before], 'every good one is still there')
+
+  const unrestorable = await runBackupScript('IPAM_BACKUPS_KEPT=1 IPAM_TEST_UNRESTORABLE=yes')
+  t.match(unrestorable, { exitCode: 1, errors: failureNamingNewest })
+  t.same(backupNames(), ['damaged', ...before])
 
   await daemon.end('SIGTERM')
   t.match(

@@ -2,22 +2,21 @@
 import t, { type Test } from 'tap'
 import { StoreGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
+import { startOffice } from './office.js'
 
 const IP = '10.8.0.200'
 
 /** Allocates and edits the address in that VRF, and reads its history in between, so that the index has followed. */
 async function start(t: Test, vrf: string) {
   const gateway = await StoreGateway.open()
-  const harness = await new Harness(gateway).start()
-  t.teardown(async () => {
-    await harness.server.close()
-    await gateway.store.close()
-  })
+  t.teardown(() => gateway.store.close())
+  const office = await startOffice(t, {}, new Harness(gateway))
+  const token = await office.token('admin')
   const send = async (path: string, body: object = {}, method = 'POST') => {
-    const { status, text } = await harness.call(method, `/api/v1${path}`, body)
+    const { status, text } = await office.callWithToken(token, method, `/api/v1${path}`, body)
     if (status >= 300) throw new Error(`${path}: ${text}`)
   }
-  const read = async (path: string) => (await harness.call('GET', path)).json
+  const read = async (path: string) => (await office.callWithToken(token, 'GET', path)).json
   const actionsOf = (entries: readonly { action: string }[]) => entries.map(({ action }) => action)
   const history = async (vrf: string) =>
     actionsOf(await read(`/api/v1/addresses/${IP}/history?vrf=${vrf}`))

@@ -1,16 +1,22 @@
-// ipam backup: downloads a backup from a running node, verifying it on the fly.
+// ipam backup: downloads a backup from a running node, verifying it on the fly, and then tries to restore it.
 import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BackupHeader, BackupReader } from '../../backup/index.js'
 import { type Stream, UnreachableError } from '../client.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { CommandError, exitCodes } from '../errors.js'
+import { type RestoreVerdict, verdictOnFile, verdictOnStream } from '../local/trial-restore.js'
 import { show } from '../output.js'
 import { openTemporaryFile } from '../temporary-file.js'
 
 type Download = { readonly header: BackupHeader; readonly bytes: number; readonly sha256: string }
-type BackupOptions = { readonly force?: boolean; readonly level: string }
+/** `verdict` is null if no trial restore was wanted. */
+type Saved = Download & { readonly file: string; readonly verdict: RestoreVerdict | null }
+type BackupOptions = { readonly force?: boolean; readonly check: boolean; readonly level: string }
 
 /** Minimum interval between progress updates. */
 const PROGRESS_MS = 500
@@ -19,6 +25,7 @@ export function backupCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('backup'))
     .argument('<file>', 'file to write; - for standard output')
     .option('--force', 'overwrite an existing file')
+    .option('--no-check', 'do not try whether the backup would restore')
     .option(
       '--level <level>',
       'linearizable: include every acknowledged write; none: whatever this node has now',
@@ -31,38 +38,81 @@ export function backupCommand(io: ProcessIo): Command {
         { method: 'GET', path: '/api/v1/backup', query: { level: options.level } },
         new AbortController().signal,
       )
-    if (file === '-') {
-      await receive(await request(), io, bytes => io.writeBytes(bytes))
-      return
-    }
-    const download = await save(file, options.force === true, request, io)
-    await show(output, asJson(file, download), () => describe(file, download))
+    if (file === '-') return sendToStdout(await request(), options, io)
+    const saved = await save(file, options, request, io)
+    await show(output, asJson(saved), () => describe(saved))
+    conclude(saved.verdict, `${saved.file} was kept, but`, io)
   })
 }
 
-/** Writes a temporary file and renames it once it is complete, verified and synced. */
+async function sendToStdout(
+  response: Stream,
+  { check }: BackupOptions,
+  io: ProcessIo,
+): Promise<void> {
+  if (!check) {
+    await receive(response, io, io.writeBytes)
+    return
+  }
+  const space = { bytes: sizeOf(response), directory: io.environment.TMPDIR || tmpdir() }
+  const verdict = await verdictOnStream(space, copy =>
+    receive(response, io, async bytes => {
+      await io.writeBytes(bytes)
+      await copy(bytes)
+    }),
+  )
+  for (const line of describeSuccess(verdict)) io.stderr(`${line}\n`)
+  conclude(verdict, 'the backup was written, but', io)
+}
+
+/** Writes a temporary file and renames it once it is complete, verified, synced and judged. */
 async function save(
   path: string,
-  force: boolean,
+  { force, check }: BackupOptions,
   request: () => Promise<Stream>,
   io: ProcessIo,
-): Promise<Download> {
+): Promise<Saved> {
   // Check first, so that the server does not make its copy for nothing.
   if (!force) await refuseExisting(path)
   const temporaryPath = `${path}.part`
-  const file = await openTemporaryFile(temporaryPath, 0o600)
+  const download = await downloadTo(temporaryPath, request, io)
+  const verdict = check ? await verdictOnFile(temporaryPath) : null
+  // The file that is there may be the last good backup.
+  const file = verdict?.restorable === false && existsSync(path) ? `${path}.damaged` : path
+  await rename(temporaryPath, file)
+  await syncDirectory(dirname(path))
+  return { ...download, file, verdict }
+}
+
+/** Leaves no file if it fails. */
+async function downloadTo(
+  path: string,
+  request: () => Promise<Stream>,
+  io: ProcessIo,
+): Promise<Download> {
+  const file = await openTemporaryFile(path, 0o600)
   try {
     const download = await receive(await request(), io, bytes => writeAll(file, bytes))
     await file.sync()
     await file.close()
-    await rename(temporaryPath, path)
-    await syncDirectory(dirname(path))
     return download
   } catch (error) {
     await file.close()
-    await rm(temporaryPath, { force: true })
+    await rm(path, { force: true })
     throw error
   }
+}
+
+/**
+ * A trial that could not be made is only a warning: every byte was verified, and the backup may well be good.
+ * @param opening begins the message
+ * @throws CommandError if the backup would not restore
+ */
+function conclude(verdict: RestoreVerdict | null, opening: string, { stderr }: ProcessIo): void {
+  if (verdict === null || verdict.restorable === true) return
+  if (verdict.restorable === false)
+    throw new CommandError(`${opening} it would not restore. ${verdict.reason}`, exitCodes.refused)
+  stderr(`warning: ${opening} it is not known whether it would restore. ${verdict.reason}\n`)
 }
 
 async function refuseExisting(path: string): Promise<void> {
@@ -83,7 +133,7 @@ async function receive(
 ): Promise<Download> {
   const reader = new BackupReader()
   const sha = createHash('sha256')
-  const total = Number(response.header('content-length') ?? 0)
+  const total = sizeOf(response)
   const progress = new Progress(io, total)
   let bytes = 0
   try {
@@ -104,6 +154,10 @@ async function receive(
   return { header: reader.end(), bytes, sha256: sha.digest('hex') }
 }
 
+function sizeOf(response: Stream): number {
+  return Number(response.header('content-length') ?? 0)
+}
+
 async function writeAll(file: FileHandle, bytes: Uint8Array): Promise<void> {
   for (let offset = 0; offset < bytes.length; )
     offset += (await file.write(bytes, offset)).bytesWritten
@@ -118,7 +172,7 @@ async function syncDirectory(path: string): Promise<void> {
   }
 }
 
-function asJson(file: string, { header, bytes, sha256 }: Download) {
+function asJson({ file, header, bytes, sha256, verdict }: Saved) {
   return {
     file,
     bytes,
@@ -129,14 +183,22 @@ function asJson(file: string, { header, bytes, sha256 }: Download) {
     cluster_id: header.clusterId,
     cluster_uuid: header.clusterUuid,
     node_id: header.nodeId,
+    restorable: verdict?.restorable ?? null,
+    notes: verdict?.restorable ? verdict.notes : [],
   }
 }
 
-function describe(file: string, { header, bytes, sha256 }: Download): string {
+function describe({ file, header, bytes, sha256, verdict }: Saved): string {
   return [
     `${file}: index ${header.index}, term ${header.term}, ${new Date(header.timeMs).toISOString()}, from node ${header.nodeId} of cluster ${header.clusterId}`,
     `${bytes} bytes, verified, SHA-256 ${sha256}`,
+    ...describeSuccess(verdict),
   ].join('\n')
+}
+
+function describeSuccess(verdict: RestoreVerdict | null): string[] {
+  if (verdict?.restorable !== true) return []
+  return ['it would restore: every rule verified', ...verdict.notes.map(note => `note: ${note}`)]
 }
 
 /** Progress in a terminal, on one line. */

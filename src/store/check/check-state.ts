@@ -48,6 +48,8 @@ export type CheckReport = {
   readonly appliedTerm: number | null
   /** null if the file is unreadable or the cluster's first entry has not been applied. */
   readonly clusterUuid: string | null
+  /** The highest command version applied; null if the file is unreadable. */
+  readonly commandVersion: number | null
   /** The cluster's backup retention setting; null if the file is unreadable. */
   readonly backupsKeptDays: number | null
   /** To be compared with other nodes at the same applied index. */
@@ -129,6 +131,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
     appliedIndex: state.appliedIndex,
     appliedTerm: state.appliedTerm,
     clusterUuid: state.cluster?.clusterUuid ?? null,
+    commandVersion: state.cluster?.commandVersion ?? 1,
     backupsKeptDays: (readSettings(db) ?? defaultSettings).backupRetentionDays,
     stateHash: computeStateHash(db),
     chainHead: {
@@ -268,6 +271,7 @@ function unreadableReport(databasePath: string, { list }: Findings): CheckReport
     appliedIndex: null,
     appliedTerm: null,
     clusterUuid: null,
+    commandVersion: null,
     backupsKeptDays: null,
     stateHash: null,
     chainHead: null,
