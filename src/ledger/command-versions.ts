@@ -7,13 +7,13 @@ import {
   type Command,
   type DescribedCommand,
   describedCommands,
-  type EditCommand,
   type TransactionStep,
 } from './commands.js'
 import { detailChanges } from './details.js'
 import type { CustomFieldChanges } from './entities.js'
 import type { Principal } from './identity/entities.js'
 import { hasSealedSecret } from './sealed.js'
+import { stepVersions } from './transaction-steps.js'
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
 export const COMMAND_VERSION = 9
@@ -36,14 +36,6 @@ const introducedIn: {
 
 /** The version that introduced requests with a principal (an authenticated caller). */
 const PRINCIPAL_VERSION = 4
-/** The version that introduced edit steps in transactions. */
-const EDITS_VERSION = 7
-const editTypes: ReadonlySet<Command['type']> = new Set<EditCommand['type']>([
-  'allocation.update',
-  'allocation.renew',
-  'network.update',
-  'subnet.update',
-])
 
 /** The version that introduced `details` (title, tags, custom fields) on VRFs, tags, numbers and number pools. */
 const DETAILS_VERSION = 8
@@ -85,6 +77,7 @@ function contentVersionOf(command: Command | TransactionStep): number {
       if (hasLinkLocalGateway(command.set)) return LINK_LOCAL_VERSION
       return command.set.holdHours !== undefined || removesField(command.set) ? 7 : 1
     case 'bulk':
+      return Math.max(1, ...command.steps.map(contentVersionOf))
     case 'transaction':
       return Math.max(1, ...command.steps.map(stepVersionOf))
     case 'member.add':
@@ -121,8 +114,7 @@ function contentVersionOf(command: Command | TransactionStep): number {
 function stepVersionOf(step: TransactionStep): number {
   // An id that is an object refers to an earlier step.
   if (step.type === 'subnet.update' && typeof step.id === 'object') return 8
-  const version = editTypes.has(step.type) ? EDITS_VERSION : typeVersionOf(step.type)
-  return Math.max(version, contentVersionOf(step))
+  return Math.max(stepVersions[step.type], typeVersionOf(step.type), contentVersionOf(step))
 }
 
 function hasLinkLocalGateway({ gateway }: { readonly gateway?: string | null }): boolean {

@@ -22,16 +22,16 @@ import { networkCommands } from './network-commands.js'
 import { reshapeCommands } from './networks/commands.js'
 import { personalCommands } from './personal/commands.js'
 import { poolCommands } from './pool-commands.js'
-import { type AnyCommandOf, type CommandOf, command } from './records/command.js'
+import { type AnyCommandOf, command } from './records/command.js'
 import { maybe, number, optional } from './records/field.js'
 import { regionCommands } from './regions/commands.js'
 import { reservationCommands } from './reservations/commands.js'
 import { sealingCommands } from './sealed.js'
 import { webhookCommands } from './webhooks/commands.js'
 
-/** The most steps in one bulk or transaction. */
+/** The most steps in one bulk command, and the most items in one request. */
 export const BULK_STEPS_MAX = 400
-/** The most database rows that one command may write. */
+/** The most database rows that one command, or one step of a transaction, may write. */
 export const COMMAND_ROWS_MAX = 1000
 export type ClusterMember = {
   readonly nodeId: number
@@ -132,6 +132,9 @@ export type TransactionStep =
   | Described<'number-pool.create'>
   | Referring<Described<'number.allocate'>, 'pool'>
   | Described<'number.release'>
+  | Described<`${'vrf' | 'tag' | 'custom-field'}.${'create' | 'update' | 'delete'}`>
+  | Described<'network.resize' | 'network.move' | 'network.delete' | 'subnet.create'>
+  | Described<'number-pool.update' | 'number-pool.delete' | 'number.update'>
 
 /** Applies the steps in order and atomically, in one log entry. Each step sees the effects of earlier ones. */
 export type TransactionCommand = {
@@ -206,9 +209,9 @@ export const describedCommands = {
   ...reshapeCommands,
 }
 export type DescribedCommand = AnyCommandOf<typeof describedCommands>
-type Described<Type extends keyof typeof describedCommands> = CommandOf<
-  typeof describedCommands,
-  Type
+type Described<Type extends DescribedCommand['type']> = Extract<
+  DescribedCommand,
+  { readonly type: Type }
 >
 
 type AnyCommand =

@@ -1,9 +1,16 @@
 // Deleted pools whose remaining allocations the `sweep` command has yet to release. There are few, and usually none.
 import type { PendingPoolDeletion } from './entities.js'
+import type { UndoList } from './undo-list.js'
+import { UndoableMap } from './undoable-map.js'
 
 export class DeletionTable {
-  private readonly networks = new Map<number, PendingPoolDeletion>()
-  private readonly numberPools = new Map<number, PendingPoolDeletion>()
+  private readonly networks: Map<number, PendingPoolDeletion>
+  private readonly numberPools: Map<number, PendingPoolDeletion>
+
+  constructor(undo: UndoList) {
+    this.networks = new UndoableMap(undo)
+    this.numberPools = new UndoableMap(undo)
+  }
 
   get size(): number {
     return this.networks.size + this.numberPools.size

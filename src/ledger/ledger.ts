@@ -2,7 +2,6 @@
 // It keeps the address space (networks, their nesting and free space) in memory and everything else in rows.
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
 import type { Address } from './address/address-text.js'
-import { addressBits } from './address/family.js'
 import type { AddressRange, Cidr } from './address/range.js'
 import { AddressSpace } from './address-space/address-space.js'
 import { loadAddressSpace } from './address-space/load-address-space.js'
@@ -23,7 +22,7 @@ import { VrfTable } from './address-space/vrf-table.js'
 import { Catalogue, type CatalogueView } from './catalogue/catalogue.js'
 import { withTagCounting } from './catalogue/load-tag-uses.js'
 import { TagUses, type TagUsesView } from './catalogue/tag-uses.js'
-import type { PruneScanRange, Request } from './commands.js'
+import type { Command, PruneScanRange, Request } from './commands.js'
 import { DeletionTable } from './deletion-table.js'
 import type {
   Network,
@@ -38,13 +37,13 @@ import { replayIdempotentOutcome, storeIdempotentOutcome } from './idempotency.j
 import { Identities, type IdentityView } from './identity/identities.js'
 import { loadNumberSpaces } from './number-space/load-number-spaces.js'
 import { NumberSpaces } from './number-space/number-spaces.js'
-import type { Outcome } from './outcomes.js'
+import type { Outcome, Refusal } from './outcomes.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './ports.js'
 import { CountryTable } from './regions/country-table.js'
 import { RegionView } from './regions/region-view.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
 import { decide } from './rules/decide.js'
-import { findFreeBlock } from './rules/placement.js'
+import { nextBlock, subnetRefusal } from './rules/previews.js'
 import { refusePrincipal } from './rules/principal.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
 import { Sessions } from './sessions.js'
@@ -65,14 +64,14 @@ export class Ledger {
     const undo = new UndoList()
     this.state = {
       cluster: null,
-      vrfs: new VrfTable(),
+      vrfs: new VrfTable(undo),
       space: new AddressSpace(undo),
       numbers: new NumberSpaces(undo),
-      deletions: new DeletionTable(),
+      deletions: new DeletionTable(undo),
       countries: new CountryTable(),
       undo,
       identities: new Identities(rows),
-      catalogue: new Catalogue(rows),
+      catalogue: new Catalogue(rows, undo),
       tagUses: new TagUses(undo),
     }
     this.sessions = new Sessions(rows)
@@ -307,10 +306,11 @@ export class Ledger {
   /** The block of that length that the pool's placement strategy would hand out next. */
   nextBlock(networkId: number, prefixLength: number): Cidr | null {
     const node = this.state.space.node(networkId)
-    if (node === null || prefixLength < node.network.prefixLength) return null
-    if (prefixLength > addressBits(node.network.family)) return null
-    const block = findFreeBlock(node, prefixLength) // Finds a free block; changes nothing.
-    return block && { family: node.network.family, first: block.first, prefixLength }
+    return node === null ? null : nextBlock(node, prefixLength)
+  }
+
+  subnetRefusal(command: Command<'subnet.create'>): Refusal | null {
+    return subnetRefusal(this.rows, this.state, command)
   }
 
   /** Whether a deleted pool still has claims for the `sweep` command to release. */

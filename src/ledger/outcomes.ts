@@ -34,6 +34,8 @@ export type Refusal =
     }
   | { readonly code: 'vrf-not-found'; readonly vrf: string }
   | { readonly code: 'vrf-exists'; readonly name: string; readonly id: number }
+  /** `id` is the VRF that has this route distinguisher. */
+  | { readonly code: 'rd-exists'; readonly rd: string; readonly id: number }
   /** `reservations` counts active reservations, up to a cap. It is present only if they alone keep the VRF in use. */
   | {
       readonly code: 'vrf-in-use'

@@ -10,6 +10,7 @@ import type {
   Change,
   Cidr,
   ClusterIdentity,
+  Command,
   Comment,
   Country,
   GenericEntityRows,
@@ -21,9 +22,11 @@ import type {
   NumberFigures,
   NumberKind,
   NumberPool,
+  Outcome,
   PoolFigures,
   PrunableClaimSearch,
   PruneScanRange,
+  Refusal,
   RegionFigures,
   RegionTotals,
   Reservation,
@@ -146,6 +149,10 @@ export interface Reads {
   /** Tag definitions, custom fields and settings. */
   catalogue(): CatalogueView
   tagUses(): TagUsesView
+  /** The outcome kept for an Idempotency-Key. */
+  storedOutcome(scopeHash: string): Outcome | null
+  /** Why the command would be refused now, by the checks of its rule; null if it would be applied. */
+  subnetRefusal(command: Command<'subnet.create'>): Refusal | null
   vrf(id: number): Vrf | null
   vrfNamed(name: string): Vrf | null
   /** All VRFs in id order. */

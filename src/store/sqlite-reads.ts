@@ -8,6 +8,7 @@ import type {
   CatalogueView,
   Cidr,
   ClusterIdentity,
+  Command,
   IdentityView,
   Ledger,
   Nesting,
@@ -17,9 +18,11 @@ import type {
   NumberFigures,
   NumberKind,
   NumberPool,
+  Outcome,
   PoolFigures,
   PrunableClaimSearch,
   PruneScanRange,
+  Refusal,
   Reservation,
   TagUsesView,
   Vrf,
@@ -124,6 +127,14 @@ export class SqliteReads implements Reads {
 
   catalogue(): CatalogueView {
     return this.#ledger.catalogue()
+  }
+
+  storedOutcome(scopeHash: string): Outcome | null {
+    return this.#ledger.rows.idempotencyRecord(scopeHash)?.outcome ?? null
+  }
+
+  subnetRefusal(command: Command<'subnet.create'>): Refusal | null {
+    return this.#ledger.subnetRefusal(command)
   }
 
   vrf(id: number): Vrf | null {

@@ -1,6 +1,7 @@
 // Test harness for the NetBox-compatible API. Every response is validated against the OpenAPI document at /api/schema/.
 import type { Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
+import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { Harness, type Reply } from './harness.js'
 import { type OfficeHarness, startOffice } from './office.js'
@@ -50,8 +51,9 @@ export async function startNetBox(
   t: Test,
   options: Partial<HttpOptions> = {},
   role = 'manager',
+  version = COMMAND_VERSION,
 ): Promise<NetBoxHarness> {
-  const gateway = await StoreGateway.open()
+  const gateway = await StoreGateway.open(':memory:', version)
   t.teardown(() => gateway.store.close())
   const harness = new Harness(gateway)
   const office = await startOffice(t, { auth: 'required', ...options }, harness)

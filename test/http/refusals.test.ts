@@ -200,6 +200,7 @@ const samples: { readonly [Code in Refusal['code']]: Extract<Refusal, { code: Co
   invalid: { code: 'invalid', field: 'tags', value: 'a', reason: 'two values' },
   'vrf-not-found': { code: 'vrf-not-found', vrf: 'red' },
   'vrf-exists': { code: 'vrf-exists', name: 'red', id: 2 },
+  'rd-exists': { code: 'rd-exists', rd: '65000:1', id: 2 },
   'vrf-in-use': { code: 'vrf-in-use', id: 2, networks: 1 },
   'vrf-fixed': { code: 'vrf-fixed', id: 1 },
   'network-not-found': { code: 'network-not-found', id: 3 },

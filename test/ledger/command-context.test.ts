@@ -17,14 +17,14 @@ t.test('a rolled-back step leaves no gap in the numbering of history records', a
   const undo = new UndoList()
   const state = {
     cluster: null,
-    vrfs: new VrfTable(),
+    vrfs: new VrfTable(undo),
     space: new AddressSpace(undo),
     numbers: new NumberSpaces(undo),
-    deletions: new DeletionTable(),
+    deletions: new DeletionTable(undo),
     countries: new CountryTable(),
     undo,
     identities: new Identities(rows),
-    catalogue: new Catalogue(rows),
+    catalogue: new Catalogue(rows, undo),
     tagUses: new TagUses(undo),
   }
   const origin = { actor: 'alice', clientAddress: null, userAgent: null }

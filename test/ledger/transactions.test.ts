@@ -55,8 +55,7 @@ function observe(world: World) {
   }
 }
 
-function worldWithPools(): World {
-  const world = new World()
+function worldWithPools(world = new World()): World {
   world.network('192.168.0.0/24')
   world.pool(pool('a', '10.0.0.0/16'))
   world.result(numberPool('rt'))
@@ -252,8 +251,14 @@ t.test('an invalid reference to another step is refused', async t => {
   t.strictSame(observe(world), before)
 })
 
-t.test('a transaction has 1 to 400 steps and writes at most 1,000 history records', async t => {
-  const world = worldWithPools()
+t.test('a transaction has at most 1,600 steps', async t => {
+  const steps = Array.from({ length: 1601 }, () => number('rd'))
+  const tooMany = { code: 'too-many-rows', rows: 1601, rowsMax: 1600 } as const
+  t.strictSame(worldWithPools().refusal(transaction(...steps)), tooMany)
+})
+
+t.test('up to version 8, a transaction has 1 to 400 steps and 1,000 history records', async t => {
+  const world = worldWithPools(new World(true, 8))
   t.match(world.refusal(transaction()), { code: 'invalid', field: 'steps' })
   const many = (count: number) => transaction(...Array.from({ length: count }, () => number('rd')))
   const tooMany = { code: 'too-many-rows', rows: 401, rowsMax: 400 } as const

@@ -174,6 +174,8 @@ export class FakeGateway implements GatewayView {
       identities: () => ledger.identities(),
       catalogue: () => ledger.catalogue(),
       tagUses: () => ledger.tagUses(),
+      storedOutcome: scopeHash => rows.idempotencyRecord(scopeHash)?.outcome ?? null,
+      subnetRefusal: command => ledger.subnetRefusal(command),
       vrf: id => ledger.vrf(id),
       vrfNamed: name => ledger.vrfNamed(name),
       vrfs: () => ledger.vrfs(),

@@ -167,6 +167,8 @@ function idOf(result: Result): number {
       return result.user.id
     case 'api-token':
       return result.token.id
+    case 'vrf':
+      return result.vrf.id
     case 'tag':
       return result.tag.id
     case 'custom-field':

@@ -38,7 +38,10 @@ export class StoreGateway implements GatewayView {
   #sequence: number
   #lastOutcome: Outcome | null = null
 
-  private constructor(readonly store: StoreView & Pick<Store, 'apply' | 'close'>) {
+  private constructor(
+    readonly store: StoreView & Pick<Store, 'apply' | 'close'>,
+    version: number,
+  ) {
     // Sequence numbers must not repeat when an existing state is reopened.
     this.#sequence = store.appliedIndex()
     store.onApplied(requests => {
@@ -49,18 +52,22 @@ export class StoreGateway implements GatewayView {
       origin: SYSTEM_ORIGIN,
       idempotency: null,
       timeoutMs: 0,
-      version: COMMAND_VERSION,
+      version,
     }
     if (this.#sequence > 0) return
     this.apply({ type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members }, context)
   }
 
-  /** @param directory empty, or holding the state of an earlier run; default: in memory */
-  static async open(directory = ':memory:'): Promise<StoreGateway> {
+  /**
+   * @param directory empty, or holding the state of an earlier run; default: in memory
+   * @param version the command version at which a new cluster starts
+   */
+  static async open(directory = ':memory:', version = COMMAND_VERSION): Promise<StoreGateway> {
     const options = { directory, cachePagesBytes: 4 << 20 }
     const log = { debug: quiet, info: quiet, warn: quiet, error: quiet }
     return new StoreGateway(
       await Store.open({ ...options, initialMembership: membership }, { log }),
+      version,
     )
   }
 

@@ -24,7 +24,7 @@ export async function submit(
   body: unknown,
   part = 0,
 ): Promise<CommandResult> {
-  const scopeSuffix = part === 0 ? '' : `\npart ${part}`
+  const scopeSuffix = scopeSuffixOf(part)
   const outcome = await submitOnce(call, command, body, scopeSuffix)
   const revision = alternativeRevision(call, command, outcome)
   if (revision === null) return resultOrThrow(call, outcome)
@@ -34,6 +34,19 @@ export async function submit(
     call,
     await submitOnce(call, retry, body, `${scopeSuffix}\nif-match ${revision}`),
   )
+}
+
+/**
+ * The outcome that this node has stored under the request's Idempotency-Key, which `submit` would replay.
+ * @returns null if there is no key, or it is new @throws ApiError 400
+ */
+export function storedOutcome(call: Call, body: unknown, part: number): Outcome | null {
+  const key = idempotencyOf(call, `${idempotencyScope(call)}${scopeSuffixOf(part)}`, body)
+  return key && call.app.store.reads.storedOutcome(key.scopeHash)
+}
+
+function scopeSuffixOf(part: number): string {
+  return part === 0 ? '' : `\npart ${part}`
 }
 
 function submitOnce(

@@ -16,6 +16,13 @@ export const networkRefusals = {
     chinese: 'VRF名称已存在',
     fields: ({ id }, spell) => ({ existing_id: spell.vrf(id) }),
   },
+  'rd-exists': {
+    status: 409,
+    english: ({ rd, id }, spell) =>
+      `VRF ${spell.vrf(id)} already has the route distinguisher ${rd}.`,
+    chinese: '该路由区分符已被其他VRF使用',
+    fields: ({ id }, spell) => ({ existing_id: spell.vrf(id) }),
+  },
   'vrf-in-use': {
     status: 409,
     english: ({ id, networks }, spell) =>

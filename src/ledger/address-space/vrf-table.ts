@@ -1,12 +1,26 @@
 // VRFs are kept in memory, since every network.create looks them up by id and name.
 import type { Vrf } from '../entities.js'
+import type { UndoList } from '../undo-list.js'
+import { UndoableMap } from '../undoable-map.js'
+
+/** A VRF's route distinguisher is its custom field `rd`. */
+export function rdOf({ details }: Pick<Vrf, 'details'>): string | null {
+  const rd = details?.customFields.rd
+  return rd === undefined ? null : String(rd)
+}
 
 export class VrfTable {
-  /** In id order, since ids only increase and a replaced entry keeps its position. */
-  private readonly byId = new Map<number, Vrf>()
-  private readonly byName = new Map<string, Vrf>()
+  private readonly byId: Map<number, Vrf>
+  private readonly byName: Map<string, Vrf>
   /** Built on demand and cleared on every change. */
   private list: readonly Vrf[] | null = null
+
+  constructor(undo: UndoList) {
+    this.byId = new UndoableMap(undo, () => {
+      this.list = null
+    })
+    this.byName = new UndoableMap(undo)
+  }
 
   get size(): number {
     return this.byId.size
@@ -20,11 +34,18 @@ export class VrfTable {
     return this.byName.get(name) ?? null
   }
 
+  /** The oldest VRF with this route distinguisher; before command version 9, several could get the same one. O(n). */
+  withRd(rd: string): Vrf | null {
+    let oldest: Vrf | null = null
+    for (const vrf of this.byId.values())
+      if (rdOf(vrf) === rd && (oldest === null || vrf.id < oldest.id)) oldest = vrf
+    return oldest
+  }
+
   /** Adds or replaces a VRF, which may have been renamed. */
   put(vrf: Vrf): void {
     const old = this.byId.get(vrf.id)
     if (old !== undefined) this.byName.delete(old.name)
-    this.list = null
     this.byId.set(vrf.id, vrf)
     this.byName.set(vrf.name, vrf)
   }
@@ -32,14 +53,13 @@ export class VrfTable {
   delete(id: number): void {
     const old = this.byId.get(id)
     if (old === undefined) return
-    this.list = null
     this.byId.delete(id)
     this.byName.delete(old.name)
   }
 
   /** In id order. */
   all(): readonly Vrf[] {
-    this.list ??= [...this.byId.values()]
+    this.list ??= [...this.byId.values()].sort((a, b) => a.id - b.id)
     return this.list
   }
 }

@@ -1,6 +1,8 @@
 // A write-through cache of tags, custom fields and settings, because every write and list needs them.
 
 import type { GenericEntityRows } from '../kinds.js'
+import type { UndoList } from '../undo-list.js'
+import { UndoableMap } from '../undoable-map.js'
 import {
   type CustomField,
   defaultSettings,
@@ -27,13 +29,19 @@ export interface CatalogueView {
 
 export class Catalogue implements CatalogueView {
   readonly #rows: CatalogueRows & Pick<GenericEntityRows, 'tags' | 'customFields'>
-  readonly #tags = new Map<number, Tag>()
-  readonly #tagIds = new Map<string, number>()
-  readonly #customFields = new Map<number, CustomField>()
+  readonly #tags: Map<number, Tag>
+  readonly #tagIds: Map<string, number>
+  readonly #customFields: Map<number, CustomField>
   #settings: Settings | null = null
 
-  constructor(rows: CatalogueRows & Pick<GenericEntityRows, 'tags' | 'customFields'>) {
+  constructor(
+    rows: CatalogueRows & Pick<GenericEntityRows, 'tags' | 'customFields'>,
+    undo: UndoList,
+  ) {
     this.#rows = rows
+    this.#tags = new UndoableMap(undo)
+    this.#tagIds = new UndoableMap(undo)
+    this.#customFields = new UndoableMap(undo)
   }
 
   load({ tags, customFields, settings }: StoredCatalogue): void {

@@ -30,7 +30,7 @@ export class NumberSpaces {
 
   /** In creation order. */
   pools(): readonly NumberPool[] {
-    return Array.from(this.byId.values(), entry => entry.pool)
+    return Array.from(this.byId.values(), entry => entry.pool).sort((a, b) => a.id - b.id)
   }
 
   /**

@@ -4,6 +4,8 @@ import type { Result } from '../outcomes.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, refuse } from './decision.js'
 
+export const bulkLimits = { stepsMax: BULK_STEPS_MAX, rowsMax: COMMAND_ROWS_MAX }
+
 /**
  * Each step sees the effects and results of earlier ones. A refusal names the first refused step, counted from 0.
  * @returns the results in order, or why nothing was done.
@@ -12,17 +14,18 @@ export function decideSteps<Step>(
   context: CommandContext,
   steps: readonly Step[],
   decideStep: (step: Step, results: readonly Result[]) => Decision,
+  { stepsMax, rowsMax } = bulkLimits,
 ): { readonly results: readonly Result[] } | { readonly refused: Decision } {
   if (steps.length === 0) return { refused: invalid('steps', '', 'must hold at least one step') }
-  if (steps.length > BULK_STEPS_MAX) return { refused: tooMany(steps.length, BULK_STEPS_MAX) }
+  if (steps.length > stepsMax) return { refused: tooMany(steps.length, stepsMax) }
   const results: Result[] = []
   let refused: Decision | null = null
   context.atomically(() => {
     for (const [step, command] of steps.entries()) {
       const decision = decideStep(command, results)
       if (!decision.ok) refused = refuse({ code: 'step-refused', step, refusal: decision.refusal })
-      else if (context.changesMade > COMMAND_ROWS_MAX) {
-        refused = tooMany(context.changesMade, COMMAND_ROWS_MAX)
+      else if (context.changesMade > rowsMax) {
+        refused = tooMany(context.changesMade, rowsMax)
       }
       if (!decision.ok || refused !== null) return false
       results.push(decision.result)

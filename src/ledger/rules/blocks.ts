@@ -25,7 +25,9 @@ export function allocateBlock(
   const { node } = found
   const { network } = node
   const refused =
-    checkLength(network, prefixLength) ?? checkTtl(ttlMs, context.timeMs) ?? checkMayAllocate(node)
+    checkBlockLength(network, prefixLength) ??
+    checkTtl(ttlMs, context.timeMs) ??
+    checkMayAllocate(node)
   if (refused !== null) return refused
   // Finds a free block; `claimChosenAddresses` below allocates it.
   const chosen = findFreeBlock(node, prefixLength)
@@ -54,7 +56,7 @@ export function releaseBlock(context: CommandContext, command: Command<'block.re
   return answer({ type: 'block', allocation: decision.result.allocation, network })
 }
 
-function checkLength(network: Network, prefixLength: number): Decision | null {
+export function checkBlockLength(network: Network, prefixLength: number): Decision | null {
   const bits = addressBits(network.family)
   const shortest = network.prefixLength
   const ok = Number.isInteger(prefixLength) && prefixLength >= shortest && prefixLength <= bits

@@ -11,6 +11,7 @@ import type { ChangeAction, EntityKind } from '../kinds.js'
 import type { NumberSpaces } from '../number-space/number-spaces.js'
 import type { ClusterIdentity, EndedClaim, LedgerRows } from '../ports.js'
 import type { CountryTable } from '../regions/country-table.js'
+import { TRANSACTION_ROWS_MAX } from '../transaction-steps.js'
 import type { UndoList } from '../undo-list.js'
 
 /** The ledger's in-memory state, apart from sessions. */
@@ -25,7 +26,7 @@ export type LedgerState = {
   /** Not covered by `undo`, because no bulk command or transaction changes countries. */
   readonly countries: CountryTable
   readonly deletions: DeletionTable
-  /** Rolls back `space`, `numbers` and `tagUses` when a bulk or transaction is refused partway. */
+  /** Rolls back what the steps changed in memory when a bulk or transaction is refused partway. */
   readonly undo: UndoList
 }
 
@@ -47,6 +48,7 @@ export class CommandContext {
    */
   private endedClaims: (EndedClaim & { readonly networkId: number })[] = []
   private changeCount = 0
+  private isAtomic = false
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
   private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
   /** Cache of `networkChangesOf`, by revision. */
@@ -109,7 +111,9 @@ export class CommandContext {
     const { revision, timeMs, origin } = this
     const n = this.changeCount
     const change = { revision, n, timeMs, origin, action, entity, entityId, before, after }
-    this.rows.addChange(regionId === null ? change : { regionId, ...change })
+    // One step can go far past the limit, and past the room in history, before its transaction is refused.
+    const willRollBack = this.isAtomic && n >= TRANSACTION_ROWS_MAX
+    if (!willRollBack) this.rows.addChange(regionId === null ? change : { regionId, ...change })
     this.changeCount += 1
     if (entity === 'network') this.networkChanges.delete(revision)
     this.state.tagUses.changed(entity, before, after)
@@ -160,7 +164,9 @@ export class CommandContext {
     this.rows.atomically(() => {
       let committed = false
       this.state.undo.attempt(() => {
+        this.isAtomic = true
         committed = run()
+        this.isAtomic = false
         return committed
       })
       if (!committed) this.changeCount = changeCount

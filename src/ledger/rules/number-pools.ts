@@ -4,6 +4,7 @@ import type { Command } from '../commands.js'
 import { NumberPool, type PendingPoolDeletion } from '../entities.js'
 import { explainInvalidAdministrator, numberLimits } from '../number-space/number-format.js'
 import { imageOf } from '../records/record.js'
+import { WHOLE_LISTS_VERSION } from '../transaction-steps.js'
 import { checkName, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
@@ -83,7 +84,9 @@ export function deleteNumberPool(
   if (refused !== null) return refused
   const { numbers, rows, timeMs, revision } = context
   const deletion: PendingPoolDeletion = { kind: 'number-pool', pool, timeMs, revision }
-  const claims = rows.numberClaims(pool.id, CLAIMS_RELEASED_PER_DELETE_MAX)
+  // The pools of one transaction share the allowance, so that a list of full pools stays within the limit on rows.
+  const used = context.version >= WHOLE_LISTS_VERSION ? context.changesMade : 0
+  const claims = rows.numberClaims(pool.id, Math.max(0, CLAIMS_RELEASED_PER_DELETE_MAX - used))
   for (const claim of claims) endNumberClaim(context, claim, pool, timeMs)
   if (numbers.figures(pool, context.version).allocated > 0) deferToSweep(context, deletion)
   rows.numberPools.delete(pool.id)

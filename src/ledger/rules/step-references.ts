@@ -1,33 +1,12 @@
 // Resolves a transaction step's references to the results of earlier steps.
 
-import { unreachable } from '../../lib/index.js'
 import { formatCidr } from '../address/cidr-text.js'
-import type {
-  Command,
-  CreateAllocationCommand,
-  EditCommand,
-  ReleaseAllocationCommand,
-  StepReference,
-  TransactionStep,
-} from '../commands.js'
+import type { Command, StepReference, TransactionStep } from '../commands.js'
 import type { Result } from '../outcomes.js'
 import { type Decision, invalid } from './decision.js'
 
 /** A step whose references have been replaced by values. */
-export type StepCommand =
-  | Command<'network.create'>
-  | CreateAllocationCommand
-  | ReleaseAllocationCommand
-  | Command<'allocation.restore'>
-  | EditCommand
-  | Command<'reservation.add'>
-  | Command<'reservation.drop'>
-  | Command<'pool.create'>
-  | Command<'block.allocate'>
-  | Command<'block.release'>
-  | Command<'number-pool.create'>
-  | Command<'number.allocate'>
-  | Command<'number.release'>
+export type StepCommand = Command<TransactionStep['type']>
 
 /** Extracts a referenced value from a result. `read` returns null if the result has none. */
 type Extractor<Value> = { readonly description: string; read(result: Result): Value | null }
@@ -86,17 +65,8 @@ export function resolveStep(
       const resolved = resolveReference(results, 'id', step.id, networkId)
       return 'refused' in resolved ? resolved : { command: { ...step, id: resolved.value } }
     }
-    case 'allocation.restore':
-    case 'allocation.update':
-    case 'allocation.renew':
-    case 'network.update':
-    case 'reservation.drop':
-    case 'block.release':
-    case 'number-pool.create':
-    case 'number.release':
-      return { command: step }
     default:
-      return unreachable(step, 'step of a transaction')
+      return { command: step }
   }
 }
 

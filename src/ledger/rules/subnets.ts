@@ -43,6 +43,16 @@ export function createSubnet(
   command: Command<'subnet.create'>,
   holdHours = 0,
 ): Decision {
+  const prepared = prepareSubnet(context, command, holdHours)
+  return 'ok' in prepared ? prepared : prepared.write()
+}
+
+/** Makes every check of `subnet.create`, and writes nothing until `write` is called. */
+export function prepareSubnet(
+  context: CommandContext,
+  command: Command<'subnet.create'>,
+  holdHours = 0,
+): { readonly write: () => Decision } | Decision {
   const { description, subnet: facts } = command
   const tagList = readTags(command.tags)
   if ('refused' in tagList) return tagList.refused
@@ -57,12 +67,13 @@ export function createSubnet(
   const subnet = newFacet(context, facts, gateway.address)
   const { exact } = context.space.locate(site.vrfId, site.cidr)
   if (exact !== null) {
-    return addFacet(context, exact, { ...common, subnet }, gateway.address)
+    const write = () => saveSubnet(context, exact.network, { ...common, subnet })
+    return checkNewFacet(context, exact, gateway.address) ?? { write }
   }
   const plan = planSubnet(context, site, gateway.address)
   if ('ok' in plan) return plan
-  const network = makeNetwork(context, plan, { ...common, holdHours, subnet, region: null })
-  return answer({ type: 'network', network })
+  const fields = { ...common, holdHours, subnet, region: null }
+  return { write: () => answer({ type: 'network', network: makeNetwork(context, plan, fields) }) }
 }
 
 /** Adds the facet if it is missing, with omitted fields empty. */
@@ -120,18 +131,17 @@ function newFacet(
   return { gateway: gateway?.value ?? null, vlanId, location, customFields, createdBy }
 }
 
-/** Adds the subnet facet to an existing network. */
-function addFacet(
+/** Checks that an existing network can get the subnet facet. */
+function checkNewFacet(
   context: CommandContext,
   node: NetworkNode,
-  facts: CommonFields & { readonly subnet: SubnetFacet },
   gateway: Gateway,
-): Decision {
+): Decision | null {
   const { network } = node
   if (network.subnet !== null) {
     return refuse({ code: 'subnet-exists', id: network.id, cidr: formatCidr(network) })
   }
-  return checkGateway(context, node, gateway) ?? saveSubnet(context, network, facts)
+  return checkGateway(context, node, gateway)
 }
 
 function saveSubnet(

@@ -1,70 +1,89 @@
 // A transaction runs several commands (steps) of different types in one log entry, all or nothing.
 // Each step may refer to an earlier step's result.
-import { unreachable } from '../../lib/index.js'
-import type { TransactionCommand } from '../commands.js'
+import type { Command, TransactionCommand } from '../commands.js'
+import {
+  TRANSACTION_ROWS_MAX,
+  TRANSACTION_STEPS_MAX,
+  WHOLE_LISTS_VERSION,
+} from '../transaction-steps.js'
 import {
   createAllocation,
   releaseAllocation,
   renewAllocation,
   updateAllocation,
 } from './allocations.js'
-import { decideSteps } from './atomic-steps.js'
+import { bulkLimits, decideSteps } from './atomic-steps.js'
 import { allocateBlock, releaseBlock } from './blocks.js'
 import type { CommandContext } from './command-context.js'
+import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import { answer, type Decision } from './decision.js'
-import { createNetwork, updateNetwork } from './networks.js'
-import { createNumberPool } from './number-pools.js'
-import { allocateNumber, releaseNumber } from './numbers.js'
+import { moveNetwork, resizeNetwork } from './network-reshaping.js'
+import { createNetwork, deleteNetwork, updateNetwork } from './networks.js'
+import { createNumberPool, deleteNumberPool, updateNumberPool } from './number-pools.js'
+import { allocateNumber, releaseNumber, updateNumber } from './numbers.js'
 import { createPool } from './pools.js'
 import { addReservation, dropReservation } from './reservations.js'
 import { restoreAllocation } from './restoring.js'
 import { resolveStep, type StepCommand } from './step-references.js'
-import { updateSubnet } from './subnets.js'
+import { createSubnet, updateSubnet } from './subnets.js'
+import { createTag, deleteTag, updateTag } from './tag-catalogue.js'
+import { createVrf, deleteVrf, updateVrf } from './vrfs.js'
+
+const stepRules: {
+  readonly [Type in StepCommand['type']]: (context: CommandContext, step: Command<Type>) => Decision
+} = {
+  'vrf.create': createVrf,
+  'vrf.update': updateVrf,
+  'vrf.delete': deleteVrf,
+  'network.create': createNetwork,
+  'network.update': updateNetwork,
+  'network.resize': resizeNetwork,
+  'network.move': moveNetwork,
+  'network.delete': deleteNetwork,
+  'subnet.create': createSubnet,
+  'subnet.update': updateSubnet,
+  'allocation.create': createAllocation,
+  'allocation.release': releaseAllocation,
+  'allocation.restore': restoreAllocation,
+  'allocation.update': updateAllocation,
+  'allocation.renew': renewAllocation,
+  'reservation.add': addReservation,
+  'reservation.drop': dropReservation,
+  'pool.create': createPool,
+  'block.allocate': allocateBlock,
+  'block.release': releaseBlock,
+  'number-pool.create': createNumberPool,
+  'number-pool.update': updateNumberPool,
+  'number-pool.delete': deleteNumberPool,
+  'number.allocate': allocateNumber,
+  'number.update': updateNumber,
+  'number.release': releaseNumber,
+  'tag.create': createTag,
+  'tag.update': updateTag,
+  'tag.delete': deleteTag,
+  'custom-field.create': createCustomField,
+  'custom-field.update': updateCustomField,
+  'custom-field.delete': deleteCustomField,
+}
+
+const limits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX }
 
 export function decideTransaction(context: CommandContext, command: TransactionCommand): Decision {
-  const decided = decideSteps(context, command.steps, (step, results) => {
-    const resolved = resolveStep(step, results)
-    return 'refused' in resolved ? resolved.refused : decideStep(context, resolved.command)
-  })
+  const decided = decideSteps(
+    context,
+    command.steps,
+    (step, results) => {
+      const resolved = resolveStep(step, results)
+      return 'refused' in resolved ? resolved.refused : decideStep(context, resolved.command)
+    },
+    context.version >= WHOLE_LISTS_VERSION ? limits : bulkLimits,
+  )
   if ('refused' in decided) return decided.refused
   return answer({ type: 'transaction', results: decided.results })
 }
 
 function decideStep(context: CommandContext, step: StepCommand): Decision {
-  switch (step.type) {
-    case 'network.create':
-      return createNetwork(context, step)
-    case 'allocation.create':
-      return createAllocation(context, step)
-    case 'allocation.release':
-      return releaseAllocation(context, step)
-    case 'allocation.restore':
-      return restoreAllocation(context, step)
-    case 'allocation.update':
-      return updateAllocation(context, step)
-    case 'allocation.renew':
-      return renewAllocation(context, step)
-    case 'network.update':
-      return updateNetwork(context, step)
-    case 'subnet.update':
-      return updateSubnet(context, step)
-    case 'reservation.add':
-      return addReservation(context, step)
-    case 'reservation.drop':
-      return dropReservation(context, step)
-    case 'pool.create':
-      return createPool(context, step)
-    case 'block.allocate':
-      return allocateBlock(context, step)
-    case 'block.release':
-      return releaseBlock(context, step)
-    case 'number-pool.create':
-      return createNumberPool(context, step)
-    case 'number.allocate':
-      return allocateNumber(context, step)
-    case 'number.release':
-      return releaseNumber(context, step)
-    default:
-      return unreachable(step, 'step of a transaction')
-  }
+  // The cast is safe because the table's type pairs each step with its rule.
+  const rule = stepRules[step.type] as (context: CommandContext, step: StepCommand) => Decision
+  return rule(context, step)
 }

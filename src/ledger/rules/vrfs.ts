@@ -1,6 +1,7 @@
 // Creates, renames and deletes VRFs (separate address spaces). Only empty ones can be deleted.
 
 import { highestAddressOf } from '../address/family.js'
+import { rdOf } from '../address-space/vrf-table.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import { Vrf } from '../entities.js'
 import { imageOf } from '../records/record.js'
@@ -13,6 +14,8 @@ import { changesNothing } from './no-change.js'
 
 /** Limited because all VRFs are kept in memory. */
 export const VRFS_MAX = 10_000
+/** From this version, no VRF gets the route distinguisher of another. */
+export const UNIQUE_RD_VERSION = 9
 
 export function createVrf(context: CommandContext, command: Command<'vrf.create'>): Decision {
   const { name, description } = command
@@ -23,6 +26,8 @@ export function createVrf(context: CommandContext, command: Command<'vrf.create'
     return refuse({ code: 'too-many-vrfs', max: VRFS_MAX })
   const merged = changeDetails(context, null, command.details)
   if ('refused' in merged) return merged.refused
+  const rdTaken = checkRd(context, rdOf(merged), null)
+  if (rdTaken !== null) return rdTaken
   const { timeMs: createdMs, revision } = context
   const id = context.rows.nextId('vrf')
   const vrf = { id, name, description, createdMs, revision, details: merged.details }
@@ -42,6 +47,8 @@ export function updateVrf(context: CommandContext, command: Command<'vrf.update'
   if (refused !== null) return refused
   const merged = changeDetails(context, old.details, set)
   if ('refused' in merged) return merged.refused
+  const rdTaken = checkRd(context, rdOf(merged), rdOf(old))
+  if (rdTaken !== null) return rdTaken
   const { details } = merged
   const description = set.description === undefined ? old.description : set.description
   const vrf = { ...old, name, description, revision: context.revision, details }
@@ -74,6 +81,17 @@ function checkName(context: CommandContext, name: string, ownId: number | null):
   const existing = context.vrfs.named(name)
   if (existing === null || existing.id === ownId) return null
   return refuse({ code: 'vrf-exists', name, id: existing.id })
+}
+
+/** A VRF may keep its route distinguisher, even if an older version gave it to another VRF too. */
+function checkRd(
+  context: CommandContext,
+  rd: string | null,
+  oldRd: string | null,
+): Decision | null {
+  if (context.version < UNIQUE_RD_VERSION || !rd || rd === oldRd) return null
+  const existing = context.vrfs.withRd(rd)
+  return existing && refuse({ code: 'rd-exists', rd, id: existing.id })
 }
 
 /** Counts active reservations outside all networks, up to a limit. */

@@ -7,6 +7,7 @@ import {
   type Command,
   type CreateAllocationCommand,
   type DescribedCommand,
+  isStepType,
   maybe,
   type PruneScanRange,
   type ReleaseAllocationCommand,
@@ -17,7 +18,7 @@ import { unreachable } from '../../lib/index.js'
 import { packFacts, readFacts, updatePacker } from './allocation-facts.js'
 import { describedCodes, isDescribed, packDescribed, readDescribed } from './described-commands.js'
 import { FieldReader } from './field-reader.js'
-import { isStepType, joinStep, splitStep } from './transaction-steps.js'
+import { joinStep, splitStep } from './transaction-steps.js'
 
 /** Commands with a declarative description get their encoding from it; those listed here are encoded by hand. */
 const codes = {

@@ -1,33 +1,15 @@
 // Converts the steps of a multi-command transaction to plain commands. A field that refers to the result of an earlier
 // step is left empty, and that step's index is stored next to the command. Each kind of step has at most one such
 // field.
-import type { Command, StepReference, TransactionStep } from '../../ledger/index.js'
+import {
+  type Command,
+  isStepType,
+  type StepReference,
+  type TransactionStep,
+} from '../../ledger/index.js'
 
 /** `reference` is the index of the earlier step referred to, if any. */
 export type SplitStep = { readonly command: Command; readonly reference: number | null }
-
-const stepTypes: ReadonlySet<Command['type']> = new Set<TransactionStep['type']>([
-  'network.create',
-  'allocation.create',
-  'allocation.release',
-  'allocation.restore',
-  'allocation.update',
-  'allocation.renew',
-  'network.update',
-  'subnet.update',
-  'reservation.add',
-  'reservation.drop',
-  'pool.create',
-  'block.allocate',
-  'block.release',
-  'number-pool.create',
-  'number.allocate',
-  'number.release',
-])
-
-export function isStepType(type: Command['type']): type is TransactionStep['type'] {
-  return stepTypes.has(type)
-}
 
 export function splitStep(step: TransactionStep): SplitStep {
   switch (step.type) {
@@ -99,7 +81,7 @@ export function joinStep({ command, reference }: SplitStep): TransactionStep {
 type StepCommand = Extract<Command, { readonly type: TransactionStep['type'] }>
 
 function isStep(command: Command): command is StepCommand {
-  return stepTypes.has(command.type)
+  return isStepType(command.type)
 }
 
 function split<T extends string | number>(

@@ -39,6 +39,7 @@ export const aggregateKind = defineKind({
   nouns: 'Aggregates',
   customFieldsOf: 'subnet',
   fields,
+  unique: ['prefix'],
   brief: ['family', 'prefix'],
   filters: {
     prefix: prefixFilter,
@@ -94,9 +95,11 @@ export const aggregateKind = defineKind({
     if (wasCreatedAsAggregate && context.reads.figures(id)?.allocated === 0n)
       return { type: 'network.delete', id, ifRevision }
     const tags = tagsAfter(network.tags, {}, { rir: null }) ?? []
-    return { type: 'network.update', id, ifRevision, set: { tags } }
+    return { type: 'network.update', id, ifRevision: ifRevision ?? network.revision, set: { tags } }
   },
   fromResult: expectNetwork,
+  // Another request has just created the network.
+  outdatedIf: 'subnet-exists',
 })
 
 function findAggregate(id: number, { reads }: Context): Network | null {

@@ -1,5 +1,5 @@
 // Parses and validates request bodies, which hold one object or a list.
-import { isDeepStrictEqual } from 'node:util'
+import { inspect, isDeepStrictEqual } from 'node:util'
 import { BULK_STEPS_MAX } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Context } from './context.js'
@@ -96,12 +96,19 @@ function differences(body: Body, current: Body): Body {
   )
 }
 
+/** The fields of both bodies; where both have one, the later wins. */
+export function mergeBodies(earlier: Body, later: Body): Body {
+  const [first, second] = [earlier.custom_fields, later.custom_fields]
+  const both = isObject(first) && isObject(second) && { custom_fields: { ...first, ...second } }
+  return { ...earlier, ...later, ...both }
+}
+
 /** Returns a function to call on each item of a list. It throws WrongFields if one of `fields` repeats a value. */
 export function createDuplicateCheck(fields: readonly string[] = []): (input: Body) => void {
   const seen = new Set<string>()
   return input => {
     for (const field of fields.filter(name => input[name])) {
-      const key = `${field}=${input[field]}`
+      const key = `${field}=${inspect(input[field])}`
       if (seen.has(key)) throw new WrongFields({ [field]: ['An earlier item has the same value.'] })
       seen.add(key)
     }

@@ -142,11 +142,11 @@ export const customFieldKind = defineKind({
       choice_set: null,
     }
   },
-  create: input => newField(input, requestedEntities(input)[0] ?? 'ip'),
-  afterCreate: ({ newest }, input) =>
-    requestedEntities(input)
-      .filter(entity => entity !== newest.entityType)
-      .map(entity => newField(input, entity)),
+  create: input => [...new Set(requestedEntities(input))].map(entity => newField(input, entity)),
+  createdFor: (bodies, stored) =>
+    bodies.flatMap(
+      ({ name }) => stored.findLast(({ newest }) => newest.fieldName === String(name).trim()) ?? [],
+    ),
   update: ({ newest }, input, context) => {
     const definitions = definitionsWithSameName(newest, context)
     const wanted = input.object_types ?? input.content_types

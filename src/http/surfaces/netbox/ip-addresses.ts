@@ -284,7 +284,9 @@ function addressRefusalErrors(refusal: Refusal, context: Context): FieldErrors |
       }
       if (holder.kind === 'reservation')
         return { address: [`${ip} is reserved by ${holder.hostname ?? 'somebody'}.`] }
-      const found = context.reads.allocation(holder.id) as Allocation
+      const found = context.reads.allocation(holder.id)
+      // The holder was an earlier item of the same list, and was rolled back with it.
+      if (found === null) return { address: [`Duplicate IP address found: ${ip}`] }
       const [where, text] = [vrfText(found.vrfId, context), addressWithMask(found, context)]
       return { address: [`Duplicate IP address found in ${where}: ${text}`] }
     }

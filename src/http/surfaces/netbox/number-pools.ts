@@ -122,7 +122,12 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
     remove: (id, ifRevision, context) => {
       const pool = poolWithId(id, kind, context)
       if (pool === null) throw notFound(noun)
-      return { type: 'number-pool.delete', name: pool.name, ifRevision }
+      // The command names the pool, and another one may have that name by the time it is applied.
+      return {
+        type: 'number-pool.delete',
+        name: pool.name,
+        ifRevision: ifRevision ?? pool.revision,
+      }
     },
     fromResult: (result: Result) => expectResult(result, 'number-pool').pool,
     refusalErrors: refusal => {

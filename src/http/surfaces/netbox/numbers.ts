@@ -138,9 +138,13 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
     remove: (id, ifRevision, context) => {
       const item = numberWithId(id, kind, context)
       if (item === null) throw notFound(noun)
-      return { type: 'number.release', ...poolAndValueOf(item), ifRevision }
+      // The command names the number, which another object may have by the time it is applied.
+      const revision = ifRevision ?? item.revision
+      return { type: 'number.release', ...poolAndValueOf(item), ifRevision: revision }
     },
     fromResult: numberedFromResult,
+    // Another request has just created the hidden pool.
+    outdatedIf: 'pool-exists',
     refusalErrors: refusal => {
       if (refusal.code !== 'number-taken') return null
       return { [field]: [`${refusal.value} is taken: ${refusal.holder}.`] }
@@ -165,9 +169,10 @@ function poolAndValueOf({ claim, pool }: PooledNumber) {
   return { pool: pool.name, value: formatNumber(pool, claim.value) }
 }
 
-function numberedFromResult(result: Result): PooledNumber {
-  const last = result.type === 'transaction' ? result.results.at(-1) : result
-  const { number: claim, pool } = expectResult(last as Result, 'number')
+/** null for the creation of a hidden pool. */
+function numberedFromResult(result: Result): PooledNumber | null {
+  if (result.type === 'number-pool') return null
+  const { number: claim, pool } = expectResult(result, 'number')
   return toPooledNumber(claim, pool)
 }
 

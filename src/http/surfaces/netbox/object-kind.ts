@@ -7,6 +7,7 @@ import type {
   Refusal,
   Result,
 } from '../../../ledger/index.js'
+import type { Body } from './bodies.js'
 import type { CommonFields } from './common-fields.js'
 import type { Context } from './context.js'
 import type { FieldErrors } from './errors.js'
@@ -79,13 +80,9 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
   readonly show: (item: Item, context: Context) => { readonly [Name in keyof Fields]: unknown }
 
   /** @throws WrongFields */
-  readonly create: (input: InputOf<Fields>, context: Context) => Command
-  /** Follow-up commands to run once the object exists. */
-  readonly afterCreate?: (
-    item: Item,
-    input: InputOf<Fields>,
-    context: Context,
-  ) => readonly Command[]
+  readonly create: (input: InputOf<Fields>, context: Context) => Command | readonly Command[]
+  /** Picks the response for each body, if creating one object stores several. */
+  readonly createdFor?: (bodies: readonly Body[], stored: readonly Item[]) => readonly Item[]
   /**
    * The commands for an update; empty if nothing changes. The first must check the item's revision, and the last must
    * return the object.
@@ -98,8 +95,10 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
     ifRevision: number | null,
     context: Context,
   ) => Command | readonly Command[]
-  /** Extracts the object from a command's result. */
-  readonly fromResult: (result: Result) => Item
+  /** Extracts the object from the result of a command or step; null if that only prepared for it. */
+  readonly fromResult: (result: Result) => Item | null
+  /** The refusal which, like a revision mismatch, means that the commands were built from outdated state. */
+  readonly outdatedIf?: Refusal['code']
   /** Translates the reason a command was rejected to field errors; null if it concerns no particular field. */
   readonly refusalErrors?: (refusal: Refusal, context: Context) => FieldErrors | null
 }

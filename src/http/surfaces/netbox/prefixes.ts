@@ -11,7 +11,6 @@ import {
   formatCidr,
   type Network,
   parseCidr,
-  type Result,
 } from '../../../ledger/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
@@ -134,10 +133,7 @@ export const prefixKind = defineKind({
     createPrefixCommand(input, { cidr: formatCidr(input.prefix as Cidr) }, context),
   update: updateCommands,
   remove: (id, ifRevision) => ({ type: 'network.delete', id, ifRevision }),
-  fromResult: result => {
-    const last = result.type === 'transaction' ? result.results.at(-1) : result
-    return expectNetwork(last as Result)
-  },
+  fromResult: expectNetwork,
   refusalErrors: refusal => {
     if (refusal.code === 'network-exists' || refusal.code === 'subnet-exists')
       return { prefix: [`Duplicate prefix found: ${refusal.cidr}`] }

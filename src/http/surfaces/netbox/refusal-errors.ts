@@ -1,7 +1,7 @@
 // Translates a refusal (the state machine's reason for rejecting a command) to NetBox's error message and status.
 import type { Refusal } from '../../../ledger/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
+import type { Refused } from '../../answer/fail.js'
 import { refusalMessage, refusalStatus } from '../../refusals/refusals.js'
 import { plainIdFormat } from '../../request/ids.js'
 import { type FieldErrors, invalidBody } from './errors.js'
@@ -57,11 +57,4 @@ function invalidField(refusal: Refusal): FieldErrors | null {
   if (refusal.code !== 'invalid') return null
   const { field, value, reason } = refusal
   return { [field]: [`${value === '' ? '' : `${value}: `}${reason}.`] }
-}
-
-/** Whether the write failed because the object changed after it was read. */
-export function isRevisionMismatch(error: unknown): boolean {
-  if (!(error instanceof Refused)) return false
-  const { refusal } = error
-  return (refusal.code === 'step-refused' ? refusal.refusal : refusal).code === 'revision-mismatch'
 }

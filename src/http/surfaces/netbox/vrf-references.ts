@@ -1,6 +1,6 @@
 // The `vrf` field and filters of prefixes and addresses. NetBox represents the default VRF as `null`.
 import { Type } from '@sinclair/typebox'
-import { DEFAULT_VRF_ID, type Vrf } from '../../../ledger/index.js'
+import { DEFAULT_VRF_ID, rdOf, type Vrf } from '../../../ledger/index.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import type { Field } from './fields.js'
@@ -49,12 +49,6 @@ export function presentVrf(id: number, context: Context): object | null {
   const url = urlOf(context, PATH, id)
   const rd = rdOf(vrf)
   return { id, url, display: displayOf(vrf), name, rd, description: description ?? '' }
-}
-
-/** Route distinguisher. */
-export function rdOf({ details }: Vrf): string | null {
-  const rd = details?.customFields.rd
-  return rd === undefined ? null : String(rd)
 }
 
 export function displayOf(vrf: Vrf): string {

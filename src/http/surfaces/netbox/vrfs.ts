@@ -1,5 +1,5 @@
 // /api/ipam/vrfs/. The default VRF is not listed, and other objects show it as `null`.
-import { DEFAULT_VRF_ID, type Vrf } from '../../../ledger/index.js'
+import { DEFAULT_VRF_ID, rdOf, UNIQUE_RD_VERSION, type Vrf } from '../../../ledger/index.js'
 import { expectVrf } from '../../commands/submit.js'
 import { presentRouteTargets, routeTargetsField } from './asns.js'
 import type { Context } from './context.js'
@@ -10,7 +10,7 @@ import { byText } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { presentReference, referenceField, referenceFilters } from './tag-references.js'
-import { displayOf, rdOf } from './vrf-references.js'
+import { displayOf } from './vrf-references.js'
 
 const NAME_CHARACTERS_MAX = 100
 const RD_CHARACTERS_MAX = 21
@@ -28,6 +28,8 @@ const fields = {
 }
 
 type Input = InputOf<typeof fields>
+
+const rdTakenErrors = { rd: ['VRF with this route distinguisher already exists.'] }
 
 const tagsOf = ({ details }: Vrf) => details?.tags ?? []
 
@@ -82,20 +84,24 @@ export const vrfKind = defineKind({
   },
   remove: (id, ifRevision) => ({ type: 'vrf.delete', id, ifRevision }),
   fromResult: expectVrf,
-  refusalErrors: ({ code }) =>
-    code === 'vrf-exists' ? { name: ['VRF with this name already exists.'] } : null,
+  refusalErrors: ({ code }) => {
+    if (code === 'vrf-exists') return { name: ['VRF with this name already exists.'] }
+    return code === 'rd-exists' ? rdTakenErrors : null
+  },
 })
 
 /** Checks the rules that only NetBox has. @param id null when creating a VRF @throws WrongFields */
 function validated(input: Input, id: number | null, { reads }: Context): Input {
   if (input.enforce_unique === false)
     throw new WrongFields({ enforce_unique: ['Addresses are unique in every VRF here.'] })
+  // The rest is for a cluster that is being upgraded, whose ledger does not check `rd` yet.
+  if ((reads.cluster()?.commandVersion ?? 1) >= UNIQUE_RD_VERSION) return input
   const { rd = null } = input
   // On create, a VRF with the same name is not an `rd` conflict, because the request may be a retry. If it is not, the
   // command is refused for the duplicate name.
   const ownId = id ?? reads.vrfNamed(input.name ?? '')?.id
   const isTaken = rd !== null && reads.vrfs().some(vrf => vrf.id !== ownId && rdOf(vrf) === rd)
-  if (isTaken) throw new WrongFields({ rd: ['VRF with this route distinguisher already exists.'] })
+  if (isTaken) throw new WrongFields(rdTakenErrors)
   return input
 }
 

@@ -140,7 +140,10 @@ export const ListQuery = Type.Object({
 })
 
 export const SubnetToValidate = Type.Object(
-  { network: Type.String({ maxLength: TEXT_CHARS_MAX, examples: ['192.168.1.0/24'] }) },
+  {
+    network: Type.String({ maxLength: TEXT_CHARS_MAX, examples: ['192.168.1.0/24'] }),
+    ...editableFields,
+  },
   { title: 'SubnetWish', ...noExtraFields },
 )
 

@@ -1,9 +1,13 @@
 // POST /api/subnets/validate: checks whether a CIDR can become a subnet, and lists overlapping networks.
 import { DEFAULT_VRF_ID, formatCidr, type Network, parseCidr } from '../../../ledger/index.js'
 import type { Surroundings } from '../../../store/index.js'
+import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
+import { refusalMessage, refusals } from '../../refusals/refusals.js'
+import { plainIdFormat } from '../../request/ids.js'
 import type { LocalizedText } from '../../request/language.js'
 import { defineRoute } from '../../route.js'
+import { createSubnetCommand } from './subnets-command.js'
 import * as schemas from './subnets-schemas.js'
 
 const CHILD_NETWORKS_MAX = 100
@@ -14,7 +18,8 @@ export const validateSubnet = defineRoute({
   id: 'validateSubnet',
   tag: 'Subnets',
   summary: 'Check whether a subnet can be created',
-  description: 'Creates nothing. Subnets can be nested.',
+  description:
+    'Takes the body of POST /api/subnets and makes the same checks, but creates nothing. Subnets can be nested.',
   permission: 'read',
   reads: true,
   body: schemas.SubnetToValidate,
@@ -22,22 +27,30 @@ export const validateSubnet = defineRoute({
   answers: { 200: { description: 'The result.', schema: schemas.SubnetValidationResult } },
   handle: async (call, { body }) => {
     await call.awaitRead()
-    const cidr = parseCidr(body.network.trim())
+    const cidr = parseCidr(body.network)
     if ('reason' in cidr) return verdictAnswer(call, false, malformedMessage, [])
     const surroundings = call.app.store.reads.surroundings(DEFAULT_VRF_ID, cidr, CHILD_NETWORKS_MAX)
-    // The network with exactly this CIDR, if there is one.
-    const { exact } = surroundings
-    if (exact === null) return verdictAnswer(call, true, validMessage, overlapping(surroundings))
-    // A network becomes a subnet once it has subnet fields, such as gateway and VLAN.
-    const isSubnet = exact.subnet !== null
-    return verdictAnswer(
-      call,
-      !isSubnet,
-      isSubnet ? subnetExistsMessage : networkExistsMessage,
-      overlapping(surroundings),
-    )
+    const objection = objectionTo(call, body)
+    const approval = surroundings.exact === null ? validMessage : networkExistsMessage
+    return verdictAnswer(call, objection === null, objection ?? approval, overlapping(surroundings))
   },
 })
+
+/** Why POST /api/subnets would refuse this body; null if it would not. */
+function objectionTo(
+  { app }: Call,
+  body: Parameters<typeof createSubnetCommand>[0],
+): LocalizedText | null {
+  try {
+    const refusal = app.store.reads.subnetRefusal(createSubnetCommand(body))
+    if (refusal === null) return null
+    if (refusal.code === 'subnet-exists') return subnetExistsMessage
+    return { en: refusalMessage(refusal, plainIdFormat), zh: refusals[refusal.code].chinese }
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error
+    return { en: error.message, zh: refusals.invalid.chinese }
+  }
+}
 
 const malformedMessage: LocalizedText = {
   en: 'This is not a network; write it as a CIDR, like 192.168.1.0/24.',

@@ -2,7 +2,6 @@
 import { Type } from '@sinclair/typebox'
 import {
   type Command,
-  DEFAULT_VRF_NAME,
   formatCidr,
   type Network,
   type NetworkStatistics,
@@ -12,7 +11,6 @@ import { omitUndefined } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { newCustomFields } from '../../commands/address-facts.js'
 import { type CommandResult, expectNetwork, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
@@ -23,6 +21,7 @@ import { IpPage, subnetAddressListParams } from './ips-schemas.js'
 import { paginationOf } from './numbered-pages.js'
 import { Message } from './schemas.js'
 import { findSubnet, noSuchSubnet, subnetToChange } from './subnet-lookup.js'
+import { createSubnetCommand } from './subnets-command.js'
 import { findSubnets } from './subnets-list.js'
 import * as schemas from './subnets-schemas.js'
 import { validateSubnet } from './subnets-validate.js'
@@ -70,22 +69,7 @@ const createSubnet = defineRoute({
   example: { network: '192.168.1.0/24', gateway: '192.168.1.1', vlan_id: 100, location: 'HQ' },
   answers: { 201: { description: 'The subnet.', schema: schemas.Subnet.schema } },
   handle: async (call, { body }) => {
-    const cidr = parseCidr(body.network)
-    if ('reason' in cidr) throw invalidValueError('network', body.network, cidr.reason)
-    const command = {
-      type: 'subnet.create',
-      vrf: DEFAULT_VRF_NAME,
-      cidr: formatCidr(cidr),
-      description: body.description ?? null,
-      tags: body.tags ?? [],
-      subnet: {
-        gateway: canonicalOrNull('gateway', body.gateway),
-        vlanId: body.vlan_id ?? null,
-        location: body.location || null,
-        customFields: newCustomFields(body.custom_fields),
-      },
-    } as const
-    const submitted = await submit(call, command, body)
+    const submitted = await submit(call, createSubnetCommand(body), body)
     submitted.headers.push('Location', `${PATH}/${expectNetwork(submitted.result).id}`)
     return changedSubnetAnswer(call, submitted, 201)
   },

@@ -1,0 +1,122 @@
+// Submits the commands of a write request as one log entry, so that it is applied all or nothing. The commands are
+// planned from what this node has read; if that was out of date, the ledger refuses them and they are planned again.
+import {
+  BULK_STEPS_MAX,
+  type Command,
+  commandVersionOf,
+  type Outcome,
+  type Refusal,
+  type Result,
+  WHOLE_LISTS_VERSION,
+} from '../../../ledger/index.js'
+import { Refused } from '../../answer/fail.js'
+import type { Call } from '../../call.js'
+import { storedOutcome, submit } from '../../commands/submit.js'
+import { type Context, contextOf } from './context.js'
+import { type ForItem, joinSteps } from './joined-steps.js'
+import type { AnyKind } from './object-kind.js'
+import { refusalError } from './refusal-errors.js'
+
+/** How many times a request is planned again after a concurrent write. */
+const ATTEMPTS_MAX = 10
+/** Sent to get the outcome that the ledger keeps for the request's Idempotency-Key. It can change nothing. */
+const REPLAY: Command = { type: 'transaction', steps: [] }
+
+type Request = { readonly kind: AnyKind; readonly call: Call; readonly body: unknown }
+
+/**
+ * Returns the commands for each item of the request.
+ * @param isRetry whether the request was seen before, and so may have deleted what it names
+ * @throws ApiError, Refused
+ */
+type Planner = (context: Context, isRetry: boolean) => readonly (readonly Command[])[]
+
+/** `results` has those of all commands and steps, in order. */
+type Submitted = { readonly results: readonly Result[]; readonly headers: readonly string[] }
+
+/** @param needsRead false if the plan does not depend on the latest state @throws ApiError, Refused */
+export async function submitPlanned(
+  request: Request,
+  plan: Planner,
+  needsRead = true,
+): Promise<Submitted> {
+  const { kind, call, body } = request
+  for (let attempt = 0; ; attempt += 1) {
+    if (needsRead || attempt > 0) await call.awaitLinearizableRead()
+    // Each log entry needs its own number ("part") under the request's idempotency key.
+    const part = attempt * BULK_STEPS_MAX
+    const stored = storedOutcome(call, body ?? null, part)
+    const entries = isSettled(kind, stored)
+      ? [{ command: REPLAY, itemIndexes: [] }]
+      : entriesOf(call, plan(contextOf(call), stored !== null), stored)
+    const submitted = await submitEntries(request, entries, part, attempt < ATTEMPTS_MAX)
+    if (submitted !== null) return submitted
+  }
+}
+
+/**
+ * Whether an earlier request with this Idempotency-Key has decided the attempt. It is then not planned again, since the
+ * plan would meet the request's own effects: what it created exists, and what it deleted is missing.
+ */
+function isSettled(kind: AnyKind, stored: Outcome | null): boolean {
+  if (stored === null) return false
+  return stored.ok ? stored.result.type === 'transaction' : isOutdated(kind, stored.refusal)
+}
+
+/** Whether the refusal only says that something changed after it was read. */
+function isOutdated(kind: AnyKind, refusal: Refusal): boolean {
+  const { code } = refusal.code === 'step-refused' ? refusal.refusal : refusal
+  return code === 'revision-mismatch' || code === kind.outdatedIf
+}
+
+/** A log entry's command, with the index of the item that each of its steps is for. */
+type Entry = { readonly command: Command; readonly itemIndexes: readonly number[] }
+
+/** One entry, except in a cluster that is being upgraded and cannot run these commands as steps yet. */
+function entriesOf(call: Call, plan: ReturnType<Planner>, stored: Outcome | null): Entry[] {
+  const commands = plan.flatMap((own, itemIndex) => own.map(command => ({ command, itemIndex })))
+  // A request that was begun command by command is finished that way.
+  if (commands.length === 0 || stored?.ok === true) return commands.map(separateEntry)
+  const isUpgraded = (call.app.store.reads.cluster()?.commandVersion ?? 1) >= WHOLE_LISTS_VERSION
+  // Only a stored transaction tells a retry that the whole request is done.
+  const marksWhole = isUpgraded && call.header('idempotency-key') !== undefined
+  if (commands.length === 1 && !marksWhole) return commands.map(separateEntry)
+  const steps = joinSteps(commands)
+  const command = { type: 'transaction', steps: steps.map(step => step.command) } as const
+  if (!isUpgraded && commandVersionOf(command) >= WHOLE_LISTS_VERSION)
+    return commands.map(separateEntry)
+  return [{ command, itemIndexes: steps.map(step => step.itemIndex) }]
+}
+
+function separateEntry({ command, itemIndex }: ForItem<Command>): Entry {
+  return { command, itemIndexes: [itemIndex] }
+}
+
+/** @returns null if the request is to be planned again @throws ApiError */
+async function submitEntries(
+  { kind, call, body }: Request,
+  entries: readonly Entry[],
+  firstPart: number,
+  mayPlanAgain: boolean,
+): Promise<Submitted | null> {
+  const results: Result[] = []
+  let headers: readonly string[] = []
+  for (const [index, { command, itemIndexes }] of entries.entries()) {
+    try {
+      const submitted = await submit(call, command, body ?? null, firstPart + index)
+      const { result } = submitted
+      results.push(...(result.type === 'transaction' ? result.results : [result]))
+      headers = submitted.headers
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error
+      if (mayPlanAgain && isOutdated(kind, error.refusal)) return null
+      throw refusalError(error, {
+        count: Array.isArray(body) ? body.length : 1,
+        isList: Array.isArray(body),
+        fieldsOf: refusal => kind.refusalErrors?.(refusal, contextOf(call)) ?? null,
+        itemIndexOf: step => itemIndexes[step] ?? itemIndexes[0] ?? 0,
+      })
+    }
+  }
+  return { results, headers }
+}
