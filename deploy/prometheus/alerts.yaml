@@ -32,6 +32,11 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} found a node with another state or history; the log names it, and docs/cluster.md what to do"
+      - alert: IpamRuleFailed
+        expr: increase(ipam_ledger_failures_total{job="ipam"}[1h]) > 0 or ipam_ledger_rows_set_aside{job="ipam"} > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "A command met a bug on {{ $labels.instance }}; the log has the stack, and docs/cluster.md says what follows"
       - alert: IpamNodeBehind
         expr: raft_peer_lag_entries{job="ipam"} > 10000
         for: 5m

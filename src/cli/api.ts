@@ -102,6 +102,13 @@ export type ClusterStatusAnswer = {
   readonly applied_index: number
   /** Absent from older servers. */
   readonly clock?: ClockAnswer
+  /** These two are absent from older servers too. */
+  readonly last_failure?: {
+    readonly revision: number
+    readonly command: string
+    readonly at: string
+  } | null
+  readonly set_aside?: readonly { readonly kind: string; readonly id: number }[]
   /** The responding node is no longer a member. */
   readonly removed?: boolean
   readonly members: readonly {

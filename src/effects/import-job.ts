@@ -68,11 +68,11 @@ export class ImportJob {
       positions
         .filter(position => position.part >= 0)
         .map(position =>
-          submitJobCommand(this.#dependencies.gateway, {
-            type: 'import.advance',
-            uid,
-            ...position,
-          }),
+          submitJobCommand(
+            this.#dependencies.gateway,
+            { type: 'import.advance', uid, ...position },
+            { type: 'import.stop', uid },
+          ),
         ),
     )
     const revision = outcomes.at(-1)?.revision ?? 0

@@ -10,13 +10,23 @@ export const jobSubmitContext: SubmitContext = {
   timeoutMs: STEP_TIMEOUT_MS,
 }
 
-/** @throws GatewayError, or an Error if the state machine refuses the command, which indicates a bug */
+/** Whether the command met a bug in its rule. */
+export function isInternalError(outcome: Outcome): boolean {
+  return !outcome.ok && outcome.refusal.code === 'internal-error'
+}
+
+/**
+ * @param stop submitted if the command meets a bug in its rule, to take that work out of the job
+ * @throws GatewayError, or an Error if the state machine refuses the command, which indicates a bug
+ */
 export async function submitJobCommand(
   gateway: Pick<GatewayView, 'submit'>,
   command: Command,
+  stop?: Command<'import.stop' | 'job.stop'>,
 ): Promise<Outcome & { readonly ok: true }> {
   const outcome = await gateway.submit(command, jobSubmitContext)
   if (outcome.ok) return outcome
+  if (stop !== undefined && isInternalError(outcome)) await gateway.submit(stop, jobSubmitContext)
   throw new Error(`${command.type} was refused: ${JSON.stringify(outcome.refusal)}`)
 }
 

@@ -1,16 +1,18 @@
 // Expires leases and holds, cleans up deleted pools, advances bulk tagging jobs, prunes history and idempotency keys,
 // and deletes old per-user ("personal") data. Each job reads a row or two first, to avoid proposing no-ops. If two
 // leaders run the same job, the second finds nothing to do.
-import type { GatewayView } from '../gateway/index.js'
+import { GatewayError, type GatewayView } from '../gateway/index.js'
 import {
   type Command,
   type PrunableClaimSearch,
   type PruneScanRange,
+  type RowJob,
   TAGGED_AT_ONCE_MAX,
   type TagJob,
 } from '../ledger/index.js'
 import { jobSubmitContext, submitJobCommand } from './job-commands.js'
 import { exceedsRetention, pruneTarget, type Retention, type StoredRows } from './retention.js'
+import { type RowJobDependencies, runRowJob } from './row-job.js'
 
 export type LeaderJobsOptions = {
   /** How often leases are checked, ms. */
@@ -48,7 +50,7 @@ const TAG_JOBS_MAX = 20
 /** Rows per command, to keep each apply short. */
 const BATCH_ROWS_MAX = 250
 
-export type LeaderJobsDependencies = {
+export type LeaderJobsDependencies = Pick<RowJobDependencies, 'firstRow'> & {
   readonly gateway: GatewayView
   readonly isLeader: () => boolean
   /** True after a restore, until `ipam effects on`. Time-driven work is suspended meanwhile. */
@@ -131,10 +133,13 @@ export class LeaderJobs {
       try {
         if (isLeader()) await job()
       } catch (error) {
-        log.warn(
-          { job: name, error: String(error) },
-          'a background job on the leader failed; will retry later',
-        )
+        // The pause after a bug in a rule is no news: the bug was logged.
+        const isPaused = error instanceof GatewayError && error.code === 'recently-failed'
+        if (!isPaused)
+          log.warn(
+            { job: name, error: String(error) },
+            'a background job on the leader failed; will retry later',
+          )
       }
       if (!this.#closed) this.#repeat(name, everyMs, job)
     }
@@ -148,15 +153,19 @@ export class LeaderJobs {
     const { effectsOff, nextDueMs, entryTimeMs } = this.#dependencies
     if (effectsOff()) return
     const dueMs = nextDueMs()
-    if (dueMs !== null && dueMs <= entryTimeMs()) {
-      await this.#submitUntilDone({ type: 'expire', rowsMax: BATCH_ROWS_MAX })
-    }
+    if (dueMs !== null && dueMs <= entryTimeMs()) await this.#runRowJob('expire')
   }
 
   /** Ignores `effectsOff`: a user deleted the pool, and its numbers would otherwise stay allocated. */
   async #sweepDeletedPools(): Promise<void> {
     if (!this.#dependencies.hasPendingDeletions()) return
-    await this.#submitUntilDone({ type: 'sweep', rowsMax: BATCH_ROWS_MAX })
+    await this.#runRowJob('sweep')
+  }
+
+  #runRowJob(job: RowJob): Promise<void> {
+    const { gateway, firstRow, log } = this.#dependencies
+    const isActive = () => this.#isActive()
+    return runRowJob(job, BATCH_ROWS_MAX, { gateway, firstRow, log, isActive })
   }
 
   async #prune(table: 'changes' | 'idempotency', retention: Retention): Promise<void> {
@@ -215,7 +224,8 @@ export class LeaderJobs {
         if (!this.#isActive() || effectsOff()) return
         const count = TAGGED_AT_ONCE_MAX
         // There is one outcome for each item done so far.
-        await submitJobCommand(gateway, { type: 'job.advance', id, from: outcomes.length, count })
+        const advance = { type: 'job.advance', id, from: outcomes.length, count } as const
+        await submitJobCommand(gateway, advance, { type: 'job.stop', id })
       }
     }
   }

@@ -2,20 +2,14 @@
 // until this node applies it; duplicates are ignored. This node's clients thus read their own writes at any read level.
 import type { Command, Outcome, Request } from '../ledger/index.js'
 import { COMMAND_VERSION, commandVersionOf } from '../ledger/index.js'
-import {
-  type Clock,
-  type Log,
-  type NodeId,
-  type Raft,
-  RaftError,
-  type RoleStatus,
-} from '../raft/index.js'
+import type { Clock, Log, NodeId, Raft, RoleStatus } from '../raft/index.js'
 import {
   type AppliedRequest,
   encodeRequest,
   predecodeRequest,
   type StoreView,
 } from '../store/index.js'
+import { asGatewayError, availabilityMessage, noOutcomeError, refusals } from './errors.js'
 import {
   decodeForwardFrame,
   encodeForwardFrame,
@@ -26,6 +20,7 @@ import {
 import { LeaderViewExchange } from './leader-view.js'
 import { type MemberFactsDependencies, MemberFactsExchange } from './member-facts.js'
 import { type PendingCommand, PendingCommands } from './pending.js'
+import { RecentFailures } from './recent-failures.js'
 import {
   type Availability,
   GatewayError,
@@ -76,6 +71,9 @@ export class Gateway implements GatewayView {
   readonly #unsubscribe: (() => void)[]
   /** Commands to forward to the leader at the end of this event loop turn, if they are still pending. */
   readonly #outbox = new Set<PendingCommand>()
+  readonly #recentFailures = new RecentFailures()
+  /** Outcomes that wait while this node doubts its state: if it is damaged, they could give an address out twice. */
+  readonly #withheld = new Map<number, Outcome>()
   #nextSequence = 1
   #availability: Availability = null
   #cancelSweep: () => void
@@ -99,6 +97,9 @@ export class Gateway implements GatewayView {
     if (this.#pending.size >= this.#options.pendingMax) {
       throw new GatewayError('overloaded', 'known', 'too many requests are under way on this node')
     }
+    const { clock } = this.#dependencies
+    const nowMs = clock.monotonicMs()
+    this.#recentFailures.assertNone(command.type, context, nowMs)
     const sequence = this.#nextSequence++
     const principal = context.principal ?? null
     const version = Math.max(commandVersionOf(command, principal), context.version ?? 1)
@@ -112,11 +113,14 @@ export class Gateway implements GatewayView {
       idempotency: context.idempotency,
       command,
     }
-    const deadlineMs = this.#dependencies.clock.monotonicMs() + context.timeoutMs
+    const deadlineMs = nowMs + context.timeoutMs
     const bytes = encodeRequest(request)
     const pending = this.#pending.add(sequence, { bytes, version, deadlineMs })
     this.#dispatch(pending)
-    return pending.outcome.promise
+    const outcome = await pending.outcome.promise
+    if (!outcome.ok && outcome.refusal.code === 'internal-error')
+      this.#recentFailures.add(command.type, context, clock.monotonicMs())
+    return outcome
   }
 
   /** Waits until the local store is fresh enough for the read. @returns its applied index */
@@ -131,6 +135,9 @@ export class Gateway implements GatewayView {
         this.#assertDiskNotStalled()
         await raft.waitApplied(index, deadlineMs)
       }
+      // Level `none` must work without a majority, and only a majority ends a doubt.
+      while (store.isLoading || (raft.isInDoubt && context.level !== 'none'))
+        await this.#pause(deadlineMs)
       return store.appliedIndex()
     } catch (error) {
       throw asGatewayError(error)
@@ -214,6 +221,15 @@ export class Gateway implements GatewayView {
     throw new GatewayError('too-stale', 'known', message)
   }
 
+  /** Waits a moment for the state to become usable. */
+  async #pause(deadlineMs: number): Promise<void> {
+    const { clock } = this.#dependencies
+    if (clock.monotonicMs() >= deadlineMs)
+      throw new GatewayError('timeout', 'known', 'this node is checking its state after an error')
+    await new Promise<void>(resolve => clock.after(this.#options.sweepMs, resolve))
+    this.#assertAvailable()
+  }
+
   #onApplied(requests: readonly AppliedRequest[]): void {
     const { nodeId, sessionStart } = this.#options
     // An empty list means a snapshot was installed, so the entries it covers were never seen here.
@@ -224,7 +240,18 @@ export class Gateway implements GatewayView {
         this.#dependencies.onForgottenStart?.(session.start)
         return
       }
-      this.#pending.resolve(sequence, outcome)
+      if (this.#dependencies.raft.isInDoubt) this.#withheld.set(sequence, outcome)
+      else this.#pending.resolve(sequence, outcome)
+    }
+  }
+
+  #releaseWithheld(): void {
+    const { raft, store } = this.#dependencies
+    if (this.#withheld.size === 0) return
+    const isSound = !raft.isInDoubt && !store.isLoading
+    for (const [sequence, outcome] of this.#withheld) {
+      if (isSound) this.#pending.resolve(sequence, outcome)
+      if (this.#pending.get(sequence) === undefined) this.#withheld.delete(sequence)
     }
   }
 
@@ -339,6 +366,7 @@ export class Gateway implements GatewayView {
   #sweep(): void {
     const now = this.#dependencies.clock.monotonicMs()
     this.#leaderViews.sweep(now)
+    this.#releaseWithheld()
     for (const command of [...this.#pending.all()]) {
       if (now >= command.deadlineMs) {
         const message = 'no outcome was known before the deadline'
@@ -348,51 +376,4 @@ export class Gateway implements GatewayView {
       }
     }
   }
-}
-
-const availabilityMessage = {
-  waiting: 'this node waits to be added to a cluster',
-  removed: 'this node was removed from its cluster',
-  diverged: 'the state of this node differs from that of the majority; ask another node',
-  stopping: 'this node is stopping',
-} as const
-
-const refusals = {
-  overloaded: {
-    code: 'overloaded',
-    message: 'the leader has too much uncommitted work; try again shortly',
-  },
-  unreadable: {
-    code: 'not-understood',
-    message: 'the leader cannot read this command: it runs a different version than this node',
-  },
-  'too-new': {
-    code: 'version-gate',
-    message:
-      'not every node is known to run a version that is new enough for this: upgrade those that `ipam cluster status` shows with a lower command version, and start those that it shows with none',
-  },
-} as const
-
-/** 'unknown' means that the command may still be applied; 'known', that it will not be. */
-function noOutcomeError(
-  code: 'timeout' | 'stopping' | 'removed' | 'diverged',
-  command: PendingCommand,
-  message: string,
-): GatewayError {
-  if (command.sendCount > 0) return new GatewayError(code, 'unknown', message)
-  return code === 'timeout'
-    ? new GatewayError('no-leader', 'known', 'the cluster had no leader before the deadline')
-    : new GatewayError(code, 'known', message)
-}
-
-function asGatewayError(error: unknown): unknown {
-  if (!(error instanceof RaftError)) return error
-  const code = {
-    'no-leader': 'no-leader',
-    deadline: 'timeout',
-    stopped: 'stopping',
-    overloaded: 'overloaded',
-    'change-refused': 'no-leader',
-  } as const
-  return new GatewayError(code[error.code], 'known', error.message)
 }

@@ -16,6 +16,8 @@ export type SubmitContext = {
   readonly idempotency: IdempotencyKey | null
   /** Minimum command version for the request. Defaults to the version that introduced the command. */
   readonly version?: number
+  /** How many commands of this type and caller may meet a bug before this node refuses them for a while. Default 1. */
+  readonly failuresMax?: number
   /** How long the caller waits for an outcome, from now. */
   readonly timeoutMs: number
 }
@@ -46,6 +48,8 @@ export class GatewayError extends Error {
       | 'version-gate'
       /** This node's disk is stalled and it is not the leader. */
       | 'disk-stalled'
+      /** The same caller's last command of this type met a bug in a rule. */
+      | 'recently-failed'
       | 'stopping'
       /** The last contact with a leader is older than the read's `freshnessMs`. */
       | 'too-stale'

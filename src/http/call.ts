@@ -76,6 +76,12 @@ export class Call {
     requireStillAuthorized(this)
   }
 
+  /** Waits while the ledger's memory is loaded again after a bug in a rule. */
+  async awaitLoaded(): Promise<void> {
+    const { timeoutMs } = this
+    await this.app.gateway.read({ level: 'none', freshnessMs: null, minRevision: 0, timeoutMs })
+  }
+
   /** A linearizable read, whatever level was asked for. */
   async awaitLinearizableRead(timeoutMs = this.timeoutMs): Promise<void> {
     this.revision = await this.app.gateway.read({ ...this.app.defaultRead, timeoutMs })

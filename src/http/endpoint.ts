@@ -60,6 +60,8 @@ export class Endpoint {
   async run(call: Call): Promise<void> {
     call.endpoint = this
     try {
+      // Routes also read the ledger without `awaitRead`, for example to check the caller.
+      if (call.app.store.isLoading && this.route.permission !== 'open') await call.awaitLoaded()
       const authorization =
         this.gate === null
           ? this.#authorize(call)

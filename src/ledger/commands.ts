@@ -9,6 +9,7 @@ import type { AllocationFacts } from './allocation-facts.js'
 import { catalogueCommands } from './catalogue/commands.js'
 import { clockCommands } from './clock/commands.js'
 import type { Origin } from './entities.js'
+import { failureCommands } from './failures/commands.js'
 import { identityCommands } from './identity/commands.js'
 import type { Principal } from './identity/entities.js'
 import { importCommands } from './imports/commands.js'
@@ -205,6 +206,7 @@ export const describedCommands = {
   ...webhookCommands,
   ...jobCommands,
   ...clockCommands,
+  ...failureCommands,
   ...importCommands,
   ...reshapeCommands,
 }

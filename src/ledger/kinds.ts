@@ -241,3 +241,5 @@ export type ChangeAction =
   | 'alert.changed'
   | 'alert.resolved'
   | 'history.pruned'
+  /** A row, import or tag job met a bug in a rule, and the leader's jobs go on without it. */
+  | 'work.set-aside'

@@ -3,8 +3,6 @@
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
 import type { Address } from './address/address-text.js'
 import type { AddressRange, Cidr } from './address/range.js'
-import { AddressSpace } from './address-space/address-space.js'
-import { loadAddressSpace } from './address-space/load-address-space.js'
 import { type AddressCounts, figuresOf } from './address-space/network-figures.js'
 import { freeAddresses, ownAddresses } from './address-space/own-addresses.js'
 import { statisticsOf } from './address-space/statistics.js'
@@ -18,12 +16,9 @@ import {
 } from './address-space/tree-queries.js'
 import { freeHostRanges, poolFigures } from './address-space/usable-space.js'
 import { utilizationOf } from './address-space/utilization.js'
-import { VrfTable } from './address-space/vrf-table.js'
-import { Catalogue, type CatalogueView } from './catalogue/catalogue.js'
-import { withTagCounting } from './catalogue/load-tag-uses.js'
-import { TagUses, type TagUsesView } from './catalogue/tag-uses.js'
+import type { CatalogueView } from './catalogue/catalogue.js'
+import type { TagUsesView } from './catalogue/tag-uses.js'
 import type { Command, PruneScanRange, Request } from './commands.js'
-import { DeletionTable } from './deletion-table.js'
 import type {
   Network,
   NetworkStatistics,
@@ -33,13 +28,12 @@ import type {
   PoolFigures,
   Vrf,
 } from './entities.js'
+import { PendingRows } from './failures/pending-rows.js'
 import { replayIdempotentOutcome, storeIdempotentOutcome } from './idempotency.js'
-import { Identities, type IdentityView } from './identity/identities.js'
-import { loadNumberSpaces } from './number-space/load-number-spaces.js'
-import { NumberSpaces } from './number-space/number-spaces.js'
+import type { IdentityView } from './identity/identities.js'
+import { emptyState, loadState } from './ledger-memory.js'
 import type { Outcome, Refusal } from './outcomes.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './ports.js'
-import { CountryTable } from './regions/country-table.js'
 import { RegionView } from './regions/region-view.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
 import { decide } from './rules/decide.js'
@@ -47,7 +41,6 @@ import { nextBlock, subnetRefusal } from './rules/previews.js'
 import { refusePrincipal } from './rules/principal.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
 import { Sessions } from './sessions.js'
-import { UndoList } from './undo-list.js'
 
 /** The log index and timestamp of a request's entry. */
 export type LogEntryStamp = { readonly revision: number; readonly timeMs: number }
@@ -56,66 +49,47 @@ export type LogEntryStamp = { readonly revision: number; readonly timeMs: number
 const MAIL_TLS_VERSION = 7
 
 export class Ledger {
-  private readonly state: LedgerState
+  private state: LedgerState
   private readonly sessions: Sessions
-  private readonly regionView: RegionView
+  private regionView: RegionView
 
   constructor(readonly rows: LedgerRows) {
-    const undo = new UndoList()
-    this.state = {
-      cluster: null,
-      vrfs: new VrfTable(undo),
-      space: new AddressSpace(undo),
-      numbers: new NumberSpaces(undo),
-      deletions: new DeletionTable(undo),
-      countries: new CountryTable(),
-      undo,
-      identities: new Identities(rows),
-      catalogue: new Catalogue(rows, undo),
-      tagUses: new TagUses(undo),
-    }
+    this.state = emptyState(rows)
     this.sessions = new Sessions(rows)
     this.regionView = new RegionView(this.state, rows)
   }
 
   /**
-   * Rebuilds the in-memory state of a new ledger from the stored data (`image`), yielding about every thousand claims
-   * so other work can run. Do not execute commands or query the ledger until the generator is done.
+   * Replaces the in-memory state with one built from the stored data (`image`), yielding about every thousand claims so
+   * other work can run. Until the generator is done, queries see the old state and no command may be executed.
    */
   *load(image: LedgerImage): Generator<void, void, void> {
-    this.state.cluster = image.cluster
-    for (const vrf of image.vrfs) this.state.vrfs.put(vrf)
+    this.state = yield* loadState(this.rows, image)
     this.sessions.load(image.sessions)
-    this.state.identities.load(image.identity)
-    this.state.catalogue.load(image.catalogue)
-    this.state.countries.load(image.countries)
-    for (const deletion of image.deletions) this.state.deletions.add(deletion)
-    // The same data, wrapped so that tag uses are counted as it is loaded.
-    const tagCountingImage = withTagCounting(this.state.tagUses, image)
-    yield* loadAddressSpace(this.state.space, tagCountingImage)
-    yield* loadNumberSpaces(this.state.numbers, tagCountingImage)
+    this.regionView = new RegionView(this.state, this.rows)
   }
 
   /**
-   * Applies one request.
-   * Client input never makes it throw; a throw means a bug or an unknown command, and stops the node.
+   * Applies one request. Client input never makes it throw. After a throw the request's session is untouched, but the
+   * caller must roll back the rows and `load` again.
+   * @throws UnknownCommandError, an error of the disk, or whatever a bug causes
    */
   execute(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
-    // Cluster time is the entry's timestamp plus the clock corrections so far (`addedMs`).
-    const placement = { revision, timeMs: timeMs + (this.state.cluster?.time?.addedMs ?? 0) }
-    const admission = this.sessions.admit(request)
-    if (admission === 'stale') {
-      const refusal = { code: 'stale-request' } as const
-      return { revision, originalRevision: revision, ok: false, refusal }
-    }
-    // A duplicate of a request that was already applied gets its stored outcome.
-    if (admission !== 'new') return admission
-    const outcome =
-      this.checkPrincipal(request, placement) ??
-      this.replay(request, revision) ??
-      this.decide(request, placement)
-    this.sessions.keep(request, outcome)
-    return outcome
+    const stamp = { revision, timeMs: this.#clusterTimeMs(timeMs) }
+    return this.sessions.once(
+      request,
+      revision,
+      () =>
+        this.checkPrincipal(request, stamp) ??
+        this.replay(request, revision) ??
+        this.decide(request, stamp),
+    )
+  }
+
+  /** In place of `execute`, for a request on which it throws. */
+  refuseAsBug(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
+    const stamp = { revision, timeMs: this.#clusterTimeMs(timeMs) }
+    return this.sessions.once(request, revision, () => this.#internalError(request, stamp))
   }
 
   identities(): IdentityView {
@@ -318,6 +292,11 @@ export class Ledger {
     return this.state.deletions.size > 0
   }
 
+  /** What the commands `expire` and `sweep` have to do. Valid until the next command. */
+  pendingRows(): PendingRows {
+    return new PendingRows(this.rows, this.state.cluster)
+  }
+
   /** Scans up to `limit` ended allocations for one that the `prune` command may delete. */
   searchPast(range: PruneScanRange, limit: number): PrunableClaimSearch {
     return searchPast({ rows: this.rows, space: this.state.space }, range, limit)
@@ -331,9 +310,26 @@ export class Ledger {
     if (cluster === null || version <= before) return
     const startsMailTls = version >= MAIL_TLS_VERSION && before < MAIL_TLS_VERSION
     const since = startsMailTls ? { mailTlsSince: revision } : {}
-    const raised = { ...cluster, commandVersion: version, ...since }
-    rows.saveCluster(raised)
-    state.cluster = raised
+    // The new rules may have the fix for rows that were set aside.
+    const { setAside: _, ...kept } = cluster
+    state.cluster = { ...kept, commandVersion: version, ...since }
+    rows.saveCluster(state.cluster)
+  }
+
+  /** An entry's timestamp plus the clock corrections so far. */
+  #clusterTimeMs(entryTimeMs: number): number {
+    return entryTimeMs + (this.state.cluster?.time?.addedMs ?? 0)
+  }
+
+  /** Never kept under the Idempotency-Key, so that the same request can succeed once the rule is fixed. */
+  #internalError({ command }: Request, { revision, timeMs }: LogEntryStamp): Outcome {
+    const { rows, state } = this
+    if (state.cluster !== null) {
+      const lastFailure = { revision, command: command.type, timeMs }
+      state.cluster = { ...state.cluster, lastFailure }
+      rows.saveCluster(state.cluster)
+    }
+    return { revision, originalRevision: revision, ok: false, refusal: { code: 'internal-error' } }
   }
 
   /**
@@ -366,6 +362,9 @@ export class Ledger {
     )
     const decision = decide(context, request.version, request.command)
     if (decision.ok) this.#raiseVersion(request.version, revision)
+    // A rule that once threw and was fixed gives this for the old versions, and must leave the same state.
+    else if (decision.refusal.code === 'internal-error')
+      return this.#internalError(request, { revision, timeMs })
     const outcome: Outcome = decision.ok
       ? { revision, originalRevision: revision, ok: true, result: decision.result }
       : { revision, originalRevision: revision, ok: false, refusal: decision.refusal }

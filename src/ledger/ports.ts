@@ -18,6 +18,7 @@ import type {
   PendingPoolDeletion,
   Vrf,
 } from './entities.js'
+import type { RuleFailure, SetAsideRow } from './failures/entities.js'
 import type { StoredIdentities } from './identity/entities.js'
 import type { ImportRows } from './imports/rows.js'
 import type { JobRows } from './jobs/rows.js'
@@ -52,6 +53,9 @@ export type ClusterIdentity = {
   readonly idSpace?: string
   /** Corrections to the cluster's clock; absent if there were none. */
   readonly time?: ClusterTime
+  readonly lastFailure?: RuleFailure
+  /** Absent while there are none. */
+  readonly setAside?: readonly SetAsideRow[]
 }
 
 /** One run of a node's process, with the outcomes of its commands by sequence number, so that none is applied twice. */

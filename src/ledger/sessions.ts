@@ -4,9 +4,6 @@ import type { Request } from './commands.js'
 import type { Outcome } from './outcomes.js'
 import type { LedgerRows, SessionState } from './ports.js'
 
-/** `new`: apply it. `stale`: too late, so it has no effect. Otherwise, the stored outcome of a duplicate. */
-export type Admission = 'new' | 'stale' | Outcome
-
 /**
  * One run of a node's process; `start` counts the runs. Invariant: `awaitedFrom` only increases, and `outcomes` has no
  * sequence below it.
@@ -24,36 +21,53 @@ export class Sessions {
   constructor(private readonly rows: LedgerRows) {}
 
   load(states: readonly SessionState[]): void {
+    this.byNode.clear()
     for (const { nodeId, start, awaitedFrom, outcomes } of states) {
       this.byNode.set(nodeId, { start, awaitedFrom, outcomes: new Map(outcomes) })
     }
   }
 
-  admit(request: Request): Admission {
+  /**
+   * Calls `decide` unless the request is a duplicate, which gets its stored outcome, or comes too late. The session
+   * changes only afterwards, so a throw leaves nothing here to roll back.
+   */
+  once(request: Request, revision: number, decide: () => Outcome): Outcome {
+    const { sequence, awaitedFrom } = request
     const { nodeId, start } = request.session
-    const session = this.byNode.get(nodeId)
-    if (session === undefined || start > session.start) {
-      const { awaitedFrom } = request
-      this.byNode.set(nodeId, { start, awaitedFrom, outcomes: new Map() })
-      this.rows.saveSession(nodeId, start, awaitedFrom)
-      return request.sequence < awaitedFrom ? 'stale' : 'new'
+    const known = this.byNode.get(nodeId)
+    if (known !== undefined && start <= known.start) {
+      if (start < known.start || sequence < known.awaitedFrom) return stale(revision)
+      const stored = known.outcomes.get(sequence)
+      if (stored !== undefined) return stored
     }
-    if (start < session.start || request.sequence < session.awaitedFrom) return 'stale'
-    const stored = session.outcomes.get(request.sequence)
-    if (stored !== undefined) return stored
-    if (request.awaitedFrom > session.awaitedFrom) {
-      forgetBelow(session, request.awaitedFrom)
-      this.rows.saveSession(nodeId, start, request.awaitedFrom)
-    }
-    return request.sequence < session.awaitedFrom ? 'stale' : 'new'
+    const outcome = sequence < awaitedFrom ? null : decide()
+    const session = this.advance(request, known)
+    if (outcome === null) return stale(revision)
+    session.outcomes.set(sequence, outcome)
+    this.rows.saveOutcome(nodeId, start, sequence, outcome)
+    return outcome
   }
 
-  /** Stores the outcome of a request that was admitted as new. */
-  keep(request: Request, outcome: Outcome): void {
+  /** Starts the request's session, or forgets the outcomes that it no longer awaits. */
+  private advance(request: Request, known: Session | undefined): Session {
+    const { awaitedFrom } = request
     const { nodeId, start } = request.session
-    this.byNode.get(nodeId)?.outcomes.set(request.sequence, outcome)
-    this.rows.saveOutcome(nodeId, start, request.sequence, outcome)
+    if (known === undefined || start > known.start) {
+      const session = { start, awaitedFrom, outcomes: new Map<number, Outcome>() }
+      this.byNode.set(nodeId, session)
+      this.rows.saveSession(nodeId, start, awaitedFrom)
+      return session
+    }
+    if (awaitedFrom > known.awaitedFrom) {
+      forgetBelow(known, awaitedFrom)
+      this.rows.saveSession(nodeId, start, awaitedFrom)
+    }
+    return known
   }
+}
+
+function stale(revision: number): Outcome {
+  return { revision, originalRevision: revision, ok: false, refusal: { code: 'stale-request' } }
 }
 
 function forgetBelow(session: Session, awaitedFrom: number): void {

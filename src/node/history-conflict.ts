@@ -65,7 +65,9 @@ function unusedNodeId(membership: Membership, removed: readonly number[]): numbe
 /** @param replaceCommand the CLI command that replaces this node, with a placeholder for the new address */
 export function describeConflict(conflict: HistoryConflict, replaceCommand: string): string {
   if (conflict.type === 'another-history') {
-    const { applied, leaderId } = conflict
+    const { applied, leaderId, failedIndex } = conflict
+    if (failedIndex !== undefined)
+      return `a command failed on this node (entry ${failedIndex}), and its history now differs from that of the leader, node ${leaderId}: its state is damaged. Replace it: ${replaceCommand}`
     return `this node has committed entries (up to ${applied}) that the leader, node ${leaderId}, lacks: the cluster was started from older disks. Keep this directory. If the cluster is right, replace this node: ${replaceCommand}. If this node is right, stop all others and make it the cluster: ipam cluster recover`
   }
   return `this node ${describeLostData(conflict)}: its disk was rolled back to an older copy, or lost writes. Replace it: ${replaceCommand}`

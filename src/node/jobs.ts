@@ -137,7 +137,9 @@ function startLeaderJobs(
       isLeader: () => driver.roleStatus().role === 'leader',
       effectsOff: () => store.reads.cluster()?.effects === 'off',
       nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
-      hasPendingDeletions: () => store.reads.hasPendingDeletions(),
+      hasPendingDeletions: () =>
+        store.reads.hasPendingDeletions() && store.reads.pendingRows().canSweep(),
+      firstRow: job => store.reads.pendingRows().first(job, expiryTimeMs(opened, member)),
       openJobs: limit => store.reads.jobs.openJobs(limit),
       hasDataToTidy: before => store.reads.personal.hasRowsToTidy(before),
       storedRows: () => store.reads.retentionStats(),

@@ -95,6 +95,16 @@ export function raftMetrics(registry: Registry): RaftMetrics {
   }
 }
 
+/** Returns the function that counts one failure. */
+export function ruleFailureCounter(registry: Registry): () => void {
+  const failures = addCounter(
+    registry,
+    'ipam_ledger_failures_total',
+    'Commands that met a bug in a rule on this node; its log has the details',
+  )
+  return () => failures.inc()
+}
+
 export function mailMetrics(registry: Registry): MailJobDependencies['metrics'] {
   const sent = addCounter(
     registry,
@@ -199,6 +209,12 @@ export function addNodeGauges(
     'ipam_effects_off',
     '1 while leases do not expire and history is not pruned, as after a restore',
     () => (store.reads.cluster()?.effects === 'off' ? 1 : 0),
+  )
+  addGauge(
+    registry,
+    'ipam_ledger_rows_set_aside',
+    'Leases, holds, reservations and numbers that cannot be ended because of a bug in a rule',
+    () => store.reads.pendingRows().setAside().length,
   )
   addGauge(
     registry,

@@ -14,7 +14,7 @@ import {
   type Membership,
   verifyLogAtStartup,
 } from '../raft/index.js'
-import { Store } from '../store/index.js'
+import { Store, type StoreDependencies } from '../store/index.js'
 import type { CleanupStack } from './cleanup-stack.js'
 import { assertKnownVersion } from './versions.js'
 
@@ -61,11 +61,7 @@ export async function openState(
   config: Config,
   { directory, levelStore, loaded }: NodeLog,
   members: readonly BootstrapMember[],
-  {
-    log,
-    closing,
-    fail,
-  }: { readonly log: Log; readonly closing: CleanupStack; readonly fail: (error: Error) => void },
+  { closing, ...dependencies }: StoreDependencies & { readonly closing: CleanupStack },
 ): Promise<NodeState> {
   const store = await Store.open(
     {
@@ -73,7 +69,7 @@ export async function openState(
       cachePagesBytes: config.cacheBytes,
       initialMembership: firstMembership(members),
     },
-    { log, onFailure: fail },
+    dependencies,
   )
   closing.add('state', () => store.close())
   const { applied } = store

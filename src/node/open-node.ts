@@ -17,6 +17,7 @@ import { createTestDeliveries } from './delivery-transports.js'
 import { handOverLeadership } from './hand-over.js'
 import { checkFirstPassword, createIdentityTools, firstAdminPasswordReader } from './identity.js'
 import { startJobs } from './jobs.js'
+import { ruleFailureCounter } from './node-metrics.js'
 import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'
 import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
@@ -75,7 +76,12 @@ export async function openNode(
     const [address] = await http.listen()
     closing.add('waiting requests', () => http.close())
     const members = await join(joining, closing, nodeEnvironment.abort)
-    const state = await openState(config, nodeLog, members, { log, closing, fail })
+    const state = await openState(config, nodeLog, members, {
+      log,
+      closing,
+      onFailure: fail,
+      onRuleFailure: ruleFailureCounter(registry),
+    })
     isStateLoaded = true
     // From now on, peer addresses come from the replicated member list. Closing unsubscribes from it.
     closing.add('address book', joining.useState(state.store))

@@ -145,7 +145,7 @@ async function apply(
 ): Promise<void> {
   for (let start = 0; start < entries.length; start += BATCH_ENTRIES) {
     const batch = entries.slice(start, start + BATCH_ENTRIES)
-    store.apply(
+    await store.apply(
       batch.map(entry => {
         return { ...entry, membership: entry.kind === 'membership' ? membership : null }
       }),

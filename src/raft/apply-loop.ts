@@ -47,11 +47,24 @@ export class ApplyLoop {
   }
 
   #applySlice(): void {
-    const { core, stateMachine, clock, metrics, guard, onEntry, onApplied } = this.#dependencies
+    const { stateMachine, clock, guard } = this.#dependencies
     const startedMs = clock.monotonicMs()
     const entries = this.#entries.slice(this.#appliedCount, this.#appliedCount + this.#sliceEntries)
     const slice = entries.map(entry => this.#withMembership(entry))
-    stateMachine.apply(slice)
+    const applying = stateMachine.apply(slice)
+    if (applying === undefined) this.#finishSlice(slice, startedMs)
+    else
+      applying.then(
+        () => guard(() => this.#finishSlice(slice, startedMs)),
+        error =>
+          guard(() => {
+            throw error
+          }),
+      )
+  }
+
+  #finishSlice(slice: readonly ApplyEntry[], startedMs: number): void {
+    const { core, clock, metrics, guard, onEntry, onApplied } = this.#dependencies
     this.#appliedCount += slice.length
     const index = slice.at(-1)?.index ?? 0
     core.applied(index)

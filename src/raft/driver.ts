@@ -78,6 +78,8 @@ export interface Raft {
   roleStatus(): RoleStatus
   /** The log's disk is stalled, so this node applies nothing new. */
   readonly diskStalled: boolean
+  /** A command threw here, and no majority is known yet to have the same history: the state may be wrong. */
+  readonly isInDoubt: boolean
   /** Called after role, term or leader changed. Returns a function that unsubscribes. */
   onStatus(listener: (status: RoleStatus) => void): () => void
   transferLeadership(target: NodeId): void

@@ -75,15 +75,18 @@ export type TransportHandlers = {
 /** A committed entry to apply. On membership entries, `membership` is the resulting configuration. */
 export type ApplyEntry = Entry & { readonly membership: Membership | null }
 
-/** The replicated state. Synchronous: it runs between two turns of the event loop. */
+/** The replicated state. As a rule synchronous: it runs between two turns of the event loop. */
 export interface StateMachine {
   /** The last applied entry and the membership at that point; index 0 for a new state. */
   readonly applied: SnapshotMark
   /**
    * Applies entries in order in one transaction with the applied index. Entries at or below `applied.index`
-   * are skipped (replay after a crash). A throw is a bug or a broken disk: the driver stops the process.
+   * are skipped (replay after a crash). A throw or rejection stops the process.
+   * @returns a promise if it cannot finish at once; Raft goes on meanwhile, but applies and installs nothing
    */
-  apply(entries: readonly ApplyEntry[]): void
+  apply(entries: readonly ApplyEntry[]): Promise<void> | undefined
+  /** The last entry that was refused because it threw, which this node's own damage could have caused. */
+  readonly failedIndex?: Index
   /**
    * A 32-byte hash of everything applied up to `index`. It is equal on two nodes only if they applied the same entries.
    * null if it is unknown, or if `index` has not been applied yet.

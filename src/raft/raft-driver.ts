@@ -213,6 +213,10 @@ export class RaftDriver implements Raft {
     return this.#loop.diskStalled
   }
 
+  get isInDoubt(): boolean {
+    return this.#history?.isInDoubt ?? false
+  }
+
   onStatus(listener: (status: RoleStatus) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)

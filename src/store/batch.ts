@@ -1,20 +1,25 @@
 // Applies a batch of committed entries inside the caller's SQLite transaction. The ledger (the business rules) executes
 // each command and writes the rows.
 
-import type { Ledger } from '../ledger/index.js'
+import type { Ledger, Outcome } from '../ledger/index.js'
 import { AssertionError, assert, unreachable } from '../lib/index.js'
 import type { ApplyEntry } from '../raft/index.js'
 import { decodeRequest } from './codec/request-codec.js'
 import type { SqliteRows } from './rows.js'
+import { type BatchResult, isBugInRule } from './rule-failures.js'
 import type { AppliedRequest } from './types.js'
 
-/** @returns the outcomes in log order @throws if an entry cannot be decoded or the ledger detects a bug */
+/**
+ * @param refusedIndex the entry that is known to throw, and gets the refusal `internal-error`; 0 for none
+ * @throws if an entry cannot be decoded or is of a newer program, or the disk fails
+ */
 export function applyEntries(
   entries: readonly ApplyEntry[],
+  refusedIndex: number,
   { rows, ledger }: { readonly rows: SqliteRows; readonly ledger: Ledger },
-): AppliedRequest[] {
+): BatchResult {
   const applied: AppliedRequest[] = []
-  const { state } = rows
+  const { state, commandSavepoint: savepoint } = rows
   for (const entry of entries) {
     if (entry.index !== state.appliedIndex + 1) {
       throw new AssertionError(
@@ -25,7 +30,19 @@ export function applyEntries(
       case 'command': {
         const request = decodeRequest(entry.data)
         const at = { revision: entry.index, timeMs: entry.timeMs }
-        const outcome = ledger.execute(request, at)
+        let outcome: Outcome
+        savepoint.begin()
+        try {
+          outcome =
+            entry.index === refusedIndex
+              ? ledger.refuseAsBug(request, at)
+              : ledger.execute(request, at)
+        } catch (error) {
+          if (entry.index === refusedIndex || !isBugInRule(error)) throw error
+          savepoint.undo()
+          return { applied, thrown: { index: entry.index, command: request.command.type, error } }
+        }
+        savepoint.keep()
         applied.push({ session: request.session, sequence: request.sequence, outcome })
         break
       }
@@ -42,5 +59,5 @@ export function applyEntries(
     state.appliedTerm = entry.term
     state.appliedTimeMs = entry.timeMs
   }
-  return applied
+  return { applied, thrown: null }
 }

@@ -10,15 +10,15 @@ import { StateFinder } from './finder/state-finder.js'
 import { WorkerPort } from './finder/worker-port.js'
 import { readLedgerImage } from './ledger-image.js'
 import type { Database } from './open.js'
-import type { Reads } from './reads.js'
 import { SqliteRows } from './rows.js'
+import type { BatchResult } from './rule-failures.js'
 import { MemoryScans } from './scan/memory-scans.js'
 import type { Scans } from './scan/scans.js'
 import type { StateHash } from './scan/state-hash.js'
 import { SqliteReads } from './sqlite-reads.js'
 import { clusterTimeMsOf } from './tables/state-row.js'
 import { Transaction } from './transaction.js'
-import type { AppliedRequest, OpenStoreOptions, StoreDependencies } from './types.js'
+import type { OpenStoreOptions, StoreDependencies } from './types.js'
 
 export type LiveStateDependencies = StoreDependencies & {
   /** Called if the disk failed outside `apply`, or a worker died. */
@@ -26,7 +26,7 @@ export type LiveStateDependencies = StoreDependencies & {
 }
 
 export class LiveState {
-  readonly reads: Reads
+  readonly reads: SqliteReads
   /** Long reads. `hashNow` hashes the state without waiting for other scans, or returns null if it would have to. */
   readonly scans: Scans & { hashNow(): Promise<StateHash> | null }
   /** null for an in-memory state. */
@@ -37,6 +37,8 @@ export class LiveState {
   readonly #transaction: Transaction
   readonly #options: OpenStoreOptions
   readonly #dependencies: LiveStateDependencies
+  /** Set while the ledger's memory is being loaded again. */
+  #loading: Generator<void, void, void> | null = null
   #closed: Promise<void> | null = null
 
   private constructor(
@@ -136,17 +138,39 @@ export class LiveState {
     return this.#rows.session(nodeId)
   }
 
-  /** Applies the next entries. @throws if one cannot be applied, after which the state must not be used */
-  apply(entries: readonly ApplyEntry[]): AppliedRequest[] {
+  /** The last entry that was refused because its rule threw; 0 if there is none. */
+  get failedIndex(): number {
+    return this.#rows.state.cluster?.lastFailure?.revision ?? 0
+  }
+
+  /**
+   * Applies the next entries, up to the first that throws. After such a one, `reload` must come next.
+   * @param refusedIndex the entry that is known to throw; 0 for none
+   * @throws if an entry cannot be applied, after which the state must not be used
+   */
+  apply(entries: readonly ApplyEntry[], refusedIndex: number): BatchResult {
     try {
       this.#transaction.open()
-      const applied = applyEntries(entries, { rows: this.#rows, ledger: this.#ledger })
-      this.#transaction.countEntries(entries.length)
-      return applied
+      const result = applyEntries(entries, refusedIndex, { rows: this.#rows, ledger: this.#ledger })
+      if (result.thrown === null) this.#transaction.countEntries(entries.length)
+      // The ledger is loaded from the rows, which lack what is still buffered.
+      else this.#transaction.commit()
+      return result
     } catch (error) {
       this.#transaction.rollback()
       throw error
     }
+  }
+
+  /** Builds the ledger's memory again from the rows, a slice in each turn of the event loop. Closing ends it. */
+  async reload(): Promise<void> {
+    const { clock = systemClock } = this.#dependencies
+    this.reads.endLists()
+    const loading = this.#ledger.load(readLedgerImage(this.#db))
+    this.#loading = loading
+    while (!loading.next().done) await new Promise<void>(resolve => clock.soon(resolve))
+    this.#loading = null
+    this.reads.endLists()
   }
 
   /**
@@ -187,6 +211,8 @@ export class LiveState {
 
   async #close(mode: 'commit' | 'rollback'): Promise<void> {
     try {
+      // It may hold a statement open.
+      this.#loading?.return()
       await this.background?.close()
       if (mode === 'rollback') this.#transaction.rollback()
       else {

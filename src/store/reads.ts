@@ -23,6 +23,7 @@ import type {
   NumberKind,
   NumberPool,
   Outcome,
+  PendingRows,
   PoolFigures,
   PrunableClaimSearch,
   PruneScanRange,
@@ -240,6 +241,8 @@ export interface Reads {
   nextDueMs(): number | null
   /** Counts the leases, holds and reservations that end at or before that time. */
   expiredCountAt(timeMs: number): number
+  /** What the leader has to expire and sweep, and what it has set aside. Valid until the next await. */
+  pendingRows(): PendingRows
   /** Row counts and oldest timestamps, which drive pruning. */
   retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats }
   /** Oldest revision whose changes are still kept; 0 when nothing was ever pruned. */

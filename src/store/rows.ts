@@ -18,8 +18,9 @@ import type {
   Sequence,
   Settings,
 } from '../ledger/index.js'
-import type { Database, Statement } from './open.js'
+import type { Database } from './open.js'
 import { PlainTables } from './records/record-table.js'
+import { Savepoint } from './savepoint.js'
 import { SqliteAlertRows } from './tables/alert-rows.js'
 import { SqliteCatalogueRows } from './tables/catalogue-rows.js'
 import { ChangeRows } from './tables/change-rows.js'
@@ -48,6 +49,8 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly regions: SqliteRegionRows
   /** Expiry times to shift after a clock correction. */
   readonly ends: SqliteExpiryRows
+  /** Guards a whole command. It leaves out sessions, which the ledger writes only once the command is decided. */
+  readonly commandSavepoint: Savepoint
   readonly #claims: ClaimRows
   readonly #numbers: NumberRows
   /** Deleted pools whose claims have not all been released yet. */
@@ -62,7 +65,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly #sessions: SessionRows
   readonly #idempotency: IdempotencyRows
   readonly #stateWriter: StateWriter
-  readonly #savepoint: Readonly<Record<'begin' | 'keep' | 'undo', Statement>>
+  readonly #stepsSavepoint: Savepoint
 
   constructor(db: Database) {
     super(db)
@@ -84,11 +87,8 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#sessions = new SessionRows(db)
     this.#idempotency = new IdempotencyRows(db, this.state)
     this.#stateWriter = new StateWriter(db)
-    this.#savepoint = {
-      begin: db.prepare('SAVEPOINT steps'),
-      keep: db.prepare('RELEASE steps'),
-      undo: db.prepare('ROLLBACK TO steps'),
-    }
+    this.commandSavepoint = new Savepoint(db, 'command', this.state)
+    this.#stepsSavepoint = new Savepoint(db, 'steps', this.state)
   }
 
   /** Ends a batch by writing the buffered state into the transaction. */
@@ -277,16 +277,12 @@ export class SqliteRows extends PlainTables implements LedgerRows {
 
   /** Runs in a savepoint. If `run` returns false, its writes are rolled back, including those buffered in memory. */
   atomically(run: () => boolean): void {
-    const { sequences, ...savedState } = this.state
-    const savedSequences = { ...sequences }
     const undoSessions = this.#sessions.mark()
-    this.#savepoint.begin.run()
-    if (!run()) {
-      this.#savepoint.undo.run()
+    this.#stepsSavepoint.begin()
+    if (run()) this.#stepsSavepoint.keep()
+    else {
+      this.#stepsSavepoint.undo()
       undoSessions()
-      Object.assign(this.state, savedState)
-      Object.assign(sequences, savedSequences)
     }
-    this.#savepoint.keep.run()
   }
 }

@@ -19,6 +19,7 @@ import type {
   NumberKind,
   NumberPool,
   Outcome,
+  PendingRows,
   PoolFigures,
   PrunableClaimSearch,
   PruneScanRange,
@@ -51,6 +52,7 @@ import type {
 } from './reads.js'
 import { PlainTables } from './records/record-table.js'
 import { SqliteRegionReads } from './region-reads.js'
+import { ScanError } from './scan/scan-slots.js'
 import {
   type DeletedPools,
   deletedPoolsReader,
@@ -80,6 +82,7 @@ export class SqliteReads implements Reads {
   readonly #due: Statement<[], Due>
   readonly #expiredCountAt: Statement<[number, number, number], number>
   readonly #oldestIdempotencyKeyMs: Statement<[], number | null>
+  #epoch = 0
 
   constructor(db: Database, dependencies: { readonly ledger: Ledger; readonly state: State }) {
     this.#ledger = dependencies.ledger
@@ -114,7 +117,8 @@ export class SqliteReads implements Reads {
   }
 
   cluster(): ClusterIdentity | null {
-    return this.#ledger.cluster()
+    // Not the ledger's copy, which a rule that threw may have changed.
+    return this.#state.cluster
   }
 
   identities(): IdentityView {
@@ -191,8 +195,18 @@ export class SqliteReads implements Reads {
     return this.#ledger.figures(networkId)
   }
 
-  networksInTreeOrder(vrfId: number): Iterable<Network> {
-    return this.#ledger.networksInTreeOrder(vrfId)
+  *networksInTreeOrder(vrfId: number): Iterable<Network> {
+    const epoch = this.#epoch
+    for (const network of this.#ledger.networksInTreeOrder(vrfId)) {
+      yield network
+      if (this.#epoch !== epoch)
+        throw new ScanError('state-reloaded', 'the networks were loaded again meanwhile')
+    }
+  }
+
+  /** Fails the lists of networks that are under way: a rule that threw may have left their tree half changed. */
+  endLists(): void {
+    this.#epoch += 1
   }
 
   utilization(networkId: number): number {
@@ -325,14 +339,21 @@ export class SqliteReads implements Reads {
     return this.#ledger.hasPendingDeletions()
   }
 
+  pendingRows(): PendingRows {
+    return this.#ledger.pendingRows()
+  }
+
   nextDueMs(): number | null {
+    // The statement is quicker, but knows nothing of rows that were set aside.
+    if (this.cluster()?.setAside !== undefined) return this.pendingRows().nextDueMs()
     const due = this.#due.get()
     const times = [due?.expires, due?.held, due?.reserved].filter(time => typeof time === 'number')
     return times.length === 0 ? null : Math.min(...times)
   }
 
   expiredCountAt(timeMs: number): number {
-    return this.#expiredCountAt.get(timeMs, timeMs, timeMs) ?? 0
+    const count = this.#expiredCountAt.get(timeMs, timeMs, timeMs) ?? 0
+    return count - this.pendingRows().setAsideCountAt(timeMs)
   }
 
   retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {

@@ -23,6 +23,7 @@ import { type Database, openSerializedDatabase } from './open.js'
 import { IN_MEMORY, openState, openStateAt } from './open-state.js'
 import { PendingStateHash } from './pending-state-hash.js'
 import type { Reads } from './reads.js'
+import { type BatchResult, RuleFailures } from './rule-failures.js'
 import type { Scans } from './scan/scans.js'
 import { FileSnapshots } from './snapshot/file-snapshots.js'
 import { MemorySnapshots } from './snapshot/memory-snapshots.js'
@@ -46,12 +47,15 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   readonly #wantedHash = new PendingStateHash()
   /** Once set, the store is unusable, because the ledger's memory may be ahead of the rows. */
   #failure: Error | null = null
+  readonly #ruleFailures: RuleFailures
+  #isLoading = false
   #isClosed = false
 
   private constructor(options: OpenStoreOptions, dependencies: StoreDependencies, live: LiveState) {
     this.#options = options
     this.#dependencies = dependencies
     this.#live = live
+    this.#ruleFailures = new RuleFailures(dependencies)
     this.#finder = new StoreFinder(() => this.#live.openFinder(finderFile(options.directory)))
     this.#snapshots =
       options.directory === IN_MEMORY
@@ -100,22 +104,37 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#finder
   }
 
+  get isLoading(): boolean {
+    return this.#isLoading
+  }
+
+  get failedIndex(): Index {
+    return this.#live.failedIndex
+  }
+
   /**
    * Notifies listeners immediately. Other connections see the entries after the next SQLite commit, which comes soon and
    * before any scan or checkpoint. Anything lost in a crash before then is still in the Raft log.
+   *
+   * A command whose rule throws is rolled back, and tried once more after the ledger's memory was loaded from the rows.
+   * If it throws again it is refused.
+   * @returns a promise if it has to load; nothing else may be applied until that has settled
    * @throws if an entry cannot be applied or the disk fails; the batch is rolled back and the store becomes unusable
    */
-  apply(entries: readonly ApplyEntry[]): void {
+  apply(entries: readonly ApplyEntry[]): Promise<void> | undefined {
     this.#assertUsable()
+    assert(!this.#isLoading, 'nothing is applied while the ledger loads')
     const { appliedIndex } = this.#live
     const unapplied = entries.filter(entry => entry.index > appliedIndex)
-    if (unapplied.length === 0) return
+    if (unapplied.length === 0) return undefined
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.
     const splitAt = this.#wantedHash.splitPoint(unapplied)
-    const applied = this.#applyBatch(unapplied.slice(0, splitAt))
+    const { applied, thrown } = this.#applyBatch(unapplied.slice(0, splitAt))
+    this.#ruleFailures.note({ applied, thrown })
     this.#wantedHash.onIndexApplied(this.appliedIndex(), () => this.#live.scans.hashNow())
+    if (thrown !== null) return this.#reloadAndResume(applied, unapplied)
     for (const listener of this.#listeners) listener(applied)
-    if (splitAt < unapplied.length) this.apply(unapplied.slice(splitAt))
+    return splitAt < unapplied.length ? this.apply(unapplied) : undefined
   }
 
   /** Hashes the state when exactly that index is applied; null if that was not possible. One request at a time. */
@@ -269,9 +288,28 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return background.whileReading(() => work(databasePath), signal)
   }
 
-  #applyBatch(entries: readonly ApplyEntry[]): readonly AppliedRequest[] {
+  /** @param applied the outcomes before the throw; they wait too, because their callers go on to read the ledger */
+  async #reloadAndResume(
+    applied: readonly AppliedRequest[],
+    entries: readonly ApplyEntry[],
+  ): Promise<void> {
+    this.#isLoading = true
     try {
-      return this.#live.apply(entries)
+      await this.#live.reload()
+    } catch (error) {
+      this.#failure = error as Error
+      throw error
+    } finally {
+      this.#isLoading = false
+    }
+    if (this.#isClosed) return
+    for (const listener of this.#listeners) listener(applied)
+    return this.apply(entries)
+  }
+
+  #applyBatch(entries: readonly ApplyEntry[]): BatchResult {
+    try {
+      return this.#live.apply(entries, this.#ruleFailures.refusedIndex)
     } catch (error) {
       this.#failure = error as Error
       throw error

@@ -42,6 +42,8 @@ export type StoreDependencies = {
   readonly clock?: Clock
   /** Called if the disk fails outside `apply`. The store must not be used afterwards. */
   readonly onFailure?: (error: Error) => void
+  /** Called for each command that met a bug in a rule, even if it worked at the second try. */
+  readonly onRuleFailure?: () => void
   /** Reports free disk space; defaults to asking the operating system. */
   readonly room?: DiskSpace
   /** Called before each disk operation of a snapshot install, so tests can simulate a crash there. */
@@ -57,6 +59,8 @@ export interface StoreView {
   readonly finder: Finder
   /** After a disk failure every read throws. The node is then stopping, and reports the cause itself. */
   hasFailed(): boolean
+  /** A rule threw, and the ledger's memory is being loaded again. Until then `reads` may show a part of its work. */
+  readonly isLoading: boolean
   /** Index of the last applied entry. */
   appliedIndex(): number
   /** The cluster's time as of the last applied entry, ms since 1970. */

@@ -166,6 +166,7 @@ export class ClockWorld {
         ...{ gateway, effectsOff, clock, log: record.log },
         isLeader: () => driver.roleStatus().role === 'leader',
         nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
+        firstRow: () => null,
         ...{ hasPendingDeletions: () => false, openJobs: () => [], hasDataToTidy: () => false },
         storedRows: () => store.reads.retentionStats(),
         // The pruning of ended allocations, which is turned off here.

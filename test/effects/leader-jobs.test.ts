@@ -50,6 +50,7 @@ class Leader {
         effectsOff: () => this.effectsOff,
         nextDueMs: () => this.dueMs,
         hasPendingDeletions: () => gateway.ledger.hasPendingDeletions(),
+        firstRow: job => gateway.ledger.pendingRows().first(job, this.entryTimeMs()),
         openJobs: () => this.jobs,
         hasDataToTidy: before => {
           this.tidyChecks.push(before)

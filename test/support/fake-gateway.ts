@@ -85,6 +85,7 @@ export class FakeGateway implements GatewayView {
       scans: this.#scans(),
       finder: this.finder,
       hasFailed: () => false,
+      isLoading: false,
       appliedIndex: () => this.#revision,
       appliedTimeMs: () => this.timeMs,
       session: () => null,
@@ -236,6 +237,7 @@ export class FakeGateway implements GatewayView {
       numberPoolPage: (kinds, page) => pageOf(this.#numberPools(kinds), page),
       numberPage: (poolId, page) => pageOf(this.#numbers(poolId), page),
       hasPendingDeletions: () => ledger.hasPendingDeletions(),
+      pendingRows: () => ledger.pendingRows(),
       changesAfter: (position, limit) =>
         this.#changes()
           .filter(change => compare(change, position) > 0)

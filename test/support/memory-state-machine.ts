@@ -39,7 +39,7 @@ export class MemoryStateMachine implements StateMachine {
     return this.commands.map(command => command.text)
   }
 
-  apply(entries: readonly ApplyEntry[]): void {
+  apply(entries: readonly ApplyEntry[]): undefined {
     if (this.failure !== null) throw this.failure
     this.slices.push(entries.length)
     for (const { index, term, timeMs, kind, data, membership } of entries) {

@@ -50,6 +50,7 @@ function describe(status: ClusterStatusAnswer): string {
     `Cluster ${status.cluster_id}: ${leader}, term ${status.term}, commit index ${status.commit_index}.`,
     `Asked node ${status.node_id} (${status.role}).`,
     ...clockWarnings(status),
+    ...failureWarnings(status),
   ].join('\n')
 }
 
@@ -58,6 +59,16 @@ function clockWarnings({ clock }: ClusterStatusAnswer): string[] {
   if (clock === undefined) return []
   const isSkewed = Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCK_SKEW_SECONDS_MAX
   return isSkewed || clock.standstill_seconds > 0 ? [describeClock(clock)] : []
+}
+
+/** Empty unless a command has met a bug in the server. */
+function failureWarnings({ last_failure: failure, set_aside = [] }: ClusterStatusAnswer): string[] {
+  if (!failure) return []
+  const rows = set_aside.map(({ kind, id }) => `${kind} ${id}`).join(', ')
+  return [
+    `Entry ${failure.revision} (${failure.command}) met a bug at ${failure.at} and was refused; the log has the details.`,
+    ...(rows === '' ? [] : [`Set aside, because a bug keeps them from ending: ${rows}.`]),
+  ]
 }
 
 /** The member's release and command version, such as `1.2.0 (commands 2)`. */

@@ -286,7 +286,7 @@ function showStatus({ isTerminal, stderr }: ProcessIo, text: string): void {
 function throwIfIncomplete({ id, state, summary, done, steps }: Import): void {
   if (state === 'stopped')
     throw new CommandError(
-      `import ${id} stopped after ${done} of ${steps} changes, because its user no longer has permission; import the file again`,
+      `import ${id} stopped after ${done} of ${steps} changes, because its user no longer has permission or it met a bug in the server (see ipam cluster status); import the file again`,
       exitCodes.unfinished,
     )
   if (summary.refused > 0)

@@ -36,6 +36,11 @@ export const gatewayErrors: {
     chinese: '本节点磁盘无响应，请访问其他节点',
   },
   'too-stale': { status: 503, retryAfterSeconds: 1, chinese: '本节点数据过旧，请访问其他节点' },
+  'recently-failed': {
+    status: 503,
+    retryAfterSeconds: 60,
+    chinese: '此类请求刚刚触发了服务器内部错误，请稍后再试',
+  },
   stopping: { status: 503, retryAfterSeconds: 5, chinese: '本节点正在停止' },
   // This node is waiting to join a cluster.
   waiting: { status: 503, retryAfterSeconds: 5, chinese: '本节点正在等待加入集群' },

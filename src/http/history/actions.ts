@@ -43,6 +43,11 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'effects_switched',
     details: image => `Switched effects ${image.effects}`,
   },
+  'work.set-aside': {
+    office: 'UPDATE',
+    event: 'work_set_aside',
+    details: image => `Set aside ${image.kind} ${image.id}, which met a bug in the server`,
+  },
   'clock.stood-still': {
     office: 'SET_CLOCK',
     event: 'clock_stood_still',

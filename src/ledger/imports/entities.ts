@@ -8,7 +8,7 @@ import { type RecordOf, record } from '../records/record.js'
 /**
  * `filling`: some parts are still missing.
  * `planned`: complete, but not applied.
- * `stopped`: the user who started it lost permission.
+ * `stopped`: the user who started it lost permission, or it met a bug in a rule.
  * `undone`: reverted, except for what was modified after the import.
  */
 export type ImportState = NameOf<typeof importStates>

@@ -1,7 +1,7 @@
 // Dispatches each command to its rule. An unknown command throws, since this node must not skip what others apply.
-import { AssertionError } from '../../lib/index.js'
 import { COMMAND_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
+import { setRowAside, stopImport, stopJob } from '../failures/rules.js'
 import { markMailed, reviewAlerts } from './alerts.js'
 import {
   createAllocation,
@@ -190,18 +190,26 @@ const rules: Rules = {
   sweep: decideSweep,
   expire: decideExpire,
   prune: decidePrune,
+  'row.set-aside': setRowAside,
+  'import.stop': stopImport,
+  'job.stop': stopJob,
 }
 
-/** @throws when this program does not know the version or the type of the command. */
+/** This program does not know the version or the type of a command. Other nodes may, so this one must stop. */
+export class UnknownCommandError extends Error {
+  override readonly name = 'UnknownCommandError'
+}
+
+/** @throws UnknownCommandError */
 export function decide(context: CommandContext, version: number, command: Command): Decision {
   // Avoids `assert`, which would build the message for every command.
   if (!(version >= 1 && version <= COMMAND_VERSION)) {
-    throw new AssertionError(
+    throw new UnknownCommandError(
       `command version ${version} is not known to this program, which knows versions up to ${COMMAND_VERSION}`,
     )
   }
   if (!Object.hasOwn(rules, command.type))
-    throw new AssertionError(`unknown command: ${JSON.stringify(command)}`)
+    throw new UnknownCommandError(`unknown command: ${JSON.stringify(command)}`)
   // The cast is safe because `Rules` pairs each command type with its rule.
   const rule = rules[command.type] as (context: CommandContext, command: Command) => Decision
   return rule(context, command)

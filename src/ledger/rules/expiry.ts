@@ -1,6 +1,7 @@
 // Ends whatever is due, in batches: leases, then holds on released addresses, then reservations.
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
+import { PendingRows } from '../failures/pending-rows.js'
 import { endAllocation, endHold } from './allocations.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -21,22 +22,13 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
   const isCorrectingTime = (state.cluster?.time?.movingMs ?? 0) !== 0
   if (isCorrectingTime) return answer({ type: 'slice', rows: 0, more: false })
   // Read one extra row to find out whether another batch is needed.
-  const limit = rowsMax + 1
-  const actions: (() => void)[] = []
-  for (const lease of rows.expiredClaims(timeMs, limit))
-    actions.push(() => endLease(context, lease))
-  if (actions.length < limit) {
-    const holds = rows.endedHolds(timeMs, limit - actions.length)
-    for (const hold of holds) actions.push(() => endHold(context, hold))
+  const due = new PendingRows(rows, state.cluster).due(timeMs, rowsMax + 1)
+  for (const { what, row } of due.slice(0, rowsMax)) {
+    if (what === 'reservation') expireReservation(context, row)
+    else if (what === 'hold') endHold(context, row)
+    else endLease(context, row)
   }
-  if (actions.length < limit) {
-    const reservations = rows.dueReservations(timeMs, limit - actions.length)
-    for (const reservation of reservations)
-      actions.push(() => expireReservation(context, reservation))
-  }
-  const dueCount = actions.length
-  for (const action of actions.slice(0, rowsMax)) action()
-  return answer({ type: 'slice', rows: Math.min(dueCount, rowsMax), more: dueCount > rowsMax })
+  return answer({ type: 'slice', rows: Math.min(due.length, rowsMax), more: due.length > rowsMax })
 }
 
 /** A lease in a deleted pool is recorded as released at the time of the deletion, not as expired. */

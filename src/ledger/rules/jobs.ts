@@ -65,6 +65,13 @@ export function advanceJob(context: CommandContext, command: Command<'job.advanc
   return answer({ type: 'slice', rows: batchOutcomes.length, more })
 }
 
+/** Completes the job without tagging any more. */
+export function failRestOfJob(context: CommandContext, job: TagJob, error: string): void {
+  const rest = job.items.slice(job.outcomes.length).map(() => error)
+  const startedMs = job.startedMs ?? context.timeMs
+  saveProgress(context, job, { ...job, outcomes: [...job.outcomes, ...rest], startedMs }, false)
+}
+
 /** Tags on behalf of the job's creator, if they still have permission. Returns an error or null for each item. */
 function tagBatch(context: CommandContext, job: TagJob, count: number): (string | null)[] {
   const from = job.outcomes.length

@@ -1,6 +1,7 @@
 // Releases, in batches, the blocks and numbers ("claims") that deleted pools still had.
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { PendingPoolDeletion } from '../entities.js'
+import { PendingRows } from '../failures/pending-rows.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
@@ -15,27 +16,39 @@ export function decideSweep(context: CommandContext, { rowsMax }: Command<'sweep
   const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
   if (refused !== null) return refused
   const { rows, state } = context
+  const pending = new PendingRows(rows, state.cluster)
   let remaining = rowsMax
-  for (const deletion of rows.deletions(rowsMax)) {
-    remaining -= endClaims(context, deletion, remaining)
+  // Deletions that cannot end yet, because one of their claims was set aside.
+  let waiting = 0
+  for (const deletion of pending.deletions(rowsMax)) {
+    const ended = endClaims(context, pending, deletion, remaining)
+    remaining -= ended.rows.length
     if (remaining === 0) break
+    if (ended.hasSetAside) {
+      waiting += 1
+      continue
+    }
     rows.endDeletion(deletion)
     state.deletions.delete(deletion)
     remaining -= 1
     if (remaining === 0) break
   }
-  return answer({ type: 'slice', rows: rowsMax - remaining, more: state.deletions.size > 0 })
+  return answer({ type: 'slice', rows: rowsMax - remaining, more: state.deletions.size > waiting })
 }
 
-/** @returns how many were ended, at most `limit`. */
-function endClaims(context: CommandContext, deletion: PendingPoolDeletion, limit: number): number {
-  const { rows } = context
+/** @returns the claims that were ended, at most `limit`. */
+function endClaims(
+  context: CommandContext,
+  pending: PendingRows,
+  deletion: PendingPoolDeletion,
+  limit: number,
+): { readonly rows: readonly unknown[]; readonly hasSetAside: boolean } {
   if (deletion.kind === 'network') {
-    const blocks = rows.liveBlocks(deletion.networkId, limit)
-    for (const block of blocks) endDeletedBlock(context, block, deletion)
-    return blocks.length
+    const blocks = pending.blocks(deletion.networkId, limit)
+    for (const block of blocks.rows) endDeletedBlock(context, block, deletion)
+    return blocks
   }
-  const claims = rows.numberClaims(deletion.pool.id, limit)
-  for (const claim of claims) endNumberClaim(context, claim, deletion.pool, deletion.timeMs)
-  return claims.length
+  const claims = pending.numbers(deletion.pool.id, limit)
+  for (const claim of claims.rows) endNumberClaim(context, claim, deletion.pool, deletion.timeMs)
+  return claims
 }

@@ -8,6 +8,7 @@ export type {
   RaftNodeStart,
   RaftNodeStatus,
 } from './options.js'
+export { jointVote } from './quorum.js'
 export type { Wanted } from './raft-node.js'
 export { RaftNode } from './raft-node.js'
 export type {

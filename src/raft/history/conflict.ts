@@ -17,4 +17,6 @@ export type HistoryConflict =
       readonly applied: Index
       /** The leader whose history differs. It is backed by a majority. */
       readonly leaderId: NodeId
+      /** Set if a command threw here and no majority had confirmed the result: then this node's state is damaged. */
+      readonly failedIndex?: Index
     }

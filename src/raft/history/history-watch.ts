@@ -3,6 +3,7 @@
 import type { EntryId, Message, NodeId, RaftNode, Term } from '../core/index.js'
 import type { RaftMetrics } from '../metrics.js'
 import type { Clock, Log, StateMachine, Transport } from '../ports.js'
+import { Confirmation } from './confirmation.js'
 import type { HistoryConflict } from './conflict.js'
 import { type Finding, type Forgotten, judge } from './judge.js'
 import { decodeReport, encodeReport, type HistoryReport, isReport, NO_ENTRY } from './report.js'
@@ -55,6 +56,7 @@ export class HistoryWatch {
   readonly #dependencies: HistoryWatchDependencies
   readonly #peers = new Map<NodeId, Peer>()
   readonly #conflicts = new Map<NodeId, HistoryConflict['type']>()
+  readonly #confirmation: Confirmation
   #reportedMs = Number.NEGATIVE_INFINITY
   /** Why this node has stopped taking part. */
   #stopReason: HistoryConflict['type'] | null = null
@@ -62,6 +64,7 @@ export class HistoryWatch {
 
   constructor(dependencies: HistoryWatchDependencies) {
     this.#dependencies = dependencies
+    this.#confirmation = new Confirmation(dependencies.stateMachine)
   }
 
   close(): void {
@@ -70,6 +73,16 @@ export class HistoryWatch {
 
   get knownConflicts(): SeenConflicts {
     return this.#conflicts
+  }
+
+  /** A command threw here, and no majority is known yet to have the same history. */
+  get isInDoubt(): boolean {
+    return this.#confirmation.isNeeded
+  }
+
+  /** Whether others may take this node's history for the cluster's. */
+  get #leads(): boolean {
+    return this.#dependencies.core.leadsMajority && !this.isInDoubt
   }
 
   onPeer(nodeId: NodeId, state: 'connected' | 'disconnected'): void {
@@ -83,6 +96,7 @@ export class HistoryWatch {
 
   /** Called on every tick. Sends a report to all connected peers once a second. */
   onTime(nowMs: number): void {
+    if (this.isInDoubt) this.#seekConfirmation()
     if (nowMs - this.#reportedMs < REPORT_INTERVAL_MS) return
     this.#reportedMs = nowMs
     for (const [nodeId, peer] of this.#peers) if (peer.connected) this.#send(nodeId, peer)
@@ -141,6 +155,8 @@ export class HistoryWatch {
       this.onProgressLost(finding.forgot)
       return
     }
+    this.#confirmation.onReport(from, report)
+    if (this.isInDoubt) this.#reviewConfirmation()
     peer.hasReported = true
     peer.term = Math.max(peer.term, report.term)
     if (report.applied.index > peer.applied.index) peer.applied = report.applied
@@ -148,7 +164,7 @@ export class HistoryWatch {
     peer.differs = finding === 'another-history'
     // `contradicts`: the peer found that our histories differ. `leads`: it is a leader backed by a majority.
     if (peer.differs || report.contradicts) {
-      if (report.leads && !this.#dependencies.core.leadsMajority) {
+      if (report.leads && !this.#leads) {
         this.#yieldToLeader(from)
         return
       }
@@ -165,6 +181,18 @@ export class HistoryWatch {
     }
     // A peer that is behind cannot detect the conflict itself, so tell it.
     if (report.asks || isNewConflict) this.#send(from, peer)
+  }
+
+  /** Requests wait while there is doubt, so the reports that come once a second are too slow. */
+  #seekConfirmation(): void {
+    this.#reviewConfirmation()
+    if (!this.isInDoubt) return
+    for (const [nodeId, peer] of this.#peers) if (peer.connected) this.#requestReport(nodeId, peer)
+  }
+
+  #reviewConfirmation(): void {
+    const { nodeId, membership } = this.#dependencies.core.status()
+    this.#confirmation.review(nodeId, membership)
   }
 
   #checkReport(from: NodeId, report: HistoryReport): Finding {
@@ -194,7 +222,7 @@ export class HistoryWatch {
     const { nodeId, leaderId, applied } = core.status()
     const fields = { peer: from, applied: index }
     if (peer.isConflictLogged) return
-    if (core.leadsMajority)
+    if (this.#leads)
       log.error(
         fields,
         `node ${from} has committed entries up to ${index} that this cluster lacks: acknowledged changes may be missing here. Look at node ${from} before it is deleted`,
@@ -210,8 +238,9 @@ export class HistoryWatch {
 
   /** Stops this node because its history conflicts with that of a leader backed by a majority. */
   #yieldToLeader(leaderId: NodeId): void {
-    const applied = this.#dependencies.stateMachine.applied.index
-    this.#stop({ type: 'another-history', applied, leaderId })
+    const { applied, failedIndex = 0 } = this.#dependencies.stateMachine
+    const failed = this.isInDoubt ? { failedIndex } : {}
+    this.#stop({ type: 'another-history', applied: applied.index, leaderId, ...failed })
   }
 
   /**
@@ -261,7 +290,7 @@ export class HistoryWatch {
       term: core.durableTerm,
       applied: { index, term },
       history,
-      leads: core.leadsMajority && this.#stopReason === null,
+      leads: this.#leads && this.#stopReason === null,
       lastIndex,
       remembered: { term: peer.term, applied: peer.applied },
       acknowledged: { index: match, term: core.termAt(match) ?? 0 },

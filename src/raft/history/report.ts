@@ -11,7 +11,7 @@ export type HistoryReport = {
   readonly applied: EntryId
   /** Hash over everything applied up to there. */
   readonly history: Uint8Array
-  /** The sender leads and has committed an entry of its term. */
+  /** The sender leads, has committed an entry of its term, and does not doubt its own state. */
   readonly leads: boolean
   /** End of the sender's log. */
   readonly lastIndex: Index

@@ -5,7 +5,7 @@ import { type Deferred, deferred } from '../../lib/index.js'
 export class ScanError extends Error {
   override readonly name = 'ScanError'
   constructor(
-    readonly code: 'too-many-scans' | 'scan-too-long',
+    readonly code: 'too-many-scans' | 'scan-too-long' | 'state-reloaded',
     message: string,
   ) {
     super(message)

@@ -123,13 +123,15 @@ function membershipText(membership: Membership): string {
 
 function clusterText(cluster: ClusterIdentity): string {
   const { clusterId, clusterUuid, members, removed, effects, commandVersion, idSpace } = cluster
-  const { mailTlsSince, time } = cluster
+  const { mailTlsSince, time, lastFailure, setAside } = cluster
   return JSON.stringify({
     clusterId,
     clusterUuid,
     members: members.map(orderedMember),
     ...omitUndefined({ removed, effects, commandVersion, mailTlsSince, idSpace }),
     ...(time === undefined ? {} : { time: orderedTime(time) }),
+    // Each is built in one place, and so has one order of keys.
+    ...omitUndefined({ lastFailure, setAside }),
   })
 }
 

@@ -16,6 +16,7 @@ import { columnsFor } from './columns'
 import { MembershipProgress } from './MembershipProgress'
 import { NodePanel } from './NodePanel'
 import { PausedExpiry } from './PausedExpiry'
+import { RuleFailures } from './RuleFailures'
 import { healthHeadline, useStatus, worstProblemOf } from './status'
 
 export function ClusterPage({ subpath }: PageProps): ReactNode {
@@ -57,6 +58,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
           </Button>
         </div>
       )}
+      <RuleFailures status={status} />
       <PausedExpiry />
       {isStandalone && <p className="quiet">{t('singleNodeAdvice')}</p>}
       {status.removed && (

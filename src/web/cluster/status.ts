@@ -45,6 +45,14 @@ export type Status = {
     /** The number of leases, holds and reservations that await release. */
     readonly waiting: number
   } | null
+  /** The last command that met a bug in the server, and was refused. */
+  readonly last_failure: {
+    readonly revision: number
+    readonly command: string
+    readonly at: string
+  } | null
+  /** What the leader cannot end because of such a bug. */
+  readonly set_aside: readonly unknown[]
 }
 
 /** The status is polled faster while a member is joining or leaving. */

@@ -38,6 +38,7 @@ export function startJobs(node: SimulatedNode, context: ClusterContext): void {
     effectsOff: () => store.reads.cluster()?.effects === 'off',
     nextDueMs: () => store.reads.nextDueMs(),
     hasPendingDeletions: () => store.reads.hasPendingDeletions(),
+    firstRow: job => store.reads.pendingRows().first(job, driver.entryTimeMs()),
     openJobs: limit => store.reads.jobs.openJobs(limit),
     hasDataToTidy: cutoffs => store.reads.personal.hasRowsToTidy(cutoffs),
     storedRows: () => store.reads.retentionStats(),

@@ -1,8 +1,9 @@
 // /api/v1/cluster/* (and /cluster/*): membership status, and the state hash for comparing nodes.
 import { Type } from '@sinclair/typebox'
+import type { RuleFailure, SetAsideRow } from '../../../ledger/index.js'
 import type { ChangePosition } from '../../../store/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { view } from '../../answer/view.js'
+import { timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import type { RaftStatusView } from '../../ports.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -30,6 +31,25 @@ const LastChange = view<ChangePosition & { readonly hash: Uint8Array }>(
     hash: [Type.String(), ({ hash }) => Buffer.from(hash).toString('hex')],
   },
   { description: 'Hash of the last change; the same on nodes with the same applied index.' },
+)
+
+const LastFailure = view<RuleFailure>(
+  null,
+  {
+    revision: [Type.Integer(), ({ revision }) => revision],
+    command: [Type.String(), ({ command }) => command],
+    at: timestampField(({ timeMs }) => timeMs),
+  },
+  { description: 'The last command that met a bug in a rule, and was refused.', nullable: true },
+)
+
+const SetAside = view<SetAsideRow>(
+  null,
+  {
+    kind: [Type.String({ enum: ['allocation', 'reservation', 'number'] }), ({ kind }) => kind],
+    id: [Type.Integer(), ({ id }) => id],
+  },
+  { description: 'Cannot be ended by the leader because of a bug in a rule.' },
 )
 
 const StateHash = view<{ readonly appliedIndex: number; readonly hash: string }>('StateHash', {
@@ -83,6 +103,21 @@ const ClusterStatus = view<Status>('ClusterStatus', {
     ({ app }) => app.store.reads.cluster()?.clusterUuid ?? null,
   ],
   change_head: [LastChange.schema, ({ app }) => LastChange.toObject(app.store.reads.chainHead())],
+  last_failure: [
+    LastFailure.schema,
+    ({ app }) => {
+      const failure = app.store.reads.cluster()?.lastFailure
+      return failure === undefined ? null : LastFailure.toObject(failure)
+    },
+  ],
+  set_aside: [
+    Type.Array(SetAside.schema),
+    ({ app }) =>
+      app.store.reads
+        .pendingRows()
+        .setAside()
+        .map(row => SetAside.toObject(row)),
+  ],
 })
 
 /** @throws ApiError 404 */

@@ -1,0 +1,36 @@
+// An SQLite savepoint that also covers the state row, which stays in memory until the commit.
+import type { Database, Statement } from './open.js'
+import type { State } from './tables/state-row.js'
+
+/** One use at a time, but savepoints of different names may nest. */
+export class Savepoint {
+  readonly #begin: Statement
+  readonly #release: Statement
+  readonly #rollback: Statement
+  readonly #state: State
+  #saved: State
+
+  constructor(db: Database, name: string, state: State) {
+    this.#begin = db.prepare(`SAVEPOINT ${name}`)
+    this.#release = db.prepare(`RELEASE ${name}`)
+    this.#rollback = db.prepare(`ROLLBACK TO ${name}`)
+    this.#state = state
+    this.#saved = state
+  }
+
+  begin(): void {
+    this.#saved = { ...this.#state, sequences: { ...this.#state.sequences } }
+    this.#begin.run()
+  }
+
+  keep(): void {
+    this.#release.run()
+  }
+
+  /** Also ends the savepoints that were begun inside this one. */
+  undo(): void {
+    this.#rollback.run()
+    this.#release.run()
+    Object.assign(this.#state, this.#saved)
+  }
+}
