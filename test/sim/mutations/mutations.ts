@@ -115,8 +115,8 @@ export const mutations: readonly Mutation[] = [
     module: 'src/ledger/sessions',
     edits: [
       {
-        find: 'this.byNode.get(nodeId)?.outcomes.set(request.sequence, outcome)',
-        replace: 'void nodeId',
+        find: 'session.outcomes.set(sequence, outcome)',
+        replace: 'void session',
       },
     ],
   },
