@@ -95,3 +95,10 @@ t.test(
     t.end()
   },
 )
+
+t.test('a digest is the same on every node, and depends on the secret', t => {
+  t.equal(new Sealer(SECRET, seededBytes(2)).digest('hunter2'), sealer.digest('hunter2'))
+  t.not(new Sealer('another secret', seededBytes(1)).digest('hunter2'), sealer.digest('hunter2'))
+  t.not(sealer.digest('hunter3'), sealer.digest('hunter2'))
+  t.end()
+})
