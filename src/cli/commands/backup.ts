@@ -9,7 +9,7 @@ import { type BackupHeader, BackupReader } from '../../backup/index.js'
 import { type Stream, UnreachableError } from '../client.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
-import { type RestoreVerdict, verdictOnFile, verdictOnStream } from '../local/trial-restore.js'
+import { type RestoreVerdict, verdictOnFile, verdictOnStream } from '../local/index.js'
 import { show } from '../output.js'
 import { openTemporaryFile } from '../temporary-file.js'
 

@@ -1,6 +1,8 @@
 // The commands that work on a local data directory rather than through the API. Each is loaded when it is called.
 import type { CommandEntry } from '../index.js'
 
+export { type RestoreVerdict, verdictOnFile, verdictOnStream } from './trial-restore.js'
+
 export const localCommands: readonly CommandEntry[] = [
   {
     name: 'serve',

@@ -12,7 +12,7 @@ import { EntryMaker, genesis, membership, neverAborted, START_MS, silentLog } fr
 import { keyOfOccupant } from './model.js'
 import { retryWhileBusy } from './retry-while-busy.js'
 
-const RUNS = 30
+const RUNS = 20
 const SEED = 1
 const ADDRESSES = 16
 const VRF_IDS = [1, 2]
@@ -164,13 +164,25 @@ t.test('an index that followed every step answers like one built afresh', async 
         seen.add(`${last.action} in another VRF`)
       if (isRead) await changes(store, { limit: 1 })
     }
+    // Too rare by chance. From version 9 on, the same commands restore the address into the other VRF.
+    const misplace = async () => {
+      const { networkId = 1, vrfId = 1 } = store.reads.allocation(1) ?? {}
+      for (const command of [
+        release(1),
+        move(networkId, vrfId === 1 ? 'red' : 'default'),
+        restore(1),
+      ])
+        await run({ command, isRead: true })
+    }
     try {
       for (const command of opening) await run({ command, isRead: true })
       for (const step of atVersion8) await run(step)
+      await misplace()
       await assertWholeHistories(store)
       // The first command of version 9.
       await run({ command: repair(1, 2, 3, 4, 5, 6), isRead: false })
       for (const step of atVersion9) await run(step)
+      await misplace()
       await assertSameAsAfresh(store)
       const changesMax = Math.floor(store.reads.retentionStats().changes.count / 2)
       const limits = {
