@@ -2,6 +2,7 @@
 import { addressBits, type Command, formatCidr, type Request } from '../../src/ledger/index.js'
 import { aimed, type Step } from './model-requests.js'
 import { isLive } from './model-space.js'
+import { vrf } from './reshaping.js'
 import { HOUR_MS, network, numberPool, pool, type World } from './world.js'
 
 const STARTING_POOLS: readonly Command[] = [
@@ -25,10 +26,11 @@ export class History {
     private readonly send: (request: Request) => void,
   ) {}
 
-  /** Creates either one network or a few pools, then plays the steps. */
+  /** Creates a second VRF and either one network or a few pools, then plays the steps. */
   play(steps: readonly Step[]): void {
     const setup = steps.length % 2 === 0 ? [network('10.0.0.0/26')] : STARTING_POOLS
-    for (const command of setup) this.playStep({ do: 'request', command, key: null })
+    for (const command of [vrf('red'), ...setup])
+      this.playStep({ do: 'request', command, key: null })
     for (const step of steps) this.playStep(step)
   }
 
@@ -63,12 +65,12 @@ export class History {
     }
   }
 
-  /** Points the command at existing entities: usually live allocations, one time in eight also ended ones. */
+  /** Points the command at existing entities: live allocations, or ended ones to restore; one time in eight any. */
   private aim(command: Command): Command {
     const { rows } = this.world
     const allocations = rows.allocations()
-    const live = allocations.filter(isLive)
-    const targets = this.sequence % 8 === 0 || live.length === 0 ? allocations : live
+    const fit = allocations.filter(one => isLive(one) !== (command.type === 'allocation.restore'))
+    const targets = this.sequence % 8 === 0 || fit.length === 0 ? allocations : fit
     const { networks, numberPools } = rows.image()
     const [numbers, reservations] = [rows.numbers(), rows.reservations()]
     return aimed(command, { networks, allocations: targets, numberPools, numbers, reservations })
@@ -83,7 +85,8 @@ export class History {
     if (block === undefined) return
     const { family, first } = block
     const prefixLength = Math.min((block.prefixLength ?? 0) + longer, addressBits(family))
-    this.request(network(formatCidr({ family, first, prefixLength })), null)
+    const name = this.world.ledger.vrf(block.vrfId)?.name ?? ''
+    this.request(network(formatCidr({ family, first, prefixLength }), { vrf: name }), null)
   }
 
   private request(command: Command, key: number | null): void {

@@ -8,24 +8,22 @@ import {
   formatAddress,
   formatCidr,
   isSingleAddress,
-  lastAddress,
   type Network,
   networkRange,
   parseAddress,
   parseCidr,
-  type Refusal,
   type Reservation,
   type Result,
-  reservationText,
   type SubnetFacet,
   usableRange,
 } from '../../src/ledger/index.js'
+import { adopt, adoptedAt } from './model-adoption.js'
 import { detailsAfter, noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { coveredBy, isHolder, takenAt, takenByReservation } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { type Now, refuse } from './model-refused.js'
-import { type Cell, contains, isFree, isLive, ModelSpace, rangeOf, touches } from './model-space.js'
+import { type Cell, contains, isFree, isLive, ModelSpace, rangeOf, single } from './model-space.js'
 import { chooseBlock } from './model-strategies.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
@@ -66,41 +64,25 @@ export class ModelClaims {
     const cidr =
       'cidr' in command.place ? parseCidr(command.place.cidr) : this.freeChild(command.place)
     if ('reason' in cidr) throw new Error('the test makes no wrong CIDRs')
-    const exact = space.networks.find(
-      ({ family, first, prefixLength }) =>
-        family === cidr.family && first === cidr.first && prefixLength === cidr.prefixLength,
-    )
+    const vrfId =
+      'cidr' in command.place
+        ? this.findVrfId(command.vrf)
+        : this.findNetwork(command.place.parentId).vrfId
+    const exact = space.at(vrfId, cidr)
     if (exact !== undefined)
       refuse({ code: 'network-exists', id: exact.id, cidr: formatCidr(exact) })
-    const range = { first: cidr.first, last: lastAddress(cidr) }
-    const parent = space.around(1, cidr.family, range, cidr.prefixLength)[0]
-    // `around` is the parent's gateway; `moves` says whether it lies in the new network.
-    const around = parent?.subnet?.gateway ?? null
-    const moves = around !== null && contains(range, { first: around, last: around })
-    if (parent !== undefined && moves && around !== subnet?.gateway) {
-      const at = { cidr: formatCidr(cidr), networkId: parent.id }
-      refuse({ code: 'gateway-in-the-way', ...at, gateway: formatAddress(cidr.family, around) })
+    const [parent] = space.around(vrfId, cidr.family, networkRange(cidr), cidr.prefixLength)
+    const gateway = subnet?.gateway ?? null
+    const adopted = adoptedAt(space, { vrfId, cidr, parent, gateway, converting })
+    if (gateway !== null) {
+      const holder = adopted.reservations.findLast(one =>
+        contains(networkRange(one), single(gateway)),
+      )
+      if (holder) refuse(takenByReservation(holder, formatAddress(cidr.family, gateway)))
     }
-    const claims = parent === undefined ? [] : space.claims(parent.id, range)
-    // A network inside a live block takes over no claims; otherwise all claims in its range move to it.
-    const block = claims.find(
-      claim => claim.kind === 'block' && isLive(claim) && contains(claim, range),
-    )
-    const moved = block === undefined ? claims : []
-    for (const claim of moved) {
-      const fits = contains(usableRange(cidr), claim) && !(claim.kind === 'block' && isLive(claim))
-      if (!fits) refuse(this.inTheWay(formatCidr(cidr), claim))
-    }
-    // Reservations in its range move too, from the parent or, if there is none, from outside all networks (`waiting`).
-    const reserved = parent === undefined ? space.waiting(cidr.family) : space.reserved(parent.id)
-    const movedToo = reserved
-      .filter(one => one.id !== converting?.id)
-      .filter(one => touches(range, networkRange(one)))
-    this.checkReserved(cidr, movedToo, subnet?.gateway ?? null)
-    this.ids.network += 1
     const network: Network = {
-      id: this.ids.network,
-      vrfId: 1,
+      id: this.nextNetworkId(),
+      vrfId,
       family: cidr.family,
       first: cidr.first,
       prefixLength: cidr.prefixLength,
@@ -115,39 +97,25 @@ export class ModelClaims {
       revision: this.now.revision,
     }
     space.networks.push(network)
-    for (const claim of moved) {
-      space.replace({ ...claim, networkId: network.id, revision: this.now.revision })
-    }
-    for (const one of movedToo) {
-      this.putReservation({ ...one, networkId: network.id, revision: this.now.revision })
-    }
-    if (parent?.subnet && moves) {
-      const { timeMs: updatedMs, revision } = this.now
-      const bare = { ...parent.subnet, gateway: null }
-      space.replaceNetwork({ ...parent, subnet: bare, updatedMs, revision })
-    }
+    adopt(this, network, adopted)
     return network
   }
 
-  /** Refuses a new network if a reservation in its range would not fit in it or covers its gateway. */
-  private checkReserved(
-    cidr: Parameters<typeof usableRange>[0],
-    reserved: readonly Reservation[],
-    gateway: bigint | null,
-  ): void {
-    const usable = usableRange(cidr)
-    for (const one of reserved) {
-      const inside = one.prefixLength > cidr.prefixLength
-      if (inside && (!isSingleAddress(one) || contains(usable, networkRange(one)))) continue
-      const { id: reservationId } = one
-      const ip = reservationText(one)
-      refuse({ code: 'reservation-in-the-way', cidr: formatCidr(cidr), reservationId, ip })
-    }
-    if (gateway === null) return
-    const one = { first: gateway, last: gateway }
-    const holder = reserved.findLast(other => contains(networkRange(other), one))
-    if (holder === undefined) return
-    refuse(takenByReservation(holder, formatAddress(cidr.family, gateway)))
+  nextNetworkId(): number {
+    this.ids.network += 1
+    return this.ids.network
+  }
+
+  createVrf({ name, description }: Of<'vrf.create'>): Result {
+    const { vrfs } = this.space
+    if (vrfs.includes(name)) refuse({ code: 'vrf-exists', name, id: this.findVrfId(name) })
+    const { timeMs: createdMs, revision } = this.now
+    const id = vrfs.push(name)
+    return { type: 'vrf', vrf: { id, name, description, createdMs, revision, details: null } }
+  }
+
+  findVrfId(vrf: string): number {
+    return this.space.vrfs.indexOf(vrf) + 1 || refuse({ code: 'vrf-not-found', vrf })
   }
 
   putReservation(reservation: Reservation): Reservation {
@@ -161,16 +129,6 @@ export class ModelClaims {
   nextReservationId(): number {
     this.ids.reservation += 1
     return this.ids.reservation
-  }
-
-  private inTheWay(cidr: string, claim: Allocation): Refusal {
-    return { code: 'claim-in-the-way', cidr, allocationId: claim.id, claim: this.textOf(claim) }
-  }
-
-  textOf(claim: Allocation): string {
-    const first = formatAddress(claim.family, claim.first)
-    if (claim.prefixLength !== null) return `${first}/${claim.prefixLength}`
-    return claim.kind === 'run' ? `${first}-${formatAddress(claim.family, claim.last)}` : first
   }
 
   /** Finds the lowest free CIDR of that prefix length in the parent. */
@@ -268,7 +226,7 @@ export class ModelClaims {
     const allocation: Allocation = {
       id: this.ids.allocation,
       networkId: network.id,
-      vrfId: 1,
+      vrfId: network.vrfId,
       family: network.family,
       ...place,
       blockId: place.kind === 'block' && network.pool !== null ? this.nextBlockId() : null,
@@ -361,8 +319,8 @@ export class ModelClaims {
     if (family !== network.family || !contains(rangeOf(network), one)) {
       refuse({ code: 'address-outside-network', ip, networkId: network.id })
     }
-    // The most specific network around the address, in VRF 1 (999 exceeds every prefix length).
-    const holder = this.space.around(1, family, one, 999)[0]
+    // The most specific network around the address (999 exceeds every prefix length).
+    const holder = this.space.around(network.vrfId, family, one, 999)[0]
     if (holder !== undefined && holder.id !== network.id) {
       refuse({ code: 'address-in-child', ip, childId: holder.id, cidr: formatCidr(holder) })
     }

@@ -57,7 +57,8 @@ export class ModelConversions {
     const { space } = this.claims
     const { first, family, networkId } = found
     // `waiting` lists the active reservations that no network contains.
-    const others = networkId === null ? space.waiting(family) : space.reserved(networkId)
+    const others =
+      networkId === null ? space.waiting(found.vrfId, family) : space.reserved(networkId)
     const covering = others.find(
       one => one.id !== found.id && contains(networkRange(one), { first, last: first }),
     )

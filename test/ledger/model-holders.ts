@@ -1,7 +1,9 @@
 // Builds the refusals that say who holds an address. Part of the slow reference model that the ledger is compared with.
 import {
   type Allocation,
+  type Cidr,
   type ClaimHolder,
+  formatAddress,
   formatCidr,
   type Network,
   type Refusal,
@@ -51,4 +53,16 @@ export function reserver({ id, holder, expiresMs }: Reservation): ClaimHolder {
 /** The refusal a holder gets for their own reserved address when it lies inside another reservation, of a CIDR. */
 export function coveredBy({ id }: Reservation, covering: Reservation): Refusal {
   return { code: 'reservation-covered', id, coveringId: covering.id, cidr: formatCidr(covering) }
+}
+
+/** The refusal for a network that cannot have the claim in it. */
+export function inTheWay(cidr: Cidr, claim: Allocation): Refusal {
+  const obstacle = { allocationId: claim.id, claim: textOf(claim) }
+  return { code: 'claim-in-the-way', cidr: formatCidr(cidr), ...obstacle }
+}
+
+export function textOf(claim: Allocation): string {
+  const first = formatAddress(claim.family, claim.first)
+  if (claim.prefixLength !== null) return `${first}/${claim.prefixLength}`
+  return claim.kind === 'run' ? `${first}-${formatAddress(claim.family, claim.last)}` : first
 }

@@ -4,15 +4,15 @@ import type { Allocation, Command, Network, Result } from '../../src/ledger/inde
 import type { ModelClaims } from './model-claims.js'
 import { detailsAfter, noDetails } from './model-details.js'
 import { type Now, refuse } from './model-refused.js'
-import { contains, isLive, type ModelSpace, rangeOf } from './model-space.js'
+import { isInside, isLive, type ModelSpace, rangeOf } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
 /** The region that the network is, or lies in. */
 export function regionOf(space: ModelSpace, network: Network): Network | undefined {
-  const { family, prefixLength } = network
-  // The larger networks that contain it in the default VRF (id 1), most specific first.
-  const around = space.around(1, family, rangeOf(network), prefixLength)
+  const { vrfId, family, prefixLength } = network
+  // The larger networks that contain it, most specific first.
+  const around = space.around(vrfId, family, rangeOf(network), prefixLength)
   return [network, ...around].find(({ region }) => region !== null)
 }
 
@@ -29,7 +29,7 @@ export function hostsIn(space: ModelSpace, region: Network): Allocation[] {
     // The network that the allocation is directly in; undefined if it does not count as a host.
     const home =
       isLive(claim) && claim.kind !== 'block' ? space.network(claim.networkId) : undefined
-    return home !== undefined && home.family === 4 && contains(rangeOf(region), rangeOf(home))
+    return home !== undefined && (home.id === region.id || isInside(home, region))
   })
 }
 

@@ -54,7 +54,7 @@ export class ModelPools {
     const holder = space.networks.find(network => network.pool?.name === name)?.pool
     if (holder) refuse({ code: 'pool-exists', kind: 'ip', pool: name, id: holder.id })
     // The network that already has this CIDR, if any.
-    const there = space.networks.find(network => formatCidr(network) === formatCidr(cidr))
+    const there = space.at(1, cidr)
     if (there?.pool) {
       const at = { networkId: there.id, cidr: formatCidr(there) }
       refuse({ code: 'network-has-pool', ...at, pool: there.pool.name })

@@ -7,19 +7,18 @@ import {
   lastAddress,
   type Network,
 } from '../../src/ledger/index.js'
-import { contains, isFree, isLive, type ModelSpace, rangeOf } from './model-space.js'
-
-/** The default VRF's id. */
-const VRF_ID = 1
+import { contains, isFree, isInside, isLive, type ModelSpace, rangeOf } from './model-space.js'
 
 /** @throws naming the first query whose result differs from the model's. */
 export function checkQueries(ledger: Ledger, space: ModelSpace): void {
-  same([...ledger.networksInTreeOrder(VRF_ID)], inTreeOrder(space), 'networks in tree order')
+  for (let vrfId = 1; vrfId <= space.vrfs.length; vrfId++) {
+    same([...ledger.networksInTreeOrder(vrfId)], space.inTreeOrder(vrfId), 'networks in tree order')
+  }
   for (const network of space.networks) checkNetwork(ledger, space, network)
 }
 
 function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void {
-  const { id, family, first, prefixLength } = network
+  const { id, vrfId, family, first, prefixLength } = network
   // A cell is one of the network's own addresses (those outside its inner networks), with its state.
   const cells = space.cells(network).filter(cell => cell.usable)
   const own = cells.map(({ address }) => address)
@@ -50,51 +49,37 @@ function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void
   const { allocated, total } = space.statistics(network)
   const utilization = total === 0n ? 0 : Math.round((Number(allocated) * 10_000) / Number(total))
   same(ledger.utilization(id), utilization, `the utilization of network ${id}`)
-  same(
-    ledger.surroundings(VRF_ID, network, 2),
-    surroundings(space, network),
-    `what is around ${id}`,
-  )
+  same(ledger.surroundings(vrfId, network, 2), surroundings(space, network), `what is around ${id}`)
   const longer = Math.min(prefixLength + 1, addressBits(family))
-  const half = { family, first, prefixLength: longer }
-  same(ledger.surroundings(VRF_ID, half, 2), surroundings(space, half), `what is around half ${id}`)
+  const half = { vrfId, family, first, prefixLength: longer }
+  same(ledger.surroundings(vrfId, half, 2), surroundings(space, half), `what is around half ${id}`)
   const address = { family, value: first }
   // 999 exceeds every prefix length, so this finds the most specific network.
-  const at = space.around(VRF_ID, family, { first, last: first }, 999)[0]
-  same(ledger.networkAt(VRF_ID, address), at ?? null, `the network at ${first}`)
-}
-
-function isInside(inner: Network, outer: Network): boolean {
-  if (inner.family !== outer.family || inner.prefixLength <= outer.prefixLength) return false
-  return contains(rangeOf(outer), rangeOf(inner))
+  const at = space.around(vrfId, family, { first, last: first }, 999)[0]
+  same(ledger.networkAt(vrfId, address), at ?? null, `the network at ${first}`)
 }
 
 /** The network at exactly this CIDR, those that contain it (outermost first), and the first two directly inside it. */
-function surroundings(space: ModelSpace, cidr: Pick<Network, 'family' | 'first' | 'prefixLength'>) {
-  const { family, first, prefixLength } = cidr
+function surroundings(
+  space: ModelSpace,
+  cidr: Pick<Network, 'vrfId' | 'family' | 'first' | 'prefixLength'>,
+) {
+  const { vrfId, family, first, prefixLength } = cidr
   const range = { first, last: lastAddress(cidr) }
-  const containing = space.around(VRF_ID, family, range, prefixLength).reverse()
+  const containing = space.around(vrfId, family, range, prefixLength).reverse()
   const parent = containing.at(-1)
-  const exact = space.networks.find(
-    one => one.family === family && one.first === first && one.prefixLength === prefixLength,
-  )
+  const exact = space.at(vrfId, cidr)
   const below = (exact ?? parent)?.id
-  const inside = inTreeOrder(space).filter(
-    one =>
-      one.family === family &&
-      one !== exact &&
-      contains(range, rangeOf(one)) &&
-      space.parent(one)?.id === below,
-  )
+  const inside = space
+    .inTreeOrder(vrfId)
+    .filter(
+      one =>
+        one.family === family &&
+        one !== exact &&
+        contains(range, rangeOf(one)) &&
+        space.parent(one)?.id === below,
+    )
   return { exact: exact ?? null, containing, inside: inside.slice(0, 2) }
-}
-
-function inTreeOrder(space: ModelSpace): Network[] {
-  return [...space.networks].sort((a, b) => {
-    if (a.family !== b.family) return a.family - b.family
-    if (a.first !== b.first) return a.first < b.first ? -1 : 1
-    return a.prefixLength - b.prefixLength
-  })
 }
 
 /** Expands ranges to single addresses. */

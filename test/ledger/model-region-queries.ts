@@ -3,7 +3,7 @@ import type { Ledger, Network } from '../../src/ledger/index.js'
 import type { Model } from './model.js'
 import { hostsIn } from './model-hosts.js'
 import { same } from './model-queries.js'
-import { contains, type ModelSpace, rangeOf } from './model-space.js'
+import { isInside, type ModelSpace } from './model-space.js'
 
 /** @throws naming the first query whose result differs from the model's. */
 export function checkRegions(ledger: Ledger, { space, countries }: Model): void {
@@ -20,9 +20,7 @@ export function checkRegions(ledger: Ledger, { space, countries }: Model): void 
 }
 
 function figuresOf(space: ModelSpace, region: Network) {
-  const inside = space.networks.filter(one => {
-    return one.family === region.family && contains(rangeOf(region), rangeOf(one))
-  })
+  const inside = space.networks.filter(one => one === region || isInside(one, region))
   const figures = inside.map(one => space.statistics(one))
   const sum = (numbers: readonly bigint[]) => numbers.reduce((all, one) => all + Number(one), 0)
   return {

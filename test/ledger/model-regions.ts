@@ -41,7 +41,7 @@ export class ModelRegions {
       refuse({ code: 'invalid', field: 'cidr', value: cidr, reason })
     }
     // An existing network with this CIDR becomes the region; a given description or tags replace its own.
-    const there = this.claims.space.networks.find(network => formatCidr(network) === cidr)
+    const there = this.claims.space.inTreeOrder(1).find(network => formatCidr(network) === cidr)
     if (there?.region) refuse({ code: 'region-exists', id: there.id, cidr })
     this.checkName(name, xOf(cidr), null)
     const { timeMs: createdMs, userId: createdBy, actor } = this.now
@@ -117,10 +117,10 @@ export class ModelRegions {
     const { space } = this.claims
     const range = { first, last: first + 255n }
     const isThere = (one: Network) => one.family === 4 && contains(range, rangeOf(one))
-    if (space.networks.some(isThere)) return false
+    if (space.inTreeOrder(1).some(isThere)) return false
     // The most specific IPv4 network around the /24 in VRF 1. `waiting` lists the reservations outside all networks.
     const around = space.around(1, 4, range, 24)[0]
-    const reserved = around === undefined ? space.waiting(4) : space.reserved(around.id)
+    const reserved = around === undefined ? space.waiting(1, 4) : space.reserved(around.id)
     if (reserved.some(one => touches(range, networkRange(one)))) return false
     if (around === undefined) return true
     const gateway = around.subnet?.gateway ?? -1n

@@ -20,6 +20,7 @@ import { aimedAtOffice, atHolder, subnetCommands } from './model-office-requests
 import { aimedAtPool, numberCommands, poolCommands, transactions } from './model-pool-requests.js'
 import { aimedAtRegion, regionCommands } from './model-region-requests.js'
 import { atWaiting, reservationCommands } from './model-reservation-requests.js'
+import { aimedAtShape, reshapeCommands } from './model-reshape-requests.js'
 import {
   allocate,
   childNetwork,
@@ -139,6 +140,7 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 3, arbitrary: childNetworks },
   { weight: 1, arbitrary: networkUpdates },
   { weight: 2, arbitrary: networkIds.map(id => deleteNetwork(id)) },
+  { weight: 6, arbitrary: reshapeCommands },
   { weight: 14, arbitrary: allocations },
   { weight: 6, arbitrary: releases },
   { weight: 6, arbitrary: restores },
@@ -166,6 +168,34 @@ const commandsAboutRegions: fc.Arbitrary<Command> = fc.oneof(
   { weight: 4, arbitrary: reservationCommands(addresses) },
   { weight: 3, arbitrary: allocations },
   { weight: 1, arbitrary: bulks },
+)
+const blocks = fc
+  .tuple(networkIds, fc.constantFrom(3, 3, 4), ttls)
+  .map(([networkId, prefixLength, ttlMs]) => allocate(networkId, { prefixLength }, { ttlMs }))
+const holds = networkIds.map((id): Command => {
+  return { type: 'network.update', id, ifRevision: null, set: { holdHours: 1 } }
+})
+const fillings = fc.oneof(
+  { weight: 6, arbitrary: addresses.map(({ text }) => allocate(0, { ip: text })) },
+  { weight: 2, arbitrary: blocks },
+  { weight: 6, arbitrary: releases },
+  { weight: 1, arbitrary: holds },
+)
+/** Mostly about the shape of networks, and about what is in them or was. */
+const commandsAboutShapes: fc.Arbitrary<Command> = fc.oneof(
+  { weight: 8, arbitrary: commands },
+  { weight: 16, arbitrary: reshapeCommands },
+  { weight: 2, arbitrary: networks },
+  { weight: 1, arbitrary: networks.map(command => ({ ...command, vrf: 'red' })) },
+  { weight: 1, arbitrary: networkIds.map(id => deleteNetwork(id)) },
+  { weight: 1, arbitrary: holds },
+  { weight: 6, arbitrary: allocations },
+  { weight: 4, arbitrary: blocks },
+  { weight: 7, arbitrary: releases },
+  { weight: 4, arbitrary: restores },
+  { weight: 2, arbitrary: fc.constant(expire()) },
+  { weight: 3, arbitrary: subnetCommands(networks, addresses) },
+  { weight: 5, arbitrary: reservationCommands(addresses) },
 )
 /** Idempotency keys; null for none. */
 const keys = fc.oneof(
@@ -208,6 +238,17 @@ export const historiesOfRegions: fc.Arbitrary<Step[]> = fc.array(
   stepOf(commandsAboutRegions),
   LENGTH,
 )
+
+/** These begin with addresses all over the first network: in use, on hold and released. */
+export const historiesOfShapes: fc.Arbitrary<Step[]> = fc
+  .tuple(
+    fc.array(fillings, { minLength: 4, maxLength: 16, size: 'max' }),
+    fc.array(stepOf(commandsAboutShapes), LENGTH),
+  )
+  .map(([filling, steps]) => [
+    ...filling.map((command): Step => ({ do: 'request', command, key: null })),
+    ...steps,
+  ])
 
 /**
  * Adjusts what an allocation asks for (its `place`) to fit the network, or to just miss: by at most one address, or
@@ -259,6 +300,11 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
     case 'network.update':
     case 'network.delete':
       return { ...command, id: aim(command.id, networks) }
+    case 'network.resize':
+    case 'network.split':
+    case 'network.merge':
+    case 'network.move':
+      return { ...command, ...aimedAtShape(command, targets) }
     case 'allocation.release':
     case 'allocation.restore':
     case 'allocation.renew': {

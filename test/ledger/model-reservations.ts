@@ -22,6 +22,7 @@ import {
   reserver,
   takenAt,
   takenByReservation,
+  textOf,
 } from './model-holders.js'
 import { type Now, refuse } from './model-refused.js'
 import { contains, isFree, rangeOf, touches } from './model-space.js'
@@ -113,7 +114,7 @@ export class ModelReservations {
     if (network !== undefined) return network
     const one = { first, last: first }
     const taker = this.claims.space
-      .waiting(family)
+      .waiting(1, family)
       .findLast(other => contains(networkRange(other), one))
     if (taker === undefined || this.isMyRange(taker)) return undefined
     return refuse(takenByReservation(taker, ip))
@@ -124,18 +125,17 @@ export class ModelReservations {
     const { space } = this.claims
     const range = networkRange(cidr)
     const text = formatCidr(cidr)
-    const inside = space.networks
-      .filter(network => network.family === cidr.family && contains(range, rangeOf(network)))
-      .sort((a, b) =>
-        a.first === b.first ? a.prefixLength - b.prefixLength : a.first < b.first ? -1 : 1,
-      )[0]
+    const inside = space
+      .inTreeOrder(1)
+      .find(network => network.family === cidr.family && contains(range, rangeOf(network)))
     if (inside !== undefined) {
       const network = formatCidr(inside)
       refuse({ code: 'network-in-the-way', cidr: text, networkId: inside.id, network })
     }
     const network = space.around(1, cidr.family, range, cidr.prefixLength)[0]
     if (network !== undefined) this.checkFree(network, cidr)
-    const reserved = network === undefined ? space.waiting(cidr.family) : space.reserved(network.id)
+    const reserved =
+      network === undefined ? space.waiting(1, cidr.family) : space.reserved(network.id)
     const other = reserved
       .filter(one => touches(range, networkRange(one)))
       .find(one => !isSingleAddress(one) || !isHolder(this.now, one))
@@ -151,7 +151,7 @@ export class ModelReservations {
     const text = formatCidr(cidr)
     const [claim] = space.claims(network.id, range)
     if (claim !== undefined) {
-      const taken = this.claims.textOf(claim)
+      const taken = textOf(claim)
       refuse({ code: 'range-taken', cidr: text, taken, holder: claimHolder(claim) })
     }
     const gateway = space.cells(network).find(cell => cell.gateway)?.address

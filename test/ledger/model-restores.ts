@@ -9,7 +9,15 @@ import type { ModelClaims } from './model-claims.js'
 import { takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { refuse } from './model-refused.js'
-import { isFree, isHeld, isLive, type ModelSpace } from './model-space.js'
+import {
+  contains,
+  isFree,
+  isHeld,
+  isLive,
+  type ModelSpace,
+  rangeOf,
+  single,
+} from './model-space.js'
 import { endedSince } from './model-strategies.js'
 
 /** Restores the allocation and returns it. `claims.now` has the revision and time of the command being applied. */
@@ -17,7 +25,7 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
   const { now, space } = claims
   const { id, ifRevision, ttlMs } = command
   const found = space.allocation(id) ?? refuse({ code: 'allocation-not-found', id })
-  const network = claims.findNetwork(found.networkId)
+  const network = networkFor(space, found)
   if (ifRevision !== null && ifRevision !== found.revision) {
     refuse({ code: 'revision-mismatch', expected: ifRevision, actual: found.revision })
   }
@@ -28,11 +36,17 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
     refuse({ code: 'lease-over', id, until: new Date(expiresMs).toISOString() })
   }
   checkMayAllocate(space, network)
-  if (!isHeld(found)) checkPlace(claims, network, found)
-  // A block in a pool needs a block id. It has none if it ended before its network became a pool.
+  // A hold ends with its network.
+  if (!isHeld(found) || network.id !== found.networkId) {
+    checkPlace(claims, network, found)
+    checkPool(space, network, found)
+  }
+  // A block in a pool needs a block id. It has none if it has never been in one.
   const isNumbered = found.kind !== 'block' || found.blockId !== null || network.pool === null
   return claims.put({
     ...found,
+    networkId: network.id,
+    vrfId: network.vrfId,
     blockId: isNumbered ? found.blockId : claims.nextBlockId(),
     details: found.details && { ...found.details, releaseReason: null },
     status: 'allocated',
@@ -43,9 +57,35 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
   })
 }
 
+/** The smallest network around the allocation; if there is none, the largest around its first address. */
+function networkFor(space: ModelSpace, found: Allocation): Network {
+  const { family, first } = found
+  const own = space.network(found.networkId)
+  if (own !== undefined && (isLive(found) || isHeld(found))) return own
+  // 999 exceeds every prefix length.
+  const around = space.around(vrfIdFor(space, found), family, single(first), 999)
+  // A block does not go into another network of its own size.
+  const fitting = around
+    .filter(network => network === own || network.prefixLength !== found.prefixLength)
+    .find(network => contains(rangeOf(network), found))
+  const ip = formatAddress(family, first)
+  return fitting ?? around.at(-1) ?? refuse({ code: 'address-in-no-network', ip })
+}
+
+/** The VRF of its network, or of an heir of that which has been moved; failing both, the VRF it ended in. */
+function vrfIdFor(space: ModelSpace, found: Allocation): number {
+  const own = space.network(found.networkId)
+  if (own !== undefined && contains(rangeOf(own), single(found.first))) return own.vrfId
+  const heirs = space.networks.filter(({ id }) => space.heirsOf(found).has(id))
+  return heirs.find(({ vrfId }) => vrfId !== found.vrfId)?.vrfId ?? found.vrfId
+}
+
 /** Refuses unless the allocation's addresses can be taken again. A "cell" is the state of one address. */
 function checkPlace(claims: ModelClaims, network: Network, found: Allocation): void {
   const { space } = claims
+  const checkUsable = (address: bigint) => claims.own(network, formatAddress(found.family, address))
+  if (!contains(rangeOf(network), found)) checkUsable(found.last)
+  if (found.kind !== 'block') [found.first, found.last].forEach(checkUsable)
   const cells = space.cells(network)
   for (let address = found.first; address <= found.last; address += 1n) {
     const cell = cells.find(one => one.address === address)
@@ -56,15 +96,20 @@ function checkPlace(claims: ModelClaims, network: Network, found: Allocation): v
     if (cell === undefined || cell.claim === null) claims.own(network, ip)
     if (cell !== undefined) refuse(takenAt(network, cell, ip))
   }
-  if (found.kind === 'block' || !isLastOfAny(space, network, found)) return
-  // The pool hands out what has been free longest, and restoring would erase this release from its history.
-  refuse({ code: 'allocation-rests', id: found.id, pool: network.pool?.name ?? '' })
 }
 
-/** Whether a least_recently_released pool relies on this allocation for the last release time of any address. */
-function isLastOfAny(space: ModelSpace, network: Network, found: Allocation): boolean {
-  if (network.pool?.strategy !== 'least_recently_released') return false
-  const ended = endedSince(space, network)
+/** A least_recently_released pool hands out what has been free longest, and a restore would erase this release. */
+function checkPool(space: ModelSpace, network: Network, found: Allocation): void {
+  const own = space.network(found.networkId)
+  if (own?.pool?.strategy !== 'least_recently_released') return
+  const ended = endedSince(space, own)
+  const isNeeded =
+    own === network ? found.kind !== 'block' && isLastOfAny(ended, found) : ended.includes(found)
+  if (isNeeded) refuse({ code: 'allocation-rests', id: found.id, pool: own.pool.name })
+}
+
+/** Whether its release is the last one of any of its addresses. */
+function isLastOfAny(ended: readonly Allocation[], found: Allocation): boolean {
   for (let at = found.first; at <= found.last; at += 1n) {
     const last = ended.findLast(claim => claim.first <= at && at <= claim.last)
     if (last?.id === found.id) return true

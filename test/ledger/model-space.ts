@@ -2,6 +2,7 @@
 // claim is an allocation that is live or on hold.
 import {
   type Allocation,
+  type Cidr,
   type Family,
   isSingleAddress,
   lastAddress,
@@ -38,12 +39,20 @@ export const rangeOf = (network: Network): Range => {
   return { first: network.first, last: lastAddress(network) }
 }
 
+export const single = (address: bigint): Range => ({ first: address, last: address })
+
+/** Whether it is a smaller network in the other's range and VRF. */
+export function isInside(inner: Network, outer: Network): boolean {
+  if (inner.vrfId !== outer.vrfId || inner.family !== outer.family) return false
+  return inner.prefixLength > outer.prefixLength && contains(rangeOf(outer), rangeOf(inner))
+}
+
 /** Whether the ranges overlap. */
 export const touches = (one: Range, other: Range) =>
   one.first <= other.last && other.first <= one.last
 
 /** Orders by address, with a CIDR before the addresses inside it. */
-function outerFirst(a: Reservation, b: Reservation): number {
+function outerFirst(a: Cidr, b: Cidr): number {
   if (a.first !== b.first) return a.first < b.first ? -1 : 1
   return a.prefixLength - b.prefixLength
 }
@@ -52,6 +61,31 @@ export class ModelSpace {
   networks: Network[] = []
   allocations: Allocation[] = []
   reservations: Reservation[] = []
+  /** The names of the VRFs, whose ids count from 1. */
+  readonly vrfs = ['default']
+  private readonly heirs = new Map<string, Set<number>>()
+
+  /** The ids of the networks that got an ended allocation's first address by splits and merges since it last changed. */
+  heirsOf({ id, revision }: Allocation): Set<number> {
+    const key = `${id} at ${revision}`
+    const heirs = this.heirs.get(key) ?? new Set()
+    this.heirs.set(key, heirs)
+    return heirs
+  }
+
+  /** The network with exactly this CIDR. */
+  at(vrfId: number, cidr: Cidr): Network | undefined {
+    return this.networks
+      .filter(network => network.vrfId === vrfId && network.family === cidr.family)
+      .find(({ first, prefixLength }) => first === cidr.first && prefixLength === cidr.prefixLength)
+  }
+
+  /** The VRF's networks by family and address, each before those inside it. */
+  inTreeOrder(vrfId: number): Network[] {
+    return this.networks
+      .filter(network => network.vrfId === vrfId)
+      .sort((a, b) => a.family - b.family || outerFirst(a, b))
+  }
 
   network(id: number): Network | undefined {
     return this.networks.find(network => network.id === id)
@@ -77,9 +111,10 @@ export class ModelSpace {
   }
 
   /** Active reservations that no network contains. */
-  waiting(family: Family): Reservation[] {
+  waiting(vrfId: number, family: Family): Reservation[] {
     return this.reservations
-      .filter(one => one.networkId === null && one.family === family && one.status === 'active')
+      .filter(one => one.networkId === null && one.status === 'active')
+      .filter(one => one.vrfId === vrfId && one.family === family)
       .sort(outerFirst)
   }
 

@@ -35,7 +35,7 @@ export class ModelSubnets {
     if ('reason' in cidr) throw new Error('the test makes no wrong CIDRs')
     const subnet = { ...facts, gateway: addressOf(facts.gateway), createdBy: this.now.userId }
     // A network that already exists with this CIDR becomes the subnet.
-    const there = space.networks.find(network => formatCidr(network) === formatCidr(cidr))
+    const there = space.at(1, cidr)
     if (there?.subnet) refuse({ code: 'subnet-exists', id: there.id, cidr: formatCidr(there) })
     if (there !== undefined) {
       this.checkGateway(there, facts.gateway)

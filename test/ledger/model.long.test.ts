@@ -7,156 +7,43 @@ import {
   type Change,
   type Command,
   type Image,
-  isSingleAddress,
   Network,
-  networkRange,
-  type Outcome,
   type Request,
-  usableRange,
 } from '../../src/ledger/index.js'
 import { imageOf } from '../../src/ledger/records/record.js'
 import { Reservation } from '../../src/ledger/reservations/entities.js'
 import { History } from './history.js'
 import { Model } from './model.js'
+import {
+  EXPECTED,
+  note,
+  noteMove,
+  noteOffice,
+  noteRegion,
+  noteRestore,
+  noteRetirement,
+  outcomeName,
+  seen,
+} from './model-cases.js'
+import { checkOverlaps, checkReserved } from './model-invariants.js'
 import { checkQueries, same } from './model-queries.js'
 import { checkRegions } from './model-region-queries.js'
-import { histories, historiesOfRegions, type Step } from './model-requests.js'
-import { contains, isHeld, isLive, type ModelSpace, rangeOf, touches } from './model-space.js'
-import { reserve } from './office.js'
+import { histories, historiesOfRegions, historiesOfShapes, type Step } from './model-requests.js'
+import { isLive, rangeOf } from './model-space.js'
+import { cancel, reserve, updateSubnet } from './office.js'
 import { region, retire, updateRegion } from './regions-world.js'
-import { allocate, block, network, pool, World } from './world.js'
+import { merge, move, resize, split, vrf } from './reshaping.js'
+import { allocate, block, deleteNetwork, network, pool, release, restore, World } from './world.js'
 
 const RUNS = 240
 /** Runs with sequences that concentrate on regions. */
 const RUNS_OF_REGIONS = 120
+/** Runs with sequences that concentrate on resizing, splitting, merging and moving networks. */
+const RUNS_OF_SHAPES = 240
 /** On a slow machine the runs above end early. The last test still goes on until every case has occurred. */
 const BUDGET = { interruptAfterTimeLimit: 20_000 }
 /** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
 const MORE_ROUNDS_MAX = 16
-
-/** How often each case occurred in all runs. A comparison proves nothing about a case that never occurs. */
-const seen = new Map<string, number>()
-
-function note(what: string): void {
-  seen.set(what, (seen.get(what) ?? 0) + 1)
-}
-
-/**
- * The commands, refusals and special cases that the random sequences must reach. `step x` is the refusal x inside a
- * bulk request or transaction. The special cases are defined where they are passed to `note`.
- */
-const EXPECTED = [
-  'network.create',
-  'network.update',
-  'network.delete',
-  'allocation.create',
-  'allocation.release',
-  'allocation.renew',
-  'allocation.restore',
-  'bulk',
-  'expire',
-  'retried',
-  'replayed',
-  'held',
-  'stale-request',
-  'idempotency-key-reused',
-  'network-exists',
-  'network-in-use',
-  'network-not-found',
-  'invalid',
-  'claim-in-the-way',
-  'allocation-ended',
-  'allocation-not-found',
-  'revision-mismatch',
-  'block-in-use',
-  'larger-than-network',
-  'no-space',
-  'address-taken',
-  'address-not-usable',
-  'address-outside-network',
-  'address-in-child',
-  'step no-space',
-  'subnet.create',
-  'subnet.update',
-  'subnet-exists',
-  'gateway-in-the-way',
-  'reservation.create',
-  'reservation.cancel',
-  'reservation-not-found',
-  'reservation-ended',
-  'reservation-not-yours',
-  'reservation-in-the-way',
-  'reservation.place',
-  'reservation.convert',
-  'reservation.dismiss',
-  'reservation-active',
-  'range-taken',
-  'network-in-the-way',
-  'became a region',
-  'became a host',
-  'an address in a CIDR',
-  'a CIDR around an address',
-  'a CIDR over an edge',
-  'a CIDR in a pool',
-  'waited and moved in',
-  'address-in-no-network',
-  'country.create',
-  'country.update',
-  'country.delete',
-  'country-exists',
-  'country-not-found',
-  'country-range-taken',
-  'region.create',
-  'region.update',
-  'region.retire',
-  'hosts.create',
-  'host.update',
-  'tags.apply',
-  'region-exists',
-  'region-not-found',
-  'region-name-taken',
-  'region-reserved',
-  'step region-reserved',
-  'hostname-taken',
-  'host-not-found',
-  'not-signed-in',
-  'the next region of a country',
-  'a network became a region',
-  'a host of a network inside a region',
-  'a region kept',
-  'hosts went with their region',
-  'reservations went with their region',
-  'taken by a gateway',
-  'taken by a reservation',
-  'reservation.converted',
-  'reservation.expired',
-  'reservation.moved',
-  'gateway moved',
-  'gateway took over',
-  'network kept',
-  'pool.create',
-  'pool.update',
-  'pool.delete',
-  'block.allocate',
-  'block.release',
-  'number-pool.create',
-  'number-pool.update',
-  'number-pool.delete',
-  'number.allocate',
-  'number.release',
-  'transaction',
-  'sweep',
-  'pool-not-found',
-  'pool-exists',
-  'network-has-pool',
-  'pool-in-use',
-  'pool-exhausted',
-  'block-not-found',
-  'number-taken',
-  'number-not-found',
-  'step invalid',
-  'step pool-not-found',
-]
 
 /** Sends the same requests to a ledger and to the model. */
 class Comparison {
@@ -182,7 +69,7 @@ class Comparison {
     this.checkNumbers()
     this.checkRows()
     const effective = outcome.ok && outcome.originalRevision === world.revision
-    this.checkChanges(effective)
+    this.checkChanges(request.command, effective)
   }
 
   /** Statistics, nesting and free space must match the model. */
@@ -256,7 +143,7 @@ class Comparison {
    * Each history record must start where the entity's previous one ended, and the last must match its row. A command
    * without effect must write none.
    */
-  private checkChanges(effective: boolean): void {
+  private checkChanges(command: Command, effective: boolean): void {
     const { revision } = this.world
     const all = this.world.rows.changes()
     const added = all.slice(this.checkedChanges)
@@ -266,6 +153,7 @@ class Comparison {
     added.forEach((change, at) => {
       same([change.revision, change.n], [revision, at], 'the place of a Change')
       this.join(change)
+      noteMove(command, change)
     })
     const { networks, allocations, reservations } = this.model.space
     for (const row of networks.filter(row => row.revision === revision)) {
@@ -294,105 +182,7 @@ class Comparison {
     this.latest.set(name, change.after)
     noteOffice(change)
     noteRegion(change)
-  }
-}
-
-/** Counts the special cases that involve subnets and reservations. */
-function noteOffice({ action, n, before, after }: Change): void {
-  if (action.startsWith('reservation.')) note(action)
-  if (action === 'reservation.converted' && after?.made_network_id != null) note('became a region')
-  // It was reserved outside all networks, and a network has now been created around it.
-  if (action === 'reservation.moved' && before?.network_id === null) note('waited and moved in')
-  const gone = before?.gateway != null && after?.gateway === null
-  // A pool was deleted, but its network stays because it is also a subnet.
-  if (action === 'pool.deleted' && after?.vlan_id !== undefined) note('network kept')
-  if (action === 'network.updated' && n > 0 && gone) note('gateway moved')
-}
-
-function noteRegion({ action, regionId, before, after }: Change): void {
-  const became = before?.region_name === undefined && after?.region_name !== undefined
-  if (action === 'network.updated' && became) note('a network became a region')
-  if (action === 'pool.deleted' && after?.region_name !== undefined) note('a region kept')
-  const isInside = regionId !== undefined && after?.network_id !== regionId
-  if (action === 'allocation.created' && isInside) note('a host of a network inside a region')
-}
-
-function noteRetirement(changes: readonly Change[]): void {
-  const actions = new Set(changes.map(({ action }) => action))
-  if (!actions.has('network.deleted')) return
-  if (actions.has('allocation.released')) note('hosts went with their region')
-  if (actions.has('reservation.cancelled')) note('reservations went with their region')
-}
-
-/** The case to count. `retried`: a node resent the request. `replayed`: the outcome came from an idempotency key. */
-function outcomeName(request: Request, outcome: Outcome, revision: number): string {
-  if (outcome.revision !== revision) return 'retried'
-  if (outcome.originalRevision !== revision) return 'replayed'
-  if (outcome.ok && outcome.result.type === 'conversion' && outcome.result.allocation !== null) {
-    note('became a host')
-  }
-  const { command } = request
-  if (outcome.ok && command.type === 'region.create' && 'country' in command.place) {
-    note('the next region of a country')
-  }
-  if (outcome.ok) return command.type
-  const { refusal } = outcome
-  if (refusal.code === 'address-taken') note(`taken by a ${refusal.holder.kind}`)
-  return refusal.code === 'step-refused' ? `step ${refusal.refusal.code}` : refusal.code
-}
-
-/**
- * No two claims overlap, and live addresses are usable in their network. Checked on the model, whose rows equal the
- * ledger's.
- */
-function checkOverlaps(space: ModelSpace): void {
-  for (const network of space.networks) {
-    const claims = space.claims(network.id, { first: 0n, last: 1n << 128n })
-    claims.forEach((claim, at) => {
-      const next = claims[at + 1]
-      if (next !== undefined && next.first <= claim.last) {
-        throw new Error(`claims ${claim.id} and ${next.id} overlap`)
-      }
-    })
-    const own = new Map(space.cells(network).map(cell => [cell.address, cell]))
-    for (const claim of claims.filter(claim => claim.kind !== 'block' && isLive(claim))) {
-      for (let at = claim.first; at <= claim.last; at += 1n) {
-        if (!own.get(at)?.usable) throw new Error(`claim ${claim.id} has ${at} outside its network`)
-      }
-    }
-  }
-  if (space.allocations.some(isHeld)) note('held')
-}
-
-/** Nothing overlaps a reservation, except an address reserved inside a CIDR by the same holder. */
-function checkReserved(space: ModelSpace): void {
-  const active = space.reservations.filter(({ status }) => status === 'active')
-  for (const one of active) {
-    const range = networkRange(one)
-    const what = `reservation ${one.id}`
-    for (const other of active) {
-      if (other.id <= one.id || other.family !== one.family) continue
-      if (!touches(range, networkRange(other))) continue
-      const [outer, inner] = one.prefixLength < other.prefixLength ? [one, other] : [other, one]
-      const isNested = isSingleAddress(inner) && !isSingleAddress(outer)
-      if (!isNested || outer.holder !== inner.holder) throw new Error(`${what} and ${other.id}`)
-      note(outer.id < inner.id ? 'an address in a CIDR' : 'a CIDR around an address')
-    }
-    const networks = space.networks.filter(({ family }) => family === one.family)
-    const isAround = (network: Network) => contains(rangeOf(network), range)
-    // 999 exceeds every prefix length, so this finds the most specific network.
-    const around = space.around(1, one.family, range, 999)[0]
-    same(one.networkId, around?.id ?? null, `the network of ${what}`)
-    if (isSingleAddress(one)) continue
-    if (networks.some(other => touches(rangeOf(other), range) && !isAround(other))) {
-      throw new Error(`${what} has a network in it`)
-    }
-    const live = space.allocations.filter(claim => isLive(claim) && claim.family === one.family)
-    const home = around === undefined ? [] : live.filter(claim => claim.networkId === around.id)
-    if (home.some(claim => touches(claim, range))) throw new Error(`${what} is allocated too`)
-    if (around?.pool != null) note('a CIDR in a pool')
-    // The reservation includes an address that hosts cannot use, such as the network's first.
-    if (around !== undefined && !contains(usableRange(around), range)) note('a CIDR over an edge')
+    noteRestore(change)
   }
 }
 
@@ -408,6 +198,10 @@ t.test('whatever is asked, the ledger answers as the model that counts addresses
 
 t.test('whatever is asked of regions and in them, it answers as the model, too', async () => {
   fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS, ...BUDGET })
+})
+
+t.test('however networks are reshaped, it answers as the model, too', async () => {
+  fc.assert(fc.property(historiesOfShapes, compare), { numRuns: RUNS_OF_SHAPES, ...BUDGET })
 })
 
 /** A fixed sequence for cases that random ones rarely reach. The first two commands create networks 1 and 2. */
@@ -429,10 +223,57 @@ const directed: readonly Command[] = [
   allocate(1),
 ]
 
-// Compares the ledger with the model on the fixed sequence above.
+const hosts = (networkId: number, ...ips: string[]) => ips.map(ip => allocate(networkId, { ip }))
+
+/** The same for the shapes of networks. Networks and allocations get their ids in the order of creation. */
+const directedShapes: readonly Command[] = [
+  vrf('red'),
+  network('10.0.0.0/26'),
+  // Allocations 1 to 6 and 9 are released, 8 is on hold, and 7 and block 10 stay.
+  allocate(1, { prefixLength: 30 }),
+  allocate(1, { first: '10.0.0.30', last: '10.0.0.33' }),
+  ...hosts(1, '10.0.0.40', '10.0.0.41', '10.0.0.16', '10.0.0.20', '10.0.0.42', '10.0.0.43'),
+  allocate(1, { prefixLength: 29 }),
+  allocate(1, { prefixLength: 29 }),
+  ...[1, 2, 3, 4, 5, 6, 9].map(id => release(id)),
+  { type: 'network.update', id: 1, ifRevision: null, set: { holdHours: 1 } },
+  release(8),
+  reserve('10.0.0.44'),
+  updateSubnet(1, { gateway: '10.0.0.45' }),
+  split(1, 27),
+  restore(2),
+  merge(1, 2),
+  split(1, 27),
+  move(3, 'red'),
+  restore(3),
+  resize(1, '10.0.0.0/28'),
+  restore(6),
+  network('10.0.0.16/28'),
+  restore(5),
+  move(4, 'red'),
+  merge(3, 4),
+  restore(4),
+  deleteNetwork(1),
+  network('10.0.0.0/25'),
+  restore(1),
+  // Network 6 grows over an address and a reservation of network 5, and is deleted with the address on hold.
+  network('10.0.0.64/28', { holdHours: 1 }),
+  ...hosts(5, '10.0.0.81'),
+  reserve('10.0.0.82'),
+  resize(6, '10.0.0.64/27'),
+  resize(6, '10.0.0.0/24'),
+  release(11),
+  cancel(2),
+  deleteNetwork(6),
+  restore(11),
+]
+
+// Compares the ledger with the model on the fixed sequences above.
 t.test('what chance seldom meets is decided as by the model', async () => {
-  const comparison = new Comparison()
-  for (const command of directed) comparison.send(comparison.world.request(command))
+  for (const commands of [directed, directedShapes]) {
+    const comparison = new Comparison()
+    for (const command of commands) comparison.send(comparison.world.request(command))
+  }
 })
 
 // Every case in EXPECTED must have occurred.
@@ -442,6 +283,7 @@ t.test('all that can come of it came of it', async t => {
   for (let round = 0; round < MORE_ROUNDS_MAX && EXPECTED.some(isUnseen); round++) {
     fc.assert(fc.property(histories, compare), { numRuns: RUNS / 4 })
     fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS / 4 })
+    fc.assert(fc.property(historiesOfShapes, compare), { numRuns: RUNS_OF_SHAPES / 4 })
   }
   for (const what of EXPECTED) t.ok((seen.get(what) ?? 0) > 0, `${what} happened`)
 })

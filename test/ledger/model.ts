@@ -13,6 +13,7 @@ import { resolved } from './model-references.js'
 import { type Now, Refused, refuse } from './model-refused.js'
 import { ModelRegions } from './model-regions.js'
 import { ModelReservations } from './model-reservations.js'
+import { ModelReshaping } from './model-reshaping.js'
 import { restored } from './model-restores.js'
 import type { ModelSpace } from './model-space.js'
 import { ModelSubnets } from './model-subnets.js'
@@ -26,6 +27,7 @@ export class Model {
   /** The command being applied: its log index, time and caller. Shared with all parts of the model. */
   private readonly now: Now = { revision: 0, timeMs: 0, actor: '', userId: null, isAdmin: false }
   private readonly claims = new ModelClaims(this.now)
+  private readonly reshaping = new ModelReshaping(this.claims)
   readonly pools = new ModelPools(this.claims, this.now)
   readonly numbers = new ModelNumbers(this.now)
   private readonly subnets = new ModelSubnets(this.claims, this.now)
@@ -166,6 +168,24 @@ export class Model {
       case 'sweep':
         // The model leaves no claims of deleted pools behind, so this batch of cleanup (`slice`) is always empty.
         return { type: 'slice', rows: 0, more: false }
+      default:
+        return this.decideShapes(command)
+    }
+  }
+
+  private decideShapes(command: Command): Result {
+    const { claims, reshaping } = this
+    switch (command.type) {
+      case 'vrf.create':
+        return claims.createVrf(command)
+      case 'network.resize':
+        return reshaping.resize(command)
+      case 'network.split':
+        return reshaping.split(command)
+      case 'network.merge':
+        return reshaping.merge(command)
+      case 'network.move':
+        return reshaping.move(command)
       default:
         return this.decidePools(command)
     }

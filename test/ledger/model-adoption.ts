@@ -1,0 +1,87 @@
+// What a network takes over from its parent when it is created or grows. Part of the slow reference model that the ledger
+// is compared with. A claim is an allocation that is live or on hold.
+import {
+  type Allocation,
+  type Cidr,
+  formatAddress,
+  formatCidr,
+  isSingleAddress,
+  type Network,
+  networkRange,
+  type Reservation,
+  reservationText,
+  usableRange,
+} from '../../src/ledger/index.js'
+import type { ModelClaims } from './model-claims.js'
+import { inTheWay } from './model-holders.js'
+import { refuse } from './model-refused.js'
+import { contains, isLive, type ModelSpace, single, touches } from './model-space.js'
+
+export type Adopted = {
+  readonly claims: readonly Allocation[]
+  readonly reservations: readonly Reservation[]
+  /** The parent, if it loses its gateway to the network. */
+  readonly gatewayFrom: Network | undefined
+}
+
+type Place = {
+  readonly vrfId: number
+  readonly cidr: Cidr
+  readonly parent: Network | undefined
+  readonly gateway: bigint | null
+  /** The reservation that is being turned into this network, if any. */
+  readonly converting: Reservation | null
+}
+
+/** Refuses if something of the parent is in the way. Changes nothing. */
+export function adoptedAt(space: ModelSpace, place: Place): Adopted {
+  const { vrfId, cidr, parent, converting } = place
+  const range = networkRange(cidr)
+  const gateway = parent?.subnet?.gateway ?? null
+  const hasGateway = parent !== undefined && gateway !== null && contains(range, single(gateway))
+  if (hasGateway && gateway !== place.gateway) {
+    const at = { cidr: formatCidr(cidr), networkId: parent.id }
+    refuse({ code: 'gateway-in-the-way', ...at, gateway: formatAddress(cidr.family, gateway) })
+  }
+  const found = parent === undefined ? [] : space.claims(parent.id, range)
+  const isLiveBlock = (claim: Allocation) => claim.kind === 'block' && isLive(claim)
+  // A network inside a live block takes over no claims; otherwise all claims in its range move to it.
+  const claims = found.some(claim => isLiveBlock(claim) && contains(claim, range)) ? [] : found
+  for (const claim of claims) {
+    if (isLiveBlock(claim) || !contains(usableRange(cidr), claim)) refuse(inTheWay(cidr, claim))
+  }
+  // Reservations in its range move too, from the parent or, if there is none, from outside all networks (`waiting`).
+  const reservations = (
+    parent === undefined ? space.waiting(vrfId, cidr.family) : space.reserved(parent.id)
+  ).filter(one => one.id !== converting?.id && touches(range, networkRange(one)))
+  for (const one of reservations) {
+    if (one.prefixLength > cidr.prefixLength && fitsIn(cidr, one)) continue
+    const at = { cidr: formatCidr(cidr), reservationId: one.id, ip: reservationText(one) }
+    refuse({ code: 'reservation-in-the-way', ...at })
+  }
+  return { claims, reservations, gatewayFrom: hasGateway ? parent : undefined }
+}
+
+/** A reserved address must be one that hosts can use; a reserved CIDR only has to be smaller than the network. */
+export function fitsIn(cidr: Cidr, reservation: Reservation): boolean {
+  const range = networkRange(reservation)
+  if (isSingleAddress(reservation)) return contains(usableRange(cidr), range)
+  return reservation.prefixLength > cidr.prefixLength && contains(networkRange(cidr), range)
+}
+
+/** Puts it all into the network. What is there already stays as it is. */
+export function adopt(model: ModelClaims, network: Network, adopted: Adopted): void {
+  const { timeMs: updatedMs, revision } = model.now
+  const place = { networkId: network.id, vrfId: network.vrfId }
+  const isElsewhere = ({ networkId, vrfId }: Allocation | Reservation) =>
+    networkId !== place.networkId || vrfId !== place.vrfId
+  for (const claim of adopted.claims.filter(isElsewhere))
+    model.put({ ...claim, ...place, revision })
+  for (const one of adopted.reservations.filter(isElsewhere)) {
+    model.putReservation({ ...one, ...place, revision })
+  }
+  const { gatewayFrom: parent } = adopted
+  if (!parent?.subnet) return
+  const subnet = { ...parent.subnet, gateway: null }
+  model.space.replaceNetwork({ ...parent, subnet, updatedMs, revision })
+}

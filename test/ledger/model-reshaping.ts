@@ -1,0 +1,272 @@
+// Resizing, splitting, merging and moving networks: the `sources` are taken out of the list of networks, and the `targets`
+// put in. Part of the slow reference model that the ledger is compared with. The tests make no link-local gateways.
+import {
+  type Allocation,
+  addressBits,
+  type Cidr,
+  type Command,
+  formatAddress,
+  formatCidr,
+  type Network,
+  networkRange,
+  networkSize,
+  parseCidr,
+  type Refusal,
+  type Reservation,
+  type Result,
+  reservationText,
+  usableRange,
+} from '../../src/ledger/index.js'
+import { type Adopted, adopt, adoptedAt, fitsIn } from './model-adoption.js'
+import type { ModelClaims } from './model-claims.js'
+import { claimHolder, gatewayHolder, inTheWay, reserver, textOf } from './model-holders.js'
+import { refuse } from './model-refused.js'
+import { contains, isHeld, isInside, isLive, rangeOf, single, touches } from './model-space.js'
+
+type Aimed = { readonly id: number; readonly ifRevision: number | null }
+/** What a target gets from the sources. */
+type Content = { readonly claims: Allocation[]; readonly reservations: Reservation[] }
+
+const NOTHING: Adopted = { claims: [], reservations: [], gatewayFrom: undefined }
+/** The id of a target that is a new network. */
+const NEW = 0
+
+const gatewayOf = (network: Network) => network.subnet?.gateway ?? null
+const outerFirst = (networks: readonly Network[]) =>
+  [...networks].sort((a, b) => a.prefixLength - b.prefixLength)
+
+export class ModelReshaping {
+  constructor(private readonly claims: ModelClaims) {}
+
+  resize(command: Command<'network.resize'>): Result {
+    const network = this.find(command)
+    const cidr = cidrOf(command.cidr)
+    if (cidr.family !== network.family || !touches(networkRange(cidr), rangeOf(network))) {
+      invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
+    }
+    if (cidr.prefixLength === network.prefixLength) return { type: 'network', network }
+    return this.replace([network], [{ ...network, ...cidr }])[0] as Result
+  }
+
+  split(command: Command<'network.split'>): Result {
+    const network = this.find(command)
+    const { prefixLength } = command
+    const bits = addressBits(network.family)
+    if (prefixLength > bits) {
+      invalid('prefixLength', `${prefixLength}`, `must be a whole number from 0 to ${bits}`)
+    }
+    if (prefixLength <= network.prefixLength) {
+      const reason = `must make 2 to 256 parts of a /${network.prefixLength}`
+      invalid('prefix_length', `${prefixLength}`, reason)
+    }
+    const size = networkSize({ ...network, prefixLength })
+    const gateway = gatewayOf(network)
+    const parts: Network[] = []
+    for (let first = network.first; first <= rangeOf(network).last; first += size) {
+      const hasGateway = gateway !== null && first <= gateway && gateway < first + size
+      const subnet = network.subnet && { ...network.subnet, gateway: hasGateway ? gateway : null }
+      const id = parts.length === 0 ? network.id : NEW
+      parts.push({ ...network, id, first, prefixLength, subnet })
+    }
+    return { type: 'transaction', results: this.replace([network], parts) }
+  }
+
+  merge(command: Command<'network.merge'>): Result {
+    const network = this.find(command)
+    const sources = [network]
+    for (const id of command.others) {
+      const other = this.claims.findNetwork(id)
+      if (other.vrfId !== network.vrfId || other.family !== network.family) {
+        invalid('with', formatCidr(other), 'lies in another VRF, or is of another family')
+      }
+      if (!sources.includes(other)) sources.push(other)
+    }
+    if (sources.length === 1) invalid('with', '', 'must name another network')
+    // The network grows bit by bit until it contains them all.
+    let cidr: Cidr = network
+    while (!sources.every(source => contains(networkRange(cidr), rangeOf(source)))) {
+      cidr = cidrOf(`${formatAddress(cidr.family, cidr.first)}/${cidr.prefixLength - 1}`)
+    }
+    // The first gateway among them stays. A network that is no subnet takes the attributes that come with it.
+    const routed = sources.find(source => gatewayOf(source) !== null)?.subnet ?? null
+    const subnet = network.subnet ? { ...network.subnet, gateway: routed?.gateway ?? null } : routed
+    return this.replace(outerFirst(sources), [{ ...network, ...cidr, subnet }])[0] as Result
+  }
+
+  move(command: Command<'network.move'>): Result {
+    const { space } = this.claims
+    const network = this.find(command)
+    const vrfId = this.claims.findVrfId(command.vrf)
+    if (vrfId === network.vrfId) return { type: 'network', network }
+    const obstacle = space
+      .inTreeOrder(vrfId)
+      .find(one => one.family === network.family && contains(rangeOf(network), rangeOf(one)))
+    if (obstacle !== undefined) refuse(networkInTheWay(network, obstacle))
+    const inside = space.inTreeOrder(network.vrfId).filter(one => isInside(one, network))
+    const sources = outerFirst([network, ...inside])
+    const targets = sources.map(source => ({ ...source, vrfId }))
+    return this.replace(sources, targets)[0] as Result
+  }
+
+  private find({ id, ifRevision }: Aimed): Network {
+    const network = this.claims.findNetwork(id)
+    if (ifRevision === null || ifRevision === network.revision) return network
+    return refuse({ code: 'revision-mismatch', expected: ifRevision, actual: network.revision })
+  }
+
+  /** @returns one result for each target */
+  private replace(sources: readonly Network[], targets: readonly Network[]): Result[] {
+    const { space, now } = this.claims
+    this.checkSources(sources, targets)
+    const adoptions = targets.map(target =>
+      targets.some(outer => isInside(target, outer)) ? NOTHING : this.adoption(sources, target),
+    )
+    const contents = this.distribute(sources, targets)
+    targets.forEach((target, at) => {
+      checkBlocksEmpty(target, [adoptions[at], contents[at]] as Content[])
+    })
+    const networks = targets.map(target => {
+      const made = target.id === NEW && { id: this.claims.nextNetworkId(), createdMs: now.timeMs }
+      return { ...target, ...made, updatedMs: now.timeMs, revision: now.revision }
+    })
+    this.noteHeirs(sources, networks)
+    const others = space.networks.filter(network => !sources.includes(network))
+    space.networks = [...others, ...networks].sort((a, b) => a.id - b.id)
+    return networks.map((network, at) => {
+      adopt(this.claims, network, adoptions[at] as Adopted)
+      adopt(this.claims, network, { ...NOTHING, ...contents[at] })
+      return { type: 'network', network }
+    })
+  }
+
+  /** Pools and regions keep their place, and no source may grow beyond a network around it. */
+  private checkSources(sources: readonly Network[], targets: readonly Network[]): void {
+    for (const source of sources) {
+      if (source.pool === null && source.region === null) continue
+      const facet = source.pool === null ? 'region' : 'pool'
+      refuse({ code: 'network-fixed', id: source.id, cidr: formatCidr(source), facet })
+    }
+    for (const target of targets) {
+      const between = sources
+        .flatMap(source => this.around(source, sources))
+        .find(network => isInside(network, target))
+      if (between !== undefined) refuse(networkInTheWay(target, between))
+    }
+  }
+
+  /** The networks around it that stay, the most specific one first. */
+  private around(network: Network, sources: readonly Network[]): Network[] {
+    const { vrfId, family, prefixLength } = network
+    return this.claims.space
+      .around(vrfId, family, rangeOf(network), prefixLength)
+      .filter(other => !sources.includes(other))
+  }
+
+  /** What the target takes over from the networks that stay. In another VRF, that must be nothing. */
+  private adoption(sources: readonly Network[], target: Network): Adopted {
+    const { space } = this.claims
+    const { vrfId } = target
+    const cidr = formatCidr(target)
+    const same = space.at(vrfId, target)
+    if (same !== undefined && !sources.includes(same)) {
+      refuse({ code: 'network-exists', id: same.id, cidr })
+    }
+    const [parent] = this.around(target, sources)
+    if (parent !== undefined && sources.some(source => isInside(parent, source))) {
+      refuse(networkInTheWay(target, parent))
+    }
+    const gateway = gatewayOf(target)
+    const adopted = adoptedAt(space, { vrfId, cidr: target, parent, gateway, converting: null })
+    if (vrfId === sources[0]?.vrfId) return adopted
+    for (const claim of adopted.claims) {
+      refuse({ code: 'place-taken', cidr, taken: textOf(claim), holder: claimHolder(claim) })
+    }
+    for (const one of adopted.reservations) {
+      refuse({ code: 'place-taken', cidr, taken: reservationText(one), holder: reserver(one) })
+    }
+    return adopted
+  }
+
+  /** Finds a target for everything in the sources: its own network if it fits there, or else the first that fits. */
+  private distribute(sources: readonly Network[], targets: readonly Network[]): Content[] {
+    const { space } = this.claims
+    const left = { code: 'left-outside', cidr: targets.map(formatCidr).join(', ') } as const
+    const contents = targets.map((): Content => ({ claims: [], reservations: [] }))
+    const contentFor = (networkId: number | null, fits: (target: Network) => boolean) => {
+      const own = targets.findIndex(target => target.id === networkId && fits(target))
+      return contents[own >= 0 ? own : targets.findIndex(fits)]
+    }
+    for (const claim of sources.flatMap(source => space.claims(source.id, rangeOf(source)))) {
+      const content =
+        contentFor(claim.networkId, target => contains(usableRange(target), claim)) ??
+        refuse({ ...left, what: textOf(claim), holder: claimHolder(claim) })
+      content.claims.push(claim)
+    }
+    for (const one of sources.flatMap(source => space.reserved(source.id))) {
+      const content =
+        contentFor(one.networkId, target => fitsIn(target, one)) ??
+        refuse({ ...left, what: reservationText(one), holder: reserver(one) })
+      content.reservations.push(one)
+    }
+    targets.forEach((target, at) => {
+      checkApart(target, contents[at] as Content)
+    })
+    for (const source of sources) {
+      const gateway = gatewayOf(source)
+      if (gateway === null) continue
+      const keeps = (target: Network) =>
+        gatewayOf(target) === gateway && contains(usableRange(target), single(gateway))
+      const what = formatAddress(source.family, gateway)
+      if (!targets.some(keeps)) refuse({ ...left, what, holder: gatewayHolder(source) })
+    }
+    return contents
+  }
+
+  /** Notes, for each ended allocation, which network gets its first address from its network or from an heir of that. */
+  private noteHeirs(sources: readonly Network[], networks: readonly Network[]): void {
+    const { space } = this.claims
+    for (const ended of space.allocations.filter(one => !isLive(one) && !isHeld(one))) {
+      const has = (network: Network) =>
+        network.family === ended.family && contains(rangeOf(network), single(ended.first))
+      const heirs = space.heirsOf(ended)
+      for (const source of sources.filter(has)) {
+        if (networks.some(network => network.id === source.id && has(network))) continue
+        const wasHeir = heirs.delete(source.id)
+        const next = networks.find(has)
+        if (next !== undefined && (wasHeir || source.id === ended.networkId)) heirs.add(next.id)
+      }
+    }
+  }
+}
+
+/** The claims of the sources may not overlap in one network, as a block and those in a network inside it would. */
+function checkApart(target: Network, content: Content): void {
+  const claims = [...content.claims].sort((a, b) => Number(a.first - b.first))
+  claims.forEach((claim, at) => {
+    if (claims.slice(0, at).some(other => touches(other, claim))) refuse(inTheWay(target, claim))
+  })
+}
+
+/** Nor may a reservation lie in a block, or anything in a block that comes from the parent. */
+function checkBlocksEmpty(target: Network, parts: readonly Content[]): void {
+  const claims = parts.flatMap(part => part.claims)
+  const ranges = [...claims, ...parts.flatMap(part => part.reservations).map(networkRange)]
+  for (const block of claims.filter(({ kind }) => kind === 'block')) {
+    if (ranges.some(one => one !== block && contains(block, one))) refuse(inTheWay(target, block))
+  }
+}
+
+function networkInTheWay(target: Network, network: Network): Refusal {
+  const obstacle = { networkId: network.id, network: formatCidr(network) }
+  return { code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle }
+}
+
+function invalid(field: string, value: string, reason: string): never {
+  return refuse({ code: 'invalid', field, value, reason })
+}
+
+function cidrOf(text: string): Cidr {
+  const cidr = parseCidr(text)
+  if ('reason' in cidr) throw new Error('the test makes no wrong CIDRs')
+  return cidr
+}
