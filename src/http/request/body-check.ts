@@ -57,7 +57,8 @@ function isObject(value: unknown): value is JsonObject {
  */
 export function withoutNulls(schema: TSchema, value: unknown): unknown {
   if (Array.isArray(value)) {
-    if (schema.items === undefined) return value
+    // A list that is too long is refused anyway, and cleaning a huge one would block the node.
+    if (schema.items === undefined || value.length > schema.maxItems) return value
     const items = value.map(item => withoutNulls(schema.items, item))
     return items.every((item, index) => item === value[index]) ? value : items
   }

@@ -81,13 +81,19 @@ function sha256(text: string): string {
   return createHash('sha256').update(text).digest('base64url')
 }
 
-/** JSON with the keys of every object sorted, so that equal requests have equal text. */
-export function canonicalJson(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`
+/** Far more than any route accepts, and far less than the stack holds. */
+const JSON_DEPTH_MAX = 500
+
+/** JSON with the keys of every object sorted, so that equal requests have equal text. @throws ApiError 400 */
+export function canonicalJson(value: unknown, depth = 0): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
+  if (depth > JSON_DEPTH_MAX)
+    throw invalidValueError('body', '…', 'its objects are nested too deeply')
+  const textOf = (member: unknown) => canonicalJson(member, depth + 1)
+  if (Array.isArray(value)) return `[${value.map(textOf).join(',')}]`
   const entries = Object.entries(value).filter(([, member]) => member !== undefined)
   entries.sort(([left], [right]) => (left < right ? -1 : 1))
-  return `{${entries.map(([name, member]) => `${JSON.stringify(name)}:${canonicalJson(member)}`).join(',')}}`
+  return `{${entries.map(([name, member]) => `${JSON.stringify(name)}:${textOf(member)}`).join(',')}}`
 }
 
 /** A comma-separated list of quoted ETags, each optionally weak (`W/`). */

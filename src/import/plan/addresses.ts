@@ -14,7 +14,9 @@ import {
   rangeContains,
   usableRange,
 } from '../../ledger/index.js'
+import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
+import { tooLarge } from '../refusal.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
 import { addressFrom, compareAddress } from './merge-fields.js'
@@ -40,6 +42,8 @@ type Item = AddressItem | RangeItem | ReservationItem
 export class AddressPlanner {
   readonly #index = new AddressIndex()
   readonly #ranges = new Map<string, PlannedRanges>()
+  /** The addresses cut out of ranges so far. Only ranges that overlap can have more than the file has rows. */
+  #holeCount = 0
   readonly state: PlanningState
   readonly networks: NetworkPlanner
 
@@ -63,19 +67,29 @@ export class AddressPlanner {
     return planned
   }
 
-  plan(at: number, wanted: ItemRow, vrf: string, item: Item): PlannedRow[] {
+  /** Yields its rows one by one, as a range may be cut into very many pieces. @throws FileRefused */
+  *plan(at: number, wanted: ItemRow, vrf: string, item: Item): Generator<PlannedRow> {
     const { first, network, planned } = this.#findOrPlanNetwork(wanted, vrf, item)
-    if (network === null) return [plannedRow(wanted, leftOut('it is not in any known network'))]
-    if (item.type === 'range') return [...planned, ...this.#planRange(wanted, vrf, item, network)]
-    const unusable = whyNotUsable(first, network.cidr)
-    if (unusable !== null) return [...planned, plannedRow(wanted, refused(unusable))]
-    const seenAt = this.#index.add(vrf, first, at)
-    const verdict =
-      seenAt === at
-        ? this.#planAddress(vrf, item, first, network)
-        : verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
-    planned.push(plannedRow(wanted, verdict))
-    return planned
+    yield* planned
+    if (network === null) yield plannedRow(wanted, leftOut('it is not in any known network'))
+    else if (item.type === 'range') yield* this.#planRange(wanted, vrf, item, network)
+    else yield plannedRow(wanted, this.#planSingle(at, wanted, vrf, item, first, network))
+  }
+
+  #planSingle(
+    at: number,
+    wanted: ItemRow,
+    vrf: string,
+    item: AddressItem | ReservationItem,
+    address: Address,
+    network: EnclosingNetwork,
+  ): Verdict {
+    const unusable = whyNotUsable(address, network.cidr)
+    if (unusable !== null) return refused(unusable)
+    const seenAt = this.#index.add(vrf, address, at)
+    return seenAt === at
+      ? this.#planAddress(vrf, item, address, network)
+      : verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
   }
 
   /** Finds the item's network, or plans a new one. */
@@ -170,28 +184,28 @@ export class AddressPlanner {
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
-  #planRange(
+  *#planRange(
     wanted: ItemRow,
     vrf: string,
     item: RangeItem,
     network: EnclosingNetwork,
-  ): PlannedRow[] {
+  ): Generator<PlannedRow> {
     const { family, value } = addressFrom(item.first)
     const range = { first: value, last: addressFrom(item.last).value }
     const fault = this.#whyRangeDoesNotFit(vrf, range, network)
-    if (fault !== null) return [plannedRow(wanted, refused(fault))]
+    if (fault !== null) return yield plannedRow(wanted, refused(fault))
     const pieces = splitAroundHoles(range, this.#holes(vrf, range, network))
     if (pieces.length === 0)
-      return [plannedRow(wanted, unchangedVerdict('all of its addresses have rows of their own'))]
+      yield plannedRow(wanted, unchangedVerdict('all of its addresses have rows of their own'))
     const isWhole =
       pieces.length === 1 && pieces[0]?.first === value && pieces[0].last === range.last
     const note = isWhole ? [] : ['without addresses that have rows of their own']
-    return pieces.map(piece => {
+    for (const piece of pieces) {
       const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
       const part = { ...item, first, last }
       const fields = { ...wanted, item: part, notes: [...wanted.notes, ...note] }
-      return plannedRow(fields, this.#planRangePiece(wanted.row, vrf, part, piece, network))
-    })
+      yield plannedRow(fields, this.#planRangePiece(wanted.row, vrf, part, piece, network))
+    }
   }
 
   /** @returns why the range does not fit in the network, or null if it does */
@@ -210,6 +224,8 @@ export class AddressPlanner {
   /** The addresses that the range must leave out: those with their own rows, and the gateway. */
   #holes(vrf: string, range: AddressRange, network: EnclosingNetwork): readonly bigint[] {
     const sorted = this.#index.within(vrf, network.cidr.family, range)
+    this.#holeCount += sorted.length
+    if (this.#holeCount > ROWS_MAX) throw tooLarge('has too many ranges that overlap')
     const gateway =
       'known' in network ? network.known.subnet?.gateway : network.made.command.subnet.gateway
     if (gateway === null || gateway === undefined) return sorted

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { IMPORT_PARTS_MAX, type ImportStep, PART_CHARACTERS_MAX } from '../../ledger/index.js'
+import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { type PlannedRow, results, type Step } from './types.js'
 
@@ -100,6 +101,7 @@ export class PlanParts {
     // If the part is too large, drop the original cells: the preview works without them.
     if (packed.length > PART_CHARACTERS_MAX)
       packed = packRows(rows.map(row => ({ ...row, cells: null })))
+    if (packed.length > PART_CHARACTERS_MAX) throw tooLarge('has too much text')
     this.#rows.push(packed)
   }
 }
@@ -109,12 +111,17 @@ class StepParts {
   readonly #parts: Uint8Array[] = []
   #pendingSteps: string[] = []
   #bytes = 0
+  #bytesInAll = 0
 
   constructor(readonly stepsMax: number) {}
 
+  /** @throws FileRefused */
   add(step: ImportStep): void {
     const text = JSON.stringify(step)
     const bytes = Buffer.byteLength(text) + ','.length
+    // Each piece of a range repeats the range's text, so the steps can be much larger than the rows.
+    this.#bytesInAll += bytes
+    if (this.#bytesInAll > ROWS_CHARACTERS_MAX) throw tooLarge('has too much text')
     const isFull =
       this.#pendingSteps.length >= this.stepsMax || this.#bytes + bytes >= PART_CHARACTERS_MAX
     if (isFull) this.#finishPart()

@@ -40,7 +40,7 @@ export function* makePlan(
   const plannedEarly = new Map<number, readonly PlannedRow[]>()
   for (const type of earlyTypes)
     for (const [at, row] of rows.ofType(type)) {
-      plannedEarly.set(at, planner.plan(at, row))
+      plannedEarly.set(at, [...planner.plan(at, row)])
       yield null
     }
   // Indexing the addresses first is only needed if the file has ranges.
@@ -56,6 +56,10 @@ export function* makePlan(
     if (!('item' in row)) yield { changes: [], step: null, ...row }
     else if (!earlyTypes.includes(row.item.type)) yield* planner.plan(at, row)
   }
+}
+
+function* inTurn(...lists: Iterable<PlannedRow>[]): Generator<PlannedRow> {
+  for (const list of lists) yield* list
 }
 
 class Planner {
@@ -82,7 +86,7 @@ class Planner {
    * @param at the row's index
    * @returns the planned row, preceded by rows for anything that must be created first
    */
-  plan(at: number, parsedRow: ItemRow): PlannedRow[] {
+  plan(at: number, parsedRow: ItemRow): Iterable<PlannedRow> {
     const { item } = parsedRow
     if (item.type === 'vrf') return [plannedRow(parsedRow, this.#vrf(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
@@ -104,7 +108,7 @@ class Planner {
       case 'reserved-cidr':
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
       default:
-        return prerequisites.concat(this.#addresses.plan(at, parsedRow, vrf, item))
+        return inTurn(prerequisites, this.#addresses.plan(at, parsedRow, vrf, item))
     }
   }
 

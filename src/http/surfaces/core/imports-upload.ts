@@ -5,11 +5,12 @@ import { type Choices, noChoices, type PlanOptions } from '../../../import/index
 import { DEFAULT_VRF_NAME, type IdempotencyKey } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import { idempotencyScope } from '../../access/caller.js'
-import { ApiError, invalidValueError } from '../../answer/api-error.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { bodyTooLarge, readBytes } from '../../request/body.js'
 import { withoutNulls } from '../../request/body-check.js'
+import { readForm } from '../../request/form.js'
 import { idempotencyOf } from '../../request/request-headers.js'
 import { withUploadTimeout } from '../../request/upload-timeout.js'
 import { compileCheck } from '../../request/validation.js'
@@ -26,7 +27,7 @@ export type Upload = {
 type RequestOptions = Static<typeof ImportChoices>
 const NAME_CHARACTERS_MAX = 200
 const FORM_FIELDS: readonly string[] = ['file', 'choices']
-/** Allowance for everything in a form other than the file. */
+/** Allowance for everything in a form other than the file, and so the limit for its choices. */
 const FORM_BYTES_MAX = 2 << 20
 const HASHED_AT_ONCE_BYTES = 64 << 10
 
@@ -46,19 +47,19 @@ export async function readUpload(
   const body = await withUploadTimeout(call, () => readBytes(call.request, bytesMax))
   if (!isForm) return uploadOf(call, body, name ?? null, requestOptions)
   const form = await readForm(body, type)
-  for (const part of form.keys())
+  for (const { name: part } of form)
     if (!FORM_FIELDS.includes(part))
       throw invalidValueError(
         part,
         '',
         `a form has ${FORM_FIELDS.join(' and ')}; the rest goes in choices`,
       )
-  const file = form.get('file')
-  if (file === null || typeof file === 'string')
+  const file = form.find(part => part.name === 'file')
+  if (file === undefined || file.fileName === null)
     throw invalidValueError('file', '', 'the form must have a file of that name')
-  const formOptions = parseChoices(form.get('choices'))
-  const bytes = Buffer.from(await file.arrayBuffer())
-  return uploadOf(call, bytes, name ?? (file.name || null), { ...requestOptions, ...formOptions })
+  const formOptions = parseChoices(form.find(part => part.name === 'choices')?.content)
+  const options = { ...requestOptions, ...formOptions }
+  return uploadOf(call, file.content, name ?? (file.fileName || null), options)
 }
 
 /**
@@ -105,22 +106,16 @@ function uploadOf(
 }
 
 /** @throws ApiError 400 */
-async function readForm(body: Buffer, type: string): Promise<FormData> {
-  try {
-    return await new Response(body, { headers: { 'Content-Type': type } }).formData()
-  } catch {
-    throw new ApiError(400, 'malformed-form', 'The form is damaged or was cut off.')
-  }
-}
-
-/** @throws ApiError 400 */
-function parseChoices(text: ReturnType<FormData['get']>): RequestOptions {
-  if (text === null || text === '') return {}
+function parseChoices(bytes: Buffer | undefined): RequestOptions {
+  if (bytes === undefined || bytes.length === 0) return {}
+  if (bytes.length > FORM_BYTES_MAX)
+    throw invalidValueError('choices', '…', `they must have at most ${FORM_BYTES_MAX} bytes`)
+  const text = new TextDecoder().decode(bytes)
   let choices: unknown
   try {
-    choices = withoutNulls(ImportChoices, JSON.parse(String(text)))
+    choices = withoutNulls(ImportChoices, JSON.parse(text))
   } catch {
-    throw invalidValueError('choices', String(text).slice(0, 100), 'they must be JSON')
+    throw invalidValueError('choices', text.slice(0, 100), 'they must be JSON')
   }
   checkChoices(choices)
   return choices as RequestOptions
