@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN } from '../../src/auth/password-rules.js'
+import { WORKBOOK_CAPS } from '../../src/export/workbook.js'
 import { defaultHttpOptions as http, PAGE_LIMIT_MAX } from '../../src/http/options.js'
 import { EXPIRES_DAYS_MAX } from '../../src/http/surfaces/ipam/reservation-schemas.js'
-import { ROWS_MAX } from '../../src/import/limits.js'
+import { CELLS_MAX, READING_CAPS, ROWS_MAX } from '../../src/import/limits.js'
 import * as catalogue from '../../src/ledger/catalogue/commands.js'
 import { BULK_STEPS_MAX, COMMAND_ROWS_MAX } from '../../src/ledger/commands.js'
 import * as identity from '../../src/ledger/identity/commands.js'
@@ -18,6 +19,7 @@ import { HOLD_HOURS_MAX } from '../../src/ledger/rules/checks.js'
 import { VRFS_MAX } from '../../src/ledger/rules/vrfs.js'
 import * as webhooks from '../../src/ledger/webhooks/commands.js'
 import { IMPORT_BYTES_MAX } from '../../src/lib/import-size.js'
+import { PDF_CAPS } from '../../src/reports/pdf.js'
 import { projectRoot } from '../support/processes.js'
 
 const { ipam, api, search, download } = http.limits
@@ -50,6 +52,10 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['webhooks', webhooks.WEBHOOKS_MAX, webhooks.WEBHOOKS_OF_CLUSTER_MAX],
   ['events of a webhook', webhooks.PENDING_MAX],
   ['file of an import', IMPORT_BYTES_MAX / 2 ** 20, ROWS_MAX],
+  ['cells of an imported', CELLS_MAX],
+  ['reading an import', READING_CAPS.memoryMb, READING_CAPS.timeMs / 1000],
+  ['writing a workbook', WORKBOOK_CAPS.memoryMb, WORKBOOK_CAPS.timeMs / 1000],
+  ['writing a PDF', PDF_CAPS.memoryMb, PDF_CAPS.timeMs / 1000],
   ['imports kept', IMPORTS_MAX],
   ['headers', http.headersMax, http.headerBytesMax / 1024],
   ['open connections', http.connectionsMax],

@@ -2,6 +2,7 @@
 // here.
 import type { Allocation, Command, Network, Outcome, Result, Vrf } from '../../ledger/index.js'
 import { idempotencyScope, originOf, principalOf } from '../access/caller.js'
+import { ApiError } from '../answer/api-error.js'
 import { Refused } from '../answer/fail.js'
 import type { Call } from '../call.js'
 import { idempotencyOf, ifMatchTags, revisionsOf } from '../request/request-headers.js'
@@ -61,6 +62,21 @@ function submitOnce(
     idempotency: idempotencyOf(call, `${idempotencyScope(call)}${scopeSuffix}`, body),
     timeoutMs: call.timeoutMs,
   })
+}
+
+/**
+ * Looks up the id for a command. If there is none, but the request has an Idempotency-Key, gives an id that nothing has:
+ * the request may be a retry, and only the ledger knows its first outcome. It refuses a new request as not found.
+ * @throws ApiError 404 from `find`
+ */
+export function idForRetry(call: Call, find: () => number): number {
+  try {
+    return find()
+  } catch (error) {
+    const isNotFound = error instanceof ApiError && error.status === 404
+    if (isNotFound && call.header('idempotency-key') !== undefined) return 0
+    throw error
+  }
 }
 
 /** If-Match may list several revisions. After a mismatch, returns the current revision if it is one of them. */

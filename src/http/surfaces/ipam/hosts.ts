@@ -15,6 +15,7 @@ import {
   type CommandResult,
   expectAllocation,
   expectResult,
+  idForRetry,
   submit,
 } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
@@ -193,7 +194,7 @@ type ReleaseOptions = Pick<ReleaseAllocationCommand, 'ifRevision' | 'reason'>
 async function release(call: Call, options: ReleaseOptions, body: object): Promise<CommandResult> {
   const uuid = call.param('id')
   await call.awaitLinearizableRead()
-  const { id } = findHostInAnyStatus(call, uuid)
+  const id = idForRetry(call, () => findHostInAnyStatus(call, uuid).id)
   return orNotFound(
     submit(call, { type: 'allocation.release', id, ...options }, body),
     notFound('host', uuid),
@@ -215,7 +216,7 @@ const releaseHosts = defineRoute({
     rejectDuplicates(call, hostIds)
     await call.awaitLinearizableRead()
     const steps = hostIds.map(text => {
-      const { id } = findHostInAnyStatus(call, text)
+      const id = idForRetry(call, () => findHostInAnyStatus(call, text).id)
       return { type: 'allocation.release', id, ifRevision: null, reason } as const
     })
     const notFoundError = (step: number) => notFound('host', hostIds[step] ?? '')

@@ -6,8 +6,9 @@ import { makeApiToken, permits } from '../../../auth/index.js'
 import { parseAddress, parseCidr } from '../../../ledger/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
+import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { expectResult, idForRetry, submit } from '../../commands/submit.js'
 import { tokenExpiry } from '../../commands/token-expiry.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -105,23 +106,32 @@ const revokeToken = defineRoute({
   permission: 'read',
   answers: { 200: { description: 'Revoked on all nodes.', schema: Message } },
   handle: async call => {
-    const id = await findToken(call, call.param('id'))
-    const { headers } = await submit(call, { type: 'api-token.revoke', id }, null)
+    const text = call.param('id')
+    await call.awaitLinearizableRead()
+    const id = idForRetry(call, () => findToken(call, text))
+    const ownerId = call.app.store.reads.identities().apiToken(id)?.userId
+    if (ownerId !== undefined && ownerId !== callerOf(call).user.id)
+      await requirePermission(call, 'admin')
+    const { headers } = await submit(call, { type: 'api-token.revoke', id }, null).catch(error => {
+      const isMissing = error instanceof Refused && error.refusal.code === 'api-token-not-found'
+      throw isMissing ? tokenNotFoundError(text) : error
+    })
     return messageAnswer(call, { en: 'The token was revoked.', zh: '令牌已撤销' }, headers)
   },
 })
 
 /** The numeric id of the caller's token; an admin may also ask for another user's. @throws ApiError 404 */
-async function findToken(call: Call, text: string): Promise<number> {
+function findToken(call: Call, text: string): number {
   const { user } = callerOf(call)
-  await call.awaitLinearizableRead()
   const id = parseTokenId(text)
   const token = id === null ? null : call.app.store.reads.identities().apiToken(id)
-  const isCallersToken = token?.userId === user.id
-  if (token === null || !(isCallersToken || permits(user.role, 'admin')))
-    throw new ApiError(404, 'api-token-not-found', `Token ${text.slice(0, 100)} not found.`)
-  if (!isCallersToken) await requirePermission(call, 'admin')
+  if (token === null || !(token.userId === user.id || permits(user.role, 'admin')))
+    throw tokenNotFoundError(text)
   return token.id
+}
+
+function tokenNotFoundError(text: string): ApiError {
+  return new ApiError(404, 'api-token-not-found', `Token ${text.slice(0, 100)} not found.`)
 }
 
 /** Also accepts a single address, as a /32 or /128. @throws ApiError 422 */

@@ -1,0 +1,332 @@
+// Sends every writing route of every API three times with one Idempotency-Key: twice in a row, and once more after
+// everything that it refers to has been deleted.
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import t, { type Test } from 'tap'
+import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
+import { inventoryStubRoutes } from '../../src/http/surfaces/netbox/inventory-stubs.js'
+import { netboxSurface } from '../../src/http/surfaces/netbox/surface.js'
+import {
+  ADMIN,
+  apiExamples,
+  LinkedParameters,
+  startMemberStubs,
+  startOneNodeCluster,
+} from '../support/api-examples.js'
+import { until } from '../system/until.js'
+
+type Reasons = { readonly [route: string]: string }
+
+/** Routes that are not sent here, and why a replay would be wrong or means nothing. */
+const notReplayed: Reasons = {
+  ...named('a sign-in checks the password each time, and tokens are never stored', [
+    'beginSession',
+    'login',
+    'refresh',
+    'users_tokens_provision_create',
+  ]),
+  ...named('it ends the session that would retry it', ['endSession', 'logout', 'changePassword']),
+  ipam_ip_ranges_available_ips_create: 'it is always refused: a range has all its addresses',
+  ...named('it only reads', [
+    'validateSubnet',
+    'checkIpConflicts',
+    'exportReport',
+    'ipamInterpret',
+    'ipamLookUpHosts',
+  ]),
+  ...named('it stores nothing, and a retry is meant to try again', [
+    'testMail',
+    'testWebhook',
+    'transferLeadership',
+  ]),
+}
+/** Routes whose retry writes nothing, but cannot give the first answer. */
+const answersDiffer: Reasons = {
+  createPermanentToken: 'the token is shown once',
+}
+/** Routes whose retry is refused once what they made has been deleted. It is not made again. */
+const goneWhenLate: Reasons = {
+  ...named('the answer is read from the import', ['createImport', 'applyImport', 'undoImport']),
+  ...named('the answer holds a secret that was deleted with it', ['createShare', 'createWebhook']),
+}
+/** Known faults of NetBox's API: these routes look up objects before they ask the ledger for the first outcome. */
+const netboxFaults: readonly RegExp[] = [
+  /^\w+_update refuses a late retry/,
+  /^ipam_(aggregates|ip_addresses|ip_ranges|asns|asn_ranges|vlan_groups)_\w*create refuses a late retry/,
+  /^(ipam_(aggregates|asns|asn_ranges|vlans|vlan_groups|route_targets)|extras_custom_fields)_\w*destroy (answers|refuses)/,
+  /^ipam_aggregates_create answers a retry differently/,
+]
+
+function named(reason: string, routes: readonly string[]): Reasons {
+  return Object.fromEntries(routes.map(route => [route, reason]))
+}
+
+type Write = {
+  readonly route: string
+  readonly method: string
+  readonly path: string
+  readonly body?: unknown
+  readonly contentType?: string
+}
+/** The first answer of each route. */
+type Answers = Record<string, ReturnType<typeof JSON.parse>>
+type Reply = { readonly response: Response; readonly text: string }
+
+/** Sends writes, and collects what is wrong with the answers to their retries. */
+class Retries {
+  readonly faults: string[] = []
+  readonly sent: { readonly write: Write; readonly first: Reply }[] = []
+
+  constructor(
+    readonly url: string,
+    readonly cookie: string,
+  ) {}
+
+  async read(path: string) {
+    const response = await fetch(this.url + path, { headers: { cookie: this.cookie } })
+    return JSON.parse(await response.text())
+  }
+
+  async sendTwice(write: Write): Promise<Reply> {
+    const key = this.sent.length
+    const first = await this.#send(write, key)
+    this.sent.push({ write, first })
+    const second = await this.#send(write, key)
+    if (!first.response.ok) this.#fault(write, 'is refused', first)
+    else if (write.route in answersDiffer) {
+      if (second.response.ok) this.#fault(write, 'is run again', second)
+    } else if (second.response.status !== first.response.status || second.text !== first.text)
+      this.#fault(write, `answers a retry differently than ${first.text}`, second)
+    else if (!second.response.headers.has('ipam-original-revision'))
+      this.#fault(write, 'does not mark a retry as replayed', second)
+    return first
+  }
+
+  /** An answer may show things as they are now, so only its status is compared. */
+  async sendAllAgain(): Promise<void> {
+    for (const [key, { write, first }] of this.sent.entries()) {
+      const late = await this.#send(write, key)
+      const isExcused = write.route in answersDiffer || write.route in goneWhenLate
+      if (isExcused ? late.response.ok : late.response.status !== first.response.status)
+        this.#fault(write, isExcused ? 'is run again' : 'refuses a late retry', late)
+    }
+  }
+
+  /** The routes that were neither sent nor excused. */
+  missing(routes: readonly string[]): string[] {
+    const isSent = (route: string) => this.sent.some(({ write }) => write.route === route)
+    return routes.filter(route => !isSent(route) && !(route in notReplayed))
+  }
+
+  async #send({ method, path, body, contentType }: Write, key: number): Promise<Reply> {
+    const response = await fetch(this.url + path, {
+      method: method.toUpperCase(),
+      headers: {
+        cookie: this.cookie,
+        'content-type': contentType ?? 'application/json',
+        'idempotency-key': `key-${key}`,
+      },
+      body: typeof body === 'string' ? body : (JSON.stringify(body) ?? null),
+    })
+    return { response, text: await response.text() }
+  }
+
+  #fault({ route }: Write, what: string, { response, text }: Reply): void {
+    this.faults.push(`${route} ${what.slice(0, 400)}: ${response.status} ${text.slice(0, 400)}`)
+  }
+}
+
+async function start(t: Test): Promise<Retries> {
+  const { url } = await startOneNodeCluster(t)
+  const signIn = await fetch(`${url}/api/v1/session`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(ADMIN),
+  })
+  return new Retries(url, signIn.headers.get('set-cookie')?.split(';', 1)[0] ?? '')
+}
+
+/** @returns the URL of a receiver for the example's webhook */
+async function startReceiver(t: Test): Promise<string> {
+  const server = createServer((_, response) => response.end()).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  t.teardown(() => server.close())
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+}
+
+t.test('every write of the OpenAPI document is replayed', async t => {
+  const retries = await start(t)
+  const withTestAddresses = await startMemberStubs(t)
+  const receiver = await startReceiver(t)
+  const document: OpenApiDocument = await retries.read('/openapi.json')
+  const linked = new LinkedParameters()
+  const answers: Answers = {}
+  for (const example of apiExamples(document)) {
+    const { method, contentType, operation } = example
+    const route = operation.operationId
+    if (route in notReplayed) continue
+    if (route === 'markNotification')
+      await until('a notification rule has created a notification', async () => {
+        return (await retries.read('/ipam/notifications/unread')).unread_count > 0
+      })
+    const text = typeof example.body === 'string' ? example.body : JSON.stringify(example.body)
+    const body = withTestAddresses(text).replace('https://example.com', receiver)
+    const write = { route, method, path: linked.pathOf(example), body, contentType }
+    const first = await retries.sendTwice(write)
+    await linked.remember(operation, first.response, first.text)
+    answers[route] = JSON.parse(first.text || 'null')
+    if (route === 'markNotification') answers.notificationPath = write.path
+  }
+  // The examples' reservation has become a region.
+  const spare = await retries.sendTwice({
+    route: 'ipamCreateReservation',
+    method: 'POST',
+    path: '/ipam/reservations',
+    body: { resource_type: 'region', x_octet: 5, y_octet: 99, reason: 'Spare' },
+  })
+  answers.spareReservation = JSON.parse(spare.text)
+  for (const [route, method, path] of writesWithoutBody(answers)) {
+    if (route === 'ipamDeleteCountry') await releaseAllocations(retries)
+    await retries.sendTwice({ route, method, path })
+    if (route === 'applyImport' || route === 'undoImport')
+      await until('the import has ended', async () => {
+        return (await retries.read(path.replace(/\/\w+$/, ''))).ended_at !== null
+      })
+  }
+  await retries.sendAllAgain()
+  t.same(retries.faults, [])
+  const writes = Object.values(document.paths).flatMap(({ get: _, ...others }) =>
+    Object.values(others),
+  )
+  t.same(retries.missing(writes.map(({ operationId }) => operationId)), [])
+})
+
+/** In an order in which they succeed after the examples. */
+function writesWithoutBody(
+  made: Answers,
+): (readonly [route: string, method: string, path: string])[] {
+  const importPath = `/api/v1/imports/${made.createImport.id}`
+  const deletes = {
+    deleteImport: importPath,
+    revokePermanentToken: `/api/auth/permanent-tokens/${made.createPermanentToken.token_id}`,
+    deleteUser: `/api/users/${made.createUser.id}`,
+    removeNode: '/api/v1/cluster/nodes/4',
+    deleteWebhook: `/ipam/webhooks/${made.createWebhook.webhook_id}`,
+    deleteNotification: made.notificationPath,
+    deleteRule: `/ipam/notifications/rules/${made.createRule.rule_id}`,
+    deleteFilter: `/ipam/preferences/filters/${made.createFilter.filter_id}`,
+    revokeShare: `/ipam/shares/${made.createShare.share_id}`,
+    ipamDeleteReservation: `/ipam/reservations/${made.spareReservation.reservation_id}`,
+    ipamReleaseHost: `/ipam/hosts/${made.ipamCreateHost.host_id}?reason=test`,
+    ipamRetireRegion: `/ipam/regions/${made.ipamCreateRegion.region_id}?reason=test&cascade=true`,
+    ipamDeleteCountry: '/ipam/countries/IS',
+    deleteCustomField: `/api/custom-fields/${made.createCustomField.id}`,
+    deleteTag: `/api/tags/${made.createTag.id}`,
+    deleteSubnet: `/api/subnets/${made.createSubnet.id}`,
+    deleteRtrdPool: `/api/v1/rtrd-pools/${made.createRtrdPool.name}`,
+    deleteNumberPool: `/api/v1/number-pools/${made.createNumberPool.name}`,
+    deleteIpPool: `/api/v1/ip-pools/${made.createIpPool.name}`,
+    deleteVrf: `/api/v1/vrfs/${made.createVrf.id}`,
+    unreserve: `/api/v1/reservations/${made.reserve.id}`,
+    deleteNetwork: `/api/v1/networks/${made.createNetwork.id}`,
+  }
+  return [
+    ['applyImport', 'POST', `${importPath}/apply`],
+    ['undoImport', 'POST', `${importPath}/undo`],
+    ...Object.entries(deletes).map(([route, path]) => [route, 'DELETE', path] as const),
+  ]
+}
+
+/** Releases what would keep the examples' networks from being deleted. */
+async function releaseAllocations(retries: Retries): Promise<void> {
+  for (const { id, status } of await retries.read('/api/v1/allocations'))
+    if (status === 'allocated' && id !== undefined)
+      await retries.sendTwice({
+        route: 'releaseAllocation',
+        method: 'POST',
+        path: `/api/v1/allocations/${id}/release`,
+        body: {},
+      })
+}
+
+/** For each kind of NetBox object, the body of its first and second object. Each is made after those above it. */
+const netboxBodies: { readonly [list: string]: (n: number, made: Answers) => object } = {
+  'extras/tags': n => ({ name: `tag${n}`, slug: `tag${n}` }),
+  'extras/custom-fields': n => ({
+    name: `field${n}`,
+    type: 'text',
+    object_types: ['ipam.ipaddress'],
+  }),
+  'tenancy/tenants': n => ({ name: `tenant${n}`, slug: `tenant${n}` }),
+  'dcim/sites': n => ({ name: `site${n}`, slug: `site${n}` }),
+  'ipam/roles': n => ({ name: `role${n}`, slug: `role${n}` }),
+  'ipam/rirs': n => ({ name: `rir${n}`, slug: `rir${n}` }),
+  'ipam/vrfs': n => ({ name: `vrf${n}` }),
+  'ipam/route-targets': n => ({ name: `65000:${n}` }),
+  'ipam/aggregates': (n, made) => ({ prefix: `172.2${n}.0.0/16`, rir: made['ipam/rirs'][0] }),
+  'ipam/prefixes': n => ({ prefix: `192.168.${n}.0/24` }),
+  'ipam/ip-addresses': n => ({ address: `192.168.1.20${n}/24` }),
+  'ipam/ip-ranges': n => ({
+    start_address: `192.168.1.1${n}0/24`,
+    end_address: `192.168.1.1${n}9/24`,
+  }),
+  'ipam/vlan-groups': n => ({ name: `group${n}`, slug: `group${n}` }),
+  'ipam/vlans': n => ({ name: `vlan${n}`, vid: 100 + n }),
+  'ipam/asn-ranges': (n, made) => ({
+    name: `range${n}`,
+    slug: `range${n}`,
+    start: n * 100,
+    end: n * 100 + 9,
+    rir: made['ipam/rirs'][0],
+  }),
+  'ipam/asns': (n, made) => ({ asn: 65000 + n, rir: made['ipam/rirs'][0] }),
+}
+/** The routes that hand out the next free object of another list. */
+const netboxAvailable = [
+  ['ipam/prefixes', 'available-prefixes', 'ipam/prefixes', { prefix_length: 28 }],
+  ['ipam/prefixes', 'available-ips', 'ipam/ip-addresses', {}],
+  ['ipam/vlan-groups', 'available-vlans', 'ipam/vlans', { name: 'next' }],
+  ['ipam/asn-ranges', 'available-asns', 'ipam/asns', {}],
+] as const
+
+t.test("every write of NetBox's API is replayed", async t => {
+  const retries = await start(t)
+  // The stubs for devices and the like refuse every write.
+  const routes = netboxSurface.routes.filter(
+    route => !['GET', 'OPTIONS'].includes(route.method) && !inventoryStubRoutes.includes(route),
+  )
+  const send = async (method: string, pattern: string, id: number | null, body?: unknown) => {
+    const route = routes.find(one => one.method === method && one.paths[0] === `/api/${pattern}/`)
+    const path = `/api/${pattern.replace(':id', String(id))}/`
+    const { text } = await retries.sendTwice({ route: route?.id ?? path, method, path, body })
+    return JSON.parse(text || 'null')
+  }
+  /** The ids in each list. */
+  const made: Answers = {}
+  for (const [list, bodyOf] of Object.entries(netboxBodies)) {
+    const [first, second] = [bodyOf(1, made), bodyOf(2, made)]
+    const { id } = await send('POST', list, null, first)
+    const [other] = [await send('POST', list, null, [second])].flat()
+    made[list] = [id, other.id]
+    for (const method of ['PATCH', 'PUT']) {
+      await send(method, `${list}/:id`, id, { ...first, description: method })
+      await send(method, list, null, [{ ...second, id: other.id, description: method }])
+    }
+  }
+  for (const [parent, action, list, body] of netboxAvailable) {
+    const { id } = await send('POST', `${parent}/:id/${action}`, made[parent][1], body)
+    await send('DELETE', `${list}/:id`, id)
+  }
+  for (const list of Object.keys(netboxBodies).reverse()) {
+    await send('DELETE', list, null, [{ id: made[list][1] }])
+    await send('DELETE', `${list}/:id`, made[list][0])
+  }
+  await retries.sendAllAgain()
+  const isKnown = (fault: string) => netboxFaults.some(pattern => pattern.test(fault))
+  t.same(
+    retries.faults.filter(fault => !isKnown(fault)),
+    [],
+  )
+  t.same(retries.missing(routes.map(({ id }) => id)), [])
+})
