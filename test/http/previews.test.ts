@@ -1,7 +1,7 @@
 // A validation or preview says what the real request then does.
 import t, { type Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
-import { allocate, block, network, pool } from '../ledger/world.js'
+import { allocate, block, network, pool, release } from '../ledger/world.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
@@ -83,5 +83,19 @@ t.test('the next region, host and block are those that a request then gets', asy
       const made = await call('POST', '/api/v1/ip-pools/p/allocate', { prefix_length })
       t.equal(next.json.cidr, made.json.allocated_cidr ?? null, `/${prefix_length}, ${status}`)
     }
+  }
+})
+
+t.test('conflict-check calls free exactly the addresses that can be allocated', async t => {
+  const { call, run } = await start(t)
+  run(network('10.0.0.0/28', { holdHours: 1 }))
+  await call('PUT', '/api/subnets/1', { gateway: '10.0.0.1' })
+  for (const place of [{ count: 1 }, { count: 1 }, { count: 3 }]) run(allocate(1, place))
+  run(release(1))
+  const addresses = Array.from({ length: 17 }, (_, index) => `10.0.0.${index}`)
+  const { data } = (await call('POST', '/api/ips/conflict-check', { ip_addresses: addresses })).json
+  for (const [index, ip_address] of addresses.entries()) {
+    const { status } = await call('POST', '/api/ips/allocate', { subnet_id: 1, ip_address })
+    t.equal(data[index].status === 'free', status === 200, ip_address)
   }
 })
