@@ -1,0 +1,236 @@
+// Generators of the commands that decide who has an address.
+import {
+  type Cidr,
+  type CreateAllocationCommand,
+  DEFAULT_VRF_ID,
+  formatAddress,
+  formatCidr,
+  parseCidr,
+  strategies,
+} from '../../../src/ledger/index.js'
+import {
+  customFieldChanges,
+  details,
+  facts,
+  holdHours,
+  labels,
+  regionFacts,
+  subnetFacts,
+  tooManyIds,
+} from './attributes.js'
+import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
+
+export const addressGenerators = {
+  'vrf.create': draw => ({
+    name: draw.rarely('', draw.oneOf('red', 'red', 'blue')),
+    description: draw.text(),
+    ...draw.some({ details: details(draw) }),
+  }),
+  'vrf.update': draw => ({
+    ...draw.target(draw.reads.vrfs()),
+    set: {
+      ...draw.some({ name: draw.oneOf('red', 'blue'), description: draw.text() }),
+      ...details(draw),
+    },
+  }),
+  'vrf.delete': draw => draw.target(draw.reads.vrfs()),
+
+  'network.create': draw => {
+    const parent = draw.network()
+    const inParent = { parentId: parent.id, prefixLength: draw.lengthIn(parent) }
+    const place = draw.chance(0.85) ? { cidr: draw.cidr() } : inParent
+    return { vrf: draw.vrf(), place, ...labels(draw), holdHours: holdHours(draw) }
+  },
+  'network.update': draw => ({
+    ...draw.target(draw.networks()),
+    set: draw.some({ ...labels(draw), holdHours: holdHours(draw) }),
+  }),
+  'network.delete': draw => draw.target(draw.networks()),
+  'network.resize': draw => {
+    const network = draw.network()
+    return { id: network.id, ifRevision: draw.ifRevision(), cidr: formatCidr(draw.near(network)) }
+  },
+  'network.split': draw => {
+    const { id, prefixLength } = draw.network()
+    const addedBits = draw.rarely(0, draw.oneOf(1, 1, 1, 2))
+    return { id, ifRevision: draw.ifRevision(), prefixLength: prefixLength + addedBits }
+  },
+  'network.merge': draw => {
+    const { id } = draw.network()
+    const vrfId = draw.reads.network(id)?.vrfId ?? DEFAULT_VRF_ID
+    const tree = [...draw.reads.networksInTreeOrder(vrfId)]
+    const at = tree.findIndex(network => network.id === id)
+    const neighbours = tree.filter((_, index) => index !== at && Math.abs(index - at) <= 2)
+    const others = draw.list(1, draw.oneOf(1, 3), () => draw.id(neighbours))
+    return { id, ifRevision: draw.ifRevision(), others }
+  },
+  'network.move': draw => ({ ...draw.target(draw.networks()), vrf: draw.anyVrf() }),
+  'subnet.create': draw => {
+    const cidr = draw.cidr()
+    const parsed = parseCidr(cidr)
+    const subnet = subnetFacts(draw, 'reason' in parsed ? draw.network() : parsed)
+    return { vrf: draw.vrf(), cidr, ...labels(draw), subnet }
+  },
+  'subnet.update': draw => {
+    const network = draw.network()
+    const subnet = { ...subnetFacts(draw, network), customFields: customFieldChanges(draw) }
+    const set = draw.some({ ...subnet, ...labels(draw), holdHours: holdHours(draw) }, 0.6)
+    return { id: network.id, ifRevision: draw.ifRevision(), set }
+  },
+
+  'allocation.create': draw => {
+    const network = draw.network()
+    return {
+      networkId: network.id,
+      place: placeIn(draw, network),
+      hostname: draw.text(),
+      ...labels(draw),
+      ttlMs: draw.ttlMs(),
+      ...draw.some({ facts: facts(draw) }),
+    }
+  },
+  'allocation.update': draw => ({
+    ...draw.target(draw.liveAllocations()),
+    set: { ...facts(draw), ...draw.some({ hostname: draw.text(), ...labels(draw) }) },
+  }),
+  'allocation.renew': draw => ({ ...draw.target(draw.allocations()), ttlMs: draw.ttlMs() }),
+  'allocation.release': draw => ({
+    ...draw.target(draw.liveAllocations()),
+    ...draw.some({ reason: 'done', hold: false }, 0.15),
+  }),
+  'allocation.restore': draw => ({
+    ...draw.target(draw.allocations().filter(({ status }) => status !== 'allocated')),
+    ...draw.some({ ttlMs: draw.ttlMs() }),
+  }),
+
+  'allocations.repair': draw => ({
+    ids: draw.rarely(
+      tooManyIds(),
+      draw.list(1, 3, () => draw.id(draw.allocations())),
+    ),
+  }),
+
+  'pool.create': draw => ({
+    name: draw.name(),
+    cidr: draw.cidr(),
+    description: draw.text(),
+    strategy: draw.oneOf(...strategies.names),
+  }),
+  'pool.update': draw => ({
+    name: poolOf(draw).name,
+    ifRevision: draw.ifRevision(),
+    set: draw.some({ description: draw.text(), strategy: draw.oneOf(...strategies.names) }, 0.7),
+  }),
+  'pool.delete': draw => ({ name: poolOf(draw).name, ifRevision: draw.ifRevision() }),
+  'block.allocate': draw => {
+    const { name: pool, network } = poolOf(draw)
+    const prefixLength = draw.lengthIn(network)
+    return { pool, prefixLength, description: draw.text(), owner: draw.text(), ttlMs: draw.ttlMs() }
+  },
+  'block.release': draw => {
+    const { name: pool, network } = poolOf(draw)
+    const block = draw.existing(draw.reads.blockPage(network.id, FIRST_PAGE))
+    const cidr = block
+      ? formatCidr({ ...block, prefixLength: block.prefixLength ?? 0 })
+      : draw.cidr()
+    return { pool, cidr, ifRevision: draw.ifRevision() }
+  },
+
+  'reservation.create': draw => ({
+    ...newReservation(draw),
+    vrf: draw.vrf(),
+    ip: draw.ip(),
+    expiresMs: draw.expiresMs(),
+  }),
+  'reservation.add': draw => {
+    const network = draw.network()
+    const ip = draw.ipIn(network)
+    return { ...newReservation(draw), networkId: network.id, ip, expiresMs: draw.expiresMs() }
+  },
+  'reservation.place': draw => ({
+    ...newReservation(draw),
+    vrf: draw.vrf(),
+    cidr: draw.rarely('10.1.1.0/24', draw.cidr()),
+    ttlMs: draw.ttlMs(),
+  }),
+  'reservation.drop': draw => {
+    const reservation = draw.existing(draw.reservations())
+    if (reservation === undefined) return { networkId: null, ip: draw.ip() }
+    return { networkId: draw.oneOf(reservation.networkId, null), ip: draw.ipIn(reservation) }
+  },
+  'reservation.cancel': draw => ({ ...draw.target(draw.reservations()), reason: draw.text() }),
+  'reservation.convert': draw => {
+    const target = draw.target(draw.reservations())
+    const isRegion = draw.rarely(true, draw.reads.reservation(target.id)?.prefixLength === 24)
+    const host = { hostname: draw.name(), ...labels(draw), facts: facts(draw) }
+    return { ...target, to: isRegion ? { region: regionFacts(draw) } : { host } }
+  },
+  'reservation.dismiss': draw => ({ id: draw.integer(1, 4), ifRevision: draw.ifRevision() }),
+
+  'region.create': draw => ({
+    place: draw.oneOf({ cidr: '10.1.0.0/24' }, { cidr: draw.cidr() }, { country: 'US' }),
+    region: regionFacts(draw),
+  }),
+  'region.update': draw => ({
+    ...draw.target(draw.regions()),
+    set: draw.some({ ...regionFacts(draw), status: draw.oneOf('Active', 'Active', 'Reserved') }),
+  }),
+  'region.retire': draw => ({
+    ...draw.target(draw.regions()),
+    cascade: draw.chance(0.7),
+    reason: draw.text(),
+  }),
+  'hosts.create': draw => ({
+    regionId: draw.id(draw.regions()),
+    hostnames: draw.list(1, 2, () => `host-${draw.integer(1, 9)}`),
+    ...labels(draw),
+    facts: facts(draw),
+  }),
+  'host.update': draw => ({
+    ...draw.target(draw.liveAllocations()),
+    set: {
+      ...facts(draw),
+      ...draw.some({ hostname: `host-${draw.integer(1, 9)}`, ...labels(draw) }),
+    },
+  }),
+
+  expire: draw => ({ rowsMax: draw.rowsMax() }),
+  sweep: draw => ({ rowsMax: draw.rowsMax() }),
+  prune: draw => ({
+    changesBeforeMs: draw.oneOf(0, draw.beforeMs()),
+    changesMax: draw.oneOf(null, 5, 30),
+    idempotencyBeforeMs: draw.beforeMs(),
+    idempotencyMax: draw.oneOf(null, 1),
+    rowsMax: draw.rowsMax(),
+    ...draw.some(
+      { past: { fromRevision: 0, fromId: 0, beforeRevision: draw.reads.oldestRevision() } },
+      0.8,
+    ),
+  }),
+} satisfies Partial<Generators>
+
+function placeIn(draw: Draw, network: Cidr): CreateAllocationCommand['place'] {
+  const first = draw.valueIn(network)
+  const last = draw.valueIn(network)
+  const [low, high] = first < last ? [first, last] : [last, first]
+  const text = (value: bigint) => formatAddress(network.family, value)
+  const block = { prefixLength: draw.lengthIn(network) }
+  const range = { first: text(low), last: text(high - low > 4n ? low + 2n : high) }
+  return draw.oneOf(
+    { count: 1 },
+    { count: draw.integer(0, 4) },
+    { ip: text(first) },
+    range,
+    block,
+    block,
+  )
+}
+
+function poolOf(draw: Draw) {
+  const network = draw.existing(draw.reads.poolPage(FIRST_PAGE))
+  return { name: network?.pool?.name ?? draw.name(), network: network ?? draw.network() }
+}
+
+function newReservation(draw: Draw) {
+  return { uid: draw.uid(), reason: draw.text() }
+}

@@ -1,0 +1,64 @@
+// Draws the groups of attributes that several commands share.
+import {
+  type AllocationFacts,
+  type Cidr,
+  COMMAND_ROWS_MAX,
+  type DetailChanges,
+  type RegionFacts,
+  type SubnetFacts,
+} from '../../../src/ledger/index.js'
+import type { Draw } from './draw.js'
+
+export function customFields(draw: Draw) {
+  return draw.some({ ada: draw.oneOf('one', 7, true), bob: '2024-01-15' }, 0.15)
+}
+
+export function customFieldChanges(draw: Draw) {
+  return { ...customFields(draw), ...draw.some({ ada: null }, 0.15) }
+}
+
+export function details(draw: Draw): DetailChanges {
+  return draw.some({
+    title: draw.text(),
+    tags: draw.tags(),
+    customFields: customFieldChanges(draw),
+  })
+}
+
+export function labels(draw: Draw) {
+  return { description: draw.text(), tags: draw.tags() }
+}
+
+export function facts(draw: Draw): AllocationFacts {
+  return draw.some({
+    mac: draw.oneOf(null, '02:00:00:00:00:01', '02:00:00:00:00:02'),
+    deviceType: draw.text(),
+    location: draw.text(),
+    owner: draw.text(),
+    customFields: customFieldChanges(draw),
+    host: draw.some({ osType: draw.text(), notes: draw.text() }),
+  })
+}
+
+export function subnetFacts(draw: Draw, cidr: Cidr): SubnetFacts {
+  const linkLocal = cidr.family === 6 ? 'fe80::1' : null
+  return {
+    gateway: draw.oneOf(null, linkLocal, draw.ipIn(cidr), draw.ipIn(cidr), draw.ipIn(cidr)),
+    vlanId: draw.rarely(5000, draw.oneOf(null, 1, 2)),
+    location: draw.text(),
+    customFields: customFields(draw),
+  }
+}
+
+export function regionFacts(draw: Draw): RegionFacts {
+  return { name: draw.name(), owner: draw.text(), ...labels(draw) }
+}
+
+export function holdHours(draw: Draw): number {
+  return draw.rarely(-1, draw.oneOf(0, 0, 1, 24, 100))
+}
+
+/** More than any command may list. */
+export function tooManyIds(): number[] {
+  return Array.from({ length: COMMAND_ROWS_MAX + 1 }, (_, index) => index + 1)
+}

@@ -1,0 +1,122 @@
+// Generators of the commands for the cluster itself: its members, its clock, its users and their secrets.
+import { roles, SEALED_PREFIX, secretKinds } from '../../../src/ledger/index.js'
+import { HOUR_MS } from '../world.js'
+import type { Draw, Generators } from './draw.js'
+
+export const clusterGenerators = {
+  genesis: draw => ({ clusterId: 7, clusterUuid: draw.uid(), members: [] }),
+  'effects.switch': draw => ({ on: draw.chance(0.5) }),
+  'clock.set': draw => ({
+    ...draw.oneOf(
+      { how: 'standstill', byMs: 2 * HOUR_MS },
+      { how: 'clocks', byMs: draw.oneOf(-40, -1, 1, 40) * HOUR_MS },
+    ),
+    corrections: draw.rarely(99, draw.reads.cluster()?.time?.corrections ?? 0),
+  }),
+  'clock.move': draw => ({ rowsMax: draw.rowsMax() }),
+  'clock.settle': draw => ({ keep: draw.chance(0.5) }),
+
+  'member.add': draw => ({
+    nodeId: draw.integer(1, 5),
+    raftAddress: raftAddress(draw),
+    apiAddress: '',
+    replaces: draw.oneOf(null, nodeId(draw)),
+    ...draw.some({ inPlace: true }, 0.2),
+  }),
+  'member.update': draw => ({
+    nodeId: nodeId(draw),
+    set: draw.some({ raftAddress: raftAddress(draw), apiAddress: 'n:8080', dataUuid: draw.uid() }),
+  }),
+  'member.remove': draw => ({ nodeId: nodeId(draw), ...draw.some({ forced: true }) }),
+  'member.keep': draw => ({ nodeId: nodeId(draw) }),
+  'member.forget': draw => ({ nodeId: nodeId(draw) }),
+
+  'user.bootstrap': draw => newUser(draw),
+  'user.create': draw => ({
+    ...newUser(draw),
+    role: draw.oneOf('admin', ...roles.names),
+    theme: 'light',
+  }),
+  'user.update': draw => ({
+    ...draw.target(draw.users()),
+    set: draw.some({
+      email: newUser(draw).email,
+      role: draw.oneOf(...roles.names),
+      theme: 'dark',
+      isActive: draw.chance(0.7),
+      passwordHash: 'another-hash',
+    }),
+  }),
+  'user.delete': draw => draw.target(draw.users()),
+  'login.record': draw => ({
+    userId: draw.id(draw.users()),
+    failuresKey: draw.name(),
+    renewedHash: draw.text(),
+  }),
+  'login.fail': draw => ({
+    userId: draw.oneOf(null, draw.id(draw.users())),
+    failuresKey: draw.name(),
+    windowMs: HOUR_MS,
+    lockAfter: draw.integer(1, 2),
+    lockMs: HOUR_MS,
+  }),
+  'api-token.create': draw => ({
+    userId: draw.id(draw.users()),
+    description: draw.text(),
+    hash: draw.uid(),
+    hint: 'ipam_1',
+    addresses: draw.list(0, 1, () => draw.cidr()),
+    ttlMs: draw.ttlMs(),
+    ...draw.some({ expiresMs: draw.nowMs + HOUR_MS }),
+  }),
+  'api-token.revoke': draw => ({ id: draw.id(draw.reads.rows.apiTokens.all()) }),
+  'access-token.revoke': draw => ({ tokenId: draw.name(), expiresMs: draw.nowMs + HOUR_MS }),
+  'signing-key.rotate': draw => ({
+    id: draw.name(),
+    secret: secret(draw),
+    keepMs: draw.oneOf(0, HOUR_MS),
+    onlyFirst: draw.chance(0.3),
+  }),
+  'identity.tidy': draw => ({ failuresBeforeMs: draw.beforeMs(), rowsMax: draw.rowsMax() }),
+  'settings.update': draw => ({
+    ifRevision: draw.ifRevision(),
+    set: draw.some(
+      {
+        smtpHost: draw.oneOf(null, 'mail.example', 'mail.example'),
+        smtpPort: draw.rarely(0, 25),
+        smtpUser: draw.text(),
+        smtpPassword: draw.oneOf(null, secret(draw)),
+        smtpFrom: 'ipam@example.com',
+        alertEmail: 'noc@example.com',
+        backupRetentionDays: draw.oneOf(null, 7),
+      },
+      0.7,
+    ),
+  }),
+  'secret.seal': draw => ({
+    what: draw.oneOf(...secretKinds.names),
+    id: draw.oneOf(
+      draw.name(),
+      '1',
+      String(draw.reads.catalogue().settings().smtpPasswordRevision),
+    ),
+    sealed: `${SEALED_PREFIX}nonce.again`,
+  }),
+} satisfies Partial<Generators>
+
+export function secret(draw: Draw): string {
+  return `${draw.oneOf('', SEALED_PREFIX)}a-secret-that-is-long-enough-to-sign`
+}
+
+function nodeId(draw: Draw): number {
+  return draw.id((draw.reads.cluster()?.members ?? []).map(({ nodeId: id }) => ({ id })))
+}
+
+function raftAddress(draw: Draw): string {
+  return `n${draw.integer(1, 5)}:5001`
+}
+
+function newUser(draw: Draw) {
+  const username = draw.name()
+  return { username, email: `${username}@example.com`, passwordHash: 'a-hash' }
+}

@@ -1,0 +1,81 @@
+// Checks the state at the end of an episode: `ipam check` finds nothing, it restores, and the ledger that is then
+// loaded from its rows equals the one that wrote them.
+import { createHash } from 'node:crypto'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { writeBackup } from '../../../src/backup/index.js'
+
+import { checkExtracted } from '../../../src/node/check-backup.js'
+import { restoreDirectory } from '../../../src/node/restore-directory.js'
+import { checkState, resetStateForNewCluster } from '../../../src/store/index.js'
+
+import { openDatabase } from '../../../src/store/open.js'
+import { SqliteRows } from '../../../src/store/rows.js'
+import { type Episode, requireClean } from './episode.js'
+import { differenceOf, loadLedger, memoryLines } from './memory.js'
+
+const CLUSTER_UUID = 'c0ffee00-0000-4000-8000-000000000002'
+
+/**
+ * @param throughFile whether to write a backup file and restore a data directory from it, which takes longer
+ * @throws what is wrong
+ */
+export async function checkEnd(episode: Episode, throughFile: boolean): Promise<void> {
+  episode.checkAddresses()
+  const state = episode.finish()
+  const folder = mkdtempSync(join(tmpdir(), 'ipam-walk-'))
+  try {
+    const path = throughFile ? await restoreFile(state, folder) : restoreState(state, folder)
+    const difference = differenceOf(memoryLines(episode.ledger), linesAfterLoading(path))
+    if (difference !== null) throw new Error(`memory differs from the rows: ${difference}`)
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+/** What `ipam restore` does to the state in a backup. @returns the path of the restored database */
+function restoreState(state: Uint8Array, folder: string): string {
+  const path = join(folder, 'state.db')
+  writeFileSync(path, state)
+  requireClean(checkExtracted(path))
+  resetStateForNewCluster(path, {
+    action: 'cluster.restored',
+    clusterUuid: CLUSTER_UUID,
+    member: { nodeId: 1, raftAddress: '', apiAddress: '', dataUuid: 'd-2' },
+    removed: [],
+    effectsOff: true,
+    termAbove: 1,
+  })
+  return path
+}
+
+async function restoreFile(state: Uint8Array, folder: string): Promise<string> {
+  const [file, directory] = [join(folder, 'backup'), join(folder, 'restored')]
+  const origin = { clusterId: 100, clusterUuid: CLUSTER_UUID, nodeId: 1, version: 'walk' }
+  const stateSha256 = createHash('sha256').update(state).digest('hex')
+  const metadata = {
+    ...origin,
+    index: 1,
+    term: 1,
+    timeMs: 0,
+    stateBytes: state.length,
+    stateSha256,
+  }
+  const read = async (offset: number, bytes: number) => state.subarray(offset, offset + bytes)
+  await writeFile(file, writeBackup(metadata, { read }))
+  await restoreDirectory({ file, directory, nodeId: 1 })
+  const report = checkState(directory)
+  requireClean(report)
+  return report.databasePath
+}
+
+function linesAfterLoading(path: string): string[] {
+  const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
+  try {
+    return memoryLines(loadLedger(db, new SqliteRows(db)))
+  } finally {
+    db.close()
+  }
+}

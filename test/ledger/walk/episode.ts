@@ -1,0 +1,148 @@
+// One ledger on SQLite in memory, which takes steps and is checked after each. Exceptions of rules reach the caller.
+import { deepStrictEqual } from 'node:assert'
+import {
+  Ledger,
+  type Outcome,
+  type Request,
+  type Sequence,
+  sequences,
+} from '../../../src/ledger/index.js'
+import { checkClaims } from '../../../src/store/check/check-claims.js'
+import { checkPools } from '../../../src/store/check/check-pools.js'
+import { checkReservations } from '../../../src/store/check/check-reservations.js'
+import { Findings } from '../../../src/store/check/findings.js'
+import { misplacedNotes } from '../../../src/store/check/misplaced-notes.js'
+import { decodeOutcome, encodeOutcome } from '../../../src/store/codec/outcome-codec.js'
+import {
+  type CheckReport,
+  decodeRequest,
+  encodeRequest,
+  type OpenStoreOptions,
+  type Reads,
+} from '../../../src/store/index.js'
+import type { Database } from '../../../src/store/open.js'
+import { IN_MEMORY, openState } from '../../../src/store/open-state.js'
+import { SqliteRows } from '../../../src/store/rows.js'
+import { SqliteReads } from '../../../src/store/sqlite-reads.js'
+import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
+import type { Wish } from './mix.js'
+
+/** A request with its place in the log. */
+export type Step = Wish & {
+  readonly version: number
+  readonly revision: number
+  readonly timeMs: number
+  /** The last ids given out before it. With these, a step makes the same ids when earlier steps are left out. */
+  readonly lastIds: Readonly<Record<Sequence, number>>
+}
+
+/** A refusal is stored in these tables too. */
+const ANSWER_TABLES = ['state', 'sessions', 'outcomes', 'idempotency']
+
+export class Episode {
+  readonly ledger: Ledger
+  readonly reads: Reads
+  readonly #db: Database
+  readonly #rows: SqliteRows
+  readonly #countWrites: () => unknown
+
+  private constructor(db: Database) {
+    this.#db = db
+    this.#countWrites = watchWrites(db)
+    db.exec('BEGIN')
+    this.#rows = new SqliteRows(db)
+    this.ledger = new Ledger(this.#rows)
+    this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
+  }
+
+  static async open(): Promise<Episode> {
+    return new Episode(
+      await openState({ directory: IN_MEMORY, cachePagesBytes: 1 << 20 } as OpenStoreOptions),
+    )
+  }
+
+  get lastIds(): Step['lastIds'] {
+    return { ...this.#rows.state.sequences }
+  }
+
+  /** @throws if the rule does, or if the step shows a bug in another way */
+  take(step: Step): Outcome {
+    const { revision, timeMs, lastIds, ...wish } = step
+    const { state } = this.#rows
+    for (const name of sequences)
+      state.sequences[name] = Math.max(state.sequences[name], lastIds[name])
+    const session = { nodeId: 1, start: 1 }
+    const request: Request = { ...wish, session, sequence: revision, awaitedFrom: revision }
+    const decoded = decodeRequest(encodeRequest(request))
+    deepStrictEqual(decoded, request, `the codec changes the request ${wish.command.type}`)
+
+    const before = this.#describe()
+    const outcome = this.ledger.execute(decoded, { revision, timeMs })
+    Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
+    const stored = decodeOutcome(encodeOutcome(outcome))
+    deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)
+    if (outcome.ok) return outcome
+
+    if (toJson(outcome.refusal).includes('"internal-error"'))
+      throw new Error(`${wish.command.type} was refused with internal-error`)
+    const difference = differenceOf(this.#describe(), before)
+    if (difference !== null)
+      throw new Error(`a refused ${wish.command.type} changed: ${difference}`)
+    return outcome
+  }
+
+  /**
+   * The quick part of the checks at the end, for damage that later steps might wipe out.
+   * @throws what is wrong
+   */
+  checkAddresses(): void {
+    this.#rows.flush()
+    const findings = new Findings()
+    for (const check of [checkClaims, checkPools, checkReservations]) check(this.#db, findings)
+    requireClean({ findings: findings.list, notes: misplacedNotes(this.#db) })
+    const difference = differenceOf(
+      spaceLines(this.ledger),
+      spaceLines(loadLedger(this.#db, this.#rows)),
+    )
+    if (difference !== null) throw new Error(`memory differs from the rows: ${difference}`)
+  }
+
+  /** Commits, and returns the database as the bytes of a file. No step may follow. */
+  finish(): Uint8Array {
+    this.#rows.flush()
+    this.#db.exec('COMMIT')
+    return this.#db.serialize()
+  }
+
+  close(): void {
+    this.#db.close()
+  }
+
+  /** What a refusal must leave as it is. */
+  #describe(): string[] {
+    const { sequences: ids, cluster, changeCount } = this.#rows.state
+    const state = toJson([Object.values(ids), cluster, changeCount])
+    return [`rows written: ${this.#countWrites()}`, `state ${state}`, ...spaceLines(this.ledger)]
+  }
+}
+
+export function requireClean({ findings, notes }: Pick<CheckReport, 'findings' | 'notes'>): void {
+  const [problem] = [...findings.map(({ area, message }) => `${area}: ${message}`), ...notes]
+  if (problem !== undefined) throw new Error(`ipam check: ${problem}`)
+}
+
+/** Counts written rows in a temporary table, so that a rollback takes back their count too. */
+function watchWrites(db: Database): () => unknown {
+  const tables = db
+    .prepare<[], string>("SELECT name FROM sqlite_schema WHERE type = 'table'")
+    .pluck()
+    .all()
+  db.exec('CREATE TEMP TABLE writes AS SELECT 0 AS count')
+  for (const table of tables.filter(name => !ANSWER_TABLES.includes(name)))
+    for (const event of ['INSERT', 'UPDATE', 'DELETE'])
+      db.exec(
+        `CREATE TEMP TRIGGER ${event}_${table} AFTER ${event} ON ${table} BEGIN UPDATE writes SET count = count + 1; END`,
+      )
+  const select = db.prepare('SELECT count FROM writes').pluck()
+  return () => select.get()
+}

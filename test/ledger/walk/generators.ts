@@ -1,0 +1,63 @@
+// One generator for each type of command. A command without a generator does not compile.
+import type { Command, TransactionStep } from '../../../src/ledger/index.js'
+import { addressGenerators } from './address-generators.js'
+import { clusterGenerators } from './cluster-generators.js'
+import type { Draw, Generators } from './draw.js'
+import { importGenerators } from './import-generators.js'
+import { numberGenerators } from './number-generators.js'
+import { officeGenerators } from './office-generators.js'
+
+const generators: Generators = {
+  ...addressGenerators,
+  ...numberGenerators,
+  ...importGenerators,
+  ...officeGenerators,
+  ...clusterGenerators,
+  bulk: draw => ({
+    steps: draw.list(1, 4, () =>
+      drawCommand(draw, draw.oneOf('allocation.create', 'allocation.release')),
+    ),
+  }),
+  transaction: draw => ({
+    steps: draw.list(1, 4, index => draw.sensible(() => drawStep(draw, index))),
+  }),
+}
+
+export const commandTypes = Object.keys(generators) as readonly Command['type'][]
+
+export function drawCommand<Type extends Command['type']>(draw: Draw, type: Type): Command<Type> {
+  return { type, ...generators[type](draw) } as Command<Type>
+}
+
+/** Every type of step, with the field that may refer to an earlier step, if it has one. */
+const referringFields: {
+  readonly [Type in TransactionStep['type']]: keyof Command<Type> | null
+} = {
+  'network.create': 'place',
+  'network.update': null,
+  'subnet.update': 'id',
+  'allocation.create': 'networkId',
+  'allocation.update': null,
+  'allocation.renew': null,
+  'allocation.release': 'id',
+  'allocation.restore': null,
+  'reservation.add': 'networkId',
+  'reservation.drop': null,
+  'pool.create': 'cidr',
+  'block.allocate': 'pool',
+  'block.release': null,
+  'number-pool.create': null,
+  'number.allocate': 'pool',
+  'number.release': null,
+}
+const stepTypes = Object.keys(referringFields) as readonly TransactionStep['type'][]
+
+function drawStep(draw: Draw, index: number): TransactionStep {
+  const type = draw.oneOf(...stepTypes)
+  const [command, field] = [drawCommand(draw, type), referringFields[type]]
+  if (field === null || index === 0 || draw.chance(0.6)) return command
+  const earlier = { step: draw.rarely(index, draw.integer(0, index - 1)) }
+  const inEarlier = { parentId: earlier, prefixLength: draw.lengthIn(draw.network()) }
+  const reference = field === 'place' ? draw.oneOf({ cidr: earlier }, inEarlier) : earlier
+  return { ...command, [field]: reference }
+}

@@ -1,0 +1,99 @@
+// Generators of the commands for imports. An import's steps meet whatever happened since they were planned.
+import {
+  formatCidr,
+  type Import,
+  type ImportCommand,
+  type ImportState,
+} from '../../../src/ledger/index.js'
+import { addressGenerators } from './address-generators.js'
+import { facts, holdHours } from './attributes.js'
+import type { Draw, Generators } from './draw.js'
+import { numberGenerators } from './number-generators.js'
+
+const STEPS_PER_PART = 4
+
+export const importGenerators = {
+  'import.create': draw => {
+    const partCount = draw.rarely(0, draw.oneOf(1, 1, 1, 2))
+    const stepCount = partCount * STEPS_PER_PART
+    return {
+      uid: draw.uid(),
+      name: draw.text(),
+      about: '{}',
+      partCount,
+      stepCount,
+      ...part(draw, 0),
+    }
+  },
+  'import.fill': draw => ({ uid: importIn(draw, 'filling').uid, part: 1, ...part(draw, 1) }),
+  'import.apply': draw => ({ uid: importIn(draw, 'planned', 'stopped').uid }),
+  'import.undo': draw => ({ uid: importIn(draw, 'applied', 'stopped').uid }),
+  'import.delete': draw => ({ uid: importIn(draw, 'undone').uid }),
+  'import.advance': draw => {
+    const { uid, part, step } = importIn(draw, 'applying', 'undoing')
+    return { uid, part, step: draw.rarely(9, step) }
+  },
+} satisfies Partial<Generators>
+
+const stepGenerators: {
+  readonly [Type in ImportCommand['type']]: (
+    draw: Draw,
+  ) => DistributedFields<Extract<ImportCommand, { type: Type }>>
+} = {
+  'vrf.create': addressGenerators['vrf.create'],
+  'subnet.create': draw => {
+    const { name, strategy, description } = addressGenerators['pool.create'](draw)
+    const extras = { holdHours: holdHours(draw), pool: { name, strategy, description } }
+    return { ...addressGenerators['subnet.create'](draw), ...draw.some(extras, 0.3) }
+  },
+  'subnet.update': addressGenerators['subnet.update'],
+  'allocation.update': addressGenerators['allocation.update'],
+  'number-pool.create': numberGenerators['number-pool.create'],
+  'number.allocate': numberGenerators['number.allocate'],
+  'allocation.create': draw => {
+    const { place } = addressGenerators['allocation.create'](draw)
+    return { ...claimFields(draw), place: 'first' in place ? place : { ip: draw.ip() } }
+  },
+  'block.place': draw => {
+    const network = draw.network()
+    return {
+      ...claimFields(draw),
+      network: formatCidr(network),
+      cidr: formatCidr(draw.near(network)),
+    }
+  },
+  'reservation.add': draw => ({
+    uid: draw.uid(),
+    vrf: draw.vrf(),
+    ...draw.some({ reason: 'one', holder: draw.name(), expiresMs: draw.expiresMs() ?? draw.nowMs }),
+    ...draw.oneOf({ ip: draw.ip() }, { cidr: draw.cidr() }),
+  }),
+}
+type DistributedFields<Step> = Step extends unknown ? Omit<Step, 'type'> : never
+
+function claimFields(draw: Draw) {
+  const expiresMs = draw.expiresMs() ?? draw.nowMs
+  return {
+    vrf: draw.vrf(),
+    ...draw.some({ hostname: draw.name(), tags: draw.tags(), facts: facts(draw), expiresMs }),
+  }
+}
+
+function part(draw: Draw, number: number) {
+  const steps = draw.list(STEPS_PER_PART, STEPS_PER_PART, index => {
+    const [type, generate] = draw.oneOf(...Object.entries(stepGenerators))
+    return { row: number * STEPS_PER_PART + index, command: { type, ...generate(draw) } }
+  })
+  return { rows: '', steps: JSON.stringify(steps) }
+}
+
+/** An import in one of these states; failing that, any. */
+function importIn(
+  draw: Draw,
+  ...states: readonly ImportState[]
+): Pick<Import, 'uid' | 'part' | 'step'> {
+  const imports = draw.reads.imports.newest()
+  const found =
+    draw.existing(imports.filter(({ state }) => states.includes(state))) ?? draw.pick(imports)
+  return found ?? { uid: 'none', part: 0, step: 0 }
+}

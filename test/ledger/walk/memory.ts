@@ -1,0 +1,95 @@
+// Describes what a ledger keeps in memory, as lines that can be compared: free space, counters and cached entities.
+import { inspect } from 'node:util'
+import { addressBits, formatCidr, Ledger, type LedgerRows } from '../../../src/ledger/index.js'
+import type { LedgerState } from '../../../src/ledger/rules/command-context.js'
+
+import { readLedgerImage } from '../../../src/store/ledger-image.js'
+import type { Database } from '../../../src/store/open.js'
+
+const RANGES_MAX = 200
+const TAGS = ['red', 'site=a', 'site=b']
+const inFull = { depth: null, sorted: true, breakLength: Infinity, maxArrayLength: null }
+
+export function toJson(value: unknown): string {
+  return JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? String(part) : part))
+}
+
+/** A new ledger from the same rows, as after a restart. */
+export function loadLedger(db: Database, rows: LedgerRows): Ledger {
+  const ledger = new Ledger(rows)
+  Array.from(ledger.load(readLedgerImage(db)))
+  return ledger
+}
+
+/** The part that a refused transaction has to roll back. Each line begins with its subject. */
+export function spaceLines(ledger: Ledger): string[] {
+  // Some counters show in no query until a later command trips over them.
+  const { space } = Reflect.get(ledger, 'state') as LedgerState
+  const nodes = [...space.allNodes()].sort((a, b) => a.network.id - b.network.id)
+  const networks = nodes.map(node => {
+    const { network, parent, allocated, childUsableCount, reservations } = node
+    const { id, revision } = network
+    const claims = [
+      node.liveClaims,
+      node.liveBlocks,
+      node.liveRangeCount,
+      node.gatewayCountsAsAllocated,
+    ]
+    const free = ledger.freeRanges(id, 0n, RANGES_MAX).map(({ first, last }) => `${first}-${last}`)
+    const edges = [node.range.first, node.range.last].map(edge => node.space.isFree(edge, edge))
+    const blocks =
+      network.pool &&
+      [0, 1, 2, 3].map(bits => ledger.nextBlock(id, addressBits(network.family) - bits)?.first)
+    return `network ${id} ${formatCidr(network)} at ${revision} in ${parent?.network.id}: allocated ${allocated}, in children ${childUsableCount}, reservations ${reservations}, claims ${claims}, free ${free}, edges ${edges}, next blocks ${blocks}`
+  })
+  const numbers = ledger
+    .numberPools()
+    .map(
+      ({ id, revision }) =>
+        `numbers ${id} at ${revision}: ${toJson([ledger.numberFigures(id), ledger.freeNumbers(id, RANGES_MAX)])}`,
+    )
+  const vrfs = ledger
+    .vrfs()
+    .map(
+      ({ id, name, revision }) =>
+        `vrf ${id} ${name} at ${revision}: ${space.networkCount(id)} networks`,
+    )
+  const tags = TAGS.map(tag => `tag ${tag}: ${ledger.tagUses().count(tag)}`)
+  const defined = ledger
+    .catalogue()
+    .tags()
+    .map(({ id, revision }) => `definition ${id} at ${revision}`)
+  return [...networks, ...numbers, ...vrfs, ...tags, ...defined]
+}
+
+/** All of it but the cluster's identity, which a restore changes. */
+export function memoryLines(ledger: Ledger): string[] {
+  const [identities, catalogue, regions] = [
+    ledger.identities(),
+    ledger.catalogue(),
+    ledger.regions(),
+  ]
+  const cached = {
+    networks: ledger.vrfs().flatMap(({ id }) => [...ledger.networksInTreeOrder(id)]),
+    vrfs: ledger.vrfs(),
+    numberPools: ledger.numberPools(),
+    users: identities.users(),
+    apiTokens: identities.users().map(({ id }) => identities.apiTokensOf(id)),
+    catalogue: [catalogue.tags(), catalogue.customFields(), catalogue.settings()],
+    regions: [regions.countries(), regions.regionTotals()],
+    deletions: ledger.hasPendingDeletions(),
+  }
+  const lines = Object.entries(cached).map(([what, value]) => `${what} ${inspect(value, inFull)}`)
+  return [...spaceLines(ledger), ...lines]
+}
+
+/** Describes the first line in which they differ; null if there is none. */
+export function differenceOf(
+  actual: readonly string[],
+  expected: readonly string[],
+): string | null {
+  const longer = actual.length > expected.length ? actual : expected
+  const index = longer.findIndex((_, at) => actual[at] !== expected[at])
+  if (index < 0) return null
+  return `${longer[index]?.split(' ')[0]}\n  is:        ${actual[index]}\n  should be: ${expected[index]}`
+}

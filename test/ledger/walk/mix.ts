@@ -1,0 +1,115 @@
+// Chooses the next request of an episode. Each episode has a mix of its own, in which some commands are frequent and
+// others missing, so that a rare meeting is not always prevented by the same frequent command (swarm testing).
+import type { Call } from '../../../src/http/call.js'
+import { reservationLocator } from '../../../src/http/surfaces/core/undo-reads.js'
+import { type NetChange, undoStepsOf } from '../../../src/http/surfaces/core/undo-steps.js'
+import type { Command, Request } from '../../../src/ledger/index.js'
+import type { Draw } from './draw.js'
+import { commandTypes, drawCommand } from './generators.js'
+
+export type Wish = Pick<Request, 'command' | 'origin' | 'principal' | 'idempotency'>
+type Move = Command['type'] | 'undo'
+
+/** Commands that need each other are frequent together. Each group begins with one that makes something. */
+const groups: readonly (readonly [maker: Move, members: RegExp])[] = [
+  ['network.create', /^network\.(resize|split|merge|move)/],
+  ['subnet.create', /^(subnet|network\.(update|delete)|vrf)/],
+  ['allocation.create', /^(allocation|bulk|undo|expire|prune)/],
+  ['reservation.add', /^reservation/],
+  ['pool.create', /^(pool|block|sweep)/],
+  ['region.create', /^(region|host|comment|country|tags|job)/],
+  ['import.create', /^import/],
+  ['number-pool.create', /^(number|transaction|undo)/],
+  ['tag.create', /^(tag\.|custom-field|alert|settings|clock)/],
+  ['rule.create', /^(rule|notification|share|personal|webhook|deliveries|filter)/],
+  ['user.create', /^(user|login|api-token|access-token|signing-key|identity|member)/],
+]
+/** So many groups, from the first on, are about addresses, where most rules meet. */
+const ADDRESS_GROUPS = 4
+const UNDONE_CHANGES_MAX = 30
+
+export class Mix {
+  /** Each as often as its weight. */
+  readonly #moves: readonly Move[]
+  readonly #signedInRate: number
+  /** Beyond this, few networks are made: among many, two commands rarely meet. */
+  readonly #networksMax: number
+  readonly #opening: Move[] = ['user.create', 'vrf.create', 'network.create']
+
+  /** @param types the commands to choose from */
+  constructor(draw: Draw, types = commandTypes) {
+    const otherRate = draw.oneOf(0, 0.1, 0.5)
+    const chosen = groups.filter((_, at) =>
+      draw.chance(at < ADDRESS_GROUPS ? 0.8 - otherRate : otherRate),
+    )
+    const weightOf = (move: Move) => {
+      if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
+      if (chosen.some(([maker]) => move === maker)) return 8
+      if (chosen.some(([, members]) => members.test(move))) return draw.oneOf(0, 3, 3, 8)
+      return Number(draw.chance(otherRate + 0.05))
+    }
+    const moves = [...types, 'undo' as const]
+    this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
+    this.#signedInRate = otherRate === 0.5 ? 0.9 : draw.oneOf(0, 0.2)
+    this.#networksMax = draw.oneOf(2, 3, 5, 9)
+  }
+
+  /** @param hasTimePassed whether leases may have run out since the last request */
+  next(draw: Draw, hasTimePassed: boolean): Wish {
+    const command = draw.sensible(() => {
+      const move = this.#opening.shift() ?? jobOf(draw, hasTimePassed) ?? this.#move(draw)
+      return move === 'undo' ? undoOfRecentChange(draw) : drawCommand(draw, move)
+    })
+    // Few keys, so that some requests get an earlier answer and others are refused for reusing a key.
+    const key = { scopeHash: `key-${draw.integer(1, 4)}`, requestHash: command.type }
+    const caller = callerOf(draw, draw.chance(this.#signedInRate))
+    return { command, ...caller, idempotency: draw.rarely(key, null) }
+  }
+
+  #move(draw: Draw): Move {
+    const move = draw.oneOf(...this.#moves)
+    const addsNetworks = /^(network\.(create|split)|subnet\.create)/.test(move)
+    const isCrowded = addsNetworks && draw.networks().length >= this.#networksMax
+    return isCrowded && draw.chance(0.9) ? this.#move(draw) : move
+  }
+}
+
+/** What the leader would propose now, though often something else comes first. */
+function jobOf(draw: Draw, hasTimePassed: boolean): Move | null {
+  if (draw.chance(0.3)) return null
+  if (hasTimePassed) return 'expire'
+  if (draw.reads.imports.running(1).length > 0) return 'import.advance'
+  return draw.reads.cluster()?.time?.movingMs ? 'clock.move' : null
+}
+
+function callerOf(draw: Draw, isSignedIn: boolean): Pick<Wish, 'origin' | 'principal'> {
+  const user = isSignedIn ? draw.pick(draw.users()) : undefined
+  const origin = { actor: user?.username ?? 'anonymous', clientAddress: null, userAgent: null }
+  if (user === undefined) return { origin, principal: null }
+  const token = draw.rarely(
+    { kind: 'api', apiTokenId: draw.id(draw.reads.rows.apiTokens.all()) },
+    { kind: 'access', tokenId: draw.rarely('eve', 'token'), epoch: user.epoch },
+  )
+  const permission = draw.rarely('admin', 'read')
+  return { origin, principal: { ...token, userId: user.id, permission } }
+}
+
+/** The steps that the product plans for the undo of a revision, leaving out what cannot be undone. */
+function undoOfRecentChange(draw: Draw): Command {
+  const recent = draw.reads.changesBefore(null, UNDONE_CHANGES_MAX)
+  const revision = draw.pick(recent)?.revision
+  const changes = new Map<string, NetChange>()
+  // Newest first, so an entity's earlier change only moves `before` back.
+  for (const change of recent.filter(one => one.revision === revision)) {
+    const key = `${change.entity} ${change.entityId}`
+    changes.set(key, { ...change, id: change.entityId, ...changes.get(key), before: change.before })
+  }
+  const networkIdOf = reservationLocator({ app: { store: { reads: draw.reads } } } as Call)
+  const context = { userId: null, nowMs: draw.nowMs, isFresh: draw.chance(0.5), networkIdOf }
+  const steps = [...changes.values()]
+    .map(change => undoStepsOf(change, context))
+    .flatMap(planned => (typeof planned === 'string' ? [] : planned))
+    .sort((a, b) => Number(b.frees) - Number(a.frees))
+  if (steps.length === 0) draw.miss()
+  return { type: 'transaction', steps: steps.map(({ command }) => command) }
+}

@@ -1,0 +1,48 @@
+// Generators of the commands for number pools. Pools overlap, and share their few numbers.
+import { formatNumber, numberKinds } from '../../../src/ledger/index.js'
+import { details } from './attributes.js'
+import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
+
+export const numberGenerators = {
+  'number-pool.create': draw => ({
+    name: draw.name(),
+    description: draw.text(),
+    ...draw.oneOf(
+      { kind: 'rt', format: 0, administrator: '65000' },
+      { kind: 'rt', format: 2, administrator: '65000' },
+      { kind: 'rd', format: 1, administrator: '192.0.2.1' },
+      { kind: 'vlan', format: null, administrator: draw.text() },
+      { kind: 'asn', format: null, administrator: null },
+    ),
+    rangeStart: draw.integer(1, 3),
+    rangeEnd: draw.integer(2, 5),
+    ...draw.some({ details: details(draw) }),
+  }),
+  'number-pool.update': draw => ({
+    name: numberOf(draw).pool,
+    ifRevision: draw.ifRevision(),
+    set: { ...draw.some({ description: draw.text() }), ...details(draw) },
+  }),
+  'number-pool.delete': draw => ({ name: numberOf(draw).pool, ifRevision: draw.ifRevision() }),
+  'number.allocate': draw => ({
+    ...numberOf(draw),
+    ...draw.some({ value: null }),
+    description: draw.text(),
+    owner: draw.text(),
+    ...draw.some({ name: draw.name(), details: details(draw) }),
+  }),
+  'number.update': draw => ({
+    ...numberOf(draw),
+    ifRevision: draw.ifRevision(),
+    set: { ...draw.some({ name: draw.text(), owner: draw.text() }), ...details(draw) },
+  }),
+  'number.release': draw => ({ ...numberOf(draw), ifRevision: draw.ifRevision() }),
+} satisfies Partial<Generators>
+
+/** A pool's name and one of its numbers, which is often taken. */
+function numberOf(draw: Draw) {
+  const pool = draw.existing(draw.reads.numberPoolPage(numberKinds.names, FIRST_PAGE))
+  if (pool === undefined) return { pool: draw.name(), value: '1' }
+  const taken = draw.chance(0.6) ? draw.pick(draw.reads.numberPage(pool.id, FIRST_PAGE)) : undefined
+  return { pool: pool.name, value: formatNumber(pool, taken?.value ?? draw.integer(1, 5)) }
+}

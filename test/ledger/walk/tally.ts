@@ -1,0 +1,45 @@
+// Counts what a walk did. A command that was never accepted, or never refused, was not really tested.
+import type { Command, Outcome, Refusal } from '../../../src/ledger/index.js'
+import { commandTypes } from './generators.js'
+
+/** The commands that their rule does not refuse, and why. */
+const neverRefused: { readonly [Type in Command['type']]?: string } = {
+  genesis: 'a second one does nothing',
+  'effects.switch': 'refused only before the cluster is founded',
+  'secret.seal': 'a secret that is gone is skipped',
+  'import.advance': 'a stale one does nothing, and refused steps are noted in the import',
+}
+/** These are given before the command's rule runs. */
+const notByTheRule: ReadonlySet<Refusal['code']> = new Set([
+  'not-signed-in',
+  'not-permitted',
+  'idempotency-key-reused',
+])
+
+export class Tally {
+  episodes = 0
+  commands = 0
+  readonly #accepted = new Set<Command['type']>()
+  readonly #refused = new Set<Command['type']>()
+
+  count(type: Command['type'], outcome: Outcome): void {
+    this.commands += 1
+    if (outcome.ok) this.#accepted.add(type)
+    else if (!notByTheRule.has(outcome.refusal.code)) this.#refused.add(type)
+  }
+
+  /** What the walk should have seen and did not, and exceptions that are none. */
+  gaps(): string[] {
+    return commandTypes.flatMap(type => {
+      if (!this.#accepted.has(type)) return [`${type} was never accepted`]
+      const reason = neverRefused[type]
+      if (this.#refused.has(type)) return reason ? [`${type} was refused, although ${reason}`] : []
+      return reason ? [] : [`${type} was never refused`]
+    })
+  }
+
+  summary(): string {
+    const exceptions = Object.keys(neverRefused)
+    return `${this.commands} commands in ${this.episodes} episodes; of ${commandTypes.length} command types, ${this.#accepted.size} were accepted and ${this.#refused.size} refused (${exceptions.length} cannot be: ${exceptions.join(', ')})`
+  }
+}

@@ -1,0 +1,83 @@
+// The walk: episodes of random commands, each from a seed of its own, in which every command meets every other.
+import { type Command, commandVersionOf, type Outcome } from '../../../src/ledger/index.js'
+import { seededRandom } from '../../support/seeded-random.js'
+import { GENESIS, HOUR_MS, START_MS } from '../world.js'
+import { Draw } from './draw.js'
+import { checkEnd } from './end-checks.js'
+import { Episode, type Step } from './episode.js'
+import { type Failure, failureLines, kindOf, shrink } from './failure.js'
+import { Mix, type Wish } from './mix.js'
+import { Tally } from './tally.js'
+
+export type WalkOptions = {
+  /** Of the first episode; the others follow it. */
+  readonly seed: number
+  readonly version: number
+  /** Asked before each episode. */
+  readonly isOver: (tally: Tally) => boolean
+  /** Whether to go on after a failure, and report each kind of failure once. */
+  readonly keepsGoing: boolean
+  readonly print: (line: string) => void
+}
+
+const STEPS_MAX = 300
+const CHECK_EVERY_STEPS = 16
+/** One episode in so many is restored from a real backup file. */
+const FILE_EVERY_EPISODES = 20
+
+export async function walk(options: WalkOptions): Promise<{ tally: Tally; failures: Failure[] }> {
+  const { version, isOver, keepsGoing, print } = options
+  const tally = new Tally()
+  const failures = new Map<string, Failure>()
+  for (let { seed } = options; !isOver(tally) && (keepsGoing || failures.size === 0); seed++) {
+    const failure = await runEpisode(seed, version, tally)
+    tally.episodes += 1
+    if (failure === null || failures.has(kindOf(failure))) continue
+    const smallest = await shrink(failure)
+    failures.set(kindOf(failure), smallest)
+    print(`FOUND ${kindOf(failure)}`)
+    for (const line of failureLines(smallest)) print(line)
+    print(`again: npm run walk -- --seed ${seed} --episodes 1 --command-version ${version}\n`)
+  }
+  return { tally, failures: [...failures.values()] }
+}
+
+async function runEpisode(seed: number, version: number, tally: Tally): Promise<Failure | null> {
+  const random = seededRandom(seed)
+  const episode = await Episode.open()
+  const steps: Step[] = []
+  const outcomes: Outcome[] = []
+  let timeMs = START_MS
+  const take = (wish: Wish): void => {
+    const step = { ...wish, version, revision: steps.length + 1, timeMs, lastIds: episode.lastIds }
+    steps.push(step)
+    const outcome = episode.take(step)
+    outcomes.push(outcome)
+    tally.count(wish.command.type, outcome)
+  }
+  try {
+    take(fromCluster(GENESIS))
+    const setUp = new Draw(random, episode.reads, timeMs)
+    const mix = new Mix(setUp)
+    const bias = { ipv6Rate: setUp.oneOf(0, 0, 0.2, 1), wrongRate: setUp.oneOf(0, 0.01, 0.06) }
+    for (let left = setUp.integer(STEPS_MAX / 4, STEPS_MAX); left > 0; left--) {
+      const hasTimePassed = setUp.chance(0.05)
+      timeMs += hasTimePassed ? setUp.oneOf(1, 2, 25) * HOUR_MS : 1000
+      const addedMs = episode.ledger.cluster()?.time?.addedMs ?? 0
+      const wish = mix.next(new Draw(random, episode.reads, timeMs + addedMs, bias), hasTimePassed)
+      if (commandVersionOf(wish.command, wish.principal) <= version) take(wish)
+      if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
+    }
+    await checkEnd(episode, seed % FILE_EVERY_EPISODES === 0)
+    return null
+  } catch (error) {
+    return { error: error as Error, steps, outcomes }
+  } finally {
+    episode.close()
+  }
+}
+
+function fromCluster(command: Command): Wish {
+  const origin = { actor: 'system', clientAddress: null, userAgent: null }
+  return { command, origin, principal: null, idempotency: null }
+}
