@@ -61,6 +61,11 @@ export type Plan = {
   readonly clients: number
   /** The number of clients that send every kind of command. */
   readonly roamers: number
+  /**
+   * Whether the roamers draw from the generators of the walk (test/ledger/walk). The reference model lacks many of
+   * those commands, so the nodes are then compared with each other.
+   */
+  readonly isWalk: boolean
   /** The probability that a step reads from a node. */
   readonly readRate: number
   /** How long faults are injected, in virtual time. */
@@ -98,7 +103,18 @@ export function randomPlan(seed: number, random: () => number): Plan {
     faultRate: 0.05 + random() * 0.2,
     clients: 5,
     roamers: 3,
+    isWalk: false,
     readRate: random() < 0.5 ? 0.3 : 1,
     faultyMs: FAULTY_MS,
   }
+}
+
+/**
+ * The same faults, with roamers that send nearly every command. Those may take away any network, so there are no
+ * single-address clients; and there is no administrator, who reads the members from the model.
+ */
+export function walkPlan(plan: Plan): Plan {
+  const members = plan.members === 'book' ? 'fixed' : plan.members
+  const spareIds = members === 'fixed' ? [] : plan.spareIds
+  return { ...plan, members, spareIds, clients: 0, roamers: 6, isWalk: true }
 }

@@ -1,14 +1,17 @@
-// Each seed runs three simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
-// is the main one, with reliable disks, and RestoreSimulation restores disks from older backups.
+// Each seed runs four simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
+// is the main one, with reliable disks, and RestoreSimulation restores disks from older backups. The fourth is the main one
+// with the commands of the walk.
+import { walkPlan } from './plan.js'
 import { RestoreSimulation } from './put-back/put-back-simulation.js'
 import { type SeedReport, Totals } from './report.js'
 import { Simulation } from './simulation.js'
 import { ClockSimulation } from './wrong-clocks/clock-simulation.js'
 
 const scenarios = {
-  'wrong-clocks': ClockSimulation,
-  main: Simulation,
-  'put-back': RestoreSimulation,
+  'wrong-clocks': (seed: number) => new ClockSimulation(seed),
+  main: (seed: number) => new Simulation(seed),
+  'put-back': (seed: number) => new RestoreSimulation(seed),
+  walk: (seed: number) => new Simulation(seed, walkPlan),
 }
 export type ScenarioName = keyof typeof scenarios
 
@@ -23,8 +26,8 @@ export async function runSeed(seed: number, only?: string): Promise<SeedReport> 
   const totals = new Totals()
   const trace: string[] = []
   let findings: readonly string[] = []
-  for (const [, SimulationClass] of chosen) {
-    const report = await new SimulationClass(seed).run()
+  for (const [, createSimulation] of chosen) {
+    const report = await createSimulation(seed).run()
     totals.add(report)
     trace.push(...report.trace)
     findings = report.findings

@@ -8,7 +8,7 @@ import { watch } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
 import { Administrator } from './clients/administrator.js'
 import { Roamer } from './clients/roamer.js'
-import { randomPlan } from './plan.js'
+import { type Plan, randomPlan } from './plan.js'
 import type { SeedReport } from './report.js'
 import { checkDatabaseBytes } from './watch/state-check.js'
 import { Faults } from './world/faults.js'
@@ -42,9 +42,10 @@ export class Simulation {
   /** The webhook deliveries that were last found outstanding, and at which log index. */
   #outstanding: { readonly index: number; readonly deliveries: readonly string[] } | null = null
 
-  constructor(seed: number) {
+  /** @param adapt changes the plan that the seed gives */
+  constructor(seed: number, adapt = (plan: Plan) => plan) {
     // The plan has its own random generator, so that changing the plan does not shift the run's random numbers.
-    const plan = randomPlan(seed, seededRandom(-1 - seed))
+    const plan = adapt(randomPlan(seed, seededRandom(-1 - seed)))
     this.#world = new World(plan)
     this.#faults = new Faults(this.#world)
     this.#roamers = Array.from(
@@ -215,7 +216,7 @@ export class Simulation {
     const isRecorded = level === 'linearizable' && random() < RECORDED_RATE
     // This also compares the result with the reference model.
     const read = await node.readAndCheck(level, minRevision)
-    if (isRecorded)
+    if (isRecorded && this.#clients.length > 0)
       claimsHistory.recordRead(
         startedMs,
         read.revision,

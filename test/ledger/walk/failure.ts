@@ -57,11 +57,11 @@ async function replay(steps: readonly Step[], checksEnd: boolean): Promise<Failu
   const outcomes: Outcome[] = []
   try {
     for (const step of steps) {
-// Without earlier steps, a prune may claim that more history is gone than is. No leader sends that.
-const past = step.command.type === 'prune' ? step.command.past : undefined
-if (past !== undefined && past.beforeRevision > episode.reads.oldestRevision()) return null
-outcomes.push(episode.take(step))
-}
+      // Without earlier steps, a prune may claim that more history is gone than is. No leader sends that.
+      const past = step.command.type === 'prune' ? step.command.past : undefined
+      if (past !== undefined && past.beforeRevision > episode.reads.oldestRevision()) return null
+      outcomes.push(episode.take(step))
+    }
     if (checksEnd) await checkEnd(episode, false)
     return null
   } catch (error) {

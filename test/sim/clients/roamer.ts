@@ -18,6 +18,8 @@ import { IpamRequestGenerator } from './ipam.js'
 import { OfficeRequestGenerator } from './office.js'
 import { type ClientRequest, RetriedRequest } from './retried-request.js'
 
+import { WalkRequestGenerator } from './walk.js'
+
 type Place = CreateAllocationCommand['place']
 
 const GIVE_UP_RATE = 0.2
@@ -38,6 +40,7 @@ export class Roamer {
   readonly #world: World
   readonly #office: OfficeRequestGenerator
   readonly #ipam: IpamRequestGenerator
+  readonly #walk: WalkRequestGenerator | null
   #requestCount = 0
   #current: RetriedRequest | null = null
   /** The first outcome, while a request that was already answered is being sent again. */
@@ -50,6 +53,7 @@ export class Roamer {
     this.#world = world
     this.#office = new OfficeRequestGenerator(world)
     this.#ipam = new IpamRequestGenerator(world)
+    this.#walk = world.plan.isWalk ? new WalkRequestGenerator(world) : null
   }
 
   get isIdle(): boolean {
@@ -111,6 +115,7 @@ export class Roamer {
   }
 
   #drawAny(key: string): ClientRequest | null {
+    if (this.#walk !== null) return this.#walk.randomRequest()
     const dice = this.#world.random()
     if (dice < OFFICE_RATE) return this.#office.randomRequest(key)
     return dice < OFFICE_RATE + IPAM_RATE

@@ -8,6 +8,8 @@ import {
   formatAddress,
   type Member,
   type Outcome,
+  type Request,
+  reshapeCommands,
   type User,
 } from '../../../src/ledger/index.js'
 import type { ApplyEntry } from '../../../src/raft/index.js'
@@ -47,6 +49,12 @@ export class LedgerWatch {
   readonly #addressUsageByIndex = new Map<number, readonly string[]>()
   readonly #commandCounts = new Map<Command['type'], number>()
 
+  /** How often each command that reshapes networks was accepted. */
+  readonly #reshapeCounts: Record<string, number> = {}
+
+  /** @param hasModel if false, the model stays empty, and the first node to reach an index takes its place */
+  constructor(private readonly hasModel: boolean) {}
+
   /** The cluster's member list (its "address book") as of the newest applied entry. */
   get clusterMembers(): readonly Member[] {
     return [...(this.#model.members.book?.values() ?? [])]
@@ -85,7 +93,9 @@ export class LedgerWatch {
     if (known === undefined) {
       check(entry.index === this.index + 1, `node ${nodeId} applies ${entry.index} too early`)
       this.#applied.push({ entry, outcome })
-      this.#checkAgainstModel(entry, outcome)
+      const request = entry.kind === 'command' ? decodeRequest(entry.data) : null
+      if (request !== null) this.#note(request, outcome)
+      if (this.hasModel) this.#checkAgainstModel(entry, request, outcome)
       return
     }
     check(known.entry.term === entry.term, `node ${nodeId} applies another entry ${entry.index}`)
@@ -118,13 +128,16 @@ export class LedgerWatch {
 
   /** Checks a node's live allocations at that index. @throws unless the model had the same */
   checkAllocations(nodeId: number, index: number, claims: readonly Allocation[]): void {
-    const expected = this.#allocationsByIndex[index]
     const actual = claimsText(claims)
+    if (!this.hasModel) this.#allocationsByIndex[index] ??= actual
+    const expected = this.#allocationsByIndex[index]
     check(actual === expected, `node ${nodeId} shows ${actual} at ${index}, not ${expected}`)
   }
 
   /** @throws if the node's address usage differs from the model's at that index, or an address is used twice */
   checkAddressUsage(nodeId: number, index: number, reads: Reads): void {
+    if (!this.hasModel && !this.#addressUsageByIndex.has(index))
+      this.#addressUsageByIndex.set(index, nodeUsageLines(reads))
     const isNewest = index === this.index
     const expected =
       this.#addressUsageByIndex.get(index) ?? (isNewest ? modelUsageLines(this.space) : null)
@@ -140,6 +153,7 @@ export class LedgerWatch {
 
   /** Compares an up-to-date node with the model, field by field. @throws on any difference */
   checkMatchesModel(nodeId: number, reads: Reads): void {
+    if (!this.hasModel) return
     const { networks, allocations, reservations } = this.space
     const { jobs } = this.#model.tags
     const { countries } = this.#model.countries
@@ -170,18 +184,23 @@ export class LedgerWatch {
       'regions retired': this.#commandCounts.get('region.retire') ?? 0,
       regions: this.space.networks.filter(({ region }) => region !== null).length,
       'tag jobs': this.#model.tags.jobs.length,
+      ...this.#reshapeCounts,
     }
     for (const { status } of this.space.reservations)
       sums[`reservations ${status}`] = (sums[`reservations ${status}`] ?? 0) + 1
     return sums
   }
 
-  #checkAgainstModel(entry: ApplyEntry, outcome: Outcome | null): void {
-    const request = entry.kind === 'command' ? decodeRequest(entry.data) : null
-    if (request !== null && request.idempotency !== null)
-      this.appliedIdempotencyKeys.add(request.idempotency.scopeHash)
-    const type = request?.command.type
-    if (type !== undefined) this.#commandCounts.set(type, (this.#commandCounts.get(type) ?? 0) + 1)
+  #note({ idempotency, command: { type } }: Request, outcome: Outcome | null): void {
+    if (idempotency !== null) this.appliedIdempotencyKeys.add(idempotency.scopeHash)
+    this.#commandCounts.set(type, (this.#commandCounts.get(type) ?? 0) + 1)
+    if (outcome?.ok && type in reshapeCommands)
+      this.#reshapeCounts[type] = (this.#reshapeCounts[type] ?? 0) + 1
+    const hasFailed = outcome?.ok === false && outcome.refusal.code === 'internal-error'
+    check(!hasFailed, `the rule of ${type} failed at ${outcome?.revision}`)
+  }
+
+  #checkAgainstModel(entry: ApplyEntry, request: Request | null, outcome: Outcome | null): void {
     if (request !== null) {
       const unmodelledOutcome = notModelled.has(request.command.type) ? outcome : null
       const expected = this.#model.execute(request, entry.index, entry.timeMs, unmodelledOutcome)

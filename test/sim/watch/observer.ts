@@ -27,11 +27,13 @@ export type ObserverOptions = {
   /** The most that a learner may lag when it is promoted; null turns the check off. */
   readonly lagMax: number | null
   readonly clocks: ClockWatchOptions
+  /** Whether the reference model knows the commands that will be applied. */
+  readonly hasModel: boolean
 }
 
 export class Observer {
   readonly views = new Map<NodeId, NodeView>()
-  readonly ledger = new LedgerWatch()
+  readonly ledger: LedgerWatch
   readonly webhooks = new WebhookWatch()
   readonly history = new RevisionWatch()
   readonly members: MembersWatch
@@ -48,11 +50,12 @@ export class Observer {
   readonly #trace: Trace
 
   constructor(
-    { founders, lagMax, clocks }: ObserverOptions,
+    { founders, lagMax, clocks, hasModel }: ObserverOptions,
     { findings, trace }: { readonly findings: Findings; readonly trace: Trace },
   ) {
     this.#findings = findings
     this.#trace = trace
+    this.ledger = new LedgerWatch(hasModel)
     this.#clocks = new ClockWatch(clocks)
     // The quorum check is turned off here and left to `members`, which follows membership changes.
     this.#raft = new Invariants(this.views, false)

@@ -2,7 +2,6 @@
 // allocations, reservations, gateways, and the statistics of every network.
 import {
   type Allocation,
-  DEFAULT_VRF_ID,
   formatAddress,
   formatCidr,
   isSingleAddress,
@@ -24,6 +23,9 @@ type TakenRange = {
   readonly isBlock: boolean
 }
 
+/** Of one reservation. In IPv6 it may have more than could be listed. */
+const LISTED_ADDRESSES_MAX = 256
+
 /** The model's address usage, one line per network. */
 export function modelUsageLines(space: ModelSpace): readonly string[] {
   return [...space.networks].sort(byId).map(network => {
@@ -37,7 +39,19 @@ export function modelUsageLines(space: ModelSpace): readonly string[] {
 
 /** A node's address usage, in the format of `modelUsageLines`. @throws if an address is used twice */
 export function nodeUsageLines(reads: Reads): readonly string[] {
-  const networks = [...reads.networksInTreeOrder(DEFAULT_VRF_ID)].sort(byId)
+  return reads.vrfs().flatMap(({ id }) => {
+    const networks = [...reads.networksInTreeOrder(id)].sort(byId)
+    return [4, 6].flatMap(family =>
+      usageLinesOf(
+        reads,
+        networks.filter(one => one.family === family),
+      ),
+    )
+  })
+}
+
+/** @param networks all of one VRF and family */
+function usageLinesOf(reads: Reads, networks: readonly Network[]): readonly string[] {
   const occupants = networks.map(network => occupantsOf(reads, network))
   const taken = occupants.map(ofNetwork =>
     ofNetwork.filter(one => !isNested(one, ofNetwork)).map(takenRangeOf),
@@ -115,7 +129,7 @@ function reservedAddresses(occupant: Occupant): readonly (readonly [bigint, Rese
   if (occupant.kind !== 'reservation') return []
   const { first, last } = rangeOfOccupant(occupant)
   return Array.from(
-    { length: Number(last - first) + 1 },
+    { length: Math.min(Number(last - first) + 1, LISTED_ADDRESSES_MAX) },
     (_, at) => [first + BigInt(at), occupant.reservation] as const,
   )
 }
@@ -138,14 +152,18 @@ function checkTakenOnce(taken: readonly TakenRange[]): void {
   for (const [at, { first, by }] of inOrder.entries()) {
     const before = inOrder[at - 1]
     const overlaps = before !== undefined && before.last >= first
-    check(!overlaps, `${formatAddress(4, first)} is live twice: ${before?.by}, ${by}`)
+    check(!overlaps, `${addressText(first)} is live twice: ${before?.by}, ${by}`)
   }
 }
 
 /** Describes an address that is set aside: by a reservation or, if that is null, as the gateway. */
 function setAsideText(address: bigint, reservation: Reservation | null): string {
   const by = reservation === null ? 'gateway' : `${reservation.id}:${reservation.holder}`
-  return `${formatAddress(4, address)}=${by}`
+  return `${addressText(address)}=${by}`
+}
+
+function addressText(address: bigint): string {
+  return formatAddress(address < 2n ** 32n ? 4 : 6, address)
 }
 
 function lineOf(network: Network, figures: NetworkStatistics, setAside: readonly string[]): string {

@@ -56,7 +56,10 @@ export class World extends SimCluster<SimulatedNode> {
     // `book`: the leader changes the Raft membership to follow the replicated member list, its "address book".
     // `lagMax` is how many entries a learner may be behind when it is promoted.
     const lagMax = plan.members === 'book' ? memberJobOptions.lagMax : null
-    const observer = new Observer({ founders, lagMax, clocks }, { findings, trace })
+    const observer = new Observer(
+      { founders, lagMax, clocks, hasModel: !plan.isWalk },
+      { findings, trace },
+    )
     const { seed, nodeIds, spareIds, core, driver } = plan
     const meddled = new Map<StreamFaultKind, number>()
     const onMeddle = (what: StreamFaultKind) => void meddled.set(what, (meddled.get(what) ?? 0) + 1)
