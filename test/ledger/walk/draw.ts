@@ -12,6 +12,7 @@ import {
   networkRange,
   parseCidr,
   type Reservation,
+  rangeContains,
   type User,
 } from '../../../src/ledger/index.js'
 import type { Reads } from '../../../src/store/index.js'
@@ -37,9 +38,11 @@ export type Bias = {
   readonly wrongRate: number
 }
 
+/** For one request, as it remembers what it has read. */
 export class Draw {
   /** How often something had to be named of which there is none. */
   #misses = 0
+  #allocations: readonly Allocation[] | null = null
 
   /** @param nowMs the cluster's time */
   constructor(
@@ -178,20 +181,26 @@ export class Draw {
 
   /** Live and ended ones. */
   allocations(): readonly Allocation[] {
-    return this.reads.allocationPage({ networkId: null, ended: true }, FIRST_PAGE)
+    this.#allocations ??= this.reads.allocationPage({ networkId: null, ended: true }, FIRST_PAGE)
+    return this.#allocations
   }
 
   liveAllocations(): readonly Allocation[] {
-    return this.reads.allocationPage({ networkId: null, ended: false }, FIRST_PAGE)
+    return this.allocations().filter(({ status }) => status === 'allocated')
   }
 
   reservations(): readonly Reservation[] {
     return this.reads.activeReservations(FIRST_PAGE)
   }
 
-  /** A network that exists, if there is one. */
+  /** A network that exists, if there is one; often one inside a block, whose addresses then have two owners. */
   network(): Cidr & { readonly id: number } {
-    return this.rarely(undefined, this.existing(this.networks())) ?? { ...this.#world(), id: 99 }
+    const [networks, blocks] = [this.networks(), this.chance(0.4) ? this.#blocks() : []]
+    const inBlocks = networks.filter(network =>
+      blocks.some(block => rangeContains(networkRange(block), networkRange(network))),
+    )
+    const network = this.pick(inBlocks) ?? this.existing(networks)
+    return this.rarely(undefined, network) ?? { ...this.#world(), id: 99 }
   }
 
   /** The length of a part of the CIDR; now and then of all of it, or of more. */
