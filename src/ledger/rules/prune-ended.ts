@@ -22,10 +22,11 @@ export type PrunableClaimSearch = {
 
 /** Scans up to `limit` rows and returns how many were deleted. */
 export function pruneEnded(
-  { rows, space }: CommandContext,
-  range: PruneScanRange,
+  { rows, space, version }: CommandContext,
+  asked: PruneScanRange,
   limit: number,
 ): number {
+  const range = version >= 9 ? outsideHistory(rows, asked) : asked
   const scanned = rows.pastAllocations(range, limit)
   const deletable = scanned.filter(claim => !isNeededByPool({ rows, space }, claim))
   for (const { id } of deletable) rows.forgetAllocation(id)
@@ -41,7 +42,7 @@ export function searchPast(
   range: PruneScanRange,
   limit: number,
 ): PrunableClaimSearch {
-  const scanned = rows.pastAllocations(range, limit)
+  const scanned = rows.pastAllocations(outsideHistory(rows, range), limit)
   const deletable = scanned.find(claim => !isNeededByPool({ rows, space }, claim))
   const next = deletable ?? scanned.at(-1)
   if (next === undefined || (deletable === undefined && scanned.length < limit))
@@ -49,6 +50,13 @@ export function searchPast(
   const fromId = deletable === undefined ? next.id + 1 : next.id
   const state = deletable === undefined ? 'under-way' : 'found'
   return { range: { ...range, fromRevision: next.revision, fromId }, state }
+}
+
+/** Leaves out the range's last revision if only a part of its history is pruned: the rest still mentions its rows. */
+function outsideHistory(rows: LedgerRows, range: PruneScanRange): PruneScanRange {
+  const lastRevision = range.beforeRevision - 1
+  const [first] = rows.changesOf(lastRevision)
+  return first !== undefined && first.n > 0 ? { ...range, beforeRevision: lastRevision } : range
 }
 
 /**

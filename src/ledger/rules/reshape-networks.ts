@@ -2,7 +2,13 @@
 // The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
-import { isSingleAddress, networkRange, rangeContains, usableRange } from '../address/range.js'
+import {
+  type AddressRange,
+  isSingleAddress,
+  networkRange,
+  rangeContains,
+  usableRange,
+} from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import { COMMAND_ROWS_MAX } from '../commands.js'
@@ -64,7 +70,7 @@ export function reshapeNetworks(
     if (taken !== null) return taken
     plans.push({ target, adoption, claims: [], reservations: [] })
   }
-  const refused = distribute(sources, content, plans)
+  const refused = distribute(sources, content, plans) ?? checkBlocksEmpty(context, plans)
   return refused ?? applyPlans(context, sources, plans)
 }
 
@@ -212,10 +218,49 @@ function distribute(
 
 /** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
 function checkNoOverlap({ target, claims }: TargetPlan): Decision | null {
-  const sorted = [...claims].sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
+  const sorted = [...claims].sort(byFirstAddress)
   const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
   const claim = sorted[index]
-  if (claim === undefined) return null
+  return claim === undefined ? null : claimInTheWay(target, claim)
+}
+
+/**
+ * Refuses if a block would end up in one network with a reservation or claim inside it, in the cases that
+ * `checkNoOverlap` does not see: reservations, and a block on hold that is adopted from the parent. It comes after all
+ * other checks, because before version 9 these cases passed them and then threw.
+ */
+function checkBlocksEmpty(context: CommandContext, plans: readonly TargetPlan[]): Decision | null {
+  for (const plan of plans) {
+    const block = occupiedBlockOf(plan)
+    if (block === null) continue
+    if (context.version < 9) return refuse({ code: 'internal-error' })
+    return claimInTheWay(plan.target, block)
+  }
+  return null
+}
+
+function occupiedBlockOf({ adoption, claims, reservations }: TargetPlan): Allocation | null {
+  const allClaims = [...adoption.moved, ...claims]
+  const blocks = allClaims.filter(({ kind }) => kind === 'block')
+  const others = [
+    ...allClaims.filter(({ kind }) => kind !== 'block'),
+    ...[...adoption.reservations, ...reservations].map(networkRange),
+  ]
+  // The sort is stable, so a block stays before what begins with it.
+  const sorted = [...blocks, ...others].sort(byFirstAddress)
+  const isOccupied = (block: AddressRange, index: number) => {
+    const next = sorted[index + 1]
+    return next !== undefined && next.first <= block.last
+  }
+  const occupied = new Set(sorted.filter(isOccupied))
+  return blocks.find(block => occupied.has(block)) ?? null
+}
+
+function byFirstAddress(a: AddressRange, b: AddressRange): number {
+  return a.first < b.first ? -1 : a.first > b.first ? 1 : 0
+}
+
+function claimInTheWay(target: TargetNetwork, claim: Allocation): Decision {
   const [cidr, allocationId] = [formatCidr(target), claim.id]
   return refuse({ code: 'claim-in-the-way', cidr, allocationId, claim: claimText(claim) })
 }
