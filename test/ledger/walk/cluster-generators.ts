@@ -31,7 +31,7 @@ export const clusterGenerators = {
   'member.keep': draw => ({ nodeId: nodeId(draw) }),
   'member.forget': draw => ({ nodeId: nodeId(draw) }),
 
-  'user.bootstrap': draw => newUser(draw),
+  'user.bootstrap': newUser,
   'user.create': draw => ({
     ...newUser(draw),
     role: draw.oneOf('admin', ...roles.names),

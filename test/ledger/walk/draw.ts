@@ -31,26 +31,28 @@ const rareCidrs = {
   6: ['2001:db8::/120', '2001:db8::/64', 'fe80::/126', 'fe80::/64', '::/0'].map(cidrOf),
 }
 
-export type Bias = {
-  /** The share of new addresses that are IPv6. */
-  readonly ipv6Rate: number
-  /** How often a value is one that its rule should refuse. */
-  readonly wrongRate: number
-}
+/** The share of requests that may have values which their rule should refuse, and the share of such values in them. */
+const [CARELESS_RATE, WRONG_RATE] = [0.15, 0.3]
 
 /** For one request, as it remembers what it has read. */
 export class Draw {
   /** How often something had to be named of which there is none. */
   #misses = 0
   #allocations: readonly Allocation[] | null = null
+  readonly #isCareless: boolean
 
-  /** @param nowMs the cluster's time */
+  /**
+   * @param nowMs the cluster's time
+   * @param ipv6Rate the share of new addresses that are IPv6
+   */
   constructor(
     readonly random: () => number,
     readonly reads: Reads,
     readonly nowMs: number,
-    private readonly bias: Bias = { ipv6Rate: 0.2, wrongRate: 0.02 },
-  ) {}
+    private readonly ipv6Rate = 0.2,
+  ) {
+    this.#isCareless = this.chance(CARELESS_RATE)
+  }
 
   chance(rate: number): boolean {
     return this.random() < rate
@@ -103,7 +105,7 @@ export class Draw {
   }
 
   rarely<const Wrong, const Usual>(wrong: Wrong, usual: Usual): Wrong | Usual {
-    return this.chance(this.bias.wrongRate) ? wrong : usual
+    return this.#isCareless && this.chance(WRONG_RATE) ? wrong : usual
   }
 
   /** Of one of the items; now and then of something that may not exist. */
@@ -208,13 +210,13 @@ export class Draw {
     const shortest = Math.max(prefixLength, this.chance(0.8) ? worlds[family].prefixLength : 0)
     return Math.min(
       addressBits(family),
-      shortest + this.rarely(-1, this.oneOf(0, 1, 1, 1, 2, 2, 3)),
+      shortest + this.rarely(-1, this.oneOf(0, 1, 2, 2, 2, 3, 3)),
     )
   }
 
   /** The CIDR itself, one around it, one inside it, or one beside it. */
   near(cidr: Cidr): Cidr {
-    const around = cidrAt(cidr, cidr.prefixLength - this.integer(1, 2))
+    const around = cidrAt(cidr, cidr.prefixLength - this.oneOf(1, 1, 2))
     const inside = (outer: Cidr, prefixLength: number) =>
       cidrAt({ ...outer, first: this.valueIn(outer) }, prefixLength)
     const part = inside(cidr, this.lengthIn(cidr))
@@ -245,7 +247,7 @@ export class Draw {
   }
 
   #family(): Family {
-    return this.chance(this.bias.ipv6Rate) ? 6 : 4
+    return this.chance(this.ipv6Rate) ? 6 : 4
   }
 
   #cidr(): Cidr {
@@ -253,9 +255,12 @@ export class Draw {
     const block = this.chance(0.6) ? this.pick(this.#blocks()) : undefined
     if (block !== undefined) return this.chance(0.6) ? block : this.near(block)
     const known = this.pick<Cidr>(this.chance(0.8) ? this.networks() : this.reservations())
-    if (known !== undefined) return this.near(known)
+    if (known !== undefined && this.chance(0.85)) return this.near(known)
     const world = this.#world()
-    return cidrAt({ ...world, first: this.valueIn(world) }, this.lengthIn(world))
+    return cidrAt(
+      { ...world, first: this.valueIn(world) },
+      world.prefixLength + this.oneOf(0, 0, 0, 1, 2),
+    )
   }
 
   #blocks(): readonly Cidr[] {

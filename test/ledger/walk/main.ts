@@ -34,7 +34,7 @@ const { tally, failures } = await walk({
 })
 console.log(tally.summary())
 // A replay is too short to meet every command, and older versions lack some.
-const isComplete = episodesMax === null && version === COMMAND_VERSION && failures.length === 0
+const isComplete = episodesMax !== 1 && version === COMMAND_VERSION && failures.length === 0
 const gaps = isComplete ? tally.gaps() : []
 for (const gap of gaps) console.log(gap)
 console.log(`${failures.length} kinds of failure`)

@@ -3,7 +3,7 @@
 import type { Call } from '../../../src/http/call.js'
 import { reservationLocator } from '../../../src/http/surfaces/core/undo-reads.js'
 import { type NetChange, undoStepsOf } from '../../../src/http/surfaces/core/undo-steps.js'
-import type { Command, Request } from '../../../src/ledger/index.js'
+import { type Command, type Request, reshapeCommands } from '../../../src/ledger/index.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
 
@@ -12,7 +12,6 @@ type Move = Command['type'] | 'undo'
 
 /** Commands that need each other are frequent together. Each group begins with one that makes something. */
 const groups: readonly (readonly [maker: Move, members: RegExp])[] = [
-  ['network.create', /^network\.(resize|split|merge|move)/],
   ['subnet.create', /^(subnet|network\.(update|delete)|vrf)/],
   ['allocation.create', /^(allocation|bulk|undo|expire|prune)/],
   ['reservation.add', /^reservation/],
@@ -20,13 +19,17 @@ const groups: readonly (readonly [maker: Move, members: RegExp])[] = [
   ['region.create', /^(region|host|comment|country|tags|job)/],
   ['import.create', /^import/],
   ['number-pool.create', /^(number|transaction|undo)/],
-  ['tag.create', /^(tag\.|custom-field|alert|settings|clock)/],
-  ['rule.create', /^(rule|notification|share|personal|webhook|deliveries|filter)/],
+  ['tag.create', /^(tag\.|custom-field|alert|settings)/],
+  ['clock.set', /^clock/],
+  ['rule.create', /^(rule|notification|personal|region\.create|hosts)/],
+  ['webhook.create', /^(webhook|deliveries|share|filter|preferences)/],
   ['user.create', /^(user|login|api-token|access-token|signing-key|identity|member)/],
 ]
 /** So many groups, from the first on, are about addresses, where most rules meet. */
-const ADDRESS_GROUPS = 4
+const ADDRESS_GROUPS = 3
 const UNDONE_CHANGES_MAX = 30
+/** How often a request has an idempotency key, an API token, and so on. */
+const RARE = 0.04
 
 export class Mix {
   /** Each as often as its weight. */
@@ -34,24 +37,25 @@ export class Mix {
   readonly #signedInRate: number
   /** Beyond this, few networks are made: among many, two commands rarely meet. */
   readonly #networksMax: number
-  readonly #opening: Move[] = ['user.create', 'vrf.create', 'network.create']
+  readonly #opening: Move[] = ['user.bootstrap', 'vrf.create', 'network.create']
 
   /** @param types the commands to choose from */
   constructor(draw: Draw, types = commandTypes) {
-    const otherRate = draw.oneOf(0, 0.1, 0.5)
-    const chosen = groups.filter((_, at) =>
-      draw.chance(at < ADDRESS_GROUPS ? 0.8 - otherRate : otherRate),
-    )
+    // Of the groups that are not about addresses. With 1, the episode has every command.
+    const otherRate = draw.oneOf(0, 0, 0.15, 0.3, 1)
+    const chosen = groups.filter((_, at) => draw.chance(at < ADDRESS_GROUPS ? 0.8 : otherRate))
     const weightOf = (move: Move) => {
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
-      if (chosen.some(([maker]) => move === maker)) return 8
-      if (chosen.some(([, members]) => members.test(move))) return draw.oneOf(0, 3, 3, 8)
-      return Number(draw.chance(otherRate + 0.05))
+      if (move in reshapeCommands) return draw.oneOf(2, 8, 16)
+      if (chosen.some(([maker]) => move === maker)) return draw.oneOf(3, 8)
+      if (otherRate === 1) return 3
+      if (chosen.some(([, members]) => members.test(move))) return draw.oneOf(0, 0, 3, 8)
+      return Number(draw.chance(otherRate))
     }
     const moves = [...types, 'undo' as const]
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
-    this.#signedInRate = otherRate === 0.5 ? 0.9 : draw.oneOf(0, 0.2)
-    this.#networksMax = draw.oneOf(2, 3, 5, 9)
+    this.#signedInRate = otherRate === 0 ? 0 : 0.85
+    this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
 
   /** @param hasTimePassed whether leases may have run out since the last request */
@@ -63,7 +67,7 @@ export class Mix {
     // Few keys, so that some requests get an earlier answer and others are refused for reusing a key.
     const key = { scopeHash: `key-${draw.integer(1, 4)}`, requestHash: command.type }
     const caller = callerOf(draw, draw.chance(this.#signedInRate))
-    return { command, ...caller, idempotency: draw.rarely(key, null) }
+    return { command, ...caller, idempotency: draw.chance(RARE) ? key : null }
   }
 
   #move(draw: Draw): Move {
@@ -76,8 +80,8 @@ export class Mix {
 
 /** What the leader would propose now, though often something else comes first. */
 function jobOf(draw: Draw, hasTimePassed: boolean): Move | null {
-  if (draw.chance(0.3)) return null
-  if (hasTimePassed) return 'expire'
+  if (hasTimePassed && draw.chance(0.8)) return 'expire'
+  if (draw.chance(0.5)) return null
   if (draw.reads.imports.running(1).length > 0) return 'import.advance'
   return draw.reads.cluster()?.time?.movingMs ? 'clock.move' : null
 }
@@ -86,11 +90,11 @@ function callerOf(draw: Draw, isSignedIn: boolean): Pick<Wish, 'origin' | 'princ
   const user = isSignedIn ? draw.pick(draw.users()) : undefined
   const origin = { actor: user?.username ?? 'anonymous', clientAddress: null, userAgent: null }
   if (user === undefined) return { origin, principal: null }
-  const token = draw.rarely(
-    { kind: 'api', apiTokenId: draw.id(draw.reads.rows.apiTokens.all()) },
-    { kind: 'access', tokenId: draw.rarely('eve', 'token'), epoch: user.epoch },
-  )
-  const permission = draw.rarely('admin', 'read')
+  const apiToken = draw.chance(RARE) ? draw.pick(draw.reads.rows.apiTokens.all()) : undefined
+  const token = apiToken
+    ? ({ kind: 'api', apiTokenId: apiToken.id } as const)
+    : ({ kind: 'access', tokenId: draw.chance(RARE) ? 'eve' : 'token', epoch: user.epoch } as const)
+  const permission = draw.chance(RARE) ? 'admin' : 'read'
   return { origin, principal: { ...token, userId: user.id, permission } }
 }
 

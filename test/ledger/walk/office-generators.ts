@@ -154,7 +154,7 @@ function tagWork(draw: Draw): Omit<Command<'tags.apply'>, 'type'> {
 function ruleFields(draw: Draw): Omit<Command<'rule.create'>, 'type'> {
   return {
     name: draw.name(),
-    threshold: draw.oneOf(0, 0, 100),
+    threshold: draw.oneOf(0, 0, 0, 100),
     resourceType: draw.oneOf(null, null, 'country', 'region'),
     resourceIds: draw.chance(0.8) ? [] : [draw.id(draw.regions())],
     channels: ['in_app'],

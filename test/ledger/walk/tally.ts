@@ -6,6 +6,9 @@ import { commandTypes } from './generators.js'
 const neverRefused: { readonly [Type in Command['type']]?: string } = {
   genesis: 'a second one does nothing',
   'effects.switch': 'refused only before the cluster is founded',
+  'login.fail': 'a failure is always counted',
+  'access-token.revoke': 'refused only when 100,000 tokens are revoked',
+  'signing-key.rotate': 'refused only at 16 keys',
   'secret.seal': 'a secret that is gone is skipped',
   'import.advance': 'a stale one does nothing, and refused steps are noted in the import',
 }

@@ -59,12 +59,15 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
     take(fromCluster(GENESIS))
     const setUp = new Draw(random, episode.reads, timeMs)
     const mix = new Mix(setUp)
-    const bias = { ipv6Rate: setUp.oneOf(0, 0, 0.2, 1), wrongRate: setUp.oneOf(0, 0.01, 0.06) }
+    const ipv6Rate = setUp.oneOf(0, 0, 0.2, 1)
     for (let left = setUp.integer(STEPS_MAX / 4, STEPS_MAX); left > 0; left--) {
-      const hasTimePassed = setUp.chance(0.05)
-      timeMs += hasTimePassed ? setUp.oneOf(1, 2, 25) * HOUR_MS : 1000
+      const hasTimePassed = setUp.chance(0.06)
+      timeMs += hasTimePassed ? setUp.oneOf(1, 1, 2, 25) * HOUR_MS : 1000
       const addedMs = episode.ledger.cluster()?.time?.addedMs ?? 0
-      const wish = mix.next(new Draw(random, episode.reads, timeMs + addedMs, bias), hasTimePassed)
+      const wish = mix.next(
+        new Draw(random, episode.reads, timeMs + addedMs, ipv6Rate),
+        hasTimePassed,
+      )
       if (commandVersionOf(wish.command, wish.principal) <= version) take(wish)
       if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
     }

@@ -1,0 +1,33 @@
+// Walks for two minutes from a new seed, and shows on the rules of command version 8 that the walk finds bugs.
+import t from 'tap'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { walk } from './walk.js'
+
+const WALK_MS = 120_000
+
+t.setTimeout(10 * WALK_MS)
+
+t.test('no command breaks anything', async t => {
+  const endMs = performance.now() + WALK_MS
+  const { tally, failures } = await walk({
+    seed: Math.floor(Math.random() * 1e9),
+    version: COMMAND_VERSION,
+    isOver: () => performance.now() >= endMs,
+    keepsGoing: false,
+    print: line => t.comment(line),
+  })
+  t.comment(tally.summary())
+  t.equal(failures.length, 0)
+})
+
+t.test('a bug of command version 8 is found, and shrunk to a few commands', async t => {
+  const { failures } = await walk({
+    seed: 1,
+    version: 8,
+    isOver: ({ episodes }) => episodes >= 2000,
+    keepsGoing: false,
+    print: line => t.comment(line),
+  })
+  t.equal(failures.length, 1)
+  t.ok(failures.every(({ steps }) => steps.length <= 20))
+})

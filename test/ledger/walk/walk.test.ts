@@ -1,0 +1,22 @@
+// A short walk, the same on every machine: its length is counted in episodes, not in seconds.
+import t from 'tap'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { walk } from './walk.js'
+
+const EPISODES_MIN = 50
+/** Reached only if a generator cannot get its command accepted, or refused. */
+const EPISODES_MAX = 400
+
+t.test('every command is accepted and refused, and none breaks anything', async t => {
+  t.setTimeout(600_000)
+  const { tally, failures } = await walk({
+    seed: 1,
+    version: COMMAND_VERSION,
+    isOver: tally => tally.episodes >= (tally.gaps().length > 0 ? EPISODES_MAX : EPISODES_MIN),
+    keepsGoing: false,
+    print: line => t.comment(line),
+  })
+  t.comment(tally.summary())
+  t.equal(failures.length, 0)
+  t.same(tally.gaps(), [])
+})
