@@ -39,7 +39,6 @@ export class Draw {
   /** How often something had to be named of which there is none. */
   #misses = 0
   #allocations: readonly Allocation[] | null = null
-  readonly #isCareless: boolean
 
   /**
    * @param nowMs the cluster's time
@@ -50,9 +49,8 @@ export class Draw {
     readonly reads: Reads,
     readonly nowMs: number,
     private readonly ipv6Rate = 0.2,
-  ) {
-    this.#isCareless = this.chance(CARELESS_RATE)
-  }
+    private readonly isCareless = random() < CARELESS_RATE,
+  ) {}
 
   chance(rate: number): boolean {
     return this.random() < rate
@@ -105,12 +103,12 @@ export class Draw {
   }
 
   rarely<const Wrong, const Usual>(wrong: Wrong, usual: Usual): Wrong | Usual {
-    return this.#isCareless && this.chance(WRONG_RATE) ? wrong : usual
+    return this.isCareless && this.chance(WRONG_RATE) ? wrong : usual
   }
 
   /** Of one of the items; now and then of something that may not exist. */
   id(items: readonly { readonly id: number }[]): number {
-    return this.rarely(undefined, this.existing(items)?.id) ?? this.integer(1, 9)
+    return this.rarely(undefined, this.existing(items)?.id) ?? this.oneOf(99, this.integer(1, 9))
   }
 
   ifRevision(): number | null {

@@ -64,6 +64,11 @@ export class Mix {
       const move = this.#opening.shift() ?? jobOf(draw, hasTimePassed) ?? this.#move(draw)
       return move === 'undo' ? undoOfRecentChange(draw) : drawCommand(draw, move)
     })
+    return this.wishFor(draw, command)
+  }
+
+  /** Adds the caller, and now and then an idempotency key. */
+  wishFor(draw: Draw, command: Command): Wish {
     // Few keys, so that some requests get an earlier answer and others are refused for reusing a key.
     const key = { scopeHash: `key-${draw.integer(1, 4)}`, requestHash: command.type }
     const caller = callerOf(draw, draw.chance(this.#signedInRate))

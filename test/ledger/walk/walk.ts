@@ -6,6 +6,7 @@ import { Draw } from './draw.js'
 import { checkEnd } from './end-checks.js'
 import { Episode, type Step } from './episode.js'
 import { type Failure, failureLines, kindOf, shrink } from './failure.js'
+import { commandTypes, drawCommand } from './generators.js'
 import { Mix, type Wish } from './mix.js'
 import { Tally } from './tally.js'
 
@@ -22,6 +23,8 @@ export type WalkOptions = {
 
 const STEPS_MAX = 300
 const CHECK_EVERY_STEPS = 16
+/** One episode in so many ends with a careless command of each type, so that rare commands are refused too. */
+const ROUND_EVERY_EPISODES = 3
 /** One episode in so many is restored from a real backup file. */
 const FILE_EVERY_EPISODES = 20
 
@@ -49,6 +52,7 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
   const outcomes: Outcome[] = []
   let timeMs = START_MS
   const take = (wish: Wish): void => {
+    if (commandVersionOf(wish.command, wish.principal) > version) return
     const step = { ...wish, version, revision: steps.length + 1, timeMs, lastIds: episode.lastIds }
     steps.push(step)
     const outcome = episode.take(step)
@@ -60,16 +64,19 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
     const setUp = new Draw(random, episode.reads, timeMs)
     const mix = new Mix(setUp)
     const ipv6Rate = setUp.oneOf(0, 0, 0.2, 1)
+    const newDraw = (isCareless?: true) => {
+      const nowMs = timeMs + (episode.ledger.cluster()?.time?.addedMs ?? 0)
+      return new Draw(random, episode.reads, nowMs, ipv6Rate, isCareless)
+    }
     for (let left = setUp.integer(STEPS_MAX / 4, STEPS_MAX); left > 0; left--) {
       const hasTimePassed = setUp.chance(0.06)
       timeMs += hasTimePassed ? setUp.oneOf(1, 1, 2, 25) * HOUR_MS : 1000
-      const addedMs = episode.ledger.cluster()?.time?.addedMs ?? 0
-      const wish = mix.next(
-        new Draw(random, episode.reads, timeMs + addedMs, ipv6Rate),
-        hasTimePassed,
-      )
-      if (commandVersionOf(wish.command, wish.principal) <= version) take(wish)
+      take(mix.next(newDraw(), hasTimePassed))
       if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
+    }
+    for (const type of seed % ROUND_EVERY_EPISODES === 0 ? commandTypes : []) {
+      const draw = newDraw(true)
+      take(mix.wishFor(draw, drawCommand(draw, type)))
     }
     await checkEnd(episode, seed % FILE_EVERY_EPISODES === 0)
     return null
