@@ -196,6 +196,11 @@ export const addressGenerators = {
 
   expire: draw => ({ rowsMax: draw.rowsMax() }),
   sweep: draw => ({ rowsMax: draw.rowsMax() }),
+  'row.set-aside': draw => {
+    const next = draw.rarely(null, draw.reads.pendingRows().first('expire', draw.nowMs))
+    if (next === null) draw.miss()
+    return next ?? { kind: 'allocation', id: draw.integer(1, 9), revision: 1 }
+  },
   prune: draw => ({
     changesBeforeMs: draw.oneOf(0, draw.beforeMs()),
     changesMax: draw.oneOf(null, 5, 30),

@@ -10,7 +10,7 @@ import {
 import type { Draw } from './draw.js'
 
 export function customFields(draw: Draw) {
-  return draw.some({ ada: draw.oneOf('one', 7, true), bob: '2024-01-15' }, 0.15)
+  return draw.some({ ada: draw.oneOf('one', 7, true), bob: '2024-01-15', rd: '65000:1' }, 0.15)
 }
 
 export function customFieldChanges(draw: Draw) {
@@ -55,7 +55,7 @@ export function regionFacts(draw: Draw): RegionFacts {
 }
 
 export function holdHours(draw: Draw): number {
-  return draw.rarely(-1, draw.oneOf(0, 0, 1, 24, 100))
+  return draw.rarely(-1, draw.oneOf(0, 0, 1, 24, 100, 100))
 }
 
 /** More than any command may list. */

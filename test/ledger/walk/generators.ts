@@ -49,6 +49,22 @@ const referringFields: {
   'number-pool.create': null,
   'number.allocate': 'pool',
   'number.release': null,
+  'vrf.create': null,
+  'vrf.update': null,
+  'vrf.delete': null,
+  'network.resize': null,
+  'network.move': null,
+  'network.delete': null,
+  'subnet.create': null,
+  'number-pool.update': null,
+  'number-pool.delete': null,
+  'number.update': null,
+  'tag.create': null,
+  'tag.update': null,
+  'tag.delete': null,
+  'custom-field.create': null,
+  'custom-field.update': null,
+  'custom-field.delete': null,
 }
 const stepTypes = Object.keys(referringFields) as readonly TransactionStep['type'][]
 

@@ -29,6 +29,7 @@ export const importGenerators = {
   'import.apply': draw => ({ uid: importIn(draw, 'planned', 'stopped').uid }),
   'import.undo': draw => ({ uid: importIn(draw, 'applied', 'stopped').uid }),
   'import.delete': draw => ({ uid: importIn(draw, 'undone').uid }),
+  'import.stop': draw => ({ uid: importIn(draw, 'applying', 'undoing').uid }),
   'import.advance': draw => {
     const { uid, part, step } = importIn(draw, 'applying', 'undoing')
     return { uid, part, step: draw.rarely(9, step) }

@@ -12,8 +12,8 @@ type Move = Command['type'] | 'undo'
 
 /** Commands that need each other are frequent together. Each group begins with one that makes something. */
 const groups: readonly (readonly [maker: Move, members: RegExp])[] = [
-  ['subnet.create', /^(subnet|network\.(update|delete)|vrf)/],
-  ['allocation.create', /^(allocation|bulk|undo|expire|prune)/],
+  ['subnet.create', /^(subnet|transaction|network\.(update|delete)|vrf)/],
+  ['allocation.create', /^(allocation|bulk|undo|expire|prune|row)/],
   ['reservation.add', /^reservation/],
   ['pool.create', /^(pool|block|sweep)/],
   ['region.create', /^(region|host|comment|country|tags|job)/],

@@ -53,6 +53,7 @@ export const officeGenerators = {
 
   'tags.apply': tagWork,
   'job.create': tagWork,
+  'job.stop': draw => ({ id: draw.id(draw.reads.jobs.openJobs(FIRST_PAGE.limit)) }),
   'job.advance': draw => {
     const job = draw.existing(draw.reads.jobs.openJobs(FIRST_PAGE.limit))
     return {
