@@ -7,8 +7,10 @@ const EPISODES_MIN = 50
 /** Reached only if a generator cannot get its command accepted, or refused. */
 const EPISODES_MAX = 400
 
+// The limit is for a busy machine.
+t.setTimeout(600_000)
+
 t.test('every command is accepted and refused, and none breaks anything', async t => {
-  t.setTimeout(600_000)
   const { tally, failures } = await walk({
     seed: 1,
     version: COMMAND_VERSION,
