@@ -47,8 +47,11 @@ export function adoptedAt(space: ModelSpace, place: Place): Adopted {
   const isLiveBlock = (claim: Allocation) => claim.kind === 'block' && isLive(claim)
   // A network inside a live block takes over no claims; otherwise all claims in its range move to it.
   const claims = found.some(claim => isLiveBlock(claim) && contains(claim, range)) ? [] : found
+  // A pool that orders its blocks by their release keeps those on hold, too.
+  const keepsBlocks = parent?.pool?.strategy === 'least_recently_released'
   for (const claim of claims) {
-    if (isLiveBlock(claim) || !contains(usableRange(cidr), claim)) refuse(inTheWay(cidr, claim))
+    const stays = claim.kind === 'block' && (isLive(claim) || keepsBlocks)
+    if (stays || !contains(usableRange(cidr), claim)) refuse(inTheWay(cidr, claim))
   }
   // Reservations in its range move too, from the parent or, if there is none, from outside all networks (`waiting`).
   const reservations = (

@@ -183,6 +183,16 @@ t.test('a block of a deleted pool returns into the network around it, once relea
   checkAfterRestart(t, world)
 })
 
+t.test('a block on hold stays in a pool that orders its blocks by their release', async t => {
+  const world = new World()
+  world.pool(pool('old', '10.0.0.0/27', { strategy: 'least_recently_released' }))
+  const restored = [block('old', 30), block('old', 30), release(2), restore(2), release(1)]
+  for (const command of restored) world.result(command)
+  world.result({ type: 'network.update', id: 1, ifRevision: null, set: { holdHours: 1 } })
+  world.result(release(2))
+  t.match(world.refusal(network('10.0.0.0/28')), { code: 'claim-in-the-way', allocationId: 2 })
+})
+
 t.test('a refused transaction takes back a restore into another network', async t => {
   const world = worldAfter({ first: WHOLE, since: [split(1, 25)] })
   t.match(world.refusal({ type: 'transaction', steps: [restore(1), restore(9)] }), { step: 1 })

@@ -70,7 +70,11 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   if (rows > COMMAND_ROWS_MAX) {
     return refuse({ code: 'too-many-rows', rows, rowsMax: COMMAND_ROWS_MAX })
   }
-  const obstacle = checkAdoptable(cidr, claims, reservations)
+  // Such a pool counts on a block's row to stay: the block's next release makes up for an earlier one that was restored
+  // or pruned. Without that, restarted nodes would choose other blocks than the rest.
+  const keepsBlocks =
+    context.version >= 9 && parent?.network.pool?.strategy === 'least_recently_released'
+  const obstacle = checkAdoptable(cidr, claims, reservations, keepsBlocks)
   return obstacle ?? { moved: claims, reservations, enclosure: 'none' }
 }
 
@@ -79,10 +83,13 @@ function checkAdoptable(
   cidr: Cidr,
   claims: readonly Allocation[],
   reservations: readonly Reservation[],
+  keepsBlocks: boolean,
 ): Decision | null {
   const usable = usableRange(cidr)
   const text = formatCidr(cidr)
-  const claim = claims.find(candidate => !mayMove(candidate, usable))
+  const claim = claims.find(
+    candidate => !mayMove(candidate, usable) || (keepsBlocks && candidate.kind === 'block'),
+  )
   if (claim !== undefined) {
     const { id: allocationId } = claim
     return refuse({ code: 'claim-in-the-way', cidr: text, allocationId, claim: claimText(claim) })
