@@ -105,7 +105,11 @@ function parse(bytes: Buffer): unknown {
       character === undefined
         ? `The body is not valid JSON: it ends too early, at position ${position}.`
         : `The body is not valid JSON: unexpected ${JSON.stringify(character)} at position ${position}.`,
-      { position, cause: error instanceof Error ? error.message.slice(0, 200) : '' },
+      // V8 quotes the text around the error, which may be a password.
+      {
+        position,
+        cause: error instanceof Error ? error.message.replace(/, (?:\.{3})?".*/s, '') : '',
+      },
     )
   }
 }

@@ -1,5 +1,6 @@
 // The worker thread of the search index, so that searching never delays Raft heartbeats.
 import { parentPort, workerData } from 'node:worker_threads'
+import { DamagedHistoryError } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import { openDatabase } from '../open.js'
 import { FinderEngine } from './finder-engine.js'
@@ -25,6 +26,7 @@ function handleCall(call: number, request: FinderRequest): FromFinder {
   try {
     return { call, reply: engine.call(request) }
   } catch (error) {
+    if (error instanceof DamagedHistoryError) return { call, damage: error.message }
     // SQLite errors lose their message when posted to another thread.
     return { call, error: new Error((error as Error).message) }
   }

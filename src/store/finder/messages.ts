@@ -76,3 +76,5 @@ export type ToFinder =
 export type FromFinder =
   | { readonly call: number; readonly reply: Reply }
   | { readonly call: number; readonly error: Error }
+  /** The message of a DamagedHistoryError, whose class would be lost between threads. */
+  | { readonly call: number; readonly damage: string }

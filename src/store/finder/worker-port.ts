@@ -1,6 +1,7 @@
 // The main thread's client for the search index's worker thread. The worker starts on the first call. Its death is not
 // fatal to the node: the next call starts a new one.
 import type { Worker } from 'node:worker_threads'
+import { DamagedHistoryError } from '../../ledger/index.js'
 import { type Deferred, deferred } from '../../lib/index.js'
 import { startWorker } from '../worker-thread.js'
 import type {
@@ -61,6 +62,7 @@ export class WorkerPort implements FinderPort {
     const call = this.#pendingCalls.get(message.call)
     this.#pendingCalls.delete(message.call)
     if ('error' in message) call?.reject(message.error)
+    else if ('damage' in message) call?.reject(new DamagedHistoryError(message.damage))
     else call?.resolve(message.reply)
   }
 }
