@@ -180,7 +180,10 @@ function startRepairJob(
     gateway,
     isLeader: () => driver.roleStatus().role === 'leader',
     commandVersion: () => store.reads.cluster()?.commandVersion ?? 1,
-    misplacedClaims: signal => store.scans.misplacedClaims(signal),
+    // With one VRF nothing can be misplaced, and a quiet node need not start its worker thread.
+    misplacedClaims: async function* (signal) {
+      if (store.reads.hasHadOtherVrfs()) yield* store.scans.misplacedClaims(signal)
+    },
     clock: systemClock,
     log,
   })

@@ -21,6 +21,7 @@ import {
 import {
   installAsCurrentState,
   type OfflineState,
+  readMisplacedNotes,
   readOfflineState,
   resetStateForNewCluster,
   Store,
@@ -31,6 +32,8 @@ export type RecoveryResult = {
   readonly clusterUuid: string
   /** The log index at which the new cluster starts. */
   readonly index: number
+  /** Sentences that name the allocations whose VRF is not their network's. */
+  readonly notes: readonly string[]
 }
 
 const CACHE_BYTES = 16 << 20
@@ -60,11 +63,11 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
       const highestTerm = await applyWholeLog(directory, identity, offlineState)
       await rewriteAsNewCluster(directory, newIdentity, highestTerm)
     }
-    const { applied } = await requireState(directory)
+    const { applied, databasePath } = await requireState(directory)
     const { recovering: _, diverged: __, ...finalIdentity } = newIdentity
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)
-    return { nodeId, clusterUuid, index: applied.index }
+    return { nodeId, clusterUuid, index: applied.index, notes: readMisplacedNotes(databasePath) }
   } finally {
     await lock.release()
   }

@@ -2,6 +2,7 @@
 export type { CheckReport } from './check/check-state.js'
 export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'
+export { readMisplacedNotes } from './check/misplaced-notes.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
 export { occupantMatcher } from './finder/occupant-words.js'
 export { FinderBusyError } from './finder-busy-error.js'

@@ -243,6 +243,8 @@ export interface Reads {
   expiredCountAt(timeMs: number): number
   /** What the leader has to expire and sweep, and what it has set aside. Valid until the next await. */
   pendingRows(): PendingRows
+  /** Whether a VRF besides the default one was ever created. */
+  hasHadOtherVrfs(): boolean
   /** Row counts and oldest timestamps, which drive pruning. */
   retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats }
   /** Oldest revision whose changes are still kept; 0 when nothing was ever pruned. */

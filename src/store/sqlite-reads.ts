@@ -356,6 +356,10 @@ export class SqliteReads implements Reads {
     return count - this.pendingRows().setAsideCountAt(timeMs)
   }
 
+  hasHadOtherVrfs(): boolean {
+    return this.#state.sequences.vrf > 1
+  }
+
   retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
     const { changeCount, idempotencyCount } = this.#state
     return {

@@ -249,6 +249,7 @@ export class FakeGateway implements GatewayView {
           .slice(0, limit),
       nextDueMs: () => null,
       expiredCountAt: () => 0,
+      hasHadOtherVrfs: () => this.ledger.vrfs().length > 1,
       retentionStats: () => ({
         changes: { count: rows.changeCount(), oldestMs: this.#changes()[0]?.timeMs ?? null },
         idempotency: { count: rows.idempotencyCount(), oldestMs: rows.oldestKeyMs() },

@@ -12,7 +12,7 @@ type RecoverOptions = {
   readonly json?: boolean
 }
 
-export function recoverCommand({ stdout }: ProcessIo): Command {
+export function recoverCommand({ stdout, stderr }: ProcessIo): Command {
   return new Command('recover')
     .description('turn a stopped node into a new cluster when the majority is permanently lost')
     .requiredOption('--data-dir <dir>', 'where its log and state are kept')
@@ -29,9 +29,10 @@ export function recoverCommand({ stdout }: ProcessIo): Command {
       if (options.dryRun) return
       if (!options.yes)
         throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
-      const { nodeId, clusterUuid, index } = await recoverDirectory(dataDir)
+      const { nodeId, clusterUuid, index, notes } = await recoverDirectory(dataDir)
       const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster add ID HOST:PORT`
       if (!options.json) stdout(`${text}\n`)
+      for (const note of notes) stderr(`note: ${note}\n`)
     })
 }
 

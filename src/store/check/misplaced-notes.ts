@@ -1,10 +1,21 @@
 // Names the misplaced claims of a state: allocations whose VRF is not their network's. They are not damage, as the
 // leader moves them (`allocations.repair`).
 import { formatAddress } from '../../ledger/index.js'
-import type { Database } from '../open.js'
+import { type Database, openDatabase } from '../open.js'
 import { readMisplacedClaims } from '../tables/misplaced-claims.js'
 
 const NAMED_MAX = 100
+const CACHE_BYTES = 2 << 20
+
+/** `misplacedNotes` for a state file of the current schema. */
+export function readMisplacedNotes(path: string): string[] {
+  const db = openDatabase(path, { mode: 'read', cacheBytes: CACHE_BYTES })
+  try {
+    return misplacedNotes(db)
+  } finally {
+    db.close()
+  }
+}
 
 /** Full sentences: one for each of the first hundred claims, and one more if there are others. */
 export function misplacedNotes(db: Database): string[] {
