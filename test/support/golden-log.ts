@@ -37,9 +37,10 @@ export function goldenLogPath(number: number): string {
 
 /**
  * The ids of the logs, and the features each one adds. 1: everything before pools; 2: pools; 3: members, users, subnets,
- * reservations and alerts; 4: regions and per-user data; 5: clock corrections; 6: details of VRFs, tags and numbers.
+ * reservations and alerts; 4: regions and per-user data; 5: clock corrections; 6: details of VRFs, tags and numbers;
+ * 7: repairs, bugs in rules, and transactions of every kind.
  */
-export const goldenLogs = [1, 2, 3, 4, 5, 6] as const
+export const goldenLogs = [1, 2, 3, 4, 5, 6, 7] as const
 
 export function readGoldenLog(number = 1): GoldenLog {
   return parseGoldenLog(readFileSync(goldenLogPath(number), 'utf8'))
@@ -86,7 +87,7 @@ export async function replayGoldenLog(
     }
   })
   for (let at = 0; at < entries.length; at += batchEntries) {
-    store.apply(entries.slice(at, at + batchEntries))
+    await store.apply(entries.slice(at, at + batchEntries))
   }
   const { hash: stateHash } = await store.scans.stateHash(new AbortController().signal)
   const actual = {

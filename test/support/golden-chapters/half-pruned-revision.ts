@@ -4,7 +4,7 @@ import { allocate, network, release } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 
 export function halfPrunedRevision(script: GoldenScript): void {
-  const networkId = script.runAndGetId(network('172.29.2.0/24'))
+  const networkId = script.runAndGetId(network('172.27.2.0/24'))
   const ids = [1, 2].map(() => script.runAndGetId(allocate(networkId)))
   const { revision } = script.tryRun({ type: 'bulk', steps: ids.map(id => release(id)) })
   script.run({

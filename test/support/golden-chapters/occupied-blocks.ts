@@ -5,13 +5,13 @@ import { allocate, expire, HOUR_MS, network } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 
 export function occupiedBlocks(script: GoldenScript): void {
-  const outer = script.runAndGetId(network('172.29.1.0/24', { holdHours: 24 }))
+  const outer = script.runAndGetId(network('172.27.1.0/24', { holdHours: 24 }))
   script.run(allocate(outer, { prefixLength: 28 }, { ttlMs: HOUR_MS }))
-  const inner = { id: script.runAndGetId(network('172.29.1.16/28')), ifRevision: null }
-  script.run(reserve('172.29.1.20'))
+  const inner = { id: script.runAndGetId(network('172.27.1.16/28')), ifRevision: null }
+  script.run(reserve('172.27.1.20'))
   script.expectRefusal('claim-in-the-way', { type: 'network.merge', ...inner, others: [outer] })
   script.wait(HOUR_MS)
   script.run(expire())
-  const cidr = '172.29.1.0/26'
+  const cidr = '172.27.1.0/26'
   script.expectRefusal('claim-in-the-way', { type: 'network.resize', ...inner, cidr })
 }
