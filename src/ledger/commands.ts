@@ -34,6 +34,8 @@ import { webhookCommands } from './webhooks/commands.js'
 export const BULK_STEPS_MAX = 400
 /** The most database rows that one command, or one step of a transaction, may write. */
 export const COMMAND_ROWS_MAX = 1000
+/** The room that history has for one log entry. Must never change, as positions are on disk. */
+export const CHANGES_PER_REVISION = 4096
 export type ClusterMember = {
   readonly nodeId: number
   readonly raftAddress: string

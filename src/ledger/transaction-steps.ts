@@ -5,7 +5,7 @@ import { BULK_STEPS_MAX, type Command, type TransactionStep } from './commands.j
 export const WHOLE_LISTS_VERSION = 9
 /** A list of `BULK_STEPS_MAX` prefixes, each of which is checked, resized, moved and edited. */
 export const TRANSACTION_STEPS_MAX = 4 * BULK_STEPS_MAX
-/** History has room for 4096 changes of one log entry. */
+/** Just below `CHANGES_PER_REVISION`. */
 export const TRANSACTION_ROWS_MAX = 4000
 
 /**

@@ -140,3 +140,15 @@ t.test('a network moves to another VRF with all its contents', t => {
   t.match(world.refusal(move(2, 'blue')), { code: 'vrf-not-found' })
   t.end()
 })
+
+t.test('a move with more changes than history has room for is refused', async t => {
+  const world = new World()
+  world.result({ type: 'vrf.create', name: 'other', description: null })
+  const { id } = world.network('10.0.0.0/8')
+  for (let at = 0; at < 4094; at++) world.network(`10.${at >> 8}.${at & 255}.0/24`)
+  const addresses = [1, 2].map(() => world.allocation(allocate(id + 1)))
+  const refusal = { code: 'too-many-rows', rows: 4097, rowsMax: 4096 }
+  t.match(world.run(move(id, 'other')), { ok: false, refusal })
+  world.result({ type: 'allocation.release', id: addresses[0]?.id ?? 0, ...anyRevision })
+  t.match(world.run(move(id, 'other')), { ok: true })
+})

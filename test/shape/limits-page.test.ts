@@ -17,6 +17,7 @@ import * as personal from '../../src/ledger/personal/commands.js'
 import * as regions from '../../src/ledger/regions/commands.js'
 import { HOLD_HOURS_MAX } from '../../src/ledger/rules/checks.js'
 import { VRFS_MAX } from '../../src/ledger/rules/vrfs.js'
+import { TRANSACTION_ROWS_MAX } from '../../src/ledger/transaction-steps.js'
 import * as webhooks from '../../src/ledger/webhooks/commands.js'
 import { IMPORT_BYTES_MAX } from '../../src/lib/import-size.js'
 import { PDF_CAPS } from '../../src/reports/pdf.js'
@@ -31,7 +32,7 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['VRFs', VRFS_MAX],
   ['allocations and reservations inside', COMMAND_ROWS_MAX],
   ['steps of a transaction', BULK_STEPS_MAX],
-  ['changes of a transaction', COMMAND_ROWS_MAX],
+  ['changes of a transaction', TRANSACTION_ROWS_MAX],
   ['`hold_hours`', HOLD_HOURS_MAX],
   ['tags; custom fields with', catalogue.TAGS_MAX, catalogue.CUSTOM_FIELDS_MAX],
   ['options of a select', catalogue.FIELD_OPTIONS_MAX],

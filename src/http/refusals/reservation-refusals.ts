@@ -58,14 +58,14 @@ export const reservationRefusals = {
   'network-in-the-way': {
     status: 409,
     english: ({ cidr, networkId, network }, spell) =>
-      `${cidr} cannot be reserved: network ${spell.network(networkId)} (${network}) ${network === cidr ? 'has that range' : 'lies in it'}.`,
+      `${cidr} is not possible: network ${spell.network(networkId)} (${network}) ${network === cidr ? 'has that range' : 'is in the way'}.`,
     chinese: '已有的网段与该保留冲突',
     fields: ({ networkId, network }, spell) => ({ network_id: spell.network(networkId), network }),
   },
   'range-taken': {
     status: 409,
     english: ({ cidr, taken, holder }, spell) =>
-      `${cidr} cannot be reserved: ${taken} is taken, ${holderText(holder, spell)}.`,
+      `${cidr} is not possible: ${taken} is taken, ${holderText(holder, spell)}.`,
     chinese: '该网段中已有IP地址被占用',
     fields: ({ taken, holder }, spell) => ({ taken, holder: holderFields(holder, spell) }),
   },

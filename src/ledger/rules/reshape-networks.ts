@@ -11,7 +11,7 @@ import {
 } from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
-import { COMMAND_ROWS_MAX } from '../commands.js'
+import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../commands.js'
 import { type Allocation, Network } from '../entities.js'
 import type { ClaimHolder } from '../outcomes.js'
 import { imageOf } from '../records/record.js'
@@ -57,7 +57,11 @@ export function reshapeNetworks(
     ({ network }) => network.pool !== null || network.region !== null,
   )
   if (poolOrRegion !== undefined) return networkFixed(poolOrRegion.network)
-  const obstacle = checkNoNetworkBetween(sources, targets) ?? checkLinkLocal(sources, targets)
+  // Counted twice: the checks below would take seconds for a tree that is far too large.
+  const obstacle =
+    checkRoomInHistory(context, targets.length) ??
+    checkNoNetworkBetween(sources, targets) ??
+    checkLinkLocal(sources, targets)
   if (obstacle !== null) return obstacle
   const content = contentOf(context, sources)
   if ('ok' in content) return content
@@ -70,8 +74,28 @@ export function reshapeNetworks(
     if (taken !== null) return taken
     plans.push({ target, adoption, claims: [], reservations: [] })
   }
-  const refused = distribute(sources, content, plans) ?? checkBlocksEmpty(context, plans)
+  const refused =
+    distribute(sources, content, plans) ??
+    checkBlocksEmpty(context, plans) ??
+    checkRoomInHistory(context, changeCountOf(sources, plans))
   return refused ?? applyPlans(context, sources, plans)
+}
+
+/** Before version 9, a command that overran the room threw. */
+function checkRoomInHistory({ version }: CommandContext, rows: number): Decision | null {
+  if (version < 9 || rows <= CHANGES_PER_REVISION) return null
+  return refuse({ code: 'too-many-rows', rows, rowsMax: CHANGES_PER_REVISION })
+}
+
+/** How many changes `applyPlans` will record. */
+function changeCountOf(sources: readonly NetworkNode[], plans: readonly TargetPlan[]): number {
+  const keptIds = new Set(plans.map(({ target }) => target.id))
+  let count = sources.filter(({ network }) => !keptIds.has(network.id)).length
+  for (const plan of plans) {
+    const moved = [...plan.claims, ...plan.reservations].filter(item => mustMove(plan, item))
+    count += 1 + moved.length + plan.adoption.moved.length + plan.adoption.reservations.length
+  }
+  return count
 }
 
 /**

@@ -3,6 +3,7 @@
 // log entry.
 import * as crypto from 'node:crypto'
 import {
+  CHANGES_PER_REVISION,
   type Change,
   type ChangeAction,
   DamagedHistoryError,
@@ -11,8 +12,6 @@ import {
 } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 
-/** Exceeds what a single command can write (COMMAND_ROWS_MAX). Must never change, as positions are on disk. */
-const CHANGES_PER_REVISION = 4096
 const HASH_BYTES = 32
 const SCRATCH_BYTES = 4096
 
