@@ -25,7 +25,7 @@ export const ROW_CHARACTERS_MAX = 256 * 1024
 export const ROWS_CHARACTERS_MAX = 1024 * 1024 * 1024
 /** All rows when compressed, which is how the node holds them. */
 export const PACKED_BYTES_MAX = 128 * 1024 * 1024
-/** The networks, ranges and numbers, which it holds uncompressed. */
-export const OTHER_ROWS_CHARACTERS_MAX = 64 * 1024 * 1024
+/** The node holds networks, ranges and numbers uncompressed. Their text may take this share of its heap. */
+export const OTHER_ROWS_HEAP_SHARE = 1 / 8
 /** The notes on a file, and the titles of its columns. */
 export const METADATA_BYTES_MAX = 64 * 1024

@@ -1,12 +1,7 @@
 // A file's rows, compressed in small batches. As objects, a million rows would take a gigabyte, and GC pauses would
 // delay the node's heartbeats.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import {
-  OTHER_ROWS_CHARACTERS_MAX,
-  PACKED_BYTES_MAX,
-  ROW_CHARACTERS_MAX,
-  ROWS_CHARACTERS_MAX,
-} from './limits.js'
+import { PACKED_BYTES_MAX, ROW_CHARACTERS_MAX, ROWS_CHARACTERS_MAX } from './limits.js'
 import { FileRefused, tooLarge } from './refusal.js'
 import type { Item, ItemRow, ParsedRow } from './rows.js'
 
@@ -21,6 +16,9 @@ export class RowPacker {
   #characters = 0
   #otherCharacters = 0
   #packedBytes = 0
+
+  /** @param otherCharactersMax for the rows of networks, ranges and numbers together */
+  constructor(readonly otherCharactersMax = Number.POSITIVE_INFINITY) {}
 
   /** @throws FileRefused */
   readonly add = (row: ParsedRow): void => {
@@ -51,7 +49,7 @@ export class RowPacker {
       throw new FileRefused('file-too-large', `Row ${row.row} has too much text; shorten it.`)
     this.#characters += line.length
     if ('item' in row && !('ip' in row.item)) this.#otherCharacters += line.length
-    if (this.#otherCharacters > OTHER_ROWS_CHARACTERS_MAX)
+    if (this.#otherCharacters > this.otherCharactersMax)
       throw tooLarge('has too much text in its networks, ranges and numbers')
     return line
   }

@@ -1,7 +1,8 @@
 // Parses a file in a child process, so that even a malicious file cannot block or end the node.
+import { getHeapStatistics } from 'node:v8'
 import { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from '../lib/index.js'
 import type { Choices } from './choices.js'
-import { READING_CAPS } from './limits.js'
+import { OTHER_ROWS_HEAP_SHARE, READING_CAPS } from './limits.js'
 import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
 import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
@@ -16,7 +17,8 @@ export async function readInProcess(
   signal: AbortSignal,
   caps: Caps = READING_CAPS,
 ): Promise<FileMetadata & { readonly rows: PackedRows }> {
-  const work: ReadWork = { fileBytes: bytes.length, choices }
+  const otherCharactersMax = getHeapStatistics().heap_size_limit * OTHER_ROWS_HEAP_SHARE
+  const work: ReadWork = { fileBytes: bytes.length, choices, otherCharactersMax }
   const reader = new CappedProcess<ReadQuestion, ReadAnswer>(ENTRY, work, caps, signal)
   try {
     for (let at = 0; at < bytes.length; at += PIECE_BYTES)

@@ -7,8 +7,13 @@ import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
 import { type FileFault, FileRefused, tooLarge } from './refusal.js'
 
-/** `choices` are the user's choices for interpreting an ambiguous file. */
-export type ReadWork = { readonly fileBytes: number; readonly choices: Choices }
+export type ReadWork = {
+  readonly fileBytes: number
+  /** The user's choices for interpreting an ambiguous file. */
+  readonly choices: Choices
+  /** See `RowPacker`. */
+  readonly otherCharactersMax: number
+}
 /** First the pieces of the file; then `next`, until the answer is `done` or `refused`. */
 export type ReadQuestion = { readonly at: number; readonly piece: Uint8Array } | 'next'
 export type ReadAnswer =
@@ -20,11 +25,11 @@ export type ReadAnswer =
 /** A refusal may quote the file. */
 const MESSAGE_CHARACTERS_MAX = 2000
 
-const { fileBytes, choices } = workerData as ReadWork
+const { fileBytes, choices, otherCharactersMax } = workerData as ReadWork
 const file = Buffer.alloc(fileBytes)
 
 function* read(): Generator<ReadAnswer> {
-  const packer = new RowPacker()
+  const packer = new RowPacker(otherCharactersMax)
   try {
     const metadata = readFile(file, choices, packer.add)
     if (Buffer.byteLength(JSON.stringify(metadata)) > METADATA_BYTES_MAX)

@@ -25,14 +25,14 @@ t.test(
 
 t.test('rows with too much text are refused before they reach the node', async t => {
   const pack = (count: number, characters: number) => () => {
-    const packer = new RowPacker()
+    const packer = new RowPacker(1_000_000)
     const item = { ...emptyNetwork, cidr: '10.0.0.0/24', description: 'x'.repeat(characters) }
     for (let row = 1; row <= count; row++)
       packer.add({ row, sheet: null, item, notes: [], cells: null })
     packer.finish()
   }
   t.throws(pack(1, 300_000), { reason: 'file-too-large', message: /Row 1 has too much text/ })
-  t.throws(pack(400, 200_000), { reason: 'file-too-large', message: /text in its networks/ })
+  t.throws(pack(1000, 1000), { reason: 'file-too-large', message: /text in its networks/ })
 })
 
 t.test('a form with too many parts or with huge choices is refused', async t => {
@@ -88,4 +88,11 @@ t.test('a download over its cap says what to do, and frees its place', async t =
   })
   await t.rejects(first.next(), { status: 413, message: /too much memory to write; ask for CSV/ })
   t.equal(app.filesBeingWritten.workbook, 0)
+})
+
+t.test('a file of many megabytes arrives whole', async t => {
+  const { ask } = await startImportServer(t)
+  const comments = `# ${'x'.repeat(1000)}\n`.repeat(5000)
+  const { json } = await ask('POST', '', `10.0.0.1 first\n${comments}10.0.0.2 last\n`)
+  t.match((await ask('GET', `/${json.id}/rows`)).json.at(-1), { row: 5002, value: '10.0.0.2' })
 })

@@ -7,6 +7,9 @@ import { jsonErrorPosition } from './json-position.js'
 /** A body that is too large is still read, up to this many times the limit, so that the client gets the error. */
 const DISCARD_FACTOR = 16
 
+/** A larger body is copied to its place as it arrives, as joining all its chunks at the end would block the node. */
+const JOINED_BYTES_MAX = 4 << 20
+
 /** The client disconnected before its request was complete. */
 export class ClientGone extends Error {
   override readonly name = 'ClientGone'
@@ -59,10 +62,14 @@ export function readBytes(request: IncomingMessage, bytesMax: number): Promise<B
   return new Promise((resolve, reject) => {
     let chunks: Buffer[] = []
     let size = 0
+    const declared = Number(request.headers['content-length'])
+    const isLarge = declared > JOINED_BYTES_MAX && declared <= bytesMax
+    const whole = isLarge ? Buffer.alloc(declared) : null
     const tooLarge = (headers: string[]) => reject(bodyTooLarge(bytesMax, headers))
     request.on('data', (chunk: Buffer) => {
       size += chunk.length
-      if (size <= bytesMax) chunks.push(chunk)
+      if (whole !== null) chunk.copy(whole, size - chunk.length)
+      else if (size <= bytesMax) chunks.push(chunk)
       else if (size <= bytesMax * DISCARD_FACTOR) chunks = []
       else {
         request.pause()
@@ -71,6 +78,7 @@ export function readBytes(request: IncomingMessage, bytesMax: number): Promise<B
     })
     request.on('end', () => {
       if (size > bytesMax) tooLarge([])
+      else if (whole !== null) resolve(whole)
       else resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks.splice(0)))
     })
     // No 'error' listener is needed: without one the event is not emitted, and 'close' follows anyway.
