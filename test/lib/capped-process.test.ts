@@ -71,3 +71,8 @@ t.test('work does not outlive a node that is killed', needsProc, async t => {
   parent.kill('SIGKILL')
   await until('the process is gone', async () => !isRunning(pid))
 })
+
+t.test('work is ended before its container runs out of memory', async t => {
+  t.capture(process, 'constrainedMemory', () => process.memoryUsage.rss())
+  await t.rejects(start(t).ask('hang'), { name: 'CapExceeded', cap: 'memory' })
+})
