@@ -140,7 +140,10 @@ export class Draw {
   }
 
   ttlMs(): number | null {
-    return this.rarely(-1, this.oneOf(null, 1000, HOUR_MS, HOUR_MS, 2 * HOUR_MS, 30 * HOUR_MS))
+    return this.rarely(
+      -1,
+      this.oneOf(null, 1000, HOUR_MS, HOUR_MS, 2 * HOUR_MS, 30 * HOUR_MS, 200 * HOUR_MS),
+    )
   }
 
   expiresMs(): number | null {

@@ -3,30 +3,36 @@
 import type { Call } from '../../../src/http/call.js'
 import { reservationLocator } from '../../../src/http/surfaces/core/undo-reads.js'
 import { type NetChange, undoStepsOf } from '../../../src/http/surfaces/core/undo-steps.js'
-import { type Command, type Request, reshapeCommands } from '../../../src/ledger/index.js'
+import {
+  type Command,
+  type Request,
+  reshapeCommands,
+  UNCORRECTED_TIME,
+} from '../../../src/ledger/index.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
 
 export type Wish = Pick<Request, 'command' | 'origin' | 'principal' | 'idempotency'>
 type Move = Command['type'] | 'undo'
 
-/** Commands that need each other are frequent together. Each group begins with one that makes something. */
-const groups: readonly (readonly [maker: Move, members: RegExp])[] = [
-  ['subnet.create', /^(subnet|transaction|network\.(update|delete)|vrf)/],
-  ['allocation.create', /^(allocation|bulk|undo|expire|prune|row)/],
-  ['reservation.add', /^reservation/],
-  ['pool.create', /^(pool|block|sweep)/],
-  ['region.create', /^(region|host|comment|country|tags|job)/],
-  ['import.create', /^import/],
-  ['number-pool.create', /^(number|transaction|undo)/],
-  ['tag.create', /^(tag\.|custom-field|alert|settings)/],
-  ['clock.set', /^clock/],
-  ['rule.create', /^(rule|notification|personal|region\.create|hosts)/],
-  ['webhook.create', /^(webhook|deliveries|share|filter|preferences)/],
-  ['user.create', /^(user|login|api-token|access-token|signing-key|identity|member)/],
+/**
+ * Commands that need each other are frequent together. `maker` makes what the others need. The groups about addresses,
+ * where most rules meet, are in at least the share `rateMin` of the episodes.
+ */
+const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number])[] = [
+  ['subnet.create', /^(subnet|transaction|network\.(update|delete)|vrf)/, 0.8],
+  ['allocation.create', /^(allocation|bulk|undo|expire|prune|row)/, 0.8],
+  ['reservation.add', /^reservation/, 0.8],
+  ['pool.create', /^(pool|block|sweep)/, 0.3],
+  ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
+  ['import.create', /^import/, 0.2],
+  ['number-pool.create', /^(number|transaction|undo)/, 0],
+  ['tag.create', /^(tag\.|custom-field|alert|settings)/, 0],
+  ['clock.set', /^clock/, 0],
+  ['rule.create', /^(rule|notification|personal|region\.create|hosts)/, 0],
+  ['webhook.create', /^(webhook|deliveries|share|filter|preferences)/, 0],
+  ['user.create', /^(user|login|api-token|access-token|signing-key|identity|member)/, 0],
 ]
-/** So many groups, from the first on, are about addresses, where most rules meet. */
-const ADDRESS_GROUPS = 3
 const UNDONE_CHANGES_MAX = 30
 /** How often a request has an idempotency key, an API token, and so on. */
 const RARE = 0.04
@@ -41,9 +47,9 @@ export class Mix {
 
   /** @param types the commands to choose from */
   constructor(draw: Draw, types = commandTypes) {
-    // Of the groups that are not about addresses. With 1, the episode has every command.
+    // The chance of any group. With 1, the episode has every command.
     const otherRate = draw.oneOf(0, 0, 0.15, 0.3, 1)
-    const chosen = groups.filter((_, at) => draw.chance(at < ADDRESS_GROUPS ? 0.8 : otherRate))
+    const chosen = groups.filter(([, , rateMin]) => draw.chance(Math.max(rateMin, otherRate)))
     const weightOf = (move: Move) => {
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
       if (move in reshapeCommands) return draw.oneOf(2, 8, 16)
@@ -88,7 +94,9 @@ function jobOf(draw: Draw, hasTimePassed: boolean): Move | null {
   if (hasTimePassed && draw.chance(0.8)) return 'expire'
   if (draw.chance(0.5)) return null
   if (draw.reads.imports.running(1).length > 0) return 'import.advance'
-  return draw.reads.cluster()?.time?.movingMs ? 'clock.move' : null
+  const { movingMs, waitingMs } = draw.reads.cluster()?.time ?? UNCORRECTED_TIME
+  if (movingMs !== 0) return draw.oneOf('clock.move', 'clock.move', 'clock.settle')
+  return waitingMs > 0 && draw.chance(0.3) ? draw.oneOf('clock.set', 'clock.settle') : null
 }
 
 function callerOf(draw: Draw, isSignedIn: boolean): Pick<Wish, 'origin' | 'principal'> {

@@ -43,7 +43,7 @@ export const officeGenerators = {
       tooManyIds(),
       draw.networks().map(({ id }) => id),
     ),
-    allocationIds: draw.list(0, 4, () => draw.id(draw.allocations())),
+    allocationIds: draw.allocations().map(({ id }) => id),
     forgetBeforeMs: draw.beforeMs(),
   }),
   'alert.mailed': draw => ({

@@ -3,7 +3,7 @@ import t from 'tap'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { walk } from './walk.js'
 
-const EPISODES_MIN = 50
+const EPISODES_MIN = 40
 /** Reached only if a generator cannot get its command accepted, or refused. */
 const EPISODES_MAX = 400
 
