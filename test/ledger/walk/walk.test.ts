@@ -12,7 +12,7 @@ t.setTimeout(600_000)
 
 t.test('every command is accepted and refused, and none breaks anything', async t => {
   const { tally, failures } = await walk({
-    seed: 1,
+    seed: 21,
     version: COMMAND_VERSION,
     isOver: tally => tally.episodes >= (tally.gaps().length > 0 ? EPISODES_MAX : EPISODES_MIN),
     keepsGoing: false,
