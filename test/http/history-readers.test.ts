@@ -68,6 +68,7 @@ t.test('the watch and the histories of addresses list only what everyone may rea
     effects: 'cluster',
     clock: 'cluster',
     member: 'cluster',
+    work: 'cluster',
     pool: 'network',
   }
   for (const [action, names] of Object.entries(actionNames)) {

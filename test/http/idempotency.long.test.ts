@@ -50,13 +50,6 @@ const goneWhenLate: Reasons = {
   ...named('the answer is read from the import', ['createImport', 'applyImport', 'undoImport']),
   ...named('the answer holds a secret that was deleted with it', ['createShare', 'createWebhook']),
 }
-/** Known faults of NetBox's API: these routes look up objects before they ask the ledger for the first outcome. */
-const netboxFaults: readonly RegExp[] = [
-  /^\w+_update refuses a late retry/,
-  /^ipam_(aggregates|ip_addresses|ip_ranges|asns|asn_ranges|vlan_groups)_\w*create refuses a late retry/,
-  /^(ipam_(aggregates|asns|asn_ranges|vlans|vlan_groups|route_targets)|extras_custom_fields)_\w*destroy (answers|refuses)/,
-  /^ipam_aggregates_create answers a retry differently/,
-]
 
 function named(reason: string, routes: readonly string[]): Reasons {
   return Object.fromEntries(routes.map(route => [route, reason]))
@@ -323,10 +316,6 @@ t.test("every write of NetBox's API is replayed", async t => {
     await send('DELETE', `${list}/:id`, made[list][0])
   }
   await retries.sendAllAgain()
-  const isKnown = (fault: string) => netboxFaults.some(pattern => pattern.test(fault))
-  t.same(
-    retries.faults.filter(fault => !isKnown(fault)),
-    [],
-  )
+  t.same(retries.faults, [])
   t.same(retries.missing(routes.map(({ id }) => id)), [])
 })

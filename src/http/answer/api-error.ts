@@ -77,7 +77,8 @@ function jsonPrefix(value: unknown, charsMax: number): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? String(value)
   const isList = Array.isArray(value)
   let text = isList ? '[' : '{'
-  for (const name of Object.keys(value)) {
+  // Naming all items of a long list would take seconds.
+  for (const name of Object.keys(isList ? value.slice(0, charsMax) : value)) {
     if (text.length > charsMax) break
     if (text.length > 1) text += ','
     if (!isList) text += `${JSON.stringify(name)}:`

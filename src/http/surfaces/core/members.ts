@@ -74,7 +74,9 @@ const removeNode = defineRoute({
     const nodeId = nodeIdOf(call.param('id'))
     if (query.force !== true) await requireLiveQuorum(call, nodeId)
     const forced = query.force === true ? ({ forced: true } as const) : {}
-    const { headers } = await submit(call, { type: 'member.remove', nodeId, ...forced }, null)
+    // In place of a body, so that one Idempotency-Key cannot stand for both kinds of removal.
+    const asked = query.force === true ? forced : null
+    const { headers } = await submit(call, { type: 'member.remove', nodeId, ...forced }, asked)
     const { cluster, store } = call.app
     await pollUntil(call, `node ${nodeId} is leaving`, () => {
       if (nodeId === cluster.nodeId && cluster.removed()) return true
