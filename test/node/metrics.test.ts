@@ -8,6 +8,7 @@ import {
   addWebhookGauge,
   mailMetrics,
   raftMetrics,
+  ruleFailureCounter,
   webhookMetrics,
 } from '../../src/node/node-metrics.js'
 import { addPeerMetrics, type PeerMetricsParts } from '../../src/node/peer-metrics.js'
@@ -129,6 +130,7 @@ t.test('every metric in docs/metrics.md exists, and every metric has a help text
   addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
   new HttpMetrics(registry)
   comparisonMetrics(registry)
+  ruleFailureCounter(registry)
   mailMetrics(registry)
   webhookMetrics(registry)
   addWebhookGauge(registry, () => 0)
