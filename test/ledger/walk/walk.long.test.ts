@@ -22,7 +22,7 @@ t.test('no command breaks anything', async t => {
 
 t.test('a bug of command version 8 is found, and shrunk to a few commands', async t => {
   const { failures } = await walk({
-    seed: 1,
+    seed: 21,
     version: 8,
     isOver: ({ episodes }) => episodes >= 2000,
     keepsGoing: false,
