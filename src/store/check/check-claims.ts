@@ -36,7 +36,8 @@ export function checkClaims(db: Database, findings: Findings): number {
   // SQLite sorts in memory, so select only ids rather than whole rows.
   const sorted = db.prepare<[], number>(
     `SELECT id FROM claims WHERE status = 0
-     ORDER BY coalesce(${NETWORK_VRF_SQL}, vrf_id), family, first, last DESC, id`,
+     ORDER BY coalesce(${NETWORK_VRF_SQL}, vrf_id), family, first, last DESC,
+       (SELECT prefix_length FROM networks WHERE networks.id = claims.network_id), id`,
   )
   const read = db
     .prepare<[number], AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM claims WHERE id = ?`)
@@ -67,7 +68,7 @@ function checkOverlapsIncludingHolds(db: Database, findings: Findings): void {
 
 /**
  * Checks each live claim against the networks and claims that enclose it. Claims must be visited in order of VRF,
- * family, first address, and last address descending.
+ * family, first address, and last address descending; with the same addresses, the claim of the outer network first.
  */
 class ClaimSweep {
   readonly #findings: Findings

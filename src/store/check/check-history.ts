@@ -2,6 +2,7 @@
 // change. `before` and `after` are images: JSON copies of the entity. A change's `line` is a JSON array in which item 7
 // is the entity kind, 8 its id, 9 `before` and 10 `after`.
 import type { Database } from '../open.js'
+import { changeNumberOf, revisionOf } from '../tables/change-encoding.js'
 import { formatPosition } from './check-chain.js'
 import type { Findings } from './findings.js'
 import { type RowImage, type RowSource, rowSources } from './row-sources.js'
@@ -70,6 +71,10 @@ function checkRows(
   { pruned, readAfter, newest }: HistoryContext & { readonly newest: LatestPositions },
   findings: Findings,
 ): void {
+  // Before command version 9, ended rows could be deleted while a part of their last revision was still in history.
+  const oldest =
+    db.prepare<[], number | null>('SELECT min(position) FROM changes').pluck().get() ?? 0
+  const halfPruned = changeNumberOf(oldest) > 0 ? revisionOf(oldest) : null
   for (const [entity, source] of Object.entries(rowSources(db))) {
     let rowsWithHistory = 0
     for (const [id, position] of newest.get(entity) ?? []) {
@@ -77,12 +82,18 @@ function checkRows(
       const row = source.image(id)
       if (row !== null) rowsWithHistory += 1
       else if (after !== null && source.mayBeMissing?.(JSON.parse(after)) === true) continue
+      else if (after !== null && revisionOf(position) === halfPruned && hasEnded(after)) continue
       checkRow({ position, entity, id, after }, { source, row }, findings)
     }
     const rowsWithoutHistory = pruned ? 0 : source.count() - rowsWithHistory
     if (rowsWithoutHistory > 0)
       findings.add('history', `${rowsWithoutHistory} rows of kind ${entity} have no history.`)
   }
+}
+
+function hasEnded(image: string): boolean {
+  const { status } = JSON.parse(image) as RowImage
+  return status !== undefined && status !== 'allocated' && status !== 'active'
 }
 
 type CurrentRow = {
