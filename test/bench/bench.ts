@@ -135,9 +135,13 @@ async function measureAll(contest: Contest, seconds: number, turn = 0): Promise<
       contest.status,
       contest.ours,
     )
+  const onEtcd = async () => (etcd === null ? null : measureOn(etcd.urls, 200, contest.theirs))
+  // A cluster's checkpoint slows whoever is measured next, so the two builds swap places at each turn.
+  if (older.length > 0 && turn % 2 === 1)
+    return { older: await onIpam(older), theirs: await onEtcd(), ours: await onIpam(daemons) }
   return {
     ours: await onIpam(daemons),
-    theirs: etcd === null ? null : await measureOn(etcd.urls, 200, contest.theirs),
+    theirs: await onEtcd(),
     older: older.length === 0 ? null : await onIpam(older),
   }
 }

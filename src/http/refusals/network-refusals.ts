@@ -77,7 +77,7 @@ export const networkRefusals = {
   'claim-in-the-way': {
     status: 409,
     english: ({ cidr, allocationId, claim }, spell) =>
-      `${cidr} cannot be created: allocation ${spell.allocation(allocationId)} (${claim}) lies across its edge or would not be usable in it.`,
+      `${cidr} is not possible: allocation ${spell.allocation(allocationId)} (${claim}) would lie across its edge, over something else in it, or where it cannot be used.`,
     chinese: '已有的分配与该网段冲突',
     fields: ({ allocationId }, spell) => ({ allocation_id: spell.allocation(allocationId) }),
   },
