@@ -1,5 +1,5 @@
 // Measures the state machine's cost of one allocation.create and one block.allocate, for several batch sizes.
-// npm run bench:apply
+// npm run bench -- apply
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,5 +1,5 @@
 // Compares the median run time of `ipam` commands with that of `node -e 0`.
-// Usage: node dist/test/bench/command-line.js [runs]
+// npm run bench -- cli [runs]
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

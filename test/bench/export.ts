@@ -1,5 +1,5 @@
-// npm run bench:export: exports many addresses from one of three nodes in each format, while other clients allocate on
-// that node.
+// npm run bench -- export: exports many addresses from one of three nodes in each format, while other clients allocate
+// on that node.
 // Environment (defaults): EXPORT_ADDRESSES (1000000), EXPORT_CLIENTS (8), EXPORT_QUIET_SECONDS (10).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,5 +1,5 @@
-// npm run bench:failover: repeatedly kills the leader with SIGKILL, in our cluster and etcd's in turn, and measures the
-// time until the next write is accepted. Both use default timings.
+// npm run bench -- failover: repeatedly kills the leader with SIGKILL, in our cluster and etcd's in turn, and measures
+// the time until the next write is accepted. Both use default timings.
 // Environment (default): FAILOVER_KILLS (20).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,6 +1,6 @@
 // Measures the finder (the search index) on a million allocations: building it, and the first page of each list, filter
 // and search.
-// npm run bench:finder
+// npm run bench -- finder
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,6 +1,6 @@
-// npm run bench:flatness: compares the cost of applying one allocation in a network with 10^4 to 10^6 live allocations,
-// contiguous or fully fragmented, with that in an empty network; then the same for the blocks of a pool. Full and empty
-// take turns batch by batch, so that background load affects both alike.
+// npm run bench -- flatness: compares the cost of applying one allocation in a network with 10^4 to 10^6 live
+// allocations, contiguous or fully fragmented, with that in an empty network; then the same for the blocks of a pool.
+// Full and empty take turns batch by batch, so that background load affects both alike.
 // BENCH_CLAIMS lists the fill levels. Uses real SQLite on disk, and batches of 256 entries as under load.
 
 import { mkdtempSync, rmSync } from 'node:fs'

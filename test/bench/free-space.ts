@@ -1,6 +1,6 @@
 // Measures the free-space structure with 0 to 10^6 allocations (microseconds per operation, bytes per interval), then a
 // pool's placement strategies. BENCH_CLAIMS lists the numbers of allocations ("fill levels") to measure with.
-// Takes about a minute of CPU: node --import tsx test/bench/free-space.ts
+// Takes about a minute of CPU: npm run bench -- free-space
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { parseCidr } from '../../src/ledger/address/cidr-text.js'

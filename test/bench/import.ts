@@ -1,4 +1,4 @@
-// npm run bench:import: imports a CSV file into three nodes while other clients allocate.
+// npm run bench -- import: imports a CSV file into three nodes while other clients allocate.
 // Environment (defaults): IMPORT_ROWS (100000), IMPORT_CLIENTS (8), IMPORT_QUIET_SECONDS (10).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

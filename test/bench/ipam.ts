@@ -1,4 +1,4 @@
-// npm run bench:ipam: times the /ipam API's dashboard, forecasts, trends and searches over HTTP, uncached, against a
+// npm run bench -- ipam: times the /ipam API's dashboard, forecasts, trends and searches over HTTP, uncached, against a
 // plain GET. The data is IPAM_HOSTS (1000000) hosts in IPAM_REGIONS (8000) regions, created over 80 days.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

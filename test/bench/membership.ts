@@ -1,5 +1,5 @@
-// npm run bench:membership: changes the members of a cluster with many allocations while clients write through HAProxy
-// with idempotency keys. A fourth node joins, a fifth replaces a follower, then the leader is removed.
+// npm run bench -- membership: changes the members of a cluster with many allocations while clients write through
+// HAProxy with idempotency keys. A fourth node joins, a fifth replaces a follower, then the leader is removed.
 // Environment (defaults): MEMBERSHIP_ALLOCATIONS (200000), MEMBERSHIP_CLIENTS (16).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

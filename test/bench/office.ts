@@ -1,4 +1,4 @@
-// npm run bench:office: times the first page of every list, filter and search of the /api endpoints against a plain
+// npm run bench -- office: times the first page of every list, filter and search of the /api endpoints against a plain
 // GET, on a node with OFFICE_ALLOCATIONS (1000000) addresses. Then measures event loop lag at 50 sign-ins a second.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

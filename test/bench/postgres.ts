@@ -1,6 +1,6 @@
-// npm run bench:postgres: compares three nodes with NetBox's way of allocating on one PostgreSQL server: take a lock,
-// read the prefix's addresses, insert the first missing one. Here the search runs inside the database, without HTTP and
-// Python, so NetBox itself is slower.
+// npm run bench -- postgres: compares three nodes with NetBox's way of allocating on one PostgreSQL server: take a
+// lock, read the prefix's addresses, insert the first missing one. Here the search runs inside the database, without
+// HTTP and Python, so NetBox itself is slower.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

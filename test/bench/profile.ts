@@ -1,5 +1,5 @@
-// npm run bench:profile: shows where the CPU time of a write or read goes on three nodes, by module (folder of src) and
-// by function.
+// npm run bench -- profile: shows where the CPU time of a write or read goes on three nodes, by module (folder of src)
+// and by function.
 // Environment: PROFILE_CLIENTS (64), PROFILE_SECONDS (5), PROFILE_FUNCTIONS (40), and PROFILE_WORK: `allocate` for
 // writes, or the read level (`linearizable` or `none`) for reads.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'

@@ -1,4 +1,4 @@
-// npm run bench:restart: restarts three nodes in turn with SIGTERM, behind HAProxy, while clients write with
+// npm run bench -- restart: restarts three nodes in turn with SIGTERM, behind HAProxy, while clients write with
 // idempotency keys.
 // Environment (defaults): RESTART_ROUNDS (5), RESTART_CLIENTS (16).
 import { mkdtempSync, rmSync } from 'node:fs'

@@ -1,4 +1,4 @@
-// npm run bench:start: measures how long one node takes until /readyz succeeds, and its memory use at that point.
+// npm run bench -- start: measures how long one node takes until /readyz succeeds, and its memory use at that point.
 // It does so with an empty node, then with START_ADDRESSES addresses (default: a million).
 
 import { mkdtempSync, rmSync } from 'node:fs'

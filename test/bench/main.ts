@@ -1,0 +1,32 @@
+// npm run bench -- NAME [arguments]: runs one benchmark of this folder; without a name, the comparison with etcd.
+
+/** Each is a script that measures as it is loaded. */
+const benchmarks = new Map<string, () => Promise<unknown>>([
+  ['apply', () => import('./apply.js')],
+  ['cli', () => import('./command-line.js')],
+  ['etcd', () => import('./bench.js')],
+  ['export', () => import('./export.js')],
+  ['failover', () => import('./failover.js')],
+  ['finder', () => import('./finder.js')],
+  ['flatness', () => import('./flatness.js')],
+  ['free-space', () => import('./free-space.js')],
+  ['http', () => import('./http.js')],
+  ['import', () => import('./import.js')],
+  ['ipam', () => import('./ipam.js')],
+  ['membership', () => import('./membership.js')],
+  ['office', () => import('./office.js')],
+  ['postgres', () => import('./postgres.js')],
+  ['profile', () => import('./profile.js')],
+  ['restart', () => import('./restart.js')],
+  ['start', () => import('./start.js')],
+])
+
+// The name is taken out, so that a benchmark finds its arguments where they are when it runs alone.
+const [name = 'etcd'] = process.argv.splice(2, 1)
+const run = benchmarks.get(name)
+if (run === undefined) {
+  const names = [...benchmarks.keys()].join(', ')
+  process.stderr.write(`There is no benchmark "${name}". There are: ${names}.\n`)
+  process.exit(2)
+}
+await run()
