@@ -1,6 +1,6 @@
 // Says that a command met a bug in the server, and what is left over from it.
 import type { ReactNode } from 'react'
-import { exactTime, t } from '../look/i18n'
+import { formatTimeOrDay, t } from '../look/i18n'
 import type { Status } from './status'
 
 /** The cluster remembers its last failure for ever, but it is news only for a week. */
@@ -17,7 +17,7 @@ export function RuleFailures({ status }: { readonly status: Status }): ReactNode
           {t('commandMetBug', {
             command: failure.command,
             revision: String(failure.revision),
-            time: exactTime(failure.at),
+            time: formatTimeOrDay(failure.at),
           })}
         </p>
       )}
