@@ -41,7 +41,7 @@ auth:
   login_attempts: 5
   # Failed logins in a row that lock an account.
   lock_after: 10
-  # How long it stays locked, unless an admin unlocks it.
+  # How long an account stays locked, unless an admin unlocks it.
   lock_for: 15m
 
 log:
@@ -91,7 +91,7 @@ http:
   # tls:
   #   # PEM certificate for HTTPS, with its intermediates. Read again within 10 s of a change, or on SIGHUP.
   #   cert: /etc/ipam/server.pem
-  #   # Its key.
+  #   # Its private key (PEM).
   #   key: /etc/ipam/server.key
   #   # CA certificate (PEM). If set, clients must present a certificate signed by it.
   #   client_ca: /etc/ipam/clients-ca.pem
@@ -176,7 +176,7 @@ idempotency:
 # tls:
 #   # PEM certificate for the link between nodes. Set all three tls.peer_* or none.
 #   peer_cert: /etc/ipam/peer.pem
-#   # Its key.
+#   # Its private key (PEM).
 #   peer_key: /etc/ipam/peer.key
 #   # CA certificate (PEM) that signed the other nodes' certificates.
 #   peer_ca: /etc/ipam/peers-ca.pem

@@ -259,7 +259,7 @@ function checkBounds(spec: OptionSpec, value: number, refuse: (expected: string)
 }
 
 /** Formats a value in the syntax of the configuration file. */
-function formatValue({ type }: OptionSpec, value: number): string {
+export function formatValue({ type }: OptionSpec, value: number): string {
   if (type === 'duration') return formatDuration(value)
   return type === 'bytes' ? formatSize(value) : String(value)
 }

@@ -1,5 +1,5 @@
-// Every option of a node: key, type, default, help. The YAML file, the IPAM_* variables and cluster.example.yaml
-// are derived from this table.
+// Every option of a node: key, type, default, help. The YAML file, the IPAM_* variables, cluster.example.yaml
+// and docs/options.md are derived from this table.
 import { leaderOptions } from './leader-options.js'
 
 export type OptionType =
@@ -25,7 +25,7 @@ export type OptionSpec = {
   readonly oneOf?: readonly string[]
   readonly min?: number
   readonly max?: number
-  /** The description shown in cluster.example.yaml. */
+  /** The description shown in cluster.example.yaml and docs/options.md. */
   readonly help: string
 }
 
@@ -136,7 +136,7 @@ export const optionTable = [
     default: '15m',
     min: 1000,
     max: DAY,
-    help: 'How long it stays locked, unless an admin unlocks it',
+    help: 'How long an account stays locked, unless an admin unlocks it',
   },
   {
     key: 'log.level',
@@ -259,7 +259,7 @@ export const optionTable = [
     default: null,
     help: 'PEM certificate for HTTPS, with its intermediates. Read again within 10 s of a change, or on SIGHUP',
   },
-  { key: 'http.tls.key', type: 'text', default: null, help: 'Its key' },
+  { key: 'http.tls.key', type: 'text', default: null, help: 'Its private key (PEM)' },
   {
     key: 'http.tls.client_ca',
     type: 'text',
@@ -380,7 +380,7 @@ export const optionTable = [
     default: null,
     help: 'PEM certificate for the link between nodes. Set all three tls.peer_* or none',
   },
-  { key: 'tls.peer_key', type: 'text', default: null, help: 'Its key' },
+  { key: 'tls.peer_key', type: 'text', default: null, help: 'Its private key (PEM)' },
   {
     key: 'tls.peer_ca',
     type: 'text',

@@ -1,0 +1,96 @@
+// Generates docs/options.md from the option table, and tests that the page is current. `RECORD=1` rewrites it.
+import t from 'tap'
+import { serveCommand } from '../../src/cli/local/serve.js'
+import { environmentName, type OptionSpec, optionTable } from '../../src/config/index.js'
+import { formatValue } from '../../src/config/load.js'
+import { checkGeneratedPage, markdownTable } from '../support/generated-page.js'
+
+const INTRODUCTION = `# Options
+
+Every option of a node. A dot in a key is a level in the YAML file, so these two do the same:
+
+\`\`\`yaml
+log:
+  level: debug
+\`\`\`
+
+\`\`\`sh
+IPAM_LOG_LEVEL=debug ipam serve
+\`\`\`
+
+Under each key stand its variable and, if it has one, its flag of \`ipam serve\`. [Configuration](configuration.md) says which of them wins, and how values are written.`
+
+/** Title → the first parts of its options' keys; '' stands for keys without a dot. */
+const sections: { readonly [title: string]: readonly string[] } = {
+  'Node and cluster': ['', 'log'],
+  'Sign-in': ['auth'],
+  HTTP: ['http'],
+  'TLS between nodes': ['tls'],
+  'Rate limits': ['limits'],
+  'History and retries': ['history', 'idempotency'],
+  'Alerts and reports': ['alerts', 'notifications', 'reports'],
+  Webhooks: ['webhooks'],
+  'Raft and storage': ['raft', 'store', 'state'],
+}
+
+const options: readonly OptionSpec[] = optionTable
+// The command is only looked at, so it needs no input or output.
+const serveFlags = serveCommand({} as never).options.map(({ long }) => long)
+
+function groupOf({ key }: OptionSpec): string {
+  return key.slice(0, Math.max(0, key.indexOf('.')))
+}
+
+function namesOf({ key }: OptionSpec): string {
+  const flags = serveFlags.filter(flag => flag === `--${key.replaceAll('_', '-')}`)
+  const others = [environmentName(key), ...flags].map(name => `\`${name}\``)
+  return [`**\`${key}\`**`, ...others].join('<br>')
+}
+
+function defaultOf({ default: value, unset = 'none' }: OptionSpec): string {
+  return value === null ? withCodeMarks(unset) : `\`${value}\``
+}
+
+function meaningOf(option: OptionSpec): string {
+  const [min, max] = [option.min, option.max].map(bound =>
+    bound === undefined ? null : `\`${formatValue(option, bound)}\``,
+  )
+  const help = `${withCodeMarks(option.help)}.`
+  if (min && max) return `${help} From ${min} to ${max}.`
+  if (min) return `${help} At least ${min}.`
+  return max ? `${help} At most ${max}.` : help
+}
+
+/** Help texts are plain. This marks URLs, paths, flags, keys and `*` as code. */
+function withCodeMarks(text: string): string {
+  const code =
+    /https:[\w./]+|(?<![\w/])\/[\w/]+|--\w+|\b[a-z.]+_[a-z_]*\*?|\b[A-Z]+_\w+|\b(?:auth|http)\.[a-z.]*[a-z]|\*/g
+  return text.replace(code, found => found.replace(/^(.*?)(\.?)$/, '`$1`$2'))
+}
+
+t.test('docs/options.md is current', async t => {
+  const tables = Object.entries(sections).flatMap(([title, groups]) => [
+    `## ${title}`,
+    markdownTable(
+      ['option', 'default', 'meaning'],
+      options
+        .filter(option => groups.includes(groupOf(option)))
+        .map(option => [namesOf(option), defaultOf(option), meaningOf(option)]),
+    ),
+  ])
+  const paths = { page: 'docs/options.md', test: 'test/config/options-page.test.ts' }
+  checkGeneratedPage(t, paths, [INTRODUCTION, ...tables])
+})
+
+t.test('every option is in a section', async t => {
+  const groups = Object.values(sections).flat()
+  t.same(
+    options.filter(option => !groups.includes(groupOf(option))),
+    [],
+  )
+})
+
+t.test('the help of an option with choices names them all', async t => {
+  for (const { key, help, oneOf = [] } of options)
+    for (const choice of oneOf) t.match(help, new RegExp(`\\b${choice}\\b`), `${key}: ${choice}`)
+})
