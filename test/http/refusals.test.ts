@@ -4,6 +4,7 @@ import t from 'tap'
 import { refusalMessage, refusalStatus, refusals } from '../../src/http/refusals/refusals.js'
 import { formatId } from '../../src/http/request/ids.js'
 import type { Refusal } from '../../src/ledger/index.js'
+import { refusalSamples } from '../support/refusal-samples.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter('10.0.0.0/29')
@@ -193,152 +194,6 @@ t.test('conflicts are 409 and name what they conflict with', async t => {
   })
 })
 
-const holder = { kind: 'hold', id: 7, hostname: 'web', until: '2024-01-15T10:30:00.250Z' } as const
-
-/** One sample per refusal code. The type is exhaustive, so a new code must be added here too. */
-const samples: { readonly [Code in Refusal['code']]: Extract<Refusal, { code: Code }> } = {
-  invalid: { code: 'invalid', field: 'tags', value: 'a', reason: 'two values' },
-  'vrf-not-found': { code: 'vrf-not-found', vrf: 'red' },
-  'vrf-exists': { code: 'vrf-exists', name: 'red', id: 2 },
-  'rd-exists': { code: 'rd-exists', rd: '65000:1', id: 2 },
-  'vrf-in-use': { code: 'vrf-in-use', id: 2, networks: 1 },
-  'vrf-fixed': { code: 'vrf-fixed', id: 1 },
-  'network-not-found': { code: 'network-not-found', id: 3 },
-  'network-exists': { code: 'network-exists', id: 3, cidr: '10.0.0.0/8' },
-  'network-in-use': { code: 'network-in-use', id: 3, allocations: 2 },
-  'subnet-exists': { code: 'subnet-exists', id: 3, cidr: '10.0.0.0/8' },
-  'gateway-in-the-way': {
-    code: 'gateway-in-the-way',
-    cidr: '10.0.0.0/24',
-    networkId: 3,
-    gateway: '10.0.0.1',
-  },
-  'network-fixed': { code: 'network-fixed', id: 3, cidr: '10.0.0.0/24', facet: 'pool' },
-  'place-taken': { code: 'place-taken', cidr: '10.0.0.0/25', taken: '10.0.0.9', holder },
-  'left-outside': { code: 'left-outside', cidr: '10.0.0.0/25', what: '10.0.0.200', holder },
-  'import-not-found': { code: 'import-not-found', uid: '5f0c' },
-  'import-state': { code: 'import-state', uid: '5f0c', state: 'applying' },
-  'too-many-imports': { code: 'too-many-imports', max: 50 },
-  'reservation-not-found': { code: 'reservation-not-found', id: 9 },
-  'reservation-ended': { code: 'reservation-ended', id: 9, status: 'expired' },
-  'reservation-not-yours': { code: 'reservation-not-yours', id: 9, holder: 'anna' },
-  'address-not-reserved': { code: 'address-not-reserved', ip: '10.0.0.1' },
-  'address-in-no-network': { code: 'address-in-no-network', ip: '10.0.0.1' },
-  'reservation-in-the-way': {
-    code: 'reservation-in-the-way',
-    cidr: '10.0.0.0/24',
-    reservationId: 9,
-    ip: '10.0.0.1',
-  },
-  'reservation-active': { code: 'reservation-active', id: 9 },
-  'reservation-covered': {
-    code: 'reservation-covered',
-    id: 9,
-    coveringId: 8,
-    cidr: '10.5.23.0/24',
-  },
-  'network-in-the-way': {
-    code: 'network-in-the-way',
-    cidr: '10.5.23.0/24',
-    networkId: 3,
-    network: '10.5.23.0/25',
-  },
-  'range-taken': { code: 'range-taken', cidr: '10.5.23.0/24', taken: '10.5.23.7', holder },
-  'country-not-found': { code: 'country-not-found', country: 'Atlantis' },
-  'country-exists': { code: 'country-exists', country: 'US' },
-  'country-range-taken': { code: 'country-range-taken', country: 'US', xFirst: 1, xLast: 31 },
-  'too-many-countries': { code: 'too-many-countries', max: 256 },
-  'region-not-found': { code: 'region-not-found', id: 3 },
-  'region-exists': { code: 'region-exists', id: 3, cidr: '10.5.23.0/24' },
-  'region-name-taken': { code: 'region-name-taken', name: 'prod', country: 'US', id: 3 },
-  'country-exhausted': { code: 'country-exhausted', country: 'US', regions: 7936 },
-  'region-reserved': { code: 'region-reserved', id: 3, name: 'prod' },
-  'host-not-found': { code: 'host-not-found', id: 4 },
-  'hostname-taken': { code: 'hostname-taken', hostname: 'web', regionId: 3, allocationId: 4 },
-  'too-many-comments': { code: 'too-many-comments', max: 1000 },
-  'personal-not-found': { code: 'personal-not-found', noun: 'share', id: 9 },
-  'resource-not-found': { code: 'resource-not-found', resourceType: 'region', id: 3 },
-  'too-many-personal': { code: 'too-many-personal', noun: 'shares', max: 1000 },
-  'claim-in-the-way': {
-    code: 'claim-in-the-way',
-    cidr: '10.0.0.0/8',
-    allocationId: 4,
-    claim: '10.0.0.0-10.0.0.9',
-  },
-  'too-many-rows': { code: 'too-many-rows', rows: 2000, rowsMax: 1000 },
-  'user-not-found': { code: 'user-not-found', id: 5 },
-  'user-exists': { code: 'user-exists', username: 'anna', id: 5 },
-  'last-admin': { code: 'last-admin', id: 5 },
-  'too-many-users': { code: 'too-many-users', max: 10_000 },
-  'api-token-not-found': { code: 'api-token-not-found', id: 6 },
-  'too-many-api-tokens': { code: 'too-many-api-tokens', userId: 5, max: 50 },
-  'too-many-revocations': { code: 'too-many-revocations', max: 100_000 },
-  'tag-not-found': { code: 'tag-not-found', id: 7 },
-  'tag-exists': { code: 'tag-exists', name: 'production', id: 7 },
-  'tag-in-use': { code: 'tag-in-use', name: 'tenant=acme', id: 7, uses: 3 },
-  'too-many-vrfs': { code: 'too-many-vrfs', max: 10_000 },
-  'too-many-tags': { code: 'too-many-tags', max: 10_000 },
-  'custom-field-not-found': { code: 'custom-field-not-found', id: 8 },
-  'custom-field-exists': {
-    code: 'custom-field-exists',
-    entityType: 'ip',
-    fieldName: 'department',
-    id: 8,
-  },
-  'too-many-custom-fields': { code: 'too-many-custom-fields', max: 500 },
-  'not-signed-in': { code: 'not-signed-in' },
-  'not-permitted': { code: 'not-permitted', permission: 'admin', userId: 5 },
-  'allocation-not-found': { code: 'allocation-not-found', id: 4 },
-  'allocation-ended': { code: 'allocation-ended', id: 4, status: 'expired' },
-  'hold-due': { code: 'hold-due', id: 4, hours: 24 },
-  'lease-over': { code: 'lease-over', id: 4, until: '2024-01-15T10:30:00.250Z' },
-  'allocation-rests': { code: 'allocation-rests', id: 4, pool: 'p' },
-  'block-in-use': { code: 'block-in-use', id: 4, networkIds: [5, 6] },
-  'larger-than-network': { code: 'larger-than-network', wanted: '9', size: '8' },
-  'no-space': { code: 'no-space', networkId: 3, wanted: '9', free: '8' },
-  'address-taken': { code: 'address-taken', ip: '10.0.0.1', holder },
-  'address-not-usable': { code: 'address-not-usable', ip: '10.0.0.1', networkId: 3, reason: 'r' },
-  'address-outside-network': { code: 'address-outside-network', ip: '10.0.0.1', networkId: 3 },
-  'address-in-child': { code: 'address-in-child', ip: '10.0.0.1', childId: 5, cidr: '10.0.0.0/9' },
-  'pool-not-found': { code: 'pool-not-found', kind: 'ip', pool: 'p' },
-  'pool-exists': { code: 'pool-exists', kind: 'number', pool: 'p', id: 4 },
-  'network-has-pool': {
-    code: 'network-has-pool',
-    networkId: 3,
-    cidr: '10.0.0.0/8',
-    pool: 'p',
-  },
-  'pool-in-use': { code: 'pool-in-use', pool: 'p', allocations: 2 },
-  'pool-exhausted': {
-    code: 'pool-exhausted',
-    kind: 'ip',
-    pool: 'p',
-    wanted: '/30',
-    free: '3',
-  },
-  'block-not-found': { code: 'block-not-found', pool: 'p', cidr: '10.0.0.0/30' },
-  'number-taken': { code: 'number-taken', pool: 'p', value: '65000:1', holder: 'web' },
-  'number-not-found': { code: 'number-not-found', pool: 'p', value: '65000:1' },
-  'member-exists': { code: 'member-exists', nodeId: 4, raftAddress: 'n4:5004' },
-  'member-not-found': { code: 'member-not-found', nodeId: 4 },
-  'member-id-used': { code: 'member-id-used', nodeId: 4 },
-  'member-address-taken': { code: 'member-address-taken', raftAddress: 'n4:5004', nodeId: 4 },
-  'member-change-under-way': { code: 'member-change-under-way', nodeId: 4 },
-  'member-not-leaving': { code: 'member-not-leaving', nodeId: 4 },
-  'member-other-data': { code: 'member-other-data', nodeId: 4 },
-  'last-member': { code: 'last-member', nodeId: 4 },
-  'too-many-members': { code: 'too-many-members', what: 'removed', max: 1000 },
-  'revision-mismatch': { code: 'revision-mismatch', expected: 1, actual: 2 },
-  'idempotency-key-reused': { code: 'idempotency-key-reused' },
-  'step-refused': {
-    code: 'step-refused',
-    step: 3,
-    refusal: { code: 'revision-mismatch', expected: 1, actual: 2 },
-  },
-  'stale-request': { code: 'stale-request' },
-  'internal-error': { code: 'internal-error' },
-}
-
 /** Only the `/api` ("office") endpoints return these. Their ids do not match the `/api/v1` response schema. */
 const officeOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'user-exists',
@@ -350,7 +205,7 @@ t.test('every refusal has a status, a full sentence and a reason code', async t 
   const harness = await start(t)
   // `openApiValidator` validates each response against the OpenAPI document; null turns that off.
   const { openApiValidator } = harness
-  for (const refusal of Object.values(samples)) {
+  for (const refusal of Object.values(refusalSamples)) {
     const message = refusalMessage(refusal, formatId)
     t.match(message, /^[A-Z1-9].*\.$/s, refusal.code)
     harness.openApiValidator = officeOnly.has(refusal.code) ? null : openApiValidator
@@ -360,7 +215,11 @@ t.test('every refusal has a status, a full sentence and a reason code', async t 
     t.equal(answer.headers.get('ipam-revision'), '9')
     t.match(answer.json, { error: message, code: answer.status, reason: refusal.code })
   }
-  t.equal(refusalStatus(samples['step-refused'], {}), 412, 'a step has the status of its refusal')
-  t.equal(refusalStatus(samples['address-taken'], { 'address-taken': 422 }), 422)
-  t.same(Object.keys(refusals).sort(), Object.keys(samples).sort())
+  t.equal(
+    refusalStatus(refusalSamples['step-refused'], {}),
+    412,
+    'a step has the status of its refusal',
+  )
+  t.equal(refusalStatus(refusalSamples['address-taken'], { 'address-taken': 422 }), 422)
+  t.same(Object.keys(refusals).sort(), Object.keys(refusalSamples).sort())
 })

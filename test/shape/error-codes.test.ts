@@ -1,43 +1,38 @@
-// The manual names only errors that the program gives, with their status, and all those of an unavailable cluster.
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+// docs/errors.md has every error that the program gives, and the manual names no other. `RECORD=1` rewrites the page.
 import t from 'tap'
-import { gatewayErrors } from '../../src/http/answer/gateway-errors.js'
-import { refusals } from '../../src/http/refusals/refusals.js'
-import { projectRoot } from '../support/processes.js'
+import { checkGeneratedPage } from '../support/generated-page.js'
+import { refusalSamples } from '../support/refusal-samples.js'
+import { errorsIn, statusesByCode, textsIn } from './error-codes-in-source.js'
+import { codesOf, errorsPage } from './error-codes-page.js'
+import { topics } from './error-codes-topics.js'
 
-function textsIn(folder: string, extension: string): string[] {
-  const directory = join(projectRoot(), folder)
-  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter(name => name.endsWith(extension))
-    .map(name => readFileSync(join(directory, name), 'utf8'))
-}
+const statuses = statusesByCode(textsIn('src/http', '.ts'))
 
-/** Errors as `503 no-leader`. @param pattern captures the status and the code */
-function errorsIn(texts: readonly string[], pattern: RegExp): string[] {
-  return texts
-    .flatMap(text => [...text.matchAll(pattern)])
-    .map(([, status, code = '']) => `${status} ${code.toLowerCase().replaceAll('_', '-')}`)
-}
-
-function errorsOf(table: { readonly [code: string]: { readonly status: unknown } }): string[] {
-  return Object.entries(table).map(([code, { status }]) => `${status} ${code}`)
-}
-
-const named = errorsIn(textsIn('docs', '.md'), /\b([45]\d\d) \(?`([\w-]+)`/g)
-
-t.test('every error that the manual names is one that the program gives', async t => {
-  const thrown = errorsIn(textsIn('src/http', '.ts'), /ApiError\(\s*(\d+),\s*'([\w-]+)'/g)
-  const given = new Set([...thrown, ...errorsOf(gatewayErrors), ...errorsOf(refusals)])
-  t.same(
-    named.filter(error => !given.has(error)),
-    [],
-  )
+t.test('each code of the program is in exactly one topic, and has a meaning', async t => {
+  const listed = topics.flatMap(codesOf)
+  const advice = 'see test/shape/error-codes-topics.ts'
+  t.same(listed.sort(), [...statuses.keys()].sort(), advice)
+  const withoutMeaning = topics
+    .flatMap(({ words = {} }) => Object.entries(words))
+    .filter(([code, words]) => words === '' && !(code in refusalSamples))
+  t.same(withoutMeaning, [], advice)
 })
 
-t.test('the manual names every error of the gateway', async t => {
-  t.same(
-    errorsOf(gatewayErrors).filter(error => !named.includes(error)),
-    [],
+t.test('docs/errors.md is current', async t => {
+  const paths = { page: 'docs/errors.md', test: 'test/shape/error-codes.test.ts' }
+  checkGeneratedPage(t, paths, errorsPage(statuses))
+})
+
+t.test('every error that the manual names is one that the program gives', async t => {
+  const manual = [...textsIn('docs', '.md').values()].join('\n')
+  const unknown = errorsIn(manual, /\b([45]\d\d) \(?`([\w-]+)`/g).filter(
+    ([code, status]) => !statuses.get(code.toLowerCase().replaceAll('_', '-'))?.includes(status),
   )
+  t.same(unknown, [])
+})
+
+t.test('a new code in the source is found, and a computed one is not passed over', async t => {
+  const statusesOf = (text: string) => statusesByCode(new Map([['new.ts', text]]))
+  t.same([...statusesOf("new ApiError(\n  418,\n  'teapot', message)")], [['teapot', [418]]])
+  t.throws(() => statusesOf('new ApiError(418, code, message)'), /new\.ts needs one reader/)
 })

@@ -1,0 +1,118 @@
+// Writes the text of docs/errors.md. Messages, bodies and the codes of each API come from the program's own functions.
+import { ApiError } from '../../src/http/answer/api-error.js'
+import { refusalFields, refusalMessage, refusalStatus } from '../../src/http/refusals/refusals.js'
+import { formatId } from '../../src/http/request/ids.js'
+import type { Surface } from '../../src/http/surface.js'
+import { coreSurface } from '../../src/http/surfaces/core/surface.js'
+import { ipamSurface } from '../../src/http/surfaces/ipam/surface.js'
+import { officeSurface } from '../../src/http/surfaces/office/surface.js'
+import type { Refusal } from '../../src/ledger/index.js'
+import { markdownTable } from '../support/generated-page.js'
+import { refusalSamples } from '../support/refusal-samples.js'
+import { type Topic, topics } from './error-codes-topics.js'
+
+type Statuses = ReadonlyMap<string, readonly number[]>
+
+const samples: { readonly [code: string]: Refusal } = refusalSamples
+const noLeader = new ApiError(
+  503,
+  'no-leader',
+  'The cluster had no leader before the deadline. Nothing was changed; try again.',
+  { outcome: 'known' },
+)
+
+export function codesOf({ refusals = {}, words = {} }: Topic): string[] {
+  return Object.keys({ ...refusals, ...words })
+}
+
+/** @returns the page's headings, paragraphs and tables */
+export function errorsPage(statuses: Statuses): string[] {
+  const taken = refusalSamples['address-taken']
+  const example = new ApiError(
+    refusalStatus(taken, {}),
+    taken.code,
+    refusalMessage(taken, formatId),
+    refusalFields(taken, formatId),
+  )
+  return [
+    '# Errors',
+    'Every error code of the HTTP API. This is what `/api/v1` answers if you ask for an address that is not free:',
+    bodyOf(coreSurface, example),
+    'Programs should test `reason`, which is the code in the tables below; the message is for people. The endpoints for pools of addresses, route targets and distinguishers put the message in `detail`, and have no `code`. [`/api`](#codes-under-api), [`/ipam`](#codes-under-ipam) and [the NetBox API](#the-netbox-api) have formats of their own. Text in quotation marks is an example of the message.',
+    ...topics.flatMap(topic => topicSection(topic, statuses)),
+    ...officeSection(statuses),
+    ...ipamSection(statuses),
+    '## The NetBox API',
+    'As in NetBox, errors have no code: the body is `{"detail": "…"}`, or messages by field, with one entry for each item of a list. 401 becomes 403. pynetbox reads any 409 on a POST as "no space left", so 409 is kept for that and for deleting what is in use, and most other conflicts are 400. [What differs](netbox.md#what-differs) lists what NetBox accepts and this server refuses.',
+  ]
+}
+
+function topicSection(topic: Topic, statuses: Statuses): string[] {
+  const { title, introduction, words = {} } = topic
+  const rows = codesOf(topic).map(code => {
+    const sample = samples[code]
+    const message = sample === undefined ? '' : `“${refusalMessage(sample, formatId)}”`
+    const status = code === 'step-refused' ? 'varies' : (statuses.get(code) ?? []).join(', ')
+    return [`\`${code}\``, status, `${message} ${words[code] ?? ''}`.trim()]
+  })
+  const table = markdownTable(['code', 'status', 'meaning'], rows)
+  return [`## ${title}`, ...(introduction === undefined ? [] : [introduction]), table]
+}
+
+function officeSection(statuses: Statuses): string[] {
+  const rows = errorsUnder(officeSurface, statuses).flatMap(({ error, isOtherStatus }) => {
+    const { code } = JSON.parse(officeSurface.envelope(error, 'en')).error
+    const isPlain = code === error.reason.toUpperCase().replaceAll('-', '_') && !isOtherStatus
+    return isPlain ? [] : [[`\`${code}\``, String(error.status), `\`${error.reason}\``]]
+  })
+  return [
+    '## Codes under `/api`',
+    bodyOf(officeSurface, noLeader),
+    'The code is written in upper case, and the message is in English or Chinese. These have another name or status:',
+    markdownTable(['code under `/api`', 'status', 'stands for'], merged(rows)),
+  ]
+}
+
+function ipamSection(statuses: Statuses): string[] {
+  const codeOf = (error: ApiError): string => JSON.parse(ipamSurface.envelope(error, 'en')).error
+  const rows = errorsUnder(ipamSurface, statuses).flatMap(({ error, isOtherStatus }) => {
+    const { status, reason } = error
+    const code = codeOf(error)
+    if (code === reason.replaceAll('-', '_') && !isOtherStatus) return []
+    const isByStatus = code === codeOf(new ApiError(status, 'any', '')) && !isOtherStatus
+    return [[`\`${code}\``, String(status), isByStatus ? `every ${status}` : `\`${reason}\``]]
+  })
+  return [
+    '## Codes under `/ipam`',
+    bodyOf(ipamSurface, noLeader),
+    'The code is written with underscores. These have another name or status:',
+    markdownTable(['code under `/ipam`', 'status', 'stands for'], merged(rows)),
+  ]
+}
+
+/** Every error with the status that this API gives it. A missing body counts as an invalid one. */
+function errorsUnder({ statusOverrides }: Surface, statuses: Statuses) {
+  const overrides: { readonly [code: string]: number } = statusOverrides
+  return topics.flatMap(codesOf).flatMap(code => {
+    const other = overrides[code === 'body-missing' ? 'invalid' : code]
+    return (statuses.get(code) ?? []).map(status => ({
+      error: new ApiError(other ?? status, code, ''),
+      isOtherStatus: other !== undefined,
+    }))
+  })
+}
+
+/** Sorts rows, and joins the last cells of those that agree in the first two. */
+function merged(rows: readonly string[][]): string[][] {
+  const lastCells = new Map<string, Set<string>>()
+  for (const [code, status, last = ''] of rows) {
+    const key = `${code} ${status}`
+    lastCells.set(key, (lastCells.get(key) ?? new Set<string>()).add(last))
+  }
+  return [...lastCells].map(([key, cells]) => [...key.split(' '), [...cells].join(', ')]).sort()
+}
+
+function bodyOf(surface: Surface, error: ApiError): string {
+  const body = JSON.stringify(JSON.parse(surface.envelope(error, 'en')), null, 2)
+  return `\`\`\`json\n${body}\n\`\`\``
+}
