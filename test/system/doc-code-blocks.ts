@@ -15,8 +15,27 @@ export function plainBlocks(page: string): string[] {
 
 /** The contents of a page's code blocks in this language, in order. */
 export function codeBlocks(page: string, language: string): string[] {
+  return allBlocks(page)
+    .filter(block => block.language === language)
+    .map(block => block.content)
+}
+
+export type Example = { readonly commands: string; readonly answer: string }
+
+/** A page's bash blocks, each with what it prints: the next block, or nothing if that is bash too. */
+export function examples(page: string): Example[] {
+  const blocks = allBlocks(page)
+  return blocks.flatMap(({ language, content }, position) => {
+    if (language !== 'bash') return []
+    const next = blocks[position + 1]
+    return [{ commands: content, answer: next && next.language !== 'bash' ? next.content : '' }]
+  })
+}
+
+function allBlocks(page: string): { readonly language: string; readonly content: string }[] {
   const text = readFileSync(join(projectRoot(), page), 'utf8')
-  return [...text.matchAll(/^```(\w*)\n(.*?)^```$/gms)]
-    .filter(([, blockLanguage]) => blockLanguage === language)
-    .map(([, , content]) => content as string)
+  return [...text.matchAll(/^```(\w*)\n(.*?)^```$/gms)].map(([, language = '', content = '']) => ({
+    language,
+    content,
+  }))
 }

@@ -1,15 +1,17 @@
 // `npm run pictures` saves console screenshots to dist/pictures, with 5,000 networks and 1,000,000 allocations.
 // --measure reports load and search times instead. --only=phone-dark selects screenshots by a part of their name.
+// --readme renews docs/console.png instead.
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { chromium } from 'playwright-core'
+import { type Browser, chromium } from 'playwright-core'
 import { Harness } from '../../http/harness.js'
 import { freePorts, projectRoot } from '../../support/processes.js'
 import { chromiumOptions, noBrowser } from '../browser.js'
 import { openLargeSampleStore } from './large-sample-store.js'
 import { measure } from './measure.js'
 import { takePictures } from './pages.js'
+import { takeReadmePicture } from './readme-picture.js'
 
 const directory = join(projectRoot(), 'dist', 'pictures')
 const INDEX_POLL_MS = 500
@@ -23,6 +25,15 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => interrupt
 if (noBrowser) throw new Error(noBrowser)
 const cleanups: (() => unknown)[] = []
 try {
+  const browser = await chromium.launch(chromiumOptions())
+  cleanups.push(() => browser.close())
+  if (process.argv.includes('--readme')) await takeReadmePicture(browser, PORTS)
+  else await visitLargeCompany(browser)
+} finally {
+  for (const cleanup of cleanups.reverse()) await cleanup()
+}
+
+async function visitLargeCompany(browser: Browser): Promise<void> {
   mkdirSync(directory, { recursive: true })
   // The sample data is that of a fictional company.
   const gateway = await openLargeSampleStore(
@@ -37,16 +48,12 @@ try {
   await harness.start({ listen: [{ host: '127.0.0.1', port }] })
   cleanups.push(() => harness.server.close())
   await waitForSearchIndex(harness.url)
-  const browser = await chromium.launch(chromiumOptions())
-  cleanups.push(() => browser.close())
   const site = { browser, url: harness.url, nowMs: NOW_MS }
   const only = process.argv
     .find(argument => argument.startsWith('--only='))
     ?.slice('--only='.length)
   if (process.argv.includes('--measure')) await measure(site)
   else await takePictures(site, directory, only ?? '')
-} finally {
-  for (const cleanup of cleanups.reverse()) await cleanup()
 }
 
 /** The first search on new data builds the search index, which takes a minute or more. */
