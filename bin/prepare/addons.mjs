@@ -2,14 +2,16 @@
 // another Node version or machine.
 import { createRequire } from 'node:module'
 import { availableParallelism } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { installAgain, runNpm } from './packages.mjs'
+import { SQLITE_13, sqliteDriver } from './runtime.mjs'
 import { root } from './steps.mjs'
 
-const require = createRequire(join(root, 'package.json'))
+/** Finds packages as the built program does. */
+const require = createRequire(join(root, 'dist', 'program', 'node.cjs'))
 
 /** npm can compile these locally; the others are only available prebuilt. */
-const compiled = ['better-sqlite3', 'classic-level']
+const compiled = [sqliteDriver.name, 'classic-level']
 const prebuilt = ['@node-rs/argon2', '@node-rs/crc32']
 
 /** Parts of SQLite that the program does not use, and so need not be compiled. */
@@ -26,10 +28,12 @@ export async function compileAddons(steps) {
     const missing = prebuilt.find(name => !loads(name))
     if (missing !== undefined) throw new Error(`${missing} does not work on this machine.`)
   }
-  for (const name of compiled) {
-    const label = name === 'better-sqlite3' ? 'compiling SQLite' : `compiling ${name}`
-    if (!loads(name)) await steps.during(label, () => compile(steps, name, label))
-  }
+  for (const name of compiled) await compileIfNeeded(steps, name)
+}
+
+export async function compileIfNeeded(steps, name) {
+  const label = name === sqliteDriver.name ? 'compiling SQLite' : `compiling ${name}`
+  if (!loads(name)) await steps.during(label, () => compile(steps, name, label))
 }
 
 /**
@@ -48,7 +52,7 @@ async function compile(steps, name, label) {
       // The user's flags come last, so they win.
       CFLAGS: [flags, UNUSED_FEATURES, NO_INDENTATION_CHECK, process.env.CFLAGS ?? ''].join(' '),
     }
-    const args = ['rebuild', name, '--ignore-scripts=false', '--foreground-scripts']
+    const args = [...compileCommand(name), '--ignore-scripts=false', '--foreground-scripts']
     return runNpm(steps, args, { environment, what: label })
   }
   if (process.platform === 'linux' && jobs !== '1' && process.env.CFLAGS === undefined) {
@@ -59,11 +63,19 @@ async function compile(steps, name, label) {
   if (!loads(name)) throw new Error(`${name} was compiled and still does not load.`)
 }
 
+/** @returns npm's arguments */
+function compileCommand(name) {
+  const folder = dirname(require.resolve(`${name}/package.json`))
+  // It has no install script, as it brings binaries for the common platforms.
+  if (name === SQLITE_13.name) return ['run', 'build-release', '--prefix', folder]
+  return ['rebuild', name, '--prefix', dirname(dirname(folder))]
+}
+
 function loads(name) {
   try {
     const addon = require(name)
     // The native code is not loaded until a database is opened.
-    if (name === 'better-sqlite3') new addon(':memory:').close()
+    if (name === sqliteDriver.name) new addon(':memory:').close()
     return true
   } catch {
     return false

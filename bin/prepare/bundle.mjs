@@ -4,16 +4,12 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { createRequire } from 'node:module'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import { esbuildPackage } from './packages.mjs'
+import { unbundledPackages } from './runtime.mjs'
 import { root } from './steps.mjs'
 
 const require = createRequire(join(root, 'package.json'))
 const target = join(root, 'dist', 'program')
 const bin = join(root, 'dist', 'bin')
-/** Not bundled, as they contain native code or need their data files. */
-const externals = [
-  ...['better-sqlite3', 'classic-level', 'msgpackr-extract', '@node-rs/*'],
-  ...['pdfkit', 'fontkit'],
-]
 /** Provides `require` to CommonJS packages in an ESM bundle. */
 const banner = {
   js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
@@ -54,7 +50,7 @@ const common = {
   bundle: true,
   platform: 'node',
   target: 'node20',
-  external: externals,
+  external: unbundledPackages,
   sourcemap: true,
   sourcesContent: false,
   legalComments: 'none',

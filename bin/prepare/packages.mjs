@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { SQLITE_12, sqliteDriver } from './runtime.mjs'
 import { root } from './steps.mjs'
 
 /** Alias for esbuild, which is needed even when --omit=dev skips all dev dependencies. */
@@ -10,9 +11,11 @@ const ESBUILD_ALIAS = 'ipam-translator'
 
 /** The name under which esbuild is installed, or null if it is missing. */
 export function esbuildPackage() {
-  return (
-    [ESBUILD_ALIAS, 'esbuild'].find(name => existsSync(join(root, 'node_modules', name))) ?? null
-  )
+  return [ESBUILD_ALIAS, 'esbuild'].find(isInstalled) ?? null
+}
+
+function isInstalled(name) {
+  return existsSync(join(root, 'node_modules', name))
 }
 
 /**
@@ -24,36 +27,45 @@ export async function installPackages(steps, purpose) {
   const lock = readJson('package-lock.json')
   const installed = readJson('node_modules/.package-lock.json')
   // Keep dev dependencies if they are already installed; npm would otherwise remove them.
-  const forDevelopers = purpose === 'tests' || existsSync(join(root, 'node_modules', 'tap'))
-  const isLockCurrent =
-    isDeepStrictEqual(manifest.dependencies, lock?.packages[''].dependencies) &&
-    isDeepStrictEqual(manifest.devDependencies, lock?.packages[''].devDependencies)
-  if (isLockCurrent && esbuildPackage() !== null && isComplete(lock, installed, forDevelopers))
-    return
+  const forDevelopers = purpose === 'tests' || isInstalled('tap')
+  const isLockCurrent = ['dependencies', 'optionalDependencies', 'devDependencies'].every(list =>
+    isDeepStrictEqual(manifest[list], lock?.packages[''][list]),
+  )
+  // The driver is missing after a switch to another version of Node.
+  const hasTools = esbuildPackage() !== null && isInstalled(sqliteDriver.name)
+  if (isLockCurrent && hasTools && isComplete(lock, installed, forDevelopers)) return
   // Called from `npm install`, which has just installed the packages.
   if (purpose === 'package' && esbuildPackage() !== null) return
 
-  const installArgs = packageSelection(forDevelopers)
-  await steps.during('installing packages', () => npmInstall(steps, isLockCurrent, installArgs))
+  await steps.during('installing packages', async () => {
+    if (!isLockCurrent)
+      await runNpm(steps, ['install', '--ignore-scripts', '--package-lock-only'], {
+        what: 'installing',
+      })
+    await npmInstall(steps, packageSelection(forDevelopers))
+  })
 }
 
 /** Forces a reinstall of packages that npm considers installed. */
 export async function installAgain(steps) {
-  const forDevelopers = existsSync(join(root, 'node_modules', 'tap'))
-  await npmInstall(steps, true, ['--force', ...packageSelection(forDevelopers)])
+  const forDevelopers = isInstalled('tap')
+  await npmInstall(steps, ['--force', ...packageSelection(forDevelopers)])
 }
 
-/** Arguments for `npm install`. The esbuild alias is not saved, so npm removes it unless it is named each time. */
+/**
+ * Arguments for `npm install`. SQLite 12 and the esbuild alias are not saved, so npm removes them unless they are named
+ * each time. A compiled SQLite 12 is kept on a newer Node too, for the way back.
+ */
 function packageSelection(forDevelopers) {
-  if (forDevelopers) return ['--include=dev']
+  const sqlite = sqliteDriver === SQLITE_12 || isInstalled(SQLITE_12.name) ? [SQLITE_12.spec] : []
+  if (forDevelopers) return ['--include=dev', '--include=optional', ...sqlite]
   const { esbuild } = readJson('package.json').devDependencies
-  return ['--omit=dev', `${ESBUILD_ALIAS}@npm:esbuild@${esbuild}`]
+  return ['--omit=dev', '--include=optional', `${ESBUILD_ALIAS}@npm:esbuild@${esbuild}`, ...sqlite]
 }
 
 /** Avoids `npm ci`, which rejects a lock file lacking optional platform packages that a registry does not carry. */
-function npmInstall(steps, isLockCurrent, installArgs) {
-  const save = isLockCurrent ? ['--no-save'] : []
-  return runNpm(steps, ['install', '--ignore-scripts', ...save, ...installArgs], {
+function npmInstall(steps, installArgs) {
+  return runNpm(steps, ['install', '--ignore-scripts', '--no-save', ...installArgs], {
     what: 'installing',
     installsInto: join(root, 'node_modules'),
   })
@@ -69,7 +81,7 @@ export function runNpm(steps, args, options) {
   const overrides = ['--no-global', '--no-dry-run', '--no-package-lock-only']
   // npm passes its options down as environment variables, but rejects `allow_scripts` if package.json sets it too.
   const environment = { ...options.environment, npm_config_allow_scripts: undefined }
-  return steps.run(command, [...commandArgs, ...args, ...quiet, ...overrides], {
+  return steps.run(command, [...commandArgs, ...quiet, ...overrides, ...args], {
     ...options,
     environment,
   })

@@ -1,14 +1,15 @@
 # docker build -f deploy/docker/Dockerfile -t ipam .     (in a clone). Adds 97 MB to the image of Node.
-ARG NODE=20-bookworm
+ARG NODE=24-bookworm
 
+# The full image has git, which tells the build its commit. Nothing is compiled.
 FROM docker.io/library/node:${NODE} AS build
 WORKDIR /src
 COPY . .
 RUN npm pack --loglevel=error \
- && npm install --global --prefix=/opt/ipam --allow-scripts=better-sqlite3 --no-audit --no-fund ./ipam-*.tgz \
- # Remove sources and intermediate build files: only the binary is needed.
- && cd /opt/ipam/lib/node_modules/ipam/node_modules/better-sqlite3 \
- && rm -rf deps src build/deps build/Release/obj* build/Release/*.a
+ && npm install --global --prefix=/opt/ipam --ignore-scripts --no-audit --no-fund ./ipam-*.tgz \
+ # Only SQLite's binaries for Linux are needed, not its sources.
+ && cd /opt/ipam/lib/node_modules/ipam/node_modules/better-sqlite3-13 \
+ && rm -rf deps src prebuilds/darwin-* prebuilds/win32-*
 
 FROM docker.io/library/node:${NODE}-slim
 COPY --from=build /opt/ipam /opt/ipam

@@ -1,5 +1,6 @@
-// Opens our databases with the settings that the store relies on. Only this file imports the SQLite driver.
-import SqliteDatabase from 'better-sqlite3'
+// Opens our databases with the settings that the store relies on. Only this file loads the SQLite driver.
+import { createRequire } from 'node:module'
+import type SqliteDatabase from 'better-sqlite3'
 
 export type Database = SqliteDatabase.Database
 export type Statement<
@@ -7,6 +8,11 @@ export type Statement<
   Row = unknown,
 > = SqliteDatabase.Statement<Parameters, Row>
 
+/**
+ * Version 13 brings its binaries, but crashes a Node without Node-API 10 (before 22.14). There version 12 is compiled.
+ * bin/prepare/runtime.mjs installs by the same rule.
+ */
+const DRIVER = Number(process.versions.napi) >= 10 ? 'better-sqlite3-13' : 'better-sqlite3'
 /** "IPAM" in the file header, so that another program's database is never mistaken for ours. */
 export const APPLICATION_ID = 0x4950414d
 /** How long a statement waits for a lock. The checkpoint worker holds one for two fsyncs when it resets the WAL. */
@@ -36,16 +42,20 @@ export function openDatabase(path: string, options: OpenOptions): Database {
   return db
 }
 
-/** The first connection loads the native addon, which may be missing or built for another Node version. */
-function connect(path: string, options: SqliteDatabase.Options): Database {
+/**
+ * Opens any database, without our settings. The first connection loads the driver, which may be missing or built for
+ * another Node version.
+ */
+export function connect(source: string | Buffer, options: SqliteDatabase.Options = {}): Database {
   try {
-    return new SqliteDatabase(path, options)
+    const Driver: typeof SqliteDatabase = createRequire(import.meta.url)(DRIVER)
+    return new Driver(source, options)
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    if (code !== 'ERR_DLOPEN_FAILED' && !message.includes('locate the bindings file')) throw error
+    const isMissing = code === 'MODULE_NOT_FOUND' || message.includes('locate the bindings file')
+    if (!isMissing && code !== 'ERR_DLOPEN_FAILED') throw error
     throw new Error(
-      `SQLite is not compiled for Node ${process.version}. In a clone, run npm run build; if ipam is installed, reinstall it: ` +
-        'npm install -g --allow-scripts=better-sqlite3 …',
+      `SQLite is not compiled for Node ${process.version}. In a clone, run npm run build; if ipam is installed, reinstall it.`,
       { cause: error },
     )
   }
@@ -53,7 +63,7 @@ function connect(path: string, options: SqliteDatabase.Options): Database {
 
 /** Opens an in-memory database from the output of `serialize`. */
 export function openSerializedDatabase(image: Uint8Array, cacheBytes: number): Database {
-  const db = new SqliteDatabase(Buffer.from(image))
+  const db = connect(Buffer.from(image))
   setPragmas(db, { mode: 'write', cacheBytes })
   assertOurs(db, 'the image')
   return db

@@ -1,4 +1,4 @@
-// npm run bench --  three nodes with real fsync against three etcd nodes on the same machine. They take turns of one
+// npm run bench: three nodes with real fsync against three etcd nodes on the same machine. They take turns of one
 // second, so that background load affects both alike. Results are medians of the turns.
 // Environment (defaults): BENCH_TURNS (9), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15).
 // IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js adds an older build, for a before and after comparison. Start each build

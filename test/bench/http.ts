@@ -1,6 +1,6 @@
 // Measures requests per second and CPU time per request of the HTTP layer alone, with a gateway that answers at once,
 // against a bare node:http server.
-// Run: npm run bench -- http [seconds] [connections]; with --cpu-prof it shows where the time goes.
+// Run: npm run bench -- http [seconds] [connections]. Under node --cpu-prof it shows where the time goes.
 import { fork } from 'node:child_process'
 import { createServer } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'

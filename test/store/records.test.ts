@@ -1,11 +1,11 @@
 // For every entity type declared by a schema (a "description"): values round-trip through database rows and packed
 // fields (the array that goes into the binary encoding), and corruption is detected.
 import { join } from 'node:path'
-import Database from 'better-sqlite3'
 import * as fc from 'fast-check'
 import t from 'tap'
 import { imageOf, kinds, type RecordDescription, snakeCase } from '../../src/ledger/index.js'
 import { FieldReader } from '../../src/store/codec/field-reader.js'
+import { connect } from '../../src/store/open.js'
 import { RecordCodec } from '../../src/store/records/record-codec.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
 import { openStore, temporaryDirectory } from './support.js'
@@ -65,7 +65,7 @@ for (const [table, description] of Object.entries(tables)) {
 t.test('each description has the same columns as its table', async t => {
   const directory = temporaryDirectory(t)
   await (await openStore(t, directory)).close()
-  const db = new Database(join(directory, 'state', '0-0', 'state.db'))
+  const db = connect(join(directory, 'state', '0-0', 'state.db'))
   t.teardown(() => db.close())
   for (const [table, description] of Object.entries(tables)) {
     const columns = db.prepare<[], string>(`SELECT name FROM pragma_table_info('${table}')`).pluck()

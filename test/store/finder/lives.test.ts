@@ -3,10 +3,10 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import Database from 'better-sqlite3'
 import t from 'tap'
 import { parseAddress } from '../../../src/ledger/index.js'
 import type { AddressQuery, Store } from '../../../src/store/index.js'
+import { connect, type Database } from '../../../src/store/open.js'
 import {
   createAllocation,
   createNetwork,
@@ -114,12 +114,12 @@ async function waitUntilIndexed(directory: string, count: number): Promise<void>
 
 /** The number of indexed addresses; null while the file is being created. */
 function occupantsIn(directory: string): unknown {
-  let db: Database.Database | null = null
+  let db: Database | null = null
   try {
-    db = new Database(join(directory, 'finder.db'), { readonly: true })
+    db = connect(join(directory, 'finder.db'), { readonly: true })
     return db.prepare('SELECT count(*) FROM occupants').pluck().get()
   } catch (error) {
-    if (error instanceof Database.SqliteError) return null
+    if ((error as Error).name === 'SqliteError') return null
     throw error
   } finally {
     db?.close()
@@ -173,7 +173,7 @@ t.test('an index of format 6, whose histories may be wrong, is rebuilt', async t
   await initialize(first, new EntryMaker(), 10)
   await countMatches(first)
   await first.close()
-  const db = new Database(join(directory, 'finder.db'))
+  const db = connect(join(directory, 'finder.db'))
   db.exec('DELETE FROM places; PRAGMA user_version = 6')
   db.close()
   const { finder } = await openStore(t, directory)

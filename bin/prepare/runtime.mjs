@@ -1,0 +1,27 @@
+// The packages that the built program loads from node_modules. All others are in its bundle.
+
+/**
+ * Version 12 is not in package.json, because npm would then compile it on every Node. It is installed by name where
+ * it is needed.
+ */
+export const SQLITE_12 = { name: 'better-sqlite3', spec: 'better-sqlite3@12.11.1' }
+/** An optional dependency, so that npm leaves it out on Node 20. */
+export const SQLITE_13 = { name: 'better-sqlite3-13' }
+
+/** The driver that src/store/open.ts loads on this Node. */
+export const sqliteDriver = Number(process.versions.napi) >= 10 ? SQLITE_13 : SQLITE_12
+
+/** Packages with native code, or with data files that they look for beside their code. */
+export const unbundledPackages = [
+  ...['classic-level', 'msgpackr-extract', '@node-rs/argon2', '@node-rs/crc32'],
+  ...['pdfkit', 'fontkit'],
+]
+
+/** The names of the packages that the program needs at run time on this Node, without their own dependencies. */
+export const runtimePackages = [
+  sqliteDriver.name,
+  ...unbundledPackages,
+  ...['yaml', 'node-xlsx', 'swagger-ui-dist'],
+  '@fontsource-variable/noto-sans-sc',
+  '@fontsource-variable/source-sans-3',
+]
