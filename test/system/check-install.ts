@@ -12,8 +12,8 @@ import { runBash } from './workflow.js'
 /** Turns off the optimizer and one slow warning, which would take most of the time, and needless network requests. */
 export const FAST_BUILD =
   "export CFLAGS='-O0 -Wno-misleading-indentation' CXXFLAGS=-O0 SCARF_ANALYTICS=false npm_config_prefer_offline=true"
-/** Lets better-sqlite3 run its install script. npm 12 requires this option, and older versions ignore it. */
-export const ALLOW_SCRIPTS = '--allow-scripts=better-sqlite3'
+/** Whether this Node needs version 12 of the SQLite driver, which is compiled. */
+export const COMPILES_SQLITE = Number(process.versions.napi) < 10
 
 /** @returns the prefix under which the package was installed */
 export async function checkInstallAndRun(

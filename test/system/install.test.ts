@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { projectRoot } from '../support/processes.js'
-import { ALLOW_SCRIPTS, checkInstallAndRun, FAST_BUILD } from './check-install.js'
+import { checkInstallAndRun, FAST_BUILD } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { runBash } from './workflow.js'
 
@@ -33,5 +33,5 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
     [],
     'it contains no tests, source maps or TypeScript sources',
   )
-  await checkInstallAndRun(t, directory, `${ALLOW_SCRIPTS} '${file}'`)
+  await checkInstallAndRun(t, directory, `'${file}'`)
 })

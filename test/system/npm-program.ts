@@ -11,16 +11,17 @@ export class NpmProgram {
   readonly #exited: Promise<void>
   #printed = ''
 
-  /** The program is killed when the test ends. @param args npm's arguments */
+  /** The program is killed when the test ends. @param args npm's arguments @param clone where npm runs */
   constructor(
     t: Test,
     args: readonly string[],
     environment: { readonly [name: string]: string } = {},
+    clone = projectRoot(),
   ) {
     // `detached` creates a process group, so that a signal reaches all its processes, as Ctrl-C does.
     // `environmentWithoutTestHooks()` is this process's environment without the test runner's NODE_OPTIONS.
     this.#child = spawn('npm', [...args], {
-      cwd: projectRoot(),
+      cwd: clone,
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...environmentWithoutTestHooks(), ...environment },

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { projectRoot } from '../support/processes.js'
+import { COMPILES_SQLITE } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { mountDisk } from './small-disk.js'
 import { environmentWithoutTestHooks, runBash } from './workflow.js'
@@ -72,6 +73,7 @@ t.test('the directory is not writable', async t => {
 
 t.test(
   'without a compiler it says what to install, and compiles once one is available',
+  { skip: !COMPILES_SQLITE && 'this Node needs no compiler' },
   async t => {
     const directory = temporaryDirectory(t)
     const clone = await cloneInto(directory)
