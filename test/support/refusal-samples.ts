@@ -7,7 +7,7 @@ const holder = { kind: 'hold', id: 7, hostname: 'web', until: '2024-01-15T10:30:
 export const refusalSamples: {
   readonly [Code in Refusal['code']]: Extract<Refusal, { code: Code }>
 } = {
-  invalid: { code: 'invalid', field: 'count', value: '0', reason: 'it must be at least 1' },
+  invalid: { code: 'invalid', field: 'count', value: '0', reason: 'it must be >= 1' },
   'vrf-not-found': { code: 'vrf-not-found', vrf: 'red' },
   'vrf-exists': { code: 'vrf-exists', name: 'red', id: 2 },
   'rd-exists': { code: 'rd-exists', rd: '65000:1', id: 2 },
@@ -104,7 +104,7 @@ export const refusalSamples: {
   'lease-over': { code: 'lease-over', id: 4, until: '2024-01-15T10:30:00.250Z' },
   'allocation-rests': { code: 'allocation-rests', id: 4, pool: 'links' },
   'block-in-use': { code: 'block-in-use', id: 4, networkIds: [5, 6] },
-  'larger-than-network': { code: 'larger-than-network', wanted: '/22', size: '/24' },
+  'larger-than-network': { code: 'larger-than-network', wanted: '300', size: '254' },
   'no-space': { code: 'no-space', networkId: 3, wanted: '/28', free: '8' },
   'address-taken': { code: 'address-taken', ip: '10.0.0.1', holder },
   'address-not-usable': {
