@@ -1,56 +1,12 @@
 // Tests the systemd units under a real systemd, in a container without a network.
-import { execFile, spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
-import t, { type Test } from 'tap'
+import t from 'tap'
 import { projectRoot } from '../support/processes.js'
-import { temporaryDirectory } from '../system/cluster-of-three.js'
-import { environmentWithoutTestHooks } from '../system/workflow.js'
+import { boot, skipReason, TIMEOUT_MS } from './systemd-container.js'
 
-const TIMEOUT_MS = 600_000
 t.setTimeout(TIMEOUT_MS)
-const here = join(projectRoot(), 'test', 'deploy')
 const units = join(projectRoot(), 'deploy', 'systemd')
-
-/** Checks that a container like that of systemd-boot.sh can start here, by running /bin/true in one. */
-const PROBE_CONTAINER = `
-  place=$(mktemp -d)
-  trap 'umount -R "$place"; rmdir "$place"' EXIT
-  mount -t tmpfs tmpfs "$place"
-  mkdir "$place/upper" "$place/work" "$place/root"
-  mount -t overlay overlay -o "lowerdir=/,upperdir=$place/upper,workdir=$place/work" "$place/root"
-  systemd-nspawn --quiet --register=no --keep-unit --private-network --directory="$place/root" /bin/true`
-
-function skipReason(): string | false {
-  if (process.getuid?.() !== 0) return 'only root can boot a container'
-  if (spawnSync('systemd-nspawn', ['--version']).status !== 0)
-    return 'systemd-nspawn is not installed'
-  const { status, stderr } = spawnSync('unshare', ['--mount', 'bash', '-ec', PROBE_CONTAINER], {
-    encoding: 'utf8',
-    env: environmentWithoutTestHooks(),
-  })
-  return status === 0 ? false : `no container starts here: ${stderr.trim()}`
-}
-
-/**
- * Runs a script of this folder as a service under systemd.
- * systemd-boot.sh writes its stdout to the file `said`, and its stderr to `told`.
- */
-async function boot(
-  t: Test,
-  script: string,
-): Promise<{ outputLines: string[]; errorOutput: string }> {
-  const results = temporaryDirectory(t)
-  const command = ['--mount', join(here, 'systemd-boot.sh'), projectRoot(), join(here, script)]
-  const options = { env: environmentWithoutTestHooks(), timeout: TIMEOUT_MS }
-  const bootError = await promisify(execFile)('unshare', [...command, results], options).then(
-    () => '',
-    String,
-  )
-  const read = (name: string) => readFileSync(join(results, name), 'utf8')
-  return { outputLines: read('said').trim().split('\n'), errorOutput: bootError + read('told') }
-}
 
 t.test('the units start, reload, restart, back up and stop', { skip: skipReason() }, async t => {
   const { outputLines, errorOutput } = await boot(t, 'systemd-trial.sh')
