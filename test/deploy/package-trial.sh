@@ -22,7 +22,7 @@ until [ -n "$(password)" ]; do sleep 0.1; done
 IPAM_PASSWORD=$(password) ipam login --user admin >&2
 ipam network add 10.0.0.0/24 >&2
 ipam allocate --network 10.0.0.0/24 --hostname first | grep -o -m 1 '10\.0\.0\.1\b'
-IPAM_API_TOKEN=$(ipam token create --user admin)
+IPAM_API_TOKEN=$(IPAM_PASSWORD=$(password) ipam token create --user admin)
 export IPAM_API_TOKEN
 . /opt/ipam/test/deploy/package-use.sh
 echo "IPAM_API_TOKEN=$IPAM_API_TOKEN" > /etc/ipam/backup.env

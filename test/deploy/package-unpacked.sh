@@ -13,14 +13,13 @@ if [ "$(id -u)" = 0 ]; then
 fi
 top=$PWD
 cd work
-"${user[@]}" env -i PATH=/none IPAM_ADMIN_PASSWORD='a long password' "$top/bin/ipam" serve --port "$2" >&2 &
+"${user[@]}" env -i PATH=/none IPAM_ADMIN_PASSWORD='a long password' "$top/bin/ipam" serve --port "$2" > "$top/log" 2>&1 &
 node=$!
-trap 'kill $node; wait $node; echo "stopped: $?"; chmod -R u+w "$top/my programs"' EXIT
+trap 'kill $node; wait $node; echo "stopped: $?"; cat "$top/log" >&2; chmod -R u+w "$top/my programs"' EXIT
 
 export PATH=$top/bin:$PATH HOME=$PWD XDG_CONFIG_HOME=$PWD IPAM_SERVER=http://127.0.0.1:$2
-until curl -sf "$IPAM_SERVER/readyz" >&2; do kill -0 $node || exit; sleep 0.1; done
-until IPAM_PASSWORD='a long password' ipam login --user admin >&2; do kill -0 $node || exit; sleep 1; done
-IPAM_API_TOKEN=$(ipam token create --user admin)
+until grep -q 'the first admin was created' "$top/log"; do kill -0 $node || exit; sleep 0.1; done
+IPAM_API_TOKEN=$(IPAM_PASSWORD='a long password' ipam token create --user admin)
 export IPAM_API_TOKEN
 ipam network add 10.0.0.0/24 >&2
 . "$here/package-use.sh"

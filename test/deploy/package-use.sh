@@ -6,12 +6,12 @@ script=$(get /ui/ | sed -n 's/.*<script type="module" src="\([^"]*\)".*/\1/p')
 get "/ui/$script" > console.js && echo 'console'
 for file in swagger-ui.css swagger-ui-bundle.js favicon-32x32.png; do get /docs/$file > $file || echo "no $file"; done
 
-echo '- { address: 10.0.0.77, hostname: from-yaml }' > hosts.yaml
+printf 'hosts:\n  - ip: 10.0.0.77\n    hostname: from-yaml\n' > hosts.yaml
 ipam import hosts.yaml --yes >&2 && ipam list --hostname from-yaml | grep -o 10.0.0.77
 ipam export all.xlsx >&2 && ipam import all.xlsx --dry-run >&2 && echo 'workbook written and read'
 
-ipam network add 10.1.0.0/24 --description 'Сеть 网络' >&2
-get '/api/reports/utilization?format=pdf' > report.pdf
+ipam allocate --network 10.0.0.0/24 --description 'Сеть 网络' >&2
+get '/api/reports/inventory?format=pdf' > report.pdf
 echo "PDF with $(grep -aoE 'SourceSans|NotoSansSC' report.pdf | sort -u | xargs)"
 
 ipam backup all.backup >&2 && ipam check all.backup >&2 && echo 'backup'
