@@ -109,7 +109,7 @@ function writeControl(image, architecture) {
     Architecture: architecture,
     Maintainer: MAINTAINER,
     'Installed-Size': files.reduce((sum, path) => sum + sizeKib(path), 0),
-    Depends: `${libraryDependencies(binaries, dirname(image))}, passwd, init-system-helpers`,
+    Depends: `${libraryDependencies(binaries, dirname(image))}, passwd`,
     Section: 'net',
     Priority: 'optional',
     Description: readFileSync(join(source, 'description'), 'utf8').trim().replaceAll('\n', '\n '),

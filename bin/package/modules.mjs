@@ -18,7 +18,8 @@ const LOADED = [
 const INSTALLERS = ['prebuild-install', 'napi-macros', 'node-addon-api', '@scarf/scarf']
 
 const CODE = /\.([cm]?js|json)$/
-const UNUSED_FOLDER = /^(tests?|examples?|benchmarks?|bin|build|deps|tools|browser)\//
+const UNUSED_FOLDER = /^(tests?|examples?|benchmarks?|bin|build|deps|scripts|tools|browser)\//
+const COMMAND = /^(bin|build-test|optional)\.m?js$/
 /** Packages with data files, or with several builds of themselves: what is needed besides package.json. */
 const NEEDED = {
   '@fontsource-variable/noto-sans-sc': /^unicode\.json$|-wght-normal\.woff2$/,
@@ -66,7 +67,9 @@ function neededFiles(directory, binaries) {
   return filesIn(directory).filter(path => {
     if (path === 'package.json') return true
     if (path.endsWith('.node')) return binaries.includes(realpathSync(join(directory, path)))
-    return pattern?.test(path) ?? (CODE.test(path) && !UNUSED_FOLDER.test(path))
+    return (
+      pattern?.test(path) ?? (CODE.test(path) && !UNUSED_FOLDER.test(path) && !COMMAND.test(path))
+    )
   })
 }
 

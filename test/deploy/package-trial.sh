@@ -9,12 +9,13 @@ apt_get() {
     cat /tmp/apt >&2
 }
 # This machine's other packages would rebuild their indexes after each step.
-echo 'DPkg::NoTriggers "true"; DPkg::ConfigurePending "false"; DPkg::TriggersPending "false";' > /etc/apt/apt.conf.d/no-triggers
+: > /var/lib/dpkg/triggers/File
 deb=$(echo /packages/ipam_*.deb)
 cd "$(mktemp -d)"
 command -v node
 
 apt_get install install "$deb"
+systemctl is-active --quiet ipam || exit
 echo "$(state UnitFileState), $(state OOMPolicy), on $(grep -c '^ *[0-9]*: 0100007F:1F90 00000000:0000 0A' /proc/net/tcp) loopback port"
 echo "without a token: $(curl -s -o /dev/null -w '%{http_code}' $IPAM_SERVER/api/v1/networks)"
 password() { journalctl -u ipam | sed -n 's/.* with the password //p'; }
@@ -49,13 +50,13 @@ rm -r /var/lib/ipam /var/lib/ipam-backups
 systemctl mask ipam
 apt_get 'only the command' install /var/tmp/newer.deb
 echo "$(state ActiveState), $(ipam --version | grep -o newer)"
-dpkg --no-triggers --purge ipam >&2
+dpkg --purge ipam >&2
 systemctl unmask ipam
 
 # The package's scripts know by this directory that systemd runs.
 mv /run/systemd/system /run/systemd/system.hidden
 apt_get 'without systemd' install /var/tmp/newer.deb
-dpkg --no-triggers --purge ipam >&2
+dpkg --purge ipam >&2
 mv /run/systemd/system.hidden /run/systemd/system
 
 # A cluster's member that was set up by hand, and whose peers never come.
