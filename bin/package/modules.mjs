@@ -2,18 +2,12 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
+import { runtimePackages, sqliteDriver } from '../prepare/runtime.mjs'
 import { root } from '../prepare/steps.mjs'
 import { filesIn, readManifest } from './files.mjs'
 
 const require = createRequire(join(root, 'package.json'))
 
-const SQLITE = 'better-sqlite3'
-const ADDONS = ['classic-level', '@node-rs/argon2', '@node-rs/crc32']
-/** The externals of bundle.mjs, and what src/ loads through `createRequire`. */
-const LOADED = [
-  ...[SQLITE, ...ADDONS, 'pdfkit', 'fontkit', 'node-xlsx', 'yaml', 'swagger-ui-dist'],
-  ...['@fontsource-variable/noto-sans-sc', '@fontsource-variable/source-sans-3'],
-]
 /** Dependencies that only install or compile their package. */
 const INSTALLERS = ['prebuild-install', 'napi-macros', 'node-addon-api', '@scarf/scarf']
 
@@ -35,9 +29,8 @@ export function runtimeModules() {
   const binaries = loadBinaries()
   const hasBinary = directory =>
     binaries.some(path => path.startsWith(`${realpathSync(directory)}/`))
-  const directories = new Set(LOADED.map(name => findPackage(name, root)))
-  if (require('msgpackr').isNativeAccelerationEnabled)
-    directories.add(findPackage('msgpackr-extract', root))
+  // msgpackr-extract is optional, and may not be installed.
+  const directories = new Set(runtimePackages.map(name => findPackage(name, root)).filter(Boolean))
   // The loop also visits what it adds.
   for (const directory of directories) {
     const { dependencies = {}, optionalDependencies = {} } = readManifest(directory)
@@ -56,9 +49,9 @@ export function runtimeModules() {
 
 /** Each addon chooses among its binaries by platform, C library and Node. Loading it shows the choice. */
 function loadBinaries() {
-  ;new (require(SQLITE))(':memory:').close()
-  // msgpackr is bundled, and works without its addon too.
-  for (const name of [...ADDONS, 'msgpackr']) require(name)
+  ;new (require(sqliteDriver.name))(':memory:').close()
+  for (const name of ['classic-level', '@node-rs/argon2', '@node-rs/crc32', 'msgpackr'])
+    require(name)
   return Object.keys(require.cache).filter(path => path.endsWith('.node'))
 }
 
