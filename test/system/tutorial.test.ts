@@ -52,8 +52,8 @@ t.test("the README's examples give the answers it shows", async t => {
   for (const { commands, answer } of answered) {
     const script = `export IPAM_SERVER=${url}\n${commands.replaceAll('http://localhost:8080', url)}`
     const { printed } = await runBash(script, { directory: projectRoot() })
-    // The README breaks long lines of JSON.
-    const unbroken = (text: string): string => withoutChance(text).replace(/\n ?/g, '')
+    // The README wraps long lines of JSON, and indents the rest.
+    const unbroken = (text: string): string => withoutChance(text).replaceAll('\n ', '')
     t.equal(unbroken(printed), unbroken(answer), commands)
   }
 })

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { APIRequestContext, Browser } from 'playwright-core'
 import { makeCluster, projectRoot } from '../../support/processes.js'
-import { PASSWORD } from '../world.js'
 import { open } from './pages.js'
 
 /** Low and wide, so that the picture fits on the README's first screen, and stays legible when scaled down. */
@@ -37,15 +36,12 @@ export async function takeReadmePicture(
   ports: { readonly first: number; readonly last: number },
 ): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-picture-'))
-  const environment = { IPAM_ADMIN_PASSWORD: PASSWORD }
-  const daemons = await makeCluster({ directory, nodes: 3, environment, ports })
+  const daemons = await makeCluster({ directory, nodes: 3, ports })
   try {
     for (const daemon of daemons) daemon.start()
     await Promise.all(daemons.map(daemon => daemon.ready()))
     const url = daemons[0]?.url ?? ''
     const page = await browser.newPage({ viewport, locale: 'en-GB', baseURL: url })
-    // Only an admin sees every tab.
-    await post(page.request, 'session', { username: 'admin', password: PASSWORD })
     for (const network of plan) await createNetwork(page.request, network)
     await open(page, { browser, url, nowMs: Date.now() }, '')
     await page.screenshot({ path: join(projectRoot(), 'docs', 'console.png') })
