@@ -7,13 +7,32 @@ x-node: &node
   build:
     context: ../..
     dockerfile: deploy/docker/Dockerfile
+  # Compose cannot copy `secrets` and `configs` into a read-only container, and a mounted file would keep its owner on
+  # the host, who need not be user 1000. So each node writes its two files itself, into memory.
+  entrypoint:
+    - sh
+    - -ec
+    - |
+      umask 077
+      printf %s "$$CLUSTER_SECRET" > /run/ipam/cluster.secret
+      printf %s "$$CLUSTER_YAML" > /run/ipam/cluster.yaml
+      unset CLUSTER_SECRET
+      exec ipam "$$@"
+    - ipam
+  command: [serve]
+  tmpfs: ["/run/ipam:uid=1000,gid=1000,mode=0700,size=1m"]
   environment: &options
-    IPAM_CONFIG: /cluster.yaml
+    CLUSTER_SECRET: ${IPAM_SECRET:?put it into deploy/docker/.env, as the top of compose.yaml shows}
+    CLUSTER_YAML: |
+      secret_file: /run/ipam/cluster.secret
+      nodes:
+        - { node_id: 1, raft_addr: "node1:5001", api_addr: "node1:8080" }
+        - { node_id: 2, raft_addr: "node2:5001", api_addr: "node2:8080" }
+        - { node_id: 3, raft_addr: "node3:5001", api_addr: "node3:8080" }
+    IPAM_CONFIG: /run/ipam/cluster.yaml
     IPAM_PEER_LISTEN: 0.0.0.0:5001
     # Without it the first leader makes a password for `admin` and prints it: docker compose logs | grep password
     IPAM_ADMIN_PASSWORD: ${IPAM_ADMIN_PASSWORD:-}
-  configs: [cluster.yaml]
-  secrets: [{ source: cluster, uid: "1000", mode: 0400 }]
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]
@@ -47,15 +66,3 @@ services:
     restart: unless-stopped
 
 volumes: { node1: {}, node2: {}, node3: {} }
-
-secrets:
-  cluster: { environment: IPAM_SECRET }
-
-configs:
-  cluster.yaml:
-    content: |
-      secret_file: /run/secrets/cluster
-      nodes:
-        - { node_id: 1, raft_addr: "node1:5001", api_addr: "node1:8080" }
-        - { node_id: 2, raft_addr: "node2:5001", api_addr: "node2:8080" }
-        - { node_id: 3, raft_addr: "node3:5001", api_addr: "node3:8080" }

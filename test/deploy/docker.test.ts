@@ -7,6 +7,7 @@ import t from 'tap'
 import { parse } from 'yaml'
 import { ipamProgram, projectRoot } from '../support/processes.js'
 import { environmentWithoutTestHooks } from '../system/workflow.js'
+import { imageEnvironment } from './container.js'
 
 const dockerDirectory = join(projectRoot(), 'deploy', 'docker')
 
@@ -14,22 +15,15 @@ type Compose = {
   readonly services: {
     readonly [name: string]: { readonly environment: { readonly [name: string]: string | number } }
   }
-  readonly configs: { readonly 'cluster.yaml': { readonly content: string } }
-}
-
-/** The variables that the image sets. */
-function imageEnvironment(): { [name: string]: string } {
-  const [, line = ''] =
-    /^ENV (.*)$/m.exec(readFileSync(join(dockerDirectory, 'Dockerfile'), 'utf8')) ?? []
-  return Object.fromEntries(line.split(' ').map(pair => pair.split('=')))
 }
 
 t.test('nodes accept the options of the image and the compose file', async t => {
   const text = readFileSync(join(dockerDirectory, 'compose.yaml'), 'utf8')
-  const { services, configs } = parse(text, { merge: true }) as Compose
+  const { services } = parse(text, { merge: true }) as Compose
   const secret = join(t.testdir({ secret: 'a secret for tests only, long enough' }), 'secret')
   const file = join(t.testdirName, 'cluster.yaml')
-  writeFileSync(file, configs['cluster.yaml'].content.replace('/run/secrets/cluster', secret))
+  const cluster = String(services.node1?.environment.CLUSTER_YAML)
+  writeFileSync(file, cluster.replace('/run/ipam/cluster.secret', secret))
   for (const node of ['1', '2', '3']) {
     const { IPAM_ADMIN_PASSWORD: _, ...serviceEnvironment } =
       services[`node${node}`]?.environment ?? {}
