@@ -1,19 +1,20 @@
 // Verifies a backup: every byte of the file, and then the state inside it, as `ipam check` does.
-import { mkdtemp, rm } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import type { BackupHeader } from '../backup/index.js'
 import { COMMAND_VERSION } from '../ledger/index.js'
 import { type CheckReport, checkStateFile, migrateStateFile } from '../store/index.js'
 import { extractBackup } from './extract-backup.js'
+import { createCheckFolder, writableDirectory } from './temporary-files.js'
 
 export type BackupReport = { readonly header: BackupHeader; readonly state: CheckReport }
 
 /**
- * Extracts the state to a temporary directory next to the file.
+ * Extracts the state to a temporary directory next to the file, or else in the data directory.
  * @throws BackupDamagedError, or an I/O error
  */
 export async function checkBackup(file: string): Promise<BackupReport> {
-  const folder = await mkdtemp(join(dirname(resolve(file)), '.ipam-check-'))
+  const folder = await createCheckFolder(await writableDirectory(dirname(resolve(file))))
   try {
     const path = join(folder, 'state.db')
     const header = await extractBackup(file, path)

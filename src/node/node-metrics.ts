@@ -218,6 +218,12 @@ export function addNodeGauges(
   )
   addGauge(
     registry,
+    'ipam_search_index_failed',
+    '1 from a failure of the search index until it has been built again',
+    () => (store.finderFailure() === null ? 0 : 1),
+  )
+  addGauge(
+    registry,
     'ipam_mails_waiting',
     `Alert mails that no mail server has accepted yet, counted up to ${MAILS_COUNTED_MAX}`,
     () => store.reads.alertsToMail(MAILS_COUNTED_MAX).length,

@@ -16,6 +16,7 @@ import {
 } from '../raft/index.js'
 import { Store, type StoreDependencies } from '../store/index.js'
 import type { CleanupStack } from './cleanup-stack.js'
+import { removeLeftovers } from './temporary-files.js'
 import { assertKnownVersion } from './versions.js'
 
 export type NodeLog = {
@@ -35,6 +36,7 @@ export type NodeLog = {
 export async function openLog(config: Config, log: Log, closing: CleanupStack): Promise<NodeLog> {
   const directory = await DataDirectory.open(config.dataDirectory, { nodeId: config.nodeId })
   closing.add('data directory', () => directory.close())
+  await removeLeftovers(config.dataDirectory)
   const { dataUuid, term } = directory.identity
   const {
     store: levelStore,

@@ -1,8 +1,9 @@
 // Finds out whether a backup would restore, by restoring its state into a temporary directory.
-import { mkdtemp, rm, stat } from 'node:fs/promises'
+import { rm, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { assertDiskSpace, NoRoomError, systemDiskSpace } from '../store/index.js'
 import { restoreState } from './restore-directory.js'
+import { createCheckFolder } from './temporary-files.js'
 
 export type RestoreVerdict =
   | { readonly restorable: true; readonly notes: readonly string[] }
@@ -18,7 +19,7 @@ export async function tryRestore(file: string, disk = systemDiskSpace): Promise<
   try {
     const parent = dirname(resolve(file))
     await assertRoomForTrial(parent, (await stat(file)).size, disk)
-    const folder = await mkdtemp(join(parent, '.ipam-check-'))
+    const folder = await createCheckFolder(parent)
     try {
       const { report } = await restoreState(file, { path: join(folder, 'state.db'), nodeId: 1 })
       return { restorable: true, notes: report.notes }

@@ -6,6 +6,7 @@ export { readMisplacedNotes } from './check/misplaced-notes.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
 export { occupantMatcher } from './finder/occupant-words.js'
 export { FinderBusyError } from './finder-busy-error.js'
+export { FinderFailedError } from './finder-failed-error.js'
 export type {
   AddressOrder,
   AddressQuery,

@@ -104,6 +104,10 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#finder
   }
 
+  finderFailure(): string | null {
+    return this.#finder.failure()
+  }
+
   get isLoading(): boolean {
     return this.#isLoading
   }

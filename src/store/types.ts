@@ -57,6 +57,8 @@ export interface StoreView {
   readonly scans: Scans
   /** The search index. */
   readonly finder: Finder
+  /** Why the search index failed, until it has been built again; otherwise null. */
+  finderFailure(): string | null
   /** After a disk failure every read throws. The node is then stopping, and reports the cause itself. */
   hasFailed(): boolean
   /** A rule threw, and the ledger's memory is being loaded again. Until then `reads` may show a part of its work. */

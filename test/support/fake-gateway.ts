@@ -84,6 +84,7 @@ export class FakeGateway implements GatewayView {
       reads: this.#reads(),
       scans: this.#scans(),
       finder: this.finder,
+      finderFailure: () => null,
       hasFailed: () => false,
       isLoading: false,
       appliedIndex: () => this.#revision,

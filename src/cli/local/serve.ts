@@ -55,7 +55,8 @@ async function serve(
   }
   const stop = stopSignal()
   // Imported lazily: other commands start four times faster without this module.
-  const { openNode } = await import('../../node/index.js')
+  const { keepSqliteFilesIn, openNode } = await import('../../node/index.js')
+  keepSqliteFilesIn(config.dataDirectory)
   const nodeEnvironment = { abort: stop.signal, environment, print: stdout }
   let node: IpamNode | null = null
   // SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node.

@@ -1,5 +1,5 @@
 // Tells `ipam backup` whether what it wrote would restore. The code of a node is loaded only for this.
-import { appendFile, mkdtemp, rm } from 'node:fs/promises'
+import { appendFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { RestoreVerdict } from '../../node/index.js'
 
@@ -19,12 +19,15 @@ export async function verdictOnStream(
   { bytes, directory }: { readonly bytes: number; readonly directory: string },
   download: (copy: (piece: Uint8Array) => Promise<void>) => Promise<unknown>,
 ): Promise<RestoreVerdict> {
-  const { assertRoomForTrial } = await import('../../node/index.js')
+  const { assertRoomForTrial, createCheckFolder, writableDirectory } = await import(
+    '../../node/index.js'
+  )
   let folder: string
   try {
+    const parent = await writableDirectory(directory)
     // For the copy, and for the state that is extracted from it.
-    await assertRoomForTrial(directory, 2 * bytes)
-    folder = await mkdtemp(join(directory, 'ipam-check-'))
+    await assertRoomForTrial(parent, 2 * bytes)
+    folder = await createCheckFolder(parent)
   } catch (error) {
     await download(async () => {})
     return undecided(error)

@@ -3,7 +3,7 @@
 import { TooBusyError } from '../../auth/index.js'
 import { GatewayError } from '../../gateway/index.js'
 import { DamagedHistoryError, type Refusal } from '../../ledger/index.js'
-import { FinderBusyError, ScanError } from '../../store/index.js'
+import { FinderBusyError, FinderFailedError, ScanError } from '../../store/index.js'
 import { wwwAuthenticateHeader } from '../access/token-errors.js'
 import type { Call } from '../call.js'
 import { refusalFields, refusalMessage, refusalStatus } from '../refusals/refusals.js'
@@ -108,6 +108,11 @@ function toApiError(call: Call, error: unknown): ApiError {
     )
   if (error instanceof FinderBusyError)
     return new ApiError(503, 'search-not-ready', error.message, { outcome: 'known' }, [
+      'Retry-After',
+      String(SEARCH_RETRY_SECONDS),
+    ])
+  if (error instanceof FinderFailedError)
+    return new ApiError(503, 'search-failed', error.message, { outcome: 'known' }, [
       'Retry-After',
       String(SEARCH_RETRY_SECONDS),
     ])

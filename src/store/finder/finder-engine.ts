@@ -1,6 +1,7 @@
 // Runs queries on the search index. Each call first spends one time slice updating the index. If the index has then
 // caught up with the state database, the query runs. Both happen in one read transaction on that database.
 import type { Allocation } from '../../ledger/index.js'
+import { FinderFailedError } from '../finder-failed-error.js'
 import type { AddressQuery, ChangeQuery, FinderResult, HostQuery } from '../finder-queries.js'
 import type { Database } from '../open.js'
 import type { ChangeRow, Occupant } from '../reads.js'
@@ -54,7 +55,7 @@ export class FinderEngine {
     this.#chain = new HistoryReader(state)
   }
 
-  /** @throws SQLite errors, after discarding the index so that the next call rebuilds it */
+  /** @throws FinderFailedError if SQLite or the disk fails, after discarding the index so that the next call rebuilds it */
   call({ question, cancelFlag }: FinderRequest): Reply {
     const deadlineMs = performance.now() + QUERY_TIMEOUT_MS
     const checkDeadline = () => {
@@ -64,8 +65,11 @@ export class FinderEngine {
     try {
       return this.#inStateTransaction(() => this.#step(question, checkDeadline))
     } catch (error) {
-      if (isSqliteError(error)) this.#discardIndex()
-      throw error
+      const { code, syscall, message } = error as NodeJS.ErrnoException
+      if (syscall !== undefined) throw new FinderFailedError(message)
+      if (!String(code).startsWith('SQLITE')) throw error
+      this.#discardIndex()
+      throw new FinderFailedError(`${message} (${code})`)
     }
   }
 
@@ -181,9 +185,4 @@ export class FinderEngine {
     const rows = ids.map(position => this.#chain.at(position))
     return { ...found, rows: rows.filter(row => row !== null) }
   }
-}
-
-function isSqliteError(error: unknown): boolean {
-  const { code } = error as { readonly code?: unknown }
-  return typeof code === 'string' && code.startsWith('SQLITE')
 }

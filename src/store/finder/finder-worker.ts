@@ -2,6 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { DamagedHistoryError } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
+import { FinderFailedError } from '../finder-failed-error.js'
 import { openDatabase } from '../open.js'
 import { FinderEngine } from './finder-engine.js'
 import type { FinderPaths, FinderRequest, FromFinder, ToFinder } from './messages.js'
@@ -27,7 +28,7 @@ function handleCall(call: number, request: FinderRequest): FromFinder {
     return { call, reply: engine.call(request) }
   } catch (error) {
     if (error instanceof DamagedHistoryError) return { call, damage: error.message }
-    // SQLite errors lose their message when posted to another thread.
-    return { call, error: new Error((error as Error).message) }
+    if (error instanceof FinderFailedError) return { call, failure: error.reason }
+    return { call, error: error as Error }
   }
 }

@@ -78,3 +78,5 @@ export type FromFinder =
   | { readonly call: number; readonly error: Error }
   /** The message of a DamagedHistoryError, whose class would be lost between threads. */
   | { readonly call: number; readonly damage: string }
+  /** Likewise the reason of a FinderFailedError. */
+  | { readonly call: number; readonly failure: string }

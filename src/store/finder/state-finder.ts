@@ -1,10 +1,11 @@
 // The search index of one open state database. It is built on the first query and kept up to date from then on; queries
-// wait for it to catch up.
+// wait for it to catch up. After a failure they are refused with its cause, until another attempt has succeeded.
 import { setImmediate } from 'node:timers/promises'
-import type { Allocation } from '../../ledger/index.js'
+import { type Allocation, DamagedHistoryError } from '../../ledger/index.js'
 import { orAborted } from '../../lib/index.js'
 import type { Clock, Log } from '../../raft/index.js'
 import { FinderBusyError } from '../finder-busy-error.js'
+import { FinderFailedError } from '../finder-failed-error.js'
 import type {
   AddressQuery,
   ChangeQuery,
@@ -30,6 +31,8 @@ import type {
 
 /** How often the index is brought up to date. */
 const CATCH_UP_INTERVAL_MS = 1000
+/** The pause after a failure doubles up to this, because each attempt may build most of the index. */
+const RETRY_PAUSE_MS_MAX = 300_000
 /** A cancellation flag that is never set, for index updates, which belong to no single query. */
 const NEVER_CANCELLED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 
@@ -55,6 +58,8 @@ export class StateFinder implements Finder {
   /** The log index up to which the search index is known to be current. */
   #caughtUpIndex = 0
   #cancelCatchUpTimer: (() => void) | null = null
+  #pauseMs = CATCH_UP_INTERVAL_MS
+  #failure: FinderFailedError | null = null
 
   constructor(dependencies: StateFinderDependencies) {
     this.#dependencies = dependencies
@@ -84,6 +89,10 @@ export class StateFinder implements Finder {
 
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]> {
     return this.#query({ type: 'regionDays', query }, signal)
+  }
+
+  failure(): string | null {
+    return this.#failure?.reason ?? null
   }
 
   /** Rejects pending queries with `reason`. Resolves once the state is no longer in use. */
@@ -127,6 +136,7 @@ export class StateFinder implements Finder {
     const cancelFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
     signal.addEventListener('abort', () => Atomics.store(cancelFlag, 0, 1), { once: true })
     for (;;) {
+      if (this.#failure !== null) throw this.#failure
       deadline.start()
       const reply = await this.#call({ question, cancelFlag }, signal)
       this.#percent = reply.percent
@@ -143,8 +153,29 @@ export class StateFinder implements Finder {
     return whileReading(async () => {
       signal.throwIfAborted()
       this.#closing.signal.throwIfAborted()
-      return port.call(request)
+      return port.call(request).catch(error => {
+        // A query may also fail for reasons of its own, and damaged history has its own answer.
+        const isOfIndex = request.question === null || error instanceof FinderFailedError
+        const isExplained = error instanceof DamagedHistoryError || this.#closing.signal.aborted
+        throw isOfIndex && !isExplained ? this.#recordFailure(error) : error
+      })
     }, signal)
+  }
+
+  #recordFailure(error: Error): FinderFailedError {
+    const failure =
+      error instanceof FinderFailedError ? error : new FinderFailedError(error.message)
+    this.#failure = failure
+    this.#dependencies.log.error({ error: failure.reason }, 'the search index failed')
+    this.startIndexing()
+    return failure
+  }
+
+  #recordCaughtUp(index: number): void {
+    if (this.#failure !== null) this.#dependencies.log.info({}, 'the search index works again')
+    this.#caughtUpIndex = index
+    this.#failure = null
+    this.#pauseMs = CATCH_UP_INTERVAL_MS
   }
 
   #catchUp(): Promise<void> {
@@ -165,27 +196,27 @@ export class StateFinder implements Finder {
         this.#closing.signal,
       )
       this.#percent = reply.percent
-      if (reply.isCurrent) this.#caughtUpIndex = index
+      if (reply.isCurrent) this.#recordCaughtUp(index)
       // `isTidy`: the index has no cleanup left to do.
       if (reply.isCurrent && reply.isTidy) return
       await setImmediate()
     }
   }
 
-  /** Catches the index up once a second, starting a second from now. */
+  /** Catches the index up once a second, starting a second from now; less often while that fails. */
   startIndexing(): void {
     if (this.#cancelCatchUpTimer !== null || this.#closing.signal.aborted) return
     const { clock, appliedIndex, log } = this.#dependencies
-    this.#cancelCatchUpTimer = clock.after(CATCH_UP_INTERVAL_MS, async () => {
+    this.#cancelCatchUpTimer = clock.after(this.#pauseMs, async () => {
       try {
-        if (appliedIndex() !== this.#caughtUpIndex) await this.#catchUp()
-        this.#cancelCatchUpTimer = null
-        this.startIndexing()
+        if (this.#failure !== null || appliedIndex() !== this.#caughtUpIndex) await this.#catchUp()
       } catch (error) {
-        this.#cancelCatchUpTimer = null
-        if (this.#closing.signal.aborted) return
-        log.warn({ error: String(error) }, 'the search index could not be updated')
+        this.#pauseMs = Math.min(2 * this.#pauseMs, RETRY_PAUSE_MS_MAX)
+        if (!(error instanceof FinderFailedError) && !this.#closing.signal.aborted)
+          log.warn({ error: String(error) }, 'the search index could not be updated')
       }
+      this.#cancelCatchUpTimer = null
+      this.startIndexing()
     })
   }
 }

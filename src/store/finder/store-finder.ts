@@ -55,6 +55,11 @@ export class StoreFinder implements Finder {
     return this.#query(finder => finder.regionDays(query, signal), signal)
   }
 
+  /** Why the index failed, until it has been built again; otherwise null. */
+  failure(): string | null {
+    return this.#current?.failure() ?? null
+  }
+
   /** Starts keeping the index up to date, as the first query would. */
   async startIndexing(): Promise<void> {
     ;(await this.#finder()).startIndexing()

@@ -3,6 +3,7 @@
 import type { Worker } from 'node:worker_threads'
 import { DamagedHistoryError } from '../../ledger/index.js'
 import { type Deferred, deferred } from '../../lib/index.js'
+import { FinderFailedError } from '../finder-failed-error.js'
 import { startWorker } from '../worker-thread.js'
 import type {
   FinderPaths,
@@ -49,12 +50,13 @@ export class WorkerPort implements FinderPort {
       ended.resolve()
       if (this.#thread?.worker !== worker) return
       this.#thread = null
-      for (const call of this.#pendingCalls.values()) call.reject(error)
+      for (const call of this.#pendingCalls.values())
+        call.reject(new FinderFailedError(error.message))
       this.#pendingCalls.clear()
     }
     worker.on('message', (message: FromFinder) => this.#onMessage(message))
     worker.on('error', end)
-    worker.on('exit', code => end(new Error(`The finder's thread exited with code ${code}.`)))
+    worker.on('exit', code => end(new Error(`its thread exited with code ${code}`)))
     return { worker, ended: ended.promise }
   }
 
@@ -63,6 +65,7 @@ export class WorkerPort implements FinderPort {
     this.#pendingCalls.delete(message.call)
     if ('error' in message) call?.reject(message.error)
     else if ('damage' in message) call?.reject(new DamagedHistoryError(message.damage))
+    else if ('failure' in message) call?.reject(new FinderFailedError(message.failure))
     else call?.resolve(message.reply)
   }
 }

@@ -25,6 +25,7 @@ const httpMessages: { readonly [reason: string]: string } = {
   'too-many-headers': '请求头过多',
   'not-in-service': '本节点正在启动，请稍后再试',
   'search-not-ready': '搜索索引正在建立，请稍后再试',
+  'search-failed': '本节点的搜索索引出错，请查看节点日志',
   'invalid-ip-format': 'IP地址格式无效',
   'ip-in-range': '该IP地址属于一段地址的分配，请释放整段',
   'ip-is-gateway': '该IP地址是网段的网关，不能释放',
