@@ -1,6 +1,6 @@
 // Tests each shipped load balancer configuration, with TLS, in front of three real nodes: one is killed, one restarts,
 // and no client notices.
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -11,7 +11,7 @@ import { runIpam } from '../system/run-ipam.js'
 import { until } from '../system/until.js'
 import { runBash } from '../system/workflow.js'
 import { checkNothingLost, startWriters } from '../system/writers.js'
-import { startLoadBalancer } from './load-balancers.js'
+import { balancers, skipWithout, startLoadBalancer } from './load-balancers.js'
 
 const CLIENTS = 4
 const DOWNLOAD_SECONDS = 8
@@ -19,8 +19,8 @@ const DOWNLOAD_SECONDS = 8
 // The test's own clients skip certificate checks; `ipam` and curl below verify the certificate.
 process.env.NODE_TLS_REJECT_UNAUTHORIZED = '0'
 
-for (const balancer of ['haproxy', 'nginx'] as const) {
-  const skip = spawnSync(balancer, ['-v']).status === 0 ? false : `${balancer} is not installed`
+for (const balancer of balancers) {
+  const skip = skipWithout(balancer)
   t.test(`${balancer}: a node is killed, another restarts`, { skip }, async t => {
     const { daemons, urls, directory } = await startCluster(t)
     // Starts the load balancer in front of the nodes.

@@ -1,5 +1,5 @@
 // Starts HAProxy or nginx with the shipped configuration and a test certificate.
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -9,7 +9,15 @@ import { until } from '../system/until.js'
 
 /** A running load balancer: its URL, and the CA that signed its certificate. */
 export type RunningBalancer = { readonly url: string; readonly ca: string }
-export type Balancer = 'haproxy' | 'nginx'
+export const balancers = ['haproxy', 'nginx'] as const
+export type Balancer = (typeof balancers)[number]
+
+type Nodes = {
+  readonly directory: string
+  readonly urls: readonly string[]
+  /** For HAProxy: the path of the CA that signed the nodes' certificates, if they use HTTPS. */
+  readonly nodeCa?: string
+}
 
 type BalancerSettings = {
   readonly directory: string
@@ -18,20 +26,26 @@ type BalancerSettings = {
   /** Paths of the certificate and its key. */
   readonly cert: string
   readonly key: string
+  readonly nodeCa: string | undefined
+}
+
+/** @returns tap's `skip` for a test that needs the balancer */
+export function skipWithout(balancer: Balancer): string | false {
+  return spawnSync(balancer, ['-v']).status === 0 ? false : `${balancer} is not installed`
 }
 
 /** The balancer is stopped when the test ends. Resolves once it forwards requests. @param urls the three nodes */
 export async function startLoadBalancer(
   t: Test,
   balancer: Balancer,
-  { directory, urls }: { readonly directory: string; readonly urls: readonly string[] },
+  { directory, urls, nodeCa }: Nodes,
 ): Promise<RunningBalancer> {
   const [port = 0] = await freePorts(1)
   const balancerDirectory = join(directory, balancer)
   mkdirSync(balancerDirectory)
   const { cert, key, ca } = writeCertificates(balancerDirectory, newAuthority('the test')())
   const hosts = urls.map(url => new URL(url).host)
-  const settings = { directory: balancerDirectory, port, hosts, cert, key }
+  const settings = { directory: balancerDirectory, port, hosts, cert, key, nodeCa }
   const child = balancer === 'haproxy' ? haproxy(settings) : nginx(settings)
   const ended = new Promise(resolve => child.once('exit', resolve))
   t.teardown(() => {
@@ -43,14 +57,14 @@ export async function startLoadBalancer(
   return { url, ca }
 }
 
-function haproxy({ port, hosts, cert, key }: BalancerSettings): ChildProcess {
+function haproxy({ port, hosts, cert, key, nodeCa }: BalancerSettings): ChildProcess {
   // HAProxy wants the certificate and the key in one file.
   appendFileSync(cert, readFileSync(key))
   const nodes = Object.fromEntries(hosts.map((host, at) => [`IPAM_NODE_${at + 1}`, host]))
   const front = { IPAM_FRONT: `127.0.0.1:${port}`, IPAM_CERT: cert }
   return spawn('haproxy', ['-db', '-f', join(projectRoot(), 'deploy', 'haproxy.cfg')], {
     stdio: 'ignore',
-    env: { ...process.env, ...nodes, ...front },
+    env: { ...process.env, ...nodes, ...front, IPAM_NODE_CA: nodeCa },
   })
 }
 

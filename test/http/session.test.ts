@@ -75,3 +75,21 @@ t.test('an active session is renewed, and an idle one expires', async t => {
     200,
   )
 })
+
+t.test('the cookie is Secure if a trusted proxy says that the browser uses HTTPS', async t => {
+  for (const [trustedProxies, protocol, isSecure] of [
+    [['127.0.0.1'], 'https', true],
+    [['127.0.0.1'], 'http', false],
+    [[], 'https', false],
+  ] as const) {
+    const { harness } = await startOffice(t, { trustedProxies })
+    const login = { username: 'admin', password: PASSWORD }
+    const forwarded = { 'x-forwarded-proto': protocol }
+    const { headers } = await harness.call('POST', '/api/v1/session', login, forwarded)
+    t.equal(
+      headers.get('set-cookie')?.endsWith('; Secure'),
+      isSecure,
+      `[${trustedProxies}] ${protocol}`,
+    )
+  }
+})

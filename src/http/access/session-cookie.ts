@@ -1,6 +1,7 @@
 // Sessions of the web console: an access token in an HttpOnly cookie, renewed while in use.
 import type { IssuedToken } from '../../auth/index.js'
 import { ApiError } from '../answer/api-error.js'
+import { usesHttps } from '../answer/public-url.js'
 import type { Call } from '../call.js'
 import { issueToken } from './sign-in.js'
 
@@ -16,7 +17,7 @@ export function sessionTokenOf(call: Call): string | null {
 /** @param token null clears the cookie */
 export function sessionHeaders(call: Call, token: IssuedToken | null): string[] {
   const { publicPath, options } = call.app
-  const isEncrypted = options.tls !== null || options.publicUrl?.startsWith('https:') === true
+  const isEncrypted = usesHttps(call) || options.publicUrl?.startsWith('https:') === true
   const cookie = [
     `${cookieName(call)}=${token?.text ?? ''}`,
     `Path=${publicPath === '' ? '/' : publicPath}`,

@@ -8,18 +8,22 @@ const HOST = /^(?:[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,253})|\[[0-9A-Fa-f:.]{2,45}\])
 
 /** The option `http.public_url`, or else the address the client used. No trailing slash. */
 export function publicUrlOf(call: Call): string {
-  const { publicUrl, tls } = call.app.options
+  const { publicUrl } = call.app.options
   if (publicUrl !== null) return publicUrl.replace(/\/+$/, '')
-  const isForwarded = comesThroughProxy(call)
-  const forwardedProtocol = isForwarded ? lastOf(call.header('x-forwarded-proto')) : ''
-  const isSecure = forwardedProtocol === '' ? tls !== null : forwardedProtocol === 'https'
-  const host = (isForwarded ? lastOf(call.header('x-forwarded-host')) : '') || call.header('host')
-  return `http${isSecure ? 's' : ''}://${host !== undefined && HOST.test(host) ? host : localHost(call)}`
+  const host = forwardedValueOf(call, 'x-forwarded-host') || call.header('host')
+  return `http${usesHttps(call) ? 's' : ''}://${host !== undefined && HOST.test(host) ? host : localHost(call)}`
 }
 
-/** The value appended by the nearest proxy. */
-function lastOf(list: string | undefined): string {
-  return list?.split(',').at(-1)?.trim() ?? ''
+/** Whether the client's own connection is encrypted: that to a trusted proxy, or else that to this node. */
+export function usesHttps(call: Call): boolean {
+  const protocol = forwardedValueOf(call, 'x-forwarded-proto')
+  return protocol === '' ? call.app.options.tls !== null : protocol === 'https'
+}
+
+/** The value appended by the nearest proxy; empty unless that proxy is trusted. */
+function forwardedValueOf(call: Call, header: string): string {
+  if (!comesThroughProxy(call)) return ''
+  return call.header(header)?.split(',').at(-1)?.trim() ?? ''
 }
 
 function localHost({ request: { socket } }: Call): string {
