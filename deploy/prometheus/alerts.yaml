@@ -14,14 +14,15 @@ groups:
         labels: { severity: page }
         annotations:
           summary: No node leads, so nothing can be written. /readyz of the nodes says why
+      # Health checks and scrapes are left out: a balancer sends so many that they would hide the clients' errors.
       - alert: IpamErrors
         expr: |
-          sum by (job) (rate(http_requests_total{job="ipam", status=~"5..", route!="/readyz"}[5m]))
-            / sum by (job) (rate(http_requests_total{job="ipam"}[5m])) > 0.01
+          sum by (job) (rate(http_requests_total{job="ipam", status=~"5..", route!~"/livez|/readyz|/metrics|/health|/api/health|/api/v1/health"}[5m]))
+            / sum by (job) (rate(http_requests_total{job="ipam", route!~"/livez|/readyz|/metrics|/health|/api/health|/api/v1/health"}[5m])) > 0.01
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "{{ $value | humanizePercentage }} of all requests end in a 5xx"
+          summary: "{{ $value | humanizePercentage }} of the clients' requests end in a 5xx"
       - alert: IpamDiskStalled
         expr: raft_disk_stalled{job="ipam"} == 1
         labels: { severity: page }

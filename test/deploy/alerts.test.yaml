@@ -63,7 +63,7 @@ tests:
         alertname: IpamErrors
         exp_alerts:
           - exp_labels: { severity: page, job: ipam }
-            exp_annotations: { summary: "2% of all requests end in a 5xx" }
+            exp_annotations: { summary: "2% of the clients' requests end in a 5xx" }
       - { eval_time: 9m, alertname: IpamRuleFailed }
       - eval_time: 12m
         alertname: IpamRuleFailed

@@ -24,6 +24,10 @@ const rules = (parse(readFileSync(alerts, 'utf8')) as Rules).groups.flatMap(grou
 const dashboard = JSON.parse(
   readFileSync(join(deployDirectory, 'grafana', 'ipam.json'), 'utf8'),
 ) as Dashboard
+const dashboardQueries = dashboard.panels.flatMap(panel =>
+  panel.targets.map(({ expr }) => expr.replaceAll('$job', 'ipam')),
+)
+const PROBES = ['/livez', '/readyz', '/metrics', '/health', '/api/health', '/api/v1/health']
 
 t.test('each alert fires on its condition', { skip }, async t => {
   const directory = temporaryDirectory(t)
@@ -34,6 +38,59 @@ t.test('each alert fires on its condition', { skip }, async t => {
   t.equal(status, 0, `${stdout}${stderr}`)
   const testedAlerts = new Set(readFileSync(tests, 'utf8').match(/(?<=alertname: )\w+/g))
   t.equal(testedAlerts.size, rules.length, 'every alert is tested')
+})
+
+t.test('health checks and scrapes neither hide errors nor count as errors', { skip }, async t => {
+  const { urls } = await startCluster(t)
+  const [url = ''] = urls
+  for (const path of [...PROBES, '/api/v1/networks']) t.equal((await call(url, path)).status, 200)
+  const page = String((await call(url, '/metrics')).body)
+  const counted = (page.match(/(?<=^http_requests_total\{).*status="200"/gm) ?? []).map(
+    labels => `{job="ipam",${labels}}`,
+  )
+  const [client = ''] = counted.filter(labels => labels.includes('/api/v1/networks'))
+  const probes = counted.filter(labels => PROBES.some(path => labels.includes(`"${path}"`)))
+  t.equal(probes.length, PROBES.length, 'the node counts each under its path')
+  const failing = (labels: string) => labels.replace('"200"', '"503"')
+  // One request of a client a minute, among ten a second to each probe.
+  const traffic = (clientLabels: string, probeLabels: readonly string[]) => [
+    { series: `http_requests_total${clientLabels}`, values: '0+1x20' },
+    ...probeLabels.map(labels => ({ series: `http_requests_total${labels}`, values: '0+600x20' })),
+  ]
+  const at = { eval_time: '15m', alertname: 'IpamErrors' }
+  const alert = {
+    exp_labels: { severity: 'page', job: 'ipam' },
+    exp_annotations: { summary: "100% of the clients' requests end in a 5xx" },
+  }
+  const requestQueries = dashboardQueries.filter(query => query.includes('http_request'))
+  const probesAlone = [
+    'http_requests_total',
+    'http_request_seconds_sum',
+    'http_request_seconds_count',
+  ]
+    .flatMap(name => probes.map(labels => `${name}${labels}`))
+    .concat(
+      probes.map(labels => `http_request_seconds_bucket${labels.replace('}', ',le="+Inf"}')}`),
+    )
+  const tests = [
+    {
+      input_series: traffic(failing(client), probes),
+      alert_rule_test: [{ ...at, exp_alerts: [alert] }],
+    },
+    { input_series: traffic(client, probes.map(failing)), alert_rule_test: [at] },
+    {
+      input_series: probesAlone.map(series => ({ series, values: '0+600x20' })),
+      promql_expr_test: requestQueries.map(query => ({
+        expr: query.replaceAll('$__rate_interval', '5m'),
+        eval_time: '15m',
+        exp_samples: [],
+      })),
+    },
+  ].map(test => ({ interval: '1m', ...test }))
+  const file = join(temporaryDirectory(t), 'probes.test.yaml')
+  writeFileSync(file, JSON.stringify({ rule_files: [alerts], tests }))
+  const { status, stdout, stderr } = spawnSync('promtool', ['test', 'rules', file])
+  t.equal(status, 0, `${stdout}${stderr}`)
 })
 
 t.test(
@@ -51,8 +108,8 @@ t.test(
     for (const { expr } of rules)
       for (const name of metricsIn(expr)) t.ok(name === 'up' || exposed.has(name), name)
 
-    for (const { expr } of dashboard.panels.flatMap(panel => panel.targets)) {
-      const query = expr.replaceAll('$job', 'ipam').replaceAll('$__rate_interval', '20s')
+    for (const expr of dashboardQueries) {
+      const query = expr.replaceAll('$__rate_interval', '20s')
       await until(`there is a value for ${query}`, async () => {
         await allocate(first, { network_id: id })
         return (await valuesOf(query)).some(value => value !== 'NaN')
