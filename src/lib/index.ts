@@ -1,6 +1,11 @@
 // Small helpers shared by at least two modules.
 export { AssertionError, assert, unreachable } from './assert.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
+export {
+  type CertificateFault,
+  peerCertificateFault,
+  serverCertificateFault,
+} from './certificate-fault.js'
 export type { Deferred } from './deferred.js'
 export { deferred } from './deferred.js'
 export { type ExportFormat, exportFormats } from './export-formats.js'

@@ -6,6 +6,11 @@ import {
   type Config,
   readCertificates,
 } from '../config/index.js'
+import {
+  type CertificateFault,
+  peerCertificateFault,
+  serverCertificateFault,
+} from '../lib/index.js'
 import type { Clock, Log } from '../raft/index.js'
 
 /** How often the files are checked. */
@@ -13,11 +18,13 @@ const POLL_MS = 10_000
 const WARN_BEFORE_EXPIRY_MS = 14 * 24 * 3_600_000
 
 type FilesClock = Pick<Clock, 'after' | 'wallMs'>
+type FindFault = (certificates: Certificates) => Promise<CertificateFault | null>
 
 export class CertificateFiles {
   readonly #paths: CertificatePaths
   readonly #clock: FilesClock
   readonly #log: Log
+  readonly #findFault: FindFault
   readonly #listeners: (() => void)[] = []
   #current: Certificates
   /** Inode, mtime and size of each file at the last read. */
@@ -27,15 +34,19 @@ export class CertificateFiles {
   /** The expiry warning already logged for the current certificate. */
   #lastExpiryWarning: 'end' | 'nearing end' | null = null
   #cancelPoll: () => void
+  /** Reloads run one after another, so that older files never replace newer ones. */
+  #reloading: Promise<void> = Promise.resolve()
 
   /** @throws ConfigError when the files cannot be used */
   constructor(
     paths: CertificatePaths,
+    findFault: FindFault,
     { clock, log }: { readonly clock: FilesClock; readonly log: Log },
   ) {
     this.#paths = paths
     this.#clock = clock
     this.#log = log
+    this.#findFault = findFault
     this.#lastFingerprint = this.#fingerprint()
     this.#current = readCertificates(paths)
     this.#warnOfExpiry()
@@ -60,14 +71,21 @@ export class CertificateFiles {
   }
 
   /** Reads the files now. If they cannot be used, nothing changes and the log says why. */
-  reload(): void {
+  reload(): Promise<void> {
+    this.#reloading = this.#reloading.then(() => this.#replace())
+    return this.#reloading
+  }
+
+  close(): void {
+    this.#cancelPoll()
+  }
+
+  async #replace(): Promise<void> {
     this.#lastFingerprint = this.#fingerprint()
     let loaded: Certificates
     try {
       loaded = readCertificates(this.#paths)
-      const nowMs = this.#clock.wallMs()
-      if (loaded.expiresMs <= nowMs && this.#current.expiresMs > nowMs)
-        throw new Error(`the certificate expired at ${new Date(loaded.expiresMs).toISOString()}`)
+      await this.#refuseIfWorse(loaded)
     } catch (error) {
       this.#logUnusable((error as Error).message)
       return
@@ -82,15 +100,23 @@ export class CertificateFiles {
     for (const listener of this.#listeners) listener()
   }
 
-  close(): void {
-    this.#cancelPoll()
+  /** @throws the reason why the other side would refuse `loaded`, unless the certificate in use is no better */
+  async #refuseIfWorse(loaded: Certificates): Promise<void> {
+    const fault = await this.#findFault(loaded)
+    if (fault === null) return
+    // A fault that both have may be none: the other nodes can trust a CA that this node's file lacks.
+    const current = await this.#findFault(this.#current)
+    if (current?.kind === fault.kind) return
+    if (current?.kind === 'dates' && fault.kind !== 'usage') return
+    throw new Error(fault.reason)
   }
 
   #poll(): void {
     this.#cancelPoll = this.#clock.after(POLL_MS, () => this.#poll())
     this.#warnOfExpiry()
     // Keep retrying rejected files, because the certificate and key are not replaced atomically.
-    if (this.#lastError !== null || this.#fingerprint() !== this.#lastFingerprint) this.reload()
+    if (this.#lastError !== null || this.#fingerprint() !== this.#lastFingerprint)
+      void this.reload()
   }
 
   #logUnusable(reason: string): void {
@@ -139,16 +165,20 @@ export class NodeCertificates {
 
   /** @throws ConfigError when one cannot be used */
   constructor(
-    { httpTls, peerTls }: Pick<Config, 'httpTls' | 'peerTls'>,
+    { httpTls, peerTls, nodes, nodeId }: Pick<Config, 'httpTls' | 'peerTls' | 'nodes' | 'nodeId'>,
     dependencies: { readonly clock: FilesClock; readonly log: Log },
   ) {
-    this.http = httpTls === null ? null : new CertificateFiles(httpTls, dependencies)
-    this.peers = peerTls === null ? null : new CertificateFiles(peerTls, dependencies)
+    const address = nodes.find(node => node.nodeId === nodeId)?.raftAddress ?? null
+    const findPeerFault: FindFault = certificates => peerCertificateFault(certificates, address)
+    this.http =
+      httpTls === null ? null : new CertificateFiles(httpTls, serverCertificateFault, dependencies)
+    this.peers =
+      peerTls === null ? null : new CertificateFiles(peerTls, findPeerFault, dependencies)
   }
 
   reload(): void {
-    this.http?.reload()
-    this.peers?.reload()
+    void this.http?.reload()
+    void this.peers?.reload()
   }
 
   close(): void {

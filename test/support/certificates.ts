@@ -23,6 +23,10 @@ const COMMON_NAME = oid(0x55, 0x04, 0x03)
 const ECDSA_WITH_SHA256 = der(SEQUENCE, oid(0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02))
 const BASIC_CONSTRAINTS = oid(0x55, 0x1d, 0x13)
 const SUBJECT_ALT_NAME = oid(0x55, 0x1d, 0x11)
+const KEY_USAGE = oid(0x55, 0x1d, 0x0f)
+const EXTENDED_KEY_USAGE = oid(0x55, 0x1d, 0x25)
+const SERVER_AUTH = oid(0x2b, 6, 1, 5, 5, 7, 3, 1)
+const CLIENT_AUTH = oid(0x2b, 6, 1, 5, 5, 7, 3, 2)
 const TRUE = Buffer.of(0x01, 0x01, 0xff)
 
 function encodeName(commonName: string): Buffer {
@@ -36,12 +40,24 @@ function encodeTime(ms: number): Buffer {
   return der(0x17, Buffer.from(`${text}Z`))
 }
 
+const extendedKeyUsage = (...purposes: readonly Buffer[]) =>
+  der(SEQUENCE, EXTENDED_KEY_USAGE, der(0x04, der(SEQUENCE, ...purposes)))
+
+/** Extensions that limit what a certificate may be used for. */
+export const usages = {
+  servers: extendedKeyUsage(SERVER_AUTH),
+  clients: extendedKeyUsage(CLIENT_AUTH),
+  serversAndClients: extendedKeyUsage(SERVER_AUTH, CLIENT_AUTH),
+  signingCrls: der(SEQUENCE, KEY_USAGE, der(0x04, der(0x03, Buffer.of(1, 0b10)))),
+}
+
 type Authority = { readonly name: string; readonly privateKey: KeyObject }
 
 function issueCertificate(
   subject: { readonly name: string; readonly publicKey: KeyObject; readonly isCa: boolean },
   issuer: Authority,
   expiresMs = Date.now() + VALIDITY_MS,
+  usage: Buffer = Buffer.of(),
 ): string {
   const extension = subject.isCa
     ? der(SEQUENCE, BASIC_CONSTRAINTS, TRUE, der(0x04, der(SEQUENCE, TRUE)))
@@ -55,7 +71,7 @@ function issueCertificate(
     der(SEQUENCE, encodeTime(Date.now() - VALIDITY_MS), encodeTime(expiresMs)),
     encodeName(subject.name),
     subject.publicKey.export({ type: 'spki', format: 'der' }),
-    der(EXTENSIONS, der(SEQUENCE, extension)),
+    der(EXTENSIONS, der(SEQUENCE, extension, usage)),
   )
   const signature = sign('sha256', body, issuer.privateKey)
   const certificate = der(SEQUENCE, body, ECDSA_WITH_SHA256, der(0x03, Buffer.of(0), signature))
@@ -68,13 +84,18 @@ function newKeys() {
 }
 
 /** Creates a CA. @returns a function that issues certificates for 127.0.0.1, valid for a day by default */
-export function newAuthority(name: string): (expiresMs?: number) => PeerTls {
+export function newAuthority(name: string): (expiresMs?: number, usage?: Buffer) => PeerTls {
   const keys = newKeys()
   const authority = { name, privateKey: keys.privateKey }
   const ca = issueCertificate({ name, publicKey: keys.publicKey, isCa: true }, authority)
-  return expiresMs => {
+  return (expiresMs, usage) => {
     const { publicKey, privateKey } = newKeys()
-    const cert = issueCertificate({ name: 'a node', publicKey, isCa: false }, authority, expiresMs)
+    const cert = issueCertificate(
+      { name: 'a node', publicKey, isCa: false },
+      authority,
+      expiresMs,
+      usage,
+    )
     return { cert, key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), ca }
   }
 }

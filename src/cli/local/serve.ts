@@ -11,6 +11,7 @@ import {
 } from '../../config/index.js'
 import type { IpamNode } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { checkCertificates } from './check-certificates.js'
 import { exposedSecretWarnings } from './exposed-secrets.js'
 import { explainStartFailure } from './start-failure.js'
 import { tellSystemd } from './tell-systemd.js'
@@ -49,6 +50,7 @@ async function serve(
   const file = options.config ?? environment.IPAM_CONFIG ?? null
   const { config, values } = load(file, options, environment)
   for (const warning of exposedSecretWarnings(values)) stderr(warning)
+  await checkCertificates(config, { isStrict: options.check === true, warn: stderr })
   if (options.check) {
     stdout(formatEffectiveConfig(values))
     return

@@ -1,0 +1,34 @@
+// Reports certificates that clients or the other nodes would refuse, before the node starts.
+import { type Config, readCertificates } from '../../config/index.js'
+import { peerCertificateFault, serverCertificateFault } from '../../lib/index.js'
+import { CommandError, exitCodes } from '../index.js'
+
+/**
+ * A start is refused only if the node could never reach its peers. Any other fault is a warning then: the node may be
+ * of use all the same, and picks up a better certificate while it runs.
+ * @param isStrict refuses every fault, for `--check`
+ * @throws CommandError
+ */
+export async function checkCertificates(
+  { httpTls, peerTls, nodes, nodeId, join }: Config,
+  { isStrict, warn }: { readonly isStrict: boolean; readonly warn: (text: string) => void },
+): Promise<void> {
+  const report = (problem: string, isFatal: boolean) => {
+    if (isStrict || isFatal) throw new CommandError(problem, exitCodes.usage)
+    warn(`warning: ${problem}\n`)
+  }
+  if (peerTls !== null) {
+    const address = nodes.find(node => node.nodeId === nodeId)?.raftAddress ?? null
+    const fault = await peerCertificateFault(readCertificates(peerTls), address)
+    const hasPeers = join || nodes.length > 1
+    if (fault !== null)
+      report(
+        `the other nodes would refuse ${peerTls.cert}: ${fault.reason}`,
+        hasPeers && fault.kind === 'usage',
+      )
+  }
+  if (httpTls !== null) {
+    const fault = await serverCertificateFault(readCertificates(httpTls))
+    if (fault !== null) report(`clients would refuse ${httpTls.cert}: ${fault.reason}`, false)
+  }
+}

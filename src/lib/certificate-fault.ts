@@ -1,0 +1,116 @@
+// Finds out why the other side would refuse a certificate, by a TLS handshake with itself, in memory.
+import { X509Certificate } from 'node:crypto'
+import { Duplex, PassThrough } from 'node:stream'
+import { checkServerIdentity, connect, createServer, type TLSSocket } from 'node:tls'
+
+/** Contents of PEM files. */
+type Pems = { readonly cert: string; readonly key: string; readonly ca: string | null }
+
+/**
+ * Only `usage` is both certain and lasting. `dates` depends on this machine's clock, `trust` on the other side having
+ * the same CAs, and `name` on its dialling the configured address.
+ */
+export type CertificateFault = {
+  readonly kind: 'usage' | 'dates' | 'trust' | 'name'
+  readonly reason: string
+}
+
+/** The extended key usages of TLS (RFC 5280, 4.2.1.12). */
+const PURPOSE_OIDS = { serverAuth: '1.3.6.1.5.5.7.3.1', clientAuth: '1.3.6.1.5.5.7.3.2' }
+type Purpose = keyof typeof PURPOSE_OIDS
+
+/** OpenSSL's code for why the certificate was refused for each purpose; null if it was accepted. */
+type Verdicts = Readonly<Record<Purpose, string | null>>
+
+const HANDSHAKE_MS_MAX = 30_000
+
+/** For the HTTP port. Which CAs and names its clients use is not known here. */
+export async function serverCertificateFault(pems: Pems): Promise<CertificateFault | null> {
+  // The CA for clients need not be the signer, whose certificate may follow the server's in the same file.
+  const verdicts = await shakeHands({ ...pems, ca: pems.cert })
+  return usageFault(pems, verdicts, 'serverAuth') ?? datesFault(pems)
+}
+
+/**
+ * For links between nodes, where each is both server and client.
+ * @param address the `host:port` that the other nodes dial, if known
+ */
+export async function peerCertificateFault(
+  pems: Pems,
+  address: string | null,
+): Promise<CertificateFault | null> {
+  const verdicts = await shakeHands(pems)
+  return (
+    usageFault(pems, verdicts, 'serverAuth') ??
+    usageFault(pems, verdicts, 'clientAuth') ??
+    datesFault(pems) ??
+    trustFault(verdicts) ??
+    (address === null ? null : nameFault(pems, address))
+  )
+}
+
+function usageFault(
+  { cert }: Pems,
+  verdicts: Verdicts | Error,
+  purpose: Purpose,
+): CertificateFault | null {
+  const fault = (reason: string) => ({ kind: 'usage', reason }) as const
+  // Read from the certificate, because OpenSSL reports only its last error, and an unknown CA would hide this one.
+  const extendedKeyUsage: readonly string[] | undefined = new X509Certificate(cert).keyUsage
+  if (extendedKeyUsage?.includes(PURPOSE_OIDS[purpose]) === false)
+    return fault(`the certificate's extended key usage lacks ${purpose}`)
+  if (verdicts instanceof Error) return fault(`no TLS handshake succeeds: ${verdicts.message}`)
+  if (verdicts[purpose] !== 'INVALID_PURPOSE') return null
+  return fault(`the key usage lacks digitalSignature, or a CA of the chain is not for ${purpose}`)
+}
+
+function datesFault({ cert }: Pems): CertificateFault | null {
+  const { validFrom, validTo } = new X509Certificate(cert)
+  const [from, to, now] = [new Date(validFrom), new Date(validTo), new Date()]
+  if (to <= now) return { kind: 'dates', reason: `the certificate expired at ${to.toISOString()}` }
+  if (from <= now) return null
+  return { kind: 'dates', reason: `the certificate is not valid before ${from.toISOString()}` }
+}
+
+function trustFault(verdicts: Verdicts | Error): CertificateFault | null {
+  const code = verdicts instanceof Error ? null : (verdicts.serverAuth ?? verdicts.clientAuth)
+  if (code === null) return null
+  return {
+    kind: 'trust',
+    reason: `no valid chain leads from the certificate to a CA in tls.peer_ca (${code})`,
+  }
+}
+
+function nameFault({ cert }: Pems, address: string): CertificateFault | null {
+  const host = address.replace(/:\d+$/, '').replace(/^\[|\]$/g, '')
+  if (checkServerIdentity(host, new X509Certificate(cert).toLegacyObject()) === undefined)
+    return null
+  return { kind: 'name', reason: `the certificate is not for ${host}, this node's raft_addr` }
+}
+
+/** @returns an Error if the handshake broke off */
+async function shakeHands({ cert, key, ca }: Pems): Promise<Verdicts | Error> {
+  const options = { cert, key, ca: ca ?? [], rejectUnauthorized: false }
+  const [up, down] = [new PassThrough(), new PassThrough()]
+  const serverEnd = Duplex.from({ readable: up, writable: down })
+  const clientEnd = Duplex.from({ readable: down, writable: up })
+  const server = createServer({ ...options, requestCert: true, handshakeTimeout: HANDSHAKE_MS_MAX })
+  const client = connect({ ...options, socket: clientEnd, checkServerIdentity: () => undefined })
+  const verdicts = await new Promise<Verdicts | Error>(resolve => {
+    client.on('error', resolve)
+    server.on('tlsClientError', resolve)
+    // In TLS 1.3 the server finishes last, so the client has its verdict by now.
+    server.on('secureConnection', accepted => {
+      accepted.on('error', resolve)
+      resolve({ serverAuth: verdictOf(client), clientAuth: verdictOf(accepted) })
+    })
+    server.emit('connection', serverEnd)
+  })
+  client.destroy()
+  serverEnd.destroy()
+  return verdicts
+}
+
+function verdictOf(socket: TLSSocket): string | null {
+  return socket.authorized ? null : String(socket.authorizationError)
+}
