@@ -54,10 +54,10 @@ export async function installAgain(steps) {
 
 /**
  * Arguments for `npm install`. SQLite 12 and the esbuild alias are not saved, so npm removes them unless they are named
- * each time. A compiled SQLite 12 is kept on a newer Node too, for the way back.
+ * each time.
  */
 function packageSelection(forDevelopers) {
-  const sqlite = sqliteDriver === SQLITE_12 || isInstalled(SQLITE_12.name) ? [SQLITE_12.spec] : []
+  const sqlite = sqliteDriver === SQLITE_12 ? [SQLITE_12.spec] : []
   if (forDevelopers) return ['--include=dev', '--include=optional', ...sqlite]
   const { esbuild } = readJson('package.json').devDependencies
   return ['--omit=dev', '--include=optional', `${ESBUILD_ALIAS}@npm:esbuild@${esbuild}`, ...sqlite]
