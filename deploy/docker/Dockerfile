@@ -1,4 +1,4 @@
-# docker build -f deploy/docker/Dockerfile -t ipam .     (in a clone). Adds 97 MB to the image of Node.
+# docker build -f deploy/docker/Dockerfile -t ipam .     (in a clone). Adds 108 MB to the image of Node.
 ARG NODE=24-bookworm
 
 # The full image has git, which tells the build its commit. Nothing is compiled.
