@@ -95,8 +95,8 @@ http:
   #   key: /etc/ipam/server.key
   #   # CA certificate (PEM). If set, clients must present a certificate signed by it.
   #   client_ca: /etc/ipam/clients-ca.pem
-  # Addresses and CIDRs of proxies whose X-Forwarded-For is trusted. Do not list addresses that anyone else can send
-  # from.
+  # Addresses and CIDRs of proxies whose X-Forwarded-For, -Proto and -Host are trusted. Do not list addresses that
+  # anyone else can send from.
   # trusted_proxies: ["10.0.0.5"]
 
 limits:

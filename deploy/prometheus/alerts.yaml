@@ -38,6 +38,12 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "A command met a bug on {{ $labels.instance }}; the log has the stack, and docs/cluster.md says what follows"
+      - alert: IpamSearchIndexFailed
+        expr: ipam_search_index_failed{job="ipam"} == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: The search index of {{ $labels.instance }} has failed; /readyz says why
       - alert: IpamNodeBehind
         expr: raft_peer_lag_entries{job="ipam"} > 10000
         for: 5m

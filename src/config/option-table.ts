@@ -270,7 +270,7 @@ export const optionTable = [
     key: 'http.trusted_proxies',
     type: 'ranges',
     default: null,
-    help: 'Addresses and CIDRs of proxies whose X-Forwarded-For is trusted. Do not list addresses that anyone else can send from',
+    help: 'Addresses and CIDRs of proxies whose X-Forwarded-For, -Proto and -Host are trusted. Do not list addresses that anyone else can send from',
   },
   {
     key: 'limits.enabled',

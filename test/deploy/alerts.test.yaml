@@ -46,6 +46,7 @@ tests:
       - { series: 'http_requests_total{job="ipam", route="/api/v1/allocations", status="503"}', values: "0+2x20" }
       - { series: 'http_requests_total{job="ipam", route="/api/v1/allocations", status="201"}', values: "0+98x20" }
       - { series: 'ipam_state_hash_mismatches_total{job="ipam", instance="a"}', values: "0x10 1x10" }
+      - { series: 'ipam_search_index_failed{job="ipam", instance="a"}', values: "1x20" }
       - { series: 'ipam_ledger_failures_total{job="ipam", instance="a"}', values: "0x10 1x10" }
       - { series: 'raft_peer_lag_entries{job="ipam", instance="a", peer="2"}', values: "20000x20" }
       - { series: 'raft_elections_total{job="ipam", instance="a"}', values: "0+1x20" }
@@ -64,6 +65,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, job: ipam }
             exp_annotations: { summary: "2% of the clients' requests end in a 5xx" }
+      - eval_time: 6m
+        alertname: IpamSearchIndexFailed
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: a }
+            exp_annotations: { summary: "The search index of a has failed; /readyz says why" }
       - { eval_time: 9m, alertname: IpamRuleFailed }
       - eval_time: 12m
         alertname: IpamRuleFailed

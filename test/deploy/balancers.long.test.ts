@@ -75,7 +75,8 @@ for (const balancer of balancers) {
         ).printed,
       ) as { size: number }
       const rate = Math.ceil(size / DOWNLOAD_SECONDS)
-      const slow = `curl -sf --cacert ${ca} --limit-rate ${rate} -o ${file} ${url}/api/v1/backup`
+      // The node may still be removing its first copy, and says 429 meanwhile.
+      const slow = `curl -sf --retry 5 --cacert ${ca} --limit-rate ${rate} -o ${file} ${url}/api/v1/backup`
       t.match(await runBash(slow), { exitCode: 0 }, 'a slow download completes')
       t.match(await runIpam('check', file), { code: 0 }, 'and is intact')
     }

@@ -169,6 +169,8 @@ export const topics: readonly Topic[] = [
       'no-leader': 'There was no leader in time. Retry; if it lasts, see whether a majority runs.',
       timeout: 'There was no outcome within `Request-Timeout`. Retry.',
       overloaded: 'The node or the leader has too much work of this kind. Retry.',
+      'search-failed':
+        'The search index of this node has failed; the message says why. Ask another node.',
       'search-not-ready': 'This node is building its search index. Retry.',
       'stale-request': '',
       'not-understood':
