@@ -68,9 +68,10 @@ head -c 32 /dev/urandom | base64 | install -o ipam -m 600 /dev/stdin /etc/ipam/c
     for n in 1 2 3; do echo "  - { node_id: $n, raft_addr: '127.0.0.1:2411$n', api_addr: '127.0.0.1:2410$n' }"; done
 } | tee by-hand.yaml > /etc/ipam/cluster.yaml
 echo IPAM_NODE=2 > /etc/ipam/node.env
+apt_get 'with a configuration' install /var/tmp/newer.deb
 cp /opt/ipam/deploy/systemd/ipam.service /etc/systemd/system/
 systemctl enable ipam
-apt_get 'over a setup by hand' install /var/tmp/newer.deb
+apt_get 'upgrade of a member' install --reinstall /var/tmp/newer.deb
 until curl -sf http://127.0.0.1:24102/livez >&2; do sleep 0.1; done
 cmp by-hand.yaml /etc/ipam/cluster.yaml && ls /etc/ipam | xargs
 journalctl --no-pager -u ipam -u ipam-backup >&2
